@@ -60,8 +60,8 @@ struct Bench final : Commands, ClientTransport {
     }
     return replies;
   }
-  void wait(int64_t ms, bool memory_is_short = false) {
-    connection.check_timeouts(now_ms += ms, memory_is_short);
+  void wait(int64_t ms) {
+    connection.check_timeouts(now_ms += ms);
     advance();
   }
 
@@ -163,10 +163,6 @@ TEST_SUITE("client connection") {
       bench.send("PING\nPING\nPING\n");
       CHECK(!bench.connection.wants_input());
       bench.wait(1'000);
-      CHECK(bench.connection.state() == State::closed);
-    }
-    SUBCASE("the server is short of memory") {
-      bench.wait(1'000, true);
       CHECK(bench.connection.state() == State::closed);
     }
   }

@@ -206,6 +206,29 @@ TEST_SUITE("serve clients") {
     CHECK(replies.ends_with("v\r\n:1\r\n"));
   }
 
+  TEST_CASE("clients that do not read are disconnected to make room, and the metrics show it") {
+    const Cluster servers(1);
+    const std::string value(size_t{1} << 20, 'v');
+    REQUIRE(ask(servers.port(1), {"SET", "v", value}) == "+OK");
+    const auto metric = [&](const std::string& name) {
+      const std::string text = http(servers.page(1), "GET /metrics");
+      const size_t at = text.find("\npaxoscope_" + name + " ");
+      REQUIRE(at != std::string::npos);
+      return std::stoul(text.substr(text.find(' ', at)));
+    };
+    std::string large = "MGET";
+    for (int i = 0; i < 60; ++i) large += " v";
+    std::deque<RedisClient> idle;
+    for (int i = 0; i < 6; ++i) idle.emplace_back(servers.port(1)).send(large + "\n");
+    CHECK((ask(servers.port(1), {"GET", "v"}) == value));
+    size_t peak = 0;
+    CHECK(eventually([&] {
+      peak = std::max(peak, metric("client_memory_bytes"));
+      return metric("clients_evicted_total") != 0;
+    }));
+    CHECK(peak < size_t{256} << 20);
+  }
+
   TEST_CASE("clients beyond the limit get an error, and the server keeps its file descriptors") {
     const LimitedServer server;
     RedisClient first(server.port());

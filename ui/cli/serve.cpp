@@ -13,6 +13,7 @@
 #include "node/live/reporting_commands.h"
 #include "node/platform/clock.h"
 #include "node/register/register_frontend.h"
+#include "node/store/client_memory.h"
 #include "node/store/store_service.h"
 #include "protocols.h"
 #include "ui/cli/installation.h"
@@ -176,7 +177,12 @@ void say_ready(const ServeArguments& arguments, const NodeStatus& status, const 
   for (const std::string& line : lines) say(line);
 }
 
-void add_client_metrics(const native::ClientCounts& counts, native::PrometheusText& out) {
+void add_client_metrics(const native::Clients& clients, native::PrometheusText& out) {
+  const native::ClientCounts& counts = clients.counts();
+  const native::ClientMemory& memory = *clients.memory();
+  out.metric("client_memory_bytes", "gauge", "Memory that the clients' commands and replies hold.").sample(memory.used_bytes());
+  out.metric("clients_evicted_total", "counter", "Clients disconnected because they did not read their replies while memory was short.")
+      .sample(memory.evictions());
   out.metric("redis_connections", "gauge", "Open connections on the Redis port.").sample(counts.connected);
   out.metric("redis_connections_rejected_total", "counter", "Connections refused because of the client limit.").sample(counts.rejected);
   out.metric("redis_commands_total", "counter", "Commands received on the Redis port.").sample(counts.commands);
@@ -264,13 +270,14 @@ int serve(const ServeArguments& given) {
   const native::Monitor monitor(
       core, [&](NodeCore::Done done) { has_log ? core.read(std::move(done)) : registers.check_quorum(std::move(done)); },
       [&](native::PrometheusText& out) {
-        add_client_metrics(clients.counts(), out);
+        add_client_metrics(clients, out);
         if (has_log) add_store_metrics(store.values(), out);
       });
   native::Page page(core.context(), commands, has_log ? nullptr : &registers.page(), settings.http_timeout);
   native::Page monitoring(core.context(), commands, nullptr);
   page.set_monitor(monitor);
   page.set_live_site(live);
+  page.share_memory(clients.memory());
   monitoring.set_monitor(monitor);
   if (arguments.register_options) registers.serve_peer_port(monitor, settings.http_timeout);
   const Result<std::string> where = open_doors(arguments, status, clients, page, monitoring, reporter);

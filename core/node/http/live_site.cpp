@@ -15,6 +15,7 @@
 #include "base/text.h"
 #include "node/http/live_page.h"
 #include "node/http/server/http_message.h"
+#include "node/http/shared_bodies.h"
 #include "node/io/socket/admission.h"
 #include "node/io/socket/adopt.h"
 #include "node/platform/clock.h"
@@ -52,14 +53,15 @@ bool has_query_flag(std::string_view target, std::string_view flag) {
 /// One connection to a browser. It lives for as long as one of its operations is pending.
 class LiveConnection : public std::enable_shared_from_this<LiveConnection> {
  public:
-  LiveConnection(boost::asio::io_context& context, std::atomic<size_t>& connections)
-      : socket(context), context_(context), timer_(context), connection_(connections) {}
+  LiveConnection(boost::asio::io_context& context, std::atomic<size_t>& connections, SharedBodies& bodies)
+      : socket(context), context_(context), bodies_(bodies), timer_(context), connection_(connections) {}
 
   /// Sends one response. The client has a limited time to take it.
   void respond(SiteResponse response, bool head) {
     constexpr std::chrono::seconds kTimeout{30};
     finish_http_response(response, head);
-    out_ = closing_head({response.status, std::move(response.headers), {}}) + response.body;
+    out_ = closing_head({response.status, std::move(response.headers), {}});
+    body_ = bodies_.share(std::move(response.body));
     timer_.expires_after(kTimeout);
     timer_.async_wait([self = shared_from_this()](boost::system::error_code) { self->close(); });
     write();
@@ -106,9 +108,12 @@ class LiveConnection : public std::enable_shared_from_this<LiveConnection> {
   }
 
   void write() {
-    boost::asio::async_write(socket, boost::asio::buffer(out_),
+    const std::array<boost::asio::const_buffer, 2> buffers = {
+        boost::asio::buffer(out_), body_ ? boost::asio::buffer(*body_) : boost::asio::const_buffer()};
+    boost::asio::async_write(socket, buffers,
                              [self = shared_from_this()](boost::system::error_code error, size_t) {
                                self->out_.clear();
+                               self->body_.reset();
                                if (error) return self->close();
                                if (!self->watcher_)
                                  self->socket.shutdown(boost::asio::socket_base::shutdown_send, error);
@@ -133,14 +138,16 @@ class LiveConnection : public std::enable_shared_from_this<LiveConnection> {
   }
 
   boost::asio::io_context& context_;
+  SharedBodies& bodies_;
   boost::asio::steady_timer timer_;
   CountedUse connection_;
   std::optional<CountedUse> viewer_;
   std::optional<Watcher> watcher_;
   bool with_status_ = false;
   int64_t status_due_us_ = 0;
-  uint64_t welcomes_ = 0;  ///< As of the last status line.
-  std::string out_;        ///< Not empty while it is being written.
+  uint64_t welcomes_ = 0;                    ///< As of the last status line.
+  std::string out_;                          ///< Not empty while it is being written.
+  std::shared_ptr<const std::string> body_;  ///< Follows `out_`, unless the response is a stream.
   std::array<char, 512> ignored_input_{};
 };
 
@@ -151,7 +158,7 @@ struct LiveSite::State {
       : directory(std::move(site)), cluster(std::move(watched)) {}
 
   void answer(int socket, const LiveRequest& request) {
-    const auto connection = std::make_shared<LiveConnection>(context, connections);
+    const auto connection = std::make_shared<LiveConnection>(context, connections, bodies);
     if (!adopt_socket(connection->socket, socket)) return;
     if (connections > max_connections)
       return reject_connection(std::move(connection->socket), closing_head(text_response(503, "")));
@@ -196,6 +203,7 @@ struct LiveSite::State {
   std::atomic<size_t> connections = 0, viewers = 0;
   std::mutex mutex;
   std::deque<std::string> origins;  ///< The latest ones, guarded by `mutex`.
+  SharedBodies bodies;
   boost::asio::io_context context;
   std::thread thread;
 };

@@ -147,6 +147,7 @@ struct Page::Parts final : HttpRoutes {
     const Result<const ClientCommand*> command = find_client_command(words);
     if (!command) return exchange->respond(error(request, 400, command.error().text));
     const auto client = std::make_shared<Client>();
+    client->scheduler = exchange.get();
     commands->take(*client, **command, words, [exchange, client](const std::string& reply) { exchange->respond(response_to_command(reply)); });
   }
 
@@ -207,6 +208,8 @@ Result<void> Page::listen(const ServerAddress& at) {
 void Page::set_monitor(const Monitor& monitor) { parts_->monitor = &monitor; }
 
 void Page::set_live_site(LiveSite& live) { parts_->live = &live; }
+
+void Page::share_memory(std::shared_ptr<ClientMemory> memory) { parts_->server.options().memory = std::move(memory); }
 
 Result<void> Page::listen_for_monitoring(const ServerAddress& at) {
   constexpr size_t kMaxMonitoringConnections = 32;

@@ -11,6 +11,7 @@
 
 namespace paxoscope::native {
 
+class ClientMemory;
 class LiveSite;
 
 class Page {
@@ -30,6 +31,8 @@ class Page {
   void set_monitor(const Monitor& monitor);
   /// Adds the live view: /, /live and the visualizer's files. `live` outlives this.
   void set_live_site(LiveSite& live);
+  /// Counts the responses toward the memory of other clients of the same thread (Clients::memory()). Call it before listen().
+  void share_memory(std::shared_ptr<ClientMemory> memory);
   /// Like listen(), but serves only /health and /metrics, under any host name.
   Result<void> listen_for_monitoring(const ServerAddress& at);
   /// Instead of listen(): serves the connections that adopt() brings from the peer port `at`, without /keys.

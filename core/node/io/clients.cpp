@@ -41,13 +41,15 @@ struct Clients::Parts {
   std::vector<std::shared_ptr<Connection>> ready, advancing;
   uint64_t met = 0;  ///< clients so far
   std::shared_ptr<ClientCounts> counts = std::make_shared<ClientCounts>();
+  std::shared_ptr<ClientMemory> memory = std::make_shared<ClientMemory>();
 };
 
 /// Moves bytes between a socket and a ClientConnection, which makes all the decisions.
 class Clients::Connection final : public ClientTransport, public std::enable_shared_from_this<Connection> {
  public:
   Connection(tcp::socket socket, const std::shared_ptr<Parts>& parts)
-      : socket_(std::move(socket), parts->tls), parts_(parts), client_(parts->commands, *this, ++parts->met, parts->counts) {
+      : socket_(std::move(socket), parts->tls), parts_(parts),
+        client_(parts->commands, *this, ++parts->met, parts->counts, {}, parts->memory) {
     error_code error;
     socket_.socket().set_option(tcp::no_delay(true), error);
     socket_.socket().set_option(tcp::socket::keep_alive(true), error);
@@ -66,19 +68,19 @@ class Clients::Connection final : public ClientTransport, public std::enable_sha
     });
   }
 
-  void check_timeouts(int64_t now, bool memory_is_short) {
+  void check_timeouts(int64_t now) {
     if (handshake_began_ms_) {
       if (now - *handshake_began_ms_ > kPatienceMs) end();
       return;
     }
-    client_.check_timeouts(now, memory_is_short);
+    client_.check_timeouts(now);
     transfer(now);
   }
-  size_t buffered_bytes() const { return client_.buffered_bytes(); }
 
   void close() {
     client_.close();
     socket_.close();
+    poll_timer_.cancel();
     if (client_.commands_in_flight() == 0 || awaits_replies_) return;
     // Commands in flight refer to this object. The context owns it until they end, or until it is destroyed itself.
     awaits_replies_.emplace(socket_.get_executor(), asio::steady_timer::time_point::max());
@@ -98,6 +100,13 @@ class Clients::Connection final : public ClientTransport, public std::enable_sha
   bool has_unread_input() override {
     error_code ignored;
     return socket_.socket().available(ignored) != 0;
+  }
+  size_t unacknowledged_bytes() override { return platform::unacknowledged_bytes(socket_.socket().native_handle()); }
+  void request_advance_after(int64_t delay_ms) override {
+    poll_timer_.expires_after(std::chrono::milliseconds(delay_ms));
+    poll_timer_.async_wait([self = shared_from_this()](error_code error) {
+      if (!error) self->advance(now_ms());
+    });
   }
 
   static void advance_ready(const std::shared_ptr<Parts>& parts) {
@@ -172,6 +181,7 @@ class Clients::Connection final : public ClientTransport, public std::enable_sha
   ClientConnection client_;
   std::optional<int64_t> handshake_began_ms_;  ///< Set until the TLS handshake has finished.
   std::optional<asio::steady_timer> awaits_replies_;
+  asio::steady_timer poll_timer_{socket_.get_executor()};
   bool writes_directly_ = false;
   bool reading_ = false;
   bool writing_ = false;
@@ -196,6 +206,8 @@ Clients::~Clients() {
 }
 
 const ClientCounts& Clients::counts() const { return *parts_->counts; }
+
+const std::shared_ptr<ClientMemory>& Clients::memory() const { return parts_->memory; }
 
 Result<void> Clients::listen(const ServerAddress& at) {
   if (auto listens = native::listen(parts_->acceptor, at); !listens) return listens;
@@ -237,10 +249,7 @@ void Clients::look_for_idlers(const std::shared_ptr<Parts>& parts) {
     const auto parts = weak.lock();
     if (error || !parts) return;
     const std::vector<std::shared_ptr<Connection>> all = parts->connections;
-    constexpr size_t kMaxBufferedBytes = size_t{512} << 20;  // for all clients together
-    size_t buffered = 0;
-    for (const auto& connection : all) buffered += connection->buffered_bytes();
-    for (const auto& connection : all) connection->check_timeouts(now_ms(), buffered > kMaxBufferedBytes);
+    for (const auto& connection : all) connection->check_timeouts(now_ms());
     look_for_idlers(parts);
   });
 }

@@ -9,6 +9,8 @@
 
 namespace paxoscope::native {
 
+class ClientMemory;  // node/store/client_memory.h
+
 class Clients {
  public:
   static constexpr size_t kMostClients = 10'000;         ///< or fewer, if file descriptors are short (admission.h); more get an error
@@ -23,6 +25,8 @@ class Clients {
   /// Clients may connect from now on.
   Result<void> listen(const ServerAddress& at);
   const ClientCounts& counts() const;
+  /// Returns the memory that these clients share. Page::share_memory() adds the clients of an HTTP port.
+  const std::shared_ptr<ClientMemory>& memory() const;
 
  private:
   class Connection;

@@ -20,6 +20,12 @@ class ReportingCommands final : public Commands {
   void take(Client& client, const ClientCommand& command, resp::Words words, Answer answer) override;
   [[nodiscard]] bool supports_transactions() const override { return inner_.supports_transactions(); }
   void execute(Client& client, const Transaction& transaction, const Answer& answer) override;
+  [[nodiscard]] size_t reply_reservation(const ClientCommand& command, resp::Words words) const override {
+    return inner_.reply_reservation(command, words);
+  }
+  [[nodiscard]] size_t transaction_reservation(const Transaction& transaction) const override {
+    return inner_.transaction_reservation(transaction);
+  }
 
  private:
   /// Reports the request, and returns a callback that reports the reply before it calls `answer`.

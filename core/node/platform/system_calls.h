@@ -4,6 +4,7 @@
 #include <fcntl.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
+#include <sys/ioctl.h>
 #include <sys/random.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
@@ -100,6 +101,18 @@ inline int enable_keepalive(int socket, int seconds) {
     if (::setsockopt(socket, IPPROTO_TCP, option, &seconds, sizeof seconds) != 0) return -1;
   const int on = 1;
   return ::setsockopt(socket, SOL_SOCKET, SO_KEEPALIVE, &on, sizeof on);
+}
+
+/// Returns how many bytes were written to a TCP socket and have not been acknowledged, or 0 on failure.
+inline size_t unacknowledged_bytes(int socket) {
+  int bytes = 0;
+#ifdef __APPLE__
+  socklen_t size = sizeof bytes;
+  ::getsockopt(socket, SOL_SOCKET, SO_NWRITE, &bytes, &size);
+#else
+  ::ioctl(socket, TIOCOUTQ, &bytes);
+#endif
+  return static_cast<size_t>(bytes);
 }
 
 }  // namespace paxoscope::native::platform

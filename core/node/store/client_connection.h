@@ -5,13 +5,17 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <list>
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "node/store/client_memory.h"
 #include "node/store/ordered_replies.h"
+#include "node/store/reply_scheduler.h"
 #include "node/store/requests.h"
 #include "node/store/transaction.h"
 
@@ -26,6 +30,12 @@ class ClientTransport {
   virtual void request_advance() = 0;
   /// Returns whether bytes from the client have arrived that the connection has not been given yet.
   virtual bool has_unread_input() = 0;
+  /// Returns how many sent bytes the client's machine has not acknowledged. A change shows that a slow client
+  /// is reading, long before the socket takes more output.
+  virtual size_t unacknowledged_bytes() { return 0; }
+  /// Asks for a call of advance() after `delay_ms`, in place of an earlier such request. It is used only
+  /// while there are unacknowledged bytes.
+  virtual void request_advance_after(int64_t /*delay_ms*/) {}
 };
 
 /// The thresholds at which a connection stops starting commands or accepting input.
@@ -39,7 +49,7 @@ struct ClientLimits {
 
 /// After each call that takes the time, the transport sends output(), reads if wants_input(), and acts on
 /// state().
-class ClientConnection {
+class ClientConnection final : private ReplyScheduler {
  public:
   /// How long a command may stay half sent, and how long a deadlocked client is kept.
   static constexpr int64_t kPatienceMs = 10'000;
@@ -55,9 +65,11 @@ class ClientConnection {
   };
 
   /// `commands` must stay alive until the connection is closed, and `transport` as long as the connection.
-  /// `id` is not 0, and differs from that of the server's other connections, which share `counts`.
+  /// `id` is not 0, and differs from that of the server's other connections, which share `counts` and
+  /// `memory`.
   ClientConnection(Commands& commands, ClientTransport& transport, uint64_t id,
-                   std::shared_ptr<ClientCounts> counts, const ClientLimits& limits = {});
+                   std::shared_ptr<ClientCounts> counts, const ClientLimits& limits = {},
+                   std::shared_ptr<ClientMemory> memory = std::make_shared<ClientMemory>());
   /// Commands in flight refer to the connection. It may be destroyed only if there are none, or if they will
   /// never be answered.
   ClientConnection(const ClientConnection&) = delete;
@@ -82,18 +94,19 @@ class ClientConnection {
   void sent(size_t bytes, int64_t now_ms);
 
   /// Enforces the timeouts; call it about once a second. A client that does not read its replies is
-  /// disconnected only if it is deadlocked, or if `memory_is_short`.
-  void check_timeouts(int64_t now_ms, bool memory_is_short);
+  /// disconnected only if it is deadlocked, or if other clients need the memory that it holds.
+  void check_timeouts(int64_t now_ms);
+  void check_timeouts(int64_t now_ms, bool /*ignored*/) { check_timeouts(now_ms); }
   /// Sends the error `line` after the earlier replies, and then disconnects. Requires State::open.
   void disconnect_with(std::string_view line);
   /// Reports that the socket has failed or was closed.
-  void close() { state_ = State::closed; }
+  void close();
 
   State state() const { return state_; }
   size_t commands_in_flight() const { return replies_.unanswered(); }
   /// Returns the size of the unprocessed input and the unsent replies.
   size_t buffered_bytes() const { return replies_.unsent_bytes() + input().size(); }
-  /// Returns whether the next command waits for earlier commands, or for the client to read its replies.
+  /// Returns whether the next command waits for earlier commands, for memory, or for the client to read.
   bool blocked() const { return blocked_; }
 
  private:
@@ -102,26 +115,40 @@ class ClientConnection {
   /// alone.
   enum class Kind : uint8_t { local, reads, writes, exclusive };
 
+  /// A confirmed read whose reply has not been built.
+  struct DeferredReply {
+    Builder builder;
+    size_t bytes = 0;  ///< The size that the reply had at the last attempt; 0 before the first.
+  };
+
   static Kind kind_of(const ClientCommand& command);
   static Kind kind_of(const Transaction& transaction);
 
   std::string_view input() const { return std::string_view(input_.data() + begin_, end_ - begin_); }
   void compact_input();
   void take_commands(int64_t now_ms);
-  bool take_command();
+  bool take_command(size_t bytes);
   bool admit(Kind kind);
-  Commands::Answer reserve_reply(size_t bound);
-  Commands::Answer reserve_watch_reply();
+  std::optional<CommandCharge> request_memory(Kind kind, size_t bytes, size_t reservation);
+  Commands::Answer reserve_reply(size_t bound, const CommandCharge& charge);
+  Commands::Answer reserve_watch_reply(const CommandCharge& charge);
+  void schedule(Builder builder) override;
+  std::optional<size_t> request_reply_room(size_t bytes, bool may_get_stuck);
+  bool try_to_build(DeferredReply& reply);
+  void report_memory();
+  void request_advance();
   void fill_reply(uint64_t number, std::string&& reply);
   void reply_now(std::string reply) { fill_reply(replies_.reserve(0), std::move(reply)); }
   void forget_failed_watch_if_idle();
   void flush(int64_t now_ms);
+  void take_turn(int64_t now_ms, bool has_new_input);
   void settle(int64_t now_ms);
 
   Commands& commands_;
   ClientTransport& transport_;
   ClientLimits limits_;
   std::shared_ptr<ClientCounts> counts_;
+  MemoryAccount memory_;
   Client client_;
   State state_ = State::open;
 
@@ -133,15 +160,22 @@ class ClientConnection {
   std::vector<std::string_view> words_;    ///< The command that is being taken.
   std::vector<std::string> inline_words_;  ///< Holds its words if it is an inline command.
 
+  size_t next_command_bytes_ = 0;  ///< The first command in the input has at least this size.
+
   bool blocked_ = false;     ///< The input starts with a whole command, which may not start yet.
   Kind kind_ = Kind::local;  ///< The kind of the commands in flight.
   TransactionQueue transaction_;
   std::string watch_in_flight_;  ///< The WATCH command that awaits its reply, as a RESP array.
 
   OrderedReplies replies_;
+  std::list<DeferredReply> deferred_;  ///< No command starts until these have been built.
+  bool awaits_socket_ = false;  ///< A reply has no memory because the client has not emptied its socket.
+  size_t unread_bound_ = 0;     ///< At least the number of unacknowledged bytes. It saves system calls.
   bool advance_requested_ = false;
-  int64_t input_ms_ = 0;   ///< When the input last made progress, or lingering began.
-  int64_t output_ms_ = 0;  ///< When the output last made progress.
+  int64_t input_ms_ = 0;             ///< When the input last made progress, or lingering began.
+  int64_t output_ms_ = 0;            ///< When the output last made progress.
+  size_t unacknowledged_bytes_ = 0;  ///< As of the last check_timeouts() with pending output.
+  int64_t acknowledged_ms_ = 0;      ///< When that number last changed.
 };
 
 }  // namespace paxoscope::native

@@ -419,6 +419,14 @@ size_t reply_bound(const ClientCommand& command, Words words) {
   return command.write == set && std::any_of(words.begin() + 3, words.end(), is_get) ? kMostValueBytes : 0;
 }
 
+size_t reply_overhead_bound(const ClientCommand& command, Words words) {
+  constexpr size_t kLineBytes = 256;  // an error, or the description of one command
+  constexpr size_t kStatusBytes = 8u << 10;
+  if (command.read != nullptr || command.write != nullptr) return kLineBytes + words.size() * kFramingBytes;
+  if (command.name == "PING" || command.name == "ECHO") return kFramingBytes + words.back().size();
+  return command.name == "COMMAND" ? kLineBytes * std::max(words.size(), std::size(kCommands)) : kStatusBytes;
+}
+
 void run_transaction(StoreState& state, std::string_view commands, Replies& out) { run_each_command(state, commands, out); }
 
 void run_read_only_transaction(const StoreState& state, std::string_view commands, Replies& out) { run_each_command(state, commands, out); }

@@ -69,6 +69,8 @@ Result<void> check_supported(resp::Words words);
 bool is_cluster_command(const ClientCommand& command, resp::Words words);
 /// Returns an upper bound on the bytes of stored keys and values that the reply can contain.
 size_t reply_bound(const ClientCommand& command, resp::Words words);
+/// Returns an upper bound on the rest of the reply: its framing, an error, or what the server says about itself.
+size_t reply_overhead_bound(const ClientCommand& command, resp::Words words);
 
 /// Runs `commands`, consecutive RESP arrays that read or write keys, and writes an array of their replies. As in Redis, a
 /// command that fails does not stop the others. If any command is malformed, none runs and the reply is an error.

@@ -6,8 +6,12 @@
 
 namespace paxoscope::native {
 
-uint64_t OrderedReplies::reserve(size_t bound) {
-  places_.emplace_back().bound = bound;
+uint64_t OrderedReplies::reserve(size_t bound, const CommandCharge& charge) {
+  Place& place = places_.emplace_back();
+  place.bound = bound;
+  place.charge = charge;
+  charged_.command_bytes += charge.command_bytes;
+  charged_.reply_bytes += charge.reply_bytes;
   ++unanswered_;
   reserved_bytes_ += bound;
   return first_number_ + places_.size() - 1;
@@ -19,6 +23,8 @@ void OrderedReplies::fill(uint64_t number, std::string&& reply) {
   PAXO_ASSERT(!place.filled);
   --unanswered_;
   reserved_bytes_ -= place.bound;
+  charged_.command_bytes -= place.charge.command_bytes;
+  charged_.reply_bytes -= place.charge.reply_bytes;
   unsent_bytes_ += reply.size();
   place.reply = std::move(reply);
   place.filled = true;
@@ -59,9 +65,16 @@ void OrderedReplies::consume(size_t bytes) {
   check_invariants();
 }
 
+void OrderedReplies::discard() {
+  for (Place& place : places_) std::string().swap(place.reply);
+  backlog_.clear();
+  unsent_bytes_ = sending_.size() - sent_bytes_;
+  check_invariants();
+}
+
 void OrderedReplies::check_invariants() const {
   PAXO_ASSERT(unanswered_ <= places());
-  PAXO_ASSERT(unanswered_ != 0 || reserved_bytes_ == 0);
+  PAXO_ASSERT(unanswered_ != 0 || reserved_bytes_ + charged_.command_bytes + charged_.reply_bytes == 0);
   PAXO_ASSERT(sending_.empty() ? backlog_.empty() && sent_bytes_ == 0 : sent_bytes_ < sending_.size());
   PAXO_ASSERT(unsent_bytes_ >= sending_.size() - sent_bytes_);
   PAXO_ASSERT(!empty() || unsent_bytes_ == 0);

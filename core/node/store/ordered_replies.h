@@ -10,10 +10,16 @@
 
 namespace paxoscope::native {
 
+/// The memory that a command is charged until it is answered.
+struct CommandCharge {
+  size_t command_bytes = 0;
+  size_t reply_bytes = 0;
+};
+
 class OrderedReplies {
  public:
   /// Reserves the next place for a reply of at most about `bound` bytes, and returns its number.
-  uint64_t reserve(size_t bound);
+  uint64_t reserve(size_t bound, const CommandCharge& charge = {});
   /// Supplies the reply for a reserved place. Each place is filled exactly once.
   void fill(uint64_t number, std::string&& reply);
   /// Moves the replies that are next in order to the output, joining small ones.
@@ -23,6 +29,8 @@ class OrderedReplies {
   std::string_view output() const { return std::string_view(sending_).substr(sent_bytes_, kChunkBytes); }
   /// Removes the first `bytes` bytes of output().
   void consume(size_t bytes);
+  /// Frees the replies that will not be sent. The one that output() points into stays.
+  void discard();
 
   /// Returns the number of places that collect() has not moved to the output.
   size_t places() const { return places_.size() - collected_; }
@@ -32,6 +40,12 @@ class OrderedReplies {
   size_t unsent_bytes() const { return unsent_bytes_; }
   /// Returns unsent_bytes() plus the bounds of the replies that are still to come.
   size_t committed_bytes() const { return unsent_bytes_ + reserved_bytes_; }
+  /// Returns the memory of the replies, including the part of a large one that has been sent.
+  size_t held_bytes() const { return unsent_bytes_ + sent_bytes_; }
+  /// Returns the sum of the charges of the places that have not been filled.
+  const CommandCharge& charged() const { return charged_; }
+  /// Returns whether there is output, or will be after collect().
+  bool has_output() const { return !sending_.empty() || (places() != 0 && places_[collected_].filled); }
   bool empty() const { return places() == 0 && sending_.empty(); }
 
  private:
@@ -42,6 +56,7 @@ class OrderedReplies {
   struct Place {
     std::string reply = {};
     size_t bound = 0;
+    CommandCharge charge = {};
     bool filled = false;
   };
 
@@ -56,6 +71,7 @@ class OrderedReplies {
   std::deque<std::string> backlog_;  ///< The output after `sending_`.
   size_t unsent_bytes_ = 0;
   size_t reserved_bytes_ = 0;
+  CommandCharge charged_;
 };
 
 }  // namespace paxoscope::native

@@ -14,6 +14,7 @@ class RegisterRequests final : public Commands {
 
   explicit RegisterRequests(NodeCore& node) : node_(node) {}
   void take(Client& client, const ClientCommand& command, resp::Words words, Answer answer) override;
+  size_t reply_reservation(const ClientCommand& command, resp::Words) const override { return command.name == "GET" ? kMostBytes : 0; }
   /// The answer counts where the ending is `done`.
   void ask(const RegisterRequest& request, std::function<void(const Ending&, const RegisterAnswer&)> done);
   /// Returns how many requests have ended since the start.

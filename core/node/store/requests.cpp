@@ -5,6 +5,8 @@
 
 #include "base/text.h"
 #include "node/store/command_entry.h"
+#include "node/store/repeated_reply.h"
+#include "node/store/reply_scheduler.h"
 
 namespace paxoscope::native {
 
@@ -15,12 +17,14 @@ constexpr const char* kUpgradeFirst = "TRYAGAIN transactions and SETNX are unava
 constexpr const char* kUpgradeBeforeWatch = "TRYAGAIN WATCH is unavailable until every member runs version 0.2.0 or later";
 constexpr size_t kMaxKeptWordBytes = 256;  ///< A finished request frees a larger buffer.
 
-std::string read_now(const StoreState& state, const ClientCommand& command, resp::Words words, int version) {
-  std::string reply;
-  resp::Replies out(reply, version);
-  command.read(state, words, out);
-  return reply;
+constexpr const char* kClientGone = "ERR the connection was closed";
+
+void schedule_reply(ReplyScheduler* scheduler, ReplyScheduler::Builder&& builder) {
+  scheduler != nullptr ? scheduler->schedule(std::move(builder)) : static_cast<void>(builder(SIZE_MAX));
 }
+
+/// A local command can change the connection, so a transaction that has one must not run twice.
+bool is_repeatable(const Transaction& transaction) { return !transaction.writes && transaction.local_commands.empty(); }
 
 }  // namespace
 
@@ -54,23 +58,45 @@ Here Requests::here() const {
 void Requests::execute(Client& client, const Transaction& transaction, const Answer& answer) {
   if (transaction.may_grow && machine_.bytes() > kMostStateBytes) return answer(error_of({Ending::Kind::full, kStoreFull}));
   if (transaction.writes && node_.member_versions().older_member) return answer(resp::error_reply(kUpgradeFirst));
-  // A transaction without writes needs no log entry: it runs on the local state once that is up to date.
-  auto complete = [this, &client, answer, local = transaction.local_commands, count = transaction.count, writes = transaction.writes,
-                   reads = transaction.writes ? std::string() : transaction.store_commands,
-                   watched = transaction.writes ? std::vector<WatchedKey>() : transaction.watched](Ending ending) {
-    if (ending.kind != Ending::Kind::done) return answer(error_of(ending));
-    if (!writes) {
-      ending.text.clear();
-      resp::Replies out(ending.text);
-      machine_.state().watches.unchanged(watched) ? run_read_only_transaction(machine_.state(), reads, out) : out.null_list();
+  if (!transaction.writes) return execute_read_only(client, transaction, answer);
+  propose(encode_watched_transaction_entry(transaction.store_commands, transaction.watched),
+          [this, &client, answer, local = transaction.local_commands, count = transaction.count](const Ending& ending) {
+            answer(ending.kind == Ending::Kind::done ? exec_reply(client, local, count, ending.text) : error_of(ending));
+          });
+}
+
+/// A transaction without writes needs no log entry: it runs on the local state once that is up to date.
+void Requests::execute_read_only(Client& client, const Transaction& transaction, const Answer& answer) {
+  ReplyScheduler::Builder builder = [this, &client, answer, transaction](std::optional<size_t> room) -> size_t {
+    if (!room) {
+      answer(resp::error_reply(kClientGone));
+      return 0;
     }
-    answer(exec_reply(client, local, count, ending.text));
+    std::string stored;
+    resp::Replies out(stored);
+    out.measure_beyond(*room);
+    const StoreState& state = machine_.state();
+    state.watches.unchanged(transaction.watched) ? run_read_only_transaction(state, transaction.store_commands, out) : out.null_list();
+    if (out.size() > *room) return out.size();
+    answer(exec_reply(client, transaction.local_commands, transaction.count, stored));
+    return 0;
   };
-  if (transaction.writes) return propose(encode_watched_transaction_entry(transaction.store_commands, transaction.watched), std::move(complete));
+  auto complete = [answer, scheduler = is_repeatable(transaction) ? client.scheduler : nullptr,
+                   builder = std::move(builder)](const Ending& ending) mutable {
+    ending.kind == Ending::Kind::done ? schedule_reply(scheduler, std::move(builder)) : answer(error_of(ending));
+  };
   if (transaction.watched.empty() && (client.reads_here || transaction.store_commands.empty())) return complete({});
   const size_t index = add_pending();
   pending_[index].transaction = std::move(complete);
   start_read(index);
+}
+
+size_t Requests::reply_reservation(const ClientCommand& command, resp::Words words) const {
+  return command.read != nullptr || (expects_references_ && is_once_without_value(words)) ? 0 : reply_bound(command, words);
+}
+
+size_t Requests::transaction_reservation(const Transaction& transaction) const {
+  return is_repeatable(transaction) ? 0 : Commands::transaction_reservation(transaction);
 }
 
 void Requests::watch(Client& client, resp::Words words, Answer answer) {
@@ -122,22 +148,23 @@ void Requests::write(const Client& client, const ClientCommand& command, resp::W
   const size_t index = add_pending();
   pending_[index].answer = std::move(answer);
   pending_[index].version = client.version;
+  pending_[index].scheduler = client.scheduler;
   // Two words fit into a std::function without an allocation.
   node_.propose(entry_, [this, index](Ending&& ending) { finish(index, std::move(ending)); });
 }
 
 void Requests::read(const Client& client, const ClientCommand& command, resp::Words words, Answer answer) {
-  if (client.reads_here) return answer(read_now(machine_.state(), command, words, client.version));
   const size_t index = add_pending();
   Pending& pending = pending_[index];
   pending.answer = std::move(answer);
   pending.version = client.version;
   pending.read = &command;
+  pending.scheduler = client.scheduler;
   for (const std::string_view word : words) {
     pending.words += word;
     pending.word_sizes.push_back(word.size());
   }
-  start_read(index);
+  client.reads_here ? finish(index, {}) : start_read(index);
 }
 
 void Requests::propose(std::string command, NodeCore::Done done) {
@@ -183,22 +210,45 @@ void Requests::finish(size_t index, Ending&& ending) {
     return std::exchange(pending.transaction, nullptr)(std::move(ending));
   }
   PAXO_ASSERT(pending.answer != nullptr);
-  std::string reply;
-  if (ending.kind != Ending::Kind::done) {
-    reply = error_of(ending);
-  } else if (pending.read != nullptr) {
-    words_.clear();
-    std::string_view rest = pending.words;
-    for (const size_t size : pending.word_sizes) {
-      words_.push_back(rest.substr(0, size));
-      rest.remove_prefix(size);
-    }
-    reply = read_now(machine_.state(), *pending.read, words_, pending.version);
-  } else if (pending.version == 2) {
-    reply = std::move(ending.text);
-  } else {
-    resp::Replies(reply, pending.version).copy(ending.text);
+  if (ending.kind != Ending::Kind::done) return answer_pending(index, error_of(ending));
+  if (pending.read != nullptr)
+    return schedule_reply(pending.scheduler, [this, index](std::optional<size_t> room) { return build_read_reply(index, room); });
+  if (is_reply_reference(ending.text)) {
+    // It never waits for memory, because the replies to later writes could be holding all of it.
+    return schedule_reply(pending.scheduler, [this, index, reference = std::move(ending.text)](std::optional<size_t> room) {
+      answer_pending(index, resolve_reply_reference(machine_.state(), reference, room.value_or(0)));
+      return size_t{0};
+    });
   }
+  if (pending.version == 2) return answer_pending(index, std::move(ending.text));
+  std::string reply;
+  resp::Replies(reply, pending.version).copy(ending.text);
+  answer_pending(index, std::move(reply));
+}
+
+size_t Requests::build_read_reply(size_t index, std::optional<size_t> room) {
+  if (!room) {
+    answer_pending(index, resp::error_reply(kClientGone));
+    return 0;
+  }
+  const Pending& pending = pending_[index];
+  words_.clear();
+  std::string_view rest = pending.words;
+  for (const size_t size : pending.word_sizes) {
+    words_.push_back(rest.substr(0, size));
+    rest.remove_prefix(size);
+  }
+  std::string reply;
+  resp::Replies out(reply, pending.version);
+  out.measure_beyond(*room);
+  pending.read->read(machine_.state(), words_, out);
+  if (out.size() > *room) return out.size();
+  answer_pending(index, std::move(reply));
+  return 0;
+}
+
+void Requests::answer_pending(size_t index, std::string&& reply) {
+  Pending& pending = pending_[index];
   const Answer answer = std::exchange(pending.answer, nullptr);
   pending.read = nullptr;
   pending.words.clear();

@@ -1,10 +1,12 @@
 // The commands of `paxoscope serve`, carried out: by the log, from the state, or from what this server knows itself.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <deque>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -28,6 +30,8 @@ struct ClientCounts {
   int64_t process_id = 0;
 };
 
+class ReplyScheduler;  // node/store/reply_scheduler.h
+
 /// What a connection has said about itself.
 struct Client {
   uint64_t id = 0;
@@ -37,6 +41,7 @@ struct Client {
   std::string name = {};    ///< Set by CLIENT SETNAME; empty if there is none.
   std::shared_ptr<const ClientCounts> counts = {};  ///< Null unless the client is connected to the Redis port.
   LogIndex watch_position = 0;  ///< Where the latest successful WATCH took effect. Set before its reply.
+  ReplyScheduler* scheduler = nullptr;  ///< If null, replies are built at once. It outlives the client's commands.
 };
 
 /// Carries out commands.
@@ -54,6 +59,14 @@ class Commands {
   /// Runs a transaction atomically. `answer` is called once, as for take(); `client` must stay alive until then.
   virtual void execute(Client& /*client*/, const Transaction& /*transaction*/, const Answer& answer) {
     answer(resp::error_reply("EXECABORT Transaction discarded because transactions are not supported."));
+  }
+
+  /// Returns how much memory a connection must set aside before the command starts, for the stored keys and values in its reply.
+  /// It is 0 for a reply that is built through Client::scheduler.
+  virtual size_t reply_reservation(const ClientCommand& command, resp::Words words) const { return reply_bound(command, words); }
+  /// The same for the whole reply to a transaction.
+  virtual size_t transaction_reservation(const Transaction& transaction) const {
+    return std::min(transaction.reply_bound + transaction.reply_overhead_bound, resp::kMaxReplyBytes);
   }
 };
 
@@ -74,6 +87,10 @@ class Requests final : public Commands {
   void take(Client& client, const ClientCommand& command, resp::Words words, Answer answer) override;
   bool supports_transactions() const override { return true; }
   void execute(Client& client, const Transaction& transaction, const Answer& answer) override;
+  size_t reply_reservation(const ClientCommand& command, resp::Words words) const override;
+  size_t transaction_reservation(const Transaction& transaction) const override;
+  /// Reports that the node's state machine is StoreService's, which replaces a long reply that ONCE did not ask for with a reference.
+  void expect_reply_references() { expects_references_ = true; }
 
  private:
   /// A read or write that the node has not finished. These records are reused, so that a command allocates nothing.
@@ -84,6 +101,7 @@ class Requests final : public Commands {
     std::string words = {};               ///< The words of a read, one after another.
     std::vector<size_t> word_sizes = {};
     NodeCore::Done transaction = {};  ///< Completes a read-only transaction, which uses no other member.
+    ReplyScheduler* scheduler = nullptr;  ///< The client's.
   };
 
   static constexpr size_t kAnswered = SIZE_MAX;
@@ -94,6 +112,10 @@ class Requests final : public Commands {
   void finish_read(uint64_t number, Ending&& ending);
   /// Replies to the request at this index of `pending_`, and frees the record.
   void finish(size_t index, Ending&& ending);
+  /// The ReplyScheduler::Builder of the confirmed read at this index of `pending_`.
+  size_t build_read_reply(size_t index, std::optional<size_t> room);
+  void answer_pending(size_t index, std::string&& reply);
+  void execute_read_only(Client& client, const Transaction& transaction, const Answer& answer);
   void propose(std::string command, NodeCore::Done done);
   Here here() const;
   /// Builds the reply to EXEC from the RESP2 array of the store's replies and the transaction's local commands.
@@ -107,6 +129,7 @@ class Requests final : public Commands {
   NodeCore& node_;
   const KeyValues& machine_;
   WallClock clock_;
+  bool expects_references_ = false;
   std::vector<Pending> pending_;
   std::vector<size_t> unused_;  ///< The indexes of the free records in `pending_`.
   std::deque<size_t> open_reads_;  ///< Indexes in `pending_`, or kAnswered, in the order in which the reads started.

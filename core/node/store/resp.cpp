@@ -162,6 +162,13 @@ void Replies::status(std::string_view text) { line('+', text); }
 void Replies::error(std::string_view text) { line('-', text); }
 void Replies::number(int64_t value) { head(':', value); }
 void Replies::text(std::string_view bytes) {
+  const size_t framed = header_bytes(bytes.size()) + bytes.size() + kLineEnd.size();
+  if (size() + framed > room_) {
+    measured_ += framed;
+    return;
+  }
+  // Otherwise the line end would double the memory of a reply that is one large value.
+  if (out_.empty()) out_.reserve(framed);
   head('$', static_cast<int64_t>(bytes.size()));
   out_.append(bytes).append(kLineEnd);
 }

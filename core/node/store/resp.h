@@ -68,7 +68,11 @@ class Replies {
   /// A whole reply that was written for version 2.
   void copy(std::string_view reply);
   /// Returns whether `bytes` more bytes keep the output within kMaxReplyBytes.
-  bool fits(size_t bytes) const { return out_.size() + bytes <= kMaxReplyBytes; }
+  bool fits(size_t bytes) const { return size() + bytes <= kMaxReplyBytes; }
+  /// Once the output would exceed `bytes`, strings are only measured. The output is then of no use, but size() is still right.
+  void measure_beyond(size_t bytes) { room_ = bytes; }
+  /// Returns the size of the output, including what was only measured.
+  size_t size() const { return out_.size() + measured_; }
 
  private:
   void head(char mark, int64_t value);
@@ -76,6 +80,8 @@ class Replies {
 
   std::string& out_;
   int version_;
+  size_t room_ = SIZE_MAX;
+  size_t measured_ = 0;
 };
 
 }  // namespace paxoscope::resp

@@ -1,6 +1,7 @@
 #include "node/store/store_service.h"
 
 #include "base/assert.h"
+#include "node/store/repeated_reply.h"
 #include "replica/codec.h"
 
 namespace paxoscope::native {
@@ -11,7 +12,8 @@ void StoreService::configure(NodeOptions& options) const {
 
 Commands& StoreService::attach(NodeCore& node) {
   PAXO_ASSERT(!requests_);
-  return requests_.emplace(node, values_, clock_);
+  requests_.emplace(node, values_, clock_).expect_reply_references();
+  return *requests_;
 }
 
 std::string StoreService::apply(LogIndex position, const std::string_view& entry) {
@@ -25,7 +27,9 @@ Result<std::string> StoreService::try_apply(LogIndex position, const std::string
   Reader in(entry);
   in(command, time_ms);
   if (!in.done()) return fail("it cannot be decoded as this program's entry type");
-  return values_.try_apply_command(position, command, time_ms);
+  Result<std::string> reply = values_.try_apply_command(position, command, time_ms);
+  if (reply) refer_to_repeated_reply(command, *reply);
+  return reply;
 }
 
 void restore_once(NodeCore& node, Result<std::unique_ptr<Parts>> saved,

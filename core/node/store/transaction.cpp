@@ -94,6 +94,7 @@ std::string TransactionQueue::enqueue(const ClientCommand& command, resp::Words 
       queued_.local_commands.push_back({queued_.count, std::move(bytes)});
     ++queued_.count;
     queued_.reply_bound = std::min(queued_.reply_bound + reply_bound(command, words), resp::kMaxReplyBytes);
+    queued_.reply_overhead_bound += reply_overhead_bound(command, words);
     queued_.writes = queued_.writes || command.write != nullptr;
     queued_.may_grow = queued_.may_grow || (command.write != nullptr && command.name != "DEL");
   }

@@ -33,6 +33,7 @@ struct Transaction {
   bool writes = false;
   bool may_grow = false;                 ///< Some write is not a DEL.
   std::vector<WatchedKey> watched = {};  ///< The transaction runs only if these keys are unchanged.
+  size_t reply_overhead_bound = 0;       ///< The sum of the commands' reply_overhead_bound().
 };
 
 /// The transaction state of one connection. It answers the commands that control a transaction and queues

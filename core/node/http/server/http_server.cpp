@@ -7,6 +7,7 @@
 #include <vector>
 
 // Boost 1.74 needs <utility> first.
+#include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/write.hpp>
 #include <boost/beast/core/flat_buffer.hpp>
@@ -14,9 +15,11 @@
 #include <boost/beast/http/parser.hpp>
 #include <boost/beast/http/string_body.hpp>
 
+#include "base/assert.h"
 #include "node/io/socket/admission.h"
 #include "node/io/socket/adopt.h"
 #include "node/io/socket/listen.h"
+#include "node/platform/clock.h"
 
 namespace paxoscope::native {
 
@@ -82,7 +85,11 @@ class HttpServer::Connection final : public HttpExchange, public std::enable_sha
       : stream_(std::move(socket)),
         server_(server),
         options_(server->options),
-        timer_(stream_.get_executor()) {}
+        timer_(stream_.get_executor()),
+        stall_timer_(stream_.get_executor()),
+        memory_(options_.memory, [this] {
+          boost::asio::post(stream_.get_executor(), [self = shared_from_this()] { self->try_to_build(); });
+        }) {}
 
   void start(std::string_view received) {
     buffer_.commit(boost::asio::buffer_copy(buffer_.prepare(received.size()),
@@ -92,9 +99,21 @@ class HttpServer::Connection final : public HttpExchange, public std::enable_sha
   void close() {
     stream_.close();
     timer_.cancel();
+    stall_timer_.cancel();
+    memory_.stop_waiting();
+    if (const Builder builder = std::exchange(builder_, nullptr)) builder(std::nullopt);
   }
 
   const HttpRequest& request() const override { return request_; }
+
+  void schedule(Builder builder) override {
+    PAXO_ASSERT(builder_ == nullptr);
+    if (!stream_.socket().is_open()) return static_cast<void>(builder(std::nullopt));
+    builder_ = std::move(builder);
+    response_bytes_ = 0;
+    scheduled_ms_ = now_ms();
+    try_to_build();
+  }
 
   void respond(HttpResponse response) override {
     constexpr unsigned kLengthRequired = 411;
@@ -105,10 +124,16 @@ class HttpServer::Connection final : public HttpExchange, public std::enable_sha
       response.headers.emplace_back("Connection", keeps_alive ? "keep-alive" : "close");
     finish_http_response(response, request_.method == "HEAD");
     output_ = format_http_head(response) + response.body;
+    request_.body = {};
+    std::string().swap(parser_->get().body());
+    memory_.hold_replies(output_.size());
+    if (output_.size() > ClientMemoryLimits().allowance) check_stall_later(0, now_ms());
     stream_.expires_after(options_.timeout);
     boost::asio::async_write(
         stream_, boost::asio::buffer(output_), [self = shared_from_this(), keeps_alive](Error error, size_t) {
           std::string().swap(self->output_);
+          self->memory_.hold_replies(0);
+          self->stall_timer_.cancel();
           if (error) return self->end();
           if (keeps_alive) return self->read_request();
           self->stream_.socket().shutdown(boost::asio::socket_base::shutdown_send, error);
@@ -131,6 +156,45 @@ class HttpServer::Connection final : public HttpExchange, public std::enable_sha
   void end() {
     close();
     if (const auto server = server_.lock()) std::erase(server->connections, shared_from_this());
+  }
+
+  [[nodiscard]] size_t unacknowledged_bytes() {
+    return platform::unacknowledged_bytes(stream_.socket().native_handle());
+  }
+
+  void try_to_build() {
+    if (builder_ == nullptr) return;
+    const bool ahead =
+        memory_.are_replies_crowded() && unacknowledged_bytes() > MemoryAccount::kMaxUnreadBytes;
+    memory_.begin_turn();
+    while (builder_ != nullptr && memory_.request_reply(response_bytes_, ahead)) {
+      response_bytes_ = builder_(memory_.reply_room(ahead));
+      if (response_bytes_ == 0) builder_ = nullptr;
+    }
+    constexpr size_t kTypicalRequestBytes = 64;
+    memory_.end_turn(1 + buffer_.size() / kTypicalRequestBytes);
+    if (builder_ == nullptr || !ahead) return;
+    // The client is still reading an earlier response, for which it has a limited time.
+    const int64_t waited_ms = now_ms() - scheduled_ms_;
+    stall_timer_.expires_after(std::chrono::milliseconds(MemoryAccount::socket_poll_ms(waited_ms)));
+    stall_timer_.async_wait([self = shared_from_this(), waited_ms](Error error) {
+      if (!error) waited_ms > self->options_.timeout.count() ? self->end() : self->try_to_build();
+    });
+  }
+
+  /// Disconnects a client that does not read its response while others need the memory. The socket has had
+  /// `unacknowledged` bytes since `since_ms`.
+  void check_stall_later(size_t unacknowledged, int64_t since_ms) {
+    stall_timer_.expires_after(std::chrono::milliseconds(500));
+    stall_timer_.async_wait([self = shared_from_this(), unacknowledged, since_ms](Error error) {
+      if (error || self->output_.empty() || !self->stream_.socket().is_open()) return;
+      const size_t current = self->unacknowledged_bytes();
+      if (current != unacknowledged) return self->check_stall_later(current, now_ms());
+      if (!self->memory_.must_evict(now_ms() - since_ms, false))
+        return self->check_stall_later(current, since_ms);
+      self->memory_.count_eviction();
+      self->end();
+    });
   }
 
   void read_request() {
@@ -226,6 +290,11 @@ class HttpServer::Connection final : public HttpExchange, public std::enable_sha
   std::weak_ptr<State> server_;
   HttpOptions options_;
   boost::asio::steady_timer timer_;  ///< Expires when the current request must have arrived.
+  boost::asio::steady_timer stall_timer_;
+  MemoryAccount memory_;
+  Builder builder_;            ///< Set while the response waits for memory.
+  size_t response_bytes_ = 0;  ///< The size that `builder_` last asked for.
+  int64_t scheduled_ms_ = 0;
   boost::beast::flat_buffer buffer_;
   std::optional<HttpParser> parser_;
   HttpRequest request_;  ///< Points into `parser_`.

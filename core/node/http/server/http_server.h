@@ -13,6 +13,8 @@
 #include "base/result.h"
 #include "node/address.h"
 #include "node/http/server/http_message.h"
+#include "node/store/client_memory.h"
+#include "node/store/reply_scheduler.h"
 
 namespace boost::asio {
 class io_context;
@@ -20,10 +22,10 @@ class io_context;
 
 namespace paxoscope::native {
 
-/// One complete request. Exactly one of respond() and release() must be called, at any later time.
-class HttpExchange {
+/// One complete request. Exactly one of respond() and release() must be called, at any later time. A
+/// route whose response can be large builds it through schedule(), at most once.
+class HttpExchange : public ReplyScheduler {
  public:
-  virtual ~HttpExchange() = default;
   virtual const HttpRequest& request() const = 0;
   /// The server adds the Connection and Content-Length headers.
   virtual void respond(HttpResponse response) = 0;
@@ -50,6 +52,8 @@ struct HttpOptions {
   std::chrono::milliseconds timeout{10'000};
   bool closes_idle_silently = false;        ///< An idle connection is closed without status 408.
   unsigned incomplete_header_status = 408;  ///< The response when a header does not arrive in time.
+  /// Responses count toward this memory until they have been sent.
+  std::shared_ptr<ClientMemory> memory = std::make_shared<ClientMemory>();
 };
 
 class HttpServer {
