@@ -17,6 +17,7 @@
 #include "node/store/store_service.h"
 #include "protocols.h"
 #include "ui/cli/installation.h"
+#include "ui/cli/serve/serve_log.h"
 
 #include <boost/asio/signal_set.hpp>
 #include <boost/asio/steady_timer.hpp>
@@ -31,26 +32,18 @@ namespace paxoscope::command {
 
 namespace {
 
-/// Log lines can quote other servers, whose control characters must not reach the terminal.
-std::string as_log_line(std::string text) {
-  std::ranges::replace_if(text, [](unsigned char c) { return c < ' ' || c == 0x7f; }, '?');
-  return text;
-}
-
-void warn_operator(const std::string& text) { std::fprintf(stderr, "paxoscope: warning: %s\n", as_log_line(text).c_str()); }
-
 /// Warns of each option that the protocol does not obey.
-void warn_of_unused_options(const ServeArguments& arguments, const ProtocolInfo& protocol) {
+void warn_of_unused_options(ServeLog& log, const ServeArguments& arguments, const ProtocolInfo& protocol) {
   const ProtocolTraits& traits = protocol.traits;
   const bool log_only = traits.has_log && !traits.reads_beside_log;
   const std::string used = log_only ? "log" : "quorum";
   const bool supported = arguments.reads == used || (arguments.reads == "log" && traits.has_log) ||
                          (arguments.reads == "lease" && traits.leader_keeps_quorum);
   if (!arguments.reads.empty() && !supported)
-    warn_operator(concat("--reads ", arguments.reads, " is ignored: ", protocol.id, " does not support it, so ",
+    log.warn(concat("--reads ", arguments.reads, " is ignored: ", protocol.id, " does not support it, so ",
                          log_only ? "reads go through the log" : "each read queries a quorum"));
   if (!traits.has_log && arguments.election_ms != ServeArguments().election_ms)
-    warn_operator(concat("--election-ms does not set an election timeout: ", protocol.id, " has no leader and uses it only as its resend interval"));
+    log.warn(concat("--election-ms does not set an election timeout: ", protocol.id, " has no leader and uses it only as its resend interval"));
 }
 
 /// Without certificates whoever reaches a server can pass for another one, or for a client.
@@ -60,7 +53,7 @@ Result<void> must_be_local(const ServerAddress& address, const std::string& tls)
 }
 
 /// With `trusted_network`, peers may have any address although there is no TLS.
-Result<NodeOptions> node_options(const ServeArguments& arguments, bool trusted_network) {
+Result<NodeOptions> node_options(ServeLog& log, const ServeArguments& arguments, bool trusted_network) {
   NodeOptions options;
   options.data = arguments.data;
   options.tls = arguments.tls;
@@ -70,8 +63,8 @@ Result<NodeOptions> node_options(const ServeArguments& arguments, bool trusted_n
   options.election_ms = arguments.election_ms;
   options.patience_ms = arguments.timeout_ms;
   options.reads = arguments.reads == "log" ? ReadPath::log : arguments.reads == "lease" ? ReadPath::lease : ReadPath::read_index;
-  options.tell = [](const std::string& line) { say(as_log_line(line)); };
-  options.warn = warn_operator;
+  options.tell = [&log](const std::string& line) { log.tell(line); };
+  options.warn = [&log](const std::string& text) { log.warn(text); };
   options.require_tls = true;
   options.learner = arguments.learner;
   options.explain = arguments.explain;
@@ -95,7 +88,7 @@ Result<NodeOptions> node_options(const ServeArguments& arguments, bool trusted_n
     if (!local && !trusted_network) return tl::unexpected<Error>(local.error());
     if (!local) options.require_tls = false;
   }
-  if (!options.require_tls) warn_operator("there is no TLS, so anyone who can reach a peer port can read and write the register");
+  if (!options.require_tls) log.warn("there is no TLS, so anyone who can reach a peer port can read and write the register");
   return options;
 }
 
@@ -126,7 +119,7 @@ Result<ServerAddress> address_of(const std::string& option, const std::string& g
 
 /// Opens the port that `option` gives or that lies `above` the peer port. Returns its address, whose port is 0 if it stays closed.
 /// A plain-text serve-register is usable through its peer port alone, so there a default port that is not available is no error.
-Result<ServerAddress> open_port(const ServeArguments& arguments, const NodeStatus& status, const std::string& option, const std::string& given,
+Result<ServerAddress> open_port(ServeLog& log, const ServeArguments& arguments, const NodeStatus& status, const std::string& option, const std::string& given,
                                 int above, const std::function<Result<void>(const ServerAddress&)>& listen) {
   const bool optional = arguments.register_options && arguments.tls.empty() && given.empty();
   ServerAddress own = status.own;
@@ -139,28 +132,28 @@ Result<ServerAddress> open_port(const ServeArguments& arguments, const NodeStatu
     return address;
   });
   if (opened || !optional) return opened;
-  warn_operator(concat(option, " is off: ", opened.error().text));
+  log.warn(concat(option, " is off: ", opened.error().text));
   return ServerAddress{};
 }
 
 /// Lets clients come in. The value says where.
-Result<std::string> open_doors(const ServeArguments& arguments, const NodeStatus& status, native::Clients& clients, native::Page& page,
+Result<std::string> open_doors(ServeLog& log, const ServeArguments& arguments, const NodeStatus& status, native::Clients& clients, native::Page& page,
                                native::Page& monitoring, native::Reporter& reporter) {
   std::string where;
-  const auto for_clients = open_port(arguments, status, "--clients", arguments.clients, 1'000, [&](const ServerAddress& address) {
+  const auto for_clients = open_port(log, arguments, status, "--clients", arguments.clients, 1'000, [&](const ServerAddress& address) {
     const Result<void> local = must_be_local(address, arguments.tls);
     return local ? clients.listen(address) : local;
   });
   if (!for_clients) return tl::unexpected<Error>(for_clients.error());
   if (for_clients->port != 0) where += "; redis-cli -p " + std::to_string(for_clients->port);
-  const auto for_page = open_port(arguments, status, "--page", arguments.page, 2'000, [&](const ServerAddress& address) -> Result<void> {
+  const auto for_page = open_port(log, arguments, status, "--page", arguments.page, 2'000, [&](const ServerAddress& address) -> Result<void> {
     if (!native::is_loopback(address.host)) return fail("--page must be a loopback address, because the HTTP port has no TLS");
     return page.listen(address);
   });
   if (!for_page) return tl::unexpected<Error>(for_page.error());
   if (for_page->port != 0) where += "; curl http://" + native::text_of(*for_page) + "/keys/NAME; live view at http://" + native::text_of(*for_page) + "/";
   if (for_page->host == "127.0.0.1") reporter.program.page_port = for_page->port;
-  const auto for_metrics = open_port(arguments, status, "--metrics", arguments.metrics.empty() ? "off" : arguments.metrics, 0,
+  const auto for_metrics = open_port(log, arguments, status, "--metrics", arguments.metrics.empty() ? "off" : arguments.metrics, 0,
                                      [&](const ServerAddress& address) { return monitoring.listen_for_monitoring(address); });
   if (!for_metrics) return tl::unexpected<Error>(for_metrics.error());
   if (for_metrics->port != 0) where += "; curl http://" + native::text_of(*for_metrics) + "/metrics";
@@ -168,13 +161,13 @@ Result<std::string> open_doors(const ServeArguments& arguments, const NodeStatus
 }
 
 /// Scripts wait for the first line. It is that of version 0.0.1 if the options or the data come from that version.
-void say_ready(const ServeArguments& arguments, const NodeStatus& status, const std::string& where, bool has_json_file) {
+void say_ready(ServeLog& log, const ServeArguments& arguments, const NodeStatus& status, const std::string& where, bool has_json_file) {
   std::vector<std::string> lines{concat("server ", status.id, " is at ", native::text_of(status.own), where)};
   if (arguments.register_options && arguments.tls.empty()) {
     const bool first = arguments.clients.empty() && arguments.page.empty() && (has_json_file || *arguments.register_options != ServeRegisterArguments());
     lines.insert(first ? lines.begin() : lines.end(), "listening on http://" + native::text_of(status.own));
   }
-  for (const std::string& line : lines) say(line);
+  for (const std::string& line : lines) log.say(line);
 }
 
 void add_client_metrics(const native::Clients& clients, native::PrometheusText& out) {
@@ -214,56 +207,53 @@ class Leaving {
   boost::asio::steady_timer patience_;
 };
 
-int failed(const NodeFailure& failure) {
-  bad_input(failure.text);
+int failed(ServeLog& log, const NodeFailure& failure) {
+  log.bad_input(failure.text);
   return failure.disk ? kNotHeld : kBadInput;
 }
 
-}  // namespace
-
-int serve(const ServeArguments& given) {
-  std::signal(SIGPIPE, SIG_IGN);
-  if (const std::string error = simulator_only_error(given.protocol); !error.empty()) return bad_input(error);
+int run_server(const ServeArguments& given, ServeLog& log) {
+  if (const std::string error = simulator_only_error(given.protocol); !error.empty()) return log.bad_input(error);
   ServeArguments arguments = given;
   const bool tls_off = arguments.tls == "off" && !std::filesystem::is_directory("off");
   if (tls_off) arguments.tls.clear();
   const RegisterSettings settings = register_settings(arguments);
-  const auto register_protocol = native::ConfiguredRegister::open(settings, warn_operator);
-  if (!register_protocol) return bad_input(register_protocol.error().text);
+  const auto register_protocol = native::ConfiguredRegister::open(settings, [&log](const std::string& text) { log.warn(text); });
+  if (!register_protocol) return log.bad_input(register_protocol.error().text);
   const bool has_json_file = (*register_protocol)->has_json_file();
   // Version 0.0.1 had no TLS and served any address.
   const bool trusted_network = arguments.register_options && (tls_off || has_json_file || !arguments.register_options->file.empty());
-  Result<NodeOptions> options = node_options(arguments, trusted_network);
-  if (!options) return bad_input(options.error().text);
+  Result<NodeOptions> options = node_options(log, arguments, trusted_network);
+  if (!options) return log.bad_input(options.error().text);
   options->allow_tls_downgrade = tls_off;
   // A bad snapshot is reported before a data directory is created. An existing one may not need the file any more.
   Result<std::unique_ptr<Parts>> saved = nullptr;
   if (!arguments.restore.empty()) saved = native::open_saved_state(arguments.restore);
   std::error_code no_directory;
-  if (!saved && (std::filesystem::is_empty(arguments.data, no_directory) || no_directory)) return bad_input("--restore: " + saved.error().text);
+  if (!saved && (std::filesystem::is_empty(arguments.data, no_directory) || no_directory)) return log.bad_input("--restore: " + saved.error().text);
   native::StoreService store(native::unix_time_ms);
   store.configure(*options);
   const auto protocols = (*register_protocol)->replace_in(server_protocols());
   const auto node = NodeCore::open(protocols, *options, store.machine(), nullptr);
-  if (!node) return failed(node.error());
+  if (!node) return failed(log, node.error());
   NodeCore& core = **node;
   const Leaving leaving(core);
   const NodeStatus status = core.status();
   native::Tls tls;
   if (!arguments.tls.empty()) {
     const Result<native::Tls> opened = native::open_tls(arguments.tls, options->tell);
-    if (!opened) return bad_input(opened.error().text);
+    if (!opened) return log.bad_input(opened.error().text);
     tls = *opened;
   }
   native::RegisterFrontend registers(core, **register_protocol);
   const ProtocolInfo& protocol = (*std::ranges::find(protocols, status.protocol, [](const auto* one) { return one->info().id; }))->info();
-  warn_of_unused_options(arguments, protocol);
+  warn_of_unused_options(log, arguments, protocol);
   const bool has_log = protocol.traits.has_log;
   native::Reporter& reporter = *core.reporter();
   native::ReportingCommands commands(has_log ? store.attach(core) : registers.requests(), reporter, !has_log);
   // The live view runs on another thread, so it must not share the log of failed handshakes that `tls` has.
   const Result<native::Tls> live_tls = tls ? native::open_tls(arguments.tls) : Result<native::Tls>(tls);
-  if (!live_tls) return bad_input(live_tls.error().text);
+  if (!live_tls) return log.bad_input(live_tls.error().text);
   native::LiveSite live(find_site(), {.servers = {status.own}, .tls = *live_tls, .require_tls = options->require_tls});
   reporter.program = {.label_entry = native::label_of_request, .on_viewer = [&live](const std::string& origin) { live.allow_origin(origin); }};
   native::Clients clients(core.context(), commands, tls);
@@ -271,6 +261,7 @@ int serve(const ServeArguments& given) {
       core, [&](NodeCore::Done done) { has_log ? core.read(std::move(done)) : registers.check_quorum(std::move(done)); },
       [&](native::PrometheusText& out) {
         add_client_metrics(clients, out);
+        out.metric("log_lines_dropped_total", "counter", "Log lines that were not read or could not be written.").sample(log.dropped_lines());
         if (has_log) add_store_metrics(store.values(), out);
       });
   native::Page page(core.context(), commands, has_log ? nullptr : &registers.page(), settings.http_timeout);
@@ -280,23 +271,36 @@ int serve(const ServeArguments& given) {
   page.share_memory(clients.memory());
   monitoring.set_monitor(monitor);
   if (arguments.register_options) registers.serve_peer_port(monitor, settings.http_timeout);
-  const Result<std::string> where = open_doors(arguments, status, clients, page, monitoring, reporter);
-  if (!where) return bad_input(where.error().text);
-  say_ready(arguments, status, *where, has_json_file);
+  const Result<std::string> where = open_doors(log, arguments, status, clients, page, monitoring, reporter);
+  if (!where) return log.bad_input(where.error().text);
+  say_ready(log, arguments, status, *where, has_json_file);
   std::string refused;
   const auto report_restore = [&](const Result<native::RestoreOutcome>& outcome) {
     if (!outcome)
       refused = outcome.error().text;
     else if (*outcome == native::RestoreOutcome::restored)
-      say("restored the snapshot ", arguments.restore);
+      log.say("restored the snapshot ", arguments.restore);
     else
-      say("--restore is ignored: this cluster has already been restored");
+      log.say("--restore is ignored: this cluster has already been restored");
   };
   if (!arguments.restore.empty()) native::restore_once(core, std::move(saved), report_restore);
+  log.flush_briefly();
   const Result<void, NodeFailure> ended = core.run();
-  if (!ended) return failed(ended.error());
-  if (!refused.empty()) return bad_input("cannot restore " + arguments.restore + ": " + refused);
+  if (!ended) return failed(log, ended.error());
+  if (!refused.empty()) return log.bad_input("cannot restore " + arguments.restore + ": " + refused);
   return kHeld;
+}
+
+}  // namespace
+
+int serve(const ServeArguments& arguments) {
+  std::signal(SIGPIPE, SIG_IGN);
+  ServeLog log;
+  try {
+    return run_server(arguments, log);
+  } catch (const std::bad_alloc&) {
+    return log.bad_input("out of memory");
+  }
 }
 
 int certificates(const CertificatesArguments& arguments) {
@@ -304,7 +308,8 @@ int certificates(const CertificatesArguments& arguments) {
   const Result<bool> upgraded = native::upgrade_authority(arguments.folder);
   if (!upgraded) return bad_input(upgraded.error().text);
   if (*upgraded)
-    warn_operator(arguments.folder + "/ca.pem was upgraded to pass strict verification. Its key is unchanged, so existing certificates stay valid.");
+    print_safe_line(stderr, "paxoscope: warning: " + arguments.folder +
+                                "/ca.pem was upgraded to pass strict verification. Its key is unchanged, so existing certificates stay valid.");
   for (const std::string& hosts : arguments.hosts) {
     const Result<std::string> made = native::make_certificate(arguments.folder, hosts);
     if (!made) return bad_input(made.error().text);

@@ -102,6 +102,7 @@ class Loop::Shell {
   Result<void> start_reporter() {
     host->set_observer(observer.emplace(describe_for_reporter(*host)));
     if (options_.trace.empty()) return {};
+    observer->reporter().warn = options_.warn;
     const Identity& identity = host->identity();
     const bool founds_cluster = identity.incarnation == 1 && contains(identity.first, identity.id);
     return observer->reporter().open_file(options_.trace, options_.reports_clients && founds_cluster);

@@ -139,6 +139,10 @@ void Reporter::answered(const std::string& operation, const std::string& members
 void Reporter::flush() {
   if (has_file_) trace_->flush();
   feed_.flush();
+  if (const uint64_t missed = has_file_ ? trace_->end_gap() : 0; missed != 0) {
+    if (warn) warn(concat("dropped ", missed, " lines of the trace because it was not being read"));
+    report_full_state();
+  }
 }
 
 ServerSummary Reporter::summary() const {

@@ -70,8 +70,12 @@ class Reporter {
   /// Passes the events on. They must leave before the messages that they describe.
   void flush();
 
+  /// Returns how many lines of the trace file were lost because it is a pipe or a device that was not read.
+  [[nodiscard]] uint64_t dropped_trace_lines() const { return trace_->dropped_lines(); }
+
   Program program;
-  int64_t disk_write_us = 0;  ///< The duration of the last write to the WAL.
+  std::function<void(const std::string&)> warn;  ///< Is told of each gap in the trace file. Optional.
+  int64_t disk_write_us = 0;                     ///< The duration of the last write to the WAL.
 
  private:
   [[nodiscard]] ServerSummary summary() const;

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "node/platform/clock.h"
 #include "node/live/trace_file.h"
+#include "node/live/trace_pipe.h"
 #include "trace/events.h"
 #include "trace/trace_writer.h"
 #include "view/notes.h"
@@ -19,7 +20,7 @@ std::string trace_line(ServerId server, const ReportedEvent& event) {
 Trace::Trace(const Protocol<Payload>& protocol, ServerId own)
     : protocol_(protocol), own_(own), texts_(std::make_unique<traces::TextPool>()) {}
 Trace::Trace(Trace&&) noexcept = default;
-Trace::~Trace() = default;
+Trace::~Trace() { flush(); }
 
 Result<std::unique_ptr<Trace>> Trace::open(const std::string& path, const Protocol<Payload>& protocol, ServerId own, uint32_t incarnation,
                                            const std::string& more) {
@@ -51,15 +52,41 @@ Result<void> Trace::continue_file(const std::string& path, traces::TraceHeader h
 }
 
 Result<void> Trace::append_header(const std::string& path, traces::TraceHeader header, uint32_t incarnation, std::string_view more) {
-  file_.open(path, std::ios::binary | std::ios::app);
+  if (TracePipe::is_needed_for(path))
+    pipe_ = std::make_unique<TracePipe>(path);
+  else
+    file_.open(path, std::ios::binary | std::ios::app);
   if (!file_) return fail("--trace: cannot write to " + path);
   using namespace std::chrono;
   header.protocol = texts_->intern(protocol_.info().id);
   header.server = own_;
   header.incarnation = incarnation;
   header.utc_us = duration_cast<microseconds>(system_clock::now().time_since_epoch()).count();
-  file_ << traces::header_line(header, *texts_, more);
+  append(traces::header_line(header, *texts_, more));
   return {};
+}
+
+bool Trace::append(const std::string& text) {
+  if (pipe_) return pipe_->add(text);
+  file_ << text;
+  return true;
+}
+
+void Trace::flush() { pipe_ ? pipe_->flush() : static_cast<void>(file_.flush()); }
+
+uint64_t Trace::end_gap() {
+  const uint64_t missed = pipe_ ? pipe_->end_gap() : 0;
+  if (missed != 0) append(gap_line(time_us()));
+  return missed;
+}
+
+uint64_t Trace::dropped_lines() const { return pipe_ ? pipe_->dropped_lines() : 0; }
+
+/// It has the number of the last event, which it replaces.
+std::string Trace::gap_line(int64_t time_us) {
+  traces::TraceLine gap = traces::plain_event(traces::LineKind::gap, own_);
+  gap.time_us = time_us;
+  return traces::event_line(gap, *texts_, lines_);
 }
 
 int64_t Trace::time_us() const { return simulated_clock ? simulated_clock() : now_us(); }
@@ -68,15 +95,9 @@ void Trace::line(const traces::TraceLine& event, const traces::EventExtension& e
   const ReportedEvent reported{++lines_, time_us(), sender, message, traces::event_members(event, *texts_, extension)};
   texts_->clear();
   if (listener) listener(reported);
-  if (!file_.is_open() || bytes_ > kMostBytes) return;
-  std::string text = trace_line(own_, reported);
-  bytes_ += text.size();
-  if (bytes_ > kMostBytes) {
-    traces::TraceLine gap = traces::plain_event(traces::LineKind::gap, own_);
-    gap.time_us = reported.time_us;
-    text = traces::event_line(gap, *texts_, lines_);
-  }
-  file_ << text;
+  if ((!file_.is_open() && !pipe_) || bytes_ > kMostBytes) return;
+  const std::string text = trace_line(own_, reported);
+  if (bytes_ + text.size() > kMostBytes ? append(gap_line(reported.time_us)) : append(text)) bytes_ += text.size();
 }
 
 void Trace::report(const traces::TraceLine& event) { line(event, {}); }

@@ -28,6 +28,8 @@ struct TraceLine;
 
 namespace paxoscope::native {
 
+class TracePipe;  // node/live/trace_pipe.h
+
 class Trace {
  public:
   static constexpr uint64_t kMostBytes = traces::kMaxFileBytes;  ///< then it ends with a line that says so
@@ -57,7 +59,12 @@ class Trace {
   void forget_state();
   /// Reports an event of any kind.
   void event(const char* kind, const std::string& more);
-  void flush() { file_.flush(); }
+  /// Never waits for the reader of a pipe or a terminal. If that reader falls behind, lines are dropped until end_gap().
+  void flush();
+  /// If lines were dropped and the reader has caught up since, reports a gap and returns their number. The caller must then report
+  /// its whole state again. Otherwise returns 0.
+  uint64_t end_gap();
+  uint64_t dropped_lines() const;
 
   // The typed interface, which Paxoscope's own server uses. Its types are in trace/trace_line.h, and are not installed.
 
@@ -85,7 +92,12 @@ class Trace {
   void add_changes(const Facts& facts, traces::StateReport& state);
   void line(const traces::TraceLine& event, const traces::EventExtension& extension, ServerId sender = 0, uint64_t message = 0);
 
+  /// Returns false if the line is dropped.
+  bool append(const std::string& text);
+  std::string gap_line(int64_t time_us);
+
   std::ofstream file_;
+  std::unique_ptr<TracePipe> pipe_;  ///< Takes the place of `file_` for a pipe or a device.
   const Protocol<Payload>& protocol_;
   ServerId own_;
   uint64_t lines_ = 0;

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "base/text.h"
+#include "node/live/reporter.h"
 
 namespace paxoscope::native {
 
@@ -113,6 +114,10 @@ std::string Monitor::metrics() const {
   PrometheusText out;
   add_status_metrics(node_.status(), out);
   add_counter_metrics(node_.metrics(), out);
+  if (const Reporter* reporter = node_.reporter()) {
+    out.metric("trace_lines_dropped_total", "counter", "Lines of the trace that its reader did not take.")
+        .sample(reporter->dropped_trace_lines());
+  }
   if (more_) more_(out);
   return out.text();
 }
