@@ -5,6 +5,7 @@
 #include <array>
 #include <cstdint>
 #include <map>
+#include <vector>
 
 #include "base/types.h"
 
@@ -32,6 +33,19 @@ struct PeerTraffic {
   uint64_t queued = 0;   ///< How many of the last messages in `sent` the operating system has not taken yet.
 };
 
+enum class CertificateRole : uint8_t {
+  server,           ///< The first certificate in cert.pem.
+  intermediate,     ///< A certificate in cert.pem that links it to its authority.
+  authority,        ///< A certificate in ca.pem that the server's own certificate depends on.
+  other_authority,  ///< Any other certificate in ca.pem. Only the clients and peers that it signed need it.
+};
+
+struct CertificateExpiry {
+  CertificateRole role = CertificateRole::server;
+  int64_t expires_s = 0;     ///< In seconds since 1970.
+  int64_t seconds_left = 0;  ///< At most 0 once it has expired.
+};
+
 struct NodeMetrics {
   std::array<uint64_t, 6> requests = {};  ///< Finished proposals and reads, indexed by Ending::Kind.
   uint64_t leader_changes = 0;
@@ -40,6 +54,8 @@ struct NodeMetrics {
   LatencyHistogram wal_writes;  ///< From the start of a write until it is durable.
   bool disk_full = false;
   std::map<ServerId, PeerTraffic> peers;
+  /// The loaded certificate of each role that expires first. Empty without TLS.
+  std::vector<CertificateExpiry> certificates = {};
 };
 
 }  // namespace paxoscope

@@ -4,12 +4,22 @@
 #include <openssl/pem.h>
 #include <openssl/x509v3.h>
 
+#include <atomic>
+#include <fstream>
 #include <functional>
+#include <nlohmann/json.hpp>
+#include <thread>
 
 #include "node/address.h"
+#include "node/files/file_storage.h"
+#include "node/io/loop.h"
 #include "node/io/socket/channel.h"
+#include "node/monitoring/monitor.h"
+#include "node/store/store_service.h"
+#include "node/tls/certificate_watch.h"
 #include "node/tls/certificates.h"
 #include "node/tls/tls_checks.h"
+#include "protocols.h"
 #include "serve_processes.h"
 
 namespace tls_test {
@@ -89,6 +99,32 @@ std::vector<std::string> with_tls(const Cluster& servers, size_t id, const std::
   arguments.erase(option, option + 2);
   if (!directory.empty()) arguments.insert(arguments.end(), {"--tls", directory});
   return arguments;
+}
+
+constexpr int64_t kDay = CertificateWatch::kDaySeconds;
+
+/// Returns when a certificate expires that does so in this many days.
+int64_t in_days(int64_t days) {
+  static const int64_t now_s = ::time(nullptr);
+  return now_s + days * kDay;
+}
+
+std::function<void(X509*)> expire_at(int64_t time_s) {
+  return [time_s](X509* certificate) { ASN1_TIME_set(X509_getm_notAfter(certificate), time_s); };
+}
+
+void append_file(const std::string& from, const std::string& to) {
+  std::ofstream(to, std::ios::app) << std::ifstream(from).rdbuf();
+}
+
+CertificateWatch watch_of(const std::string& directory) {
+  return {open_tls(directory).value()->native_handle(), directory};
+}
+
+int64_t expiry_of(const CertificateWatch& watch, CertificateRole role) {
+  for (const CertificateExpiry& expiry : watch.expiries(0))
+    if (expiry.role == role) return expiry.expires_s;
+  return 0;
 }
 
 TEST_SUITE("tls") {
@@ -176,6 +212,132 @@ TEST_SUITE("tls") {
     rewrite(pki, own + "/cert.pem",
             [](X509* certificate) { X509_gmtime_adj(X509_getm_notAfter(certificate), -60); });
     CHECK(is_refused(own, "expired on"));
+  }
+
+  TEST_CASE("an expiring certificate is reported daily, then hourly, and at once when it has expired") {
+    const Scratch scratch;
+    const std::string pki = scratch.file("pki"), own = make_certificate(pki, "127.0.0.1").value();
+    const int64_t end = in_days(100);
+    rewrite(pki, own + "/cert.pem", expire_at(end));
+    CertificateWatch watch = watch_of(own);
+    const auto warnings = [&](int64_t from_s, int64_t to_s) {
+      size_t count = 0;
+      for (int64_t now_s = from_s; now_s < to_s; now_s += 60) count += watch.take_warnings(now_s).size();
+      return count;
+    };
+    CHECK(warnings(end - 40 * kDay, end - 30 * kDay) == 0);
+    CHECK(warnings(end - 30 * kDay, end - kDay) == 29);
+    CHECK(warnings(end - kDay, end - 3'600) == 23);
+    CHECK(watch.take_warnings(end - 1).at(0).find("cert.pem expires on") != std::string::npos);
+    CHECK(watch.check(end - 1));
+    CHECK(watch.take_warnings(end).at(0).find("cert.pem expired on") != std::string::npos);
+    CHECK_FALSE(watch.check(end));
+    CHECK(warnings(end, end + 7'200) == 1);
+  }
+
+  TEST_CASE("a server depends on its chain and its authority, but not on the other CAs in ca.pem") {
+    const Scratch scratch;
+    const std::string pki = scratch.file("pki"), own = make_certificate(pki, "127.0.0.1").value();
+    const std::string other = scratch.file("other");
+    REQUIRE(make_client_certificate(other, "app"));
+    const auto failure = [&](int64_t days) {
+      const Result<void> valid = watch_of(own).check(in_days(days));
+      return valid ? std::string() : valid.error().text;
+    };
+    SUBCASE("the authority") {
+      rewrite(pki, own + "/ca.pem", expire_at(in_days(50)));
+      CHECK(expiry_of(watch_of(own), CertificateRole::authority) == in_days(50));
+      CHECK(failure(50).starts_with("the CA certificate"));
+      append_file(pki + "/ca.pem", own + "/ca.pem");  // The same key, with a later date.
+      CHECK(failure(50).empty());
+      CHECK(watch_of(own).take_warnings(in_days(50)).empty());
+    }
+    SUBCASE("an intermediate") {
+      // The other CA, under another name, signs the one that issued the server's certificate.
+      const auto name = owned<X509_NAME, X509_NAME_free>(X509_NAME_new());
+      X509_NAME_add_entry_by_txt(name.get(), "CN", MBSTRING_ASC,
+                                 reinterpret_cast<const unsigned char*>("root"), -1, -1, 0);
+      rewrite(other, other + "/ca.pem", [&](X509* root) {
+        X509_set_subject_name(root, name.get());
+        X509_set_issuer_name(root, name.get());
+      });
+      rewrite(other, own + "/ca.pem", [&](X509* intermediate) {
+        X509_set_issuer_name(intermediate, name.get());
+        expire_at(in_days(50))(intermediate);
+      });
+      append_file(own + "/ca.pem", own + "/cert.pem");
+      std::filesystem::rename(other + "/ca.pem", own + "/ca.pem");
+      CHECK(expiry_of(watch_of(own), CertificateRole::intermediate) == in_days(50));
+      CHECK(expiry_of(watch_of(own), CertificateRole::authority) > in_days(3'000));
+      CHECK(failure(49).empty());
+      CHECK(failure(50).starts_with("the intermediate certificate"));
+    }
+    SUBCASE("another authority") {
+      rewrite(other, other + "/ca.pem", expire_at(in_days(50)));
+      append_file(other + "/ca.pem", own + "/ca.pem");
+      CHECK(expiry_of(watch_of(own), CertificateRole::other_authority) == in_days(50));
+      CHECK(failure(60).empty());
+      CHECK(watch_of(own).take_warnings(in_days(40)).at(0).starts_with("another CA certificate"));
+    }
+  }
+
+  TEST_CASE("a running node reports its certificate's expiry in its log, its metrics and its health") {
+    const Scratch scratch;
+    const std::string pki = scratch.file("pki");
+    NodeOptions options;
+    options.id = 1;
+    options.servers = {{1, "127.0.0.1", static_cast<uint16_t>(free_ports(1).front())}};
+    options.data = scratch.file("data");
+    options.tls = make_certificate(pki, "127.0.0.1").value();
+    rewrite(pki, options.tls + "/cert.pem", expire_at(in_days(100)));
+    std::string warnings;
+    options.warn = [&](const std::string& text) { warnings += text; };
+    StoreService store([] { return uint64_t{0}; });
+    Loop node(options, store.machine(), open_storage(options.data).value());
+    std::atomic<int64_t> days = 0;
+    node.set_calendar_clock([&] { return static_cast<uint64_t>(in_days(days)) * 1'000; });
+    REQUIRE(node.start(server_protocols()));
+    const Monitor monitor(
+        node, [](const NodeCore::Done& done) { done({}); }, nullptr);
+    const std::jthread thread([&] { (void)node.run(); });
+    const std::unique_ptr<Loop, void (*)(Loop*)> stopper(&node, [](Loop* running) { running->stop(); });
+
+    const auto on_node = [&](const std::function<std::string()>& get) {
+      return node.submit([&](const NodeCore::Done& done) { done({Ending::Kind::done, get()}); }).get().text;
+    };
+    const auto has_metric = [&](const std::string& line) {
+      return on_node([&] { return monitor.metrics(); }).find("\npaxoscope_" + line + "\n") !=
+             std::string::npos;
+    };
+    const auto has_warned = [&](const char* text) {
+      return on_node([&] { return warnings; }).find(text) != std::string::npos;
+    };
+    const auto health = [&] {
+      const auto ask_monitor = [&](const NodeCore::Done& done) {
+        monitor.health([done](bool healthy, std::string json) {
+          done({healthy ? Ending::Kind::done : Ending::Kind::never, std::move(json)});
+        });
+      };
+      const Ending ending = node.submit(ask_monitor).get();
+      nlohmann::json json = nlohmann::json::parse(ending.text);
+      CHECK(json["healthy"] == (ending.kind == Ending::Kind::done));
+      return json;
+    };
+    CHECK(has_metric(R"(certificate_expiry_timestamp_seconds{certificate="server"} )" +
+                     std::to_string(in_days(100))));
+    CHECK(has_metric("certificate_expired 0"));
+    CHECK(health()["certificate_seconds_left"] == 100 * kDay);
+    CHECK_FALSE(health().contains("warning"));
+    CHECK_FALSE(has_warned("expire"));
+    days = 80;
+    REQUIRE(health().contains("warning"));
+    CHECK(health()["healthy"] == true);
+    CHECK(eventually([&] { return has_warned("expires on"); }));
+    days = 100;
+    CHECK(health()["healthy"] == false);
+    CHECK(health().value("reason", "").starts_with("this server's certificate expired on"));
+    CHECK(has_metric("certificate_expired 1"));
+    CHECK(eventually([&] { return has_warned("expired on"); }));
   }
 
   TEST_CASE("a repeated message is logged once a minute") {

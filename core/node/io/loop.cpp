@@ -9,6 +9,7 @@
 #include "node/host/open_futures.h"
 #include "node/io/join.h"
 #include "node/io/loop_ports.h"
+#include "node/tls/certificate_watch.h"
 #include "node/tls/tls_checks.h"
 
 namespace paxoscope {
@@ -37,17 +38,6 @@ tl::unexpected<NodeFailure> as_bad_input(const Error& error) {
   return tl::unexpected<NodeFailure>({error.text, false});
 }
 
-/// Returns null if the options ask for plain text.
-Result<Tls> load_tls(const NodeOptions& options) {
-  if (options.tls.empty()) return Tls();
-  Result<Tls> tls = open_tls(options.tls, options.tell);
-  if (!tls) return tls;
-  const auto warnings = inspect_certificates((*tls)->native_handle(), options.tls);
-  if (!warnings) return tl::unexpected<Error>(warnings.error());
-  for (const std::string& warning : *warnings) options.warn(warning);
-  return tls;
-}
-
 Reporter::Server describe_for_reporter(const Host& host) {
   const Identity& identity = host.identity();
   const auto members = [&identity] {
@@ -72,7 +62,7 @@ class Loop::Shell {
       : options_(std::move(options)), machine_(machine), storage_(std::move(storage)) {}
 
   Result<void, NodeFailure> start(Protocols protocols) {
-    const Result<Tls> tls = load_tls(options_);
+    const Result<Tls> tls = load_tls();
     if (!tls) return as_bad_input(tls.error());
     auto startup = Startup::load(protocols, options_, *tls != nullptr, *storage_, runtime_);
     if (!startup) return tl::unexpected<NodeFailure>(startup.error());
@@ -91,14 +81,45 @@ class Loop::Shell {
     return {};
   }
 
+  [[nodiscard]] std::vector<CertificateExpiry> certificate_expiries() const {
+    return certificates_ ? certificates_->expiries(calendar_s()) : std::vector<CertificateExpiry>();
+  }
+
   // Members are destroyed from the last to the first. The storage's thread posts to the context, and the
   // host's callbacks may own sockets.
   boost::asio::io_context context{1};
   OpenFutures futures;
   std::unique_ptr<Host> host;
   std::optional<ReportingObserver> observer;
+  std::function<uint64_t()> calendar_clock = unix_time_ms;
 
  private:
+  [[nodiscard]] int64_t calendar_s() const { return static_cast<int64_t>(calendar_clock() / 1'000); }
+
+  /// Returns null if the options ask for plain text.
+  Result<Tls> load_tls() {
+    if (options_.tls.empty()) return Tls();
+    Result<Tls> tls = open_tls(options_.tls, options_.tell);
+    if (!tls) return tls;
+    SSL_CTX* loaded = (*tls)->native_handle();
+    const auto warnings =
+        inspect_certificates(loaded, options_.tls, certificates_.emplace(loaded, options_.tls), calendar_s());
+    if (!warnings) return tl::unexpected<Error>(warnings.error());
+    for (const std::string& warning : *warnings) options_.warn(warning);
+    watch_certificates();
+    return tls;
+  }
+
+  /// The calendar clock can jump, so it is polled.
+  void watch_certificates() {
+    certificate_timer_.expires_after(std::chrono::seconds(1));
+    certificate_timer_.async_wait([this](boost::system::error_code error) {
+      if (error) return;
+      for (const std::string& warning : certificates_->take_warnings(calendar_s())) options_.warn(warning);
+      watch_certificates();
+    });
+  }
+
   Result<void> start_reporter() {
     host->set_observer(observer.emplace(describe_for_reporter(*host)));
     if (options_.trace.empty()) return {};
@@ -136,6 +157,8 @@ class Loop::Shell {
   NodeOptions options_;
   Machine& machine_;
   AsioRuntime runtime_{context, [this] { host->timer_expired(); }, [this] { observer->reporter().close(); }};
+  std::optional<CertificateWatch> certificates_;
+  boost::asio::steady_timer certificate_timer_{context};
   std::optional<SocketNetwork> network_;
   std::unique_ptr<Storage> storage_;
 };
@@ -144,6 +167,10 @@ Loop::Loop(const NodeOptions& options, Machine& machine, std::unique_ptr<Storage
     : shell_(std::make_unique<Shell>(options, machine, std::move(storage))) {}
 
 Loop::~Loop() = default;
+
+void Loop::set_calendar_clock(std::function<uint64_t()> clock) {
+  shell_->calendar_clock = std::move(clock);
+}
 
 Result<void, NodeFailure> Loop::start(Protocols protocols) {
   Result<void, NodeFailure> started = shell_->start(protocols);
@@ -179,6 +206,12 @@ std::future<Ending> Loop::submit(std::function<void(Done)> start) {
   auto open = shell_->futures.add();
   post([start = std::move(start), done = std::move(open.second)] { start(done); });
   return std::move(open.first);
+}
+
+NodeMetrics Loop::metrics() const {
+  NodeMetrics metrics = HostedNode::metrics();
+  metrics.certificates = shell_->certificate_expiries();
+  return metrics;
 }
 
 Reporter* Loop::reporter() {

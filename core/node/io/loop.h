@@ -23,6 +23,9 @@ class Loop final : public HostedNode {
   Loop(const NodeOptions& options, Machine& machine, std::unique_ptr<Storage> storage);
   ~Loop() override;
 
+  /// Replaces the calendar clock, in milliseconds since 1970, by which the server reports the expiry of its
+  /// certificates. Handshakes always use the system's clock. Call it before start().
+  void set_calendar_clock(std::function<uint64_t()> clock);
   /// Loads the data directory, joins the cluster if the options say so, and listens for peers. It must
   /// succeed before any request is made.
   Result<void, NodeFailure> start(Protocols protocols);
@@ -33,6 +36,7 @@ class Loop final : public HostedNode {
   void post(std::function<void()> job) override;
   std::future<Ending> submit(std::function<void(Done)> start) override;
   Reporter* reporter() override;
+  [[nodiscard]] NodeMetrics metrics() const override;
 
  private:
   class Shell;

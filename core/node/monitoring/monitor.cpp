@@ -1,13 +1,16 @@
 #include "node/monitoring/monitor.h"
 
+#include <algorithm>
 #include <array>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <memory>
 #include <nlohmann/json.hpp>
+#include <optional>
 
 #include "base/text.h"
 #include "node/live/reporter.h"
+#include "node/tls/certificate_watch.h"
 
 namespace paxoscope::native {
 
@@ -66,6 +69,57 @@ void add_counter_metrics(const NodeMetrics& metrics, PrometheusText& out) {
   for (const auto& [id, traffic] : metrics.peers) out.sample(traffic.dropped, concat("peer=\"", id, "\""));
 }
 
+struct CertificateRoleNames {
+  const char* label;
+  const char* phrase;
+};
+
+CertificateRoleNames names_of(CertificateRole role) {
+  switch (role) {
+    case CertificateRole::server:
+      return {"server", "this server's certificate"};
+    case CertificateRole::intermediate:
+      return {"intermediate", "an intermediate certificate in cert.pem"};
+    case CertificateRole::authority:
+      return {"authority", "the CA certificate in ca.pem"};
+    case CertificateRole::other_authority:
+      break;
+  }
+  return {"other_authority", "another CA certificate in ca.pem"};
+}
+
+/// Returns the first to expire of the certificates without which nobody can connect; nothing without TLS.
+std::optional<CertificateExpiry> first_needed_certificate(const NodeMetrics& metrics) {
+  std::optional<CertificateExpiry> first;
+  for (const CertificateExpiry& each : metrics.certificates)
+    if (each.role != CertificateRole::other_authority && (!first || each.expires_s < first->expires_s))
+      first = each;
+  return first;
+}
+
+void add_certificate_metrics(const NodeMetrics& metrics, PrometheusText& out) {
+  const std::optional<CertificateExpiry> first = first_needed_certificate(metrics);
+  if (!first) return;
+  out.metric("certificate_expiry_timestamp_seconds", "gauge",
+             "When the certificate expires, in seconds since 1970.");
+  for (const CertificateExpiry& each : metrics.certificates)
+    out.sample(static_cast<uint64_t>(std::max<int64_t>(each.expires_s, 0)),
+               concat("certificate=\"", names_of(each.role).label, "\""));
+  out.metric("certificate_expired", "gauge", "Whether a certificate that this server depends on has expired.")
+      .sample(first->seconds_left <= 0 ? 1 : 0);
+}
+
+void add_certificate_health(const CertificateExpiry& first, nlohmann::json& json) {
+  json["certificate_expires"] = first.expires_s;
+  json["certificate_seconds_left"] = first.seconds_left;
+  if (first.seconds_left > CertificateWatch::kWarningSeconds) return;
+  const bool has_expired = first.seconds_left <= 0;
+  if (has_expired) json["healthy"] = false;
+  json[has_expired ? "reason" : "warning"] =
+      concat(names_of(first.role).phrase, has_expired ? " expired on " : " expires on ",
+             utc_minute_text(first.expires_s));
+}
+
 }  // namespace
 
 PrometheusText& PrometheusText::metric(std::string_view name, std::string_view type, std::string_view help) {
@@ -97,12 +151,15 @@ void Monitor::health(HealthReply reply) const {
   const auto finish = [&node = node_, waiting, timer](const Ending& ending) {
     if (!*waiting) return;
     timer->cancel();
-    const bool healthy = ending.kind == Ending::Kind::done;
+    const bool has_quorum = ending.kind == Ending::Kind::done;
     const NodeStatus status = node.status();
-    nlohmann::json json{{"healthy", healthy}, {"id", status.id}, {"leader", status.leader}};
-    if (!healthy) json["reason"] = ending.text;
+    nlohmann::json json{{"healthy", has_quorum}, {"id", status.id}, {"leader", status.leader}};
+    if (!has_quorum) json["reason"] = ending.text;
+    // Open connections outlive a certificate, so the quorum may answer although no client can connect.
+    if (const auto first = first_needed_certificate(node.metrics())) add_certificate_health(*first, json);
     std::exchange(*waiting, nullptr)(
-        healthy, json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n");
+        json["healthy"].get<bool>(),
+        json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n");
   };
   timer->async_wait([finish](boost::system::error_code) {
     finish({Ending::Kind::never, concat("no quorum answered within ", kHealthTimeout.count(), " ms")});
@@ -113,7 +170,9 @@ void Monitor::health(HealthReply reply) const {
 std::string Monitor::metrics() const {
   PrometheusText out;
   add_status_metrics(node_.status(), out);
-  add_counter_metrics(node_.metrics(), out);
+  const NodeMetrics metrics = node_.metrics();
+  add_counter_metrics(metrics, out);
+  add_certificate_metrics(metrics, out);
   if (const Reporter* reporter = node_.reporter()) {
     out.metric("trace_lines_dropped_total", "counter", "Lines of the trace that its reader did not take.")
         .sample(reporter->dropped_trace_lines());

@@ -3,24 +3,15 @@
 #include <openssl/err.h>
 #include <openssl/x509v3.h>
 
-#include <array>
-#include <ctime>
 #include <memory>
 
 #include "base/text.h"
+#include "node/platform/clock.h"
+#include "node/tls/certificate_watch.h"
 
 namespace paxoscope::native {
 
 namespace {
-
-constexpr int kExpiryWarningDays = 30;
-
-std::string utc_date(const ASN1_TIME* time) {
-  std::tm parts{};
-  std::array<char, 32> text{};
-  if (ASN1_TIME_to_tm(time, &parts) != 1) return "an unreadable date";
-  return {text.data(), std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M UTC", &parts)};
-}
 
 bool has_extended_key_usage(X509* certificate) {
   return (X509_get_extension_flags(certificate) & EXFLAG_XKUSAGE) != 0;
@@ -31,26 +22,19 @@ bool is_client_only(X509* certificate) {
          (X509_get_extended_key_usage(certificate) & XKU_SSL_SERVER) == 0;
 }
 
-/// Fails if the certificate has expired, and adds a warning if it will soon.
-Result<void> check_expiry(X509* certificate, const std::string& path, std::vector<std::string>& warnings) {
-  const ASN1_TIME* end = X509_get0_notAfter(certificate);
-  if (X509_cmp_current_time(end) < 0)
-    return fail(concat("the certificate ", path, " expired on ", utc_date(end),
-                       "; create a new one with `paxoscope certificates`"));
-  int days = 0, seconds = 0;
-  if (ASN1_TIME_diff(&days, &seconds, nullptr, end) == 1 && days < kExpiryWarningDays)
-    warnings.push_back(
-        concat("the certificate ", path, " expires on ", utc_date(end), "; replace it before then"));
-  return {};
-}
-
 }  // namespace
 
 Result<std::vector<std::string>> inspect_certificates(SSL_CTX* context, const std::string& directory) {
+  CertificateWatch watch(context, directory);
+  return inspect_certificates(context, directory, watch, static_cast<int64_t>(unix_time_ms() / 1'000));
+}
+
+Result<std::vector<std::string>> inspect_certificates(SSL_CTX* context, const std::string& directory,
+                                                      CertificateWatch& watch, int64_t now_s) {
   const std::string own_path = directory + "/cert.pem", ca_path = directory + "/ca.pem";
   X509* own = SSL_CTX_get0_certificate(context);
-  std::vector<std::string> warnings;
-  if (const auto valid = check_expiry(own, own_path, warnings); !valid) return fail(valid.error().text);
+  if (const Result<void> valid = watch.check(now_s); !valid) return fail(valid.error().text);
+  std::vector<std::string> warnings = watch.take_warnings(now_s);
   if (is_client_only(own))
     return fail(own_path + " is a client certificate; a server needs one for its host");
   if (!has_extended_key_usage(own))
@@ -67,11 +51,6 @@ Result<std::vector<std::string>> inspect_certificates(SSL_CTX* context, const st
     return warnings;
   const bool verified = X509_verify_cert(check.get()) == 1;
   ERR_clear_error();
-  STACK_OF(X509)* chain = X509_STORE_CTX_get0_chain(check.get());
-  if (const int length = sk_X509_num(chain); length > 1) {
-    const auto valid = check_expiry(sk_X509_value(chain, length - 1), ca_path, warnings);
-    if (!valid) return fail(valid.error().text);
-  }
   if (!verified)
     warnings.push_back(concat(own_path, " does not verify against ", ca_path, ": ",
                               X509_verify_cert_error_string(X509_STORE_CTX_get_error(check.get()))));

@@ -14,9 +14,14 @@
 
 namespace paxoscope::native {
 
+class CertificateWatch;  // node/tls/certificate_watch.h
+
 /// Inspects the certificates that `context` loaded from `directory`. Fails if one has expired; otherwise
 /// returns warnings for the operator.
 Result<std::vector<std::string>> inspect_certificates(SSL_CTX* context, const std::string& directory);
+/// The same at `now_s`, in seconds since 1970. `watch` remembers which warnings it has given.
+Result<std::vector<std::string>> inspect_certificates(SSL_CTX* context, const std::string& directory,
+                                                      CertificateWatch& watch, int64_t now_s);
 
 /// Succeeds if `certificate` entitles its holder to act as the server at `host`: it must name that host,
 /// and must not be restricted to clients.
