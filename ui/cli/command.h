@@ -145,7 +145,7 @@ struct CheckTraceArguments {
 /// Returns kNotHeld if the events prove that an invariant was violated, and kHeld otherwise.
 int check_trace(const CheckTraceArguments& arguments);
 
-/// Serves until SIGINT or SIGTERM; kNotHeld: its disk failed or is damaged.
+/// Serves until SIGINT, SIGTERM or SIGHUP; kNotHeld: its disk failed or is damaged.
 int serve(const ServeArguments& arguments);
 
 struct CertificatesArguments {

@@ -17,6 +17,7 @@
 #include "node/store/store_service.h"
 #include "protocols.h"
 #include "ui/cli/installation.h"
+#include "ui/cli/serve/hangup.h"
 #include "ui/cli/serve/serve_log.h"
 
 #include <boost/asio/signal_set.hpp>
@@ -190,6 +191,7 @@ void add_store_metrics(const native::KeyValues& store, native::PrometheusText& o
 class Leaving {
  public:
   explicit Leaving(NodeCore& node) : node_(node), signals_(node.context(), SIGINT, SIGTERM), patience_(node.context()) {
+    if (!ignores_hangup()) signals_.add(SIGHUP);
     signals_.async_wait([this](boost::system::error_code error, int) {
       if (!error) leave();
     });

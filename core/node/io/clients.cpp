@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "node/io/socket/admission.h"
+#include "node/io/socket/keepalive.h"
 #include "node/io/socket/listen.h"
 #include "node/platform/clock.h"
 #include "node/store/client_connection.h"
@@ -52,7 +53,7 @@ class Clients::Connection final : public ClientTransport, public std::enable_sha
         client_(parts->commands, *this, ++parts->met, parts->counts, {}, parts->memory) {
     error_code error;
     socket_.socket().set_option(tcp::no_delay(true), error);
-    socket_.socket().set_option(tcp::socket::keep_alive(true), error);
+    keep_incoming_alive(socket_.socket().native_handle());
     if (!parts->tls) socket_.socket().non_blocking(true, error);
     writes_directly_ = !parts->tls && !error;
   }

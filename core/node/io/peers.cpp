@@ -12,6 +12,7 @@
 #include <chrono>
 
 #include "node/io/socket/admission.h"
+#include "node/io/socket/keepalive.h"
 #include "node/io/socket/listen.h"
 #include "node/links/peer_links.h"
 #include "node/platform/clock.h"
@@ -240,6 +241,7 @@ void Peers::accept(const std::shared_ptr<Parts>& parts) {
       return back_off(parts->acceptor, [weak] {
         if (const auto later = weak.lock(); later && later->acceptor.is_open()) accept(later);
       });
+    keep_incoming_alive(socket.native_handle());
     const auto receiver = std::make_shared<Receiver>(std::move(socket), *parts);
     if (parts->links.accept(receiver, parts->max_receivers)) receiver->start();
     accept(parts);

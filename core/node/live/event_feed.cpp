@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "node/io/socket/keepalive.h"
 
 namespace paxoscope::native {
 
@@ -22,7 +23,7 @@ void EventFeed::add(std::shared_ptr<Channel> channel, const WatchRequest& reques
   channel->socket().set_option(boost::asio::ip::tcp::no_delay(true), ignored);
   channel->socket().set_option(boost::asio::socket_base::send_buffer_size(kSocketBufferBytes), ignored);
   // Frees the place of a watcher whose machine has gone.
-  channel->socket().set_option(boost::asio::socket_base::keep_alive(true), ignored);
+  keep_incoming_alive(channel->socket().native_handle());
   flush();
   const auto added = subscribers_.insert(
       subscribers_.end(), {std::make_shared<RecordStream>(std::move(channel), request.seed, kMaxProbeBytes)});

@@ -19,6 +19,7 @@
 #include "ui/cli/command.h"
 #include "ui/cli/installation.h"
 #include "ui/cli/live/child_process.h"
+#include "ui/cli/serve/hangup.h"
 #include "ui/cli/serve/live_commands.h"
 #include "ui/cli/serve/serve_arguments.h"
 #include "view/observation.h"
@@ -138,7 +139,8 @@ int run_cluster(const ClusterArguments& arguments) {
     return bad_input(error);
   std::signal(SIGPIPE, SIG_IGN);
   boost::asio::io_context context;
-  boost::asio::signal_set stop_signals(context, SIGINT, SIGTERM, SIGHUP), restart_signal(context, SIGUSR1);
+  boost::asio::signal_set stop_signals(context, SIGINT, SIGTERM), restart_signal(context, SIGUSR1);
+  if (!ignores_hangup()) stop_signals.add(SIGHUP);
   const TemporaryDirectory directory;
   if (directory.path().empty()) return bad_input("cannot create a temporary directory; check TMPDIR");
   LocalCluster cluster(arguments, directory.path());
