@@ -96,7 +96,6 @@ class ClientConnection final : private ReplyScheduler {
   /// Enforces the timeouts; call it about once a second. A client that does not read its replies is
   /// disconnected only if it is deadlocked, or if other clients need the memory that it holds.
   void check_timeouts(int64_t now_ms);
-  void check_timeouts(int64_t now_ms, bool /*ignored*/) { check_timeouts(now_ms); }
   /// Sends the error `line` after the earlier replies, and then disconnects. Requires State::open.
   void disconnect_with(std::string_view line);
   /// Reports that the socket has failed or was closed.

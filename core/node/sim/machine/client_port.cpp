@@ -14,7 +14,7 @@ class ClientPort::Connection final : public SocketHandler, private ClientTranspo
 
   void check_timeouts() {
     if (is_closed()) return;
-    connection_.check_timeouts(process_.loop.now_ms(), false);
+    connection_.check_timeouts(process_.loop.now_ms());
     move_bytes();
   }
 
