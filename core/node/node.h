@@ -14,6 +14,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -67,8 +68,23 @@ struct Ending {
     no_leader,  ///< nobody led in time; without effect
     refused,    ///< it could never be done; without effect
   };
+  /// Tells apart the refusals that a program may want to handle.
+  enum class Cause : uint8_t {
+    other,
+    session_expired,  ///< The session has expired or never existed. Open a new one.
+    stale_sequence,   ///< The session has already applied a later command.
+  };
   Kind kind = Kind::done;
   std::string text;  ///< done: the machine's answer; otherwise the reason, for a person
+  Cause cause = Cause::other;
+
+  // A structured binding has two names: `auto [kind, text] = ending`.
+  template <size_t I>
+  auto& get() & { return std::get<I>(std::tie(kind, text)); }
+  template <size_t I>
+  const auto& get() const& { return std::get<I>(std::tie(kind, text)); }
+  template <size_t I>
+  auto&& get() && { return std::move(get<I>()); }
 };
 
 /// Names one command of a client, so that it takes effect at most once however often it is proposed.
@@ -301,7 +317,7 @@ class Node {
     return core_->submit([this, command = std::move(command)](Done done) { propose(command, std::move(done)); });
   }
   /// Replicates a command that takes effect at most once: a retry with the same `id`, at any server, gets the first reply. Refused:
-  /// the session has expired or has applied a later command, so this attempt had no effect.
+  /// the session has expired or has applied a later command, so this attempt had no effect. Ending::cause says which.
   std::future<Ending> propose_command(CommandId id, const T& command) {
     ByteWriter bytes;
     bytes.value(command);
@@ -361,3 +377,8 @@ class Node {
 };
 
 }  // namespace paxoscope
+
+template <>
+struct std::tuple_size<paxoscope::Ending> : std::integral_constant<size_t, 2> {};
+template <size_t I>
+struct std::tuple_element<I, paxoscope::Ending> : std::tuple_element<I, std::tuple<paxoscope::Ending::Kind, std::string>> {};

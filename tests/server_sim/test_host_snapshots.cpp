@@ -279,6 +279,27 @@ TEST_CASE("host: a transfer that its receiver has given up does not keep its sna
   CHECK(server.snapshots.sender().oldest_in_use(9) == 9);
 }
 
+TEST_CASE("host: a refused command of a session has a cause that a program can test") {
+  Server server;
+  const auto outcome_of = [&](CommandId id) {
+    return decode_session_outcome({Ending::Kind::done, server.apply(encode_entry(kSessionEntry, id, "x"))});
+  };
+  server.apply("s");
+  CHECK(outcome_of({1, 2}).cause == Ending::Cause::other);
+  CHECK(outcome_of({1, 1}).cause == Ending::Cause::stale_sequence);
+  CHECK(outcome_of({1, 1}).kind == Ending::Kind::refused);
+  const Ending expired = outcome_of({7, 1});
+  CHECK(expired.cause == Ending::Cause::session_expired);
+
+  // Programs that were written for an Ending with two fields still compile.
+  const auto& [kind, text] = expired;
+  CHECK(kind == Ending::Kind::refused);
+  CHECK(text == "session 7 has expired or does not exist; open a new one");
+  auto [moved_kind, moved_text] = outcome_of({7, 1});
+  CHECK(moved_kind == kind);
+  CHECK(moved_text == text);
+}
+
 }  // namespace test_host_snapshots
 
 #endif

@@ -13,14 +13,16 @@ namespace paxoscope::native {
 
 namespace {
 
-/// The first byte of the reply to a session entry tells a reply from a refusal.
-constexpr char kSessionReply = '+', kSessionRefusal = '-';
+/// The first byte of the reply to a session entry tells a reply from the two refusals.
+constexpr char kSessionReply = '+', kSessionExpired = '-', kSequenceStale = '<';
 
 }  // namespace
 
 Ending decode_session_outcome(Ending ending) {
   if (ending.kind != Ending::Kind::done) return ending;
   if (!ending.text.starts_with(kSessionReply)) ending.kind = Ending::Kind::refused;
+  if (ending.text.starts_with(kSessionExpired)) ending.cause = Ending::Cause::session_expired;
+  if (ending.text.starts_with(kSequenceStale)) ending.cause = Ending::Cause::stale_sequence;
   ending.text.erase(0, 1);
   return ending;
 }
@@ -80,13 +82,13 @@ Result<std::string> ReplicatedState::apply_in_session(std::string_view content) 
                                                                    : SequenceCheck::no_session;
   if (check == SequenceCheck::no_session) {
     paths_.count(HostPath::session_unknown);
-    return kSessionRefusal + concat("session ", id.session, " has expired or does not exist; open a new one");
+    return kSessionExpired + concat("session ", id.session, " has expired or does not exist; open a new one");
   }
   const SessionTable::Session& session = *sessions_.find(id.session);
   if (check == SequenceCheck::stale) {
     paths_.count(HostPath::session_stale);
-    return kSessionRefusal + concat("sequence number ", id.sequence,
-                                    " is stale: the session has already applied number ", session.sequence);
+    return kSequenceStale + concat("sequence number ", id.sequence,
+                                   " is stale: the session has already applied number ", session.sequence);
   }
   if (check == SequenceCheck::repeat) paths_.count(HostPath::session_duplicate);
   Result<std::string> reply =

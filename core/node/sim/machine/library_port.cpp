@@ -46,8 +46,7 @@ void LibraryPort::propose_once(SocketId socket, resp::Words words) {
   encode_command_request(words.subspan(3), 2, wall_ms_(), entry);
   const CommandId id{number_in_word(words[1]), number_in_word(words[2])};
   node_.propose_once(id, entry, [this, socket](const Ending& ending) {
-    // `Node` has no code for this refusal, only its text.
-    if (ending.kind == Ending::Kind::refused && ending.text.starts_with("session "))
+    if (ending.cause == Ending::Cause::session_expired)
       return reply(socket, resp::error_reply("NOSESSION " + ending.text));
     reply(socket, ending.kind == Ending::Kind::done ? ending.text : error_of(ending));
   });
