@@ -97,6 +97,25 @@ void fields(A& a, CommandId& m) {
   a(m.session, m.sequence);
 }
 
+/// What error messages call the fields of NodeOptions. A program that has flags or keys for them can supply its own names.
+struct OptionNames {
+  std::string protocol = "NodeOptions::protocol";
+  std::string id = "NodeOptions::id";
+  std::string servers = "NodeOptions::servers";
+  std::string join = "NodeOptions::join";
+  std::string at = "NodeOptions::at";
+  std::string learner = "NodeOptions::learner";
+  std::string trace = "NodeOptions::trace";
+  std::string tls = "NodeOptions::tls";
+  std::string enable_tls = "NodeOptions::tls";                   ///< Completes "start with …".
+  std::string disable_tls = "NodeOptions::allow_tls_downgrade";  ///< Completes "start with …".
+
+  /// Returns the flags of `paxoscope serve`.
+  static OptionNames flags() {
+    return {"--protocol", "--id", "--peers", "--join", "--at", "--learner", "--trace", "--tls", "--tls DIR", "--tls off"};
+  }
+};
+
 /// The data folder keeps protocol, id and servers of its first start: later ones may leave them out.
 struct NodeOptions {
   std::string protocol;                ///< empty: the folder's, or "raft-both"
@@ -127,6 +146,7 @@ struct NodeOptions {
   bool reports_clients = false;
   /// Returns true once the state machine has applied an entry that servers before 0.2.0 cannot apply. They are refused from then on.
   std::function<bool()> requires_format_3 = [] { return false; };
+  OptionNames names = {};
 };
 
 struct NodeStatus {

@@ -237,7 +237,7 @@ TEST_SUITE("node input") {
     Journal journal;
     const auto node = Node<uint64_t>::open(server_protocols(), options, journal);
     REQUIRE_FALSE(node);
-    CHECK(node.error().text.ends_with("start with --tls DIR"));
+    CHECK(node.error().text.ends_with("start with NodeOptions::tls"));
   }
 
   TEST_CASE("an entry that cannot be decoded is refused, and one in the log stops the node") {

@@ -391,7 +391,8 @@ void Host::receive_join(const Hello& hello, JoinReply reply) {
     paths_.count(identity ? HostPath::join_accepted : HostPath::join_refused);
     identity ? reply(RecordKind::answer, *identity) : reply(RecordKind::refusal, identity.error().text);
   };
-  Result<std::string> entry = plan_join(hello, protocol_.info(), has_older_member(), formats_, dialer_);
+  Result<std::string> entry =
+      plan_join(hello, protocol_.info(), has_older_member(), formats_, dialer_, options_.names);
   if (!entry) return answer(entry);
   submit_membership_entry(
       make_conditional(std::move(*entry), hello.has_format_2() ? roster_version() : std::nullopt),

@@ -41,6 +41,11 @@ bool may_dial(const NodeOptions& options, bool uses_tls, const ServerAddress& ad
   return uses_tls || !options.require_tls || is_loopback(address.host);
 }
 
+std::string rename_option(std::string error, std::string_view flag, std::string_view name) {
+  const size_t at = error.starts_with(flag) ? 0 : error.rfind(flag);
+  return at == std::string::npos ? error : error.replace(at, flag.size(), name);
+}
+
 Startup::Startup(NodeCore::Protocols protocols, const NodeOptions& options, bool uses_tls)
     : protocols_(protocols), state_{options, {}, uses_tls} {
   std::ranges::stable_sort(state_.options.servers, {}, &ServerAddress::id);
@@ -53,7 +58,9 @@ Result<Startup, NodeFailure> Startup::load(NodeCore::Protocols protocols, const 
   const auto loaded = storage.load([&](std::string_view record, bool is_checkpoint) {
     return stored.replay(record, is_checkpoint, protocols);
   });
-  if (!loaded) return tl::unexpected<NodeFailure>({loaded.error().text, true});
+  if (!loaded)
+    return tl::unexpected<NodeFailure>(
+        {rename_option(loaded.error().text, " --join ", concat(" ", options.names.join, " ")), true});
   if (const std::string warning = storage.load_warning(); !warning.empty()) options.warn(warning);
   const auto identified = stored.durable           ? startup.resume()
                           : options.join.port != 0 ? startup.prepare_join(draw_directory_id(runtime))
@@ -71,14 +78,15 @@ Result<void, NodeFailure> Startup::resume() {
   stored_address_ = self->address;
   const std::string owner = concat("the data directory ", options.data, " belongs to server ", identity.id);
   if (options.id != 0 && options.id != identity.id)
-    return bad_input(owner, ", not to server ", options.id, "; correct or omit --id");
+    return bad_input(owner, ", not to server ", options.id, "; correct or omit ", options.names.id);
   if (!options.protocol.empty() && options.protocol != identity.protocol)
     return bad_input(owner, " of a cluster that runs ", identity.protocol, ", not ", options.protocol,
-                     "; correct or omit --protocol");
+                     "; correct or omit ", options.names.protocol);
   for (const ServerAddress& server : options.servers) {
     Identity::Server* known = identity.find(server.id);
     if (known == nullptr)
-      return bad_input(owner, " of a cluster that has no server ", server.id, "; correct or omit --peers");
+      return bad_input(owner, " of a cluster that has no server ", server.id, "; correct or omit ",
+                       options.names.servers);
     known->address = server;  // It may have moved.
   }
   return {};
@@ -92,15 +100,19 @@ Result<void, NodeFailure> Startup::found_cluster(uint64_t directory) {
     std::string choices;
     for (const Protocol<Payload>* one : protocols_)
       choices += concat(choices.empty() ? "" : ", ", one->info().id);
-    return bad_input("--protocol: real servers cannot run ", quote(protocol), "; choose one of ", choices);
+    return bad_input(options.names.protocol, ": real servers cannot run ", quote(protocol),
+                     "; choose one of ", choices);
   }
   if (options.learner)
-    return bad_input("--learner requires --join, because a learner joins a running cluster");
+    return bad_input(options.names.learner, " requires ", options.names.join,
+                     ", because a learner joins a running cluster");
   if (options.id == 0 || options.servers.empty())
-    return bad_input("the data directory ", options.data,
-                     " is new; give --id and --peers to create a cluster, or --join and --at to join one");
+    return bad_input("the data directory ", options.data, " is new; give ", options.names.id, " and ",
+                     options.names.servers, " to create a cluster, or ", options.names.join, " and ",
+                     options.names.at, " to join one");
   if (std::ranges::find(options.servers, options.id, &ServerAddress::id) == options.servers.end())
-    return bad_input("--peers must include this server, but it does not list server ", options.id);
+    return bad_input(options.names.servers, " must include this server, but it does not list server ",
+                     options.id);
 
   Identity& identity = state_.stored.metadata.identity;
   identity.id = options.id;
@@ -123,7 +135,8 @@ Result<void, NodeFailure> Startup::found_cluster(uint64_t directory) {
 Result<void, NodeFailure> Startup::prepare_join(uint64_t directory) {
   const NodeOptions& options = state_.options;
   if (options.id != 0 || !options.servers.empty() || !options.protocol.empty())
-    return bad_input("--join cannot be combined with --id, --peers or --protocol; the cluster supplies them");
+    return bad_input(options.names.join, " cannot be combined with ", options.names.id, ", ",
+                     options.names.servers, " or ", options.names.protocol, "; the cluster supplies them");
   Hello& hello = join_request_.emplace();
   hello.folder = directory;
   hello.address = options.at;
@@ -141,7 +154,7 @@ Result<void, NodeFailure> Startup::accept_join(std::string_view answer) {
   PAXO_ASSERT(must_join());
   Identity identity;
   if (!decode_exactly(answer, identity) || identity.find(identity.id) == nullptr)
-    return bad_input("the server named by --join runs an incompatible version");
+    return bad_input("the server named by ", state_.options.names.join, " runs an incompatible version");
   state_.stored.protocol = find_server_protocol(protocols_, identity.protocol);
   if (state_.stored.protocol == nullptr)
     return bad_input("the cluster runs ", identity.protocol, ", which this program does not support");
@@ -162,8 +175,8 @@ Result<InitialHostState, NodeFailure> Startup::finish() && {
   if (auto secure = check_tls_is_kept(); !secure) return tl::unexpected<NodeFailure>(secure.error());
   // A server that joined may keep --join on its command line. For a founder it suggests a wrong directory.
   if (state_.stored.durable && options.join.port != 0 && contains(identity.first, identity.id))
-    options.warn(concat("--join is ignored: the data directory ", options.data, " already belongs to server ",
-                        identity.id, ", a founding member of its cluster"));
+    options.warn(concat(options.names.join, " is ignored: the data directory ", options.data,
+                        " already belongs to server ", identity.id, ", a founding member of its cluster"));
   ++identity.incarnation;
   return std::move(state_);
 }
@@ -175,11 +188,11 @@ Result<void, NodeFailure> Startup::check_tls_is_kept() const {
   for (const Identity::Server& server : state_.stored.metadata.identity.servers)
     if (!may_dial(options, false, server.address))
       return bad_input("server ", server.address.id, " is at ", text_of(server.address),
-                       ", which is not a loopback address; start with --tls DIR");
+                       ", which is not a loopback address; start with ", options.names.enable_tls);
   if (state_.stored.metadata.used_tls && !options.allow_tls_downgrade)
-    return bad_input(
-        "the data directory ", options.data,
-        " was last used with TLS; start with --tls DIR, or with --tls off to serve in plain text");
+    return bad_input("the data directory ", options.data, " was last used with TLS; start with ",
+                     options.names.enable_tls, ", or with ", options.names.disable_tls,
+                     " to serve in plain text");
   return {};
 }
 

@@ -92,6 +92,7 @@ NodeOptions ServerProcess::node_options() const {
   options.reads = launch.settings.reads;
   options.number_writes = launch.settings.number_writes;
   options.require_tls = true;
+  options.names = OptionNames::flags();
   options.explain = static_cast<bool>(setup_.observe);
   if (setup_.log) options.tell = options.warn = setup_.log;
   store_.configure(options);
