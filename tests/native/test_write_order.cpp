@@ -240,6 +240,21 @@ TEST_SUITE("node input") {
     CHECK(node.error().text.ends_with("start with NodeOptions::tls"));
   }
 
+  TEST_CASE("an error about a file names the field that holds its path") {
+    const Scratch scratch;
+    Journal journal;
+    NodeOptions options = single_node(scratch.file("d"));
+    options.tls = scratch.file("missing");
+    CHECK(Node<uint64_t>::open(server_protocols(), options, journal)
+              .error()
+              .text.starts_with("NodeOptions::tls: "));
+    options.tls.clear();
+    options.trace = scratch.file("missing/trace");
+    CHECK(Node<uint64_t>::open(server_protocols(), options, journal)
+              .error()
+              .text.starts_with("NodeOptions::trace: "));
+  }
+
   TEST_CASE("an entry that cannot be decoded is refused, and one in the log stops the node") {
     const Scratch scratch;
     const NodeOptions options = single_node(scratch.file("d"));

@@ -67,6 +67,7 @@ Result<NodeOptions> node_options(ServeLog& log, const ServeArguments& arguments,
   options.tell = [&log](const std::string& line) { log.tell(line); };
   options.warn = [&log](const std::string& text) { log.warn(text); };
   options.require_tls = true;
+  options.names = OptionNames::flags();
   options.learner = arguments.learner;
   options.explain = arguments.explain;
   options.reports_clients = arguments.restore.empty() && !arguments.register_options;  // serve-register may import a value or read locally.

@@ -38,6 +38,11 @@ tl::unexpected<NodeFailure> as_bad_input(const Error& error) {
   return tl::unexpected<NodeFailure>({error.text, false});
 }
 
+tl::unexpected<NodeFailure> as_bad_input(const Error& error, const std::string& flag,
+                                         const std::string& name) {
+  return as_bad_input({rename_option(error.text, flag + ": ", name + ": ")});
+}
+
 Reporter::Server describe_for_reporter(const Host& host) {
   const Identity& identity = host.identity();
   const auto members = [&identity] {
@@ -63,19 +68,20 @@ class Loop::Shell {
 
   Result<void, NodeFailure> start(Protocols protocols) {
     const Result<Tls> tls = load_tls();
-    if (!tls) return as_bad_input(tls.error());
+    if (!tls) return as_bad_input(tls.error(), "--tls", options_.names.tls);
     auto startup = Startup::load(protocols, options_, *tls != nullptr, *storage_, runtime_);
     if (!startup) return tl::unexpected<NodeFailure>(startup.error());
     if (startup->must_join()) {
       const Result<std::string> answer = ask_to_join(options_.join, startup->join_request(), *tls);
-      if (!answer) return as_bad_input(answer.error());
+      if (!answer) return as_bad_input(answer.error(), "--join", options_.names.join);
       if (auto joined = startup->accept_join(*answer); !joined) return joined;
     }
     network_.emplace(context, peer_callbacks(), *tls);
     auto started = Host::start(std::move(*startup), {runtime_, *network_, *storage_, machine_});
     if (!started) return tl::unexpected<NodeFailure>(started.error());
     host = std::move(*started);
-    if (const Result<void> traced = start_reporter(); !traced) return as_bad_input(traced.error());
+    if (const Result<void> traced = start_reporter(); !traced)
+      return as_bad_input(traced.error(), "--trace", options_.names.trace);
     if (const Result<void> listens = network_->listen(host->address()); !listens)
       return as_bad_input(listens.error());
     return {};
