@@ -81,13 +81,14 @@ struct FakeStorage final : Storage {
     done({});
   }
   Result<std::unique_ptr<Parts>, StorageError> read_state(LogIndex index) override {
-    if (!snapshots.contains(index)) return tl::unexpected<StorageError>({"missing"});
+    if (unreadable || !snapshots.contains(index)) return tl::unexpected<StorageError>({"missing"});
     return std::make_unique<PartList>(snapshots.at(index), torn);
   }
   void give_up_state() override { unfinished.clear(); }
 
   std::map<LogIndex, std::vector<std::string>> snapshots;
   std::vector<std::string> unfinished;
+  bool unreadable = false;
   bool torn = false;  ///< Every snapshot lacks its end.
 };
 

@@ -300,6 +300,21 @@ TEST_CASE("host: a refused command of a session has a cause that a program can t
   CHECK(moved_text == text);
 }
 
+TEST_CASE("host: a snapshot is named again only if this process has completed it") {
+  Server server;
+  server.apply("ea");
+  server.save();
+  server.save();
+  CHECK(server.snapshots.written() == 1);
+  CHECK(server.outcomes.take() == "save done, save done");
+
+  server.storage.unreadable = true;
+  server.snapshots.save(server.outcomes.of("rewrite"));
+  server.storage.unreadable = false;
+  server.save();
+  CHECK(server.outcomes.take() == "save never, rewrite done");
+}
+
 }  // namespace test_host_snapshots
 
 #endif

@@ -33,8 +33,8 @@ void SnapshotManager::save(NodeCore::Done done) {
   const LogIndex index = state_.last_entry();
   if (index == 0)
     return replies_.push(std::move(done), {Ending::Kind::never, "nothing has been written yet"});
-  // The newest file is named again only if it is still there and intact.
-  if (index == catalog_.newest_applied() && storage_.read_state(index)) {
+  // The newest file is named again only if it is durable, still there and intact.
+  if (index == synced_index_ && storage_.read_state(index)) {
     paths_.count(HostPath::snapshot_reused);
     return replies_.push(std::move(done), {Ending::Kind::done, storage_.path_of_state(index)});
   }
@@ -62,6 +62,7 @@ bool SnapshotManager::maintain(Replica<Payload>& replica) {
 void SnapshotManager::begin_snapshot() {
   PAXO_ASSERT(!busy() && !requester_);
   catalog_.began();
+  synced_index_ = 0;
   writer_.begin(state_.snapshot(),
                 [this, index = state_.last_entry(), may_compact = state_.may_compact()](
                     const StorageError* full) { snapshot_ended(index, may_compact, full); });
@@ -74,6 +75,7 @@ void SnapshotManager::snapshot_ended(LogIndex index, bool may_compact, const Sto
   } else {
     paths_.count(HostPath::snapshot_written);
     catalog_.written(index, may_compact);
+    synced_index_ = index;
     ++written_;
   }
   if (!requester_) return;
@@ -134,6 +136,7 @@ bool SnapshotManager::is_available(LogIndex index, const ReceivedMessage& messag
 std::optional<ReceivedMessage> SnapshotManager::take_released_message() {
   if (fetcher_.state() != SnapshotFetcher::State::complete) return std::nullopt;
   catalog_.fetched(fetcher_.index());
+  synced_index_ = fetcher_.index();
   return fetcher_.take_message();
 }
 

@@ -71,6 +71,9 @@ class SnapshotManager {
   SnapshotSender sender_;
   NodeCore::Done requester_;  ///< Waits for the snapshot that is being written. May be empty.
   uint64_t written_ = 0;
+  /// The snapshot that this process has completed last, or 0. Any other index may also have a file that looks
+  /// whole but was never synced, because a crash or a write in progress has left it.
+  LogIndex synced_index_ = 0;
 };
 
 }  // namespace paxoscope::native
