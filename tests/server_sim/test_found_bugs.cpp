@@ -263,4 +263,25 @@ TEST_CASE("a server that moves last needs --peers if it could not store the othe
   }));
 }
 
+TEST_CASE("SNAPSHOT does not name a file whose writer was killed just before its sync") {
+  for (uint64_t seed = 0; seed < 40; ++seed) {
+    CAPTURE(seed);
+    Testbed testbed({.protocol = server_protocols().front(), .seed = seed});
+    Cluster& cluster = testbed.cluster;
+    cluster.found({{.retained_bytes = 0}});
+    REQUIRE(serves_write_soon(testbed, 0));
+    const std::string first = testbed.call(0, {{"SNAPSHOT"}}, kSecond).text;
+    testbed.sleep(kSecond);
+    cluster.schedule({.kind = FaultKind::kill,
+                      .at = testbed.now(),
+                      .duration = kSecond,
+                      .trigger = Trigger::snapshot_end,
+                      .seed = seed});
+    cluster.schedule({.kind = FaultKind::failing_reads, .at = testbed.now(), .duration = kSecond / 2});
+    for (int attempt = 0; attempt < 30 && testbed.call(0, {{"SNAPSHOT"}}, kSecond).text == first;) ++attempt;
+    testbed.sleep(3 * kSecond);
+    CHECK(cluster.is_durable(0, testbed.call(0, {{"SNAPSHOT"}}, kSecond).text));
+  }
+}
+
 }  // namespace found_bugs_test

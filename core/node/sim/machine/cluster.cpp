@@ -135,6 +135,10 @@ Backup Cluster::back_up(MachineId machine, std::string_view path) const {
   return bytes ? std::make_shared<const std::string>(std::move(*bytes)) : nullptr;
 }
 
+bool Cluster::is_durable(MachineId machine, std::string_view path) const {
+  return state_->machines[machine].disk().is_durable(std::string(path.substr(path.rfind('/') + 1)));
+}
+
 // --- Clients
 
 ConnectionId Cluster::connect(MachineId machine, FrontEnd front_end) {

@@ -118,6 +118,8 @@ class Cluster {
   void wipe(MachineId machine);
   /// Copies the file at a path that SNAPSHOT returned. Returns null if it is gone.
   [[nodiscard]] Backup back_up(MachineId machine, std::string_view path) const;
+  /// Returns whether the file at such a path would survive a power loss.
+  [[nodiscard]] bool is_durable(MachineId machine, std::string_view path) const;
 
   // Clients. Partitions do not affect them. A power loss closes their connections after a delay.
 

@@ -42,6 +42,11 @@ class Disk {
 
   /// Returns a file's bytes, without causing a fault or drawing a random number.
   [[nodiscard]] std::optional<std::string> peek(const std::string& name) const;
+  /// Returns whether a power loss would leave the file as peek() shows it.
+  [[nodiscard]] bool is_durable(const std::string& name) const {
+    const auto found = durable_names_.find(name);
+    return found != durable_names_.end() && found->second->durable == peek(name);
+  }
   /// Creates a durable file.
   void put(const std::string& name, const std::string& bytes);
 

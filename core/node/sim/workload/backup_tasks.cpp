@@ -35,8 +35,10 @@ Backup BackupTasks::copy_snapshot(MachineId machine) {
   }
   // A newer snapshot may already have replaced the file.
   Backup file = testbed_.cluster.back_up(machine, reply.text);
-  if (!file || is_complete(file)) return file;
-  testbed_.fail(Check::backup, concat("SNAPSHOT named ", reply.text, ", which is torn"),
+  if (!file || (is_complete(file) && testbed_.cluster.is_durable(machine, reply.text))) return file;
+  testbed_.fail(Check::backup,
+                concat("SNAPSHOT named ", reply.text,
+                       is_complete(file) ? ", which was never synced" : ", which is torn"),
                 testbed_.id_on(machine));
   return nullptr;
 }
@@ -45,11 +47,20 @@ Backup BackupTasks::copy_snapshot(MachineId machine) {
 void BackupTasks::interrupt_snapshot(MachineId machine) {
   clients_.hold();
   if (serves_write(testbed_, machine)) {
+    // A server that cannot read its newest snapshot writes another one at the same index.
+    const bool rewrites = random_.chance_permille(400) && copy_snapshot(machine) != nullptr;
+    if (rewrites) {
+      testbed_.sleep(50 * kMillisecond);
+      testbed_.cluster.schedule({.kind = FaultKind::failing_reads,
+                                 .at = testbed_.now(),
+                                 .duration = 5 * kMillisecond,
+                                 .pick = machine});
+    }
     const LogIndex applied = testbed_.cluster.status(machine).value_or(NodeStatus{}).applied;
     testbed_.cluster.schedule({.kind = random_.chance_permille(700) ? FaultKind::kill : FaultKind::power_loss,
                                .at = testbed_.now(),
                                .duration = random_.between(1, 20) * kMillisecond,
-                               .trigger = Trigger::snapshot_write,
+                               .trigger = rewrites ? Trigger::snapshot_end : Trigger::snapshot_write,
                                .victim = Victim::source,
                                .seed = random_.next()});
     const auto has_recovered = [&] {
