@@ -28,7 +28,14 @@ struct Server {
     ReceivedMessage received;
     received.message.from = from;
     REQUIRE_FALSE(snapshots.is_available(5, received));
+    if (answers_probes) answer_probe(from);
     return snapshots.fetcher().source();
+  }
+  /// Does nothing unless the last request was a probe.
+  void answer_probe(ServerId from = 2) {
+    PartRequest request;
+    REQUIRE(decode_exactly(network.records.back(), request));
+    if (request.position == kProbeIndex) snapshots.fetcher().receive(from, {request, false, {}});
   }
   void time_out() { snapshots.fetcher().check_timeout(snapshots.fetcher().deadline_ms()); }
   void receive(uint64_t number, std::string_view part) {
@@ -43,6 +50,7 @@ struct Server {
     return answer.known ? std::string(answer.part) : "unknown";
   }
 
+  bool answers_probes = true;
   FakeRuntime runtime;
   FakeNetwork network;
   FakeStorage storage;
@@ -180,7 +188,7 @@ TEST_CASE("host: a message is held back until its snapshot is durable") {
   server.fetch();
   server.receive(0, "header");
   server.time_out();
-  CHECK(server.network.records.at(2) == server.network.records.at(1));
+  CHECK(server.network.records.back() == server.network.records.end()[-2]);
   server.receive(0, "header");
   server.receive(1, "data");
   server.receive(1, "data");
@@ -202,18 +210,36 @@ TEST_CASE("host: a transfer never mixes the parts of two snapshots") {
   SUBCASE("the repeated request is answered from a newer snapshot") {
     server.receive(0, "new header");
   }
-  SUBCASE("that answer follows one that was left over from an abandoned transfer") {
-    server.receive(1, "old data");
-    server.receive(0, "new header");
-  }
-  SUBCASE("that answer is lost with its connection") {
-    server.snapshots.fetcher().peer_connected(2);
-  }
+  SUBCASE("that answer is lost") {}
   server.receive(1, "new data");
   server.receive(2, "");
   CHECK(server.storage.snapshots.empty());
   CHECK(server.storage.unfinished.empty());
-  CHECK(server.snapshots.fetcher().state() == SnapshotFetcher::State::idle);
+
+  server.fetch();
+  server.receive(0, "new header");
+  server.receive(1, "new data");
+  server.receive(2, "");
+  CHECK(server.storage.snapshots.at(5) == Strings{"new header", "new data"});
+}
+
+TEST_CASE("host: a transfer that returns to a source ignores the answers to the one that it abandoned") {
+  Server server;
+  server.fetch(2);
+  server.time_out();
+  REQUIRE(server.fetch(3) == 3);
+  server.time_out();
+  server.time_out();
+  server.answers_probes = false;
+  REQUIRE(server.fetch(2) == 2);
+  server.receive(0, "old header");
+  server.receive(1, "old data");
+  // The source has deleted that snapshot, and the header of its newer one is lost with a connection.
+  server.answer_probe();
+  server.receive(2, "new data");
+  server.receive(3, "");
+  CHECK(server.storage.snapshots.empty());
+  CHECK(server.storage.unfinished.empty());
 }
 
 TEST_CASE("host: a source that is connected but silent gives way to another, each time more slowly") {

@@ -421,7 +421,6 @@ void Host::peer_connected(ServerId peer) {
   if (!running_) return;
   replica_->reconnected(peer);
   if (peer == leader_epoch().owner) writes_.leader_reconnected();
-  snapshots_.fetcher().peer_connected(peer);
   scheduler_.wake();
 }
 
@@ -473,7 +472,7 @@ void Host::receive_apart(ServerId from, RecordKind kind, std::string_view payloa
   } else if (PartAnswer answer; kind == RecordKind::answer && decode_exactly(payload, answer)) {
     const bool is_probe = answer.to.position == kProbeIndex;
     membership_.probe_answered(from, is_probe ? std::optional(answer.to.number) : std::nullopt);
-    if (!is_probe) snapshots_.fetcher().receive(from, answer);
+    snapshots_.fetcher().receive(from, answer);
     if (!membership_.empty()) scheduler_.wake();
   }
 }

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "node/host/deadline.h"
 #include "node/host/roster_version.h"
+#include "node/host/snapshot_messages.h"
 
 namespace paxoscope::native {
 
@@ -28,14 +29,12 @@ std::string entry_for(const MembershipPlan& plan) {
 void MembershipRequests::start(const MembershipPlan& plan, std::optional<uint64_t> roster_version,
                                NodeCore::Done done) {
   const uint64_t id = next_id_++;
-  // The probe's number is random, so that a late answer to an earlier start's probe does not count. Number 0
-  // would begin a snapshot transfer.
   Request added{.state = State::probing,
                 .change = plan.change,
                 .entry = make_conditional(entry_for(plan), roster_version),
                 .done = std::move(done),
                 .probe = QuorumProbe(plan.voters_to_probe, roster_.self()),
-                .probe_number = runtime_.random() | 1,
+                .probe_number = draw_probe_number(runtime_),
                 .wanted_before = roster_.wanted(),
                 .learners_before = roster_.learners(),
                 .timeout_ms = runtime_.now_ms() + timeouts_.probe_ms,

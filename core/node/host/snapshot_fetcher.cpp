@@ -10,23 +10,49 @@ void SnapshotFetcher::begin(ReceivedMessage message, LogIndex index) {
   PAXO_ASSERT(state_ == State::idle && index != kProbeIndex);
   paths_.count(HostPath::fetch_started);
   held_ = std::move(message);
-  next_ = {index, 0};
+  next_.position = index;
+  start_over();
+}
+
+/// Each request for part 0 lets the source choose its newest snapshot, and the other parts do not say which
+/// one they belong to. So no answer to an earlier transfer may be left. Records arrive in order or not at
+/// all, so the answer to a probe proves that.
+void SnapshotFetcher::start_over() {
+  next_.number = 0;
   header_.clear();
   timeouts_ = 0;
+  unanswered_headers_ = 0;
+  probe_number_ = draw_probe_number(runtime_);
   request_part();
 }
 
 void SnapshotFetcher::request_part() {
   state_ = State::awaiting_part;
   timeout_ms_ = runtime_.now_ms() + part_timeout_ms_;
+  if (probe_number_ != 0) return send_part_request(network_, source(), {kProbeIndex, probe_number_});
+  if (next_.number == 0) ++unanswered_headers_;
   send_part_request(network_, source(), next_);
 }
 
 void SnapshotFetcher::receive(ServerId from, const PartAnswer& answer) {
-  if (from != source() || answer.to.position != next_.position) return;
+  if (from != source()) return;
+  if (probe_number_ != 0) {
+    if (answer.to.position != kProbeIndex || answer.to.number != probe_number_) return;
+    probe_number_ = 0;
+    timeouts_ = 0;
+    return request_part();
+  }
+  if (answer.to.position != next_.position) return;
+  if (answer.to.number == 0 && unanswered_headers_ != 0) --unanswered_headers_;
   if (has_header() && answer.to.number == 0 && answer.part != header_)
     return abandon(HostPath::fetch_restarted);
   if (state_ != State::awaiting_part || answer.to.number != next_.number) return;
+  // An answer that was lost may have been the header of a newer snapshot, to which this part belongs.
+  if (next_.number != 0 && unanswered_headers_ != 0) {
+    paths_.count(HostPath::fetch_restarted);
+    disk_.abandon_snapshot();
+    return start_over();
+  }
   // Every snapshot has a header.
   if (!answer.known || (next_.number == 0 && answer.part.empty())) return abandon(HostPath::fetch_restarted);
   if (next_.number == 0) header_ = answer.part;
@@ -40,18 +66,6 @@ void SnapshotFetcher::receive(ServerId from, const PartAnswer& answer) {
 
 bool SnapshotFetcher::has_header() const {
   return (state_ == State::awaiting_part || state_ == State::writing_part) && next_.number >= 1;
-}
-
-/// Each request for part 0 lets the source choose its newest snapshot. If there were two such requests, the
-/// header may come from one snapshot and the other parts from another. The answer to the second request
-/// reveals the mismatch, unless the connection breaks. That answer arrives before part 1, unless part 1 is
-/// left over from an abandoned transfer.
-bool SnapshotFetcher::has_only_header() const {
-  return has_header() && next_.number == 1;
-}
-
-void SnapshotFetcher::peer_connected(ServerId peer) {
-  if (peer == source() && has_only_header()) abandon(HostPath::fetch_restarted);
 }
 
 /// A frozen source stays connected, and the others may need this server for a quorum. The wait doubles each

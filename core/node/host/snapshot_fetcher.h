@@ -36,8 +36,6 @@ class SnapshotFetcher {
   /// Begins to fetch the snapshot at `index` from the sender of `message`. Requires the state `idle`.
   void begin(ReceivedMessage message, LogIndex index);
   void receive(ServerId from, const PartAnswer& answer);
-  /// Reports a new connection to or from `peer`.
-  void peer_connected(ServerId peer);
   /// Gives up in favour of another snapshot if the source has fallen silent.
   void give_way_if_silent();
   /// Repeats the request for a part that is late, or gives up if the source has gone.
@@ -52,10 +50,10 @@ class SnapshotFetcher {
   int64_t deadline_ms() const { return state_ == State::awaiting_part ? timeout_ms_ : kNoDeadline; }
 
  private:
+  void start_over();
   void request_part();
   void part_written(bool last, bool disk_full);
   bool has_header() const;
-  bool has_only_header() const;
   void abandon(HostPath reason);
 
   int64_t part_timeout_ms_;
@@ -67,6 +65,8 @@ class SnapshotFetcher {
   std::optional<ReceivedMessage> held_;  ///< Set unless idle.
   PartRequest next_;                     ///< The first part that has not been received.
   std::string header_;                   ///< Part 0, once it has been received.
+  uint64_t probe_number_ = 0;        ///< The probe that must be answered before part 0 is requested, or 0.
+  uint64_t unanswered_headers_ = 0;  ///< This transfer's requests for part 0 that have had no answer.
   int64_t timeout_ms_ = 0;
   uint64_t timeouts_ = 0;               ///< How often the awaited part has been late.
   uint64_t timeouts_until_silent_ = 1;  ///< From this many on, the source counts as silent.

@@ -15,6 +15,11 @@ namespace paxoscope::native {
 /// answers it.
 inline constexpr LogIndex kProbeIndex = 0;
 
+/// Returns an odd number for a probe. It is random, so that a late answer to another probe does not count.
+inline uint64_t draw_probe_number(HostRuntime& runtime) {
+  return runtime.random() | 1;
+}
+
 /// Asks for part `number` of the snapshot at index `position`. Number 0 begins a transfer, for which the
 /// sender may choose a newer snapshot.
 struct PartRequest {
