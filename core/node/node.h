@@ -169,7 +169,7 @@ struct NodeStatus {
   std::vector<Member> members;  ///< ascending by id, this one included
   /// False while a member may still run a release that cannot apply the log entries introduced with data format 2.
   bool all_upgraded = true;
-  /// True if a member ran such a release when it was last seen. A member that has never been seen does not count.
+  /// True if a member ran such a release when it was last seen, here or by a peer. A member that nobody has seen does not count.
   bool older_member = false;
   std::vector<Member> learners = {};  ///< The non-voting members, ascending by id. They are not in `members`.
   bool restored = false;              ///< The cluster began with another cluster's snapshot (bring_state).

@@ -1,6 +1,7 @@
 // Bugs that the simulated cluster has found in the server.
 #include <doctest/doctest.h>
 
+#include <memory>
 #include <string>
 
 #include "node/sim/workload/case_file.h"
@@ -282,6 +283,47 @@ TEST_CASE("SNAPSHOT does not name a file whose writer was killed just before its
     testbed.sleep(3 * kSecond);
     CHECK(cluster.is_durable(0, testbed.call(0, {{"SNAPSHOT"}}, kSecond).text));
   }
+}
+
+ServerReply open_library_session(Testbed& testbed, MachineId machine) {
+  const auto outcome = std::make_shared<ServerReply>();
+  testbed.connections.send(testbed.connections.open(machine, false, FrontEnd::library), {"SESSION"},
+                           [outcome](const ServerReply& reply) { *outcome = reply; });
+  testbed.sleep(5 * kSecond);
+  return *outcome;
+}
+
+TEST_CASE("a server that has never met an older member does not lock it out by opening a session") {
+  for (const Protocol<Payload>* protocol : server_protocols()) {
+    if (!protocol->info().traits.has_log) continue;
+    for (const bool witness_restarts : {false, true}) {
+      CAPTURE(std::string(protocol->info().id));
+      CAPTURE(witness_restarts);
+      Testbed testbed({.protocol = protocol, .seed = 1});
+      Cluster& cluster = testbed.cluster;
+      constexpr MachineId kOlder = 0, kWitness = 1, kLate = 2;
+      cluster.found({{.number_writes = false}, {}, {}});
+      cluster.crash(kLate);
+      REQUIRE(serves_write_soon(testbed, kWitness));
+      cluster.crash(kOlder);
+      if (witness_restarts) cluster.crash(kWitness);
+      cluster.start(kWitness, cluster.launch(kWitness));
+      cluster.start(kLate, cluster.launch(kLate));
+      while (testbed.id_on(kLate) == 0) testbed.sleep(10);
+      CHECK(open_library_session(testbed, kLate).is_error("TRYAGAIN"));
+      CHECK(status_at(testbed, kLate).older_member);
+      cluster.start(kOlder, cluster.launch(kOlder));
+      CHECK(serves_write_soon(testbed, kOlder));
+    }
+  }
+}
+
+TEST_CASE("a founding member that has never started does not prevent sessions") {
+  Testbed testbed({.protocol = server_protocols().front(), .seed = 1});
+  testbed.cluster.found({{}, {}, {}});
+  testbed.cluster.crash(2);
+  while (testbed.id_on(0) == 0) testbed.sleep(10);
+  CHECK(open_library_session(testbed, 0).type == ServerReply::Type::integer);
 }
 
 }  // namespace found_bugs_test

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "node/host/log_entries.h"
 #include "node/host/membership_plan.h"
+#include "node/host/peer_notices.h"
 #include "node/host/roster_version.h"
 #include "node/host/snapshot_messages.h"
 
@@ -301,6 +302,7 @@ void Host::settle_requests() {
 void Host::maintain_peers(int64_t now_ms) {
   if (now_ms >= gossip_.deadline_ms()) {
     formats_.enforce_format_3();
+    formats_.report_older(members() | roster_.wanted(), members() | roster_.wanted());
     gossip_.exchange(members(), now_ms);
   }
   if (roster_.take_servers_changed()) dialer_.roster_changed();
@@ -308,13 +310,15 @@ void Host::maintain_peers(int64_t now_ms) {
 
 void Host::write_wal(int64_t now_ms) {
   if (roster_.take_changed()) wal_.metadata_changed();
-  if (formats_.take_changed()) wal_.metadata_changed();
+  if (formats_.take_changed() || formats_.needs_checkpoint()) wal_.metadata_changed();
   const Durable<Payload>& current = replica_->durable();
   if (!wal_.is_due(current, output_.write, now_ms)) {
     if (wal_.take_idle_mark(now_ms)) disk_.write_idle_mark();
     return;
   }
-  WalWrite write = wal_.begin(current, output_.write, ports_.storage.room(), [this] { return metadata(); });
+  const size_t room = formats_.needs_checkpoint() ? 0 : ports_.storage.room();
+  formats_.checkpoint_began();
+  WalWrite write = wal_.begin(current, output_.write, room, [this] { return metadata(); });
   snapshots_.wal_write_began(write);
   metrics_.wal_bytes += write.record.size();
   wal_write_began_us_ = ports_.runtime.now_us();
@@ -387,6 +391,14 @@ std::string Host::admit(const Hello& hello) {
 }
 
 void Host::receive_join(const Hello& hello, JoinReply reply) {
+  learn_member_formats([this, hello, reply = std::move(reply)](const Ending& ending) {
+    if (ending.kind == Ending::Kind::done) return propose_join(hello, reply);
+    paths_.count(HostPath::join_refused);
+    reply(RecordKind::refusal, ending.text);
+  });
+}
+
+void Host::propose_join(const Hello& hello, JoinReply reply) {
   const auto answer = [this, reply](const Result<std::string>& identity) {
     paths_.count(identity ? HostPath::join_accepted : HostPath::join_refused);
     identity ? reply(RecordKind::answer, *identity) : reply(RecordKind::refusal, identity.error().text);
@@ -399,7 +411,7 @@ void Host::receive_join(const Hello& hello, JoinReply reply) {
       [this, hello, reply = std::move(reply), answer](const Ending& ending) {
         if (ending.kind != Ending::Kind::done) return answer(fail(ending.text));
         // The entry was skipped because of another change, which this server has applied by now.
-        if (!ending.text.empty()) return receive_join(hello, reply);
+        if (!ending.text.empty()) return propose_join(hello, reply);
         answer(identity_for_joiner(hello.folder, roster_));
       });
 }
@@ -419,6 +431,7 @@ void Host::certificate_rejected(ServerId id, const std::string& reason) {
 
 void Host::peer_connected(ServerId peer) {
   if (!running_) return;
+  formats_.report_older(members() | roster_.wanted(), server_bit(peer));
   replica_->reconnected(peer);
   if (peer == leader_epoch().owner) writes_.leader_reconnected();
   scheduler_.wake();
@@ -470,6 +483,8 @@ void Host::receive_apart(ServerId from, RecordKind kind, std::string_view payloa
     // A server that is paused by a full disk cannot be part of a quorum.
     if (!wal_.paused()) send_part_answer(ports_.network, from, {request, false, {}});
   } else if (PartAnswer answer; kind == RecordKind::answer && decode_exactly(payload, answer)) {
+    if (ServerSet older = 0; read_notice(answer, PeerNotice::older_members, older))
+      return formats_.record_older(older);
     const bool is_probe = answer.to.position == kProbeIndex;
     membership_.probe_answered(from, is_probe ? std::optional(answer.to.number) : std::nullopt);
     snapshots_.fetcher().receive(from, answer);
@@ -523,8 +538,11 @@ void Host::read(Done done) {
 void Host::open_session(Done done) {
   if (std::optional<Ending> refusal = check_sessions())
     return reply_later(std::move(done), std::move(*refusal));
-  submit_ordered(std::string(1, kNewSession), [done = std::move(done)](Ending ending) {
-    done(decode_session_outcome(std::move(ending)));
+  learn_member_formats([this, done = std::move(done)](Ending learned) {
+    if (learned.kind != Ending::Kind::done) return done(std::move(learned));
+    if (std::optional<Ending> refusal = check_sessions()) return done(std::move(*refusal));
+    submit_ordered(std::string(1, kNewSession),
+                   [done](Ending ending) { done(decode_session_outcome(std::move(ending))); });
   });
 }
 
@@ -614,6 +632,16 @@ void Host::submit_unordered(std::string entry, Done done, uint64_t stream) {
 void Host::submit_membership_entry(std::string entry, Done done) {
   if (entry.front() == kNumberedEntry) formats_.require_format_2();
   submit_unordered(std::move(entry), std::move(done));
+}
+
+/// Calls `done` once has_older_member() also covers the members that only other servers have met. Their
+/// notices precede their messages, so a read is enough. If there is no doubt, `done` is called at once.
+void Host::learn_member_formats(Done done) {
+  if (!traits_.has_log || may_number_writes() || has_older_member()) return done({});
+  submit_unordered({}, [done = std::move(done)](Ending ending) {
+    if (ending.kind == Ending::Kind::unknown) ending.kind = Ending::Kind::never;
+    done(std::move(ending));
+  });
 }
 
 void Host::reply_later(Done done, Ending ending) {

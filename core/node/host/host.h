@@ -148,6 +148,8 @@ class Host {
   void submit_unordered(std::string entry, Done done, uint64_t stream = 0);
   void submit_membership_entry(std::string entry, Done done);
   void start_membership_change(const Result<MembershipPlan, Ending>& plan, Done done);
+  void learn_member_formats(Done done);
+  void propose_join(const Hello& hello, JoinReply reply);
   void reply_later(Done done, Ending ending);
   void send_probe(ServerId to, uint64_t number);
   void check_removal(ServerId refused_by);

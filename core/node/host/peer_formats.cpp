@@ -1,6 +1,7 @@
 #include "node/host/peer_formats.h"
 
 #include "base/assert.h"
+#include "node/host/peer_notices.h"
 
 namespace paxoscope::native {
 
@@ -8,12 +9,26 @@ void PeerFormats::record(const Hello& hello) {
   PAXO_ASSERT(hello.id != 0 && hello.id != self_);
   const ServerSet bit = server_bit(hello.id);
   with_format_2_ = hello.has_format_2() ? with_format_2_ | bit : with_format_2_ & ~bit;
-  without_format_2_ = hello.has_format_2() ? without_format_2_ & ~bit : without_format_2_ | bit;
+  without_format_2_ &= ~with_format_2_;
+  record_older(bit);
   if (contains(without_format_3_, hello.id) == hello.has_format_3()) {
     without_format_3_ ^= bit;
     changed_ = true;
   }
   PAXO_ASSERT((with_format_2_ & without_format_2_) == 0);
+}
+
+void PeerFormats::record_older(ServerSet servers) {
+  const ServerSet added = servers & ~(with_format_2_ | without_format_2_ | server_bit(self_));
+  without_format_2_ |= added;
+  needs_checkpoint_ = needs_checkpoint_ || (added != 0 && !requires_format_2_);
+}
+
+void PeerFormats::report_older(ServerSet members, ServerSet recipients) {
+  const ServerSet older = without_format_2_ & members;
+  if (older == 0 || requires_format_2_) return;
+  for (const ServerId id : servers_in(recipients & ~without_format_2_ & ~server_bit(self_)))
+    send_notice(network_, id, PeerNotice::older_members, older);
 }
 
 void PeerFormats::require_format_2() {

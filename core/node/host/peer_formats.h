@@ -30,6 +30,10 @@ class PeerFormats {
 
   /// Records what a peer of this cluster has announced.
   void record(const Hello& hello);
+  /// Records that a peer knows these servers to lack format 2. A server's own hello counts for more.
+  void record_older(ServerSet servers);
+  /// Tells `recipients` which of `members` lack format 2. They may never have met those.
+  void report_older(ServerSet members, ServerSet recipients);
   /// Reports that the log may hold entries of format 2. Servers that cannot apply them are refused from then
   /// on.
   void require_format_2();
@@ -46,16 +50,20 @@ class PeerFormats {
   ServerSet without_format_3() const { return without_format_3_; }
   /// Returns whether without_format_3() has changed since the last call, and so must be stored.
   bool take_changed() { return std::exchange(changed_, false); }
+  /// Returns whether without_format_2() has grown since checkpoint_began(). Only checkpoints store it.
+  bool needs_checkpoint() const { return needs_checkpoint_; }
+  void checkpoint_began() { needs_checkpoint_ = false; }
 
  private:
   const NodeOptions& options_;
   PeerNetwork& network_;
   ServerId self_;
   ServerSet with_format_2_ = 0;  ///< The peers whose last hello announced format 2.
-  ServerSet without_format_2_;   ///< The peers whose last hello did not.
+  ServerSet without_format_2_;   ///< The peers whose last hello, here or at another server, did not.
   ServerSet without_format_3_;   ///< The peers that may run a version before 0.2.0.
   bool requires_format_2_ = false;
   bool changed_ = false;
+  bool needs_checkpoint_ = false;
 };
 
 }  // namespace paxoscope::native

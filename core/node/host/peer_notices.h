@@ -1,0 +1,33 @@
+// Notices: records that tell a peer something, and get no answer.
+//
+// A notice has the form of the answer to a probe. Its number is even, which no probe's is, so releases that
+// do not know the notice ignore it.
+#pragma once
+
+#include <cstdint>
+
+#include "node/host/log_entries.h"
+#include "node/host/snapshot_messages.h"
+
+namespace paxoscope::native {
+
+/// The values are part of the peer protocol.
+enum class PeerNotice : uint8_t {
+  older_members = 2,  ///< Carries a ServerSet: the members that lack data format 2.
+};
+
+template <class Value>
+void send_notice(PeerNetwork& network, ServerId to, PeerNotice notice, const Value& value) {
+  ByteWriter bytes;
+  bytes.value(value);
+  send_part_answer(network, to, {{kProbeIndex, static_cast<uint64_t>(notice)}, false, bytes.bytes()});
+}
+
+/// Returns false unless `answer` is this notice.
+template <class Value>
+bool read_notice(const PartAnswer& answer, PeerNotice notice, Value& value) {
+  return answer.to.position == kProbeIndex && answer.to.number == static_cast<uint64_t>(notice) &&
+         decode_exactly(answer.part, value);
+}
+
+}  // namespace paxoscope::native
