@@ -346,6 +346,12 @@ void MembershipTasks::start_upgraded(MachineId machine) {
 void MembershipTasks::upgrade() {
   for (const ServerEntry* server : inventory_.members()) {
     if (testbed_.failure() || testbed_.cluster.launch(server->machine).settings.number_writes) continue;
+    for (const ServerEntry* other : inventory_.members())
+      if (const auto status = testbed_.cluster.status(other->machine); status && status->all_upgraded)
+        return testbed_.fail(Check::membership,
+                             concat("server ", other->id, " takes server ", server->id,
+                                    " for an upgraded one, which locks it out"),
+                             other->id);
     testbed_.cluster.crash(server->machine);
     start_upgraded(server->machine);
     testbed_.milestones.count(Milestone::server_upgraded);

@@ -111,8 +111,6 @@ ServerCase draw_server_case(const Protocol<Payload>& protocol, uint64_t seed) {
     for (ServerSettings& settings : drawn.servers) settings.number_writes = random.chance_permille(500);
 
   std::vector<Action> requests = draw_enabled_actions(random, info, false);
-  // A server that has not met an older one yet would open a session, and the older one would be refused.
-  if (has_older_servers) std::erase(requests, Action::library_once);
   requests.insert(requests.end(), {Action::get, Action::set});
   drawn.requests = draw_steps(random, requests, random.between(30, 130), drawn.duration);
   const std::vector<Action> tasks = draw_enabled_actions(random, info, true);
