@@ -57,7 +57,7 @@ SERVER_MUTANTS = {
         "A membership change also removes the servers that are still joining.",
         "raft-both",
         {"membership"},
-        [false_in_mutant(HOST + "membership_plan.cpp", "(id == roster.self() || network.accepted(id))")],
+        [false_in_mutant(HOST + "membership_plan.cpp", "count_of(wanted) < kMaxServers")],
     ),
     "restored-session-ids": Mutant(
         "A restored cluster continues at its backup's position, and so issues session IDs again.",
@@ -111,7 +111,7 @@ SERVER_MUTANTS = {
         "A membership change is made although no majority of the new voters is reachable.",
         "raft-both",
         {"membership"},
-        [true_in_mutant(HOST + "membership_requests.cpp", "plan.voters_to_probe == 0")],
+        [true_in_mutant(HOST + "membership_requests.cpp", "request.plan.voters_to_probe == 0")],
     ),
     "torn-snapshot": Mutant(
         "SNAPSHOT names a torn file that a crash has left at the same index.",

@@ -17,7 +17,7 @@ std::string join_entry(char kind, uint64_t directory) {
 struct Server {
   std::string apply(const std::string& entry) { return state.apply_next(entry).value().reply; }
   void request(const std::vector<ServerId>& voters, bool forced = false) {
-    requests.start(plan_voter_change(voters, forced, 0b111, roster, network).value(), state.roster_version(),
+    requests.start(plan_voter_change(voters, forced, 0b111, roster).value(), state.roster_version(),
                    outcomes.of("change"));
   }
   /// Applies the oldest proposal, and reports that to its request.
@@ -50,6 +50,7 @@ struct Server {
   ReplicatedState state{machine, roster, paths};
   std::deque<std::pair<std::string, NodeCore::Done>> proposals;
   std::map<ServerId, uint64_t> probes;
+  SendProbe send_probe = [this](ServerId to, uint64_t number) { probes[to] = number; };
   bool lags = false;  ///< A read does not end at once, but waits in `read`.
   NodeCore::Done read;
   MembershipRequests requests{roster,
@@ -58,7 +59,8 @@ struct Server {
                                 proposals.emplace_back(std::move(entry), std::move(done));
                               },
                               [this](NodeCore::Done done) { lags ? void(read = std::move(done)) : done({}); },
-                              [this](ServerId to, uint64_t number) { probes[to] = number; },
+                              [] { return true; },
+                              send_probe,
                               runtime,
                               outcomes.replies,
                               paths};
@@ -120,11 +122,13 @@ TEST_CASE("host: a membership change does not undo one that its server had not s
   CHECK(server.roster.wanted() == 0b1111);
 
   server.request({1, 2}, true);
+  server.requests.advance({0b111}, 0);
+  server.requests.probe_answered(4, server.probes.at(4));
+  server.requests.advance({0b111}, 1);
   server.commit();
   CHECK(server.roster.wanted() == 0b1011);
   // The replica's configuration still has server 3.
-  CHECK(plan_voter_change({1, 3}, false, 0b111, server.roster, server.network).error().kind ==
-        Ending::Kind::never);
+  CHECK(plan_voter_change({1, 3}, false, 0b111, server.roster).error().kind == Ending::Kind::never);
   server.requests.shut_down();
   CHECK(server.outcomes.take() == "change unknown");
 }
@@ -145,10 +149,41 @@ TEST_CASE("host: a change of the voters is proposed only after its server has ca
   CHECK(server.requests.empty());
 }
 
+TEST_CASE("host: a membership change abandons a join only after a long silence") {
+  constexpr int64_t kWaitMs = MembershipRequests::kJoinerWaitMs;
+  Server server;
+  server.apply(join_entry(kNewcomer, 44));
+  server.request({1, 2});
+  server.requests.advance({0b111}, 0);
+  server.requests.probe_answered(2, server.probes.at(2));
+  server.requests.advance({0b111}, kWaitMs - 1);
+  CHECK(server.proposals.empty());
+
+  SUBCASE("a late answer") {
+    server.requests.probe_answered(4, server.probes.at(4));
+    server.requests.advance({0b111}, kWaitMs);
+    server.commit();
+    CHECK(server.roster.wanted() == 0b1011);
+    server.requests.advance({0b011}, kWaitMs);
+    CHECK(server.outcomes.take() == "change done");
+  }
+  SUBCASE("no answer") {
+    server.requests.advance({0b111}, kWaitMs);
+    server.commit();
+    CHECK(server.roster.wanted() == 0b011);
+  }
+  SUBCASE("no answer from a server that has become a voter") {
+    server.requests.advance({0b1111}, kWaitMs);
+    CHECK(server.outcomes.take() == "change never");
+    CHECK(server.proposals.empty());
+  }
+}
+
 TEST_CASE("host: only a leader that has applied its initial log refuses removed servers") {
   Server server;
   RecordingReplica replica;
-  MembershipReconciler reconciler(server.roster, {.removed_must_stop = true}, server.network);
+  MembershipReconciler reconciler(server.roster, {.removed_must_stop = true}, server.network,
+                                  {server.send_probe, server.runtime});
   server.roster.apply_members(0b011);
   reconciler.observe({.number = 1, .owner = 1}, 10, 9);
   CHECK(reconciler.removed(replica) == 0);

@@ -100,8 +100,11 @@ Host::Host(InitialHostState initial, std::unique_ptr<Replica<Payload>> replica, 
             submit_membership_entry(std::move(entry), std::move(done));
           },
           [this](Done done) { submit_unordered({}, std::move(done)); },
+          [this] { return may_propose_conditionally(); },
           [this](ServerId to, uint64_t number) { send_probe(to, number); }, ports.runtime, replies_, paths_),
-      reconciler_(roster_, traits_, ports.network) {
+      reconciler_(
+          roster_, traits_, ports.network,
+          PeerLiveness([this](ServerId to, uint64_t number) { send_probe(to, number); }, ports.runtime)) {
   if (!contains(roster_.wanted(), roster_.self()))
     stays_until_ms_ = ports.runtime.now_ms() + limits.return_grace_ms;
 }
@@ -407,7 +410,9 @@ void Host::propose_join(const Hello& hello, JoinReply reply) {
       plan_join(hello, protocol_.info(), has_older_member(), formats_, dialer_, options_.names);
   if (!entry) return answer(entry);
   submit_membership_entry(
-      make_conditional(std::move(*entry), hello.has_format_2() ? roster_version() : std::nullopt),
+      make_conditional(std::move(*entry), hello.has_format_2() && may_propose_conditionally()
+                                              ? std::optional(state_.roster_version())
+                                              : std::nullopt),
       [this, hello, reply = std::move(reply), answer](const Ending& ending) {
         if (ending.kind != Ending::Kind::done) return answer(fail(ending.text));
         // The entry was skipped because of another change, which this server has applied by now.
@@ -487,6 +492,7 @@ void Host::receive_apart(ServerId from, RecordKind kind, std::string_view payloa
       return formats_.record_older(older);
     const bool is_probe = answer.to.position == kProbeIndex;
     membership_.probe_answered(from, is_probe ? std::optional(answer.to.number) : std::nullopt);
+    if (is_probe) reconciler_.probe_answered(from, answer.to.number, ports_.runtime.now_ms());
     snapshots_.fetcher().receive(from, answer);
     if (!membership_.empty()) scheduler_.wake();
   }
@@ -559,21 +565,7 @@ void Host::propose_once(CommandId id, std::string_view entry, Done done) {
 void Host::change_voters(const std::vector<ServerId>& voters, bool forced, Done done) {
   if (!traits_.reconfigures)
     return done({Ending::Kind::refused, identity().protocol + " does not support membership changes"});
-  const auto plan = [this, voters, forced] {
-    return plan_voter_change(voters, forced, members(), roster_, ports_.network);
-  };
-  const Result<MembershipPlan, Ending> first_plan = plan();
-  const ServerSet joining = roster_.wanted() & ~members();
-  if (!first_plan || (joining & ~std::get<Wish>(first_plan->change).members) == 0)
-    return start_membership_change(first_plan, std::move(done));
-  // The change abandons a join. If this server lags, that join may have finished and made a voter, so a read
-  // brings this server up to date first.
-  read([this, plan, seen = std::pair(members(), roster_.wanted()), done = std::move(done)](Ending ending) {
-    if (ending.kind == Ending::Kind::unknown) ending.kind = Ending::Kind::never;
-    if (ending.kind != Ending::Kind::done) return done(std::move(ending));
-    if (seen != std::pair(members(), roster_.wanted())) return done({Ending::Kind::never, kRosterChanged});
-    start_membership_change(plan(), done);
-  });
+  start_membership_change(plan_voter_change(voters, forced, members(), roster_), std::move(done));
 }
 
 void Host::promote_learner(ServerId id, bool forced, Done done) {
@@ -597,7 +589,8 @@ void Host::start_membership_change(const Result<MembershipPlan, Ending>& plan, D
   if (!running_) return reply_later(std::move(done), {Ending::Kind::never, kShuttingDown});
   const Wish* wish = std::get_if<Wish>(&plan->change);
   const bool changes_roster = wish == nullptr || wish->leader == 0;
-  membership_.start(*plan, changes_roster ? roster_version() : std::nullopt, std::move(done));
+  membership_.start(*plan, changes_roster ? std::optional(state_.roster_version()) : std::nullopt,
+                    std::move(done));
   scheduler_.wake();
 }
 
@@ -709,8 +702,9 @@ bool Host::has_older_member() const {
   return member_versions().older_member || (has_peers && !options_.number_writes && !may_number_writes());
 }
 
-std::optional<uint64_t> Host::roster_version() const {
-  return may_number_writes() ? std::optional(state_.roster_version()) : std::nullopt;
+/// A member that nobody has met does not count. It may never start, and is then the one to be removed.
+bool Host::may_propose_conditionally() const {
+  return may_number_writes() || (options_.number_writes && !has_older_member());
 }
 
 MemberVersions Host::member_versions() const {

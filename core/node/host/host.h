@@ -161,7 +161,7 @@ class Host {
   bool is_batch_in_progress(const Facts& facts) const;
   bool may_number_writes() const;
   bool has_older_member() const;
-  std::optional<uint64_t> roster_version() const;
+  bool may_propose_conditionally() const;
   Epoch leader_epoch() const;
   bool can_reach(const Epoch& leader) const;
   ServerSet members() const;

@@ -66,6 +66,7 @@ const HostPathInfo& info_of(HostPath path) {
       {probe_found_no_majority, "probe_found_no_majority",
        "A membership change was refused for lack of a majority"},
       {probe_superseded, "probe_superseded", "The members changed during a probe"},
+      {joiner_silent, "joiner_silent", "A joiner did not answer the probe for a membership change"},
       {change_superseded, "change_superseded",
        "A membership entry was skipped because another one came first"},
       {membership_timed_out, "membership_timed_out",

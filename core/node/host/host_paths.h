@@ -62,6 +62,7 @@ enum class HostPath : uint8_t {
   probe_found_majority,
   probe_found_no_majority,
   probe_superseded,
+  joiner_silent,
   change_superseded,
   membership_timed_out,
   left_when_refused,

@@ -19,8 +19,7 @@ std::string too_many_servers() {
 }  // namespace
 
 Result<MembershipPlan, Ending> plan_voter_change(const std::vector<ServerId>& voters, bool forced,
-                                                 ServerSet members, const Roster& roster,
-                                                 const PeerNetwork& network) {
+                                                 ServerSet members, const Roster& roster) {
   for (const ServerId id : voters)
     if (roster.find(id) == nullptr)
       return refuse_change("there is no server ", id,
@@ -36,15 +35,14 @@ Result<MembershipPlan, Ending> plan_voter_change(const std::vector<ServerId>& vo
   if ((set_of(voters) & leaving) != 0 && set_of(voters) != members && !forced)
     return tl::unexpected<Ending>({Ending::Kind::never, "another membership change is still in progress"});
 
-  // The caller cannot see servers that are still joining. They stay if they are alive; otherwise their join
-  // is abandoned.
-  ServerSet wanted = set_of(voters) | roster.learners();
+  // The caller cannot see servers that are still joining.
+  const ServerSet named = set_of(voters) | roster.learners();
+  ServerSet wanted = named;
   for (const ServerId id : servers_in(roster.wanted() & ~members))
-    if ((id == roster.self() || network.accepted(id)) && count_of(wanted) < kMaxServers)
-      wanted |= server_bit(id);
+    if (count_of(wanted) < kMaxServers) wanted |= server_bit(id);
   const ServerSet new_voters = wanted & ~roster.learners();
   PAXO_ASSERT(new_voters != 0 && count_of(wanted) <= kMaxServers);
-  return MembershipPlan{Wish{wanted, 0}, forced ? 0 : new_voters};
+  return MembershipPlan{Wish{wanted, 0}, forced ? 0 : new_voters, wanted & ~named};
 }
 
 Result<MembershipPlan, Ending> plan_learner_change(const LearnerChange& change, bool forced,

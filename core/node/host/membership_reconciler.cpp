@@ -1,6 +1,7 @@
 #include "node/host/membership_reconciler.h"
 
 #include "base/assert.h"
+#include "node/host/quorum_probe.h"
 
 namespace paxoscope::native {
 
@@ -8,6 +9,7 @@ void MembershipReconciler::observe(const Epoch& leads, LogIndex log_length, LogI
   if (leads != epoch_) {
     epoch_ = leads;
     initial_length_ = log_length;
+    liveness_.forget_all();
     state_ = leads ? State::catching_up : State::following;
   }
   if (state_ == State::catching_up && applied >= initial_length_) state_ = State::leading;
@@ -22,17 +24,29 @@ bool MembershipReconciler::reconcile(Replica<Payload>& replica, int64_t now_ms) 
   // A server that is to vote stays a learner until it has caught up.
   const ServerSet learners = (roster_.learners() | replica.learners()) & roster_.wanted() & ~disk.members;
   if (learners != replica.learners() && replica.set_learners(learners)) return true;
-  // A new voter has to be there first. An open connection is not enough, because another program may be
-  // listening at its address.
-  ServerSet voters = roster_.voters();
-  for (const ServerId id : servers_in(voters & ~disk.members))
-    if (!network_.connected(id) || !network_.hears(id)) voters &= ~server_bit(id);
+  const ServerSet voters = next_voters(disk.members, now_ms);
   // The replica refuses while an earlier change is under way.
-  if (voters != disk.members && voters != 0)
+  if (voters != disk.members)
     return replica.aims().wants != voters && replica.reconfigure(Payload(), voters, 0);
   // A removed server learns of its removal when it reconnects and is refused.
   for (const ServerId id : servers_in(removed(replica))) network_.hang_up(id);
   return false;
+}
+
+/// Returns the roster's voters, without the new ones that are absent. Raft waits for a new voter to catch up,
+/// so one that has frozen would hold up the rest of the change.
+ServerSet MembershipReconciler::next_voters(ServerSet members, int64_t now_ms) {
+  const ServerSet wanted = roster_.voters(), added = wanted & ~members, self = server_bit(roster_.self());
+  liveness_.probe(added != 0 ? wanted & ~self : 0, now_ms);
+  const ServerSet silent = liveness_.silent(QuorumProbe::kMaxWaitMs, now_ms);
+  ServerSet voters = wanted & ~(added & silent);
+  // An open connection is not enough, because another program may be listening at its address.
+  for (const ServerId id : servers_in(added))
+    if (!network_.connected(id) || !network_.hears(id)) voters &= ~server_bit(id);
+  if (voters == wanted || (members & ~voters) == 0) return voters;
+  // The removal guard may have counted on the absent servers.
+  const ServerSet running = (liveness_.answered() & ~silent) | self;
+  return count_of(voters & running) >= majority_of(voters) ? voters : members;
 }
 
 /// The request's entry names the members as its proposer knew them. They may have changed since, and going

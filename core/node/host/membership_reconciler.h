@@ -2,8 +2,10 @@
 #pragma once
 
 #include <cstdint>
+#include <utility>
 
 #include "node/host/deadline.h"
+#include "node/host/peer_liveness.h"
 #include "node/host/ports.h"
 #include "node/host/roster.h"
 
@@ -20,13 +22,20 @@ class MembershipReconciler {
     leading,
   };
 
-  MembershipReconciler(const Roster& roster, const ProtocolTraits& traits, PeerNetwork& network)
-      : roster_(roster), removed_must_stop_(traits.removed_must_stop), network_(network) {}
+  MembershipReconciler(const Roster& roster, const ProtocolTraits& traits, PeerNetwork& network,
+                       PeerLiveness liveness)
+      : roster_(roster),
+        removed_must_stop_(traits.removed_must_stop),
+        network_(network),
+        liveness_(std::move(liveness)) {}
 
   /// Follows the replica's role. `leads` is the epoch in which this server leads, or none.
   void observe(const Epoch& leads, LogIndex log_length, LogIndex applied);
   /// Takes the next step towards the roster, if one is due. Returns true if it changed the replica.
   bool reconcile(Replica<Payload>& replica, int64_t now_ms);
+  void probe_answered(ServerId from, uint64_t number, int64_t now_ms) {
+    liveness_.record_answer(from, number, now_ms);
+  }
   /// Asks the replica to hand its leadership to `to`. The members stay as they are.
   Result<void> transfer_leadership(Replica<Payload>& replica, ServerId to) const;
 
@@ -36,9 +45,12 @@ class MembershipReconciler {
   State state() const { return state_; }
 
  private:
+  ServerSet next_voters(ServerSet members, int64_t now_ms);
+
   const Roster& roster_;
   bool removed_must_stop_;
   PeerNetwork& network_;
+  PeerLiveness liveness_;
   State state_ = State::following;
   Epoch epoch_;                  ///< None exactly while following.
   LogIndex initial_length_ = 0;  ///< The length of the log when this server began to lead.

@@ -30,26 +30,29 @@ void MembershipRequests::start(const MembershipPlan& plan, std::optional<uint64_
                                NodeCore::Done done) {
   const uint64_t id = next_id_++;
   Request added{.state = State::probing,
-                .change = plan.change,
-                .entry = make_conditional(entry_for(plan), roster_version),
+                .plan = plan,
+                .roster_version = roster_version,
                 .done = std::move(done),
-                .probe = QuorumProbe(plan.voters_to_probe, roster_.self()),
+                .answered = server_bit(roster_.self()),
+                .abandoned = 0,
                 .probe_number = draw_probe_number(runtime_),
                 .wanted_before = roster_.wanted(),
                 .learners_before = roster_.learners(),
-                .timeout_ms = runtime_.now_ms() + timeouts_.probe_ms,
+                .began_ms = runtime_.now_ms(),
+                .timeout_ms = kNoDeadline,
                 .wake_ms = kImmediately};
   Request& request = requests_.emplace(id, std::move(added)).first->second;
-  if (plan.voters_to_probe == 0 || request.probe.has_majority()) catch_up(id, request);
+  if (plan.joiners == 0 && has_majority(request)) catch_up(id, request);
 }
 
 void MembershipRequests::probe_answered(ServerId from, std::optional<uint64_t> number) {
   for (auto& [id, request] : requests_)
     if (request.state == State::probing && number.value_or(request.probe_number) == request.probe_number)
-      request.probe.record_answer(from);
+      request.answered |= server_bit(from);
 }
 
 void MembershipRequests::advance(const CurrentMembership& current, int64_t now_ms) {
+  members_ = current.members;
   for (auto& [id, request] : requests_) {
     if (request.state == State::probing) advance_probe(id, request, now_ms);
     if (request.state == State::completing) advance_completion(request, current, now_ms);
@@ -60,31 +63,57 @@ void MembershipRequests::advance(const CurrentMembership& current, int64_t now_m
 void MembershipRequests::advance_probe(uint64_t id, Request& request, int64_t now_ms) {
   if (is_superseded(request)) {
     paths_.count(HostPath::probe_superseded);
-    end(request, {Ending::Kind::never, kRosterChanged});
-  } else if (request.probe.has_majority()) {
+    return end(request, {Ending::Kind::never, kRosterChanged});
+  }
+  if (now_ms >= request.began_ms + kJoinerWaitMs) abandon_silent_joiners(request);
+  const bool awaits_joiner = (request.plan.joiners & ~request.answered) != 0;
+  request.timeout_ms = request.began_ms + (awaits_joiner ? kJoinerWaitMs : timeouts_.probe_ms);
+  if (!awaits_joiner && has_majority(request)) {
     paths_.count(HostPath::probe_found_majority);
     catch_up(id, request);
   } else if (now_ms >= request.timeout_ms) {
     paths_.count(HostPath::probe_found_no_majority);
-    end(request, {Ending::Kind::never, request.probe.refusal()});
+    end(request, {Ending::Kind::never, quorum_of(request).refusal()});
   } else if (now_ms >= request.wake_ms) {
-    for (const ServerId peer : servers_in(request.probe.silent())) send_probe_(peer, request.probe_number);
+    const ServerSet silent = (request.plan.voters_to_probe | request.plan.joiners) & ~request.answered;
+    for (const ServerId peer : servers_in(silent)) send_probe_(peer, request.probe_number);
     request.wake_ms = now_ms + QuorumProbe::kResendMs;
   }
 }
 
+QuorumProbe MembershipRequests::quorum_of(const Request& request) const {
+  QuorumProbe probe(request.plan.voters_to_probe, roster_.self());
+  for (const ServerId id : servers_in(request.answered)) probe.record_answer(id);
+  return probe;
+}
+
+bool MembershipRequests::has_majority(const Request& request) const {
+  return request.plan.voters_to_probe == 0 || quorum_of(request).has_majority();
+}
+
+void MembershipRequests::abandon_silent_joiners(Request& request) {
+  const ServerSet silent = request.plan.joiners & ~request.answered;
+  if (silent == 0) return;
+  paths_.count(HostPath::joiner_silent);
+  request.abandoned = silent;
+  request.plan.joiners &= ~silent;
+  request.plan.voters_to_probe &= ~silent;
+  std::get<Wish>(request.plan.change).members &= ~silent;
+}
+
+/// If this server lags, a join that it is about to abandon may have finished and made a voter.
 bool MembershipRequests::is_superseded(const Request& request) const {
-  return request.wanted_before != roster_.wanted() || request.learners_before != roster_.learners();
+  return request.wanted_before != roster_.wanted() || request.learners_before != roster_.learners() ||
+         (request.abandoned & members_) != 0;
 }
 
 /// A change of the voters names all members, so it would undo a join that this server has missed. The
-/// roster's version does not always prevent that: no entry is conditional until its proposer has met every
-/// member.
+/// roster's version does not always prevent that: no entry is conditional while a member runs version 0.0.2.
 void MembershipRequests::catch_up(uint64_t id, Request& request) {
   PAXO_ASSERT(request.state == State::probing);
   request.state = State::catching_up;
   request.timeout_ms = request.wake_ms = kNoDeadline;
-  const Wish* wish = std::get_if<Wish>(&request.change);
+  const Wish* wish = std::get_if<Wish>(&request.plan.change);
   if (wish == nullptr || wish->leader != 0) return replicate(id, request);
   catch_up_([this, id](Ending ending) { caught_up(id, std::move(ending)); });
 }
@@ -101,7 +130,9 @@ void MembershipRequests::caught_up(uint64_t id, Ending ending) {
 void MembershipRequests::replicate(uint64_t id, Request& request) {
   PAXO_ASSERT(request.state == State::catching_up);
   request.state = State::replicating;
-  propose_(std::move(request.entry), [this, id](Ending ending) { entry_ended(id, std::move(ending)); });
+  propose_(make_conditional(entry_for(request.plan),
+                            may_be_conditional_() ? request.roster_version : std::nullopt),
+           [this, id](Ending ending) { entry_ended(id, std::move(ending)); });
 }
 
 void MembershipRequests::entry_ended(uint64_t id, Ending ending) {
@@ -130,10 +161,12 @@ void MembershipRequests::advance_completion(Request& request, const CurrentMembe
 
 bool MembershipRequests::is_complete(const Request& request, const CurrentMembership& current) const {
   if (current.changing) return false;
-  if (const Wish* wish = std::get_if<Wish>(&request.change))
-    return wish->leader != 0 ? current.leader == wish->leader
-                             : current.members == (wish->members & ~roster_.learners());
-  const auto& change = std::get<LearnerChange>(request.change);
+  if (const Wish* wish = std::get_if<Wish>(&request.plan.change)) {
+    if (wish->leader != 0) return current.leader == wish->leader;
+    // The request does not wait for joiners, which it has only left alone.
+    return ((current.members ^ (wish->members & ~roster_.learners())) & ~request.plan.joiners) == 0;
+  }
+  const auto& change = std::get<LearnerChange>(request.plan.change);
   if (change.promote) return contains(current.members, change.server);
   // The leader stops replicating to a removed learner, so the learner never sees the new configuration.
   return change.server == roster_.self() || !contains(current.members | current.learners, change.server);

@@ -10,6 +10,7 @@
 
 #include "node/host/host_paths.h"
 #include "node/host/membership_plan.h"
+#include "node/host/peer_liveness.h"
 #include "node/host/ports.h"
 #include "node/host/quorum_probe.h"
 #include "node/host/replies.h"
@@ -29,7 +30,11 @@ class MembershipRequests {
  public:
   /// Calls its argument once this server has applied every entry that was committed before.
   using CatchUp = std::function<void(NodeCore::Done)>;
-  using SendProbe = std::function<void(ServerId to, uint64_t number)>;
+  /// Returns whether the members can apply conditional entries. It is asked after this server has caught up.
+  using MayBeConditional = std::function<bool()>;
+
+  /// A joiner that has just been given its ID may not be listening yet, so it gets this long to answer.
+  static constexpr int64_t kJoinerWaitMs = QuorumProbe::kMaxWaitMs;
 
   struct Timeouts {
     int64_t probe_ms = 0;
@@ -37,17 +42,19 @@ class MembershipRequests {
   };
 
   MembershipRequests(const Roster& roster, Timeouts timeouts, ProposeEntry propose, CatchUp catch_up,
-                     SendProbe send_probe, HostRuntime& runtime, ReplyQueue& replies, PathCounters& paths)
+                     MayBeConditional may_be_conditional, SendProbe send_probe, HostRuntime& runtime,
+                     ReplyQueue& replies, PathCounters& paths)
       : roster_(roster),
         timeouts_(timeouts),
         propose_(std::move(propose)),
         catch_up_(std::move(catch_up)),
+        may_be_conditional_(std::move(may_be_conditional)),
         send_probe_(std::move(send_probe)),
         runtime_(runtime),
         replies_(replies),
         paths_(paths) {}
 
-  /// The request's entry is conditional on `roster_version`, if there is one.
+  /// The request's entry is conditional on `roster_version`, if there is one and the members allow it.
   void start(const MembershipPlan& plan, std::optional<uint64_t> roster_version, NodeCore::Done done);
   /// Records an answer to the probe with this number. Without a number, it counts for every probe.
   void probe_answered(ServerId from, std::optional<uint64_t> number);
@@ -61,7 +68,7 @@ class MembershipRequests {
 
  private:
   enum class State : uint8_t {
-    probing,      ///< It waits for a majority of the new voters to answer.
+    probing,      ///< It waits for the joiners and a majority of the new voters to answer.
     catching_up,  ///< It waits for this server to apply the changes that it may have missed.
     replicating,  ///< It waits for its entry to be applied.
     completing,   ///< It waits for the leader to carry out the entry.
@@ -70,18 +77,23 @@ class MembershipRequests {
 
   struct Request {
     State state;
-    std::variant<Wish, LearnerChange> change;
-    std::string entry;
+    MembershipPlan plan;
+    std::optional<uint64_t> roster_version;
     NodeCore::Done done;
-    QuorumProbe probe;
+    ServerSet answered;   ///< Includes this server.
+    ServerSet abandoned;  ///< The joiners that have been taken out of the plan.
     uint64_t probe_number;
     ServerSet wanted_before;  ///< The change was planned for this roster.
     ServerSet learners_before;
+    int64_t began_ms;
     int64_t timeout_ms;  ///< When the current state ends without success.
     int64_t wake_ms;     ///< When advance() has something else to do.
   };
 
   void advance_probe(uint64_t id, Request& request, int64_t now_ms);
+  [[nodiscard]] QuorumProbe quorum_of(const Request& request) const;
+  [[nodiscard]] bool has_majority(const Request& request) const;
+  void abandon_silent_joiners(Request& request);
   [[nodiscard]] bool is_superseded(const Request& request) const;
   void catch_up(uint64_t id, Request& request);
   void caught_up(uint64_t id, Ending ending);
@@ -96,12 +108,14 @@ class MembershipRequests {
   Timeouts timeouts_;
   ProposeEntry propose_;
   CatchUp catch_up_;
+  MayBeConditional may_be_conditional_;
   SendProbe send_probe_;
   HostRuntime& runtime_;
   ReplyQueue& replies_;
   PathCounters& paths_;
   std::map<uint64_t, Request> requests_;
   uint64_t next_id_ = 0;
+  ServerSet members_ = 0;  ///< As of the last advance().
 };
 
 }  // namespace paxoscope::native

@@ -189,8 +189,8 @@ bool Cluster::is_metadata_durable(MachineId machine) const {
   return status(machine) && state_->machines[machine].host()->is_metadata_durable();
 }
 
-bool Cluster::is_accepted_by(MachineId machine, ServerId peer) const {
-  return state_->machines[machine].is_accepted_by(peer);
+ServerSet Cluster::wanted(MachineId machine) const {
+  return state_->machines[machine].host()->identity().wanted;
 }
 
 bool Cluster::has_had_fault() const {

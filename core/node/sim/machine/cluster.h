@@ -143,8 +143,9 @@ class Cluster {
   [[nodiscard]] const StoreState* store(MachineId machine) const;
   /// Returns whether the server is running, and has stored its ID and what it knows of its peers' addresses.
   [[nodiscard]] bool is_metadata_durable(MachineId machine) const;
-  /// Returns whether the machine's server has a connection to `peer` that was not refused.
-  [[nodiscard]] bool is_accepted_by(MachineId machine, ServerId peer) const;
+  /// Returns the servers that are to be members, according to the log that the machine's server has applied.
+  /// Requires that status() returns a value.
+  [[nodiscard]] ServerSet wanted(MachineId machine) const;
   /// Returns whether any fault has struck so far.
   [[nodiscard]] bool has_had_fault() const;
   /// Covers the time and content of everything that was sent or written so far.

@@ -36,10 +36,6 @@ class Machine {
   [[nodiscard]] const ServerProcess* process() const { return process_.get(); }
   /// Returns null unless the process has started its server.
   [[nodiscard]] const Host* host() const { return process_ ? process_->host() : nullptr; }
-  /// Returns whether the server has a connection to `peer` that was not refused.
-  [[nodiscard]] bool is_accepted_by(ServerId peer) const {
-    return process_ && process_->is_accepted_by(peer);
-  }
   /// Returns the rare paths that all its servers have taken.
   [[nodiscard]] PathCounters paths() const;
   Disk& disk() { return disk_; }

@@ -62,7 +62,6 @@ class ServerProcess final : private HostRuntime {
   /// Returns null until the server has started.
   [[nodiscard]] const Host* host() const { return host_.get(); }
   [[nodiscard]] const StoreState& store() const { return store_.values().state(); }
-  [[nodiscard]] bool is_accepted_by(ServerId peer) { return peers_.network().accepted(peer); }
   /// Returns whether the data directory knows which server it belongs to.
   [[nodiscard]] bool has_written() const { return storage_.has_written(); }
 

@@ -252,27 +252,27 @@ void MembershipTasks::remove_without_majority(ServerEntry& victim) {
   if (!refused) remove(victim);
 }
 
-void MembershipTasks::request_removal_beside(const ServerEntry& joiner, ServerId victim) {
-  const MachineId machine = any_member();
-  const auto reaches_joiner = [&] {
-    const ServerId id = testbed_.id_on(joiner.machine);
-    return id != 0 && testbed_.cluster.is_accepted_by(machine, id);
+ServerSet MembershipTasks::request_removal_beside_join(ServerId victim) {
+  // A joiner gets two seconds to answer, on a clock that may run fast.
+  constexpr TimeUs kTooSoonToAbandon = 1'400 * kMillisecond;
+  const auto may_know_older_member = [this](const ServerEntry* server) {
+    const std::optional<NodeStatus> status = testbed_.cluster.status(server->machine);
+    return !status || !status->all_upgraded;
   };
-  const bool reached =
-      testbed_.wait_for(reaches_joiner, random_.chance_permille(500) ? 100 * kMillisecond : 0);
-  const ServerId id = testbed_.id_on(joiner.machine);
+  const bool is_conditional = std::ranges::all_of(played_.servers, &ServerSettings::number_writes) ||
+                              std::ranges::none_of(inventory_.members(), may_know_older_member);
+  const MachineId machine = any_member();
+  const TimeUs began = testbed_.now();
   const ServerReply reply = testbed_.call(machine, {{"MEMBERS", "REMOVE", concat(victim)}}, kCommandPatience);
-  // A fault may have broken the connection before the server looked at it.
-  if (!reached || reply.type != ServerReply::Type::status || testbed_.cluster.has_had_fault()) return;
-  // The reply lists the new members.
-  if (concat(" ", reply.text, " ").find(concat(" ", id, " ")) == std::string::npos)
-    testbed_.fail(Check::membership,
-                  concat("the removal of server ", victim, " abandoned the join of server ", id,
-                         ", which was reachable"),
-                  id);
+  const std::optional<NodeStatus> status = testbed_.cluster.status(machine);
+  if (!is_conditional || !status || reply.type != ServerReply::Type::status) return 0;
+  if (testbed_.cluster.has_had_fault() && testbed_.now() - began >= kTooSoonToAbandon) return 0;
+  ServerSet known = 0;
+  for (ServerId id = 1; id <= kMaxServerId - status->ids_left; ++id) known |= server_bit(id);
+  return known & ~testbed_.cluster.wanted(machine);
 }
 
-/// The removal may abandon the join, as the manual says. The operator then adds the new server.
+/// The removal abandons the join if the new server stays silent. The operator then adds it.
 void MembershipTasks::remove_during_join(ServerEntry& victim) {
   ServerEntry& joiner =
       inventory_.add({testbed_.cluster.add_machine(), 0, ServerEntry::Role::returning, true});
@@ -280,7 +280,7 @@ void MembershipTasks::remove_during_join(ServerEntry& victim) {
   start_joining(joiner, launch);
   testbed_.sleep(random_.between(0, 40 * kMillisecond));
   victim.role = ServerEntry::Role::leaving;
-  request_removal_beside(joiner, victim.id);
+  const ServerSet dropped = request_removal_beside_join(victim.id);
   const bool has_id = testbed_.insist("a new server's join", [&] {
     // A server whose join was abandoned exits too quickly to be asked, but its exit has revealed its ID.
     if (joiner.id != 0) return true;
@@ -290,6 +290,11 @@ void MembershipTasks::remove_during_join(ServerEntry& victim) {
   });
   if (!has_id) return;
   if (joiner.id == 0) joiner.id = testbed_.id_on(joiner.machine);
+  if (contains(dropped, joiner.id))
+    return testbed_.fail(Check::membership,
+                         concat("the removal of server ", victim.id, " abandoned the join of server ",
+                                joiner.id, " without waiting for it"),
+                         joiner.id);
   undecided_ = server_bit(joiner.id);
   remove(victim);
   undecided_ = 0;

@@ -43,8 +43,9 @@ class MembershipTasks {
   void promote(ServerEntry& learner);
   void remove(ServerEntry& server);
   void remove_without_majority(ServerEntry& victim);
-  /// Sends one MEMBERS REMOVE, which must not abandon the join if the new server is reachable.
-  void request_removal_beside(const ServerEntry& joiner, ServerId victim);
+  /// Sends one MEMBERS REMOVE. Returns the servers that are not wanted afterwards, or none if the command
+  /// failed or had a reason to abandon a join.
+  ServerSet request_removal_beside_join(ServerId victim);
   void remove_during_join(ServerEntry& victim);
   void replace(ServerEntry& dead);
   void add_again(ServerEntry& server);

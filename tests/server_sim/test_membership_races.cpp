@@ -1,0 +1,64 @@
+// Membership changes that coincide with a join or with a change of the leader.
+#include "running_cluster.h"
+
+namespace membership_races_test {
+
+using namespace running_cluster;
+
+TEST_CASE("the removal of a founder that never started does not abandon a join at the same moment") {
+  for_protocols_with(&ProtocolTraits::reconfigures, [](const Protocol<Payload>* protocol) {
+    for (TimeUs offset = -30 * kMillisecond; offset <= 30 * kMillisecond; offset += 3 * kMillisecond) {
+      CAPTURE(offset);
+      RunningCluster test(protocol, 1, {{}, {}, {}});
+      test.cluster.crash(2);
+      test.write(0);
+      test.write(1);
+      test.after(30 * kMillisecond + offset, [&] { test.send(1, {"MEMBERS", "REMOVE", "3"}); });
+      test.sleep(30 * kMillisecond);
+      const MachineId joiner = test.start_joiner(0);
+      CHECK(test.wait_for([&] { return contains(test.voters(0), 4); }, 5 * kSecond));
+      test.sleep(kSecond);
+      CHECK(test.id_on(joiner) == 4);
+    }
+  });
+}
+
+TEST_CASE("a joiner that freezes does not hold up a removal") {
+  for_protocols_with(&ProtocolTraits::has_learners, [](const Protocol<Payload>* protocol) {
+    for (const bool answers_first : {false, true}) {
+      CAPTURE(answers_first);
+      RunningCluster test(protocol, 1, {{}, {}, {}});
+      test.write(0);
+      const MachineId joiner = test.start_joiner(0);
+      // With a slow disk, it is connected long before it has caught up.
+      test.run_until([&] { return test.cluster.is_metadata_durable(joiner); });
+      test.strike(FaultKind::slow_disk, joiner);
+      test.run_until([&] { return test.status(joiner).leader != 0; });
+      if (!answers_first) test.strike(FaultKind::pause, joiner);
+      const auto reply = test.send(0, {"MEMBERS", "REMOVE", "3"});
+      test.run_until([&] { return !contains(test.cluster.wanted(0), 3); });
+      if (answers_first) test.strike(FaultKind::pause, joiner);
+      test.sleep(5 * kSecond);
+      CHECK(reply->text == "1 2");
+      CHECK(test.voters(0) == 0b11);
+    }
+  });
+}
+
+TEST_CASE("a removal that needs a joiner for its majority waits while the joiner is down") {
+  RunningCluster test(server_protocols().front(), 1, {{}, {}, {}});
+  test.write(2);
+  test.cluster.crash(2);
+  test.write(0);
+  const MachineId joiner = test.start_joiner(0);
+  test.run_until([&] { return test.cluster.is_metadata_durable(joiner); });
+  test.strike(FaultKind::slow_disk, joiner);
+  test.run_until([&] { return test.status(joiner).leader != 0; });
+  test.send(0, {"MEMBERS", "REMOVE", "2"});
+  test.run_until([&] { return !contains(test.cluster.wanted(0), 2); });
+  test.strike(FaultKind::kill, joiner);
+  test.sleep(5 * kSecond);
+  CHECK(serves_write(test, 0));
+}
+
+}  // namespace membership_races_test
