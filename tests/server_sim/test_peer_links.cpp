@@ -99,6 +99,21 @@ TEST_CASE("peer links: a welcome or a refusal counts even if it arrives in piece
   CHECK_FALSE(refused.links.hears(1));
 }
 
+TEST_CASE("peer links: a connection can be refused after its welcome") {
+  Rig rig;
+  const auto incoming = rig.shake_hands();
+  incoming->sent.clear();
+  rig.links.turn_away(1, "go away");
+  rig.links.send(2, "late");
+  rig.links.flush();
+  rig.deliver(*incoming);
+  CHECK(rig.received == "");
+  rig.outgoing->on_received(incoming->sent);
+  CHECK(rig.heard_refusal == "go away");
+  rig.links.turn_away(1, "go away");
+  CHECK_FALSE(rig.links.hears(1));
+}
+
 TEST_CASE("peer links: a server that is slow to repeat its refusal does not count as connected") {
   Rig older;  // Releases before 0.1.0 send no welcome.
   older.outgoing->on_connected();

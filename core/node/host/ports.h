@@ -53,6 +53,9 @@ class PeerNetwork {
   virtual void send_gossip(ServerId to, std::string_view message) = 0;
   /// Closes the incoming connection from that server, which then has to send another hello.
   virtual void hang_up(ServerId from) = 0;
+  /// Refuses the incoming connection from that server, although its hello was admitted. If it has been
+  /// refused before and is still open, closes it.
+  virtual void turn_away(ServerId from, std::string_view /*reason*/) { hang_up(from); }
   /// Closes all connections for good.
   virtual void close() = 0;
 

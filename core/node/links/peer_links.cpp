@@ -52,6 +52,11 @@ void PeerLinks::hang_up(ServerId from) {
   while (const auto link = incoming_from(from)) link->close();
 }
 
+void PeerLinks::turn_away(ServerId from, std::string_view reason) {
+  const auto link = incoming_from(from);
+  if (link) link->answered_ ? link->close() : link->answer(link->seed_, RecordKind::refusal, reason);
+}
+
 void PeerLinks::close() {
   for (const auto& link : std::exchange(outgoing_, {})) link->close();
   for (const auto& link : std::exchange(incoming_, {})) link->close();

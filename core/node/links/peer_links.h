@@ -35,6 +35,7 @@ class PeerLinks final : public PeerNetwork {
   void send_apart(ServerId to, RecordKind kind, std::string_view payload) override;
   void send_gossip(ServerId to, std::string_view message) override;
   void hang_up(ServerId from) override;
+  void turn_away(ServerId from, std::string_view reason) override;
   void close() final;
 
   [[nodiscard]] bool connected(ServerId to) const override;
