@@ -78,6 +78,8 @@ class Peers {
   PeerTraffic traffic(ServerId to) const;
   /// What this server has sent before is dropped, and it has to say anew who it is.
   void hang_up(ServerId from);
+  /// Refuses the connection from that server, although its hello was admitted.
+  void turn_away(ServerId from, std::string_view reason);
   bool connected(ServerId to) const;
   /// Whether the connection to that server is open and the server has not refused it.
   bool accepted(ServerId to) const;
