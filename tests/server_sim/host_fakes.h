@@ -40,6 +40,7 @@ struct FakeNetwork final : PeerNetwork {
   void send_apart(ServerId, RecordKind, std::string_view payload) override { records.emplace_back(payload); }
   void send_gossip(ServerId, std::string_view) override {}
   void hang_up(ServerId from) override { hung_up |= server_bit(from); }
+  void turn_away(ServerId from, std::string_view) override { turned_away |= server_bit(from); }
   void close() override {}
   bool connected(ServerId to) const override { return contains(reachable, to); }
   bool accepted(ServerId to) const override { return contains(reachable, to); }
@@ -49,6 +50,7 @@ struct FakeNetwork final : PeerNetwork {
 
   ServerSet reachable = ~ServerSet{0};
   ServerSet hung_up = 0;
+  ServerSet turned_away = 0;
   std::vector<ServerAddress> dialed;
   std::vector<std::string> records;
 };

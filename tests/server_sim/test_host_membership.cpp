@@ -189,9 +189,33 @@ TEST_CASE("host: only a leader that has applied its initial log refuses removed 
   CHECK(reconciler.removed(replica) == 0);
   reconciler.observe({.number = 1, .owner = 1}, 12, 10);
   CHECK(reconciler.removed(replica) == 0b100);
-  CHECK(server.admit(3, 33, reconciler.removed(replica)) == PeerAdmission::kRemoved);
   reconciler.observe({}, 12, 12);
   CHECK(reconciler.removed(replica) == 0);
+}
+
+TEST_CASE("host: a removed server is refused only on a connection that is older than a completed read") {
+  Server server;
+  RemovalNotifier notifier([&](NodeCore::Done done) { server.read = std::move(done); }, server.network,
+                           server.runtime, server.paths);
+  CHECK(server.admit(3, 33, 0b100) == "");
+  notifier.advance(0b100, 0);
+  CHECK(notifier.ignores(3));
+  Ending outcome;
+  SUBCASE("the read fails") {
+    outcome.kind = Ending::Kind::never;
+  }
+  SUBCASE("the read shows that it was added again") {
+    notifier.advance(0, 1);
+  }
+  SUBCASE("it has reconnected") {
+    notifier.peer_admitted(3);
+  }
+  std::exchange(server.read, nullptr)(outcome);
+  CHECK(server.network.turned_away == 0);
+
+  notifier.advance(0b100, 1'000);
+  server.read({});
+  CHECK(server.network.turned_away == 0b100);
 }
 
 TEST_CASE("host: a peer is held to its first data directory, and its refusal is logged once") {

@@ -61,4 +61,27 @@ TEST_CASE("a removal that needs a joiner for its majority waits while the joiner
   CHECK(serves_write(test, 0));
 }
 
+TEST_CASE("a server that was added again stays although it can reach only a deposed leader") {
+  for_protocols_with(&ProtocolTraits::removed_must_stop, [](const Protocol<Payload>* protocol) {
+    RunningCluster test(
+        protocol, 1,
+        {{.election_ms = 2'000}, {.election_ms = 1'000}, {.election_ms = 1'000}, {.election_ms = 1'000}});
+    test.write(3);
+    REQUIRE(test.call(0, {{"LEAD", "1"}}, kSecond).text == "1 2 3 4");
+    REQUIRE(test.call(0, {{"MEMBERS", "REMOVE", "4"}}, kSecond).text == "1 2 3");
+    REQUIRE(test.wait_for([&] { return test.id_on(3) == 0; }, 2 * kSecond));
+
+    test.strike(FaultKind::isolate, 0);
+    test.run_until([&] { return test.status(1).leader > 1; });
+    test.send(1, {"MEMBERS", "ADD", "4", "FORCE"});
+    test.run_until([&] { return contains(test.cluster.wanted(1), 4); });
+    test.cluster.crash(1);
+    test.cluster.crash(2);
+    test.cluster.heal();
+    test.cluster.start(3, test.cluster.launch(3));
+    test.sleep(10 * kSecond);
+    CHECK(test.id_on(3) == 4);
+  });
+}
+
 }  // namespace membership_races_test

@@ -104,7 +104,9 @@ Host::Host(InitialHostState initial, std::unique_ptr<Replica<Payload>> replica, 
           [this](ServerId to, uint64_t number) { send_probe(to, number); }, ports.runtime, replies_, paths_),
       reconciler_(
           roster_, traits_, ports.network,
-          PeerLiveness([this](ServerId to, uint64_t number) { send_probe(to, number); }, ports.runtime)) {
+          PeerLiveness([this](ServerId to, uint64_t number) { send_probe(to, number); }, ports.runtime)),
+      removal_notifier_([this](Done done) { submit_unordered({}, std::move(done)); }, ports.network,
+                        ports.runtime, paths_) {
   if (!contains(roster_.wanted(), roster_.self()))
     stays_until_ms_ = ports.runtime.now_ms() + limits.return_grace_ms;
 }
@@ -372,6 +374,7 @@ void Host::maintain_membership(int64_t now_ms) {
   // A paused leader cannot learn that it has been replaced, so it must not act as one.
   reconciler_.observe(wal_.paused() ? Epoch{} : facts_.leads, facts_.length, state_.applied());
   if (reconciler_.reconcile(*replica_, now_ms)) scheduler_.wake();
+  removal_notifier_.advance(reconciler_.removed(*replica_), now_ms);
   // A server that is catching up passes through old configurations that lack it, so its own log cannot prove
   // that it was removed. Where the leader refuses removed servers, that refusal alone counts.
   const bool has_left = !traits_.removed_must_stop && facts_.left != 0 && facts_.joins == 0;
@@ -390,7 +393,9 @@ int64_t Host::next_deadline_ms(int64_t now_ms) const {
 // --- From the network
 
 std::string Host::admit(const Hello& hello) {
-  return admission_.admit(hello, reconciler_.removed(*replica_), state_.applied() != 0);
+  std::string refusal = admission_.admit(hello, reconciler_.removed(*replica_), state_.applied() != 0);
+  if (refusal.empty()) removal_notifier_.peer_admitted(hello.id);
+  return refusal;
 }
 
 void Host::receive_join(const Hello& hello, JoinReply reply) {
@@ -464,7 +469,7 @@ void Host::receive_fragment(ServerId from) {
 }
 
 void Host::receive_message(ServerId from, std::string_view bytes) {
-  if (!running_) return;
+  if (!running_ || removal_notifier_.ignores(from)) return;
   if (from == transfer_hold_.sender()) transfer_hold_.end(ports_.runtime.now_ms());
   uint64_t number = 0;
   Reader(bytes.substr(0, kMessageNumberBytes)).value(number);

@@ -25,6 +25,7 @@
 #include "node/host/peer_formats.h"
 #include "node/host/ports.h"
 #include "node/host/removal_check.h"
+#include "node/host/removal_notifier.h"
 #include "node/host/repeat_filter.h"
 #include "node/host/replicated_state.h"
 #include "node/host/replies.h"
@@ -211,6 +212,7 @@ class Host {
   AddressGossip gossip_;
   MembershipRequests membership_;
   MembershipReconciler reconciler_;
+  RemovalNotifier removal_notifier_;
   RemovalCheck removal_check_;
 };
 

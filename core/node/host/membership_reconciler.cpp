@@ -26,11 +26,8 @@ bool MembershipReconciler::reconcile(Replica<Payload>& replica, int64_t now_ms) 
   if (learners != replica.learners() && replica.set_learners(learners)) return true;
   const ServerSet voters = next_voters(disk.members, now_ms);
   // The replica refuses while an earlier change is under way.
-  if (voters != disk.members)
-    return replica.aims().wants != voters && replica.reconfigure(Payload(), voters, 0);
-  // A removed server learns of its removal when it reconnects and is refused.
-  for (const ServerId id : servers_in(removed(replica))) network_.hang_up(id);
-  return false;
+  return voters != disk.members && replica.aims().wants != voters &&
+         replica.reconfigure(Payload(), voters, 0);
 }
 
 /// Returns the roster's voters, without the new ones that are absent. Raft waits for a new voter to catch up,

@@ -34,10 +34,8 @@ PeerAdmission::Verdict PeerAdmission::judge(const Hello& hello, ServerSet remove
     paths_.count(HostPath::refused_other_directory);
     return {std::move(conflict)};
   }
-  if (known != nullptr && contains(removed, hello.id)) {
-    paths_.count(HostPath::refused_removed_server);
-    return {kRemoved, false};
-  }
+  // RemovalNotifier refuses it later, whatever its release.
+  if (known != nullptr && contains(removed, hello.id)) return {};
   formats_.record(hello);
   if (formats_.is_too_old(hello))
     return {concat("server ", hello.id, " ", PeerFormats::kTooOld), !is_stranger};

@@ -62,7 +62,8 @@ void Inventory::judge_exit(const Notice& notice) {
     case Exit::failed:
       return fail(Check::recovery, " stopped or refused to start although its disk works");
     case Exit::removed:
-      if (is_listed && (server->is_member() || server->role == ServerEntry::Role::joining))
+      if (is_listed &&
+          (server->is_member() || server->must_stay || server->role == ServerEntry::Role::joining))
         return fail(Check::membership, " left the cluster although nobody removed it");
       if (is_listed && id == 0) server->id = notice.server;
       testbed_.milestones.count(Milestone::removed_server_exited);

@@ -23,6 +23,7 @@ struct ServerEntry {
   ServerId id = 0;  ///< 0 while it is joining.
   Role role = Role::voter;
   bool needs_start = false;  ///< Its process has ended in a way that no fault will restart.
+  bool must_stay = false;    ///< It is returning, and was started after it had been added again.
 
   [[nodiscard]] bool is_member() const { return role == Role::voter || role == Role::learner; }
 };

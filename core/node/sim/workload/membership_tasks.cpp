@@ -108,6 +108,13 @@ bool MembershipTasks::is_committed_at(MachineId machine, ServerSet absent) {
   return lists_members(machine, absent) && serves_write(testbed_, machine) && lists_members(machine, absent);
 }
 
+bool MembershipTasks::is_wanted_at(MachineId machine, ServerId id) {
+  const auto is_wanted = [&] {
+    return testbed_.id_on(machine) != 0 && contains(testbed_.cluster.wanted(machine), id);
+  };
+  return is_wanted() && serves_write(testbed_, machine) && is_wanted();
+}
+
 bool MembershipTasks::is_settled() {
   const std::vector<ServerEntry*> members = inventory_.members();
   for (const ServerEntry* server : members) {
@@ -333,13 +340,20 @@ void MembershipTasks::add(ServerEntry& server, bool force) {
     };
     if (!lists_it(machine)) request(machine, "ADD", server.id, force, 100 * kMillisecond);
     if (testbed_.failure()) return false;
-    // It exits again if it starts before the command has taken effect.
-    if (std::exchange(server.needs_start, false)) start_upgraded(server.machine);
+    if (std::exchange(server.needs_start, false)) {
+      // It exits again if it starts before the command has taken effect. Where no leader refuses removed
+      // servers, it also exits if it is cut off for a few seconds.
+      server.must_stay =
+          played_.protocol->info().traits.removed_must_stop && is_wanted_at(machine, server.id);
+      if (testbed_.failure()) return false;
+      start_upgraded(server.machine);
+    }
     return testbed_.wait_for([&] { return lists_it(machine) && lists_it(server.machine); },
                              300 * kMillisecond) &&
            serves_write(testbed_, server.machine) && lists_it(server.machine);
   });
   if (added) server.role = ServerEntry::Role::voter;
+  server.must_stay = false;
 }
 
 void MembershipTasks::start_upgraded(MachineId machine) {

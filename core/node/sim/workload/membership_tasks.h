@@ -30,6 +30,8 @@ class MembershipTasks {
   [[nodiscard]] bool lists_members(MachineId machine, ServerSet absent = 0);
   /// Returns whether the members that the inventory lists are committed, as far as this server can prove it.
   bool is_committed_at(MachineId machine, ServerSet absent = 0);
+  /// Returns whether server `id` is to be a member, as far as this server can prove it.
+  bool is_wanted_at(MachineId machine, ServerId id);
   /// Sends a MEMBERS command. Any reply is allowed, because the caller looks at the result.
   void request(MachineId machine, const char* change, ServerId id, bool force, TimeUs limit);
   /// Sends a MEMBERS command that must be refused. Returns false if the connection broke instead.
