@@ -258,6 +258,8 @@ class NodeCore {
     const NodeStatus all = status();
     return {all.older_member, all.member_without_format_3};
   }
+  /// If this server leads, passes the leadership to a voter that answers. Ends within about a second. Done: this server does not lead.
+  virtual void resign(Done done) { done({Ending::Kind::refused, kUnsupported}); }
 
  private:
   /// A promise that is resolved even if its request is dropped.

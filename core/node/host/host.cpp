@@ -15,7 +15,8 @@ namespace paxoscope::native {
 
 namespace {
 
-constexpr size_t kMessageNumberBytes = 8;  ///< Each protocol message is preceded by its number.
+constexpr size_t kMessageNumberBytes = 8;                ///< Each protocol message is preceded by its number.
+constexpr std::string_view kElectionTimer = "election";  ///< One of ProtocolInfo::timers.
 
 Start replica_start(const NodeOptions& options, const Identity& identity, uint64_t seed) {
   Start start;
@@ -106,7 +107,10 @@ Host::Host(InitialHostState initial, std::unique_ptr<Replica<Payload>> replica, 
           roster_, traits_, ports.network,
           PeerLiveness([this](ServerId to, uint64_t number) { send_probe(to, number); }, ports.runtime)),
       removal_notifier_([this](Done done) { submit_unordered({}, std::move(done)); }, ports.network,
-                        ports.runtime, paths_) {
+                        ports.runtime, paths_),
+      handover_(roster_.self(), !traits_.reconfigures, handover_actions(),
+                PeerLiveness([this](ServerId to, uint64_t number) { send_probe(to, number); }, ports.runtime),
+                replies_, paths_) {
   if (!contains(roster_.wanted(), roster_.self()))
     stays_until_ms_ = ports.runtime.now_ms() + limits.return_grace_ms;
 }
@@ -122,6 +126,7 @@ void Host::stop() {
   // The passes are limited, because a client may answer every outcome with a new request.
   constexpr int kPasses = 3;
   for (int pass = 0; pass < kPasses; ++pass) {
+    handover_.shut_down();
     membership_.shut_down();
     backups_.shut_down();
     replies_.deliver();
@@ -162,6 +167,7 @@ void Host::round() {
   maintain_peers(now_ms);
   write_wal(now_ms);
   announce_leader();
+  maintain_handover(now_ms);
   maintain_membership(now_ms);
   if (!running_) return;
   if (traits_.compacts && snapshots_.maintain(*replica_)) scheduler_.wake();
@@ -181,6 +187,8 @@ void Host::step_replica(int64_t now_ms) {
   // Time comes first: a leader whose lease ran out during a pause must know that before it answers a read.
   advance_clock(now_ms);
   deliver_messages();
+  if (const Epoch resigned = std::exchange(resigned_epoch_, {}); resigned && resigned == leader_epoch())
+    replica_->fire(kElectionTimer);
   const bool hold_writes = writes_.has_queued() && is_batch_in_progress(replica_->facts());
   submit_requests(hold_writes);
   output_.clear();
@@ -348,6 +356,7 @@ void Host::wal_write_ended(const StorageError* full) {
   advance_clock(now_ms);
   replica_->completed(write);
   observer_->finished_write(write, duration_us);
+  stored_length_ = wal_.stored()->facts().length;
   snapshots_.wal_write_completed(*wal_.stored(), now_ms);
   if (dialer_.state() == PeerDialer::State::silent) {
     dialer_.start();
@@ -365,6 +374,32 @@ void Host::announce_leader() {
   scheduler_.wake();  // Open writes may have to be proposed to the new leader.
 }
 
+void Host::maintain_handover(int64_t now_ms) {
+  if (!handover_.active()) return;
+  if (wal_.paused()) return handover_.shut_down();
+  handover_.advance(
+      {static_cast<bool>(facts_.leads), leader_epoch().owner, possible_successors(), state_.applied()},
+      now_ms);
+}
+
+LeaderHandover::Actions Host::handover_actions() {
+  return {.commit = [this](Done done) { submit_unordered(std::string(1, kReadMark), std::move(done)); },
+          .transfer = [this](ServerId to) { return begin_transfer(to); },
+          .fire_election =
+              [this] {
+                replica_->fire(kElectionTimer);
+                scheduler_.wake();
+              }};
+}
+
+/// A protocol without a transfer of its own lets any server campaign at any time.
+bool Host::begin_transfer(ServerId to) {
+  if (!traits_.reconfigures)
+    send_notice(ports_.network, to, PeerNotice::take_over, uint64_t{facts_.leads.number});
+  scheduler_.wake();
+  return !traits_.reconfigures || reconciler_.transfer_leadership(*replica_, to).has_value();
+}
+
 void Host::maintain_membership(int64_t now_ms) {
   if (!traits_.reconfigures) return;
   if (!membership_.empty()) {
@@ -373,7 +408,7 @@ void Host::maintain_membership(int64_t now_ms) {
   }
   // A paused leader cannot learn that it has been replaced, so it must not act as one.
   reconciler_.observe(wal_.paused() ? Epoch{} : facts_.leads, facts_.length, state_.applied());
-  if (reconciler_.reconcile(*replica_, now_ms)) scheduler_.wake();
+  if (!handover_.active() && reconciler_.reconcile(*replica_, now_ms)) scheduler_.wake();
   removal_notifier_.advance(reconciler_.removed(*replica_), now_ms);
   // A server that is catching up passes through old configurations that lack it, so its own log cannot prove
   // that it was removed. Where the leader refuses removed servers, that refusal alone counts.
@@ -387,7 +422,7 @@ int64_t Host::next_deadline_ms(int64_t now_ms) const {
                    stays_until_ms_ > now_ms ? stays_until_ms_ : kNoDeadline,
                    replies_.empty() ? kNoDeadline : kImmediately, wal_.deadline_ms(), writes_.deadline_ms(),
                    requests_.deadline_ms(), membership_.deadline_ms(), snapshots_.fetcher().deadline_ms(),
-                   backups_.deadline_ms(), gossip_.deadline_ms()});
+                   backups_.deadline_ms(), gossip_.deadline_ms(), handover_.deadline_ms()});
 }
 
 // --- From the network
@@ -490,17 +525,41 @@ void Host::receive_apart(ServerId from, RecordKind kind, std::string_view payloa
   if (PartRequest request; kind == RecordKind::ask && decode_exactly(payload, request)) {
     if (request.position != kProbeIndex)
       return snapshots_.sender().answer(from, request, ports_.runtime.now_ms());
-    // A server that is paused by a full disk cannot be part of a quorum.
-    if (!wal_.paused()) send_part_answer(ports_.network, from, {request, false, {}});
+    answer_probe(from, request);
   } else if (PartAnswer answer; kind == RecordKind::answer && decode_exactly(payload, answer)) {
-    if (ServerSet older = 0; read_notice(answer, PeerNotice::older_members, older))
-      return formats_.record_older(older);
-    const bool is_probe = answer.to.position == kProbeIndex;
-    membership_.probe_answered(from, is_probe ? std::optional(answer.to.number) : std::nullopt);
-    if (is_probe) reconciler_.probe_answered(from, answer.to.number, ports_.runtime.now_ms());
-    snapshots_.fetcher().receive(from, answer);
-    if (!membership_.empty()) scheduler_.wake();
+    receive_answer(from, answer);
   }
+}
+
+/// The answer carries this server's progress, which older releases ignore.
+void Host::answer_probe(ServerId from, const PartRequest& probe) {
+  // A server that is paused by a full disk cannot be part of a quorum.
+  if (wal_.paused()) return;
+  ByteWriter progress;
+  progress.value(std::min(state_.applied(), stored_length_));
+  send_part_answer(ports_.network, from, {probe, false, progress.bytes()});
+}
+
+void Host::receive_answer(ServerId from, const PartAnswer& answer) {
+  if (ServerSet older = 0; read_notice(answer, PeerNotice::older_members, older))
+    return formats_.record_older(older);
+  if (uint64_t epoch = 0; read_notice(answer, PeerNotice::take_over, epoch)) {
+    const Epoch leader = leader_epoch();
+    if (leader.owner == from && leader.number == epoch && !wal_.paused()) resigned_epoch_ = leader;
+    return scheduler_.wake();
+  }
+  const bool is_probe = answer.to.position == kProbeIndex;
+  membership_.probe_answered(from, is_probe ? std::optional(answer.to.number) : std::nullopt);
+  if (is_probe) {
+    const int64_t now_ms = ports_.runtime.now_ms();
+    LogIndex progress = 0;
+    const bool has_progress = decode_exactly(answer.part, progress);
+    handover_.probe_answered(from, answer.to.number, has_progress ? std::optional(progress) : std::nullopt,
+                             now_ms);
+    reconciler_.probe_answered(from, answer.to.number, now_ms);
+  }
+  snapshots_.fetcher().receive(from, answer);
+  if (!membership_.empty() || handover_.active()) scheduler_.wake();
 }
 
 /// An older server abandons the snapshot that it is sending when it gets a probe, so its parts count as
@@ -587,6 +646,18 @@ void Host::transfer_leadership(ServerId to, Done done) {
   // With leader 0, the entry would be a membership change that bypasses the removal guard.
   if (roster_.find(to) == nullptr) return done({Ending::Kind::refused, concat("there is no server ", to)});
   start_membership_change(MembershipPlan{Wish{members(), to}}, std::move(done));
+}
+
+void Host::resign(Done done) {
+  if (!running_) return reply_later(std::move(done), {Ending::Kind::never, kShuttingDown});
+  if (!handover_.active() && leader_epoch().owner != roster_.self()) return reply_later(std::move(done), {});
+  bool is_connected = false;
+  for (const ServerId id : servers_in(possible_successors()))
+    is_connected = is_connected || ports_.network.accepted(id);
+  if (!is_connected)
+    return reply_later(std::move(done), {Ending::Kind::never, "no other voter is reachable"});
+  handover_.start(std::move(done), ports_.runtime.now_ms());
+  scheduler_.wake();
 }
 
 void Host::start_membership_change(const Result<MembershipPlan, Ending>& plan, Done done) {
@@ -680,6 +751,10 @@ bool Host::can_reach(const Epoch& leader) const {
 
 ServerSet Host::members() const {
   return traits_.has_log ? replica_->durable().facts().members : identity().first;
+}
+
+ServerSet Host::possible_successors() const {
+  return members() & roster_.voters() & ~server_bit(roster_.self());
 }
 
 /// While the leader's last entries are neither on its disk nor committed, new writes wait and form the next

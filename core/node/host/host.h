@@ -18,6 +18,7 @@
 #include "node/host/disk_queue.h"
 #include "node/host/host_paths.h"
 #include "node/host/identity.h"
+#include "node/host/leader_handover.h"
 #include "node/host/membership_reconciler.h"
 #include "node/host/membership_requests.h"
 #include "node/host/peer_admission.h"
@@ -98,6 +99,7 @@ class Host {
   void promote_learner(ServerId id, bool forced, Done done);
   void remove_learner(ServerId id, Done done);
   void transfer_leadership(ServerId to, Done done);
+  void resign(Done done);
   void save_snapshot(Done done);
   void restore_backup(std::shared_ptr<Parts> parts, Done done);
   void set_gateway(PeerGateway* gateway) { gateway_ = uses_tls_ ? nullptr : gateway; }
@@ -141,6 +143,7 @@ class Host {
   void maintain_peers(int64_t now_ms);
   void write_wal(int64_t now_ms);
   void announce_leader();
+  void maintain_handover(int64_t now_ms);
   void maintain_membership(int64_t now_ms);
   int64_t next_deadline_ms(int64_t now_ms) const;
 
@@ -153,6 +156,10 @@ class Host {
   void propose_join(const Hello& hello, JoinReply reply);
   void reply_later(Done done, Ending ending);
   void send_probe(ServerId to, uint64_t number);
+  void answer_probe(ServerId from, const PartRequest& probe);
+  void receive_answer(ServerId from, const PartAnswer& answer);
+  LeaderHandover::Actions handover_actions();
+  bool begin_transfer(ServerId to);
   void check_removal(ServerId refused_by);
   void leave(HostPath reason);
   void fail_with(NodeFailure failure);
@@ -166,6 +173,7 @@ class Host {
   Epoch leader_epoch() const;
   bool can_reach(const Epoch& leader) const;
   ServerSet members() const;
+  ServerSet possible_successors() const;
   ServerMetadata metadata() const;
 
   const NodeOptions options_;
@@ -191,6 +199,8 @@ class Host {
   uint64_t message_number_;     ///< Counts sent messages. The upper bits hold the incarnation.
   std::string message_buffer_;  ///< Reused by send_messages().
   Epoch announced_leader_;
+  Epoch resigned_epoch_;        ///< The leader of this epoch has asked this server to take over.
+  LogIndex stored_length_ = 0;  ///< The length of the log in the last completed WAL write.
   int64_t wal_write_began_us_ = 0;
   int64_t stays_until_ms_ = kImmediately;  ///< See HostLimits::return_grace_ms.
 
@@ -214,6 +224,7 @@ class Host {
   MembershipReconciler reconciler_;
   RemovalNotifier removal_notifier_;
   RemovalCheck removal_check_;
+  LeaderHandover handover_;
 };
 
 }  // namespace paxoscope::native

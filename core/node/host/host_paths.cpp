@@ -62,6 +62,8 @@ const HostPathInfo& info_of(HostPath path) {
       {learner_removed, "learner_removed", "A learner was removed"},
       {members_changed, "members_changed", "A membership change was applied"},
       {leadership_transferred, "leadership_transferred", "A leadership transfer began"},
+      {successor_chosen, "successor_chosen", "A leader that was stopping or being removed chose a successor"},
+      {successor_silent, "successor_silent", "A successor fell silent during a handover"},
       {probe_found_majority, "probe_found_majority", "A majority answered the probe for a membership change"},
       {probe_found_no_majority, "probe_found_no_majority",
        "A membership change was refused for lack of a majority"},

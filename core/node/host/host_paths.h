@@ -59,6 +59,8 @@ enum class HostPath : uint8_t {
   learner_removed,
   members_changed,
   leadership_transferred,
+  successor_chosen,
+  successor_silent,
   probe_found_majority,
   probe_found_no_majority,
   probe_superseded,

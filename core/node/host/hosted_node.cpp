@@ -50,6 +50,10 @@ void HostedNode::hand_over(ServerId to, Done done) {
   host_->transfer_leadership(to, std::move(done));
 }
 
+void HostedNode::resign(Done done) {
+  host_->resign(std::move(done));
+}
+
 void HostedNode::save_state(Done done) {
   host_->save_snapshot(std::move(done));
 }

@@ -14,6 +14,7 @@ namespace paxoscope::native {
 /// The values are part of the peer protocol.
 enum class PeerNotice : uint8_t {
   older_members = 2,  ///< Carries a ServerSet: the members that lack data format 2.
+  take_over = 4,      ///< Carries the number of the sender's epoch: the recipient is to campaign at once.
 };
 
 template <class Value>
