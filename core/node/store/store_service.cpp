@@ -47,12 +47,7 @@ void restore_once(NodeCore& node, Result<std::unique_ptr<Parts>> saved,
 }
 
 void shut_down(NodeCore& node) {
-  const NodeStatus status = node.status();
-  ServerId successor = 0;
-  for (const NodeStatus::Member& member : status.members)
-    if (member.connected) successor = member.address.id;
-  if (status.leader != status.id || successor == 0) return node.stop();
-  node.hand_over(successor, [&node](const Ending&) { node.stop(); });
+  node.resign([&node](const Ending&) { node.stop(); });
 }
 
 }  // namespace paxoscope::native
