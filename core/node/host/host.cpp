@@ -137,6 +137,7 @@ void Host::stop() {
 
 void Host::leave(HostPath reason) {
   paths_.count(reason);
+  membership_.confirm_own_removal();
   options_.tell("this server was removed from the cluster; exiting");
   stop();
 }
@@ -408,6 +409,10 @@ void Host::maintain_membership(int64_t now_ms) {
   }
   // A paused leader cannot learn that it has been replaced, so it must not act as one.
   reconciler_.observe(wal_.paused() ? Epoch{} : facts_.leads, facts_.length, state_.applied());
+  if (reconciler_.is_handover_due()) {
+    reconciler_.record_handover();
+    resign([](const Ending&) {});
+  }
   if (!handover_.active() && reconciler_.reconcile(*replica_, now_ms)) scheduler_.wake();
   removal_notifier_.advance(reconciler_.removed(*replica_), now_ms);
   // A server that is catching up passes through old configurations that lack it, so its own log cannot prove
@@ -645,7 +650,7 @@ void Host::transfer_leadership(ServerId to, Done done) {
     return done({Ending::Kind::refused, identity().protocol + " does not support leadership transfer"});
   // With leader 0, the entry would be a membership change that bypasses the removal guard.
   if (roster_.find(to) == nullptr) return done({Ending::Kind::refused, concat("there is no server ", to)});
-  start_membership_change(MembershipPlan{Wish{members(), to}}, std::move(done));
+  start_membership_change(MembershipPlan{Wish{members(), to}, server_bit(to)}, std::move(done));
 }
 
 void Host::resign(Done done) {

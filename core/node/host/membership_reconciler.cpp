@@ -10,6 +10,7 @@ void MembershipReconciler::observe(const Epoch& leads, LogIndex log_length, LogI
     epoch_ = leads;
     initial_length_ = log_length;
     liveness_.forget_all();
+    has_tried_handover_ = false;
     state_ = leads ? State::catching_up : State::following;
   }
   if (state_ == State::catching_up && applied >= initial_length_) state_ = State::leading;
@@ -25,9 +26,11 @@ bool MembershipReconciler::reconcile(Replica<Payload>& replica, int64_t now_ms) 
   const ServerSet learners = (roster_.learners() | replica.learners()) & roster_.wanted() & ~disk.members;
   if (learners != replica.learners() && replica.set_learners(learners)) return true;
   const ServerSet voters = next_voters(disk.members, now_ms);
+  // A leader that stays names itself, so that a new configuration need not wait for an election.
+  const ServerId leader = contains(voters, roster_.self()) ? roster_.self() : 0;
   // The replica refuses while an earlier change is under way.
   return voters != disk.members && replica.aims().wants != voters &&
-         replica.reconfigure(Payload(), voters, 0);
+         replica.reconfigure(Payload(), voters, leader);
 }
 
 /// Returns the roster's voters, without the new ones that are absent. Raft waits for a new voter to catch up,

@@ -36,6 +36,12 @@ class MembershipReconciler {
   void probe_answered(ServerId from, uint64_t number, int64_t now_ms) {
     liveness_.record_answer(from, number, now_ms);
   }
+  /// Returns true if this server leads and is to be removed, unless it has tried a handover in this epoch.
+  /// Without one, the others would wait for an election timeout.
+  [[nodiscard]] bool is_handover_due() const {
+    return state_ == State::leading && !has_tried_handover_ && !contains(roster_.wanted(), roster_.self());
+  }
+  void record_handover() { has_tried_handover_ = true; }
   /// Asks the replica to hand its leadership to `to`. The members stay as they are.
   Result<void> transfer_leadership(Replica<Payload>& replica, ServerId to) const;
 
@@ -55,6 +61,7 @@ class MembershipReconciler {
   Epoch epoch_;                  ///< None exactly while following.
   LogIndex initial_length_ = 0;  ///< The length of the log when this server began to lead.
   int64_t next_step_ms_ = kImmediately;
+  bool has_tried_handover_ = false;
 };
 
 }  // namespace paxoscope::native

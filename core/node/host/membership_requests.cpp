@@ -73,7 +73,12 @@ void MembershipRequests::advance_probe(uint64_t id, Request& request, int64_t no
     catch_up(id, request);
   } else if (now_ms >= request.timeout_ms) {
     paths_.count(HostPath::probe_found_no_majority);
-    end(request, {Ending::Kind::never, quorum_of(request).refusal()});
+    const Wish* wish = std::get_if<Wish>(&request.plan.change);
+    const bool is_transfer = wish != nullptr && wish->leader != 0;
+    end(request,
+        {Ending::Kind::never,
+         is_transfer ? concat("server ", wish->leader, " is unreachable; start it, or choose another leader")
+                     : quorum_of(request).refusal()});
   } else if (now_ms >= request.wake_ms) {
     const ServerSet silent = (request.plan.voters_to_probe | request.plan.joiners) & ~request.answered;
     for (const ServerId peer : servers_in(silent)) send_probe_(peer, request.probe_number);
@@ -170,6 +175,16 @@ bool MembershipRequests::is_complete(const Request& request, const CurrentMember
   if (change.promote) return contains(current.members, change.server);
   // The leader stops replicating to a removed learner, so the learner never sees the new configuration.
   return change.server == roster_.self() || !contains(current.members | current.learners, change.server);
+}
+
+void MembershipRequests::confirm_own_removal() {
+  for (auto& [id, request] : requests_) {
+    const Wish* wish = std::get_if<Wish>(&request.plan.change);
+    if (request.state == State::completing && wish != nullptr && wish->leader == 0 &&
+        !contains(wish->members, roster_.self()))
+      end(request,
+          {Ending::Kind::done, list_of_ids(wish->members & ~roster_.learners() & ~request.plan.joiners)});
+  }
 }
 
 void MembershipRequests::shut_down() {

@@ -60,6 +60,8 @@ class MembershipRequests {
   void probe_answered(ServerId from, std::optional<uint64_t> number);
   /// Makes every transition that is due.
   void advance(const CurrentMembership& current, int64_t now_ms);
+  /// Completes the requests that remove this server, which may never see the configuration without it.
+  void confirm_own_removal();
   /// Ends the requests that are not waiting for a read or an entry, whose outcome arrives by itself.
   void shut_down();
 

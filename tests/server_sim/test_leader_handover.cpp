@@ -1,0 +1,96 @@
+// A leader that stops or is removed hands over to a server that answers.
+#include "running_cluster.h"
+
+namespace leader_handover_test {
+
+using namespace running_cluster;
+
+/// Five servers whose election timeout is much longer than a handover may take.
+struct SlowElections : RunningCluster {
+  SlowElections(const Protocol<Payload>* protocol, uint64_t seed)
+      : RunningCluster(protocol, seed, std::vector<ServerSettings>(5, {.election_ms = 4'000})) {
+    for (MachineId machine = 0; machine < 5; ++machine) write(machine);
+    sleep(kSecond);
+    leader = status(0).leader - 1;
+    for (MachineId machine = 0; machine < 5; ++machine)
+      if (machine != leader) followers.push_back(machine);
+  }
+
+  /// Returns whether the leader exits, and a follower other than `frozen` serves a write soon afterwards.
+  bool hands_over(MachineId frozen) {
+    return wait_for([&] { return id_on(leader) == 0; }, 1'500 * kMillisecond) &&
+           call(followers[followers[0] == frozen ? 1 : 0], {{"SET", "a", "1"}}, kSecond / 2).text == "OK";
+  }
+
+  MachineId leader = 0;
+  std::vector<MachineId> followers;
+};
+
+TEST_CASE("SIGTERM: the leader avoids a follower that has just frozen, is cut off or cannot write") {
+  for_protocols_with(&ProtocolTraits::has_log, [](const Protocol<Payload>* protocol) {
+    for (const FaultKind kind : {FaultKind::pause, FaultKind::isolate, FaultKind::slow_disk}) {
+      for (size_t victim = 0; victim < 4; ++victim) {
+        CAPTURE(name_of(kind));
+        CAPTURE(victim);
+        SlowElections test(protocol, victim);
+        test.strike(kind, test.followers[victim]);
+        test.sleep(10);
+        test.cluster.stop(test.leader);
+        CHECK(test.hands_over(test.followers[victim]));
+        CHECK(test.status(test.followers[(victim + 1) % 4]).leader != test.followers[victim] + 1);
+      }
+    }
+  });
+}
+
+TEST_CASE("SIGTERM: the leader chooses again if its successor freezes during the handover") {
+  for_protocols_with(&ProtocolTraits::has_log, [](const Protocol<Payload>* protocol) {
+    // An undisturbed run shows who succeeds, and when the old leader has seen that one commit an entry.
+    SlowElections rehearsal(protocol, 1);
+    const TimeUs began = rehearsal.now();
+    rehearsal.cluster.stop(rehearsal.leader);
+    rehearsal.run_until([&] { return rehearsal.id_on(rehearsal.leader) == 0; });
+    const TimeUs duration = rehearsal.now() - began;
+    REQUIRE(rehearsal.hands_over(rehearsal.leader));
+    const MachineId successor = rehearsal.status(rehearsal.followers[0]).leader - 1;
+
+    constexpr int kMoments = 20;
+    for (int moment = 0; moment < kMoments; ++moment) {
+      CAPTURE(moment);
+      SlowElections test(protocol, 1);
+      test.cluster.stop(test.leader);
+      test.sleep(duration * moment / kMoments);
+      // A successor that has committed an entry is a leader like any other.
+      if (test.status(successor).leader == successor + 1 && moment > kMoments * 3 / 4) break;
+      test.strike(FaultKind::pause, successor);
+      CHECK(test.hands_over(successor));
+    }
+  });
+}
+
+TEST_CASE("a leader that is removed hands over first, and confirms its own removal") {
+  for_protocols_with(&ProtocolTraits::reconfigures, [](const Protocol<Payload>* protocol) {
+    for (size_t victim = 0; victim < 4; ++victim) {
+      CAPTURE(victim);
+      SlowElections test(protocol, victim);
+      test.strike(FaultKind::pause, test.followers[victim]);
+      const auto reply = test.send(test.leader, {"MEMBERS", "REMOVE", concat(test.leader + 1)});
+      CHECK(test.hands_over(test.followers[victim]));
+      CHECK(reply->type == ServerReply::Type::status);
+    }
+  });
+}
+
+TEST_CASE("LEAD refuses a frozen server, so writes continue") {
+  for_protocols_with(&ProtocolTraits::reconfigures, [](const Protocol<Payload>* protocol) {
+    SlowElections test(protocol, 1);
+    test.strike(FaultKind::pause, test.followers[0]);
+    const auto reply = test.send(test.leader, {"LEAD", concat(test.followers[0] + 1)});
+    test.sleep(100 * kMillisecond);
+    CHECK(test.call(test.leader, {{"SET", "a", "1"}}, kSecond / 2).text == "OK");
+    test.sleep(3 * kSecond);
+    CHECK(reply->is_error("TRYAGAIN"));
+  });
+}
+
+}  // namespace leader_handover_test
