@@ -126,7 +126,7 @@ void Host::stop() {
   // The passes are limited, because a client may answer every outcome with a new request.
   constexpr int kPasses = 3;
   for (int pass = 0; pass < kPasses; ++pass) {
-    handover_.shut_down();
+    handover_.abort(kShuttingDown);
     membership_.shut_down();
     backups_.shut_down();
     replies_.deliver();
@@ -377,7 +377,11 @@ void Host::announce_leader() {
 
 void Host::maintain_handover(int64_t now_ms) {
   if (!handover_.active()) return;
-  if (wal_.paused()) return handover_.shut_down();
+  if (wal_.paused()) return handover_.abort(wal_.pause_reason());
+  bool is_alone = true;
+  for (const ServerId id : servers_in(possible_successors()))
+    is_alone = is_alone && !ports_.network.connected(id);
+  if (is_alone) return handover_.abort("no other voter is reachable");
   handover_.advance(
       {static_cast<bool>(facts_.leads), leader_epoch().owner, possible_successors(), state_.applied()},
       now_ms);
@@ -397,8 +401,10 @@ LeaderHandover::Actions Host::handover_actions() {
 bool Host::begin_transfer(ServerId to) {
   if (!traits_.reconfigures)
     send_notice(ports_.network, to, PeerNotice::take_over, uint64_t{facts_.leads.number});
+  else if (!reconciler_.transfer_leadership(*replica_, to))
+    return false;
   scheduler_.wake();
-  return !traits_.reconfigures || reconciler_.transfer_leadership(*replica_, to).has_value();
+  return true;
 }
 
 void Host::maintain_membership(int64_t now_ms) {
@@ -656,11 +662,6 @@ void Host::transfer_leadership(ServerId to, Done done) {
 void Host::resign(Done done) {
   if (!running_) return reply_later(std::move(done), {Ending::Kind::never, kShuttingDown});
   if (!handover_.active() && leader_epoch().owner != roster_.self()) return reply_later(std::move(done), {});
-  bool is_connected = false;
-  for (const ServerId id : servers_in(possible_successors()))
-    is_connected = is_connected || ports_.network.accepted(id);
-  if (!is_connected)
-    return reply_later(std::move(done), {Ending::Kind::never, "no other voter is reachable"});
   handover_.start(std::move(done), ports_.runtime.now_ms());
   scheduler_.wake();
 }

@@ -109,8 +109,8 @@ bool LeaderHandover::is_silent(ServerId peer, int64_t now_ms) const {
   return peer != 0 && contains(liveness_.silent(patience_ms(peer), now_ms), peer);
 }
 
-void LeaderHandover::shut_down() {
-  if (active()) end({Ending::Kind::unknown, kShuttingDown});
+void LeaderHandover::abort(const std::string& reason) {
+  if (active()) end({Ending::Kind::unknown, reason});
 }
 
 void LeaderHandover::end(const Ending& ending) {

@@ -9,6 +9,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -62,7 +63,8 @@ class LeaderHandover {
   void probe_answered(ServerId from, uint64_t number, std::optional<LogIndex> progress, int64_t now_ms);
   /// Makes the transition that is due. Requires active().
   void advance(const Status& status, int64_t now_ms);
-  void shut_down();
+  /// Ends the handover, if one is under way. A transfer that has begun may still take effect.
+  void abort(const std::string& reason);
 
   [[nodiscard]] bool active() const { return state_ != State::idle; }
   [[nodiscard]] int64_t deadline_ms() const { return active() ? wake_ms_ : kNoDeadline; }
