@@ -61,11 +61,11 @@ void MembershipRequests::advance(const CurrentMembership& current, int64_t now_m
 }
 
 void MembershipRequests::advance_probe(uint64_t id, Request& request, int64_t now_ms) {
+  if (now_ms >= request.began_ms + kJoinerWaitMs) abandon_silent_joiners(request);
   if (is_superseded(request)) {
     paths_.count(HostPath::probe_superseded);
     return end(request, {Ending::Kind::never, kRosterChanged});
   }
-  if (now_ms >= request.began_ms + kJoinerWaitMs) abandon_silent_joiners(request);
   const bool awaits_joiner = (request.plan.joiners & ~request.answered) != 0;
   request.timeout_ms = request.began_ms + (awaits_joiner ? kJoinerWaitMs : timeouts_.probe_ms);
   if (!awaits_joiner && has_majority(request)) {
