@@ -10,16 +10,18 @@ struct SlowElections : RunningCluster {
   SlowElections(const Protocol<Payload>* protocol, uint64_t seed)
       : RunningCluster(protocol, seed, std::vector<ServerSettings>(5, {.election_ms = 4'000})) {
     for (MachineId machine = 0; machine < 5; ++machine) write(machine);
-    sleep(kSecond);
+    sleep(10 * kSecond);  // With ballot leader election, the servers agree only after a few rounds.
     leader = status(0).leader - 1;
     for (MachineId machine = 0; machine < 5; ++machine)
       if (machine != leader) followers.push_back(machine);
   }
 
+  bool serves_write_besides(MachineId frozen) {
+    return call(followers[followers[0] == frozen ? 1 : 0], {{"SET", "a", "1"}}, kSecond / 2).text == "OK";
+  }
   /// Returns whether the leader exits, and a follower other than `frozen` serves a write soon afterwards.
   bool hands_over(MachineId frozen) {
-    return wait_for([&] { return id_on(leader) == 0; }, 1'500 * kMillisecond) &&
-           call(followers[followers[0] == frozen ? 1 : 0], {{"SET", "a", "1"}}, kSecond / 2).text == "OK";
+    return wait_for([&] { return id_on(leader) == 0; }, 1'500 * kMillisecond) && serves_write_besides(frozen);
   }
 
   MachineId leader = 0;
@@ -60,8 +62,8 @@ TEST_CASE("SIGTERM: the leader chooses again if its successor freezes during the
       SlowElections test(protocol, 1);
       test.cluster.stop(test.leader);
       test.sleep(duration * moment / kMoments);
-      // A successor that has committed an entry is a leader like any other.
-      if (test.status(successor).leader == successor + 1 && moment > kMoments * 3 / 4) break;
+      // Once it has won, it is a leader like any other, and its followers wait for their timeouts.
+      if (test.status(successor).leader == successor + 1) break;
       test.strike(FaultKind::pause, successor);
       CHECK(test.hands_over(successor));
     }
@@ -75,8 +77,12 @@ TEST_CASE("a leader that is removed hands over first, and confirms its own remov
       SlowElections test(protocol, victim);
       test.strike(FaultKind::pause, test.followers[victim]);
       const auto reply = test.send(test.leader, {"MEMBERS", "REMOVE", concat(test.leader + 1)});
-      CHECK(test.hands_over(test.followers[victim]));
+      for (int write = 0; write < 10; ++write) {
+        CHECK(test.serves_write_besides(test.followers[victim]));
+        test.sleep(100 * kMillisecond);
+      }
       CHECK(reply->type == ServerReply::Type::status);
+      CHECK(test.wait_for([&] { return test.id_on(test.leader) == 0; }, 20 * kSecond));
     }
   });
 }

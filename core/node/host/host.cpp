@@ -661,7 +661,7 @@ void Host::transfer_leadership(ServerId to, Done done) {
 
 void Host::resign(Done done) {
   if (!running_) return reply_later(std::move(done), {Ending::Kind::never, kShuttingDown});
-  if (!handover_.active() && leader_epoch().owner != roster_.self()) return reply_later(std::move(done), {});
+  if (!handover_.active() && !replica_->facts().leads) return reply_later(std::move(done), {});
   handover_.start(std::move(done), ports_.runtime.now_ms());
   scheduler_.wake();
 }

@@ -1,8 +1,8 @@
 // Passes the leadership to a server that answers, before the leader stops or is removed.
 //
 // The successor is chosen by its answers to fresh probes. The handover ends only when an entry has committed
-// under another leader. If the successor falls silent before that, this server takes the leadership back and
-// chooses again, so that nobody waits for an election timeout.
+// under another leader. If the successor falls silent before that, this server tries to take the leadership
+// back and choose again, so that nobody waits for an election timeout.
 #pragma once
 
 #include <cstdint>
