@@ -1,4 +1,6 @@
 // A leader that stops or is removed hands over to a server that answers.
+#include <algorithm>
+
 #include "running_cluster.h"
 
 namespace leader_handover_test {
@@ -66,6 +68,29 @@ TEST_CASE("SIGTERM: the leader chooses again if its successor freezes during the
       if (test.status(successor).leader == successor + 1) break;
       test.strike(FaultKind::pause, successor);
       CHECK(test.hands_over(successor));
+    }
+  });
+}
+
+TEST_CASE(
+    "SIGTERM: neither the leader nor a write waits for a timeout if the servers switch at different times") {
+  for_protocols_with(&ProtocolTraits::has_log, [](const Protocol<Payload>* protocol) {
+    for (uint64_t seed = 0; seed < 12; ++seed) {
+      CAPTURE(seed);
+      SlowElections test(protocol, seed);
+      test.cluster.stop(test.leader);
+      std::vector<std::shared_ptr<ServerReply>> replies;
+      // Short pauses make a follower find the messages of two configurations together.
+      for (size_t step = 0; step < 24 && test.id_on(test.leader) != 0; ++step) {
+        const MachineId follower = test.followers[(seed + step) % 4];
+        test.cluster.schedule(
+            {.kind = FaultKind::pause, .at = test.now(), .duration = 10 * kMillisecond, .pick = follower});
+        replies.push_back(test.send(follower, {"SET", "a", "1"}));
+        test.sleep(3 * kMillisecond);
+      }
+      test.sleep(kSecond / 2);
+      CHECK(test.id_on(test.leader) == 0);
+      CHECK(std::ranges::all_of(replies, [](const auto& reply) { return reply->text == "OK"; }));
     }
   });
 }

@@ -197,6 +197,7 @@ void Host::step_replica(int64_t now_ms) {
   facts_ = replica_->facts();
   if (transfer_hold_.sender() != 0 && transfer_hold_.sender() != leader_epoch().owner)
     transfer_hold_.end(now_ms);
+  if (traits_.seals_logs && early_messages_.redeliver(*replica_, facts_, now_ms)) scheduler_.wake();
   if (hold_writes && !is_batch_in_progress(facts_)) scheduler_.wake();
   observer_->stepped(output_.notes);
 }
@@ -222,6 +223,8 @@ void Host::deliver_messages() {
     if (snapshot != nullptr && !snapshots_.is_available(snapshot->position, received)) continue;
     observer_->received(received.message, received.number);
     replica_->deliver(received.message);
+    if (traits_.seals_logs && snapshot == nullptr)
+      early_messages_.keep_if_early(received.message, protocol_.label(received.message).epoch);
   }
   inbox_.clear();
 }

@@ -16,6 +16,7 @@
 #include "node/host/address_gossip.h"
 #include "node/host/backup_sender.h"
 #include "node/host/disk_queue.h"
+#include "node/host/early_messages.h"
 #include "node/host/host_paths.h"
 #include "node/host/identity.h"
 #include "node/host/leader_handover.h"
@@ -196,6 +197,7 @@ class Host {
   std::map<ServerId, RepeatFilter> repeat_filters_;  ///< By peer.
   TransferHold transfer_hold_{options_.election_ms};
   std::vector<ReceivedMessage> inbox_;
+  EarlyMessages early_messages_;
   uint64_t message_number_;     ///< Counts sent messages. The upper bits hold the incarnation.
   std::string message_buffer_;  ///< Reused by send_messages().
   Epoch announced_leader_;
