@@ -154,7 +154,8 @@ TEST_CASE("large entries: a follower's clock is held only while bytes keep arriv
     hold.end(170);
     CHECK(hold.take_held_ms(1'000) == 20);
   }
-  SUBCASE("the sender has died") CHECK(hold.take_held_ms(1'000) == 90);
+  SUBCASE("the sender has fallen silent") CHECK(hold.take_held_ms(1'000) == 90);
+  SUBCASE("the connection has closed") hold.cancel();
   CHECK(hold.take_held_ms(2'000) == 0);
 }
 

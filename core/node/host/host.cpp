@@ -203,6 +203,7 @@ void Host::step_replica(int64_t now_ms) {
 }
 
 void Host::advance_clock(int64_t now_ms) {
+  if (transfer_hold_.sender() != 0 && !ports_.network.hears(transfer_hold_.sender())) transfer_hold_.cancel();
   if (const int64_t held_ms = transfer_hold_.take_held_ms(now_ms); held_ms != 0) {
     paths_.count(HostPath::clock_held);
     replica_time_ms_ += held_ms;

@@ -195,7 +195,7 @@ class Host {
   Output<Payload> output_;
   int64_t replica_time_ms_ = 0;                      ///< The time up to which the replica has been ticked.
   std::map<ServerId, RepeatFilter> repeat_filters_;  ///< By peer.
-  TransferHold transfer_hold_{options_.election_ms};
+  TransferHold transfer_hold_{options_.election_ms / 2};
   std::vector<ReceivedMessage> inbox_;
   EarlyMessages early_messages_;
   uint64_t message_number_;     ///< Counts sent messages. The upper bits hold the incarnation.

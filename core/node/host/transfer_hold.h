@@ -2,7 +2,8 @@
 //
 // The leader's heartbeats are queued after that message. If it takes longer than the election timeout, the
 // follower would depose a leader that it can see at work, and the next leader would send the same entries
-// again. A slow clock is safe at a follower, whose lease promises then only last longer. It is not at a
+// again. The clock also stands still for as long as a backlog of shorter messages arrives without a gap.
+// A slow clock is safe at a follower, whose lease promises then only last longer. It is not at a
 // leader.
 #pragma once
 
@@ -30,6 +31,8 @@ class TransferHold {
     settle(now_ms);
     sender_ = 0;
   }
+  /// Ends the hold as of the last call, because the connection has been found closed since.
+  void cancel() { sender_ = 0; }
   /// Returns the sender for which the clock is held, or 0.
   [[nodiscard]] ServerId sender() const { return sender_; }
 
