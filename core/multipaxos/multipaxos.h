@@ -47,7 +47,7 @@ class MultiPaxos {
   static constexpr LogIndex kMostLearnt = 256;  ///< entries in one answer to who lags
   /// Where entries have a size, that answer is limited by its size instead: it ends with the entry that reaches kMaxLearntBytes.
   static constexpr bool kSizedEntries = requires(const T& entry) { entry.bytes().size(); };
-  static constexpr size_t kMaxLearntBytes = size_t{8} << 20;
+  static constexpr size_t kMaxLearntBytes = size_t{2} << 20;
 
   /// A proposal or read of this server's.
   struct Request {

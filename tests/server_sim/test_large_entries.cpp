@@ -92,7 +92,7 @@ TEST_CASE("large entries: Multi-Paxos writes a value once, however often it is a
 }
 
 TEST_CASE("large entries: a Multi-Paxos follower catches up by size, without waiting for heartbeats") {
-  for (const auto& [count, bytes, answers] : {std::tuple{1'000, 10, 1}, {20, 1 << 20, 3}}) {
+  for (const auto& [count, bytes, answers] : {std::tuple{1'000, 10, 1}, {6, 1 << 20, 3}}) {
     Trio trio;
     for (int i = 0; i < count; ++i) REQUIRE(trio.at(1).propose(Payload(std::string(bytes, 'x'))));
     trio.deliver([](const Message& message) { return message.to == 3; });
