@@ -14,8 +14,9 @@ namespace {
 
 constexpr const char* kEnding = ".log";
 // The records are the same in all versions. Version 2 may hold log entries that a reader of version 1 would silently ignore.
-// Version 3 also stores which peers have been upgraded to it.
-constexpr std::string_view kVersion = "paxoscope log 3", kSecondLogVersion = "paxoscope log 2", kFirstLogVersion = "paxoscope log 1";
+// Version 3 also stores which peers have been upgraded to it. Version 4 may hold the records of multipaxos/slot_changes.h.
+constexpr std::string_view kVersion = "paxoscope log 4", kThirdLogVersion = "paxoscope log 3";
+constexpr std::string_view kSecondLogVersion = "paxoscope log 2", kFirstLogVersion = "paxoscope log 1";
 constexpr size_t kDigits = 16;
 const std::string kJoinAnew = "Replace this server: remove it with MEMBERS REMOVE, then start it with --join and an empty data directory";
 
@@ -108,7 +109,8 @@ Result<void, StorageError> LogFiles::load(const Visit& visit) {
                              folder_.path(), "/", name, ". A crash during a write leaves such a record, which was never acknowledged. "
                              "If this server did not crash, check its disk");
     if (content.records.size() < 2) continue;
-    if (content.records[0].payload != kVersion && content.records[0].payload != kSecondLogVersion && content.records[0].payload != kFirstLogVersion)
+    const std::string_view version = content.records[0].payload;
+    if (version != kVersion && version != kThirdLogVersion && version != kSecondLogVersion && version != kFirstLogVersion)
       return tl::unexpected<StorageError>({folder_.path() + "/" + name + " was written by an incompatible version of this program", false});
     // A log has its full size before its first record is written, so a crash never leaves it short. If it is, records are
     // missing, unless unused space still follows the last one.
