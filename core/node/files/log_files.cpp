@@ -18,7 +18,9 @@ constexpr const char* kEnding = ".log";
 constexpr std::string_view kVersion = "paxoscope log 4", kThirdLogVersion = "paxoscope log 3";
 constexpr std::string_view kSecondLogVersion = "paxoscope log 2", kFirstLogVersion = "paxoscope log 1";
 constexpr size_t kDigits = 16;
-const std::string kJoinAnew = "Replace this server: remove it with MEMBERS REMOVE, then start it with --join and an empty data directory";
+const std::string kJoinAnew =
+    "Replace this server: remove it with MEMBERS REMOVE, then start it with --join and an empty data directory. If the protocol has fixed "
+    "members, move the data to a new cluster";
 
 bool read_hex(std::string_view text, uint64_t& number) {
   const auto read = std::from_chars(text.data(), text.data() + text.size(), number, 16);
