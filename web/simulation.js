@@ -116,8 +116,9 @@ export function simulationClass(module) {
       }
       const texts = {[kReleasedEdition]: textOf(true), [kCurrentEdition]: textOf(false)};
       const editions = fittingEditions((number) => Simulation.fromScenario(texts[number], {...options, name: id}), options);
-      const simulation = Simulation.fromScenario(texts[editions[0]], {name: id, ...options});
-      if (editions.length > 1) simulation.#journalWarning = kAmbiguousJournal;
+      // An empty journal is what the current edition writes, so only its position can speak for the older one.
+      const simulation = Simulation.fromScenario(texts[editions.at(options.journal ? 0 : -1)], {name: id, ...options});
+      if (editions.length > 1 && options.journal) simulation.#journalWarning = kAmbiguousJournal;
       return simulation;
     }
 

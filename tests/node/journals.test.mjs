@@ -100,6 +100,7 @@ test('a new journal names its edition, even if the program keeps nothing else', 
 test('a journal has no mark where it needs none', () => {
   const emptyJournal = (edition) => withRun(kLesson, {edition}, (run) => run.position().journal);
   assert.deepEqual([emptyJournal(1), emptyJournal(2)], ['# edition 1\n', '']);
+  assert.equal(replay(kLesson, {journal: '', event: 3}).edition, 2);
   for (const edition of [1, 2]) assert.equal(replay(kLesson, {journal: emptyJournal(edition).trim()}).edition, edition);
   assert.equal(record('quorum-loss', 1).journal, '10 cut A-B\n');
 });
