@@ -41,10 +41,11 @@ class Page:
         return re.findall(r"\]\(([^)\s]+)\)", re.sub(r"`[^`\n]*`", "", self.prose))
 
     def anchors(self):
-        """Returns the ids that GitHub gives the headings."""
+        """Returns the ids that GitHub gives the headings, and those that keep an earlier release's links working."""
         headings = re.findall(r"^#+ (.+)$", self.prose, re.M)
         slugs = Counter(re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-") for heading in headings)
-        return {f"{slug}-{repeat}" if repeat else slug for slug, count in slugs.items() for repeat in range(count)}
+        current = {f"{slug}-{repeat}" if repeat else slug for slug, count in slugs.items() for repeat in range(count)}
+        return current | set(re.findall(r'<span id="([^"]+)">', self.prose))
 
     def section(self, title):
         """Returns the text under a second-level heading, or an empty string."""

@@ -103,6 +103,13 @@ class Links(DocsTest):
     def test_markdown_links_resolve(self):
         self.assertEqual({page.name: links for page in PAGES if (links := broken_links(page))}, {})
 
+    def test_the_anchors_of_every_release_exist(self):
+        fixtures = sorted((ROOT / "tests/compat").glob("*/manual-anchors.txt"))
+        self.assertTrue(fixtures)
+        for line in (line for fixture in fixtures for line in fixture.read_text().splitlines()):
+            name, *anchors = line.split()
+            self.assertEqual(set(anchors) - Page(DOCS / name).anchors(), set(), name)
+
     def test_named_source_files_exist(self):
         path = re.compile(rf"`((?:{'|'.join(SOURCE_DIRECTORIES)})/[a-z0-9_./-]*)`")
         named = {(page.name, name) for page in PAGES for name in path.findall(page.prose)}
