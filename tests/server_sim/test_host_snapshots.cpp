@@ -66,6 +66,17 @@ struct Server {
       {runtime, network, storage, machine}, {100, 30}, disk, state, outcomes.replies, log, paths};
 };
 
+TEST_CASE("host: a late snapshot part is requested again at growing intervals") {
+  Server rig;
+  rig.fetch();
+  std::vector<int64_t> waits;
+  for (int i = 0; i < 5; ++i) {
+    waits.push_back(rig.snapshots.fetcher().deadline_ms() - rig.runtime.time_ms);
+    rig.time_out();
+  }
+  CHECK(waits == std::vector<int64_t>{2'000, 4'000, 8'000, 16'000, 16'000});
+}
+
 std::string backup_part(uint64_t number, std::string_view bytes) {
   return encode_entry(kBrought, BroughtPart{number, bytes});
 }

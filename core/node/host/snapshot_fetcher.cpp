@@ -1,5 +1,6 @@
 #include "node/host/snapshot_fetcher.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "base/assert.h"
@@ -28,7 +29,9 @@ void SnapshotFetcher::start_over() {
 
 void SnapshotFetcher::request_part() {
   state_ = State::awaiting_part;
-  timeout_ms_ = runtime_.now_ms() + part_timeout_ms_;
+  // Each repeat brings another copy of the part, so on a slow link a fixed interval would fill it with copies.
+  constexpr uint64_t kMaxDoublings = 3;
+  timeout_ms_ = runtime_.now_ms() + (part_timeout_ms_ << std::min(timeouts_, kMaxDoublings));
   if (probe_number_ != 0) return send_part_request(network_, source(), {kProbeIndex, probe_number_});
   if (next_.number == 0) ++unanswered_headers_;
   send_part_request(network_, source(), next_);
