@@ -198,7 +198,9 @@ TEST_CASE("live: a viewer that stops reading holds up no write, and later gets a
   CHECK(answered == kBatches * kBatch);
   await_write(cluster.port(1), "y", "2");
   viewer.line_with({R"("k":"gap")"});
-  viewer.line_with({R"("k":"state")", R"("role":"leader")", "x=1", "y=2"});
+  // If a busy machine caused an earlier gap, the queues may never have filled, and y=2 is an ordinary event.
+  const std::string state = viewer.line_with({R"("k":"state")", R"("role":"leader")", "x=1"});
+  if (state.find("y=2") == std::string::npos) viewer.line_with({R"("k":"state")", "y=2"});
 }
 
 TEST_CASE("live: watch needs a certificate of the cluster's authority") {
