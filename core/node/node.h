@@ -130,7 +130,7 @@ struct NodeOptions {
   uint32_t patience_ms = 2'000;        ///< every proposal and every read ends within this time
   ReadPath reads = ReadPath::read_index;
   std::function<void(const std::string&)> tell = [](const std::string&) {};  ///< a line for a person
-  /// Receives warnings at startup, for example about options that have no effect.
+  /// Receives warnings: about options and the WAL at startup, and later about expiring certificates and dropped trace lines.
   std::function<void(const std::string&)> warn = [](const std::string&) {};
   /// Without `tls`, refuse to start if any server's address is not a loopback address, or if the last start used TLS.
   bool require_tls = false;
