@@ -69,12 +69,13 @@ struct Server {
 TEST_CASE("host: a late snapshot part is requested again at growing intervals") {
   Server rig;
   rig.fetch();
-  std::vector<int64_t> waits;
-  for (int i = 0; i < 5; ++i) {
-    waits.push_back(rig.snapshots.fetcher().deadline_ms() - rig.runtime.time_ms);
+  std::vector<int> repeats;
+  for (int timeout = 1; timeout <= 24; ++timeout) {
+    const size_t sent = rig.network.records.size();
     rig.time_out();
+    if (rig.network.records.size() != sent) repeats.push_back(timeout);
   }
-  CHECK(waits == std::vector<int64_t>{2'000, 4'000, 8'000, 16'000, 16'000});
+  CHECK(repeats == std::vector{1, 2, 4, 8, 16, 24});
 }
 
 std::string backup_part(uint64_t number, std::string_view bytes) {

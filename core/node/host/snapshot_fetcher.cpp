@@ -1,6 +1,6 @@
 #include "node/host/snapshot_fetcher.h"
 
-#include <algorithm>
+#include <bit>
 #include <utility>
 
 #include "base/assert.h"
@@ -29,9 +29,7 @@ void SnapshotFetcher::start_over() {
 
 void SnapshotFetcher::request_part() {
   state_ = State::awaiting_part;
-  // Each repeat brings another copy of the part, so on a slow link a fixed interval would fill it with copies.
-  constexpr uint64_t kMaxDoublings = 3;
-  timeout_ms_ = runtime_.now_ms() + (part_timeout_ms_ << std::min(timeouts_, kMaxDoublings));
+  timeout_ms_ = runtime_.now_ms() + part_timeout_ms_;
   if (probe_number_ != 0) return send_part_request(network_, source(), {kProbeIndex, probe_number_});
   if (next_.number == 0) ++unanswered_headers_;
   send_part_request(network_, source(), next_);
@@ -97,8 +95,12 @@ void SnapshotFetcher::part_written(bool last, bool disk_full) {
 void SnapshotFetcher::check_timeout(int64_t now_ms) {
   if (now_ms < deadline_ms()) return;
   if (!network_.connected(source())) return abandon(HostPath::fetch_source_lost);
-  paths_.count(HostPath::fetch_part_repeated);
   ++timeouts_;
+  timeout_ms_ = now_ms + part_timeout_ms_;
+  // Each repeat brings another copy of the part, so a fixed interval would fill a slow link with copies.
+  constexpr uint64_t kMaxTimeoutsBetweenRepeats = 8;
+  if (!std::has_single_bit(timeouts_) && timeouts_ % kMaxTimeoutsBetweenRepeats != 0) return;
+  paths_.count(HostPath::fetch_part_repeated);
   request_part();
 }
 
