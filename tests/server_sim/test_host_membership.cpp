@@ -172,6 +172,12 @@ TEST_CASE("host: a membership change abandons a join only after a long silence")
     server.commit();
     CHECK(server.roster.wanted() == 0b011);
   }
+  SUBCASE("no answer, but other messages") {
+    server.requests.heard_from(4);
+    server.requests.advance({0b111}, kWaitMs);
+    server.commit();
+    CHECK(server.roster.wanted() == 0b1011);
+  }
   SUBCASE("no answer from a server that has become a voter") {
     server.requests.advance({0b1111}, kWaitMs);
     CHECK(server.outcomes.take() == "change never");

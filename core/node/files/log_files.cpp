@@ -13,7 +13,7 @@ namespace paxoscope::native {
 namespace {
 
 constexpr const char* kEnding = ".log";
-// The records are the same in all versions. Version 2 may hold log entries that a reader of version 1 would silently ignore.
+// The records have the same layout in all versions. Version 2 may hold log entries that a reader of version 1 would silently ignore.
 // Version 3 also stores which peers have been upgraded to it. Version 4 may hold the records of multipaxos/slot_changes.h.
 constexpr std::string_view kVersion = "paxoscope log 4", kThirdLogVersion = "paxoscope log 3";
 constexpr std::string_view kSecondLogVersion = "paxoscope log 2", kFirstLogVersion = "paxoscope log 1";

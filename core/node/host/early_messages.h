@@ -1,4 +1,4 @@
-// Delivers again the messages that arrived before their configuration had started at this server.
+// Redelivers the messages that arrived before their configuration had started at this server.
 //
 // A protocol that seals its logs drops them, and resends only after an election timeout. The servers never
 // start a configuration at the same moment, so most handovers would wait that long.

@@ -515,11 +515,15 @@ void Host::check_removal(ServerId refused_by) {
 }
 
 void Host::receive_fragment(ServerId from) {
-  if (running_ && from == leader_epoch().owner) transfer_hold_.extend(from, ports_.runtime.now_ms());
+  if (!running_) return;
+  const int64_t now_ms = ports_.runtime.now_ms();
+  if (from == leader_epoch().owner) transfer_hold_.extend(from, now_ms);
+  handover_.heard_from(from, now_ms);
 }
 
 void Host::receive_message(ServerId from, std::string_view bytes) {
   if (!running_ || removal_notifier_.ignores(from)) return;
+  membership_.heard_from(from);
   if (from == transfer_hold_.sender()) transfer_hold_.end(ports_.runtime.now_ms());
   uint64_t number = 0;
   Reader(bytes.substr(0, kMessageNumberBytes)).value(number);

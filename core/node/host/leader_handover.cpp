@@ -11,6 +11,7 @@ void LeaderHandover::start(NodeCore::Done done, int64_t now_ms) {
   if (active()) return;
   timeout_ms_ = now_ms + kTimeoutMs;
   successor_ = 0;
+  passed_over_ = 0;
   enter(State::committing);
 }
 
@@ -42,6 +43,11 @@ void LeaderHandover::advance(const Status& status, int64_t now_ms) {
     paths_.count(HostPath::successor_silent);
     enter(State::reclaiming);
   }
+  // A successor whose disk has stalled answers probes, but cannot campaign.
+  if (state_ == State::transferring && status.leads && now_ms >= step_ms_) {
+    passed_over_ |= server_bit(successor_);
+    enter(State::reclaiming);
+  }
   if (state_ == State::committing) return commit(status);
   if (state_ == State::choosing) return choose(status, now_ms);
   if (state_ == State::reclaiming) return reclaim(status, now_ms);
@@ -70,7 +76,7 @@ void LeaderHandover::commit(const Status& status) {
 
 void LeaderHandover::choose(const Status& status, int64_t now_ms) {
   if (!status.leads) return enter(State::committing);
-  const ServerId best = best_candidate(status.candidates, now_ms);
+  const ServerId best = best_candidate(status.candidates & ~passed_over_, now_ms);
   if (best == 0) return;
   const std::optional<LogIndex> progress = progress_.at(best);
   if (progress < caught_up_index_ && now_ms < step_ms_) return;
@@ -79,6 +85,7 @@ void LeaderHandover::choose(const Status& status, int64_t now_ms) {
   paths_.count(HostPath::successor_chosen);
   successor_ = best;
   enter(State::transferring);
+  if (count_of(status.candidates & ~passed_over_) > 1) step_ms_ = now_ms + 2 * patience_ms(best);
 }
 
 /// Returns the candidate that has answered with the most progress, or 0.

@@ -61,6 +61,8 @@ class LeaderHandover {
   /// `progress` is the index up to which the peer has stored and applied the log. Releases up to 0.2.0 do not
   /// report it.
   void probe_answered(ServerId from, uint64_t number, std::optional<LogIndex> progress, int64_t now_ms);
+  /// Reports a part of a long message from `from`.
+  void heard_from(ServerId from, int64_t now_ms) { liveness_.record_traffic(from, now_ms); }
   /// Makes the transition that is due. Requires active().
   void advance(const Status& status, int64_t now_ms);
   /// Ends the handover, if one is under way. A transfer that has begun may still take effect.
@@ -75,7 +77,7 @@ class LeaderHandover {
     committing,    ///< It waits for an entry, which shows who leads and that a majority follows.
     choosing,      ///< It waits for answers to probes.
     transferring,  ///< It waits for the successor to become the leader.
-    reclaiming,    ///< The successor is silent, and this server campaigns.
+    reclaiming,    ///< The successor is silent or stuck, and this server campaigns.
   };
   enum class Entry : uint8_t { unproposed, open, committed, failed };
 
@@ -102,7 +104,10 @@ class LeaderHandover {
   std::map<ServerId, std::optional<LogIndex>> progress_;  ///< The answers since the choice began.
   LogIndex caught_up_index_ = 0;
   ServerId successor_ = 0;
-  int64_t step_ms_ = kNoDeadline;  ///< Choosing: when any answer will do. Reclaiming: when to campaign.
+  ServerSet passed_over_ = 0;  ///< The successors that answered, but did not take over.
+  /// Choosing: when any answer will do. Transferring: when to try another server. Reclaiming: when to
+  /// campaign.
+  int64_t step_ms_ = kNoDeadline;
   int64_t timeout_ms_ = kNoDeadline;
   int64_t wake_ms_ = kNoDeadline;
 };

@@ -34,6 +34,7 @@ void MembershipRequests::start(const MembershipPlan& plan, std::optional<uint64_
                 .roster_version = roster_version,
                 .done = std::move(done),
                 .answered = server_bit(roster_.self()),
+                .heard = 0,
                 .abandoned = 0,
                 .probe_number = draw_probe_number(runtime_),
                 .wanted_before = roster_.wanted(),
@@ -51,6 +52,10 @@ void MembershipRequests::probe_answered(ServerId from, std::optional<uint64_t> n
       request.answered |= server_bit(from);
 }
 
+void MembershipRequests::heard_from(ServerId from) {
+  for (auto& [id, request] : requests_) request.heard |= server_bit(from);
+}
+
 void MembershipRequests::advance(const CurrentMembership& current, int64_t now_ms) {
   members_ = current.members;
   for (auto& [id, request] : requests_) {
@@ -66,7 +71,7 @@ void MembershipRequests::advance_probe(uint64_t id, Request& request, int64_t no
     paths_.count(HostPath::probe_superseded);
     return end(request, {Ending::Kind::never, kRosterChanged});
   }
-  const bool awaits_joiner = (request.plan.joiners & ~request.answered) != 0;
+  const bool awaits_joiner = (request.plan.joiners & ~request.answered & ~request.heard) != 0;
   request.timeout_ms = request.began_ms + (awaits_joiner ? kJoinerWaitMs : timeouts_.probe_ms);
   if (!awaits_joiner && has_majority(request)) {
     paths_.count(HostPath::probe_found_majority);
@@ -97,7 +102,7 @@ bool MembershipRequests::has_majority(const Request& request) const {
 }
 
 void MembershipRequests::abandon_silent_joiners(Request& request) {
-  const ServerSet silent = request.plan.joiners & ~request.answered;
+  const ServerSet silent = request.plan.joiners & ~request.answered & ~request.heard;
   if (silent == 0) return;
   paths_.count(HostPath::joiner_silent);
   request.abandoned = silent;

@@ -58,6 +58,8 @@ class MembershipRequests {
   void start(const MembershipPlan& plan, std::optional<uint64_t> roster_version, NodeCore::Done done);
   /// Records an answer to the probe with this number. Without a number, it counts for every probe.
   void probe_answered(ServerId from, std::optional<uint64_t> number);
+  /// Reports a message from `from`. It keeps a joiner whose probe is queued after the entries that it lacks.
+  void heard_from(ServerId from);
   /// Makes every transition that is due.
   void advance(const CurrentMembership& current, int64_t now_ms);
   /// Completes the requests that remove this server, which may never see the configuration without it.
@@ -83,6 +85,7 @@ class MembershipRequests {
     std::optional<uint64_t> roster_version;
     NodeCore::Done done;
     ServerSet answered;   ///< Includes this server.
+    ServerSet heard;      ///< The servers from which any message has arrived since the request began.
     ServerSet abandoned;  ///< The joiners that have been taken out of the plan.
     uint64_t probe_number;
     ServerSet wanted_before;  ///< The change was planned for this roster.

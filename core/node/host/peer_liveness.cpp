@@ -1,5 +1,7 @@
 #include "node/host/peer_liveness.h"
 
+#include <algorithm>
+
 #include "node/host/quorum_probe.h"
 #include "node/host/snapshot_messages.h"
 
@@ -32,6 +34,10 @@ bool PeerLiveness::record_answer(ServerId from, uint64_t number, int64_t now_ms)
   return true;
 }
 
+void PeerLiveness::record_traffic(ServerId from, int64_t now_ms) {
+  if (const auto found = peers_.find(from); found != peers_.end()) found->second.last_traffic_ms = now_ms;
+}
+
 ServerSet PeerLiveness::answered() const {
   ServerSet servers = 0;
   for (const auto& [id, peer] : peers_)
@@ -42,7 +48,8 @@ ServerSet PeerLiveness::answered() const {
 ServerSet PeerLiveness::silent(int64_t wait_ms, int64_t now_ms) const {
   ServerSet servers = 0;
   for (const auto& [id, peer] : peers_)
-    if (peer.open_probe != 0 && now_ms - peer.first_sent_ms >= wait_ms) servers |= server_bit(id);
+    if (peer.open_probe != 0 && now_ms - std::max(peer.first_sent_ms, peer.last_traffic_ms) >= wait_ms)
+      servers |= server_bit(id);
   return servers;
 }
 

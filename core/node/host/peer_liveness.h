@@ -24,10 +24,12 @@ class PeerLiveness {
   void forget_all() { peers_.clear(); }
   /// Returns false unless this is the answer to an open probe.
   bool record_answer(ServerId from, uint64_t number, int64_t now_ms);
+  /// Reports other bytes from `from`, after which its answer may be queued.
+  void record_traffic(ServerId from, int64_t now_ms);
 
   /// Returns the peers that have answered at least once.
   [[nodiscard]] ServerSet answered() const;
-  /// Returns the peers that have left a probe unanswered for at least `wait_ms`.
+  /// Returns the peers that have left a probe unanswered, and sent nothing else, for at least `wait_ms`.
   [[nodiscard]] ServerSet silent(int64_t wait_ms, int64_t now_ms) const;
   /// Returns how long the peer's last answer took, or 0.
   [[nodiscard]] int64_t round_trip_ms(ServerId peer) const;
@@ -37,6 +39,7 @@ class PeerLiveness {
     uint64_t open_probe = 0;  ///< Its number, or 0 if it has been answered.
     int64_t first_sent_ms = 0;
     int64_t last_sent_ms = 0;
+    int64_t last_traffic_ms = 0;
     int64_t round_trip_ms = 0;
     bool has_answered = false;
   };

@@ -5,6 +5,8 @@
 namespace paxoscope::native {
 
 void RemovalNotifier::advance(ServerSet removed, int64_t now_ms) {
+  // A removed server is admitted without a check of its release, so it must say hello again.
+  for (const ServerId id : servers_in(removed_ & ~removed)) network_.hang_up(id);
   removed_ = removed;
   if (now_ms < next_read_ms_) return;
   for (const ServerId id : servers_in(removed))

@@ -2,7 +2,7 @@
 //
 // A leader may have been deposed without knowing it, and may have missed that a server was added again. So it
 // admits the server's connection, completes a read, and only then refuses that same connection. The server
-// was therefore removed at some moment since its process started.
+// was therefore not a member at some moment after its process started.
 #pragma once
 
 #include <cstdint>

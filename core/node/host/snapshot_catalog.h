@@ -37,8 +37,6 @@ class SnapshotCatalog {
   bool has(LogIndex index) const { return on_disk_.contains(index); }
   /// Returns the index of the newest snapshot on the disk, or 0.
   LogIndex newest() const { return on_disk_.empty() ? 0 : *on_disk_.rbegin(); }
-  /// Returns the index of the newest snapshot that this server's state machine has written or read, or 0.
-  LogIndex newest_applied() const { return newest_applied_; }
   /// `last_entry` is the index of the last applied entry that was not a no-op.
   bool is_snapshot_due(LogIndex last_entry) const;
   /// Returns the index up to which the log should be compacted, if there is one.
@@ -55,7 +53,7 @@ class SnapshotCatalog {
   uint64_t interval_bytes_;
   uint64_t retained_bytes_;
   std::set<LogIndex> on_disk_;
-  LogIndex newest_applied_ = 0;
+  LogIndex newest_applied_ = 0;       ///< The newest snapshot that the state machine has written or read.
   std::deque<Candidate> candidates_;  ///< Ascending, and all on the disk.
   uint64_t wal_bytes_ = 0;            ///< How much the WAL has grown since the start.
   uint64_t wal_bytes_at_begin_ = 0;   ///< The value of `wal_bytes_` when the last snapshot was begun.
