@@ -15,7 +15,8 @@
 
 namespace test_library {
 
-/// Members 1, 2 and 3, of which 1 leads first, and the spares 4 and 5. Keys must be unique.
+/// Members 1, 2 and 3, of which 1 leads first, and the spares 4 and 5. Keys and the names of stop-signs
+/// must be unique.
 class CheckedCluster {
  public:
   using Replica = omnipaxos::Paxos<KeyValue>;
@@ -62,15 +63,17 @@ class CheckedCluster {
             .value());
     at(pid).resume_after(server.application.applied);
     server.futures.clear();
-    server.may_have_gap |= is_trimmed(at(pid)) && server.application.applied < storage.log.trimmed_to();
+    server.may_have_gap |=
+        is_trimmed(at(pid).storage().snapshot) && server.application.applied < storage.log.trimmed_to();
   }
 
   bool propose(ServerId pid, const std::string& key) {
     return track(pid, key, at(pid).propose_normal({key, 1}));
   }
-  /// `name` stands for the stop-sign in outcome().
+  /// `name` stands for the stop-sign in outcome(), and is the key of its placeholder entry.
   bool reconfigure(ServerId pid, const std::vector<ServerId>& members, const std::string& name = "stop") {
-    return track(pid, name, at(pid).propose_reconfiguration(members));
+    const ServerSet set = Replica::member_set(members).value();
+    return track(pid, name, at(pid).propose_reconfiguration(KeyValue{name, 0}, set, 0));
   }
   std::optional<omnipaxos::Settled> outcome(const std::string& key) const {
     const auto found = outcomes_.find(key);
@@ -127,13 +130,13 @@ class CheckedCluster {
   }
   LogIndex decided_length() const { return decided_.size(); }
 
-  /// Checks that each resolved key was decided once, at its index, and that no cancelled key was decided.
+  /// Checks that each resolved key or stop-sign was decided once, at its index, and that no cancelled one
+  /// was decided.
   void check_outcomes() const {
     for (const auto& [key, settled] : outcomes_) {
-      if (key.starts_with("stop")) continue;
       const bool resolved = settled.outcome == omnipaxos::Outcome::resolved;
-      CHECK(std::count(decided_.begin(), decided_.end(), "[" + key + "]") == (resolved ? 1 : 0));
-      if (resolved) CHECK(decided_.at(settled.index - 1) == "[" + key + "]");
+      CHECK(std::count(names_.begin(), names_.end(), key) == (resolved ? 1 : 0));
+      if (resolved) CHECK(names_.at(settled.index - 1) == key);
     }
   }
 
@@ -152,12 +155,9 @@ class CheckedCluster {
         false;  ///< It was removed, or crashed, before it had applied entries that were trimmed.
   };
 
-  static bool is_trimmed(const Replica& replica) {
-    return replica.storage().snapshot && !replica.storage().snapshot->has_state;
-  }
-
   template <class Proposed>
   bool track(ServerId pid, const std::string& key, const Proposed& proposed) {
+    REQUIRE_FALSE(outcomes_.contains(key));
     if (proposed) servers_.at(pid).futures[*proposed] = key;
     return proposed.has_value();
   }
@@ -165,9 +165,11 @@ class CheckedCluster {
   /// Records what a replica has decided or settled, before it can compact it.
   void observe(ServerId pid) {
     Server& server = servers_.at(pid);
-    for (const auto& found : at(pid).read_entries(decided_.size() + 1, at(pid).decided_index() + 1))
+    for (const auto& found : at(pid).read_entries(decided_.size() + 1, at(pid).decided_index() + 1)) {
       decided_.push_back(found.stop ? "" : "[" + found.entry.key + "]");
-    server.may_have_gap |= at(pid).configuration() == 0 && is_trimmed(at(pid));
+      names_.push_back(found.entry.key);
+    }
+    server.may_have_gap |= at(pid).configuration() == 0 && is_trimmed(at(pid).storage().snapshot);
     for (const omnipaxos::Settled& settled : at(pid).take_settled()) {
       if (!settled.ends) continue;
       outcomes_[server.futures.at(settled.future)] = settled;
@@ -177,7 +179,7 @@ class CheckedCluster {
 
   void apply(Server& server, const Decided<KeyValue>& entry) const {
     Application& application = server.application;
-    const LogIndex index = std::visit([](const auto& alternative) { return alternative.index; }, entry);
+    const LogIndex index = omnipaxos::decided_index_of(entry);
     REQUIRE(index > application.applied);
     if (const auto* normal = std::get_if<decided::Normal<KeyValue>>(&entry)) {
       REQUIRE(index == application.applied + 1);
@@ -197,6 +199,7 @@ class CheckedCluster {
   omnipaxos::Options options_;
   std::map<ServerId, Server> servers_;
   std::vector<std::string> decided_;  ///< What each decided entry adds to the state.
+  std::vector<std::string> names_;    ///< Each decided entry's key, or its name if it is a stop-sign.
   std::map<std::string, omnipaxos::Settled> outcomes_;
 };
 

@@ -16,7 +16,7 @@ void decide(CheckedCluster& cluster, const std::string& key) {
 }
 
 void reconfigure(CheckedCluster& cluster, const std::vector<ServerId>& members) {
-  REQUIRE(cluster.reconfigure(1, members));
+  REQUIRE(cluster.reconfigure(1, members, concat("stop", cluster.decided_length())));
   cluster.run();
 }
 
@@ -28,9 +28,9 @@ std::vector<ServerId> random_members(Rng& random) {
 }
 
 /// The Trim has not left yet when `pid` proposes the next members.
-void trim_and_reconfigure(CheckedCluster& cluster, Rng& random, ServerId pid) {
+void trim_and_reconfigure(CheckedCluster& cluster, Rng& random, ServerId pid, const std::string& name) {
   if (cluster.leader() != 0) (void)cluster.at(cluster.leader()).trim(random.below(3));
-  cluster.reconfigure(pid, random_members(random));
+  cluster.reconfigure(pid, random_members(random), name);
 }
 
 /// The others go on without `pid`, and discard the entries that it would need.
@@ -42,7 +42,7 @@ void remove_and_trim(CheckedCluster& cluster, ServerId pid, const std::string& k
   std::vector<ServerId> others;
   for (const ServerId member : servers_in(cluster.at(cluster.leader()).values().members & ~server_bit(pid)))
     others.push_back(member);
-  cluster.reconfigure(cluster.leader(), others);
+  cluster.reconfigure(cluster.leader(), others, "stop-" + key);
   cluster.run(100);
   if (cluster.leader() != 0) (void)cluster.at(cluster.leader()).trim();
 }
@@ -57,7 +57,7 @@ void take_random_step(CheckedCluster& cluster, Rng& random, const std::string& k
       break;
     case 2:
     case 3:
-      cluster.reconfigure(random.chance_permille(300) ? leader : pid, random_members(random));
+      cluster.reconfigure(random.chance_permille(300) ? leader : pid, random_members(random), key);
       break;
     case 4:
       if (takes_snapshots) (void)cluster.at(pid).snapshot();
@@ -86,7 +86,7 @@ void take_random_step(CheckedCluster& cluster, Rng& random, const std::string& k
       cluster.deliver_delayed();
       break;
     case 11:
-      if (!takes_snapshots) trim_and_reconfigure(cluster, random, pid);
+      if (!takes_snapshots) trim_and_reconfigure(cluster, random, pid, key);
       break;
     case 12:
       if (random.chance_permille(300)) remove_and_trim(cluster, pid, key);

@@ -83,7 +83,7 @@ TEST_SUITE("library") {
       expected = "2:stop(2:1,2) 3:snapshot[sent][later]";
     }
     SUBCASE("a trim after a further reconfiguration") {
-      REQUIRE(cluster.reconfigure(1, {1, 4}));
+      REQUIRE(cluster.reconfigure(1, {1, 4}, "stop-again"));
       cluster.run();
       REQUIRE(cluster.at(cluster.leader()).trim());
       cluster.run();
@@ -132,6 +132,7 @@ TEST_SUITE("library") {
     cluster.deliver_delayed();  // Late refusals do not apply to a stop-sign that adds nobody.
     cluster.run();
     CHECK(outcome_of(cluster, "stop-shrink").index == 3);
+    cluster.check_outcomes();
   }
 
   TEST_CASE("a stop-sign that waits at a server which trims and then leads is cancelled") {
