@@ -379,11 +379,11 @@ when forward.on(proposed in, proposer)
 | It is a duplicate: {s} has already appended it.
 
 when rejected.trimmed+
-= {s} has no use for {from}'s {message}.
+= {s} ignores {from}'s {message}.
 - It refuses a stop-sign for which {s} is no longer waiting in that ballot.
 
 when rejected.on(proposed in, leader's ballot)
-= [rejected.stale+] {s} has no use for {from}'s {message}.
+= [rejected.stale+] {s} ignores {from}'s {message}.
 = {s} learns that {from} has rejected its proposal.
 - [rejected.stale+] It concerns ballot {proposed in}, in which none of {s}'s own proposals is waiting.
 | The proposal was tagged with ballot {proposed in}, but {from} was leading ballot {leader's ballot} when it arrived.

@@ -273,7 +273,7 @@ TEST_CASE("sentences: OmniPaxos cancels a minority's proposal") {
 TEST_CASE("sentences: a Rejected that arrives after its proposal has settled leaves nothing pending") {
   const auto run = test::start(test::load_file("lines/omnipaxos-late-rejection"));
   const EventView stale = step_to(*run, "rejected.on");
-  CHECK(stale.title == "B has no use for A's Rejected.");
+  CHECK(stale.title == "B ignores A's Rejected.");
   CHECK(stale.reasons == "It concerns ballot 1·A, in which none of B's own proposals is waiting.");
 }
 
