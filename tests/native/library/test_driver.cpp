@@ -129,8 +129,12 @@ TEST_SUITE("library") {
     DriverCluster cluster({.elect = false});
     cluster.lose_trims_to(1);
     REQUIRE(cluster.append(3, "a").index == 1);
-    for (bool trimmed = false; !trimmed; drain(cluster.at(3)))
+    REQUIRE(test::eventually([&] {
+      bool trimmed = false;
       cluster.at(3).post([&](auto& replica) { trimmed = replica.trim().has_value(); });
+      drain(cluster.at(3));
+      return trimmed;
+    }));
     const AppendResult result = cluster.at(1).reconfigure({1, 2, 3, 4}).wait_for(test::kBound);
     CHECK(result.state == FutureState::refused);
     CHECK(result.refusal.starts_with("cannot add a member: the log was trimmed"));

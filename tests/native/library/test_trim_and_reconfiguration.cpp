@@ -103,7 +103,8 @@ TEST_SUITE("library") {
     CheckedCluster cluster({.elect = false});
     cluster.run();
     REQUIRE(cluster.propose(3, "a"));
-    while (cluster.at(3).log_length() == 0) cluster.run(1);
+    for (int tick = 0; tick < 150 && cluster.at(3).log_length() == 0; ++tick) cluster.run(1);
+    REQUIRE(cluster.at(3).log_length() == 1);
     cluster.delays = [](const Message& message) { return message.to == 3; };
     REQUIRE(cluster.reconfigure(1, {1, 2}));
     cluster.run();
