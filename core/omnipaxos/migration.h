@@ -93,6 +93,7 @@ class Migration {
       piece.donor = donor;
       piece.entries = entries;
       piece.attempts = attempts;
+      is_last_round_ = false;
       if (end < rest_to)
         pieces_.insert(pieces_.begin() + static_cast<std::ptrdiff_t>(i) + 1, {end, rest_to, 0, false, false, piece.turn, {}, {}});
       return;
@@ -103,6 +104,7 @@ class Migration {
   void take_snapshot(const SnapshotRef<T>& snapshot) {
     if (snapshot_ && snapshot_->index >= snapshot->index) return;
     snapshot_ = snapshot;
+    if (snapshot->has_state) is_last_round_ = false;
     const LogIndex next = snapshot->index + 1;
     std::erase_if(pieces_, [&](const Piece& piece) { return piece.to <= next; });
     for (Piece& piece : pieces_) {
@@ -113,8 +115,25 @@ class Migration {
   }
   const SnapshotRef<T>& snapshot() const { return snapshot_; }
 
-  /// Returns whether every donor has left a request unanswered, and has sent no entries since.
-  bool all_donors_silent() const { return best_rank() == 2; }
+  /// Notes that `donor` has trimmed the entries, and returns whether to give up on them (C9). That takes two rounds without
+  /// progress, in which every donor has trimmed or is silent. The first may only show that this server was cut off; the second
+  /// starts now that a donor has answered. After `false`, call ask().
+  bool give_up_after_trim_at(ServerId donor) {
+    silent_ |= server_bit(donor);
+    const bool round_ends = best_rank() == 2;
+    if (round_ends && is_last_round_) return true;
+    if (round_ends) {
+      is_last_round_ = true;
+      silent_ = server_bit(donor);
+      if (best_rank() == 2) return true;  // There is no other donor.
+    }
+    for (Piece& piece : pieces_) {
+      if (piece.done || (piece.donor != donor && !round_ends)) continue;
+      piece.donor = 0;
+      piece.asked_before_last_resend = false;
+    }
+    return false;
+  }
 
   bool complete() const {
     for (const Piece& piece : pieces_)
@@ -127,6 +146,7 @@ class Migration {
 
   void add_to(Hasher& hasher) const {
     hasher.add(first_, end_, (static_cast<uint64_t>(silent_) << 32) | known_, snapshot_ ? snapshot_->index : 0);
+    if (is_last_round_) hasher.add(uint64_t{1});
     for (const Piece& piece : pieces_) {
       hasher.add(piece.from, piece.to);
       hasher.add((static_cast<uint64_t>(piece.turn) << 32) | (static_cast<uint64_t>(piece.donor) << 2) | (piece.done ? 2u : 0u) |
@@ -153,6 +173,7 @@ class Migration {
   ServerId last_donor_ = 0;
   ServerSet known_ = 0;
   ServerSet silent_ = 0;
+  bool is_last_round_ = false;  ///< Every donor has failed once since the last progress.
   std::vector<ServerId> donors_;
   std::vector<Piece> pieces_;
   SnapshotRef<T> snapshot_;

@@ -520,7 +520,7 @@ reply Segment(c, from, log[from..to])        @ donate.reply C4
 on Segment(c, from, entries or snapshot):    @ segment.on
 if not fetching for c: return                @ segment.stale
 if it holds only records, and a donor may    @ segment.trimmed C9
-    yet send the entries: return
+    yet send the entries: ask it and return
 add the segment to segments                  @ segment.keep C4
 if no segment is missing: Join(c)            @ segment.complete C7
 procedure Join(c):                           @ join.on

@@ -165,8 +165,8 @@ void Service<T, State>::handle_segment(ServerId from, const Segment<T>& m) {
     // C9: the records settle futures but leave a gap in the state, so they are a last resort, and none for a member.
     const NewConfiguration newest = joining_->newest;
     if (PAXO_IF(lines_, "segment.trimmed",
-                contains(newest.members, config_.pid) || !joining_->migration.all_donors_silent(), ""))
-      return;
+                contains(newest.members, config_.pid) || !joining_->migration.give_up_after_trim_at(from), ""))
+      return ask_donors();
     if (joining_->next.configuration < newest.configuration) return join(newest, newest.configuration);
   }
   PAXO_LINE(lines_, "segment.keep", "from {}", line_server(from));

@@ -38,6 +38,17 @@ void remove_isolated(CheckedCluster& cluster) {
   cluster.run();
 }
 
+/// Of the donors 1 and 2, `trimmed` trims its whole log, and the other takes a snapshot up to `index`.
+void compact_donors(CheckedCluster& cluster, ServerId trimmed, LogIndex index) {
+  const ServerId other = trimmed == 1 ? 2 : 1;
+  if (cluster.leader() != trimmed) cluster.at(trimmed).handle_leader({100, 0, trimmed});
+  cluster.run(5);
+  REQUIRE(cluster.at(other).snapshot(index));
+  cluster.delays = is_a<omnipaxos::Compact>;
+  REQUIRE(cluster.at(trimmed).trim());
+  cluster.run(5);
+}
+
 /// Server 1 trims "a". Its Trim reaches server 2, and waits in `delayed` for server 3.
 void trim_without_server_3(CheckedCluster& cluster) {
   REQUIRE(cluster.propose(1, "a"));
@@ -97,6 +108,38 @@ TEST_SUITE("library") {
     CHECK(outcome_of(cluster, "lost").outcome == Outcome::cancelled);
     CHECK(cluster.fetch(3) == expected);
     CHECK_FALSE(cluster.propose(3, "after"));
+  }
+
+  TEST_CASE("a removed server that is cut off while it fetches still gets the state from a live donor") {
+    for (const ServerId trimmed : {1, 2}) {
+      for (const bool snapshot_is_partial : {false, true}) {
+        // The outage starts after each of the first few answers in turn, and ends at each phase of the
+        // timers.
+        for (int answers = 0; answers < 4; ++answers) {
+          for (int outage = 200; outage < 300; outage += 25) {
+            CAPTURE(trimmed);
+            CAPTURE(snapshot_is_partial);
+            CAPTURE(answers);
+            CAPTURE(outage);
+            CheckedCluster cluster;
+            remove_isolated(cluster);
+            compact_donors(cluster, trimmed, snapshot_is_partial ? 1 : 3);
+            int passed = 0;
+            cluster.delays = [&](const Message& message) {
+              return is_a<omnipaxos::Segment<KeyValue>>(message) && passed++ >= answers;
+            };
+            cluster.isolated = 0;
+            cluster.run(outage);
+            cluster.delays = nullptr;
+            cluster.run(300);
+            cluster.fetch(3);
+            CHECK(cluster.open_futures(3) == 0);
+            CHECK_FALSE(cluster.application(3).has_gap);
+            CHECK(cluster.application(3).state.starts_with("[sent]"));
+          }
+        }
+      }
+    }
   }
 
   TEST_CASE("with an external election, a removed server asks about a proposal that it has accepted") {
