@@ -54,10 +54,10 @@ Result<grading::ImportReport> Markbook::read_codes(std::string_view text, const 
     return fail(
         "The text is longer than the limit of 1 MB, so nothing was imported. Split it into smaller parts.");
   const auto is_intact = [](std::string_view code) { return parse_hand_in(code).has_value(); };
-  return ledger_.import(grading::read_rows(text, source.file, is_intact), source,
-                        [&](const grading::PastedCode& code, const grading::PastedRow& row) {
-                          return admit(code.text, row, source.file);
-                        });
+  const auto offer = [&](const grading::PastedCode& code, const grading::PastedRow& row) {
+    return admit(code.text, row, source.file);
+  };
+  return ledger_.import(grading::read_rows(text, source.file, is_intact), source, grading::AdmitCode(offer));
 }
 
 grading::Admission Markbook::admit(const std::string& code, const grading::PastedRow& row,

@@ -46,9 +46,8 @@ void append_code_point(std::string& out, uint32_t code) {
   out.append(bytes, encode_utf8(is_code_point(code) ? code : 0xfffd, bytes));
 }
 
-/// Decodes the two hexadecimal digits after the first character of `rest`.
-size_t decode_hex_byte(std::string_view rest, std::string& out) {
-  const auto byte = rest.size() < 3 ? std::nullopt : escaped_number(rest.substr(1, 2), 16);
+/// Appends the byte that an escape such as "%20" stands for, if it is valid.
+size_t append_escaped_byte(std::optional<uint32_t> byte, std::string& out) {
   if (!byte) return 0;
   out += static_cast<char>(*byte);
   return 3;
@@ -59,7 +58,7 @@ size_t decode_quoted_printable(std::string_view rest, std::string& out) {
   if (rest.substr(end).starts_with("\r\n")) return end + 2;
   if (rest.substr(end).starts_with('\n')) return end + 1;
   // The digits are upper case, unlike the "ab" in "name=abel".
-  return rest.substr(1, 2).find_first_of("abcdef") == std::string_view::npos ? decode_hex_byte(rest, out) : 0;
+  return append_escaped_byte(hex_byte(rest, 1), out);
 }
 
 size_t decode_backslash(std::string_view rest, std::string& out) {
@@ -171,7 +170,9 @@ MappedText strip_tags(const MappedText& input) {
 
 MappedText decode_percent_escapes(const MappedText& input) {
   return rewrite_text(input, [](std::string_view rest, std::string& out) -> size_t {
-    return rest.front() == '%' ? decode_hex_byte(rest, out) : 0;
+    return rest.front() == '%' && rest.size() >= 3
+               ? append_escaped_byte(escaped_number(rest.substr(1, 2), 16), out)
+               : 0;
   });
 }
 
@@ -192,6 +193,12 @@ std::string html_tag_name(std::string_view text) {
   const bool is_tag = attributes.find_first_not_of(" /") == std::string_view::npos ||
                       (attributes.front() <= ' ' && attributes.find('=') != std::string_view::npos);
   return is_tag ? ascii_lowercase(tag.substr(0, length)) : std::string();
+}
+
+std::optional<uint32_t> hex_byte(std::string_view text, size_t offset) {
+  if (offset + 2 > text.size()) return {};
+  const std::string_view digits = text.substr(offset, 2);
+  return digits.find_first_of("abcdef") == std::string_view::npos ? escaped_number(digits, 16) : std::nullopt;
 }
 
 std::string ascii_lowercase(std::string_view text) {

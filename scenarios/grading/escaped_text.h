@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -33,6 +34,9 @@ MappedText visible_text(std::string_view source);
 /// Returns the tag's name in lower case, after a slash if it is a closing tag, or nothing if `text` does not
 /// begin with an HTML tag.
 std::string html_tag_name(std::string_view text);
+
+/// Reads the two upper-case hexadecimal digits at `offset`.
+std::optional<uint32_t> hex_byte(std::string_view text, size_t offset);
 
 inline constexpr bool is_ascii_digit(char c) {
   return c >= '0' && c <= '9';

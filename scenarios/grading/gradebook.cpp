@@ -85,8 +85,8 @@ Result<ImportReport> Gradebook::read_codes(std::string_view text) {
   const std::vector<PastedRow> rows =
       read_rows(text, {}, [](std::string_view code) { return read_submission(code).has_value(); });
   const std::string expected = students_.empty() ? most_frequent_exam(rows) : assignment_id(assignment());
-  return ledger_.import(
-      rows, {}, [&](const PastedCode& code, const PastedRow& row) { return admit(code, row, expected); });
+  const auto offer = [&](const PastedCode& code, const PastedRow& row) { return admit(code, row, expected); };
+  return ledger_.import(rows, {}, AdmitCode(offer));
 }
 
 Admission Gradebook::admit(const PastedCode& code, const PastedRow& row, const std::string& expected_exam) {

@@ -5,6 +5,7 @@
 
 #include "base/quantity.h"
 #include "base/text.h"
+#include "scenarios/grading/escaped_text.h"
 #include "scenarios/grading/submission.h"
 
 namespace paxoscope::grading {
@@ -17,6 +18,7 @@ class ImportLedger::Import {
 
   void read_row(const PastedRow& row, const AdmitCode& admit) {
     const size_t rejected = report_.rejected_codes + report_.rejected_rows;
+    if (row.text.starts_with("From:")) ++email_number_;
     if (row.codes.empty()) read_row_without_code(row);
     for (const PastedCode& code : row.codes) read_code(code, row, admit);
     if (!row.codes.empty() || row.role != RowRole::text) open_passage_.reset();
@@ -35,14 +37,12 @@ class ImportLedger::Import {
     }
     if (source_.file.empty()) {
       std::erase_if(ledger_.entries_, [this](const UnmarkedEntry& entry) {
-        return !entry.is_problem() || entry.label.empty() || mentioned_.contains(entry.label);
+        return !entry.is_problem() || entry.label.empty() || mentioned_.contains(entry.label) ||
+               (!entry.key.empty() && mentioned_.contains(entry.key));
       });
       for (UnmarkedEntry& entry : ledger_.entries_) entry.place.line = 0;
     }
-    for (UnmarkedEntry& entry : entries_) {
-      if (entry.status == EntryStatus::rejected) report_.errors.push_back(entry.message());
-      ledger_.add(std::move(entry));
-    }
+    for (UnmarkedEntry& entry : entries_) ledger_.add(std::move(entry));
     return std::move(report_);
   }
 
@@ -51,8 +51,20 @@ class ImportLedger::Import {
     return {std::string(source_.file), row.line};
   }
 
+  /// Returns whether the row is quoted in a reply, or belongs to an e-mail's HTML part.
+  static bool is_quotation(const PastedRow& row) {
+    return row.text.starts_with('>') || !html_tag_name(row.text).empty();
+  }
+
+  /// Returns whether the row is a field such as "Date:" in a file that is known to be one student's.
+  [[nodiscard]] bool is_own_field(const PastedRow& row) const {
+    return has_one_code_ && !source_.owner.empty() &&
+           row.text.substr(0, row.text.find_first_of("\t,;")).ends_with(':');
+  }
+
   /// Lists the entry, or else counts it. Returns whether it was listed.
-  bool record(UnmarkedEntry entry) {
+  bool record(const PastedRow& row, UnmarkedEntry entry) {
+    entry.key = row.key;
     if (entry.is_problem()) mentioned_.insert(entry.label);
     size_t& listed = listed_[entry.is_problem() ? 1 : 0];
     const bool names_another_row =
@@ -71,21 +83,20 @@ class ImportLedger::Import {
   }
 
   void read_row_without_code(const PastedRow& row) {
-    report_.lines_without_code.push_back(row.line);
     const char* noun = code_noun(ledger_.kind_);
-    if (row.role == RowRole::student && !source_.is_index) {
+    if (row.role == RowRole::student && !source_.is_index && !is_own_field(row)) {
       ++report_.rejected_rows;
-      record({EntryStatus::rejected, place_of(row), row.label,
-              concat("The row has no ", noun, ". Ask the student to send it.")});
+      record(row, {EntryStatus::rejected, place_of(row), row.label,
+                   concat("The row has no ", noun, ". Ask the student to send it.")});
     } else if (row.role == RowRole::heading) {
-      record({EntryStatus::ignored, place_of(row), row.label, "The row is a heading."});
+      record(row, {EntryStatus::ignored, place_of(row), row.label, "The row is a heading or a summary."});
     } else if (open_passage_) {
       UnmarkedEntry& passage = entries_[*open_passage_];
       ++passage.count;
       passage.label = clean_name(concat(passage.label, " ", row.label));
       passage.reason = concat("The text up to line ", row.line, " has no ", noun, ".");
-    } else if (record(
-                   {EntryStatus::ignored, place_of(row), row.label, concat("The text has no ", noun, ".")})) {
+    } else if (record(row, {EntryStatus::ignored, place_of(row), row.label,
+                            concat("The text has no ", noun, ".")})) {
       open_passage_ = entries_.size() - 1;
     }
   }
@@ -95,16 +106,21 @@ class ImportLedger::Import {
         code.kind == ledger_.kind_ ? admit(code, row) : Admission{other_kind(code.kind)};
     const std::string& label = row.label.empty() ? admission.student : row.label;
     mentioned_.insert(label);
+    mentioned_.insert(row.key);
     if (!admission.index) {
       ++report_.rejected_codes;
-      record({EntryStatus::rejected, place_of(row), label, admission.index.error().text});
-    } else if (admission.is_new) {
+      record(row, {EntryStatus::rejected, place_of(row), label, admission.index.error().text});
+      return;
+    }
+    if (*admission.index >= ledger_.origins_.size()) ledger_.origins_.resize(*admission.index + 1);
+    Origin& origin = ledger_.origins_[*admission.index];
+    if (admission.is_new) {
       ++report_.added;
-      ledger_.origins_[*admission.index] = {place_of(row), row.label, std::string(source_.owner),
-                                            ledger_.imports_, row.role};
+      origin = {place_of(row), row.label,     std::string(source_.owner), ledger_.imports_,
+                row.role,      email_number_, is_quotation(row)};
     } else {
       ++report_.duplicates;
-      record_repeat(row, admission.student, ledger_.origins_[*admission.index]);
+      record_repeat(row, admission.student, origin);
     }
   }
 
@@ -119,11 +135,16 @@ class ImportLedger::Import {
   /// Returns whether the row evidently comes from the student for whom the code was marked.
   [[nodiscard]] bool is_own_repeat(const PastedRow& row, const Origin& origin) const {
     const bool same_label = row.label == origin.label;
+    const bool same_owner = has_one_code_ && !source_.owner.empty() && source_.owner == origin.owner;
+    if (origin.import_number != ledger_.imports_)
+      return source_.file.empty() ? same_label : source_.is_index || same_owner;
+    const bool is_text = row.role == RowRole::text;
+    if (same_owner) return is_text || same_label;
+    const bool labels_agree = same_label || (is_text && (row.label.empty() || origin.label.empty()));
+    if (!labels_agree || email_number_ != origin.email_number) return false;
     // An e-mail quotes its code, or has it both as text and as HTML.
-    if (origin.import_number == ledger_.imports_)
-      return has_one_code_ && (row.role == RowRole::text || same_label);
-    if (source_.file.empty()) return same_label;
-    return source_.is_index || (has_one_code_ && !source_.owner.empty() && source_.owner == origin.owner);
+    if (is_quotation(row) != origin.is_quotation) return true;
+    return is_text ? email_number_ > 0 : has_one_code_ && !row.label.empty();
   }
 
   void record_repeat(const PastedRow& row, const std::string& student, const Origin& origin) {
@@ -131,21 +152,22 @@ class ImportLedger::Import {
                               : origin.place.file.empty()              ? "an earlier paste"
                                                                        : origin.place.file;
     const bool own = is_own_repeat(row, origin);
-    record({own ? EntryStatus::ignored : EntryStatus::duplicate, place_of(row), row.label,
-            concat("The code repeats the one from ", where, ", which was marked for ", quote(student), ".",
-                   own ? "" : " Check whether it was copied."),
-            origin.place});
+    record(row, {own ? EntryStatus::ignored : EntryStatus::duplicate, place_of(row), row.label,
+                 concat("The code repeats the one from ", where, ", which was marked for ", quote(student),
+                        ".", own ? "" : " Check whether it was copied."),
+                 origin.place});
   }
 
   ImportLedger& ledger_;
   const CodeSource& source_;
-  bool has_one_code_;  ///< All codes in the text are the same.
+  bool has_one_code_;        ///< All codes in the text are the same.
+  size_t email_number_ = 0;  ///< Counts the "From:" lines so far.
   ImportReport report_;
   std::vector<UnmarkedEntry> entries_;
   size_t listed_[2] = {};               ///< The numbers of ignored entries and of problems in `entries_`.
   UnmarkedEntry unlisted_[3];           ///< For each status, the summary of what exceeds the limit.
   std::optional<size_t> open_passage_;  ///< The entry that the next line joins if it has no code either.
-  std::set<std::string> mentioned_;     ///< The labels of the codes and of the rejected rows.
+  std::set<std::string> mentioned_;     ///< The labels of rejected rows, and the labels and keys of codes.
 };
 
 const char* status_label(EntryStatus status) {
@@ -174,11 +196,7 @@ ImportReport ImportLedger::import(std::span<const PastedRow> rows, const CodeSou
       has_one_code &= code.text == *first_code;
     }
   }
-  if (first_code == nullptr) {
-    ImportReport report;
-    for (const PastedRow& row : rows) report.lines_without_code.push_back(row.line);
-    return report;
-  }
+  if (first_code == nullptr) return {};
   ++imports_;
   Import current(*this, source, has_one_code);
   for (const PastedRow& row : rows) current.read_row(row, admit);
@@ -186,10 +204,10 @@ ImportReport ImportLedger::import(std::span<const PastedRow> rows, const CodeSou
 }
 
 std::string ImportLedger::origin_note(size_t index) const {
-  const auto found = origins_.find(index);
-  if (found == origins_.end() || found->second.role != RowRole::student || found->second.label.empty())
-    return {};
-  return concat("It came from the row '", found->second.label, "'.");
+  if (index >= origins_.size()) return {};
+  const Origin& origin = origins_[index];
+  if (origin.role != RowRole::student || origin.label.empty()) return {};
+  return concat("It came from the row '", origin.label, "'.");
 }
 
 std::string ImportLedger::summary() const {

@@ -1,8 +1,6 @@
 // Accounts for every row and file that is given to a table of results, so that no student goes missing.
 #pragma once
 
-#include <functional>
-#include <map>
 #include <optional>
 #include <span>
 #include <string>
@@ -49,6 +47,7 @@ struct UnmarkedEntry {
   std::string reason = {};
   std::optional<SourceLine> original = {};  ///< Where a repeated code was marked.
   size_t count = 1;                         ///< The number of rows or codes that the entry stands for.
+  std::string key = {};                     ///< The row's PastedRow::key.
 
   [[nodiscard]] bool is_problem() const { return status != EntryStatus::ignored; }
   /// Returns the reason, after "Line 3: " if there is a line.
@@ -60,10 +59,8 @@ struct ImportReport {
   size_t added = 0;
   size_t duplicates = 0;  ///< Codes that the table already had, whoever repeated them.
   size_t rejected_codes = 0;
-  size_t rejected_rows = 0;  ///< Students' rows without a code.
-  std::vector<size_t> lines_without_code;
-  std::vector<std::string> errors;  ///< The messages of the listed rejections.
-  std::string rejected_text;        ///< The rejected rows and those with a rejected code, unchanged.
+  size_t rejected_rows = 0;   ///< Students' rows without a code.
+  std::string rejected_text;  ///< The rejected rows and those with a rejected code, unchanged.
 
   [[nodiscard]] bool found_codes() const { return added + duplicates + rejected_codes > 0; }
 };
@@ -74,7 +71,24 @@ struct Admission {
   bool is_new = false;
   std::string student = {};  ///< The name in the code, if it can be read.
 };
-using AdmitCode = std::function<Admission(const PastedCode& code, const PastedRow& row)>;
+
+/// Refers to the function that offers a code to a table. The function must outlive it.
+class AdmitCode {
+ public:
+  template <typename Function>
+  explicit AdmitCode(const Function& function)
+      : function_(&function), call_([](const void* target, const PastedCode& code, const PastedRow& row) {
+          return (*static_cast<const Function*>(target))(code, row);
+        }) {}
+
+  Admission operator()(const PastedCode& code, const PastedRow& row) const {
+    return call_(function_, code, row);
+  }
+
+ private:
+  const void* function_;
+  Admission (*call_)(const void*, const PastedCode&, const PastedRow&);
+};
 
 class ImportLedger {
  public:
@@ -84,7 +98,7 @@ class ImportLedger {
   /// at all, it records nothing, and the caller accounts for the text as a whole.
   ///
   /// A paste may correct an earlier one. It therefore replaces the earlier entries, except for the problems
-  /// that have a label which it does not mention.
+  /// that have a label and whose row it does not have.
   ImportReport import(std::span<const PastedRow> rows, const CodeSource& source, const AdmitCode& admit);
   /// Records a whole file.
   void add(UnmarkedEntry entry) { entries_.push_back(std::move(entry)); }
@@ -106,12 +120,14 @@ class ImportLedger {
     std::string owner;
     size_t import_number = 0;
     RowRole role = RowRole::text;
+    size_t email_number = 0;
+    bool is_quotation = false;
   };
 
   CodeKind kind_;
   size_t imports_ = 0;
   std::vector<UnmarkedEntry> entries_;
-  std::map<size_t, Origin> origins_;  ///< By Admission::index.
+  std::vector<Origin> origins_;  ///< By Admission::index.
 };
 
 }  // namespace paxoscope::grading

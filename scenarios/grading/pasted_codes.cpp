@@ -1,7 +1,6 @@
 #include "scenarios/grading/pasted_codes.h"
 
 #include <algorithm>
-#include <map>
 
 #include "scenarios/grading/escaped_text.h"
 
@@ -175,23 +174,21 @@ class CodeScanner {
 };
 
 /// Returns one code for each place in the source. Intact codes take precedence, and then earlier candidates.
-std::vector<PastedCode> without_overlaps(std::vector<PastedCode> candidates) {
-  std::map<size_t, PastedCode*> chosen;  // By their start.
+std::vector<PastedCode> without_overlaps(std::vector<PastedCode> candidates, size_t source_size) {
+  std::vector<PastedCode*> chosen(source_size);  // For each byte, the code that covers it.
   for (const bool intact : {true, false}) {
     for (PastedCode& code : candidates) {
       if (code.intact != intact) continue;
-      const auto next = chosen.upper_bound(code.begin);
-      if (next != chosen.begin() && std::prev(next)->second->end > code.begin) continue;
-      if (next != chosen.end() && next->first < code.end) {
-        if (syntax_at_start(code.text) == nullptr) continue;
-        code.end = next->first;
-      }
-      chosen.emplace(code.begin, &code);
+      size_t end = code.begin;
+      while (end < code.end && chosen[end] == nullptr) ++end;
+      if (end < code.end && syntax_at_start(code.text) == nullptr) continue;
+      code.end = end;
+      for (size_t at = code.begin; at < end; ++at) chosen[at] = &code;
     }
   }
   std::vector<PastedCode> codes;
-  codes.reserve(chosen.size());
-  for (const auto& [begin, code] : chosen) codes.push_back(std::move(*code));
+  for (size_t at = 0; at < source_size; ++at)
+    if (chosen[at] != nullptr && chosen[at]->begin == at) codes.push_back(*chosen[at]);
   return codes;
 }
 
@@ -219,7 +216,7 @@ std::vector<PastedCode> find_codes(std::string_view text, CodeCheck is_intact) {
     decoded = decode_escapes(std::move(next));
   }
   if (has_escapes) scan(original);  // What looks like an escape may be none.
-  return without_overlaps(std::move(candidates));
+  return without_overlaps(std::move(candidates), text.size());
 }
 
 }  // namespace paxoscope::grading

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "base/text.h"
 #include "scenarios/grading/escaped_text.h"
 #include "scenarios/grading/submission.h"
 
@@ -28,6 +29,29 @@ std::string without_json_keys(std::string_view json, bool keep_own_key) {
   return values;
 }
 
+/// A long label keeps both ends, because the name may be in a late column.
+std::string plain_label(std::string_view source) {
+  constexpr std::string_view kGap = " ... ";
+  constexpr size_t kEndBytes = (kMaxNameBytes - kGap.size()) / 2;
+  std::string label;
+  for (const char c : visible_text(source).text) {
+    if (std::string_view(",;|\"{}[]<> \t\r\n").find(c) == std::string_view::npos)
+      label += c;
+    else if (!label.empty() && label.back() != ' ')
+      label += ' ';
+  }
+  if (label.ends_with(' ')) label.pop_back();
+  if (label.size() > kMaxNameBytes) {
+    const auto continues_character = [&](size_t at) { return (label[at] & 0xc0) == 0x80; };
+    size_t head = kEndBytes, tail = label.size() - kEndBytes;
+    while (head > 0 && continues_character(head)) --head;
+    while (continues_character(tail)) ++tail;
+    label.replace(head, tail - head, kGap);
+  }
+  label = clean_name(label);
+  return has_content(label) ? label : std::string();
+}
+
 std::string row_label(std::string_view text, const TextRow& row, std::span<const PastedCode> codes,
                       bool is_json) {
   std::string around;
@@ -38,11 +62,20 @@ std::string row_label(std::string_view text, const TextRow& row, std::span<const
   }
   around += text.substr(at, row.end - at);
   if (is_json) around = without_json_keys(around, row.role == RowRole::student);
-  std::string label = visible_text(around).text;
-  for (char& c : label)
-    if (std::string_view(",;|\"{}[]<>").find(c) != std::string_view::npos) c = ' ';
-  label = clean_name(label);
-  return has_content(label) ? label : std::string();
+  return plain_label(around);
+}
+
+/// The response is the cell in `code_column`, or in a list, whatever follows "Kim:" instead of a code.
+std::string row_key(const TextRow& row, size_t code_column, bool has_code, const std::string& label) {
+  if (row.cells.size() < 2) {
+    const size_t colon = has_code ? std::string::npos : label.find(": ");
+    return colon == std::string::npos ? label : label.substr(0, colon + 1);
+  }
+  std::string others;
+  for (size_t i = 0; i < row.cells.size(); ++i)
+    if (i != code_column) others.append(row.cells[i]) += ' ';
+  others = plain_label(others);
+  return others.empty() ? label : others;
 }
 
 /// Returns whether the code fills a cell, in a row that was pasted without the rest of its table.
@@ -59,7 +92,7 @@ bool fills_cell(std::string_view text, const TextRow& row, const PastedCode& cod
 /// Leaves out repeats, and a damaged code that is the start of an intact one, such as a link's shortened
 /// text.
 std::vector<PastedCode> distinct_codes(std::span<const PastedCode> codes) {
-  std::set<std::string_view> intact, seen;
+  std::set<std::string> intact, seen;
   for (const PastedCode& code : codes)
     if (code.intact) intact.insert(code.text);
   std::vector<PastedCode> distinct;
@@ -79,18 +112,24 @@ std::vector<PastedRow> read_rows(std::string_view text, std::string_view file_na
   const std::vector<PastedCode> codes = find_codes(text, is_intact);
   const RowLayout layout = find_row_layout(text, codes, name.ends_with(".csv") || name.ends_with(".tsv"));
   std::vector<PastedRow> rows;
-  size_t line = 1, counted = 0;
+  size_t line = 1, counted = 0, code_column = 0;
+  for (const TextRow& row : layout.rows)
+    if (!codes.empty() && row.begin <= codes.front().begin)
+      code_column = column_at(row, text.data() + codes.front().begin);
   for (const TextRow& row : layout.rows) {
     for (; counted < row.begin; ++counted)
       line += text[counted] == '\n' || (text[counted] == '\r' && text[counted + 1] != '\n') ? 1 : 0;
     const std::span<const PastedCode> own = codes_between(codes, row.begin, row.end);
     std::string label = row_label(text, row, own, layout.is_json);
     if (own.empty() && label.empty()) continue;
+    if (!own.empty() && row.cells.size() > 1) code_column = column_at(row, text.data() + own.front().begin);
+    std::string key = row_key(row, code_column, !own.empty(), label);
     const bool in_table = row.role == RowRole::student && (layout.is_json || !row.cells.empty());
     rows.push_back({.line = line,
                     .role = row.role,
                     .text = text.substr(row.begin, row.end - row.begin),
                     .label = std::move(label),
+                    .key = std::move(key),
                     .label_is_name = in_table || (!own.empty() && fills_cell(text, row, own.front())),
                     .codes = distinct_codes(own)});
   }

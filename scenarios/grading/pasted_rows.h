@@ -13,8 +13,11 @@ struct PastedRow {
   size_t line = 0;  ///< Where the row begins, counted from 1.
   RowRole role = RowRole::text;
   std::string_view text;  ///< The row as it is in the source.
-  /// The row without its codes, markup and separators, as clean_name() returns it. It may be empty.
+  /// The row without its codes, markup and separators, as clean_name() returns it. A long one loses its
+  /// middle. It may be empty.
   std::string label;
+  /// The label without the student's response, so it stays the same when a code replaces a remark.
+  std::string key;
   bool label_is_name = false;  ///< The label is the row's other cells, and not a sentence around a code.
   /// A code that the row has twice, as a link's target and as its text for example, is listed once.
   std::vector<PastedCode> codes;

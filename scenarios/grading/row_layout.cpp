@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "scenarios/grading/escaped_text.h"
 
 namespace paxoscope::grading {
@@ -13,6 +14,10 @@ constexpr int kMaxJsonDepth = 16;
 constexpr size_t kMaxCodesPerJsonRow = 2;
 /// The few digits that complete a checksum may be a coincidence, such as the next row's number.
 constexpr size_t kMaxCoincidentalDigits = 3;
+/// The labels of the field that holds the code in a student's own form, as plain_cell() returns them.
+constexpr std::string_view kCodeFields = " code handincode resultcode response answer submission ";
+/// Moodle ends a report with these rows.
+constexpr std::string_view kSummaryRows = " overallaverage groupaverage ";
 
 using TextRows = std::vector<TextRow>;
 
@@ -28,13 +33,28 @@ size_t filled_cells(const TextRow& row) {
   return static_cast<size_t>(std::count_if(row.cells.begin(), row.cells.end(), has_content));
 }
 
+/// Returns the cell's letters, digits and at signs in lower case.
+std::string plain_cell(std::string_view cell) {
+  std::string text = ascii_lowercase(visible_text(cell).text);
+  std::erase_if(text, [](char c) { return c != '@' && !is_ascii_alphanumeric(c); });
+  return text;
+}
+
+/// `words` has a space before and after each word.
+bool is_one_of(std::string_view words, std::string_view cell) {
+  return words.find(concat(" ", plain_cell(cell), " ")) != std::string_view::npos;
+}
+
 /// Returns what the values in a column of IDs, dates or addresses have in common, or nothing for other text.
 std::string value_pattern(std::string_view cell) {
-  std::string text = visible_text(cell).text;
-  std::erase_if(text, [](char c) { return c != '@' && !is_ascii_alphanumeric(c); });
+  std::string text = plain_cell(cell);
   if (text.find('@') != std::string::npos) return "@";
   if (!text.empty() && is_ascii_digit(text.front())) return "0";
   return std::erase_if(text, is_ascii_digit) > 0 ? text : std::string();
+}
+
+bool has_text_in(const TextRow& row, size_t column) {
+  return column < row.cells.size() && has_visible_content(row.cells[column]);
 }
 
 /// A string, number, array or object in JSON, with its key if it has one.
@@ -59,6 +79,9 @@ class LayoutFinder {
       if (!is_table) rows = html_rows();
       if (rows.empty() && (is_table || !is_markup())) rows = best_delimited_rows(is_table);
     }
+    for (TextRow& row : rows)
+      if (!row.cells.empty() && codes_in(row).empty() && is_one_of(kSummaryRows, row.cells.front()))
+        row.role = RowRole::heading;
     layout.rows = join_wrapped_rows(with_lines_between(rows));
     if (rows.empty() && !layout.is_json) recognize_list(layout.rows);
     return layout;
@@ -79,48 +102,53 @@ class LayoutFinder {
   }
   /// Returns the index of the cell with the row's first code. The row must have cells and a code.
   [[nodiscard]] size_t code_column(const TextRow& row) const {
-    const size_t code = codes_in(row).front().begin;
-    size_t column = 0;
-    while (column + 1 < row.cells.size() && offset_of(row.cells[column + 1]) <= code) ++column;
-    return column;
+    return column_at(row, text_.data() + codes_in(row).front().begin);
   }
   [[nodiscard]] bool is_markup() const {
     return !html_tag_name(text_.substr(skip(kRowWhitespace, 0))).empty() &&
            text_[text_.find_last_not_of(kRowWhitespace)] == '>';
   }
 
-  /// Returns whether the row is a comment, Excel's "sep=" line, a code fence, or a title above a blank line.
-  [[nodiscard]] bool is_preamble(const TextRow& row) const {
+  /// Returns whether the row is a comment, Excel's "sep=" line or a code fence.
+  [[nodiscard]] bool is_comment(const TextRow& row) const {
     const std::string_view rest = text_.substr(row.begin);
-    const size_t next = row.end + line_break_length(text_.substr(row.end));
-    return rest.starts_with('#') || rest.starts_with("sep=") || rest.starts_with("```") ||
-           line_break_length(text_.substr(skip("\",;", next))) > 0;
+    return rest.starts_with('#') || rest.starts_with("sep=") || rest.starts_with("```");
   }
 
-  /// The column headings are the fullest row above the first code, if it has text in the codes' column and
-  /// does not resemble a student's row. Returns whether there is such a row.
+  /// Returns the first row that is neither a comment nor a title. The last of `rows` is the first with a
+  /// code, which is in `column`.
+  [[nodiscard]] const TextRow* skip_preamble(std::span<const TextRow> rows, size_t column) const {
+    const TextRow& student = rows.back();
+    const bool students_fill_several_cells = filled_cells(student) > 2;
+    const TextRow* row = rows.data();
+    for (; row != &student; ++row) {
+      const bool is_as_wide = row->cells.size() == student.cells.size();
+      // The first heading may be "#".
+      if (is_comment(*row) && !(is_as_wide && filled_cells(*row) > 1)) continue;
+      if (row->cells.size() == 1 && !is_as_wide) continue;
+      // A spreadsheet pads a title with empty cells, so that it resembles a student's row without a code.
+      const bool is_set_apart = row + 1 != &student && row[1].begin - row->end > row[2].begin - row[1].end;
+      const bool is_padded = filled_cells(*row) == 1 && !has_text_in(*row, column);
+      if (!is_padded || !(students_fill_several_cells || is_set_apart)) break;
+    }
+    return row;
+  }
+
+  /// The column headings are the first row after the preamble, if it has text in the codes' column and does
+  /// not resemble a student's row. Returns whether there is such a row.
   bool mark_headings(std::span<TextRow> rows) const {
     size_t first = 0;
     while (first < rows.size() && codes_in(rows[first]).empty()) ++first;
     if (first == rows.size() || rows[first].cells.empty()) return false;
     const size_t column = code_column(rows[first]);
+    const TextRow* headings = skip_preamble(rows.first(first + 1), column);
+    if (headings == &rows[first] || !has_text_in(*headings, column)) return false;
     const size_t other = column == 0 ? 1 : 0;
     const auto pattern = [&](const TextRow& row) {
       return other < row.cells.size() ? value_pattern(row.cells[other]) : std::string();
     };
     const std::string student_pattern = pattern(rows[first]);
-    const TextRow* headings = nullptr;
-    size_t most_filled = 0;
-    for (const TextRow& row : rows.first(first)) {
-      if (column >= row.cells.size() || !has_visible_content(row.cells[column])) continue;
-      if (!student_pattern.empty() && pattern(row) == student_pattern) continue;
-      const auto filled =
-          static_cast<size_t>(std::count_if(row.cells.begin(), row.cells.end(), has_visible_content));
-      if (filled < most_filled || (filled == most_filled && !is_preamble(*headings))) continue;
-      most_filled = filled;
-      headings = &row;
-    }
-    if (headings == nullptr) return false;
+    if (!student_pattern.empty() && pattern(*headings) == student_pattern) return false;
     // Exports that were concatenated repeat their headings.
     for (TextRow& row : rows)
       if (&row <= headings || row.cells == headings->cells) row.role = RowRole::heading;
@@ -185,6 +213,17 @@ class LayoutFinder {
     return score;
   }
 
+  /// Returns whether the rows are one student's fields and their values, with a single field for the code.
+  [[nodiscard]] bool is_form(const TextRows& rows) const {
+    size_t code_fields = 0;
+    for (const TextRow& row : rows) {
+      const bool is_code_field = is_one_of(kCodeFields, row.cells.front());
+      if (is_code_field == codes_in(row).empty()) return false;
+      code_fields += is_code_field ? 1 : 0;
+    }
+    return code_fields == 1;
+  }
+
   [[nodiscard]] TextRows best_delimited_rows(bool is_table) const {
     char best = ',';
     size_t best_score = 0;
@@ -197,6 +236,7 @@ class LayoutFinder {
     }
     if (best_score == 0 && !is_table) return {};
     TextRows rows = delimited_rows(best);
+    if (is_form(rows)) return {};
     mark_headings(rows);
     return rows;
   }
@@ -390,8 +430,10 @@ class LayoutFinder {
       at_end += is_blank(codes.back().end, row.end) ? 1 : 0;
     }
     if (with_code < 2 || 2 * with_code <= filled || std::max(at_start, at_end) < with_code) return;
+    // A line above the first code may be a student's too, unless the list has no names.
+    const bool has_names = std::min(at_start, at_end) < with_code;
     for (TextRow& row : rows)
-      if (row.end > codes_.front().begin) row.role = RowRole::student;
+      if (row.end > codes_.front().begin || (has_names && !is_comment(row))) row.role = RowRole::student;
   }
 
   std::string_view text_;
@@ -410,6 +452,12 @@ std::span<const PastedCode> codes_between(std::span<const PastedCode> codes, siz
                                 [offset](const PastedCode& code) { return code.begin < offset; });
   };
   return {first_from(begin), first_from(end)};
+}
+
+size_t column_at(const TextRow& row, const char* character) {
+  size_t column = 0;
+  while (column + 1 < row.cells.size() && row.cells[column + 1].data() <= character) ++column;
+  return column;
 }
 
 bool has_content(std::string_view text) {

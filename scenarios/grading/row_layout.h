@@ -11,7 +11,7 @@ namespace paxoscope::grading {
 
 enum class RowRole : uint8_t {
   text,     ///< A line outside any table, such as a greeting. It need not have a code.
-  heading,  ///< A table's column headings, or a title above them.
+  heading,  ///< A table's column headings, a title above them, or a row of averages.
   student,  ///< A row of a table or list, which should have a code.
 };
 
@@ -35,6 +35,8 @@ RowLayout find_row_layout(std::string_view text, std::span<const PastedCode> cod
 
 /// Returns those of `codes` that begin in the range.
 std::span<const PastedCode> codes_between(std::span<const PastedCode> codes, size_t begin, size_t end);
+/// Returns the index of the cell that holds `character`, which points into the row's text.
+size_t column_at(const TextRow& row, const char* character);
 /// Returns whether `text` has a letter, a digit or a character beyond ASCII.
 bool has_content(std::string_view text);
 

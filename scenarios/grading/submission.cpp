@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "scenarios/exam/result_code.h"
 #include "scenarios/file/words.h"
+#include "scenarios/grading/escaped_text.h"
 
 namespace paxoscope::grading {
 namespace {
@@ -22,15 +23,6 @@ std::string to_hex(uint64_t number, int digits) {
   std::string text;
   for (int i = digits - 1; i >= 0; --i) text += kHexDigits[number >> (4 * i) & 15];
   return text;
-}
-
-/// Reads the two hexadecimal digits at `offset`.
-std::optional<uint32_t> hex_byte(std::string_view text, size_t offset) {
-  if (offset + 2 > text.size()) return {};
-  const size_t high = kHexDigits.find(text[offset]);
-  const size_t low = kHexDigits.find(text[offset + 1]);
-  if (high == std::string_view::npos || low == std::string_view::npos) return {};
-  return static_cast<uint32_t>(high << 4 | low);
 }
 
 std::string checksum(std::string_view text) {

@@ -78,10 +78,10 @@ TEST_CASE("importing: a code survives whatever is inserted at any of its charact
     for (size_t i = 1; i < result.size(); ++i) results += std::string(result).insert(i, inserted) + "\n";
     const auto marked = required(Markbook(ready_made("raft-elect")).read_codes(hand_ins));
     CHECK(marked.added + marked.duplicates == hand_in.size() - 1);
-    CHECK(marked.errors.empty());
+    CHECK(marked.rejected_codes + marked.rejected_rows == 0);
     const auto graded = required(grading::Gradebook().read_codes(results));
     CHECK(graded.added + graded.duplicates == result.size() - 1);
-    CHECK(graded.errors.empty());
+    CHECK(graded.rejected_codes + graded.rejected_rows == 0);
   }
 }
 
@@ -148,9 +148,67 @@ TEST_CASE("importing: no row is swallowed by its neighbour") {
   CHECK(account_of("Al: $1\nBo:\nCy: $2\nDi: $1") == "1 2 Rejected:Bo: Duplicate:Di:");
   CHECK(account_of("Al $1\nBo YQ==\nCy $2") == "1 2 Rejected:Bo YQ==");
   CHECK(account_of("[[Week 3]]\nAl,$1\nBo,\nCy,$1") == "1 Rejected:Week 3 Rejected:Bo Duplicate:Cy");
-  CHECK(account_of("# Exported\nWeek 3\n\nResponse\n$1\nnone", "export.CSV") == "1 Rejected:none");
+  CHECK(account_of("# Exported\n\nResponse\n$1\nnone", "export.CSV") == "1 Rejected:none");
   CHECK(account_of("Hi,\nit is " + code.substr(8) + "\nBye") == "Rejected:it is");
   CHECK(account_of("Al," + result_code_of("Al") + "\nBo,$1") == "1 Rejected:Al");
+}
+
+TEST_CASE("importing: no student above the first code is taken for a heading") {
+  for (const char* headings :
+       {"Name,Code,\n", ",Code\n", "Name,Code\n\n", "#Name,Code\n", "Week 3\nName,Code\n",
+        "# Week 3, group 1, late, all\nName,Code\n", "Week 3,\n\nName,Code\n"}) {
+    for (const char* line_end : {"\n", "\r\r\n"}) {
+      const std::string text = replaced(concat(headings, "Al,\nBo,sorry,ill\nCy,$1\nDi,$2"), "\n", line_end);
+      CAPTURE(text);
+      CHECK(account_of(text) == "1 2 Rejected:Al Rejected:Bo sorry ill");
+    }
+  }
+  CHECK(account_of("Al,\nBo,sorry\nCy,$1") == "1 Rejected:Al Rejected:Bo sorry");
+  CHECK(account_of("Response\n\nnone\n$1", "export.csv") == "1 Rejected:none");
+  CHECK(account_of("Week 3,,\nName,Group,Code\nAl,A,\nBo,B,$1") == "1 Rejected:Al A");
+  CHECK(account_of("# Week 3\nAl:\nBo: $1\nCy: $2\nDi: $3") == "1 2 3 Rejected:Al:");
+}
+
+TEST_CASE("importing: a form's fields and a table's averages are not students") {
+  const std::string form = "Name:\tAl\nNumber:\t1\nCode:\t$1\nDate:\t1 May\nComments:\tnone\n";
+  CHECK(account_of(form) == "1");
+  CHECK(account_of(form + "Name:\tBo\nCode:\t").find("Rejected:Name: Bo") != std::string::npos);
+  CHECK(account_of("Al:\t$1\nBo:\tnone") == "1 Rejected:Bo: none");
+  CHECK(account_of("Name,Grade,Code\nAl,-,$1\n\"Overall average\",-,") == "1");
+  Markbook book(ready_made("raft-elect"));
+  REQUIRE(book.read_codes(with_codes(replaced(form, "Code", "Kod")), {.file = "al.txt", .owner = "al"}));
+  CHECK_FALSE(book.ledger().has_problems());
+}
+
+TEST_CASE("importing: an e-mail may repeat its own code, but not another e-mail's") {
+  const std::string al = "From: al\nHello,\n$1\nThanks\n", bo = "From: bo\nHello,\n$2\nThanks\n";
+  CHECK(account_of(al + "> $1\n" + bo) == "1 2");
+  CHECK(account_of(al + "Once more: $1\n" + bo) == "1 2");
+  CHECK(account_of(al + replaced(bo, "$2", "$1")) == "1 Duplicate:");
+  CHECK(account_of(al + replaced(bo, "$2", "> $1")) == "1 Duplicate:");
+  CHECK(account_of("Hello,\n$1\nAl\n\nHello,\n$1\nBo") == "1 Duplicate:");
+}
+
+TEST_CASE("importing: a long row's label keeps both ends") {
+  const std::string middle = replaced(std::string(100, 'e'), "e", "ë");
+  const std::string account = account_of(concat("17,", middle, ",Al,$1\n18,", middle, ",Bo Li,"));
+  CHECK(account.starts_with("1 Rejected:18 ë"));
+  CHECK(account.find("ë ... ë") != std::string::npos);
+  CHECK(account.ends_with("ë Bo Li"));
+}
+
+TEST_CASE("importing: a code corrects the row that had a remark, and no other row") {
+  for (const auto& [first, correction] : {std::pair{"Name,Code\nBo,-\nAl,$1\nBo Li,", "Bo,$2"},
+                                          {"Al,$1\nBo,sorry\nBo Li,", "Name,Code\nBo,here it is: $2"},
+                                          {"Al: $1\nBo: ill\nBo Li\nCy: $2\nDi: $3", "Bo: $2"}}) {
+    CAPTURE(std::string(first));
+    Markbook book(ready_made("raft-elect"));
+    REQUIRE(book.read_codes(with_codes(first)));
+    REQUIRE(book.read_codes(with_codes(correction)));
+    const std::string account = account_in(book.csv());
+    CHECK(account.find("Rejected:Bo Li") == account.rfind("Rejected:"));
+    CHECK(account.starts_with("Rejected:Bo Li"));
+  }
 }
 
 TEST_CASE("importing: the text around a code is no problem") {

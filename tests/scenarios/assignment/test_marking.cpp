@@ -61,8 +61,9 @@ TEST_CASE("marking: a forged code with a correct checksum does not pass") {
     harder[2].permissions &= ~permission_bits({Permission::restart});
     harder[3].disabled_rules.clear();
     for (const Assignment& teachers : harder) {
-      CHECK(says(required(Markbook(teachers).read_codes(format_hand_in(hand_in))).errors.at(0),
-                 "is for assignment"));
+      Markbook book(teachers);
+      REQUIRE(book.read_codes(format_hand_in(hand_in)));
+      CHECK(says(book.ledger().entries().at(0).reason, "is for assignment"));
       CHECK(mark_one(teachers, {assignment_id(teachers), hand_in.student, hand_in.moves}).outcome !=
             Outcome::reached);
     }
@@ -107,9 +108,9 @@ TEST_CASE("marking: codes are found in e-mail, and every damaged one is reported
                              code.substr(40), ". Thanks\r\n7;\"", code, "\"\r\nPXA2.a.b")));
   CHECK(report.added == 1);
   CHECK(report.duplicates == 1);
-  REQUIRE(report.errors.size() == 2);
-  CHECK(report.errors[0].starts_with("Line 2: The hand-in code is incomplete"));
-  CHECK(says(report.errors[1], "does not recognize"));
+  CHECK(report.rejected_codes == 2);
+  CHECK(says(book.csv(), "Line 2: The hand-in code is incomplete"));
+  CHECK(says(book.ledger().entries().back().reason, "does not recognize"));
   for (size_t i = 0; i < code.size(); ++i) {
     std::string altered = code;
     altered[i] ^= 1;

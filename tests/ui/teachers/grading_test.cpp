@@ -78,10 +78,11 @@ TEST_CASE("grading: codes are found in mail, and bad lines are reported and kept
           .value();
   CHECK(report.added == 3);
   CHECK(report.duplicates == 1);
-  CHECK(report.lines_without_code == std::vector<size_t>{2});
-  REQUIRE(report.errors.size() == 2);
-  CHECK(report.errors[0].starts_with("Line 1: The result code is for exam-9-2-2-pass50"));
-  CHECK(report.errors[1].starts_with("Line 7: The result code is incomplete or has a typo"));
+  CHECK(report.rejected_codes == 2);
+  const std::vector<UnmarkedEntry>& entries = gradebook.ledger().entries();
+  CHECK(entries.at(0).message().starts_with("Line 1: The result code is for exam-9-2-2-pass50"));
+  CHECK(entries.at(1).message() == "Line 2: The text has no result code.");
+  CHECK(entries.at(2).message().starts_with("Line 7: The result code is incomplete or has a typo"));
   CHECK(report.rejected_text == concat(stray, "\n", typo, "\n"));
 }
 
