@@ -10,13 +10,13 @@
 namespace paxoscope::command {
 namespace {
 
-// In these patterns, '*' stands for any text, '#' for a number, and '9' for one digit. What precedes the '|'
-// identifies the submission.
+// In these patterns, '*' stands for any text, '?' for a character other than a space, '#' for a number, and
+// '9' for one digit. What precedes the '|' identifies the submission.
 constexpr std::string_view kSubmissionPatterns[] = {
     "*_assignsubmission_|*",  // Moodle
     "99#-99# - |*",           // Brightspace
-    "submission_#|",          // Gradescope
-    "*, *(*)|",               // Sakai
+    "submission_9999#|",      // Gradescope
+    "*, *?(*)|",              // Sakai
 };
 /// These LMSs put all files into one directory.
 constexpr std::string_view kSubmittedFilePatterns[] = {
@@ -24,7 +24,7 @@ constexpr std::string_view kSubmittedFilePatterns[] = {
     "*_attempt_9999-99-99-99-99-99|*", "*_attempt_9999-99-99|*", "*_*_9999-99-99-99-99-99|_*",
     "*_*_9999-99-99-99-99-99|.txt",
     // Canvas
-    "*_99#_|99#_*", "*_99#_|text.html", "*_99#_|link.html"};
+    "*_999#_|999#_*", "*_999#_|text.html", "*_999#_|link.html"};
 constexpr std::string_view kReceiptPatterns[] = {
     "*_*_9999-99-99.txt", "*_*_9999-99-99-99-99-99.txt", "timestamp.txt", "comments.txt",
     "feedbacktext.html",  "feedback attachment(s)",      "metadata.yml",  "submission attachment(s)"};
@@ -45,6 +45,8 @@ std::optional<size_t> match_file_name(std::string_view pattern, std::string_view
       for (size_t length = 0; length <= name.size(); ++length)
         if (const auto match = match_file_name(rest, name.substr(length))) return match;
       return {};
+    case '?':
+      return !name.empty() && name.front() != ' ' ? match_file_name(rest, name.substr(1)) : std::nullopt;
     case '#':
       return digits > 0 ? match_file_name(rest, name.substr(digits)) : std::nullopt;
     case '9':
@@ -86,7 +88,7 @@ LmsFile describe_lms_file(const std::filesystem::path& path) {
   const std::string name = grading::ascii_lowercase(path.filename().string());
   LmsFile file{.owner = submission_owner(path)};
   file.is_index = file.owner.empty() && matches_any_name(kIndexPatterns, name);
-  file.is_generated = file.is_index || is_hidden_entry(path) || matches_any_name(kSystemFilePatterns, name) ||
+  file.is_generated = file.is_index || is_system_entry(path) ||
                       (!file.owner.empty() && matches_any_name(kReceiptPatterns, name));
   return file;
 }
@@ -94,6 +96,11 @@ LmsFile describe_lms_file(const std::filesystem::path& path) {
 bool is_hidden_entry(const std::filesystem::path& path) {
   const std::string name = path.filename().string();
   return name.starts_with('.') || name == "__MACOSX";
+}
+
+bool is_system_entry(const std::filesystem::path& path) {
+  return is_hidden_entry(path) ||
+         matches_any_name(kSystemFilePatterns, grading::ascii_lowercase(path.filename().string()));
 }
 
 }  // namespace paxoscope::command

@@ -21,5 +21,7 @@ LmsFile describe_lms_file(const std::filesystem::path& path);
 
 /// Returns whether `path` is a hidden file or directory, or one that macOS adds to a ZIP file.
 bool is_hidden_entry(const std::filesystem::path& path);
+/// Returns whether `path` is hidden, or is a file that Windows adds, such as Thumbs.db.
+bool is_system_entry(const std::filesystem::path& path);
 
 }  // namespace paxoscope::command

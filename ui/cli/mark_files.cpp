@@ -16,10 +16,6 @@ namespace paxoscope::command {
 namespace {
 
 constexpr size_t kMaxMarkedEntries = 10'000;
-/// A receipt or an index page names a submitted file within this many bytes.
-constexpr size_t kSearchedReceiptBytes = 8192;
-/// Every student's page saves the code under this name, so it identifies nobody's file.
-constexpr std::string_view kSavedCodeName = "hand-in.txt";
 
 /// A file or directory entry, and what reading it found.
 struct CodeFile {
@@ -27,7 +23,6 @@ struct CodeFile {
   LmsFile lms = describe_lms_file(path);
   bool is_unreadable = false;  ///< It may have a code that nobody has seen.
   std::string problem = {};    ///< Why it gave no code. An entry that has one from the start is not read.
-  std::string beginning = {};  ///< Kept for a text file without a code.
 };
 
 bool has_signature(std::string_view bytes, std::initializer_list<std::string_view> signatures) {
@@ -57,6 +52,14 @@ std::string decode_code_file(std::string_view bytes) {
   return text;
 }
 
+bool has_only_system_entries(const std::filesystem::path& directory) {
+  std::error_code error;
+  for (std::filesystem::directory_iterator entry(directory, error), end; !error && entry != end;
+       entry.increment(error))
+    if (!is_system_entry(entry->path())) return false;
+  return true;
+}
+
 /// Appends `path` itself, or everything at any depth below it in sorted order.
 Result<void> list_code_files(const std::string& path, std::vector<CodeFile>& files) {
   std::error_code error, ignored;
@@ -78,8 +81,8 @@ Result<void> list_code_files(const std::string& path, std::vector<CodeFile>& fil
       entry.disable_recursion_pending();
       file.problem = "It is hidden, so it was not read.";
     } else if (entry->is_directory(ignored) && !entry->is_symlink(ignored)) {
-      if (!std::filesystem::is_empty(entry->path(), ignored)) continue;
-      file.problem = "The directory is empty.";
+      if (!has_only_system_entries(entry->path())) continue;
+      file.problem = "The directory is empty, or has only hidden or system files.";
     } else if (!entry->is_regular_file(ignored)) {
       file.problem = "It is not a regular file. To read it, name it on the command line.";
     }
@@ -124,55 +127,52 @@ void import_code_file(CodeFile& file, assignment::Markbook& book) {
     file.problem = "The file has no hand-in code, only an assignment's link.";
   } else {
     file.problem = "The file has no hand-in code. A code begins with PXA.";
-    file.beginning = content->text.substr(0, kSearchedReceiptBytes);
   }
 }
 
-/// Forgets an owner whose files hold several students' codes, because their names matched by coincidence.
-void confirm_owners(std::vector<CodeFile>& files, const assignment::Markbook& book) {
-  std::map<std::string_view, std::string> owner_of;
-  for (const CodeFile& file : files) owner_of[file.path] = file.lms.owner;
-  std::map<std::string, std::set<std::string>> students;
-  for (const assignment::MarkedCode& row : book.rows())
-    students[owner_of[row.source]].insert(assignment::student_key(row.student));
+/// Adds the student_key() of each intact code in the file.
+void collect_students(const CodeFile& file, std::set<std::string>& students) {
+  std::error_code ignored;
+  // A pipe can be read only once.
+  if (!file.problem.empty() || !std::filesystem::is_regular_file(file.path, ignored)) return;
+  const auto content = read_code_file(file.path);
+  if (!content) return;
+  const auto is_intact = [](std::string_view code) { return assignment::parse_hand_in(code).has_value(); };
+  for (const grading::PastedCode& code : grading::find_codes(content->text, is_intact))
+    if (code.intact) students.insert(assignment::student_key(assignment::parse_hand_in(code.text)->student));
+}
+
+/// Forgets an owner who may stand for a whole class, because the names matched by coincidence: their files
+/// hold several students' codes, or they have several uploads and nobody else has a file.
+void confirm_owners(std::vector<CodeFile>& files) {
+  std::map<std::string, std::set<std::string>> students;  // By owner. The empty one has all other uploads.
+  size_t uploads = 0;
+  for (const CodeFile& file : files) {
+    if (!file.lms.owner.empty()) collect_students(file, students[file.lms.owner]);
+    if (file.lms.is_generated) continue;
+    students.try_emplace(file.lms.owner);
+    ++uploads;
+  }
+  const bool one_owner_has_all = students.size() == 1 && uploads > 1;
   for (CodeFile& file : files)
-    if (!file.lms.owner.empty() && students[file.lms.owner].size() > 1) file.lms.owner.clear();
+    if (!file.lms.owner.empty() && (one_owner_has_all || students[file.lms.owner].size() > 1))
+      file.lms = {.owner = {}, .is_generated = is_system_entry(file.path)};
 }
 
 std::string_view file_name_of(const CodeFile& file) {
   return std::string_view(file.path).substr(file.path.rfind('/') + 1);
 }
 
-/// Returns a file with a code that `file` names, as a receipt does. It is in the same directory or below it.
-const CodeFile* file_named_in(const CodeFile& file, const std::vector<CodeFile>& files) {
-  if (file.beginning.empty()) return nullptr;
-  const std::string_view directory(file.path.data(), file.path.size() - file_name_of(file).size());
-  for (const CodeFile& other : files) {
-    const std::string_view name = file_name_of(other);
-    if (!other.problem.empty() || !other.path.starts_with(directory) || name.find('.') == std::string::npos)
-      continue;
-    if (name == kSavedCodeName) continue;
-    const size_t at = file.beginning.find(name);
-    if (at == 0 || (at != std::string::npos && !grading::is_ascii_alphanumeric(file.beginning[at - 1])))
-      return &other;
-  }
-  return nullptr;
-}
-
 /// Returns why ignoring a file without a code hides no student, or nothing if it might. `main_file` is the
 /// most informative file of the same owner.
-std::string reason_to_ignore(const CodeFile& file, const CodeFile& main_file,
-                             const std::vector<CodeFile>& files) {
+std::string reason_to_ignore(const CodeFile& file, const CodeFile& main_file) {
   if (file.is_unreadable) return {};
   if (!file.lms.owner.empty()) {
     if (&main_file == &file || (!main_file.problem.empty() && !file.lms.is_generated)) return {};
     return concat("It belongs to the same submission as ", file_name_of(main_file), ".");
   }
   if (file.lms.is_index) return "It is an LMS's index or receipt.";
-  if (file.lms.is_generated) return file.problem;
-  const CodeFile* named = file_named_in(file, files);
-  return named == nullptr ? ""
-                          : concat("It is a receipt or index that refers to ", file_name_of(*named), ".");
+  return file.lms.is_generated ? file.problem : std::string();
 }
 
 void account_for_files_without_code(const std::vector<CodeFile>& files, assignment::Markbook& book) {
@@ -186,13 +186,13 @@ void account_for_files_without_code(const std::vector<CodeFile>& files, assignme
   }
   for (const CodeFile& file : files) {
     if (file.problem.empty()) continue;
-    if (std::string reason = reason_to_ignore(file, *main_files[file.lms.owner], files); !reason.empty())
+    if (std::string reason = reason_to_ignore(file, *main_files[file.lms.owner]); !reason.empty())
       book.add_unmarked({grading::EntryStatus::ignored, {file.path}, {}, std::move(reason)});
     else if (file.lms.is_generated && !file.is_unreadable)
       book.add_unmarked({grading::EntryStatus::rejected,
                          {file.path},
                          {},
-                         "The student handed in no code: this is all that the download has for them."});
+                         "The download has only this LMS-generated file for the student, and no code."});
     else
       book.add_unmarked({grading::EntryStatus::rejected, {file.path}, {}, file.problem});
   }
@@ -231,9 +231,10 @@ Result<std::set<std::string>> import_code_files(const std::vector<std::string>& 
     std::error_code ignored;
     if (std::filesystem::equivalent(file.path, assignment_file, ignored))
       file.lms = {.owner = {}, .is_generated = true};
-    if (file.problem.empty()) import_code_file(file, book);
   }
-  confirm_owners(files, book);
+  confirm_owners(files);
+  for (CodeFile& file : files)
+    if (file.problem.empty()) import_code_file(file, book);
   account_for_files_without_code(files, book);
   std::set<std::string> owned;
   for (const CodeFile& file : files)

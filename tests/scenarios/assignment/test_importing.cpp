@@ -283,7 +283,7 @@ TEST_CASE("mark: an LMS's own files are ignored, unless they are all that a stud
       {"T_al_poging_2026-01-02-03-04-05.txt", "T_al_poging_2026-01-02-03-04-05_a.png",
        "T_bo_poging_2026-01-02-03-04-05.txt"},
       {"Al_1_assignsubmission_file/code.txt", "Al_1_assignsubmission_onlinetext/onlinetext.html",
-       "Bo_2_assignsubmission_file/.hidden"},
+       "Bo_2_assignsubmission_file/a.png"},
       {"al_1001_text.html", "al_1001_77001_notes.txt", "bo_LATE_1002_77002_code.txt"},
       {"1001-500 - Al - May 1/code.txt", ".DS_Store", "Thumbs.db", "index.html",
        "1002-500 - Bo - May 1/index.html"},
@@ -294,6 +294,7 @@ TEST_CASE("mark: an LMS's own files are ignored, unless they are all that a stud
     CAPTURE(files.front());
     const Download download;
     download.add(files.front(), "$1");
+    download.add("cy.txt", "$2");
     const std::vector<std::string> extras(files.begin() + 1, files.end() - 1);
     for (const std::string& name : extras) download.add(name, "Submitted on time");
     CHECK(download.mark("").exit == 0);
@@ -308,7 +309,7 @@ TEST_CASE("mark: only another student's repeat of a code is a problem") {
   download.add("Al_1_assignsubmission_file/code.txt", "$1");
   download.add("Al_1_assignsubmission_onlinetext/onlinetext.html", "<p>$1</p>");
   download.add("index.html", "<table><tr><td>Al<td>$1<tr><td>Bo<td>$2<tr><td>Cy<td></table>");
-  download.add("list.txt", "Received: code.txt");
+  download.add("Bo_2_assignsubmission_file/code.txt", "$2");
   CHECK(download.mark("").exit == 0);
   download.add("export.csv", "Name,Code\nDi,$3\nEd,$3\n");
   const test::Outcome table = download.mark("");
@@ -332,6 +333,32 @@ TEST_CASE("mark: names that only resemble an LMS's hide nobody, and neither does
   std::filesystem::create_symlink("missing", download.folder.file("in/ed.txt"));
   CHECK(download.files("rejected") ==
         std::vector<std::string>{"di", "ed.txt", "fay.txt", "hw_2026_1003_cy.txt", "zipped.zip"});
+}
+
+TEST_CASE("mark: a class whose files look like one student's still has its copies and gaps reported") {
+  for (const char* prefix : {"Consensus, week 3 (2026)/", "Raft, part(1)/", "submission_1/",
+                             "submission_12345/", "cs_101_2026001_", "cs_2026_1001_"}) {
+    CAPTURE(std::string(prefix));
+    const auto name = [prefix](const char* student) { return concat(prefix, student, ".txt"); };
+    const Download download;
+    download.add(name("al"), "$1");
+    download.add(name("bo"), "$1");
+    download.add(name("hw_cy_2026-01-02"), "Sorry");
+    const std::vector<std::string> expected = {name("bo"), name("hw_cy_2026-01-02")};
+    CHECK(download.files("rejected") == expected);
+    download.add(name("di"), "$2");
+    download.add("ed.txt", "$3");
+    CHECK(download.files("rejected") == expected);
+  }
+}
+
+TEST_CASE("mark: a note that names another file is rejected, and so is a directory of system files") {
+  const Download download;
+  download.add("al.txt", "Sorry, I forgot to attach code.txt");
+  download.add("bo/.DS_Store", "");
+  download.add("code.txt", "$1");
+  download.add("cy/Thumbs.db", "");
+  CHECK(download.files("rejected") == std::vector<std::string>{"al.txt", "bo", "cy"});
 }
 
 TEST_CASE("mark: a row keeps its name in UTF-16 and in Latin-1") {
