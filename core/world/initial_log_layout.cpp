@@ -10,7 +10,14 @@
 namespace paxoscope::log_syntax {
 namespace {
 
-/// Removes a bullet, or the "1." or "(a)" of a list whose items have names of their own.
+bool is_caption_word(std::string_view word) {
+  return is_among(
+      word,
+      " figure fig. table question exercise problem example slide exam sheet page title logs servers "
+      "nodes acceptors state states ");
+}
+
+/// Removes a bullet, or the "1.", "(a)" or "Logs:" before a log that has a name of its own.
 void remove_list_marker(Line& line) {
   std::vector<Token>& tokens = line.tokens;
   if (tokens.size() < 2) return;
@@ -21,6 +28,9 @@ void remove_list_marker(Line& line) {
   const std::string_view counter = marker.text.substr(0, marker.text.size() - (marker.closes ? 0 : 1));
   bool is_marker = is_name && is_counter && !marker.has_colon &&
                    (whole_number(counter) || (next.has_colon && lettered_server(counter) != 0));
+  is_marker |= is_name && marker.has_colon && is_caption_word(marker.text) &&
+               (lettered_server(next.text) != 0 || next.has_colon || next.keyword == Keyword::server) &&
+               std::any_of(tokens.begin(), tokens.end(), [](const Token& one) { return is_entry(one.text); });
   // Word's second-level bullet is copied as the letter o.
   is_marker |= is_name && marker.text == "o" && !marker.has_colon && next.has_colon;
   is_marker |=
@@ -28,13 +38,6 @@ void remove_list_marker(Line& line) {
   if (!is_marker && marker.text != "•") return;
   tokens.erase(tokens.begin());
   for (Token& token : tokens) token.cell[kTab] -= next.cell[kTab];
-}
-
-bool is_caption_word(std::string_view word) {
-  return is_among(
-      word,
-      " figure fig. table question exercise problem example slide exam sheet page title logs servers "
-      "nodes acceptors state states ");
 }
 
 /// Returns whether `line` is like "Figure 7: The logs" or "Sheet1", apart from what follows the number.
@@ -112,8 +115,9 @@ void report_gap(Line& log, size_t index) {
                      " could be an empty slot; write '-' there, or remove the extra spaces");
 }
 
-/// A gap under another line's entry may or may not be an empty slot.
-void refuse_gap(Line& log, std::span<const Token> ruler) {
+/// A gap under another line's entry may or may not be an empty slot. Only a heading casts doubt on the spaces
+/// after a colon.
+void refuse_gap(Line& log, std::span<const Token> ruler, bool is_heading) {
   const std::span<const Token> entries = spaced_entries(log);
   // Lines with different spacing line up only by chance.
   if (ruler.size() < 2 ||
@@ -121,13 +125,16 @@ void refuse_gap(Line& log, std::span<const Token> ruler) {
        (entries[1].column - entries[0].column) % (ruler[1].column - ruler[0].column) != 0))
     return;
   const std::vector<size_t> positions = aligned_positions(entries, ruler);
+  if (positions.empty()) return;
+  const bool follows_colon = entries.data() != log.tokens.data() && (entries.data() - 1)->has_colon;
+  const size_t start = follows_colon && !is_heading ? positions[0] : 0;
   for (size_t i = 0; i < positions.size() && entries[i].index == 0 && log.error.empty(); ++i)
-    if (positions[i] != i) report_gap(log, i + 1);
+    if (positions[i] != start + i) report_gap(log, i + 1);
 }
 
 /// A heading whose indexes are spread out shows which slots are empty. "index 1 2 3" may line up by chance.
 void number_by_heading(Line& log, std::span<const Token> ruler) {
-  if (ruler.size() < 2 || ruler[1].spaces < 2) return refuse_gap(log, ruler);
+  if (ruler.size() < 2 || ruler[1].spaces < 2) return refuse_gap(log, ruler, true);
   const std::span<Token> entries = spaced_entries(log);
   const std::vector<size_t> positions = aligned_positions(entries, ruler);
   for (size_t i = 0; i < positions.size(); ++i)
@@ -200,7 +207,7 @@ class LogFinder {
     discount_padding(logs_);
     const std::span<Line> logs = std::span(logs_).first(std::min<size_t>(logs_.size(), kMaxServers + 1));
     for (Line& log : logs)
-      for (Line& other : logs) refuse_gap(log, spaced_entries(other));
+      for (Line& other : logs) refuse_gap(log, spaced_entries(other), false);
     return std::move(logs_);
   }
 

@@ -50,9 +50,8 @@ void PairStyle::learn_from(std::span<const Token> tokens) {
   if (begins_with_pair(tokens) ? is_certain_entry(tokens) : begins_with_two_numbers(tokens) && has_command) {
     add_bracket(pair_brackets_, first.bracket);
     has_indexes_ = true;
-  } else if (begins_with_pair(tokens)) {
-    has_odd_pair_ |= first.bracket == '(' && first.text != "1";
-  } else if (first.closes || (tokens.size() > 1 && !begins_with_letter(tokens[1].text))) {
+  } else if (!begins_with_pair(tokens) &&
+             (first.closes || (tokens.size() > 1 && !begins_with_letter(tokens[1].text)))) {
     add_bracket(list_brackets_, first.bracket);
   }
 }
@@ -66,8 +65,7 @@ PairReading PairStyle::reading(std::span<const Token> tokens, size_t index, bool
   const bool fits = whole_number(tokens[0].text) == index;
   if (has_bracket(list_brackets_, bracket)) return holds_pairs && fits ? ambiguous : terms;
   const bool fills_cell = tokens[0].index != 0 && bracket != '[' && bracket != '{';
-  if (holds_pairs || fills_cell || bracket == '<' || (bracket == '(' && has_indexes_)) return entry;
-  return bracket == '(' && fits && tokens[1].follows_comma && !has_odd_pair_ ? ambiguous : terms;
+  return holds_pairs || fills_cell || bracket == '<' || (bracket == '(' && has_indexes_) ? entry : terms;
 }
 
 }  // namespace paxoscope::log_syntax

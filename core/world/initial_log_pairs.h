@@ -28,7 +28,6 @@ class PairStyle {
   std::string pair_brackets_;  ///< The brackets that certainly hold an entry somewhere.
   std::string list_brackets_;  ///< Those that certainly hold a list of terms somewhere.
   bool has_indexes_ = false;   ///< Some entry has its index, in whichever form.
-  bool has_odd_pair_ = false;  ///< A single pair in parentheses does not begin with index 1.
 };
 
 }  // namespace paxoscope::log_syntax

@@ -147,7 +147,7 @@ class InitialLogParser {
         !is_acceptor_step(peek().text))
       at_ += remark_length(0);  // "S1 (leader)"
     const bool ends_with_colon = tokens_[at_ - 1].has_colon;
-    const bool has_dash = peek().text == "-" && peek().cell == tokens_[at_ - 1].cell;
+    const bool has_dash = peek().text == "-" && peek().typed != "-" && peek().cell == tokens_[at_ - 1].cell;
     details_.push_back(
         {.place = place_,
          .has_colon = ends_with_colon,
@@ -357,8 +357,8 @@ class InitialLogParser {
     return {};
   }
 
-  /// In "A - 1 2" and "A,,1,2", the first slot is empty if another log fills it. Otherwise the dash may be
-  /// punctuation, and the empty column may be a margin.
+  /// In "A – 1 2" and "A,,1,2", the first slot is empty if another log fills it. Otherwise the dash may be
+  /// punctuation, and the empty column may be a margin. A plain hyphen is always an empty slot.
   void check_first_slot() {
     const Details* first = nullptr;
     for (size_t i = parsed_.logs.size(); i-- > 0;) {

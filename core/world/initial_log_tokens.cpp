@@ -197,7 +197,6 @@ class LineTokenizer {
     token.cell = cell_;
     token.place = line_.place;
     token.tabs = gap_[kTab];
-    token.follows_comma = gap_[kComma] > 0;
     // Tabs beside another delimiter are padding.
     for (const size_t delimiter : {kTab, kComma, size_t{2}, size_t{0}})
       if (gap_[delimiter] > 0) token.empty_cells = gap_[delimiter] - 1;

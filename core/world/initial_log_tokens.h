@@ -39,11 +39,10 @@ struct Token {
   bool is_nested = false;  ///< Its bracket is the first thing in a list, as in "[(1,1)]".
   bool closes = false;     ///< A closing bracket follows it.
   bool has_colon = false;  ///< A colon or an equals sign follows it.
-  bool follows_comma = false;
-  bool is_name = false;  ///< Its position in a table shows that it names a server.
-  uint32_t column = 0;   ///< The number of characters before it in its line.
-  uint32_t spaces = 0;   ///< The number of spaces directly before it.
-  uint32_t tabs = 0;     ///< The number of tabs since the previous word.
+  bool is_name = false;    ///< Its position in a table shows that it names a server.
+  uint32_t column = 0;     ///< The number of characters before it in its line.
+  uint32_t spaces = 0;     ///< The number of spaces directly before it.
+  uint32_t tabs = 0;       ///< The number of tabs since the previous word.
   /// The number of empty cells since the previous word.
   uint32_t empty_cells = 0;
   uint32_t index = 0;  ///< The log index that a heading gives it, or 0.

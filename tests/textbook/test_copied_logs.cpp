@@ -53,9 +53,9 @@ TEST_CASE("copied logs: a single pair is read as the other logs are written") {
               {"A: (1 1)", "A: 1 1"},
               {"A: [1:x 2:y]\nB: [1:x]", "A: 1 2; B: 1"},
               {"Server,1,2\nA,\"(1,1)\",\nB,,\"(2,3)\"", "A: 1; B: - 3"}});
-  check_errors({{"A: 1 1 2\nB: (1,1)", "line 2: '1,1' in B's log could be one entry or two; write '1.1'"},
-                {"A: (1,1) (2,1)\nB: (1,1,2)\nC: (1,2)", "one entry or two"},
-                {"A: (1,1) (2,1)\nB: (2,1)", "the entry '2.1' is at index 1"}});
+  check_errors(
+      {{"A: (1,1) (2,1)\nB: (1,1,2)\nC: (1,2)", "line 3: '1,2' in C's log could be one entry or two"},
+       {"A: (1,1) (2,1)\nB: (2,1)", "the entry '2.1' is at index 1"}});
 }
 
 TEST_CASE("copied logs: an empty cell is an empty slot") {
@@ -209,6 +209,17 @@ TEST_CASE("copied logs: servers can be named like promises and terms") {
               {"p1 1 1 p2 1 p3", "A=p1: 1 1; B=p2: 1; C=p3:"},
               {"p1: promised 2, p2 promised 3", "A=p1: term 2; B=p2: term 3"},
               {"t1 1\nt2 1 1", "A=t1: 1; B=t2: 1 1"}});
+}
+
+TEST_CASE("copied logs: text that saved scenarios hold keeps its meaning") {
+  check_each({{"A: (1,2)\nB: (1,1)", "A: 1 2; B: 1 1"},
+              {"A: 1 1 2\nB: (1,1)", "A: 1 1 2; B: 1 1"},
+              {"A:   1 1\nB: 1 1 2", "A: 1 1; B: 1 1 2"},
+              {"A - 1\nB - 2", "A: - 1; B: - 2"},
+              {"Logs: A 1 1 2", "A: 1 1 2"},
+              {"Logs: A: 1 1, B: 1", "A: 1 1; B: 1"}});
+  check_errors({{"A: 1   2\nB: 1 1 2", "line 1: the gap at index 2"},
+                {"slot 1 2 3\nA:     1 2", "line 2: the gap at index 1"}});
 }
 
 /// Returns a table of random logs with holes, and sets `expected` to what it means.
