@@ -165,10 +165,27 @@ size_t first_tab(const Line& line) {
   return at;
 }
 
+/// Returns whether `line` is typed like "A:  1 1", with several tabs after the name.
+bool is_aligned(const Line& line) {
+  const size_t at = first_tab(line);
+  return at < line.tokens.size() && line.tokens[at].tabs > 1 &&
+         (line.tokens[at - 1].has_colon || is_padded(line));
+}
+
+/// Returns whether `log` has a name or an empty cell that is typical of a spreadsheet.
+bool is_from_spreadsheet(const Line& log) {
+  for (size_t i = first_tab(log) + 1; i < log.tokens.size(); ++i)
+    if (log.tokens[i].empty_cells > 0) return true;
+  return !log.tokens.empty() && log.tokens[0].is_name;
+}
+
 /// People align logs with tabs, more of them after a short name. Those tabs are not empty cells.
 void discount_padding(std::span<Line> logs) {
   const bool has_padding = std::any_of(logs.begin(), logs.end(), is_padded);
-  const auto tab_stop = [](const Token& name) { return (name.column + name.text.size() + 1) / 4; };
+  const bool has_cells = !has_padding && std::any_of(logs.begin(), logs.end(), is_from_spreadsheet);
+  const auto tab_stop = [](const Token& name) {
+    return (name.column + name.text.size() + (name.has_colon ? 1 : 0)) / 4;
+  };
   for (Line& log : logs) {
     const size_t at = first_tab(log);
     if (log.is_table_row || at >= log.tokens.size()) continue;
@@ -179,15 +196,20 @@ void discount_padding(std::span<Line> logs) {
     }
     const Token& name = log.tokens[at - 1];
     Token& first = log.tokens[at];
-    if (first.tabs != first.empty_cells + 1 || !(name.has_colon || has_padding) ||
+    if (first.empty_cells == 0 || first.tabs != first.empty_cells + 1 ||
         (at > 1 && is_entry(name.text) && log.tokens[at - 2].keyword != Keyword::server))
       continue;
     first.empty_cells = 0;
-    for (const Line& other : logs)
-      if (const size_t next = first_tab(other);
-          next < other.tokens.size() && tab_stop(other.tokens[next - 1]) == tab_stop(name))
+    const bool is_typed = name.has_colon || has_padding;
+    for (const Line& other : logs) {
+      const size_t next = first_tab(other);
+      if (next >= other.tokens.size()) continue;
+      const size_t stop = tab_stop(other.tokens[next - 1]);
+      if (stop == tab_stop(name) || (stop < tab_stop(name) && !is_typed))
         first.empty_cells =
             std::max(first.empty_cells, first.tabs - std::min(first.tabs, other.tokens[next].tabs));
+    }
+    if (has_cells && !is_typed && first.empty_cells + 1 != first.tabs) report_gap(log, 1);
   }
 }
 
@@ -198,6 +220,7 @@ class LogFinder {
   std::vector<Line> find() {
     for (Line& line : lines_) remove_list_marker(line);
     remove_captions();
+    is_aligned_ = std::any_of(lines_.begin(), lines_.end(), is_aligned);
     for (at_ = 0; at_ < lines_.size(); ++at_)
       if (!is_blank(lines_[at_])) read_line(lines_[at_]);
     // Text without any log gets the parser's explanation.
@@ -234,6 +257,8 @@ class LogFinder {
       logs_.resize(logs_.size() - std::exchange(doubtful_titles_, 0));
       if (!heading->error.empty()) logs_.push_back({.place = line.place, .error = heading->error});
       if (first_title_ == nullptr && begins_with_digit(line.tokens[0].text)) first_title_ = &line;
+      if (is_aligned_ && heading->delimiter == kTab && has_only_entries(*heading))
+        heading->delimiter = kDelimiters.size();
       heading_ = std::move(heading);
       ruler_ = spaced_entries(line);
       return;
@@ -352,7 +377,8 @@ class LogFinder {
   const Line* first_title_ = nullptr;  ///< The first title, or the first heading that is only numbers.
   size_t doubtful_titles_ = 0;         ///< How many of the last `logs_` are titles if a heading follows.
   bool has_logs_ = false;
-  bool is_block_ = false;  ///< The last log has its name on a line of its own.
+  bool is_aligned_ = false;  ///< Tabs align the logs, so a heading's tabs define no columns.
+  bool is_block_ = false;    ///< The last log has its name on a line of its own.
 };
 
 }  // namespace

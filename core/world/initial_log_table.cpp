@@ -254,7 +254,9 @@ class LogAssembler {
     uint32_t empty_cells = 0;
     for (size_t i = 0; i < cells_.size(); ++i) {
       const Kind kind = column(i).kind;
+      // A row that begins with a spare tab also runs beyond the end.
       const bool is_after_indexes = i == heading_.columns.size() && column(i - 1).kind == Kind::index &&
+                                    !cell(heading_.name_column + 1).empty() &&
                                     is_index_word(column(heading_.name_column).label);
       if (kind != Kind::unlabelled || is_after_indexes) {
         is_log = kind == Kind::log || is_after_indexes;
@@ -385,6 +387,14 @@ std::optional<Heading> read_heading(std::span<const Line> lines, size_t at, cons
                                    : !counts_from(columns, 1))
     heading.error = kIndexError;
   return heading;
+}
+
+bool has_only_entries(const Heading& heading) {
+  uint32_t index = 0;
+  return std::all_of(heading.columns.begin(), heading.columns.end(), [&](const Column& column) {
+    if (column.kind == Kind::index) return column.index == ++index;
+    return column.kind == Kind::unlabelled || column.kind == Kind::name || column.kind == Kind::log;
+  });
 }
 
 Line read_table_row(const Heading& heading, const Line& row) {

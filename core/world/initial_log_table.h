@@ -31,6 +31,9 @@ struct Heading {
 std::optional<Heading> read_heading(std::span<const Line> lines, size_t at, const Heading* above,
                                     bool follows_logs);
 
+/// Returns whether the columns are the name and then the entries in order, as in a log without a heading.
+bool has_only_entries(const Heading& heading);
+
 /// Returns `row` as one log, with its name first and each entry marked with its index. A row whose meaning
 /// does not depend on the heading is returned unchanged.
 Line read_table_row(const Heading& heading, const Line& row);

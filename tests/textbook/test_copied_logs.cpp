@@ -222,6 +222,22 @@ TEST_CASE("copied logs: text that saved scenarios hold keeps its meaning") {
                 {"slot 1 2 3\nA:     1 2", "line 2: the gap at index 1"}});
 }
 
+TEST_CASE("copied logs: tabs that align the logs under a heading are not cells") {
+  for (const char* top : {"", "index\t1\t2\t3\n", "log index\t1\t2\t3\t4\n", "Server\tLog\n"})
+    for (const char* logs : {"A:\t\t1\t1\t2\nB:\t\t1\t1\nC:\t\t1", "A:\t\t1 1 2\nB:\t\t1 1\nC:\t\t1",
+                             "A\t\t1 1 2\nB\t\t1 1\nC\t\t1"})
+      check_logs(concat(top, logs), kClean);
+  check_each({{"A\t\t1\t1\nLeader1\t1\t1", "A: 1 1; B=Leader1: 1 1"},
+              {"A\t\t1\t1\nB\t\t1", "A: 1 1; B: 1"},
+              {"A\t1\t1\nLeader\t\t1", "A: 1 1; B=Leader: - 1"},
+              {"index\t1\t2\nA:\t1\t2\nB:\t\t2", "A: 1 2; B: - 2"},
+              {"index\t1\t2\nA\t\t2\nB\t\t2", "A: - 2; B: - 2"},
+              {"Server\t2\t1\nA:\t\t1", "A: 1"}});
+  check_errors({{"Leader\t1\t1\nA\t\t1", "line 2: the gap at index 1"},
+                {"A\t\t1\t\t2\nB\t\t1", "line 1: the gap at index 1"},
+                {"log index\t1\t2\nA\t\t1\t2", "'2' has no heading"}});
+}
+
 /// Returns a table of random logs with holes, and sets `expected` to what it means.
 std::vector<std::vector<std::string>> random_table(Rng& rng, std::string& expected) {
   const size_t slots = 2 + rng.below(4);
