@@ -75,6 +75,15 @@ Title title_of(const Line& line) {
   return is_doubtful ? Title::doubtful : Title::certain;
 }
 
+/// Returns whether `line` is like "Leader:", "Node X:", "Leader (old):" or "Leader empty".
+bool is_empty_log(const Line& line) {
+  const std::vector<Token>& tokens = line.tokens;
+  size_t words = tokens.size();
+  while (words > 1 && tokens[words - 1].keyword == Keyword::nothing) --words;
+  return (words < tokens.size() || tokens.back().has_colon) &&
+         (words == 1 || tokens[1].bracket != 0 || (words == 2 && tokens[0].keyword == Keyword::server));
+}
+
 /// Returns the entries of `line` that only spaces separate, up to the first word that is not one.
 std::span<Token> spaced_entries(Line& line) {
   std::span<Token> rest = line.tokens;
@@ -254,13 +263,14 @@ class LogFinder {
     }
     if (!has_logs_ && read_transposed()) return;
     if (auto heading = read_heading(lines_, at_, heading_ ? &*heading_ : nullptr, has_logs_)) {
-      logs_.resize(logs_.size() - std::exchange(doubtful_titles_, 0));
+      remove_titles(heading->begins_with_index);
       if (!heading->error.empty()) logs_.push_back({.place = line.place, .error = heading->error});
       if (first_title_ == nullptr && begins_with_digit(line.tokens[0].text)) first_title_ = &line;
       if (is_aligned_ && heading->delimiter == kTab && has_only_entries(*heading))
         heading->delimiter = kDelimiters.size();
       heading_ = std::move(heading);
       ruler_ = spaced_entries(line);
+      below_heading_ = at_ + 1;
       return;
     }
     const Title title = has_logs_ ? Title::none : title_of(line);
@@ -284,10 +294,21 @@ class LogFinder {
     is_block_ = false;
   }
 
+  /// Removes the doubtful titles above a heading. An empty log can stand only above a line of indexes.
+  void remove_titles(bool allows_logs) {
+    const auto titles = logs_.end() - static_cast<ptrdiff_t>(std::exchange(doubtful_titles_, 0));
+    for (auto log = titles; !allows_logs && log != logs_.end(); ++log)
+      log->error =
+          concat(quote(log->tokens[0].typed),
+                 " could be a title or a server; begin a title with '# ', or move it into the table");
+    logs_.erase(std::remove_if(titles, logs_.end(), [](const Line& line) { return !is_empty_log(line); }),
+                logs_.end());
+  }
+
   bool read_transposed() {
     std::vector<Line> logs = read_transposed_table(std::span(lines_).subspan(at_));
     if (logs.empty()) return false;
-    logs_.resize(logs_.size() - doubtful_titles_);
+    remove_titles(false);
     for (Line& log : logs) logs_.push_back(std::move(log));
     at_ = lines_.size();
     return true;
@@ -334,6 +355,13 @@ class LogFinder {
            !is_acceptor_step(token.text);
   }
 
+  /// Returns whether the first word labels several slots, as in "Term 1 1 2" but not in "term 3: 1 1".
+  static bool lists_terms(std::span<const Token> tokens) {
+    return tokens.size() > 2 && !tokens[1].has_colon && tokens[2].bracket == 0 &&
+           (is_entry(tokens[2].text) || tokens[2].keyword == Keyword::nothing) &&
+           (is_entry(tokens[1].text) || tokens[1].keyword == Keyword::nothing);
+  }
+
   /// A line without a server could also be a page number, or a row whose name is missing. It continues a log
   /// only if something shows that the log was wrapped.
   void continue_log(Line& line) {
@@ -360,6 +388,11 @@ class LogFinder {
           "one, join them";
       return logs_.push_back(line);
     }
+    if (first.keyword == Keyword::term && (at_ == below_heading_ || lists_terms(line.tokens))) {
+      line.error = concat(quote(first.typed), " could label the entries or the current term; write a log as ",
+                          "'A: 1 1 2 term 3'");
+      return logs_.push_back(line);
+    }
     first.empty_cells = 0;
     is_block_ |= is_only_name;
     has_logs_ = true;
@@ -371,6 +404,7 @@ class LogFinder {
 
   std::vector<Line> lines_;
   size_t at_ = 0;
+  size_t below_heading_ = 0;  ///< The position of the line after the last heading, or 0.
   std::vector<Line> logs_;
   std::optional<Heading> heading_;
   std::span<const Token> ruler_;       ///< The heading's indexes, if only spaces separate them.

@@ -11,8 +11,7 @@ bool begins_with_pair(std::span<const Token> tokens) {
 
 /// Returns whether the pair at the start of `tokens` is an entry, however the other logs are written.
 bool is_certain_entry(std::span<const Token> tokens) {
-  const Token& first = tokens[0];
-  if (first.is_nested || first.bracket == ':') return true;
+  if (tokens[0].is_nested) return true;
   size_t next = 2;
   while (next < tokens.size() && tokens[next].keyword == Keyword::nothing) ++next;
   return begins_with_two_numbers(tokens.subspan(next)) &&

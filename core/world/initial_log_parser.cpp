@@ -251,6 +251,9 @@ class InitialLogParser {
                          "'s log could be one entry or two; write '", token.text, ".", peek(1).text,
                          "' for one, or '", token.text, " ", peek(1).text, "' for two, without brackets"));
     reads_pairs_ = reading == PairReading::entry;
+    if (!reads_pairs_ && token.has_colon && !token.closes && is_entry(peek(1).text))
+      return fail(concat(quote(concat(token.text, ":", peek(1).text)),
+                         " could be index:term or term:command; write only the term"));
     const std::string_view word = take();
     const size_t dot = word.find('.');
     std::string_view place = reads_pairs_ ? word : word.substr(0, dot);

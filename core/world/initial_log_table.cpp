@@ -126,20 +126,29 @@ bool counts_from(std::span<const Column> columns, uint32_t first) {
 
 constexpr char kIndexError[] = "the indexes must count from 1; renumber the logs, or add the earlier entries";
 
-/// "Server 1 2 3" is a log if "Server 2 …" is one too, or if there is no other line.
-bool is_numbered_server(std::span<const Line> lines, const Line& line) {
+/// "Server 1 2 3" is a log if "Server 2 …" is one too, or if there is no other line. Without delimiters, it
+/// is also a log beside "B" or "S2", unless another line is the first server's.
+bool is_numbered_server(std::span<const Line> lines, const Line& line, bool has_delimiter) {
   const auto number_of = [](const Line& one) {
     const bool is_numbered = one.tokens.size() > 1 && one.tokens[0].keyword == Keyword::server;
     return is_numbered ? whole_number(one.tokens[1].text) : std::nullopt;
   };
   if (!number_of(line) || line.tokens[0].has_colon) return false;
   bool has_sibling = lines.size() == 1;
+  bool has_first = false, has_later = false;
   for (const Line& other : lines) {
-    if (&other == &line || !number_of(other) || other.tokens[1].cell != line.tokens[1].cell) continue;
+    if (&other == &line || other.tokens.empty()) continue;
+    const bool has_title = other.tokens.size() > 1 && other.tokens[0].keyword == Keyword::server;
+    const std::string_view name = other.tokens[has_title ? 1 : 0].text;
+    const auto numbered = numbered_name(name);
+    const uint32_t number = numbered ? numbered->number : lettered_server(name);
+    has_first |= number == 1;
+    has_later |= number > 1;
+    if (!number_of(other) || other.tokens[1].cell != line.tokens[1].cell) continue;
     if (number_of(other) == number_of(line)) return false;
     has_sibling = true;
   }
-  return has_sibling;
+  return has_sibling || (!has_delimiter && has_later && !has_first);
 }
 
 /// Returns whether `columns`, none of which names a server, can only be meant as a heading.
@@ -245,7 +254,9 @@ class LogAssembler {
     const bool has_command = entry.size() == 2 && entry[0].bracket == 0 && is_entry(entry[0].text) &&
                              begins_with_letter(entry[1].text) && !is_entry(entry[1].text) &&
                              entry[1].keyword == Keyword::none;
-    append(has_command ? entry.first(1) : entry).index = index;
+    Token& first = append(has_command ? entry.first(1) : entry);
+    first.index = index;
+    first.has_colon &= !has_command;
   }
 
   /// A log continues under the empty cells to the right of "Log", and beyond the end of "index 1 2 3".
@@ -295,6 +306,23 @@ class LogAssembler {
   std::span<const Cell> cells_;
   Line log_;
 };
+
+/// Returns whether `row`, split at spaces into `cells` cells, may have a number that is not an entry.
+bool has_other_columns(const Heading& heading, const Line& row, size_t cells) {
+  const std::vector<Column>& columns = heading.columns;
+  if (count_columns(columns, Kind::state) > 0) return true;
+  const auto is_unknown = [](const Column& column) {
+    return column.kind == Kind::unknown && begins_with_letter(column.label) && !is_index_word(column.label) &&
+           !is_among(column.label, " id name ");
+  };
+  // Other words after "index" describe the line, unless they follow the indexes and the row reaches them.
+  if (heading.begins_with_index)
+    return cells == columns.size() && is_unknown(columns.back()) && columns[cells - 2].kind == Kind::index;
+  // "Server logs after the crash" is a title.
+  const auto is_title = [](const Column& column) { return is_among(column.label, " logs "); };
+  return std::any_of(columns.begin(), columns.end(), is_unknown) &&
+         !(row.tokens[0].has_colon && std::any_of(columns.begin(), columns.end(), is_title));
+}
 
 Line unclear_columns(const Line& row) {
   return {.place = row.place,
@@ -363,14 +391,16 @@ std::optional<Heading> read_heading(std::span<const Line> lines, size_t at, cons
   for (const Cell cell : cells) heading.columns.push_back(column_of(cell));
   std::vector<Column>& columns = heading.columns;
 
-  if (!is_among(tokens[tokens.size() > 1 && tokens[0].keyword == Keyword::filler ? 1 : 0].text,
-                kHeadingWords)) {
+  heading.begins_with_index =
+      is_among(tokens[tokens.size() > 1 && tokens[0].keyword == Keyword::filler ? 1 : 0].text, kHeadingWords);
+  if (!heading.begins_with_index) {
     const bool is_row = above != nullptr && above->name_column < cells.size() &&
                         begins_with_digit(columns[above->name_column].label) && above->delimiter != kSpaces;
     const bool is_repeated = above != nullptr && above->columns[above->name_column].label == tokens[0].typed;
     if (is_row || (follows_logs && !is_repeated) || std::any_of(cells.begin(), cells.end(), names_server) ||
         std::any_of(tokens.begin() + 1, tokens.end(), [](const Token& token) { return token.has_colon; }) ||
-        !are_labels(columns, heading.delimiter != kSpaces) || is_numbered_server(lines, line))
+        !are_labels(columns, heading.delimiter != kSpaces) ||
+        is_numbered_server(lines, line, heading.delimiter != kSpaces))
       return std::nullopt;
   }
   // The second row of a heading refines the first, as ",,1,2,3" does "Server,Term,Log".
@@ -402,7 +432,7 @@ Line read_table_row(const Heading& heading, const Line& row) {
                                                           (row.tokens.size() == 1 && row.has_delimiter));
   if (has_cells) return LogAssembler(heading, cells_of(row, heading.delimiter), row.place).assemble();
   const std::vector<Cell> cells = cells_of(row, kSpaces);
-  if (count_columns(heading.columns, Kind::state) == 0 || cells.size() == 1 ||
+  if (cells.size() == 1 || !has_other_columns(heading, row, cells.size()) ||
       std::any_of(row.tokens.begin(), row.tokens.end(),
                   [](const Token& token) { return is_state(token.keyword); }))
     return row;

@@ -24,7 +24,8 @@ struct Heading {
   std::vector<Column> columns = {};
   size_t delimiter = 0;  ///< A position in kDelimiters. Beyond them, only spaces separate the cells.
   size_t name_column = 0;
-  std::string error = {};  ///< Why it cannot be used; empty if it can.
+  bool begins_with_index = false;  ///< It begins like "index" or "log index", and any words may follow.
+  std::string error = {};          ///< Why it cannot be used; empty if it can.
 };
 
 /// Returns the heading that `lines[at]` is, if it is one. `above` is the table's heading so far, or null.

@@ -143,8 +143,8 @@ class LineTokenizer {
     line_.is_comment =
         start.starts_with("//") || (hashes != 0 && hashes < start.size() && start[hashes] == ' ');
     // A pipe at the start of a line is the table's border.
-    line_.has_delimiter = start.starts_with('|');
-    for (at_ = line_.has_delimiter ? first + 1 : 0; at_ < text_.size();) {
+    line_.has_delimiter = line_.has_border = start.starts_with('|');
+    for (at_ = line_.has_border ? first + 1 : 0; at_ < text_.size();) {
       if (text_[at_] == '=' || is_one_of(text_[at_], kPunctuation))
         read_mark(text_[at_++]);
       else
@@ -153,6 +153,7 @@ class LineTokenizer {
     const size_t last = text_.find_last_not_of(' ');
     line_.is_unfinished =
         depth_ > 0 || (last < text_.size() && text_[last] == ',' && text_.find_first_of(": ") < last);
+    line_.pipes = cell_[0];
     return std::move(line_);
   }
 
@@ -202,7 +203,7 @@ class LineTokenizer {
       if (gap_[delimiter] > 0) token.empty_cells = gap_[delimiter] - 1;
     gap_ = {};
     if (token.bracket == 0 && begins_bare_pair(word)) {
-      token.bracket = text_[at_ + word.size()];
+      token.bracket = ',';
       ends_bare_pair_ = true;
     }
     line_.tokens.push_back(token);
@@ -210,16 +211,15 @@ class LineTokenizer {
     for (const char byte : word) column_ += (byte & 0xc0) != 0x80 ? 1 : 0;
   }
 
-  /// Returns whether `word` is the first number of "3,2" or "3:2", with no other number attached to either.
+  /// Returns whether `word` is the first number of "3,2", with no other number attached to either.
   [[nodiscard]] bool begins_bare_pair(std::string_view word) const {
     constexpr std::string_view kAround = " \t;|\"";
     const std::string_view rest = text_.substr(at_ + word.size());
     if (line_.tokens.empty() || depth_ > 0 || !is_one_of(text_[at_ - 1], kAround) || !whole_number(word) ||
-        rest.size() < 2 || !is_one_of(rest[0], ",:") || !begins_with_digit(rest.substr(1)))
+        rest.size() < 2 || rest[0] != ',' || !begins_with_digit(rest.substr(1)))
       return false;
     const size_t end = rest.find_first_not_of(kDigits, 1);
-    return end == std::string_view::npos || is_one_of(rest[end], kAround) ||
-           (rest[0] == ':' && rest[end] == ',');
+    return end == std::string_view::npos || is_one_of(rest[end], kAround);
   }
 
   std::string_view text_;
@@ -258,6 +258,17 @@ bool is_file_syntax(std::string_view line) {
          line.find_first_of(kDigits) == std::string_view::npos && !is_one_of(':', line);
 }
 
+/// In a table without outer borders, a pipe at the start of a line ends an empty cell.
+void restore_first_cells(std::span<Line> lines) {
+  uint32_t pipes = 0;
+  for (const Line& line : lines)
+    if (!line.has_border && !line.is_comment && !line.tokens.empty() && !line.tokens[0].has_colon)
+      pipes = std::max(pipes, line.pipes);
+  for (Line& line : lines)
+    if (line.has_border && line.pipes < pipes)
+      for (Token& token : line.tokens) ++token.cell[0];
+}
+
 }  // namespace
 
 std::vector<Line> tokenize(std::span<const std::string_view> texts, TextPool& pool) {
@@ -276,6 +287,7 @@ std::vector<Line> tokenize(std::span<const std::string_view> texts, TextPool& po
       if (lines.size() > kMaxLines) return lines;
     }
   }
+  restore_first_cells(lines);
   return lines;
 }
 

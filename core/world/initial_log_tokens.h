@@ -34,7 +34,7 @@ struct Token {
   std::string_view text = {};   ///< With subscripts, dashes and styled letters replaced by ASCII.
   std::string_view typed = {};  ///< Without those replacements. A Paxos value keeps its spelling.
   Keyword keyword = Keyword::none;
-  /// The opening bracket before it, or 0. In "1,1" and "1:1", the first number has ',' or ':' instead.
+  /// The opening bracket before it, or 0. In "1,1", the first number has ',' instead.
   char bracket = 0;
   bool is_nested = false;  ///< Its bracket is the first thing in a list, as in "[(1,1)]".
   bool closes = false;     ///< A closing bracket follows it.
@@ -54,7 +54,9 @@ struct Token {
 struct Line {
   std::vector<Token> tokens = {};
   Place place = {};
+  uint32_t pipes = 0;          ///< The number of pipes, without one that begins the line.
   bool has_delimiter = false;  ///< It contains one of kDelimiters.
+  bool has_border = false;     ///< It begins with a pipe.
   bool is_comment = false;     ///< It begins with "# " or "//".
   bool is_unfinished = false;  ///< It ends inside brackets, or like "A: 1,".
   bool is_table_row = false;   ///< The second stage has assembled it from a table's cells.

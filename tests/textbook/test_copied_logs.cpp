@@ -43,7 +43,7 @@ TEST_CASE("copied logs: a single pair is read as the other logs are written") {
       {"A: (1,1) (2,1) (3,2)\nB: (1,1) (2,1)\nC: (1,1)", "A: [1,1] [2,1] [3,2]\nB: [1,1] [2,1]\nC: [1,1]",
        "A: 1 1 2\nB: 1 1\nC: [(1,1)]", "A: 1.1 2.1 3.2\nB: 1.1 2.1\nC: (1, 1)",
        "A: ⟨1,1⟩ ⟨2,1⟩ ⟨3,2⟩\nB: 1 1\nC: (1,1)", "A: (1,1,x) (2,1,y) (3,2,z)\nB: 1 1\nC: (1,1)",
-       "A;1,1;2,1;3,2\nB;1,1;2,1\nC;1,1", "A: 1:1 2:1 3:2\nB: 1:1 2:1\nC: 1:1",
+       "A;1,1;2,1;3,2\nB;1,1;2,1\nC;1,1", "A: (1:1) (2:1) (3:2)\nB: (1:1) (2:1)\nC: 1",
        "A,\"(1,1)\",\"(2,1)\",\"(3,2)\"\nB,\"(1,1)\",\"(2,1)\",\nC,\"(1,1)\",,",
        "term.index\nA: 1 1 2\nB: 1 1\nC: (1,1)", "A: (1, 1, 2)\nB: (1, 1)\nC: (1)",
        "A = <<1, 1, 2>>\nB = <<1, 1>>\nC = <<1>>", "A: 1 1 2\nB: [1, 1]\nC: 1", "A: 1,1,2\nB: 1,1\nC: 1"});
@@ -236,6 +236,48 @@ TEST_CASE("copied logs: tabs that align the logs under a heading are not cells")
   check_errors({{"Leader\t1\t1\nA\t\t1", "line 2: the gap at index 1"},
                 {"A\t\t1\t\t2\nB\t\t1", "line 1: the gap at index 1"},
                 {"log index\t1\t2\nA\t\t1\t2", "'2' has no heading"}});
+}
+
+TEST_CASE("copied logs: other columns under a heading with spaces are not entries") {
+  check_errors({{"Server Log nextIndex\nA 1 1 2 4", "line 2: it is unclear which column"},
+                {"Server lastLogIndex Log\nA 3 1 1 2", "line 2: it is unclear which column"},
+                {"Server\tLog\tnextIndex\nA: 1 1 2 4", "line 2: it is unclear which column"},
+                {"Server 1 2 3 Last term\nA 1 1 2 2", "unknown heading 'Last'"},
+                {"Index 1 2 3 Length\nA 1 1 2 3", "unknown heading 'Length'"}});
+  for (const char* top :
+       {"Index of each entry", "index 1 2 ...", "Server ID Log", "Server logs after the crash"})
+    check_logs(concat(top, "\nA: 1 1 2\nB: 1 1\nC: 1"), kClean);
+}
+
+TEST_CASE("copied logs: a row of terms below a name is not the current term") {
+  for (const char* text : {"Server A\nIndex 1 2 3\nTerm 1 1 1\nServer B\nIndex 1 2\nTerm 1 1",
+                           "A\nIndex 1\nTerm 2", "A\nTerm 1 1\nB\nTerm 2 2", "A:\nBallot: [1, -, 2]"})
+    check_errors({{text, "could label the entries or the current term"}});
+  check_logs("A\nterm 3: 1 1", "A: 1 1 term 3");
+}
+
+TEST_CASE("copied logs: a server is not dropped as a title or a heading") {
+  check_each({{"Leader:\nindex 1 2 3\nBob: 1 1", "A=Leader:; B=Bob: 1 1"},
+              {"Results\nServer Leader: empty\nindex 1 2\nBob: 1", "A=Leader:; B=Bob: 1"},
+              {"Server 1 2 3\nB: 1", "A=Server1: 2 3; B: 1"},
+              {"Server 1 2\nNode 2 2", "A=Server1: 2; B=Node2: 2"},
+              {"Server 1 2 3\nB: 1\nA: 1 1", "B: 1; A: 1 1"},
+              {"Server,1,2\nB,1,1", "B: 1 1"}});
+  check_errors({{"Leader:\nServer,1,2\nBob,1,1", "line 1: 'Leader' could be a title or a server"},
+                {"Leader:\nIndex,A,B\n1,1,1", "line 1: 'Leader' could be a title or a server"}});
+}
+
+TEST_CASE("copied logs: a table without outer borders keeps an empty first cell") {
+  check_all("A: 1; B: 1 2; C: 1 2", {"A | B | C\n--|--|--\n1 | 1 | 1\n  | 2 | 2", "A|B|C\n1|1|1\n|2|2",
+                                     "  | A | B | C\n--|--|--|--\n1 | 1 | 1 | 1\n2 |   | 2 | 2",
+                                     "A | B | C\n--|--|--\n| 1 | 1 | 1 |\n| | 2 | 2 |"});
+  check_logs("A | B | C\n1 | 1 | 1\n  | 2 |", "A: 1; B: 1 2; C: 1");
+}
+
+TEST_CASE("copied logs: a number after an entry's colon could be a term or a command") {
+  for (const char* text : {"A: 1:5 2:7", "A: 1:5", "A: [1:5, 2:7]", "A: 1: 5, 2: 7", "Server,1\nA,1:5"})
+    check_errors({{text, "'1:5' could be index:term or term:command"}});
+  check_each({{"1:5 2:7", "A=1: 5; B=2: 7"}, {"Server,1,2\nA,1:x,2:y", "A: 1 2"}});
 }
 
 /// Returns a table of random logs with holes, and sets `expected` to what it means.
