@@ -49,10 +49,9 @@ struct BatchingNode final : NodeCore {
   bool finish_round() {
     const auto round = std::exchange(open, {});
     std::vector<std::string> replies;
-    size_t bytes = 0;
+    replies.reserve(round.size());
     for (const auto& [entry, done] : round)
-      bytes += replies.emplace_back(entry.empty() ? "" : machine.apply(++position, entry)).size();
-    peak_round_bytes = std::max(peak_round_bytes, bytes);
+      replies.push_back(entry.empty() ? "" : machine.apply(++position, entry));
     for (size_t i = 0; i < round.size(); ++i) round[i].second({Ending::Kind::done, std::move(replies[i])});
     return !round.empty();
   }
@@ -69,7 +68,6 @@ struct BatchingNode final : NodeCore {
 
   Machine& machine;
   LogIndex position = 0;
-  size_t peak_round_bytes = 0;  ///< The size of the replies that one round has held.
   std::vector<std::pair<std::string, Done>> open;
 };
 
@@ -184,6 +182,7 @@ TEST_SUITE("client memory") {
         {"", "MULTI\nGET v\nGET v\nEXEC\n"},
         {"READONLY\n", "MULTI\nGET v\nEXEC\n"},
         {"", "MULTI\nINCR n\nGET v\nEXEC\n"},
+        {"", "MULTI\nINCR n\nKEYS *\nSCAN 0 COUNT 10000\nEXEC\n"},
         {"", "MULTI\nPING\nGET v\nEXEC\n"},
         {"", "MULTI\n" + repeated("COMMAND DOCS\n", 200) + "EXEC\n"},
         {"", repeated(documented + "\n", 4)},
@@ -193,8 +192,8 @@ TEST_SUITE("client memory") {
       CAPTURE(first + command.substr(0, 40));
       Server server;
       REQUIRE(server.ask("SESSION\nONCE 2 1 SET v x NX GET\n").size() > kMiB);
-      for (int i = 0; i < 500 && (command[0] == 'K' || command.starts_with("SCAN")); ++i)
-        server.connect(concat("SET ", key, i, " 1\n"), true);
+      const bool lists_keys = command.find("KEYS") != std::string::npos || command.starts_with("SCAN");
+      for (int i = 0; i < 500 && lists_keys; ++i) server.connect(concat("SET ", key, i, " 1\n"), true);
       server.run();
       for (int i = 0; i < 16; ++i) server.connect(first + repeated(command, 8), false);
       server.wait_seconds(1);
@@ -231,29 +230,89 @@ TEST_SUITE("client memory") {
     }
   }
 
-  TEST_CASE("ONCE reserves no value unless it asks for one, and still cannot exceed the pools") {
+  TEST_CASE("writes that return short values all start at once, and evict nobody") {
+    for (const std::string& command : std::vector<std::string>{
+             "SET a 1 GET\n", "ONCE 2 1 INCR n\n", "ONCE 2 1 SET a 1 GET\n", "MULTI\nINCR n\nKEYS a*\nEXEC\n",
+             "MULTI\nINCR n\nMGET" + repeated(" a", 64) + "\nEXEC\n"}) {
+      CAPTURE(command);
+      Server server;
+      server.ask("SESSION\nSET a 1\n");
+      TestClient& paused = server.connect("MGET v v\n", false);
+      server.run();
+      for (int i = 0; i < 32; ++i) {
+        TestClient& client = server.connect(command, true);
+        while (client.step(server.now_ms)) {
+        }
+      }
+      CHECK(server.node.open.size() == 32);
+      paused.connection.check_timeouts(60'000);
+      CHECK(!paused.is_closed());
+    }
+  }
+
+  TEST_CASE("a repeated ONCE reserves the stored reply, whichever command it wraps") {
     Server server;
     REQUIRE(server.ask("SESSION\nONCE 2 1 SET v x NX GET\n").size() > kMiB);
-    CHECK((server.ask("ONCE 2 1 INCR n\n") == server.value_reply));
-    for (int i = 0; i < 4; ++i) {
-      TestClient& client = server.connect(repeated("ONCE 2 1 INCR n\n", 20), false);
+    for (int i = 0; i < 4; ++i) server.connect(repeated("ONCE 2 1 INCR n\n", 20), false);
+    server.run();
+    CHECK(server.peak_bytes < 3 * kPoolBytes);
+    server.fill_pools();
+    const TestClient& reader = server.connect("ONCE 2 1 INCR n\n", true);
+    server.wait_seconds(6);
+    CHECK((reader.received == server.value_reply));
+  }
+
+  TEST_CASE("values that grow after a write has started are returned as long as memory allows") {
+    Server server;
+    size_t writes_per_client = 10, max_bytes = 0;
+    SUBCASE("they fit") {}
+    SUBCASE("they exceed the pools") {
+      writes_per_client = 50;
+      max_bytes = 2 * kPoolBytes + resp::kMaxReplyBytes + kMiB;
+    }
+    SUBCASE("they exceed what one round may build") {
+      server.store.set_max_excess_reply_bytes(kPoolBytes);
+      max_bytes = kPoolBytes + kMiB;
+    }
+    server.connect(encode({"SET", "w", server.value}), true);
+    server.connect(repeated("SET w x NX GET\n", writes_per_client) + "INCR n\n", false);
+    server.connect(repeated("MULTI\nINCR n\nGET w\nEXEC\n", writes_per_client), false);
+    for (TestClient& client : server.clients) {
       while (client.step(server.now_ms)) {
       }
     }
-    CHECK(server.node.open.size() == 80);
     server.run();
-    CHECK(server.node.peak_round_bytes < 2 * kMiB);
-    CHECK(server.peak_bytes < 3 * kPoolBytes);
-    server.fill_pools();
-    CHECK(server.ask("ONCE 2 1 INCR n\n").starts_with("-TRYAGAIN sequence number 1 was used"));
-    CHECK(server.ask("ONCE 2 1 INCR n\nONCE 2 2 INCR n\n").starts_with("-ERR sequence number 1 is stale"));
+    size_t values = 0, errors = 0;
+    for (TestClient& client : server.clients) client.reads = true;
+    server.run();
+    for (const TestClient& client : server.clients) {
+      values += client.received.size() / kMiB;
+      for (size_t at = 0; (at = client.received.find("-UNKNOWN ", at)) != std::string::npos; ++at) ++errors;
+    }
+    CHECK(values + errors == 2 * writes_per_client);
+    CHECK((errors != 0) == (max_bytes != 0));
+    if (max_bytes != 0) CHECK(server.peak_bytes < max_bytes);
+    CHECK(server.ask("GET n\n").ends_with(concat("\n", writes_per_client + 1, "\r\n")));
+    CHECK((server.ask("SET w x GET\n") == server.value_reply));
+  }
+
+  TEST_CASE("the replies to other servers' writes do not displace a reply that was reserved") {
+    Server server;
+    server.store.set_max_excess_reply_bytes(kPoolBytes);
+    TestClient& client = server.connect("SET v x NX GET\n", true);
+    while (client.step(server.now_ms)) {
+    }
+    const std::string entry = server.node.open.at(0).first;
+    for (int i = 0; i < 8; ++i) server.node.machine.apply(++server.node.position, entry);
+    server.run();
+    CHECK((client.received == server.value_reply));
   }
 
   TEST_CASE("a client that waits for memory gets it from those that do not read") {
     Server server;
     server.fill_pools();
     TestClient& reader = server.connect("GET v\nSET v new\n", true);
-    TestClient& half_closed = server.connect("SET w 1 GET\n", true);
+    TestClient& half_closed = server.connect("MULTI\nSET w 1\nGET v\nEXEC\n", true);
     server.wait_seconds(1);
     half_closed.connection.end_input(server.now_ms);
     CHECK(!half_closed.is_closed());

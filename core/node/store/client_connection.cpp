@@ -207,7 +207,10 @@ std::optional<size_t> ClientConnection::request_reply_room(size_t bytes, bool ma
 Commands::Answer ClientConnection::reserve_reply(size_t bound, const CommandCharge& charge) {
   const uint64_t number = replies_.reserve(bound, charge);
   report_memory();
-  return [this, number](std::string&& reply) { fill_reply(number, std::move(reply)); };
+  return [this, number](std::string&& reply) {
+    drop_if_unaffordable(number, reply);
+    fill_reply(number, std::move(reply));
+  };
 }
 
 /// WATCH is exclusive, so later commands see its outcome.
@@ -255,6 +258,15 @@ bool ClientConnection::try_to_build(DeferredReply& reply) {
     PAXO_ASSERT(reply.bytes > *room);
   }
   return false;
+}
+
+/// The values that a write returns may have grown since it reserved memory, and its reply cannot be built
+/// again later. The reply to a read has been granted its memory.
+void ClientConnection::drop_if_unaffordable(uint64_t number, std::string& reply) const {
+  if (reply.size() <= kShortReplyBytes || kind_ == Kind::reads) return;
+  const size_t reserved = replies_.charge_of(number).reply_bytes;
+  if (reply.size() > reserved && !memory_.may_overdraw(reply.size() - reserved))
+    resp::error_reply(kReplyDropped).swap(reply);
 }
 
 void ClientConnection::fill_reply(uint64_t number, std::string&& reply) {

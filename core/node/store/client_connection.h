@@ -136,6 +136,7 @@ class ClientConnection final : private ReplyScheduler {
   bool try_to_build(DeferredReply& reply);
   void report_memory();
   void request_advance();
+  void drop_if_unaffordable(uint64_t number, std::string& reply) const;
   void fill_reply(uint64_t number, std::string&& reply);
   void reply_now(std::string reply) { fill_reply(replies_.reserve(0), std::move(reply)); }
   void forget_failed_watch_if_idle();

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/assert.h"
+#include "node/store/resp.h"
 
 namespace paxoscope::native {
 
@@ -77,6 +78,12 @@ size_t MemoryAccount::reply_room(bool ahead) const {
   const ClientMemoryLimits& limits = memory_->limits_;
   return bytes_beyond(is_open(MemoryPool::small_replies, ahead) ? limits.max_small_bytes : limits.allowance,
                       held(MemoryPool::small_replies));
+}
+
+bool MemoryAccount::may_overdraw(size_t bytes) const {
+  const MemoryPool small = MemoryPool::small_replies, large = MemoryPool::large_replies;
+  return held(small) + held(large) + bytes <= memory_->limits_.allowance ||
+         state(small).used + state(large).used + bytes <= limit(small) + limit(large) + resp::kMaxReplyBytes;
 }
 
 bool MemoryAccount::request_command(size_t bytes, bool ahead) {

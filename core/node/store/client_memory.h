@@ -42,7 +42,7 @@ class ClientMemory {
  public:
   explicit ClientMemory(const ClientMemoryLimits& limits = {}) : limits_(limits) {}
 
-  /// Returns the bytes that count toward the pools.
+  /// Returns the bytes that count toward the pools, including reservations.
   [[nodiscard]] size_t used_bytes() const;
   /// Returns how many connections were closed to make room.
   [[nodiscard]] uint64_t evictions() const { return evictions_; }
@@ -101,6 +101,9 @@ class MemoryAccount {
   [[nodiscard]] bool are_replies_crowded() const { return !is_open(MemoryPool::large_replies, true); }
   /// Returns the size of the largest reply that the connection may add now.
   [[nodiscard]] size_t reply_room(bool ahead) const;
+  /// Returns whether the connection may keep `bytes` of a reply that was built without having been granted.
+  /// Together, the pools of replies may be overdrawn by the size of the largest reply.
+  [[nodiscard]] bool may_overdraw(size_t bytes) const;
 
   /// Requests are made between these two calls. If the last one was refused, the account waits in that
   /// pool's queue until it is woken. A turn without a refusal leaves the queue.

@@ -23,6 +23,7 @@ constexpr const char* kValueTooLarge = "ERR value is too large: the limit is 1 M
 constexpr const char* kNoExpiry = "ERR key expiry (EX, PX, EXAT, PXAT, KEEPTTL) is not supported";
 constexpr std::string_view kSetUsage = "key value [NX|XX|IFEQ old] [GET]";
 constexpr std::string_view kScanUsage = "cursor [MATCH pattern] [COUNT count] [TYPE type]";
+constexpr size_t kDefaultScanCount = 10;
 constexpr size_t kFramingBytes = 16;  ///< An upper bound on what RESP adds to one string.
 
 bool same_word(std::string_view word, std::string_view in_capitals) { return resp::equals_keyword(word, in_capitals); }
@@ -120,7 +121,7 @@ void scan_keys(const StoreState& state, Words words, Replies& out) {
   const std::optional<uint64_t> cursor = number_of<uint64_t>(words[1]);
   if (!cursor) return out.error("ERR invalid cursor");
   std::string_view pattern = "*";
-  size_t count = 10;
+  size_t count = kDefaultScanCount;
   bool wants_strings = true;
   for (size_t i = 2; i < words.size(); i += 2) {
     const bool has_value = i + 1 < words.size();
@@ -419,10 +420,35 @@ size_t reply_bound(const ClientCommand& command, Words words) {
   return command.write == set && std::any_of(words.begin() + 3, words.end(), is_get) ? kMostValueBytes : 0;
 }
 
+size_t expected_reply_bytes(const StoreState& state, const ClientCommand& command, Words words) {
+  if (command.read == list_keys || command.read == scan_keys) {
+    size_t count = command.read == list_keys ? SIZE_MAX : kDefaultScanCount;
+    for (size_t i = 2; i + 1 < words.size(); i += 2)
+      if (same_word(words[i], "COUNT")) count = number_of<size_t>(words[i + 1]).value_or(0);
+    return std::min(std::min(count, state.values.size()) * (kMostKeyBytes + kFramingBytes), state.values.bytes());
+  }
+  const auto size_at = [&](std::string_view key) {
+    const std::string* value = state.values.find(key);
+    return value == nullptr ? 0 : value->size();
+  };
+  if (command.read == get || command.read == mget) {
+    size_t bytes = 0;
+    for (const std::string_view key : words.subspan(1)) bytes += size_at(key);
+    return bytes;
+  }
+  if (command.write == once) {
+    const uint64_t id = number_of<uint64_t>(words[1]).value_or(0), number = number_of<uint64_t>(words[2]).value_or(0);
+    if (state.sessions.check(id, number) == SequenceCheck::repeat) return state.sessions.find(id)->size();
+    words = words.subspan(3);
+  }
+  const auto is_get = [](std::string_view word) { return same_word(word, "GET"); };
+  return words.size() > 3 && same_word(words[0], "SET") && std::ranges::any_of(words.subspan(3), is_get) ? size_at(words[1]) : 0;
+}
+
 size_t reply_overhead_bound(const ClientCommand& command, Words words) {
-  constexpr size_t kLineBytes = 256;  // an error, or the description of one command
+  constexpr size_t kLineBytes = 256;  // the description of one command
   constexpr size_t kStatusBytes = 8u << 10;
-  if (command.read != nullptr || command.write != nullptr) return kLineBytes + words.size() * kFramingBytes;
+  if (command.read != nullptr || command.write != nullptr) return words.size() * kFramingBytes;
   if (command.name == "PING" || command.name == "ECHO") return kFramingBytes + words.back().size();
   return command.name == "COMMAND" ? kLineBytes * std::max(words.size(), std::size(kCommands)) : kStatusBytes;
 }

@@ -69,7 +69,10 @@ Result<void> check_supported(resp::Words words);
 bool is_cluster_command(const ClientCommand& command, resp::Words words);
 /// Returns an upper bound on the bytes of stored keys and values that the reply can contain.
 size_t reply_bound(const ClientCommand& command, resp::Words words);
-/// Returns an upper bound on the rest of the reply: its framing, an error, or what the server says about itself.
+/// Returns the bytes of stored keys and values that the reply would contain in this state. For KEYS and SCAN it is an upper
+/// estimate, because finding the keys is as much work as the command.
+size_t expected_reply_bytes(const StoreState& state, const ClientCommand& command, resp::Words words);
+/// Returns an upper bound on the rest of the reply, unless it is an error: its framing, or what the server says about itself.
 size_t reply_overhead_bound(const ClientCommand& command, resp::Words words);
 
 /// Runs `commands`, consecutive RESP arrays that read or write keys, and writes an array of their replies. As in Redis, a

@@ -44,6 +44,8 @@ class OrderedReplies {
   size_t held_bytes() const { return unsent_bytes_ + sent_bytes_; }
   /// Returns the sum of the charges of the places that have not been filled.
   const CommandCharge& charged() const { return charged_; }
+  /// Returns the charge of a place that has not been filled.
+  const CommandCharge& charge_of(uint64_t number) const { return places_[number - first_number_].charge; }
   /// Returns whether there is output, or will be after collect().
   bool has_output() const { return !sending_.empty() || (places() != 0 && places_[collected_].filled); }
   bool empty() const { return places() == 0 && sending_.empty(); }

@@ -5,7 +5,6 @@
 
 #include "base/text.h"
 #include "node/store/command_entry.h"
-#include "node/store/repeated_reply.h"
 #include "node/store/reply_scheduler.h"
 
 namespace paxoscope::native {
@@ -59,8 +58,10 @@ void Requests::execute(Client& client, const Transaction& transaction, const Ans
   if (transaction.may_grow && machine_.bytes() > kMostStateBytes) return answer(error_of({Ending::Kind::full, kStoreFull}));
   if (transaction.writes && node_.member_versions().older_member) return answer(resp::error_reply(kUpgradeFirst));
   if (!transaction.writes) return execute_read_only(client, transaction, answer);
+  const ReplySize size = begin_write({transaction.reply_bound, transaction_reservation(transaction)});
   propose(encode_watched_transaction_entry(transaction.store_commands, transaction.watched),
-          [this, &client, answer, local = transaction.local_commands, count = transaction.count](const Ending& ending) {
+          [this, &client, answer, local = transaction.local_commands, count = transaction.count, size](const Ending& ending) {
+            end_write(size);
             answer(ending.kind == Ending::Kind::done ? exec_reply(client, local, count, ending.text) : error_of(ending));
           });
 }
@@ -92,11 +93,43 @@ void Requests::execute_read_only(Client& client, const Transaction& transaction,
 }
 
 size_t Requests::reply_reservation(const ClientCommand& command, resp::Words words) const {
-  return command.read != nullptr || (expects_references_ && is_once_without_value(words)) ? 0 : reply_bound(command, words);
+  return command.read != nullptr ? 0 : expected_reply_bytes(machine_.state(), command, words);
 }
 
 size_t Requests::transaction_reservation(const Transaction& transaction) const {
-  return is_repeatable(transaction) ? 0 : Commands::transaction_reservation(transaction);
+  if (is_repeatable(transaction)) return 0;
+  size_t bytes = transaction.reply_overhead_bound;
+  if (transaction.reply_bound != 0) {
+    std::vector<std::string_view> words;
+    for (std::string_view rest = transaction.store_commands; !rest.empty();) {
+      rest.remove_prefix(resp::read_command(rest, words).bytes);
+      bytes += expected_reply_bytes(machine_.state(), *client_command_named(words[0]), words);
+    }
+  }
+  return std::min(bytes, resp::kMaxReplyBytes);
+}
+
+/// The entry may be another server's, whose reply the node does not hold. So nothing counts unless this server's own writes could
+/// exceed the limit.
+void Requests::limit_round_replies(std::string& reply, size_t max_excess_bytes) {
+  const size_t max_bytes = open_writes_.reserved + max_excess_bytes;
+  if (reply.size() <= kShortReplyBytes || open_writes_.bound <= max_bytes) return;
+  round_reply_bytes_ += reply.size();
+  if (round_reply_bytes_ > max_bytes) resp::error_reply(kReplyDropped).swap(reply);
+}
+
+Requests::ReplySize Requests::begin_write(const ReplySize& size) {
+  open_writes_.bound += size.bound;
+  open_writes_.reserved += size.reserved;
+  return size;
+}
+
+/// The node ends writes only at the end of a round.
+void Requests::end_write(const ReplySize& size) {
+  PAXO_ASSERT(open_writes_.bound >= size.bound && open_writes_.reserved >= size.reserved);
+  open_writes_.bound -= size.bound;
+  open_writes_.reserved -= size.reserved;
+  round_reply_bytes_ = 0;
 }
 
 void Requests::watch(Client& client, resp::Words words, Answer answer) {
@@ -148,7 +181,8 @@ void Requests::write(const Client& client, const ClientCommand& command, resp::W
   const size_t index = add_pending();
   pending_[index].answer = std::move(answer);
   pending_[index].version = client.version;
-  pending_[index].scheduler = client.scheduler;
+  const size_t bound = reply_bound(command, words);
+  pending_[index].reply_size = begin_write({bound, bound == 0 ? 0 : reply_reservation(command, words)});
   // Two words fit into a std::function without an allocation.
   node_.propose(entry_, [this, index](Ending&& ending) { finish(index, std::move(ending)); });
 }
@@ -210,16 +244,10 @@ void Requests::finish(size_t index, Ending&& ending) {
     return std::exchange(pending.transaction, nullptr)(std::move(ending));
   }
   PAXO_ASSERT(pending.answer != nullptr);
+  if (pending.read == nullptr) end_write(pending.reply_size);
   if (ending.kind != Ending::Kind::done) return answer_pending(index, error_of(ending));
   if (pending.read != nullptr)
     return schedule_reply(pending.scheduler, [this, index](std::optional<size_t> room) { return build_read_reply(index, room); });
-  if (is_reply_reference(ending.text)) {
-    // It never waits for memory, because the replies to later writes could be holding all of it.
-    return schedule_reply(pending.scheduler, [this, index, reference = std::move(ending.text)](std::optional<size_t> room) {
-      answer_pending(index, resolve_reply_reference(machine_.state(), reference, room.value_or(0)));
-      return size_t{0};
-    });
-  }
   if (pending.version == 2) return answer_pending(index, std::move(ending.text));
   std::string reply;
   resp::Replies(reply, pending.version).copy(ending.text);

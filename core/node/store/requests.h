@@ -44,6 +44,10 @@ struct Client {
   ReplyScheduler* scheduler = nullptr;  ///< If null, replies are built at once. It outlives the client's commands.
 };
 
+/// A reply of up to this size needs no reservation, and is never dropped.
+inline constexpr size_t kShortReplyBytes = 256;
+inline constexpr const char* kReplyDropped = "UNKNOWN the command was executed, but the server had no memory for its reply";
+
 /// Carries out commands.
 class Commands {
  public:
@@ -62,7 +66,8 @@ class Commands {
   }
 
   /// Returns how much memory a connection must set aside before the command starts, for the stored keys and values in its reply.
-  /// It is 0 for a reply that is built through Client::scheduler.
+  /// It is 0 for a reply that is built through Client::scheduler. It may be an estimate: a larger reply is kept if memory allows,
+  /// and is otherwise replaced by kReplyDropped.
   virtual size_t reply_reservation(const ClientCommand& command, resp::Words words) const { return reply_bound(command, words); }
   /// The same for the whole reply to a transaction.
   virtual size_t transaction_reservation(const Transaction& transaction) const {
@@ -89,10 +94,17 @@ class Requests final : public Commands {
   void execute(Client& client, const Transaction& transaction, const Answer& answer) override;
   size_t reply_reservation(const ClientCommand& command, resp::Words words) const override;
   size_t transaction_reservation(const Transaction& transaction) const override;
-  /// Reports that the node's state machine is StoreService's, which replaces a long reply that ONCE did not ask for with a reference.
-  void expect_reply_references() { expects_references_ = true; }
+  /// Takes the reply to an entry that has just been applied. The node holds replies until its round ends, where no connection can
+  /// count them, so this replaces them with kReplyDropped once they exceed their reservations by `max_excess_bytes`.
+  void limit_round_replies(std::string& reply, size_t max_excess_bytes);
 
  private:
+  /// How large the replies to writes in flight can be, and how large they are expected to be.
+  struct ReplySize {
+    size_t bound = 0;
+    size_t reserved = 0;
+  };
+
   /// A read or write that the node has not finished. These records are reused, so that a command allocates nothing.
   struct Pending {
     Answer answer = {};
@@ -102,6 +114,7 @@ class Requests final : public Commands {
     std::vector<size_t> word_sizes = {};
     NodeCore::Done transaction = {};  ///< Completes a read-only transaction, which uses no other member.
     ReplyScheduler* scheduler = nullptr;  ///< The client's.
+    ReplySize reply_size = {};            ///< Set for a write.
   };
 
   static constexpr size_t kAnswered = SIZE_MAX;
@@ -116,6 +129,8 @@ class Requests final : public Commands {
   size_t build_read_reply(size_t index, std::optional<size_t> room);
   void answer_pending(size_t index, std::string&& reply);
   void execute_read_only(Client& client, const Transaction& transaction, const Answer& answer);
+  ReplySize begin_write(const ReplySize& size);
+  void end_write(const ReplySize& size);
   void propose(std::string command, NodeCore::Done done);
   Here here() const;
   /// Builds the reply to EXEC from the RESP2 array of the store's replies and the transaction's local commands.
@@ -129,7 +144,8 @@ class Requests final : public Commands {
   NodeCore& node_;
   const KeyValues& machine_;
   WallClock clock_;
-  bool expects_references_ = false;
+  ReplySize open_writes_;
+  size_t round_reply_bytes_ = 0;  ///< The long replies that were built since a write last ended.
   std::vector<Pending> pending_;
   std::vector<size_t> unused_;  ///< The indexes of the free records in `pending_`.
   std::deque<size_t> open_reads_;  ///< Indexes in `pending_`, or kAnswered, in the order in which the reads started.

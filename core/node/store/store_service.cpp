@@ -1,7 +1,6 @@
 #include "node/store/store_service.h"
 
 #include "base/assert.h"
-#include "node/store/repeated_reply.h"
 #include "replica/codec.h"
 
 namespace paxoscope::native {
@@ -12,8 +11,7 @@ void StoreService::configure(NodeOptions& options) const {
 
 Commands& StoreService::attach(NodeCore& node) {
   PAXO_ASSERT(!requests_);
-  requests_.emplace(node, values_, clock_).expect_reply_references();
-  return *requests_;
+  return requests_.emplace(node, values_, clock_);
 }
 
 std::string StoreService::apply(LogIndex position, const std::string_view& entry) {
@@ -28,7 +26,7 @@ Result<std::string> StoreService::try_apply(LogIndex position, const std::string
   in(command, time_ms);
   if (!in.done()) return fail("it cannot be decoded as this program's entry type");
   Result<std::string> reply = values_.try_apply_command(position, command, time_ms);
-  if (reply) refer_to_repeated_reply(command, *reply);
+  if (reply && requests_) requests_->limit_round_replies(*reply, max_excess_reply_bytes_);
   return reply;
 }
 

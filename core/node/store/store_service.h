@@ -38,6 +38,8 @@ class StoreService final : private NodeCore::Machine {
   NodeCore::Machine& machine() { return *this; }
   /// Returns the commands that run on `node`, which was opened with machine(). Call it once.
   Commands& attach(NodeCore& node);
+  /// Sets by how much the replies that the node holds in one round may exceed their reservations.
+  void set_max_excess_reply_bytes(size_t bytes) { max_excess_reply_bytes_ = bytes; }
 
   const KeyValues& values() const { return values_; }
 
@@ -50,6 +52,7 @@ class StoreService final : private NodeCore::Machine {
   Requests::WallClock clock_;
   KeyValues values_;
   std::optional<Requests> requests_;
+  size_t max_excess_reply_bytes_ = size_t{128} << 20;
 };
 
 enum class RestoreOutcome : uint8_t {
