@@ -179,6 +179,24 @@ TEST_SUITE("server log") {
     CHECK(servers[1].end(SIGTERM) == 0);
   }
 
+  TEST_CASE("a server warns at exit if the end of its trace was not read") {
+    const Scratch scratch;
+    REQUIRE(::mkfifo(scratch.file("trace").c_str(), 0600) == 0);
+    const Protocol<Payload>& protocol = *server_protocols().front();
+    const auto replica = std::move(*protocol.start({.id = 1, .members = 0b111}, *protocol.empty()));
+    Reporter reporter({{1, 1, protocol.info().id, 1, 1},
+                       protocol,
+                       *replica,
+                       [] { return std::vector<ServerAddress>(); },
+                       [&] { return &replica->durable(); }});
+    std::vector<std::string> warnings;
+    reporter.warn = [&](const std::string& text) { warnings.push_back(text); };
+    REQUIRE(reporter.open_file(scratch.file("trace"), true));
+    reporter.close();
+    reporter.close();
+    CHECK(warnings == std::vector<std::string>{"the end of the trace is lost because it was not being read"});
+  }
+
   TEST_CASE("a trace whose reader fell behind continues with a gap and the whole state") {
     const Scratch scratch;
     Ends ends;

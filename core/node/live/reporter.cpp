@@ -70,6 +70,8 @@ void Reporter::close() {
   if (active_) trace_->report(traces::stop_event(traces::StopReason::exit));
   flush();
   feed_.close();
+  if (has_file_ && !trace_->finish() && warn)
+    warn("the end of the trace is lost because it was not being read");
   has_file_ = active_ = false;
 }
 

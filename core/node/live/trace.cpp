@@ -82,6 +82,8 @@ uint64_t Trace::end_gap() {
 
 uint64_t Trace::dropped_lines() const { return pipe_ ? pipe_->dropped_lines() : 0; }
 
+bool Trace::finish() { return !pipe_ || pipe_->finish(); }
+
 /// It has the number of the last event, which it replaces.
 std::string Trace::gap_line(int64_t time_us) {
   traces::TraceLine gap = traces::plain_event(traces::LineKind::gap, own_);

@@ -65,6 +65,8 @@ class Trace {
   /// its whole state again. Otherwise returns 0.
   uint64_t end_gap();
   uint64_t dropped_lines() const;
+  /// After the last event, waits a limited time for the reader of a pipe or a terminal. Returns false if it misses the end.
+  bool finish();
 
   // The typed interface, which Paxoscope's own server uses. Its types are in trace/trace_line.h, and are not installed.
 

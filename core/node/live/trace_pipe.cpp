@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include <chrono>
 #include <filesystem>
 #include <utility>
 
@@ -16,7 +17,12 @@ bool TracePipe::is_needed_for(const std::string& path) {
 }
 
 TracePipe::TracePipe(const std::string& path)
-    : writer_({.open = [path] { return ::open(path.c_str(), O_WRONLY | O_CLOEXEC | O_NOCTTY); }}) {}
+    : writer_({.open = [path] { return ::open(path.c_str(), O_WRONLY | O_CLOEXEC | O_NOCTTY); },
+               .exit_patience = std::chrono::milliseconds(0)}) {}
+
+TracePipe::~TracePipe() {
+  if (!finished_) finish();
+}
 
 bool TracePipe::add(const std::string& line) {
   if (gap_lines_ != 0 || writer_.queued_bytes() > kMaxQueuedBytes) {
@@ -31,6 +37,13 @@ bool TracePipe::add(const std::string& line) {
 
 void TracePipe::flush() {
   writer_.write(std::exchange(batch_, {}));
+}
+
+bool TracePipe::finish() {
+  finished_ = true;
+  flush();
+  // The writer drops only lines that it could not write, as when the reader has gone.
+  return writer_.flush(std::chrono::seconds(1)) && gap_lines_ == 0 && writer_.dropped_lines() == 0;
 }
 
 uint64_t TracePipe::end_gap() {

@@ -19,6 +19,10 @@ class TracePipe {
 
   /// Does not wait for a named pipe to have a reader.
   explicit TracePipe(const std::string& path);
+  TracePipe(const TracePipe&) = delete;
+  TracePipe& operator=(const TracePipe&) = delete;
+  /// Calls finish(), unless that has been done.
+  ~TracePipe();
 
   /// Adds a line with its line break to the batch that flush() passes on. Returns false if it is dropped.
   bool add(const std::string& line);
@@ -26,6 +30,9 @@ class TracePipe {
   /// If lines were dropped and the reader has caught up since, accepts lines again and returns how many it
   /// missed. Otherwise returns 0.
   uint64_t end_gap();
+  /// Waits a limited time for the reader to take the remaining lines. Returns false if the trace lacks its
+  /// end.
+  bool finish();
   [[nodiscard]] uint64_t dropped_lines() const { return dropped_ + writer_.dropped_lines(); }
 
  private:
@@ -33,6 +40,7 @@ class TracePipe {
   std::string batch_;
   uint64_t dropped_ = 0;
   uint64_t gap_lines_ = 0;  ///< The lines that were dropped since the last end_gap().
+  bool finished_ = false;
 };
 
 }  // namespace paxoscope::native
