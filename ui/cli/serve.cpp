@@ -175,7 +175,8 @@ void say_ready(ServeLog& log, const ServeArguments& arguments, const NodeStatus&
 void add_client_metrics(const native::Clients& clients, native::PrometheusText& out) {
   const native::ClientCounts& counts = clients.counts();
   const native::ClientMemory& memory = *clients.memory();
-  out.metric("client_memory_bytes", "gauge", "Memory that the clients' commands and replies hold.").sample(memory.used_bytes());
+  out.metric("client_memory_bytes", "gauge", "Memory that the clients' commands and replies hold, including reservations for replies to writes.")
+      .sample(memory.used_bytes());
   out.metric("clients_evicted_total", "counter", "Clients disconnected because they did not read their replies while memory was short.")
       .sample(memory.evictions());
   out.metric("redis_connections", "gauge", "Open connections on the Redis port.").sample(counts.connected);
