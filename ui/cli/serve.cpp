@@ -18,7 +18,7 @@
 #include "protocols.h"
 #include "ui/cli/installation.h"
 #include "ui/cli/serve/hangup.h"
-#include "ui/cli/serve/serve_log.h"
+#include "ui/cli/serve_log.h"
 
 #include <boost/asio/signal_set.hpp>
 #include <boost/asio/steady_timer.hpp>

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <string>
 
-#include "node/io/background_writer.h"
+#include "node/platform/background_writer.h"
 
 namespace paxoscope::native {
 

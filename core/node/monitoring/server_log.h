@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-#include "node/io/background_writer.h"
+#include "node/platform/background_writer.h"
 
 namespace paxoscope::native {
 

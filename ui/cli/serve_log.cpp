@@ -1,6 +1,6 @@
 #ifdef PAXOSCOPE_SERVERS
 
-#include "ui/cli/serve/serve_log.h"
+#include "ui/cli/serve_log.h"
 
 #include <unistd.h>
 

@@ -1,4 +1,4 @@
-#include "node/io/background_writer.h"
+#include "node/platform/background_writer.h"
 
 #include <poll.h>
 #include <pthread.h>
