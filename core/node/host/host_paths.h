@@ -34,8 +34,6 @@ enum class HostPath : uint8_t {
   wal_resumed,
   disk_failed,
   clock_jumped,
-  clock_held,
-  repeat_dropped,
   snapshot_written,
   snapshot_reused,
   snapshot_busy,
@@ -59,12 +57,9 @@ enum class HostPath : uint8_t {
   learner_removed,
   members_changed,
   leadership_transferred,
-  successor_chosen,
-  successor_silent,
   probe_found_majority,
   probe_found_no_majority,
   probe_superseded,
-  joiner_silent,
   change_superseded,
   membership_timed_out,
   left_when_refused,
@@ -78,8 +73,13 @@ enum class HostPath : uint8_t {
   restore_completed,
   restore_part_repeated,
   restore_refused,
+  clock_held,
+  repeat_dropped,
+  successor_chosen,
+  successor_silent,
+  joiner_silent,
 };
-inline constexpr size_t kHostPathCount = static_cast<size_t>(HostPath::restore_refused) + 1;
+inline constexpr size_t kHostPathCount = static_cast<size_t>(HostPath::joiner_silent) + 1;
 
 struct HostPathInfo {
   HostPath path;
