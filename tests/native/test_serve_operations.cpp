@@ -163,7 +163,7 @@ TEST_SUITE("serve operations") {
     CHECK(ask(servers.port(1), {"SET", "x", "1"}) == "+OK");
     uintmax_t bytes = 0;
     for (const auto& file : std::filesystem::directory_iterator(servers.folder(1))) bytes += file.file_size();
-    CHECK(bytes <= 2U << 20);
+    CHECK(bytes <= (2U << 20) + 4096);  // Two WAL files and a sync mark.
   }
 
   TEST_CASE("SIGTERM right after the ready line is a clean shutdown") {
