@@ -53,6 +53,13 @@ TEST_CASE("handover: a successor that answers but never campaigns is passed over
   CHECK(test.successors == std::vector<ServerId>{2, 3});
 }
 
+TEST_CASE("handover: a slow successor is kept if no other server answers") {
+  Handover test;
+  test.run(900, 0b010);
+  CHECK(test.successors == std::vector<ServerId>{2});
+  CHECK(test.elections == 0);
+}
+
 TEST_CASE("handover: a successor that is sending a long message is not deposed") {
   Handover test;
   test.run(50, 0b110);

@@ -44,7 +44,8 @@ void LeaderHandover::advance(const Status& status, int64_t now_ms) {
     enter(State::reclaiming);
   }
   // A successor whose disk has stalled answers probes, but cannot campaign.
-  if (state_ == State::transferring && status.leads && now_ms >= step_ms_) {
+  if (state_ == State::transferring && status.leads && now_ms >= step_ms_ &&
+      has_alternative(status, now_ms)) {
     passed_over_ |= server_bit(successor_);
     enter(State::reclaiming);
   }
@@ -85,7 +86,7 @@ void LeaderHandover::choose(const Status& status, int64_t now_ms) {
   paths_.count(HostPath::successor_chosen);
   successor_ = best;
   enter(State::transferring);
-  if (count_of(status.candidates & ~passed_over_) > 1) step_ms_ = now_ms + 2 * patience_ms(best);
+  step_ms_ = now_ms + 2 * patience_ms(best);
 }
 
 /// Returns the candidate that has answered with the most progress, or 0.
@@ -95,6 +96,11 @@ ServerId LeaderHandover::best_candidate(ServerSet candidates, int64_t now_ms) co
     if (contains(candidates, id) && !is_silent(id, now_ms) && (best == 0 || progress > progress_.at(best)))
       best = id;
   return best;
+}
+
+bool LeaderHandover::has_alternative(const Status& status, int64_t now_ms) const {
+  const ServerSet others = status.candidates & ~passed_over_ & ~server_bit(successor_);
+  return (others & liveness_.answered() & ~liveness_.silent(kSilenceMs, now_ms)) != 0;
 }
 
 /// One timeout is enough to abort a transfer or to campaign. Ballot leader election may need a second one,

@@ -86,6 +86,8 @@ class LeaderHandover {
   void choose(const Status& status, int64_t now_ms);
   void reclaim(const Status& status, int64_t now_ms);
   [[nodiscard]] ServerId best_candidate(ServerSet candidates, int64_t now_ms) const;
+  /// Returns whether a server that answers could take the successor's place.
+  [[nodiscard]] bool has_alternative(const Status& status, int64_t now_ms) const;
   [[nodiscard]] bool is_other(ServerId server) const { return server != 0 && server != self_; }
   [[nodiscard]] int64_t patience_ms(ServerId peer) const;
   [[nodiscard]] bool is_silent(ServerId peer, int64_t now_ms) const;
