@@ -126,6 +126,9 @@ class LayoutFinder {
       // The first heading may be "#".
       if (is_comment(*row) && !(is_as_wide && filled_cells(*row) > 1)) continue;
       if (row->cells.size() == 1 && !is_as_wide) continue;
+      const bool precedes_code_heading =
+          column < row[1].cells.size() && is_one_of(kCodeFields, row[1].cells[column]);
+      if (filled_cells(*row) == 1 && precedes_code_heading) continue;
       // A spreadsheet pads a title with empty cells, so that it resembles a student's row without a code.
       const bool is_set_apart = row + 1 != &student && row[1].begin - row->end > row[2].begin - row[1].end;
       const bool is_padded = filled_cells(*row) == 1 && !has_text_in(*row, column);

@@ -148,7 +148,7 @@ TEST_CASE("importing: no row is swallowed by its neighbour") {
   CHECK(account_of("Al: $1\nBo:\nCy: $2\nDi: $1") == "1 2 Rejected:Bo: Duplicate:Di:");
   CHECK(account_of("Al $1\nBo YQ==\nCy $2") == "1 2 Rejected:Bo YQ==");
   CHECK(account_of("[[Week 3]]\nAl,$1\nBo,\nCy,$1") == "1 Rejected:Week 3 Rejected:Bo Duplicate:Cy");
-  CHECK(account_of("# Exported\n\nResponse\n$1\nnone", "export.CSV") == "1 Rejected:none");
+  CHECK(account_of("# Exported\nWeek 3\nResponse\n$1\nnone", "export.CSV") == "1 Rejected:none");
   CHECK(account_of("Hi,\nit is " + code.substr(8) + "\nBye") == "Rejected:it is");
   CHECK(account_of("Al," + result_code_of("Al") + "\nBo,$1") == "1 Rejected:Al");
 }
@@ -156,7 +156,7 @@ TEST_CASE("importing: no row is swallowed by its neighbour") {
 TEST_CASE("importing: no student above the first code is taken for a heading") {
   for (const char* headings :
        {"Name,Code,\n", ",Code\n", "Name,Code\n\n", "#Name,Code\n", "Week 3\nName,Code\n",
-        "# Week 3, group 1, late, all\nName,Code\n", "Week 3,\n\nName,Code\n"}) {
+        "# Week 3, group 1, late, all\nName,Code\n", "Week 3,\n\nName,Code\n", "Week 3,\nName,Code\n"}) {
     for (const char* line_end : {"\n", "\r\r\n"}) {
       const std::string text = replaced(concat(headings, "Al,\nBo,sorry,ill\nCy,$1\nDi,$2"), "\n", line_end);
       CAPTURE(text);
