@@ -264,6 +264,9 @@ void restore_first_cells(std::span<Line> lines) {
   for (const Line& line : lines)
     if (!line.has_border && !line.is_comment && !line.tokens.empty() && !line.tokens[0].has_colon)
       pipes = std::max(pipes, line.pipes);
+  // A longer row that begins with a pipe shows that the rows have borders, even if the heading has none.
+  for (const Line& line : lines)
+    if (line.has_border && line.pipes >= pipes) return;
   for (Line& line : lines)
     if (line.has_border && line.pipes < pipes)
       for (Token& token : line.tokens) ++token.cell[0];

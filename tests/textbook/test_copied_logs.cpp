@@ -272,6 +272,7 @@ TEST_CASE("copied logs: a table without outer borders keeps an empty first cell"
                                      "  | A | B | C\n--|--|--|--\n1 | 1 | 1 | 1\n2 |   | 2 | 2",
                                      "A | B | C\n--|--|--\n| 1 | 1 | 1 |\n| | 2 | 2 |"});
   check_logs("A | B | C\n1 | 1 | 1\n  | 2 |", "A: 1; B: 1 2; C: 1");
+  check_logs("A | B | C\n--|--|--\n| 1 | 1 | 1 |\n| 2 |", "A: 1 2; B: 1; C: 1");
 }
 
 TEST_CASE("copied logs: a number after an entry's colon could be a term or a command") {
