@@ -296,7 +296,7 @@ TEST_SUITE("client memory") {
     CHECK((server.ask("SET w x GET\n") == server.value_reply));
   }
 
-  TEST_CASE("the replies to other servers' writes do not displace a reply that was reserved") {
+  TEST_CASE("the replies to other servers' writes do not displace the reply to a lone write") {
     Server server;
     server.store.set_max_excess_reply_bytes(kPoolBytes);
     TestClient& client = server.connect("SET v x NX GET\n", true);
