@@ -2,7 +2,7 @@
 //
 // The leader's heartbeats are queued after that message. If it takes longer than the election timeout, the
 // follower would depose a leader that it can see at work, and the next leader would send the same entries
-// again. The clock also stands still for as long as a backlog of shorter messages arrives without a gap.
+// again. The clock is also paused for as long as a backlog of shorter messages arrives without a gap.
 // A slow clock is safe at a follower, whose lease promises then only last longer. It is not at a
 // leader.
 #pragma once
