@@ -90,14 +90,14 @@ SERVER_MUTANTS = {
         [
             Edit(
                 HOST + "host.cpp",
-                "advance_clock(now_ms);\n  deliver_messages();",
-                "if (!MUTANT) advance_clock(now_ms);\n  deliver_messages();",
+                "advance_clock(now_ms);\n  messages_.deliver(",
+                "if (!MUTANT) advance_clock(now_ms);\n  messages_.deliver(",
             ),
             Edit(
                 HOST + "host.cpp",
                 "  replica_->take(output_);\n",
                 "  replica_->take(output_);\n"
-                "  if (MUTANT && now_ms - replica_time_ms_ >= kTickMs) advance_clock(now_ms), scheduler_.wake();\n",
+                "  if (MUTANT && now_ms >= clock_.time_after(1)) advance_clock(now_ms), scheduler_.wake();\n",
             ),
         ],
     ),

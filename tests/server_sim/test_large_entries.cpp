@@ -5,10 +5,11 @@
 #include <string>
 #include <vector>
 
+#include "host_fakes.h"
 #include "multipaxos/multipaxos.h"
 #include "multipaxos/slot_changes.h"
 #include "node/host/repeat_filter.h"
-#include "node/host/transfer_hold.h"
+#include "node/host/replica_clock.h"
 #include "node/sim/workload/inventory.h"
 #include "node/sim/workload/membership_tasks.h"
 #include "protocols.h"
@@ -144,19 +145,24 @@ TEST_CASE("large entries: a message is a repeat only while the same kind with th
   CHECK(filter.empty());
 }
 
-TEST_CASE("large entries: a follower's clock is held only while bytes keep arriving") {
-  TransferHold hold(100);
-  CHECK(hold.take_held_ms(50) == 0);
-  hold.extend(1, 60);
-  hold.extend(1, 140);
-  CHECK(hold.take_held_ms(150) == 90);
+TEST_CASE("large entries: a follower's clock is paused only while bytes keep arriving") {
+  host_fakes::FakeNetwork network;
+  PathCounters paths;
+  ReplicaClock clock(200, network, paths);
+  CHECK(clock.take_ticks(50) == 5);
+  clock.pause_for(1, 60);
+  clock.pause_for(1, 140);
+  CHECK(clock.take_ticks(150) == 1);
   SUBCASE("the message is complete") {
-    hold.end(170);
-    CHECK(hold.take_held_ms(1'000) == 20);
+    clock.resume(170);
+    CHECK(clock.take_ticks(300) == 13);
   }
-  SUBCASE("the sender has fallen silent") CHECK(hold.take_held_ms(1'000) == 90);
-  SUBCASE("the connection has closed") hold.cancel();
-  CHECK(hold.take_held_ms(2'000) == 0);
+  SUBCASE("the sender has fallen silent") CHECK(clock.take_ticks(300) == 6);
+  SUBCASE("the connection has closed") {
+    network.reachable = 0;
+    CHECK(clock.take_ticks(300) == 15);
+  }
+  CHECK(clock.take_ticks(400) == 10);
 }
 
 TEST_CASE("large entries: an isolated follower catches up over a slow link, with every protocol") {

@@ -15,7 +15,6 @@ namespace paxoscope::native {
 
 namespace {
 
-constexpr size_t kMessageNumberBytes = 8;                ///< Each protocol message is preceded by its number.
 constexpr std::string_view kElectionTimer = "election";  ///< One of ProtocolInfo::timers.
 
 Start replica_start(const NodeOptions& options, const Identity& identity, uint64_t seed) {
@@ -55,7 +54,7 @@ Result<std::unique_ptr<Host>, NodeFailure> Host::start(Startup startup, const Ho
   if (*loaded) host->paths_.count(HostPath::snapshot_loaded);
   if (host->state_.needs_format_2()) host->formats_.require_format_2();
   // Loading a large snapshot takes time, which must not count against the replica's timeouts.
-  host->replica_time_ms_ = ports.runtime.now_ms();
+  host->clock_.start(ports.runtime.now_ms());
   host->scheduler_.wake();
   return host;
 }
@@ -68,7 +67,7 @@ Host::Host(InitialHostState initial, std::unique_ptr<Replica<Payload>> replica, 
       traits_(protocol_.info().traits),
       ports_(ports),
       replica_(std::move(replica)),
-      message_number_(uint64_t{initial.stored.metadata.identity.incarnation} << 40),
+      clock_(options_.election_ms, ports.network, paths_),
       scheduler_(ports.runtime, [this] { round(); }),
       disk_(
           ports.storage, ports.runtime, [this] { scheduler_.wake(); },
@@ -87,9 +86,11 @@ Host::Host(InitialHostState initial, std::unique_ptr<Replica<Payload>> replica, 
                       Done done) { submit_unordered(std::move(entry), std::move(done), stream); },
                paths_),
       snapshots_(ports, limits, disk_, state_, replies_, options_.tell, paths_),
+      messages_(protocol_, roster_, snapshots_, ports.network, paths_),
       backups_([this](std::string entry, Done done) { submit_unordered(std::move(entry), std::move(done)); },
                roster_, ports.runtime, replies_, paths_),
       formats_(initial.stored.metadata, options_, ports.network),
+      member_formats_(formats_, roster_, *replica_, traits_.has_log, options_, ports.network),
       dialer_(roster_, options_, uses_tls_, ports.network),
       admission_(roster_, formats_, dialer_, ports.network, traits_.reconfigures, options_.tell, paths_),
       gossip_(AddressBook(address(), initial.moved, initial.stored.metadata.contacts), roster_, dialer_,
@@ -101,7 +102,7 @@ Host::Host(InitialHostState initial, std::unique_ptr<Replica<Payload>> replica, 
             submit_membership_entry(std::move(entry), std::move(done));
           },
           [this](Done done) { submit_unordered({}, std::move(done)); },
-          [this] { return may_propose_conditionally(); },
+          [this] { return member_formats_.may_propose_conditionally(); },
           [this](ServerId to, uint64_t number) { send_probe(to, number); }, ports.runtime, replies_, paths_),
       reconciler_(
           roster_, traits_, ports.network,
@@ -155,13 +156,12 @@ void Host::round() {
   const int64_t now_ms = ports_.runtime.now_ms();
   if (wal_.paused()) {
     // To the protocol, a server with a full disk is paused: it gets no time and no messages.
-    inbox_.clear();
-    snapshots_.take_released_message();
+    messages_.discard();
     writes_.reject_unsent(wal_.pause_reason());
     requests_.reject_unsent(wal_.pause_reason());
   } else {
     step_replica(now_ms);
-    send_messages();
+    messages_.send(output_.messages, *observer_);
     if (const auto applied = apply_committed_entries(); !applied) return fail_with(applied.error());
     settle_requests();
   }
@@ -187,7 +187,7 @@ void Host::round() {
 void Host::step_replica(int64_t now_ms) {
   // Time comes first: a leader whose lease ran out during a pause must know that before it answers a read.
   advance_clock(now_ms);
-  deliver_messages();
+  messages_.deliver(*replica_, *observer_);
   if (const Epoch resigned = std::exchange(resigned_epoch_, {}); resigned && resigned == leader_epoch())
     replica_->fire(kElectionTimer);
   const bool hold_writes = writes_.has_queued() && is_batch_in_progress(replica_->facts());
@@ -195,39 +195,14 @@ void Host::step_replica(int64_t now_ms) {
   output_.clear();
   replica_->take(output_);
   facts_ = replica_->facts();
-  if (transfer_hold_.sender() != 0 && transfer_hold_.sender() != leader_epoch().owner)
-    transfer_hold_.end(now_ms);
-  if (traits_.seals_logs && early_messages_.redeliver(*replica_, facts_, now_ms)) scheduler_.wake();
+  if (clock_.paused_for() != 0 && clock_.paused_for() != leader_epoch().owner) clock_.resume(now_ms);
+  if (messages_.redeliver_early(*replica_, facts_, now_ms)) scheduler_.wake();
   if (hold_writes && !is_batch_in_progress(facts_)) scheduler_.wake();
   observer_->stepped(output_.notes);
 }
 
 void Host::advance_clock(int64_t now_ms) {
-  if (transfer_hold_.sender() != 0 && !ports_.network.hears(transfer_hold_.sender())) transfer_hold_.cancel();
-  if (const int64_t held_ms = transfer_hold_.take_held_ms(now_ms); held_ms != 0) {
-    paths_.count(HostPath::clock_held);
-    replica_time_ms_ += held_ms;
-  }
-  const int64_t ticks = (now_ms - replica_time_ms_) / kTickMs;
-  if (ticks <= 0) return;
-  replica_time_ms_ += ticks * kTickMs;
-  // After a long pause every timer has fired, and once is enough.
-  const int64_t max_ticks = 4 * int64_t{options_.election_ms} / kTickMs;
-  if (ticks > max_ticks) paths_.count(HostPath::clock_jumped);
-  replica_->tick(static_cast<uint32_t>(std::min(ticks, max_ticks)));
-}
-
-void Host::deliver_messages() {
-  if (auto released = snapshots_.take_released_message()) inbox_.insert(inbox_.begin(), std::move(*released));
-  for (const ReceivedMessage& received : inbox_) {
-    const StateName* snapshot = protocol_.state_in(received.message);
-    if (snapshot != nullptr && !snapshots_.is_available(snapshot->position, received)) continue;
-    observer_->received(received.message, received.number);
-    replica_->deliver(received.message);
-    if (traits_.seals_logs && snapshot == nullptr)
-      early_messages_.keep_if_early(received.message, protocol_.label(received.message).epoch);
-  }
-  inbox_.clear();
+  if (const uint32_t ticks = clock_.take_ticks(now_ms); ticks != 0) replica_->tick(ticks);
 }
 
 void Host::submit_requests(bool hold_writes) {
@@ -235,39 +210,11 @@ void Host::submit_requests(bool hold_writes) {
   const Epoch leader = leader_epoch();
   const bool reachable = can_reach(leader);
   if (writes_.open() != 0) {
-    writes_.propose(*replica_, reachable && !hold_writes ? leader : Epoch{}, may_number_writes());
+    writes_.propose(*replica_, reachable && !hold_writes ? leader : Epoch{},
+                    member_formats_.may_number_writes());
     if (writes_.mode() == WriteSequencer::Mode::numbered) formats_.require_format_2();
   }
   requests_.submit(*replica_, reachable);
-}
-
-void Host::send_messages() {
-  for (auto& [peer, filter] : repeat_filters_)
-    if (!filter.empty()) filter.update(ports_.network.traffic(peer));
-  for (const Envelope& message : output_.messages) {
-    send_message(message);
-    if (gateway_ == nullptr) continue;
-    const Identity::Server* recipient = roster_.find(message.to);
-    if (recipient != nullptr && recipient->folder == 0) gateway_->send(recipient->address, message);
-  }
-  observer_->flush();
-  ports_.network.flush();
-}
-
-void Host::send_message(const Envelope& message) {
-  // Without a log, the same value goes into the replies to different requests.
-  const Payload* entry = traits_.has_log ? protocol_.first_entry_in(message) : nullptr;
-  RepeatFilter& filter = repeat_filters_[message.to];
-  if (entry != nullptr && filter.is_repeat(message.kind, *entry))
-    return paths_.count(HostPath::repeat_dropped);
-  ByteWriter number;
-  number.number(++message_number_, kMessageNumberBytes);
-  const uint64_t sent_before = entry != nullptr ? ports_.network.traffic(message.to).sent : 0;
-  ports_.network.send(message.to, message_buffer_.assign(number.bytes()).append(protocol_.bytes(message)));
-  observer_->sent(message, message_number_);
-  if (entry == nullptr) return;
-  const PeerTraffic link = ports_.network.traffic(message.to);
-  if (link.sent != sent_before) filter.record(message.kind, *entry, link);
 }
 
 Result<void, NodeFailure> Host::apply_committed_entries() {
@@ -320,7 +267,7 @@ void Host::settle_requests() {
 void Host::maintain_peers(int64_t now_ms) {
   if (now_ms >= gossip_.deadline_ms()) {
     formats_.enforce_format_3();
-    formats_.report_older(members() | roster_.wanted(), members() | roster_.wanted());
+    formats_.report_older(member_formats_.servers(), member_formats_.servers());
     gossip_.exchange(members(), now_ms);
   }
   if (roster_.take_servers_changed()) dialer_.roster_changed();
@@ -433,7 +380,7 @@ void Host::maintain_membership(int64_t now_ms) {
 }
 
 int64_t Host::next_deadline_ms(int64_t now_ms) const {
-  return std::min({wal_.paused() ? kNoDeadline : replica_time_ms_ + int64_t{facts_.timer_ticks} * kTickMs,
+  return std::min({wal_.paused() ? kNoDeadline : clock_.time_after(facts_.timer_ticks),
                    stays_until_ms_ > now_ms ? stays_until_ms_ : kNoDeadline,
                    replies_.empty() ? kNoDeadline : kImmediately, wal_.deadline_ms(), writes_.deadline_ms(),
                    requests_.deadline_ms(), membership_.deadline_ms(), snapshots_.fetcher().deadline_ms(),
@@ -461,11 +408,11 @@ void Host::propose_join(const Hello& hello, JoinReply reply) {
     paths_.count(identity ? HostPath::join_accepted : HostPath::join_refused);
     identity ? reply(RecordKind::answer, *identity) : reply(RecordKind::refusal, identity.error().text);
   };
-  Result<std::string> entry =
-      plan_join(hello, protocol_.info(), has_older_member(), formats_, dialer_, options_.names);
+  Result<std::string> entry = plan_join(hello, protocol_.info(), member_formats_.has_older_member(), formats_,
+                                        dialer_, options_.names);
   if (!entry) return answer(entry);
   submit_membership_entry(
-      make_conditional(std::move(*entry), hello.has_format_2() && may_propose_conditionally()
+      make_conditional(std::move(*entry), hello.has_format_2() && member_formats_.may_propose_conditionally()
                                               ? std::optional(state_.roster_version())
                                               : std::nullopt),
       [this, hello, reply = std::move(reply), answer](const Ending& ending) {
@@ -491,7 +438,7 @@ void Host::certificate_rejected(ServerId id, const std::string& reason) {
 
 void Host::peer_connected(ServerId peer) {
   if (!running_) return;
-  formats_.report_older(members() | roster_.wanted(), server_bit(peer));
+  formats_.report_older(member_formats_.servers(), server_bit(peer));
   replica_->reconnected(peer);
   if (peer == leader_epoch().owner) writes_.leader_reconnected();
   scheduler_.wake();
@@ -517,30 +464,22 @@ void Host::check_removal(ServerId refused_by) {
 void Host::receive_fragment(ServerId from) {
   if (!running_) return;
   const int64_t now_ms = ports_.runtime.now_ms();
-  if (from == leader_epoch().owner) transfer_hold_.extend(from, now_ms);
+  if (from == leader_epoch().owner) clock_.pause_for(from, now_ms);
   handover_.heard_from(from, now_ms);
 }
 
 void Host::receive_message(ServerId from, std::string_view bytes) {
   if (!running_ || removal_notifier_.ignores(from)) return;
   membership_.heard_from(from);
-  if (from == transfer_hold_.sender()) transfer_hold_.end(ports_.runtime.now_ms());
-  uint64_t number = 0;
-  Reader(bytes.substr(0, kMessageNumberBytes)).value(number);
-  Result<Envelope> message =
-      protocol_.read_message(bytes.substr(std::min(bytes.size(), kMessageNumberBytes)));
-  if (!message)
-    return options_.tell(
-        concat("server ", from, " sent a message that cannot be decoded: ", message.error().text));
-  if (message->from != from || message->to != roster_.self())
-    return options_.tell(concat("server ", from, " sent a message with the wrong sender or recipient"));
-  inbox_.push_back({std::move(*message), number});
+  if (from == clock_.paused_for()) clock_.resume(ports_.runtime.now_ms());
+  if (const Result<void> received = messages_.receive(from, bytes); !received)
+    return options_.tell(concat("server ", from, " ", received.error().text));
   scheduler_.wake();
 }
 
 void Host::receive_apart(ServerId from, RecordKind kind, std::string_view payload) {
   if (!running_) return;
-  if (from == transfer_hold_.sender()) transfer_hold_.end(ports_.runtime.now_ms());
+  if (from == clock_.paused_for()) clock_.resume(ports_.runtime.now_ms());
   if (PartRequest request; kind == RecordKind::ask && decode_exactly(payload, request)) {
     if (request.position != kProbeIndex)
       return snapshots_.sender().answer(from, request, ports_.runtime.now_ms());
@@ -594,10 +533,7 @@ void Host::receive_gossip(std::string_view message) {
 }
 
 bool Host::deliver_from_gateway(Envelope message) {
-  const Identity::Server* sender = roster_.find(message.from);
-  if (gateway_ == nullptr || sender == nullptr || sender->folder != 0 || message.from == roster_.self())
-    return false;
-  inbox_.push_back({std::move(message), 0});
+  if (!messages_.receive_from_gateway(std::move(message))) return false;
   scheduler_.wake();
   return true;
 }
@@ -720,7 +656,8 @@ void Host::submit_membership_entry(std::string entry, Done done) {
 /// Calls `done` once has_older_member() also covers the members that only other servers have met. Their
 /// notices precede their messages, so a read is enough. If there is no doubt, `done` is called at once.
 void Host::learn_member_formats(Done done) {
-  if (!traits_.has_log || may_number_writes() || has_older_member()) return done({});
+  if (!traits_.has_log || member_formats_.may_number_writes() || member_formats_.has_older_member())
+    return done({});
   submit_unordered({}, [done = std::move(done)](Ending ending) {
     if (ending.kind == Ending::Kind::unknown) ending.kind = Ending::Kind::never;
     done(std::move(ending));
@@ -744,7 +681,7 @@ std::optional<Ending> Host::check_entry(std::string_view entry) const {
 std::optional<Ending> Host::check_sessions() const {
   if (!traits_.has_log)
     return Ending{Ending::Kind::refused, identity().protocol + " has no log, so it has no sessions"};
-  if (has_older_member())
+  if (member_formats_.has_older_member())
     return Ending{Ending::Kind::never, "sessions are unavailable until every member has been upgraded"};
   return std::nullopt;
 }
@@ -777,37 +714,6 @@ bool Host::is_batch_in_progress(const Facts& facts) const {
   return facts.leads && wal_.state() == WalScheduler::State::writing && facts.length > facts.decided;
 }
 
-bool Host::may_number_writes() const {
-  if (formats_.requires_format_2()) return true;
-  const DiskFacts disk = replica_->durable().facts();
-  ServerSet needed = disk.members | disk.next;
-  // A join whose answer was lost leaves a server that never starts, and so never announces its format.
-  // Only a member may ignore it, because a new server's log does not yet say who the members are.
-  const bool is_member = contains(needed, roster_.self());
-  for (const ServerId id : servers_in(roster_.wanted() & ~needed))
-    if (!is_member || ports_.network.accepted(id)) needed |= server_bit(id);
-  return formats_.may_number_writes(needed);
-}
-
-/// The others take this server for an older one if it does not number its writes. They would refuse it after
-/// an entry that needs format 2.
-bool Host::has_older_member() const {
-  const bool has_peers = (members() | roster_.wanted()) != server_bit(roster_.self());
-  return member_versions().older_member || (has_peers && !options_.number_writes && !may_number_writes());
-}
-
-/// A member that nobody has met does not count. It may never start, and is then the one to be removed.
-bool Host::may_propose_conditionally() const {
-  return may_number_writes() || (options_.number_writes && !has_older_member());
-}
-
-MemberVersions Host::member_versions() const {
-  if (!formats_.any_outdated()) return {};
-  const ServerSet all = members() | roster_.wanted();
-  const bool older = traits_.has_log && (formats_.without_format_2() & all) != 0 && !may_number_writes();
-  return {older, older || (formats_.without_format_3() & all) != 0};
-}
-
 ServerMetadata Host::metadata() const {
   return {identity(), uses_tls_, formats_.without_format_2(), gossip_.contacts(),
           formats_.without_format_3()};
@@ -827,7 +733,7 @@ NodeStatus Host::status() const {
   status.waiting = writes_.open() + requests_.open();
   status.ids_left = roster_.ids_left();
   status.protocol = identity().protocol;
-  status.all_upgraded = !traits_.has_log || may_number_writes();
+  status.all_upgraded = !traits_.has_log || member_formats_.may_number_writes();
   status.older_member = versions.older_member;
   status.member_without_format_3 = versions.member_without_format_3;
   status.restored = identity().positions_from != 0;

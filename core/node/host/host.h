@@ -6,7 +6,6 @@
 #pragma once
 
 #include <functional>
-#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -16,19 +15,20 @@
 #include "node/host/address_gossip.h"
 #include "node/host/backup_sender.h"
 #include "node/host/disk_queue.h"
-#include "node/host/early_messages.h"
 #include "node/host/host_paths.h"
 #include "node/host/identity.h"
 #include "node/host/leader_handover.h"
+#include "node/host/member_formats.h"
 #include "node/host/membership_reconciler.h"
 #include "node/host/membership_requests.h"
+#include "node/host/message_exchange.h"
 #include "node/host/peer_admission.h"
 #include "node/host/peer_dialer.h"
 #include "node/host/peer_formats.h"
 #include "node/host/ports.h"
 #include "node/host/removal_check.h"
 #include "node/host/removal_notifier.h"
-#include "node/host/repeat_filter.h"
+#include "node/host/replica_clock.h"
 #include "node/host/replicated_state.h"
 #include "node/host/replies.h"
 #include "node/host/request_streams.h"
@@ -36,7 +36,6 @@
 #include "node/host/round_scheduler.h"
 #include "node/host/snapshot_manager.h"
 #include "node/host/startup.h"
-#include "node/host/transfer_hold.h"
 #include "node/host/unordered_requests.h"
 #include "node/host/wal_scheduler.h"
 #include "node/host/write_sequencer.h"
@@ -50,7 +49,7 @@ class Host {
   /// Sends the one record that answers a request to join: an `answer` or a `refusal`.
   using JoinReply = std::function<void(RecordKind kind, std::string_view payload)>;
 
-  static constexpr int64_t kTickMs = 10;
+  static constexpr int64_t kTickMs = ReplicaClock::kTickMs;
 
   /// Starts the replica, loads its snapshot and posts the first round. The host opens its connections once
   /// its first WAL write is durable. The shell listens at address().
@@ -103,13 +102,13 @@ class Host {
   void resign(Done done);
   void save_snapshot(Done done);
   void restore_backup(std::shared_ptr<Parts> parts, Done done);
-  void set_gateway(PeerGateway* gateway) { gateway_ = uses_tls_ ? nullptr : gateway; }
+  void set_gateway(PeerGateway* gateway) { messages_.set_gateway(uses_tls_ ? nullptr : gateway); }
   bool deliver_from_gateway(Envelope message);
 
   // --- Queries
 
   NodeStatus status() const;
-  MemberVersions member_versions() const;
+  MemberVersions member_versions() const { return member_formats_.versions(); }
   NodeMetrics metrics() const;
   bool running() const { return running_; }
   /// Returns why the host stopped, unless it was asked to or was removed from the cluster.
@@ -123,7 +122,7 @@ class Host {
   /// Returns whether a crash would lose nothing that this server knows about itself and its peers.
   bool is_metadata_durable() const { return wal_.is_metadata_durable(); }
   LogIndex applied_index() const { return state_.applied(); }
-  PeerGateway* gateway() const { return gateway_; }
+  PeerGateway* gateway() const { return messages_.gateway(); }
   const PathCounters& paths() const { return paths_; }
 
  private:
@@ -134,10 +133,7 @@ class Host {
   void round();
   void step_replica(int64_t now_ms);
   void advance_clock(int64_t now_ms);
-  void deliver_messages();
   void submit_requests(bool hold_writes);
-  void send_messages();
-  void send_message(const Envelope& message);
   Result<void, NodeFailure> apply_committed_entries();
   void hand_over_leadership(ServerId to);
   void settle_requests();
@@ -168,9 +164,6 @@ class Host {
   std::optional<Ending> check_entry(std::string_view entry) const;
   std::optional<Ending> check_sessions() const;
   bool is_batch_in_progress(const Facts& facts) const;
-  bool may_number_writes() const;
-  bool has_older_member() const;
-  bool may_propose_conditionally() const;
   Epoch leader_epoch() const;
   bool can_reach(const Epoch& leader) const;
   ServerSet members() const;
@@ -184,7 +177,6 @@ class Host {
   const HostPorts ports_;
   HostObserver no_observer_;
   HostObserver* observer_ = &no_observer_;
-  PeerGateway* gateway_ = nullptr;
   bool running_ = true;
   std::optional<NodeFailure> failure_;
   PathCounters paths_;
@@ -193,13 +185,7 @@ class Host {
   std::unique_ptr<Replica<Payload>> replica_;
   Facts facts_ = {};  ///< As of the replica's last step.
   Output<Payload> output_;
-  int64_t replica_time_ms_ = 0;                      ///< The time up to which the replica has been ticked.
-  std::map<ServerId, RepeatFilter> repeat_filters_;  ///< By peer.
-  TransferHold transfer_hold_{options_.election_ms / 2};
-  std::vector<ReceivedMessage> inbox_;
-  EarlyMessages early_messages_;
-  uint64_t message_number_;     ///< Counts sent messages. The upper bits hold the incarnation.
-  std::string message_buffer_;  ///< Reused by send_messages().
+  ReplicaClock clock_;
   Epoch announced_leader_;
   Epoch resigned_epoch_;        ///< The leader of this epoch has asked this server to take over.
   LogIndex stored_length_ = 0;  ///< The length of the log in the last completed WAL write.
@@ -217,8 +203,10 @@ class Host {
   UnorderedRequests requests_;
   RequestStreams streams_;
   SnapshotManager snapshots_;
+  MessageExchange messages_;
   BackupSender backups_;
   PeerFormats formats_;
+  MemberFormats member_formats_;
   PeerDialer dialer_;
   PeerAdmission admission_;
   AddressGossip gossip_;

@@ -1,0 +1,91 @@
+#include "node/host/message_exchange.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace paxoscope::native {
+
+namespace {
+
+constexpr size_t kMessageNumberBytes = 8;
+
+}  // namespace
+
+MessageExchange::MessageExchange(const Protocol<Payload>& protocol, const Roster& roster,
+                                 SnapshotManager& snapshots, PeerNetwork& network, PathCounters& paths)
+    : protocol_(protocol),
+      traits_(protocol.info().traits),
+      roster_(roster),
+      snapshots_(snapshots),
+      network_(network),
+      paths_(paths),
+      number_(uint64_t{roster.identity().incarnation} << 40) {}
+
+Result<void> MessageExchange::receive(ServerId from, std::string_view bytes) {
+  uint64_t number = 0;
+  Reader(bytes.substr(0, kMessageNumberBytes)).value(number);
+  Result<Envelope> message =
+      protocol_.read_message(bytes.substr(std::min(bytes.size(), kMessageNumberBytes)));
+  if (!message) return fail("sent a message that cannot be decoded: " + message.error().text);
+  if (message->from != from || message->to != roster_.self())
+    return fail("sent a message with the wrong sender or recipient");
+  inbox_.push_back({std::move(*message), number});
+  return {};
+}
+
+bool MessageExchange::receive_from_gateway(Envelope message) {
+  const Identity::Server* sender = roster_.find(message.from);
+  if (gateway_ == nullptr || sender == nullptr || sender->folder != 0 || message.from == roster_.self())
+    return false;
+  inbox_.push_back({std::move(message), 0});
+  return true;
+}
+
+void MessageExchange::deliver(Replica<Payload>& replica, HostObserver& observer) {
+  if (auto released = snapshots_.take_released_message()) inbox_.insert(inbox_.begin(), std::move(*released));
+  for (const ReceivedMessage& received : inbox_) {
+    const StateName* snapshot = protocol_.state_in(received.message);
+    if (snapshot != nullptr && !snapshots_.is_available(snapshot->position, received)) continue;
+    observer.received(received.message, received.number);
+    replica.deliver(received.message);
+    if (traits_.seals_logs && snapshot == nullptr)
+      early_.keep_if_early(received.message, protocol_.label(received.message).epoch);
+  }
+  inbox_.clear();
+}
+
+void MessageExchange::discard() {
+  inbox_.clear();
+  snapshots_.take_released_message();
+}
+
+void MessageExchange::send(const std::vector<Envelope>& messages, HostObserver& observer) {
+  for (auto& [peer, filter] : repeat_filters_)
+    if (!filter.empty()) filter.update(network_.traffic(peer));
+  for (const Envelope& message : messages) {
+    send_to_peer(message, observer);
+    if (gateway_ == nullptr) continue;
+    const Identity::Server* recipient = roster_.find(message.to);
+    if (recipient != nullptr && recipient->folder == 0) gateway_->send(recipient->address, message);
+  }
+  observer.flush();
+  network_.flush();
+}
+
+void MessageExchange::send_to_peer(const Envelope& message, HostObserver& observer) {
+  // Without a log, the same value goes into the replies to different requests.
+  const Payload* entry = traits_.has_log ? protocol_.first_entry_in(message) : nullptr;
+  RepeatFilter& filter = repeat_filters_[message.to];
+  if (entry != nullptr && filter.is_repeat(message.kind, *entry))
+    return paths_.count(HostPath::repeat_dropped);
+  ByteWriter number;
+  number.number(++number_, kMessageNumberBytes);
+  const uint64_t sent_before = entry != nullptr ? network_.traffic(message.to).sent : 0;
+  network_.send(message.to, buffer_.assign(number.bytes()).append(protocol_.bytes(message)));
+  observer.sent(message, number_);
+  if (entry == nullptr) return;
+  const PeerTraffic link = network_.traffic(message.to);
+  if (link.sent != sent_before) filter.record(message.kind, *entry, link);
+}
+
+}  // namespace paxoscope::native

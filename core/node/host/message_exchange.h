@@ -1,0 +1,63 @@
+// Carries the protocol's messages between the replica and the network.
+//
+// On the wire, each message is preceded by a number that identifies it in traces. An incoming message waits
+// for the next round, and one that names a snapshot also waits until that snapshot is on the disk.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "node/host/early_messages.h"
+#include "node/host/host_paths.h"
+#include "node/host/ports.h"
+#include "node/host/repeat_filter.h"
+#include "node/host/roster.h"
+#include "node/host/snapshot_manager.h"
+
+namespace paxoscope::native {
+
+class MessageExchange {
+ public:
+  MessageExchange(const Protocol<Payload>& protocol, const Roster& roster, SnapshotManager& snapshots,
+                  PeerNetwork& network, PathCounters& paths);
+
+  /// Queues a peer's message. The error completes "server 2 …".
+  Result<void> receive(ServerId from, std::string_view bytes);
+  /// Queues a message from the gateway. Returns false unless its sender is one of the gateway's peers.
+  bool receive_from_gateway(Envelope message);
+  /// Delivers the queued messages to the replica.
+  void deliver(Replica<Payload>& replica, HostObserver& observer);
+  /// Drops the queued messages.
+  void discard();
+  /// Called after each step of the replica, as EarlyMessages::redeliver() is.
+  bool redeliver_early(Replica<Payload>& replica, const Facts& facts, int64_t now_ms) {
+    return traits_.seals_logs && early_.redeliver(replica, facts, now_ms);
+  }
+
+  /// Sends the messages of one step, in one record for each peer.
+  void send(const std::vector<Envelope>& messages, HostObserver& observer);
+
+  void set_gateway(PeerGateway* gateway) { gateway_ = gateway; }
+  [[nodiscard]] PeerGateway* gateway() const { return gateway_; }
+
+ private:
+  void send_to_peer(const Envelope& message, HostObserver& observer);
+
+  const Protocol<Payload>& protocol_;
+  const ProtocolTraits& traits_;
+  const Roster& roster_;
+  SnapshotManager& snapshots_;
+  PeerNetwork& network_;
+  PathCounters& paths_;
+  PeerGateway* gateway_ = nullptr;
+  std::vector<ReceivedMessage> inbox_;
+  EarlyMessages early_;
+  std::map<ServerId, RepeatFilter> repeat_filters_;  ///< By peer.
+  uint64_t number_;     ///< Counts sent messages. The upper bits hold the incarnation.
+  std::string buffer_;  ///< Reused by send_to_peer().
+};
+
+}  // namespace paxoscope::native
