@@ -191,12 +191,14 @@ TEST_CASE("host: only a leader that has applied its initial log refuses removed 
   MembershipReconciler reconciler(server.roster, {.removed_must_stop = true}, server.network,
                                   {server.send_probe, server.runtime});
   server.roster.apply_members(0b011);
-  reconciler.observe({.number = 1, .owner = 1}, 10, 9);
-  CHECK(reconciler.removed(replica) == 0);
-  reconciler.observe({.number = 1, .owner = 1}, 12, 10);
-  CHECK(reconciler.removed(replica) == 0b100);
-  reconciler.observe({}, 12, 12);
-  CHECK(reconciler.removed(replica) == 0);
+  const auto removed = [&](const Epoch& leads, LogIndex length, LogIndex applied) {
+    reconciler.observe(leads, length, applied);
+    reconciler.find_removed(replica, applied);
+    return reconciler.removed();
+  };
+  CHECK(removed({.number = 1, .owner = 1}, 10, 9) == 0);
+  CHECK(removed({.number = 1, .owner = 1}, 12, 10) == 0b100);
+  CHECK(removed({}, 12, 12) == 0);
 }
 
 TEST_CASE("host: a removed server is refused only on a connection that is older than a completed read") {

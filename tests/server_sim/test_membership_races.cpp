@@ -84,4 +84,22 @@ TEST_CASE("a server that was added again stays although it can reach only a depo
   });
 }
 
+TEST_CASE("a removed server stays until the configuration without it is committed") {
+  for_protocols_with(&ProtocolTraits::reconfigures, [](const Protocol<Payload>* protocol) {
+    for (uint64_t seed = 1; seed <= 10; ++seed) {
+      CAPTURE(seed);
+      RunningCluster test(protocol, seed, {{.election_ms = 2'000}, {.election_ms = 2'000}});
+      test.write(0);
+      REQUIRE(test.call(0, {{"LEAD", "1"}}, 5 * kSecond).text == "1 2");
+      test.strike(FaultKind::slow_disk, 0);
+      test.send(0, {"MEMBERS", "REMOVE", "2"});
+      test.run_until([&] { return test.id_on(1) == 0; });
+      test.cluster.crash(0);
+      test.cluster.heal();
+      test.cluster.start(0, test.cluster.launch(0));
+      test.write(0);
+    }
+  });
+}
+
 }  // namespace membership_races_test

@@ -371,7 +371,8 @@ void Host::maintain_membership(int64_t now_ms) {
     resign([](const Ending&) {});
   }
   if (!handover_.active() && reconciler_.reconcile(*replica_, now_ms)) scheduler_.wake();
-  removal_notifier_.advance(reconciler_.removed(*replica_), now_ms);
+  reconciler_.find_removed(*replica_, state_.applied());
+  removal_notifier_.advance(reconciler_.removed(), now_ms);
   // A server that is catching up passes through old configurations that lack it, so its own log cannot prove
   // that it was removed. Where the leader refuses removed servers, that refusal alone counts.
   const bool has_left = !traits_.removed_must_stop && facts_.left != 0 && facts_.joins == 0;
@@ -390,7 +391,7 @@ int64_t Host::next_deadline_ms(int64_t now_ms) const {
 // --- From the network
 
 std::string Host::admit(const Hello& hello) {
-  std::string refusal = admission_.admit(hello, reconciler_.removed(*replica_), state_.applied() != 0);
+  std::string refusal = admission_.admit(hello, reconciler_.removed(), state_.applied() != 0);
   if (refusal.empty()) removal_notifier_.peer_admitted(hello.id);
   return refusal;
 }

@@ -9,6 +9,7 @@ void MembershipReconciler::observe(const Epoch& leads, LogIndex log_length, LogI
   if (leads != epoch_) {
     epoch_ = leads;
     initial_length_ = log_length;
+    voters_ = needed_ = 0;
     liveness_.forget_all();
     has_tried_handover_ = false;
     state_ = leads ? State::catching_up : State::following;
@@ -60,12 +61,20 @@ Result<void> MembershipReconciler::transfer_leadership(Replica<Payload>& replica
   return {};
 }
 
-ServerSet MembershipReconciler::removed(const Replica<Payload>& replica) const {
-  if (state_ != State::leading || !removed_must_stop_) return 0;
-  ServerSet known = 0;
-  for (const Identity::Server& server : roster_.identity().servers) known |= server_bit(server.address.id);
+/// A configuration takes effect when it is appended. Until it is committed, a crash can bring back the
+/// previous one, whose quorums may need the removed server.
+void MembershipReconciler::find_removed(const Replica<Payload>& replica, LogIndex applied) {
+  removed_ = 0;
+  if (state_ == State::following || !removed_must_stop_) return;
   const DiskFacts disk = replica.durable().facts();
-  return known & ~(disk.members | disk.next | roster_.wanted());
+  if (const ServerSet voters = disk.members | disk.next; voters != voters_) {
+    voters_ = voters;
+    voters_length_ = disk.length;
+  }
+  needed_ = applied >= voters_length_ ? voters_ : needed_ | voters_;
+  if (state_ != State::leading) return;
+  for (const Identity::Server& server : roster_.identity().servers) removed_ |= server_bit(server.address.id);
+  removed_ &= ~(needed_ | roster_.wanted());
 }
 
 }  // namespace paxoscope::native

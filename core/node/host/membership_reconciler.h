@@ -45,9 +45,11 @@ class MembershipReconciler {
   /// Asks the replica to hand its leadership to `to`. The members stay as they are.
   Result<void> transfer_leadership(Replica<Payload>& replica, ServerId to) const;
 
+  /// Brings removed() up to date. Call it after observe().
+  void find_removed(const Replica<Payload>& replica, LogIndex applied);
   /// Returns the servers that must be told that they were removed. Only the leader knows any, because other
   /// servers may not have heard yet that one is wanted again.
-  ServerSet removed(const Replica<Payload>& replica) const;
+  ServerSet removed() const { return removed_; }
   State state() const { return state_; }
 
  private:
@@ -60,6 +62,10 @@ class MembershipReconciler {
   State state_ = State::following;
   Epoch epoch_;                  ///< None exactly while following.
   LogIndex initial_length_ = 0;  ///< The length of the log when this server began to lead.
+  ServerSet voters_ = 0;  ///< The voters of the newest configuration, or 0 until this leader has looked.
+  LogIndex voters_length_ = 0;  ///< The length of the log when they were first seen.
+  ServerSet needed_ = 0;        ///< The voters of every configuration that a crash could bring back.
+  ServerSet removed_ = 0;
   int64_t next_step_ms_ = kImmediately;
   bool has_tried_handover_ = false;
 };
