@@ -71,6 +71,41 @@ TEST_CASE("a lagging server does not mistake a new voter for a join that it may 
   CHECK(play_server_case(*saved).failure.value_or(Failure{}).text.empty());
 }
 
+// Each start of server 1 begins with a WAL write that takes as long as the grace period for its return.
+constexpr const char* kReturnOnSlowDisk = R"(
+server_case = 2
+protocol = "omnipaxos"
+seed = "1056"
+leases = false
+warm_up = true
+duration_us = 1794861
+disk_bytes_per_second = 100000
+link_bytes_per_second = 3333333
+servers = [
+  { election_ms = 150, timeout_ms = 8000, reads = "quorum", number_writes = true, snapshot_bytes = 215000, retained_bytes = 0, peer_queue_bytes = 1000000 },
+  { election_ms = 300, timeout_ms = 7000, reads = "quorum", number_writes = true, snapshot_bytes = 600000, retained_bytes = 0, peer_queue_bytes = 2000 },
+  { election_ms = 150, timeout_ms = 7000, reads = "quorum", number_writes = true, snapshot_bytes = 240000, retained_bytes = 6660, peer_queue_bytes = 64000 },
+  { election_ms = 600, timeout_ms = 8000, reads = "quorum", number_writes = true, snapshot_bytes = 600000, retained_bytes = 0, peer_queue_bytes = 64000 },
+  { election_ms = 600, timeout_ms = 7000, reads = "log", number_writes = true, snapshot_bytes = 600000, retained_bytes = 66660, peer_queue_bytes = 1000000 },
+]
+tasks = [
+  { at_us = 1673985, action = "add-again", server = 55, detail = 289555 },
+]
+faults = [
+  { at_us = 1170305, kind = "half-open-links", duration_us = 22000, trigger = "time", victim = "leader", pick = 13, seed = "1067582186" },
+]
+requests = [
+  { at_us = 228829, action = "set-large", client = 0, server = 36, detail = 306481 },
+  { at_us = 469283, action = "set-large", client = 0, server = 2, detail = 430649 },
+]
+)";
+
+TEST_CASE("a server that is added again returns although its first WAL write takes long") {
+  const Result<ServerCase> saved = read_server_case(kReturnOnSlowDisk, server_protocols());
+  REQUIRE(saved.has_value());
+  CHECK(play_server_case(*saved).failure.value_or(Failure{}).text.empty());
+}
+
 NodeStatus status_at(const Testbed& testbed, MachineId machine) {
   return testbed.cluster.status(machine).value_or(NodeStatus{});
 }

@@ -112,8 +112,7 @@ Host::Host(InitialHostState initial, std::unique_ptr<Replica<Payload>> replica, 
       handover_(roster_.self(), !traits_.reconfigures, handover_actions(),
                 PeerLiveness([this](ServerId to, uint64_t number) { send_probe(to, number); }, ports.runtime),
                 replies_, paths_) {
-  if (!contains(roster_.wanted(), roster_.self()))
-    stays_until_ms_ = ports.runtime.now_ms() + limits.return_grace_ms;
+  if (!contains(roster_.wanted(), roster_.self())) return_grace_ms_ = limits.return_grace_ms;
 }
 
 void Host::stop() {
@@ -313,6 +312,7 @@ void Host::wal_write_ended(const StorageError* full) {
   if (dialer_.state() == PeerDialer::State::silent) {
     dialer_.start();
     gossip_.start(now_ms);
+    stays_until_ms_ = now_ms + return_grace_ms_;
   }
 }
 

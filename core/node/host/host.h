@@ -190,7 +190,8 @@ class Host {
   Epoch resigned_epoch_;        ///< The leader of this epoch has asked this server to take over.
   LogIndex stored_length_ = 0;  ///< The length of the log in the last completed WAL write.
   int64_t wal_write_began_us_ = 0;
-  int64_t stays_until_ms_ = kImmediately;  ///< See HostLimits::return_grace_ms.
+  int64_t return_grace_ms_ = 0;           ///< HostLimits::return_grace_ms, or 0 if it does not apply.
+  int64_t stays_until_ms_ = kNoDeadline;  ///< When that grace period ends.
 
   RoundScheduler scheduler_;
   ReplyQueue replies_;
