@@ -100,6 +100,26 @@ TEST_CASE("host: the log is compacted to a snapshot once enough of it has follow
   CHECK(server.replica.compactions == std::vector<LogIndex>{1});
 }
 
+TEST_CASE("host: the log that follows a snapshot is kept for a peer that is fetching it, within a bound") {
+  Server server;
+  server.apply("ea");
+  server.grow_wal(100);
+  server.grow_wal(30);
+  const uint64_t sent = server.serve(1, 0).size() + server.serve(1, 1).size();
+  server.apply("eb");
+  server.grow_wal(70);
+  REQUIRE(server.storage.snapshots.contains(2));
+  server.grow_wal(30 + 100 + sent - 1);
+  CHECK(server.replica.compactions == std::vector<LogIndex>{1});
+  SUBCASE("the log outgrows the bound") server.grow_wal(1);
+  SUBCASE("the peer has gone") {
+    server.network.reachable = 0;
+    server.snapshots.sender().prune(0);
+    server.grow_wal(0);
+  }
+  CHECK(server.replica.compactions == std::vector<LogIndex>{1, 2});
+}
+
 TEST_CASE("host: frequent backups do not keep the log from being compacted") {
   Server server;
   for (int i = 0; i < 5; ++i) {

@@ -57,10 +57,13 @@ bool SnapshotCatalog::is_snapshot_due(LogIndex last_entry) const {
   return unsnapshotted_bytes_ >= interval_bytes_ && last_entry > newest_applied_;
 }
 
-std::optional<LogIndex> SnapshotCatalog::due_compaction() const {
+/// A peer that fetches a snapshot needs the entries that follow it, or else it has to fetch the next one, and
+/// so on. They are kept until they are so much larger than the snapshot that a newer one is cheaper to send.
+std::optional<LogIndex> SnapshotCatalog::due_compaction(std::optional<uint64_t> sent_bytes) const {
+  const uint64_t retained = retained_bytes_ + (sent_bytes ? interval_bytes_ + *sent_bytes : 0);
   std::optional<LogIndex> due;
   for (const Candidate& candidate : candidates_) {
-    if (wal_bytes_ - candidate.wal_bytes < retained_bytes_) break;
+    if (wal_bytes_ - candidate.wal_bytes < retained) break;
     due = candidate.index;
   }
   PAXO_ASSERT(!due || has(*due));

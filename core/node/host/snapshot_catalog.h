@@ -39,8 +39,9 @@ class SnapshotCatalog {
   LogIndex newest() const { return on_disk_.empty() ? 0 : *on_disk_.rbegin(); }
   /// `last_entry` is the index of the last applied entry that was not a no-op.
   bool is_snapshot_due(LogIndex last_entry) const;
-  /// Returns the index up to which the log should be compacted, if there is one.
-  std::optional<LogIndex> due_compaction() const;
+  /// Returns the index up to which the log should be compacted, if there is one. `sent_bytes` is
+  /// SnapshotSender::longest_transfer().
+  std::optional<LogIndex> due_compaction(std::optional<uint64_t> sent_bytes) const;
 
  private:
   /// A snapshot that the log has not been compacted to. Each one ages by itself, so frequent backups do not

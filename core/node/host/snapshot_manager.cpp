@@ -52,7 +52,7 @@ bool SnapshotManager::maintain(Replica<Payload>& replica) {
     fetcher_.give_way_if_silent();
     if (!busy()) begin_snapshot();
   }
-  const std::optional<LogIndex> index = catalog_.due_compaction();
+  const std::optional<LogIndex> index = catalog_.due_compaction(sender_.longest_transfer());
   if (!index || !replica.compact(*index, Compaction::here)) return false;
   paths_.count(HostPath::log_compacted);
   catalog_.compacted(*index);

@@ -35,6 +35,7 @@ bool SnapshotSender::advance_to(Transfer& transfer, const PartRequest& request) 
   if (transfer.parts && transfer.next_part == request.number) {
     transfer.last_part = transfer.parts->next();
     ++transfer.next_part;
+    transfer.sent_bytes += transfer.last_part.size();
     // A file that cannot be read to its end must not arrive as a shorter, complete snapshot.
     if (transfer.last_part.empty() && transfer.parts->broke_off()) return false;
     if (transfer.last_part.empty()) transfer.parts = nullptr;
@@ -52,6 +53,12 @@ LogIndex SnapshotSender::oldest_in_use(LogIndex limit) const {
   for (const auto& [to, transfer] : transfers_)
     if (transfer.parts) limit = std::min(limit, transfer.file);
   return limit;
+}
+
+std::optional<uint64_t> SnapshotSender::longest_transfer() const {
+  std::optional<uint64_t> longest;
+  for (const auto& [to, transfer] : transfers_) longest = std::max(longest.value_or(0), transfer.sent_bytes);
+  return longest;
 }
 
 }  // namespace paxoscope::native

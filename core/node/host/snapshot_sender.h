@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "node/host/host_paths.h"
@@ -30,6 +31,9 @@ class SnapshotSender {
   void prune(int64_t now_ms);
   /// Returns the index of the oldest snapshot that is being read, or `limit` if that is lower.
   LogIndex oldest_in_use(LogIndex limit) const;
+  /// Returns the most bytes that one transfer has sent, if there is any. A finished one counts until it is
+  /// forgotten, because its receiver has yet to load the snapshot and catch up.
+  std::optional<uint64_t> longest_transfer() const;
 
  private:
   struct Transfer {
@@ -39,6 +43,7 @@ class SnapshotSender {
     std::unique_ptr<Parts> parts;  ///< Null once the end has been read.
     std::string last_part;
     int64_t expires_ms = 0;
+    uint64_t sent_bytes = 0;
   };
 
   void begin(ServerId to, LogIndex index);
