@@ -21,8 +21,9 @@ using namespace paxoscope::native::sim::workload;
 
 /// Server N runs on machine N - 1.
 struct RunningCluster : Testbed {
-  RunningCluster(const Protocol<Payload>* protocol, uint64_t seed, const std::vector<ServerSettings>& servers)
-      : Testbed({.protocol = protocol, .seed = seed}) {
+  RunningCluster(const Protocol<Payload>* protocol, uint64_t seed, const std::vector<ServerSettings>& servers,
+                 const Bandwidth& bandwidth = {})
+      : Testbed({.protocol = protocol, .seed = seed, .bandwidth = bandwidth}) {
     cluster.found(servers);
   }
 

@@ -10,16 +10,12 @@
 #include "multipaxos/slot_changes.h"
 #include "node/host/repeat_filter.h"
 #include "node/host/replica_clock.h"
-#include "node/sim/workload/inventory.h"
-#include "node/sim/workload/membership_tasks.h"
-#include "protocols.h"
+#include "running_cluster.h"
 
 namespace large_entries_test {
 
-using namespace paxoscope;
 using namespace paxoscope::native;
-using namespace paxoscope::native::sim;
-using namespace paxoscope::native::sim::workload;
+using namespace running_cluster;
 
 using Acceptor = multipaxos::MultiPaxos<Payload>;
 using Message = multipaxos::Message<Payload>;
@@ -197,6 +193,27 @@ TEST_CASE("large entries: an isolated follower catches up over a slow link, with
     CHECK(epoch() == settled);
     CHECK(testbed.call(follower, {{"SET", "key", "small"}}, kSecond / 2).type == ServerReply::Type::status);
   }
+}
+
+TEST_CASE("large entries: a removed server's elections do not keep a long message from arriving") {
+  for_protocols_with(&ProtocolTraits::removed_must_stop, [](const Protocol<Payload>* protocol) {
+    const ServerSettings settings{.election_ms = 150, .timeout_ms = 20'000, .snapshot_bytes = 10'000'000};
+    ServerSettings patient = settings;
+    patient.election_ms = 2'000;
+    RunningCluster test(protocol, 1, {settings, patient, settings}, {.link = 1'000'000});
+    test.write(2);
+    REQUIRE(test.call(0, {{"LEAD", "1"}}, kSecond).text == "1 2 3");
+    test.cluster.crash(2);
+    REQUIRE(test.call(0, {{"MEMBERS", "REMOVE", "3"}}, 5 * kSecond).text == "1 2");
+    // Only server 1 gets these entries, which take five election timeouts to send. No leader can tell server
+    // 3 to exit before they are committed.
+    test.cluster.crash(1);
+    for (int i = 0; i < 20; ++i) test.send(0, {"SET", "key", std::string(40'000, 'x')});
+    test.sleep(kSecond);
+    test.cluster.crash(0);
+    for (const MachineId machine : {2, 1, 0}) test.cluster.start(machine, test.cluster.launch(machine));
+    CHECK(test.wait_for([&] { return test.id_on(0) == 1 && serves_write(test, 0); }, 20 * kSecond));
+  });
 }
 
 }  // namespace large_entries_test

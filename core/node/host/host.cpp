@@ -186,7 +186,7 @@ void Host::round() {
 void Host::step_replica(int64_t now_ms) {
   // Time comes first: a leader whose lease ran out during a pause must know that before it answers a read.
   advance_clock(now_ms);
-  messages_.deliver(*replica_, *observer_);
+  messages_.deliver(*replica_, clock_.paused_for(), *observer_);
   if (const Epoch resigned = std::exchange(resigned_epoch_, {}); resigned && resigned == leader_epoch())
     replica_->fire(kElectionTimer);
   const bool hold_writes = writes_.has_queued() && is_batch_in_progress(replica_->facts());
@@ -385,7 +385,8 @@ int64_t Host::next_deadline_ms(int64_t now_ms) const {
                    stays_until_ms_ > now_ms ? stays_until_ms_ : kNoDeadline,
                    replies_.empty() ? kNoDeadline : kImmediately, wal_.deadline_ms(), writes_.deadline_ms(),
                    requests_.deadline_ms(), membership_.deadline_ms(), snapshots_.fetcher().deadline_ms(),
-                   backups_.deadline_ms(), gossip_.deadline_ms(), handover_.deadline_ms()});
+                   backups_.deadline_ms(), gossip_.deadline_ms(), handover_.deadline_ms(),
+                   messages_.has_deferred() ? clock_.resumes_ms() : kNoDeadline});
 }
 
 // --- From the network

@@ -1,6 +1,7 @@
 #include "node/host/message_exchange.h"
 
 #include <algorithm>
+#include <span>
 #include <utility>
 
 namespace paxoscope::native {
@@ -41,9 +42,10 @@ bool MessageExchange::receive_from_gateway(Envelope message) {
   return true;
 }
 
-void MessageExchange::deliver(Replica<Payload>& replica, HostObserver& observer) {
+void MessageExchange::deliver(Replica<Payload>& replica, ServerId busy_leader, HostObserver& observer) {
   if (auto released = snapshots_.take_released_message()) inbox_.insert(inbox_.begin(), std::move(*released));
-  for (const ReceivedMessage& received : inbox_) {
+  const size_t ready = put_leader_first(traits_.removed_must_stop ? busy_leader : 0);
+  for (const ReceivedMessage& received : std::span(inbox_).first(ready)) {
     const StateName* snapshot = protocol_.state_in(received.message);
     if (snapshot != nullptr && !snapshots_.is_available(snapshot->position, received)) continue;
     observer.received(received.message, received.number);
@@ -51,11 +53,26 @@ void MessageExchange::deliver(Replica<Payload>& replica, HostObserver& observer)
     if (traits_.seals_logs && snapshot == nullptr)
       early_.keep_if_early(received.message, protocol_.label(received.message).epoch);
   }
-  inbox_.clear();
+  inbox_.erase(inbox_.begin(), inbox_.begin() + static_cast<ptrdiff_t>(ready));
+}
+
+/// Returns how many messages may be delivered. A removed server keeps campaigning until a leader that has
+/// committed its log tells it to exit. A follower that took the new term at once would refuse the entries
+/// that are arriving, and would do so again in every later term (Raft dissertation §4.2.3).
+size_t MessageExchange::put_leader_first(ServerId busy_leader) {
+  const ServerId leader = busy_leader != 0 ? busy_leader : deferred_for_;
+  deferred_for_ = 0;
+  if (leader == 0) return inbox_.size();
+  const auto others = std::ranges::stable_partition(
+      inbox_, [leader](const ReceivedMessage& received) { return received.message.from == leader; });
+  if (busy_leader == 0 || others.empty()) return inbox_.size();
+  deferred_for_ = leader;
+  return inbox_.size() - others.size();
 }
 
 void MessageExchange::discard() {
   inbox_.clear();
+  deferred_for_ = 0;
   snapshots_.take_released_message();
 }
 

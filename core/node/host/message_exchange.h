@@ -28,8 +28,10 @@ class MessageExchange {
   Result<void> receive(ServerId from, std::string_view bytes);
   /// Queues a message from the gateway. Returns false unless its sender is one of the gateway's peers.
   bool receive_from_gateway(Envelope message);
-  /// Delivers the queued messages to the replica.
-  void deliver(Replica<Payload>& replica, HostObserver& observer);
+  /// Delivers the queued messages to the replica. `busy_leader` is ReplicaClock::paused_for(). Other servers'
+  /// messages may be deferred until a call without one.
+  void deliver(Replica<Payload>& replica, ServerId busy_leader, HostObserver& observer);
+  [[nodiscard]] bool has_deferred() const { return deferred_for_ != 0; }
   /// Drops the queued messages.
   void discard();
   /// Called after each step of the replica, as EarlyMessages::redeliver() is.
@@ -44,6 +46,7 @@ class MessageExchange {
   [[nodiscard]] PeerGateway* gateway() const { return gateway_; }
 
  private:
+  size_t put_leader_first(ServerId busy_leader);
   void send_to_peer(const Envelope& message, HostObserver& observer);
 
   const Protocol<Payload>& protocol_;
@@ -54,6 +57,7 @@ class MessageExchange {
   PathCounters& paths_;
   PeerGateway* gateway_ = nullptr;
   std::vector<ReceivedMessage> inbox_;
+  ServerId deferred_for_ = 0;  ///< The leader whose messages precede the others in `inbox_`, or 0.
   EarlyMessages early_;
   std::map<ServerId, RepeatFilter> repeat_filters_;  ///< By peer.
   uint64_t number_;     ///< Counts sent messages. The upper bits hold the incarnation.

@@ -9,6 +9,7 @@
 
 #include <cstdint>
 
+#include "node/host/deadline.h"
 #include "node/host/host_paths.h"
 #include "node/host/ports.h"
 
@@ -35,6 +36,8 @@ class ReplicaClock {
   void resume(int64_t now_ms);
   /// Returns the leader for which the clock is paused, or 0.
   [[nodiscard]] ServerId paused_for() const { return sender_; }
+  /// Returns when the pause ends at the latest, unless more bytes arrive.
+  [[nodiscard]] int64_t resumes_ms() const { return sender_ != 0 ? resumes_ms_ : kImmediately; }
 
  private:
   void settle(int64_t now_ms);
