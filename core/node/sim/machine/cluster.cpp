@@ -26,7 +26,7 @@ class Cluster::State final : public SocketHandler {
                      [this](Notice notice) { notices.push_back(std::move(notice)); },
                      [this](MachineId source, Trigger trigger) { faults.on_trigger(source, trigger); },
                      options.bandwidth.disk},
-        faults(surroundings, machines, options.leases),
+        faults(surroundings, machines, options),
         crashes(simulation.stream("crashes")) {}
 
   Simulation simulation;

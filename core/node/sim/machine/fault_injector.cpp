@@ -148,7 +148,11 @@ bool FaultInjector::hit(const Fault& fault, Machine& victim, Rng& random) {
 
 bool FaultInjector::hit_process(const Fault& fault, Machine& victim, Rng& random) {
   const bool was_running = victim.process() != nullptr;
-  if (fault.kind == FaultKind::reconfigure) victim.set_settings(draw_settings(random, leases_));
+  if (fault.kind == FaultKind::reconfigure) {
+    ServerSettings settings = draw_settings(random, leases_);
+    if (has_bandwidth_) allow_for_large_values(settings);
+    victim.set_settings(settings);
+  }
   if (fault.kind == FaultKind::move) victim.change_address();
   switch (fault.kind) {
     case FaultKind::blackout:

@@ -15,9 +15,12 @@ namespace paxoscope::native::sim {
 
 class FaultInjector {
  public:
-  /// `leases` is ClusterOptions::leases.
-  FaultInjector(const Surroundings& surroundings, std::deque<Machine>& machines, bool leases)
-      : surroundings_(surroundings), machines_(machines), leases_(leases) {}
+  FaultInjector(const Surroundings& surroundings, std::deque<Machine>& machines,
+                const ClusterOptions& options)
+      : surroundings_(surroundings),
+        machines_(machines),
+        leases_(options.leases),
+        has_bandwidth_(options.bandwidth != Bandwidth{}) {}
 
   void schedule(const Fault& fault);
   void on_trigger(MachineId source, Trigger trigger);
@@ -46,6 +49,7 @@ class FaultInjector {
   const Surroundings& surroundings_;
   std::deque<Machine>& machines_;
   bool leases_;
+  bool has_bandwidth_;
   uint64_t healings_ = 0;
   std::vector<Fault> waiting_;  ///< For their triggers.
   std::map<uint64_t, std::function<void(bool)>> held_;

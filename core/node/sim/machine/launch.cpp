@@ -17,6 +17,12 @@ ServerSettings draw_settings(Rng& random, bool leases) {
   return settings;
 }
 
+void allow_for_large_values(ServerSettings& settings) {
+  settings.snapshot_bytes = 200'000 + 10 * settings.snapshot_bytes;
+  settings.retained_bytes *= 10;
+  settings.timeout_ms += 6'000;
+}
+
 std::string describe(const ServerSettings& settings) {
   const char* reads = settings.reads == ReadPath::log     ? "log"
                       : settings.reads == ReadPath::lease ? "lease"

@@ -31,6 +31,9 @@ struct ServerSettings {
 /// Draws small timeouts and thresholds, so that a run of a few seconds reaches the rare paths. The read mode
 /// is `lease` only if `leases` is true, and `number_writes` is always true.
 ServerSettings draw_settings(Rng& random, bool leases);
+/// Raises the thresholds and the timeout for a cluster with a bandwidth. As in a real server, several large
+/// values then fit between two snapshots, and into a request's timeout.
+void allow_for_large_values(ServerSettings& settings);
 /// Returns the settings as flags, for a report.
 std::string describe(const ServerSettings& settings);
 

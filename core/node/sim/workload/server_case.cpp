@@ -69,12 +69,7 @@ void limit_bandwidth(Rng& random, ServerCase& drawn) {
     if (step.action == Action::set_large) step.action = Action::set;
   for (int64_t left = random.between(2, 4); left > 0; --left)
     drawn.requests[random.below(drawn.requests.size())].action = Action::set_large;
-  // As in a real server, several large values fit between two snapshots, and into a request's timeout.
-  for (ServerSettings& settings : drawn.servers) {
-    settings.snapshot_bytes = 200'000 + 10 * settings.snapshot_bytes;
-    settings.retained_bytes *= 10;
-    settings.timeout_ms += 6'000;
-  }
+  for (ServerSettings& settings : drawn.servers) allow_for_large_values(settings);
 }
 
 }  // namespace
