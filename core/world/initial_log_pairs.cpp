@@ -64,7 +64,8 @@ PairReading PairStyle::reading(std::span<const Token> tokens, size_t index, bool
   const bool fits = whole_number(tokens[0].text) == index;
   if (has_bracket(list_brackets_, bracket)) return holds_pairs && fits ? ambiguous : terms;
   const bool fills_cell = tokens[0].index != 0 && bracket != '[' && bracket != '{';
-  return holds_pairs || fills_cell || bracket == '<' || (bracket == '(' && has_indexes_) ? entry : terms;
+  if (holds_pairs || fills_cell || bracket == '<' || (bracket == '(' && has_indexes_)) return entry;
+  return bracket == '(' && fits ? presumed_terms : terms;
 }
 
 }  // namespace paxoscope::log_syntax

@@ -8,7 +8,12 @@
 
 namespace paxoscope::log_syntax {
 
-enum class PairReading : uint8_t { terms, entry, ambiguous };
+enum class PairReading : uint8_t {
+  terms,
+  presumed_terms,  ///< Nothing decides it. Saved scenarios may mean two terms, so they keep that meaning.
+  entry,
+  ambiguous,  ///< The text uses these brackets in both ways.
+};
 
 /// Returns whether `tokens` begin with an opening bracket and two whole numbers.
 bool begins_with_two_numbers(std::span<const Token> tokens);

@@ -69,6 +69,14 @@ class InitialLogParser {
     return log.name.empty() ? server_label(log.server) : log.name;
   }
 
+  /// Says that the next two numbers could be one entry or two, and how to write each.
+  std::string pair_ambiguity(const char* outcome) {
+    const std::string_view first = peek().text, second = peek(1).text;
+    return concat("'", first, ",", second, "' in ", name_of(log()), "'s log could be one entry or two",
+                  outcome, "; write '", first, ".", second, "' for one, or '", first, " ", second,
+                  "' for two, without brackets");
+  }
+
   Result<void> read_line(const Line& line) {
     tokens_ = line.tokens;
     at_ = 0;
@@ -246,10 +254,9 @@ class InitialLogParser {
         begins_with_two_numbers(tokens_.subspan(at_)) && !peek(1).closes && remark_length(2) != 0;
     const PairReading reading =
         is_triple ? PairReading::entry : pairs_.reading(tokens_.subspan(at_), index, reads_pairs_);
-    if (reading == PairReading::ambiguous)
-      return fail(concat("'", token.text, ",", peek(1).text, "' in ", name_of(log()),
-                         "'s log could be one entry or two; write '", token.text, ".", peek(1).text,
-                         "' for one, or '", token.text, " ", peek(1).text, "' for two, without brackets"));
+    if (reading == PairReading::ambiguous) return fail(pair_ambiguity(""));
+    if (reading == PairReading::presumed_terms && parsed_.warning.empty())
+      parsed_.warning = pair_ambiguity(", and was read as two");
     reads_pairs_ = reading == PairReading::entry;
     if (!reads_pairs_ && token.has_colon && !token.closes && is_entry(peek(1).text))
       return fail(concat(quote(concat(token.text, ":", peek(1).text)),

@@ -24,6 +24,8 @@ struct ParsedLogs {
   std::vector<size_t> lines = {};     ///< The position of each log's line.
   std::string error = {};             ///< Empty if there is none.
   size_t error_line = 0;
+  std::string warning =
+      {};  ///< Names the first text that could also mean something else. It has no full stop.
 };
 
 /// Reads logs such as "A: 1 1 2", "S1: [1.1, 2.1] term 3 voted S2" or "A: promised 5 accepted 3 x". The lines

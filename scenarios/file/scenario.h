@@ -214,6 +214,7 @@ struct Scenario {
   std::optional<RightSide> right;
   std::string edited_source = {};  ///< The scenario's TOML text if the user changed its setup, so that links store it.
   bool states_topics = false;      ///< False: the topics of its pictures come from infer_topics_from_narration().
+  std::string logs_warning = {};   ///< The ParsedLogs::warning of its initial logs.
 };
 
 /// The view that a step shows, and the future that is selected in it.

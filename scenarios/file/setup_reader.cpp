@@ -172,6 +172,7 @@ class SetupReader {
                    [](const TomlString& line) { return line.text; });
     const ParsedLogs parsed = parse_initial_lines(texts);
     world_.initial_logs = parsed.logs;
+    source_.scenario().logs_warning = parsed.warning;
     if (!parsed.error.empty()) return reader_.report(*lines[parsed.error_line].node, parsed.error);
     for (size_t i = 0; i < parsed.logs.size(); ++i) {
       const InitialLog& log = parsed.logs[i];

@@ -358,6 +358,7 @@ std::vector<std::string> scenario_warnings(const Scenario& scenario, std::string
   std::vector<std::string> warnings;
   const Protocol<Command>* left = find_protocol(protocol_id);
   if (left == nullptr) return warnings;
+  if (!scenario.logs_warning.empty()) warnings.push_back(scenario.logs_warning);
   SupportCheck(scenario, *left, warnings).check_side(Side::left);
   const Protocol<Command>* right = nullptr;
   if (scenario.right)

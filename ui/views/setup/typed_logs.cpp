@@ -46,6 +46,7 @@ void TypedLogs::parse() {
   logs_ = std::move(parsed.logs);
   lines_ = std::move(parsed.lines);
   for (size_t& line : lines_) ++line;
+  syntax_warning_ = std::move(parsed.warning);
   syntax_error_ = std::move(parsed.error);
   syntax_error_line_ = parsed.error_line + 1;
 }
@@ -68,7 +69,8 @@ void TypedLogs::judge(const WorldConfig& world, const ProtocolInfo& protocol) {
   if (const auto usable = check_initial_state(world, protocol); !usable)
     return report(Status::error, 0, usable.error().text + ".");
   const LogVerdict verdict = judge_initial_logs(world, protocol);
-  const std::string remarks = remarks_on(world, protocol);
+  const std::string remarks =
+      (syntax_warning_.empty() ? "" : concat(" ", syntax_warning_, ".")) + remarks_on(world, protocol);
   const char* subject = has_acceptors_ ? "these states" : "these logs";
   if (verdict.kind == LogVerdict::Kind::possible)
     return report(Status::possible, 0,

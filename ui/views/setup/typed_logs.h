@@ -40,6 +40,7 @@ class TypedLogs {
   std::string text_;
   std::vector<InitialLog> logs_;
   std::vector<size_t> lines_;  ///< The line of each log, counted from 1.
+  std::string syntax_warning_;
   std::string syntax_error_;
   size_t syntax_error_line_ = 0;
   Status status_ = Status::empty;
