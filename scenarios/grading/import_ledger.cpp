@@ -152,9 +152,12 @@ class ImportLedger::Import {
                               : origin.place.file.empty()              ? "an earlier paste"
                                                                        : origin.place.file;
     const bool own = is_own_repeat(row, origin);
+    // The first row may be the copy, and the results do not show its label.
+    const bool names_row = !own && origin.role == RowRole::student && !origin.label.empty();
     record(row, {own ? EntryStatus::ignored : EntryStatus::duplicate, place_of(row), row.label,
-                 concat("The code repeats the one from ", where, ", which was marked for ", quote(student),
-                        ".", own ? "" : " Check whether it was copied."),
+                 concat("The code repeats the one from ", where,
+                        names_row ? concat(" (the row '", origin.label, "')") : "", ", which was marked for ",
+                        quote(student), ".", own ? "" : " Check whether it was copied."),
                  origin.place});
   }
 

@@ -180,6 +180,14 @@ TEST_CASE("importing: a form's fields and a table's averages are not students") 
   CHECK_FALSE(book.ledger().has_problems());
 }
 
+TEST_CASE("importing: a duplicate names the row that had the code first, which may be the copy") {
+  Markbook book(ready_made("raft-elect"));
+  REQUIRE(book.read_codes(with_codes("Student,Response\nKim,$1\nLee,$1\n")));
+  const grading::UnmarkedEntry& duplicate = book.ledger().entries().back();
+  CHECK(duplicate.label == "Lee");
+  CHECK(duplicate.reason.starts_with("The code repeats the one from line 2 (the row 'Kim'), which"));
+}
+
 TEST_CASE("importing: an e-mail may repeat its own code, but not another e-mail's") {
   const std::string al = "From: al\nHello,\n$1\nThanks\n", bo = "From: bo\nHello,\n$2\nThanks\n";
   CHECK(account_of(al + "> $1\n" + bo) == "1 2");
