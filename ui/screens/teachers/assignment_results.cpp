@@ -67,10 +67,10 @@ void AssignmentResults::draw_input(Context& context, Form& form, const assignmen
                    original_title(*just_set), "”."));
   form.text_box("Paste the assignment's link", link_, {.max_bytes = 2 * assignment::kMaxAssignmentBytes});
   form.heading("Hand-in codes");
-  form.paragraph(
-      concat("Paste e-mails or spreadsheet rows that contain the codes, up to 1 MB at a time and ",
-             grading::kMaxStudents,
-             " codes in all. Nothing is uploaded or saved, so export the table before you close Paxoscope."));
+  form.paragraph(concat("Paste e-mails or spreadsheet rows that contain the codes, up to 1 MB at a time and ",
+                        grading::kMaxStudents,
+                        " codes in all. Nothing is uploaded or saved, so export the table before you close "
+                        "Paxoscope. To mark a folder of files from an LMS, run `paxoscope mark`."));
   form.text_box("Paste hand-in codes", pasted_, {.lines = 4});
   if (form.action("Mark the codes", ButtonStyle::primary)) {
     auto report = choose_book(just_set).and_then([&] { return book_->read_codes(pasted_); });
