@@ -411,13 +411,18 @@ bool is_cluster_command(const ClientCommand& command, Words words) {
   return command.name == "LEAD" || command.name == "SNAPSHOT" || (command.name == "MEMBERS" && words.size() > 1);
 }
 
+/// Returns whether the command is a SET that replies with the previous value.
+static bool is_set_with_get(Words words) {
+  const auto is_get = [](std::string_view word) { return same_word(word, "GET"); };
+  return words.size() > 3 && same_word(words[0], "SET") && std::ranges::any_of(words.subspan(3), is_get);
+}
+
 size_t reply_bound(const ClientCommand& command, Words words) {
   if (command.read == list_keys || command.read == scan_keys) return resp::kMaxReplyBytes;
   if (command.read == get || command.read == mget) return std::min((words.size() - 1) * kMostValueBytes, resp::kMaxReplyBytes);
   // A repeated ONCE returns the stored reply, whichever command it wraps.
   if (command.write == once) return kMostValueBytes;
-  const auto is_get = [](std::string_view word) { return same_word(word, "GET"); };
-  return command.write == set && std::any_of(words.begin() + 3, words.end(), is_get) ? kMostValueBytes : 0;
+  return is_set_with_get(words) ? kMostValueBytes : 0;
 }
 
 size_t expected_reply_bytes(const StoreState& state, const ClientCommand& command, Words words) {
@@ -441,8 +446,7 @@ size_t expected_reply_bytes(const StoreState& state, const ClientCommand& comman
     if (state.sessions.check(id, number) == SequenceCheck::repeat) return state.sessions.find(id)->size();
     words = words.subspan(3);
   }
-  const auto is_get = [](std::string_view word) { return same_word(word, "GET"); };
-  return words.size() > 3 && same_word(words[0], "SET") && std::ranges::any_of(words.subspan(3), is_get) ? size_at(words[1]) : 0;
+  return is_set_with_get(words) ? size_at(words[1]) : 0;
 }
 
 size_t reply_overhead_bound(const ClientCommand& command, Words words) {
