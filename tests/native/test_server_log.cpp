@@ -23,6 +23,23 @@ using namespace paxoscope;
 using namespace paxoscope::native;
 using namespace paxoscope::test;
 
+/// A reporter for a replica that does nothing, with the warnings that it has given.
+struct IdleServer {
+  IdleServer() {
+    reporter.warn = [this](const std::string& text) { warnings.push_back(text); };
+  }
+
+  const Protocol<Payload>& protocol = *server_protocols().front();
+  std::unique_ptr<Replica<Payload>> replica =
+      std::move(*protocol.start({.id = 1, .members = 0b111}, *protocol.empty()));
+  std::vector<std::string> warnings;
+  Reporter reporter{{{1, 1, protocol.info().id, 1, 1},
+                     protocol,
+                     *replica,
+                     [] { return std::vector<ServerAddress>(); },
+                     [this] { return &replica->durable(); }}};
+};
+
 /// The two ends of something that a log can lead to.
 struct Ends {
   Ends() = default;
@@ -182,34 +199,21 @@ TEST_SUITE("server log") {
   TEST_CASE("a server warns at exit if the end of its trace was not read") {
     const Scratch scratch;
     REQUIRE(::mkfifo(scratch.file("trace").c_str(), 0600) == 0);
-    const Protocol<Payload>& protocol = *server_protocols().front();
-    const auto replica = std::move(*protocol.start({.id = 1, .members = 0b111}, *protocol.empty()));
-    Reporter reporter({{1, 1, protocol.info().id, 1, 1},
-                       protocol,
-                       *replica,
-                       [] { return std::vector<ServerAddress>(); },
-                       [&] { return &replica->durable(); }});
-    std::vector<std::string> warnings;
-    reporter.warn = [&](const std::string& text) { warnings.push_back(text); };
+    IdleServer server;
+    Reporter& reporter = server.reporter;
     REQUIRE(reporter.open_file(scratch.file("trace"), true));
     reporter.close();
     reporter.close();
-    CHECK(warnings == std::vector<std::string>{"the end of the trace is lost because it was not being read"});
+    CHECK(server.warnings ==
+          std::vector<std::string>{"the end of the trace is lost because it was not being read"});
   }
 
   TEST_CASE("a trace whose reader fell behind continues with a gap and the whole state") {
     const Scratch scratch;
     Ends ends;
     ends.open_fifo(scratch.file("trace"));
-    const Protocol<Payload>& protocol = *server_protocols().front();
-    const auto replica = std::move(*protocol.start({.id = 1, .members = 0b111}, *protocol.empty()));
-    Reporter reporter({{1, 1, protocol.info().id, 1, 1},
-                       protocol,
-                       *replica,
-                       [] { return std::vector<ServerAddress>(); },
-                       [&] { return &replica->durable(); }});
-    std::vector<std::string> warnings;
-    reporter.warn = [&](const std::string& text) { warnings.push_back(text); };
+    IdleServer server;
+    Reporter& reporter = server.reporter;
     REQUIRE(reporter.open_file(scratch.file("trace"), true));
     const std::string padding =
         concat(R"(,"label":")", std::string(TracePipe::kMaxQueuedBytes / 8, 'x'), "\"");
@@ -231,7 +235,8 @@ TEST_SUITE("server log") {
       return gap() != std::string::npos && includes(text.substr(gap()), R"("k":"state")");
     }));
     CHECK(text.starts_with(R"({"trace":1)"));
-    CHECK(warnings == std::vector<std::string>{"dropped 4 lines of the trace because it was not being read"});
+    CHECK(server.warnings ==
+          std::vector<std::string>{"dropped 4 lines of the trace because it was not being read"});
   }
 }
 
