@@ -8,6 +8,7 @@ import base64
 import contextlib
 import json
 import re
+import runpy
 import shutil
 import subprocess
 import sys
@@ -223,8 +224,16 @@ def main(source, output):
     }
     for name, content in files.items():
         (output / f"{name}.json").write_text(json.dumps(content, indent=1) + "\n")
+    (output / "manual-anchors.txt").write_text(manual_anchors(source))
     for name in ("raft-five-logs", "omni-links-fail", "paxos-roles", "duplicate-command"):
         shutil.copy(source / f"scenarios/{name}.toml", output)
+
+
+def manual_anchors(source):
+    """Returns a line for each page of the manual, with its name and its anchors."""
+    page_type = runpy.run_path(HERE.parent / "docs/pages.py")["Page"]
+    pages = sorted((source / "web/docs").glob("*.md"))
+    return "".join(" ".join([page.name, *sorted(page_type(page).anchors())]) + "\n" for page in pages)
 
 
 def exam_report(program, code):
