@@ -410,8 +410,8 @@ void Host::propose_join(const Hello& hello, JoinReply reply) {
     paths_.count(identity ? HostPath::join_accepted : HostPath::join_refused);
     identity ? reply(RecordKind::answer, *identity) : reply(RecordKind::refusal, identity.error().text);
   };
-  Result<std::string> entry = plan_join(hello, protocol_.info(), member_formats_.has_older_member(), formats_,
-                                        dialer_, options_.names);
+  Result<std::string> entry =
+      plan_join(hello, protocol_.info(), member_formats_.has_older_member(), formats_, dialer_);
   if (!entry) return answer(entry);
   submit_membership_entry(
       make_conditional(std::move(*entry), hello.has_format_2() && member_formats_.may_propose_conditionally()

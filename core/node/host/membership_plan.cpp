@@ -58,13 +58,12 @@ Result<MembershipPlan, Ending> plan_learner_change(const LearnerChange& change, 
 }
 
 Result<std::string> plan_join(const Hello& hello, const ProtocolInfo& protocol, bool older_member,
-                              const PeerFormats& formats, const PeerDialer& dialer,
-                              const OptionNames& names) {
+                              const PeerFormats& formats, const PeerDialer& dialer) {
   PAXO_ASSERT(hello.id == 0 && hello.folder != 0);
   const bool learner = hello.version == Hello::kJoinAsLearner;
   if (hello.version != Hello::kVersion && !learner) return fail("the two servers run incompatible versions");
   if (learner && !protocol.traits.has_learners)
-    return fail(concat(protocol.id, " does not support learners; omit ", names.learner));
+    return fail(concat(protocol.id, " does not support learners; join as a voter instead"));
   if (learner && older_member) return fail("learners are unavailable until every member has been upgraded");
   if (!protocol.traits.reconfigures) return fail(concat(protocol.id, " does not support membership changes"));
   if (formats.is_too_old(hello)) return fail(concat("the new server ", PeerFormats::kTooOld));

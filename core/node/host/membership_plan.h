@@ -33,7 +33,7 @@ Result<MembershipPlan, Ending> plan_learner_change(const LearnerChange& change, 
 /// Returns the entry that admits the sender of `hello`, or why it cannot join. `older_member` is as in
 /// NodeStatus.
 Result<std::string> plan_join(const Hello& hello, const ProtocolInfo& protocol, bool older_member,
-                              const PeerFormats& formats, const PeerDialer& dialer, const OptionNames& names);
+                              const PeerFormats& formats, const PeerDialer& dialer);
 /// Once that entry has been applied, returns the encoded Identity of the server with this data directory, or
 /// why it was given none.
 Result<std::string> identity_for_joiner(uint64_t directory, const Roster& roster);
