@@ -120,6 +120,15 @@ TEST_CASE("host: the log that follows a snapshot is kept for a peer that is fetc
   CHECK(server.replica.compactions == std::vector<LogIndex>{1, 2});
 }
 
+TEST_CASE("host: the transfer of a large snapshot postpones compaction by at most five intervals") {
+  SnapshotCatalog catalog(100, 30);
+  catalog.written(1, true);
+  catalog.wal_grew(529);
+  CHECK(catalog.due_compaction(1'000'000) == std::nullopt);
+  catalog.wal_grew(1);
+  CHECK(catalog.due_compaction(1'000'000) == 1);
+}
+
 TEST_CASE("host: frequent backups do not keep the log from being compacted") {
   Server server;
   for (int i = 0; i < 5; ++i) {

@@ -58,9 +58,13 @@ bool SnapshotCatalog::is_snapshot_due(LogIndex last_entry) const {
 }
 
 /// A peer that fetches a snapshot needs the entries that follow it, or else it has to fetch the next one, and
-/// so on. They are kept until they are so much larger than the snapshot that a newer one is cheaper to send.
+/// so on. A longer transfer lets more of them accumulate. They are capped, because a checkpoint writes the
+/// whole log as one record.
 std::optional<LogIndex> SnapshotCatalog::due_compaction(std::optional<uint64_t> sent_bytes) const {
-  const uint64_t retained = retained_bytes_ + (sent_bytes ? interval_bytes_ + *sent_bytes : 0);
+  constexpr uint64_t kMaxExtraIntervals = 5;
+  const uint64_t extra =
+      sent_bytes ? std::min(interval_bytes_ + *sent_bytes, kMaxExtraIntervals * interval_bytes_) : 0;
+  const uint64_t retained = retained_bytes_ + extra;
   std::optional<LogIndex> due;
   for (const Candidate& candidate : candidates_) {
     if (wal_bytes_ - candidate.wal_bytes < retained) break;
