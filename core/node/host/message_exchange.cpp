@@ -44,7 +44,8 @@ bool MessageExchange::receive_from_gateway(Envelope message) {
 
 void MessageExchange::deliver(Replica<Payload>& replica, ServerId busy_leader, HostObserver& observer) {
   if (auto released = snapshots_.take_released_message()) inbox_.insert(inbox_.begin(), std::move(*released));
-  const size_t ready = put_leader_first(traits_.removed_must_stop ? busy_leader : 0);
+  const bool can_be_disrupted = traits_.removed_must_stop && !traits_.pre_votes;
+  const size_t ready = put_leader_first(can_be_disrupted ? busy_leader : 0);
   for (const ReceivedMessage& received : std::span(inbox_).first(ready)) {
     const StateName* snapshot = protocol_.state_in(received.message);
     if (snapshot != nullptr && !snapshots_.is_available(snapshot->position, received)) continue;
@@ -56,9 +57,9 @@ void MessageExchange::deliver(Replica<Payload>& replica, ServerId busy_leader, H
   inbox_.erase(inbox_.begin(), inbox_.begin() + static_cast<ptrdiff_t>(ready));
 }
 
-/// Returns how many messages may be delivered. A removed server keeps campaigning until a leader that has
-/// committed its log tells it to exit. A follower that took the new term at once would refuse the entries
-/// that are arriving, and would do so again in every later term (Raft dissertation §4.2.3).
+/// Returns how many messages may be delivered. Without PreVote, a removed server keeps campaigning until a
+/// leader that has committed its log tells it to exit. A follower that took the new term at once would refuse
+/// the entries that are arriving, and would do so again in every later term (Raft dissertation §4.2.3).
 size_t MessageExchange::put_leader_first(ServerId busy_leader) {
   const ServerId leader = busy_leader != 0 ? busy_leader : deferred_for_;
   deferred_for_ = 0;
