@@ -70,7 +70,7 @@ void AssignmentResults::draw_input(Context& context, Form& form, const assignmen
   form.paragraph(concat("Paste e-mails or spreadsheet rows that contain the codes, up to 1 MB at a time and ",
                         grading::kMaxStudents,
                         " codes in all. Nothing is uploaded or saved, so export the table before you close "
-                        "Paxoscope. To mark a folder of files from an LMS, run `paxoscope mark`."));
+                        "Paxoscope. To mark a folder of files from an LMS, run the command paxoscope mark."));
   form.text_box("Paste hand-in codes", pasted_, {.lines = 4});
   if (form.action("Mark the codes", ButtonStyle::primary)) {
     auto report = choose_book(just_set).and_then([&] { return book_->read_codes(pasted_); });
