@@ -702,10 +702,6 @@ bool Host::can_reach(const Epoch& leader) const {
   return leader.owner != 0 && (traits_.tells_outcome || ports_.network.connected(leader.owner));
 }
 
-ServerSet Host::members() const {
-  return traits_.has_log ? replica_->durable().facts().members : identity().first;
-}
-
 ServerSet Host::possible_successors() const {
   return members() & roster_.voters() & ~server_bit(roster_.self());
 }

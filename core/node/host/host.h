@@ -166,7 +166,7 @@ class Host {
   bool is_batch_in_progress(const Facts& facts) const;
   Epoch leader_epoch() const;
   bool can_reach(const Epoch& leader) const;
-  ServerSet members() const;
+  ServerSet members() const { return member_formats_.members(); }
   ServerSet possible_successors() const;
   ServerMetadata metadata() const;
 

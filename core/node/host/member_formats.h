@@ -26,10 +26,12 @@ class MemberFormats {
   /// Returns whether a membership entry may depend on the roster's version (roster_version.h).
   [[nodiscard]] bool may_propose_conditionally() const;
   [[nodiscard]] MemberVersions versions() const;
-  /// Returns the servers whose formats count: the members, and those that are to become members.
-  [[nodiscard]] ServerSet servers() const {
-    return (has_log_ ? replica_.durable().facts().members : roster_.identity().first) | roster_.wanted();
+  /// Returns the members of the replica's newest configuration.
+  [[nodiscard]] ServerSet members() const {
+    return has_log_ ? replica_.durable().facts().members : roster_.identity().first;
   }
+  /// Returns the servers whose formats count, which includes those that are to become members.
+  [[nodiscard]] ServerSet servers() const { return members() | roster_.wanted(); }
 
  private:
   const PeerFormats& peers_;
