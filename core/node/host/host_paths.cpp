@@ -79,7 +79,7 @@ const HostPathInfo& info_of(HostPath path) {
       {restore_completed, "restore_completed", "A backup was restored"},
       {restore_part_repeated, "restore_part_repeated", "A part of a backup was proposed again"},
       {restore_refused, "restore_refused", "A part of a backup was refused"},
-      {clock_held, "clock_held", "A follower's clock was stopped while a long message arrived"},
+      {clock_held, "clock_held", "A follower's clock was paused while a long message arrived"},
       {repeat_dropped, "repeat_dropped",
        "A retransmission was dropped, because its original was still queued"},
       {successor_chosen, "successor_chosen", "A leader that was stopping or being removed chose a successor"},
