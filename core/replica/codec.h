@@ -106,6 +106,7 @@ class ByteWriter final : public Writing<ByteWriter> {
  public:
   void number(uint64_t value, size_t size) {
     char bytes[8];
+#pragma GCC unroll 8  // Unrolled, the loop becomes one store.
     for (size_t i = 0; i < 8; ++i) bytes[i] = static_cast<char>(value >> 8 * i & 0xff);
     bytes_.append(bytes, size);
   }

@@ -14,11 +14,13 @@ namespace paxoscope::native {
 namespace {
 
 void put(char* to, uint64_t value, size_t size) {
+#pragma GCC unroll 8
   for (size_t i = 0; i < size; ++i) to[i] = static_cast<char>(value >> 8 * i & 0xff);
 }
 uint64_t get(const char* from, size_t size) {
   uint64_t value = 0;
-  for (size_t i = size; i > 0; --i) value = value << 8 | static_cast<unsigned char>(from[i - 1]);
+#pragma GCC unroll 8
+  for (size_t i = 0; i < size; ++i) value |= uint64_t{static_cast<unsigned char>(from[i])} << 8 * i;
   return value;
 }
 
