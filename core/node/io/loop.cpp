@@ -30,6 +30,7 @@ Result<std::unique_ptr<NodeCore>, NodeFailure> NodeCore::open(Protocols protocol
 namespace native {
 
 static_assert(Loop::kTickMs == Host::kTickMs);
+static_assert(HostLimits{}.max_uncommitted_bytes + NodeCore::kMaxEntryBytes <= Peers::kMostQueuedBytes);
 static_assert(std::string_view(Loop::kRemoved) == PeerAdmission::kRemoved);
 
 namespace {

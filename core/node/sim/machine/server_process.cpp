@@ -104,7 +104,7 @@ HostLimits ServerProcess::draw_host_limits() {
   limits.snapshot_interval_bytes = setup_.launch.settings.snapshot_bytes;
   limits.retained_log_bytes = setup_.launch.settings.retained_bytes;
   limits.max_bytes_in_flight = one_of<size_t>(random_, {300, 3'000, limits.max_bytes_in_flight});
-  limits.max_uncommitted_bytes = 8 * limits.max_bytes_in_flight;
+  limits.max_uncommitted_bytes = limits.max_bytes_in_flight;
   limits.snapshot_part_timeout_ms = one_of<int64_t>(random_, {100, 500});
   limits.full_disk_retry_ms = one_of<int64_t>(random_, {100, 500});
   limits.membership_timeout_ms = 3'000;
