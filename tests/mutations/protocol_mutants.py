@@ -159,6 +159,8 @@ PROTOCOL_MUTANTS = {
     "trims-after-promise": mistake(
         "A follower trims its log between its promise and the AcceptSync, so the delta has no base.",
         false_in_mutant(PAXOS + "_compact.h", "phase_ == Phase::prepare", after='"compact-request.phase", '),
+        # C10 would refuse the same trim.
+        Edit(PAXOS + "_compact.h", "discards_log && (", "discards_log && !(MUTANT && phase_ == Phase::prepare) && ("),
         profile="compaction",
         max_seeds=60_000,
     ),
