@@ -43,6 +43,21 @@ struct Writer {
   size_t shown = 0;
 };
 
+TEST_CASE("host: a backlog that timed out does not keep one write from reaching a new leader") {
+  Writer writer(10'000);
+  writer.add(std::string(1'001, 'x'));
+  REQUIRE(writer.propose(kFirstLeader, true) != "");
+  writer.writes.expire(100, true);
+  writer.add("a", 200);
+  writer.add("b", 200);
+  CHECK(writer.propose(kFirstLeader, true) == "");
+  SUBCASE("another server leads") CHECK(writer.propose(kSecondLeader, true) == "a 2<0");
+  SUBCASE("the leader has reconnected") {
+    writer.writes.leader_reconnected();
+    CHECK(writer.propose(kFirstLeader, true) == "a 2<0");
+  }
+}
+
 TEST_CASE("host: numbered writes are proposed again, in order, after a leader change") {
   Writer writer;
   for (const char* name : {"a", "b", "c"}) writer.add(name);

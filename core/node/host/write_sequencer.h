@@ -73,6 +73,7 @@ class WriteSequencer {
  private:
   bool requeue_lost_writes(const Epoch& leader, bool may_number);
   bool fits(const Calls::Call& call) const;
+  void admit_one_write();
   Payload encode(uint64_t id, const Calls::Call& call);
   void record_unanswered(uint64_t id);
   void copy_had_no_effect(Calls::Call& call);
