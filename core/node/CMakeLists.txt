@@ -32,7 +32,7 @@ if(TARGET header_boost AND TARGET header_xxhash AND TARGET header_json AND Threa
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
   list(FILTER sources EXCLUDE REGEX "/core/node/configuration/")
   # The deterministic part includes no Asio, so its units do without the precompiled header.
-  foreach(directory host links store files sim)
+  foreach(directory host links store files)
     paxoscope_join(sources node_${directory} "/core/node/${directory}/")
     set_source_files_properties(${PROJECT_BINARY_DIR}/joined/node_${directory}.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
   endforeach()

@@ -48,6 +48,7 @@ def describe(source: Path):
     layouts = {}
     for path in sorted((source / "core").glob("*/**/*")):
         directory = path.relative_to(source / "core").parts[0]
+        directory = "node" if directory == "server_sim" else directory  # Release 0.2.0 had it in node/sim.
         if path.suffix in (".h", ".cpp") and directory != "examples":
             for name, parts in layouts_in(path.read_text()):
                 if path.suffix == ".h" or name.startswith("fields"):

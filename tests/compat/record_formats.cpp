@@ -10,11 +10,11 @@
 #include <vector>
 
 #include "library/encoding.h"
-#include "node/sim/workload/case_file.h"
 #include "node/storage_file/storage_file.h"
 #include "node/store/key_values.h"
 #include "protocols.h"
 #include "sample_cases.h"
+#include "server_sim/workload/case_file.h"
 #include "tests/native/library/key_value.h"
 #include "tests/scenarios/assignment/solutions.h"
 

@@ -59,9 +59,9 @@ TEST_CASE("deterministic host: the scan finds the shell's sockets and clock, als
 
 TEST_CASE("deterministic host: host, store, links and simulator use no clock, socket, thread or Asio") {
   Scan scan;
-  for (const std::string directory : {"host", "store", "links", "sim"})
-    for (const auto& entry : fs::recursive_directory_iterator(source_path("core/node/" + directory)))
-      if (entry.is_regular_file())
+  for (const std::string directory : {"node/host", "node/store", "node/links", "server_sim"})
+    for (const auto& entry : fs::recursive_directory_iterator(source_path("core/" + directory)))
+      if (entry.is_regular_file() && entry.path().extension() != ".txt")
         scan_file(entry.path().lexically_relative(source_path("core")).generic_string(), "", scan);
   CHECK(scan.files.size() >= 50);
   for (const std::string& fault : scan.faults) FAIL_CHECK(fault);

@@ -16,8 +16,8 @@
 #include "tests/places.h"
 #ifdef PAXOSCOPE_SERVERS
 #include "node/io/peers.h"
-#include "node/sim/workload/case_file.h"
 #include "node/store/key_values.h"
+#include "server_sim/workload/case_file.h"
 #endif
 
 namespace test_release_formats {

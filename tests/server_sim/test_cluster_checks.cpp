@@ -4,11 +4,11 @@
 #include <string>
 #include <string_view>
 
-#include "node/sim/workload/backup_tasks.h"
-#include "node/sim/workload/membership_tasks.h"
-#include "node/sim/workload/store_agreement.h"
 #include "node/store/commands.h"
 #include "protocols.h"
+#include "server_sim/workload/backup_tasks.h"
+#include "server_sim/workload/membership_tasks.h"
+#include "server_sim/workload/store_agreement.h"
 
 namespace cluster_checks_test {
 

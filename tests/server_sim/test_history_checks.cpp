@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "node/sim/workload/history_checks.h"
+#include "server_sim/workload/history_checks.h"
 
 namespace history_checks_test {
 

@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "node/sim/machine/cluster.h"
-#include "node/sim/machine/simulation.h"
 #include "protocols.h"
+#include "server_sim/machine/cluster.h"
+#include "server_sim/machine/simulation.h"
 #include "trace/trace_reader.h"
 
 namespace test_simulated_cluster {

@@ -6,7 +6,7 @@
 #include <set>
 #include <string>
 
-#include "node/sim/machine/disk.h"
+#include "server_sim/machine/disk.h"
 
 namespace test_simulated_disk {
 

@@ -5,9 +5,9 @@
 
 #include <string>
 
-#include "node/sim/machine/assertion_trap.h"
-#include "node/sim/machine/network.h"
-#include "node/sim/machine/process_loop.h"
+#include "server_sim/machine/assertion_trap.h"
+#include "server_sim/machine/network.h"
+#include "server_sim/machine/process_loop.h"
 
 namespace test_simulated_network {
 

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "node/files/file_storage.h"
-#include "node/sim/machine/disk.h"
+#include "server_sim/machine/disk.h"
 
 namespace test_storage_faults {
 

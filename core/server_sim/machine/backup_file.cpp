@@ -1,0 +1,42 @@
+#include "server_sim/machine/backup_file.h"
+
+#include <string>
+#include <utility>
+
+#include "node/files/state_files.h"
+#include "server_sim/machine/disk.h"
+
+namespace paxoscope::native::sim {
+
+namespace {
+
+/// Keeps the file on a disk of its own, which no fault reaches.
+class BackupParts final : public Parts {
+ public:
+  explicit BackupParts(const std::string& bytes) {
+    constexpr LogIndex kAnyIndex = 1;
+    disk_.put(NumberedFile{kAnyIndex, 0}.name(".state"), bytes);
+    if (auto opened = read_state_file(*folder_, kAnyIndex)) parts_ = std::move(*opened);
+  }
+
+  [[nodiscard]] bool is_whole() const { return parts_ != nullptr; }
+  std::string next() override { return parts_->next(); }
+  [[nodiscard]] bool broke_off() const override { return parts_->broke_off(); }
+
+ private:
+  Simulation simulation_{0};
+  Disk disk_{simulation_, 0};
+  std::unique_ptr<Folder> folder_ = disk_.open();
+  std::unique_ptr<Parts> parts_;
+};
+
+}  // namespace
+
+Result<std::unique_ptr<Parts>> open_backup(const Backup& backup) {
+  if (!backup) return fail("the backup does not exist");
+  auto parts = std::make_unique<BackupParts>(*backup);
+  if (!parts->is_whole()) return fail("the backup is not a snapshot, or is truncated or corrupt");
+  return parts;
+}
+
+}  // namespace paxoscope::native::sim

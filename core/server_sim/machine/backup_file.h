@@ -1,0 +1,14 @@
+// Reads a copy of a snapshot file with the code that reads it for --restore.
+#pragma once
+
+#include <memory>
+
+#include "node/storage.h"
+#include "server_sim/machine/launch.h"
+
+namespace paxoscope::native::sim {
+
+/// Fails unless the file is a whole snapshot.
+Result<std::unique_ptr<Parts>> open_backup(const Backup& backup);
+
+}  // namespace paxoscope::native::sim

@@ -1,0 +1,93 @@
+#include "server_sim/machine/trace_recorder.h"
+
+#include <utility>
+
+#include "base/text.h"
+#include "node/host/host.h"
+#include "node/live/request_labels.h"
+#include "node/live/state_reporter.h"
+#include "node/live/trace.h"
+#include "trace/events.h"
+#include "trace/trace_writer.h"
+
+namespace paxoscope::native::sim {
+
+class TraceRecorder::Observer final : public HostObserver {
+ public:
+  Observer(TraceRecorder& recorder, const Host& host, uint64_t cluster)
+      : protocol_(host.protocol()),
+        trace_(protocol_, host.identity().id),
+        state_(host.replica(), labeller_, trace_) {
+    trace_.simulated_clock = [&recorder] { return recorder.simulation_.now(); };
+    trace_.listener = [&recorder, cluster, id = host.identity().id](const ReportedEvent& event) {
+      if (cluster != recorder.cluster_) return;
+      recorder.servers_ |= server_bit(id);
+      recorder.events_ += traces::stamped_line({id, event.time_us}, event.members);
+    };
+    trace_.report(traces::plain_event(traces::LineKind::start));
+  }
+
+  void received(const Envelope& message, uint64_t number) override {
+    trace_.report(trace_.message_event(message, number));
+  }
+  void stepped(const std::vector<Note>& notes) override {
+    for (const Note& note : notes) trace_.note(note);
+    state_.report();
+  }
+  void sent(const Envelope& message, uint64_t number) override {
+    traces::TraceLine event = trace_.message_event(message, number);
+    // The register that servers run does not describe its messages.
+    if (protocol_.info().traits.has_log) {
+      MessageView view;
+      protocol_.describe(message, view);
+      traces::add_description(protocol_.label(message).family, view.value, event, trace_.texts());
+    }
+    trace_.report(event);
+  }
+  void began_write(uint64_t write) override { trace_.write("write", write); }
+  void finished_write(uint64_t write, int64_t /*duration_us*/) override { trace_.write("durable", write); }
+  void applied(LogIndex index) override { trace_.step(index); }
+
+ private:
+  const Protocol<Payload>& protocol_;
+  StateReporter::EntryLabeller labeller_ = label_of_request;
+  Trace trace_;
+  StateReporter state_;
+};
+
+void TraceRecorder::begin_cluster() {
+  ++cluster_;
+  servers_ = 0;
+  events_.clear();
+}
+
+std::unique_ptr<HostObserver> TraceRecorder::observe(const Host& host, uint64_t cluster) {
+  return std::make_unique<Observer>(*this, host, cluster);
+}
+
+void TraceRecorder::add(uint64_t cluster, traces::TraceLine event) {
+  event.time_us = simulation_.now();
+  if (cluster == cluster_) events_ += traces::event_line(event, texts_);
+  texts_.clear();
+}
+
+void TraceRecorder::add_action(std::string_view title) {
+  traces::TraceLine event = traces::plain_event(traces::LineKind::action);
+  event.title = texts_.intern(title);
+  add(cluster_, std::move(event));
+}
+
+void TraceRecorder::add_to_log(MachineId machine, std::string_view text) {
+  const TimeUs now = simulation_.now();
+  const std::string microseconds = std::to_string(kSecondUs + now % kSecondUs).substr(1);
+  log_ += concat(now / kSecondUs, ".", microseconds, " s, machine ", machine, ": ", text, "\n");
+}
+
+std::string TraceRecorder::trace(std::string_view more) const {
+  traces::TextPool texts;
+  traces::TraceHeader header = traces::header_for(protocol_.info(), texts);
+  header.servers = servers_;
+  return traces::header_line(header, texts, more) + events_;
+}
+
+}  // namespace paxoscope::native::sim

@@ -1,0 +1,54 @@
+// Records a simulated run for people: as a trace that the lab opens, and as a log.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <string_view>
+
+#include "node/host/ports.h"
+#include "server_sim/machine/launch.h"
+#include "server_sim/machine/simulation.h"
+#include "trace/trace_line.h"
+
+namespace paxoscope::native {
+class Host;
+}
+
+namespace paxoscope::native::sim {
+
+class TraceRecorder {
+ public:
+  TraceRecorder(const Simulation& simulation, const Protocol<Payload>& protocol)
+      : simulation_(simulation), protocol_(protocol) {}
+
+  /// Starts the trace again, because a new cluster uses the same server IDs as the one before.
+  void begin_cluster();
+  /// Returns an observer that adds the host's events. It must not be used after the host's end.
+  std::unique_ptr<HostObserver> observe(const Host& host, uint64_t cluster);
+  /// Counts the calls of begin_cluster(). Events of earlier clusters are ignored.
+  [[nodiscard]] uint64_t cluster() const { return cluster_; }
+
+  /// Holds the texts of the next event.
+  traces::TextPool& texts() { return texts_; }
+  /// Adds an event of server `event.server`, at the current time.
+  void add(uint64_t cluster, traces::TraceLine event);
+  /// Adds a step of the whole cluster, such as a fault.
+  void add_action(std::string_view title);
+  void add_to_log(MachineId machine, std::string_view text);
+
+  [[nodiscard]] std::string trace(std::string_view more) const;
+  [[nodiscard]] const std::string& log() const { return log_; }
+
+ private:
+  class Observer;
+
+  const Simulation& simulation_;
+  const Protocol<Payload>& protocol_;
+  uint64_t cluster_ = 0;
+  ServerSet servers_ = 0;
+  traces::TextPool texts_;
+  std::string events_;
+  std::string log_;
+};
+
+}  // namespace paxoscope::native::sim
