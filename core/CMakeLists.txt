@@ -7,8 +7,8 @@ endif()
 paxoscope_join(sources core_log_syntax "/core/world/initial_log_[a-z]+\\.cpp$")
 if(EMSCRIPTEN)
   # These read or write text and are not in the simulator's inner loop, so the page can compile them for size.
-  paxoscope_join(sources core_world_text "/core/world/(action|action_text|initial_logs|lie_text|narration|step_facts|describe|describe_[a-z]+|state_changes)\\.cpp$")
-  paxoscope_join(sources core_view_text "/core/(base/toml_[a-z]+|view/(assignments|difference|knowledge|pseudo_code|spoken|variables))\\.cpp$")
+  paxoscope_join(sources core_world_text "/core/world/(action|action_text|initial_logs|lie_text|narration|step_facts|describe|describe_[a-z]+|state_changes|toml_reader)\\.cpp$")
+  paxoscope_join(sources core_view_text "/core/(base/(toml_[a-z]+|words)|view/(assignments|difference|knowledge|pseudo_code|spoken|variables))\\.cpp$")
 endif()
 paxoscope_join_folders(sources base+replica+view+kinds quorum_register paxos multipaxos vr pbft two_phase_commit world history+check explore swarm)
 # A server writes and decodes lines, and must not link the file reader, which needs the simulator's protocols.

@@ -5,9 +5,9 @@
 #include "base/plain_line.h"
 #include "base/quantity.h"
 #include "base/text.h"
+#include "base/words.h"
 #include "scenarios/assignment/log_lines.h"
 #include "scenarios/assignment/packed_text.h"
-#include "scenarios/file/words.h"
 
 namespace paxoscope::assignment {
 namespace {

@@ -1,8 +1,8 @@
 #include "scenarios/assignment/log_lines.h"
 
 #include "base/plain_line.h"
+#include "base/words.h"
 #include "scenarios/assignment/packed_text.h"
-#include "scenarios/file/words.h"
 
 namespace paxoscope::assignment {
 

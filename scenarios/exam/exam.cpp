@@ -5,7 +5,7 @@
 #include "base/text.h"
 #include "scenarios/exam/kinds.h"
 #include "scenarios/exam/timeline_questions.h"
-#include "scenarios/file/words.h"
+#include "base/words.h"
 
 namespace paxoscope::exam {
 

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/file/words.h"
+#include "base/words.h"
 #include "scenarios/run/journal_text.h"
 
 namespace paxoscope::exam {

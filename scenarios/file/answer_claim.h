@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
+#include "base/words.h"
 #include "replica/protocol_info.h"
-#include "scenarios/file/words.h"
 #include "world/world_config.h"
 
 namespace paxoscope {

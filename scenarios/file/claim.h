@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "scenarios/file/words.h"
+#include "base/words.h"
 #include "view/client_history.h"
 #include "view/futures.h"
 

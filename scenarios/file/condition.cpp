@@ -1,7 +1,7 @@
 // The grammar of `when`.
 #include "base/text.h"
 #include "scenarios/file/scenario.h"
-#include "scenarios/file/words.h"
+#include "base/words.h"
 #include "view/observation.h"
 
 namespace paxoscope {

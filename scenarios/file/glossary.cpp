@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "scenarios/file/words.h"
+#include "base/words.h"
 
 namespace paxoscope {
 

@@ -4,7 +4,7 @@
 
 #include "base/text.h"
 #include "scenarios/file/lesson_text.h"
-#include "scenarios/file/words.h"
+#include "base/words.h"
 
 namespace paxoscope {
 

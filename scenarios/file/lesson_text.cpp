@@ -6,7 +6,7 @@
 #include "base/text.h"
 #include "scenarios/file/timeline_claim.h"
 #include "scenarios/file/word_count.h"
-#include "scenarios/file/words.h"
+#include "base/words.h"
 
 namespace paxoscope {
 

@@ -4,7 +4,7 @@
 
 #include <string_view>
 
-#include "scenarios/file/toml_reader.h"
+#include "world/toml_reader.h"
 #include "world/world_config.h"
 
 namespace paxoscope {

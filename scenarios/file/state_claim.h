@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "base/types.h"
-#include "scenarios/file/words.h"
+#include "base/words.h"
 
 namespace paxoscope {
 

@@ -8,7 +8,7 @@
 
 #include "protocols.h"
 #include "scenarios/file/scenario.h"
-#include "scenarios/file/toml_reader.h"
+#include "world/toml_reader.h"
 
 namespace paxoscope {
 

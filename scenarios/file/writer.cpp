@@ -4,7 +4,7 @@
 
 #include "base/text.h"
 #include "scenarios/file/setup_reader.h"
-#include "scenarios/file/words.h"
+#include "base/words.h"
 #include "view/describe_text.h"
 #include "view/observation.h"
 #include "world/initial_logs.h"

@@ -4,8 +4,8 @@
 
 #include "base/hash.h"
 #include "base/text.h"
+#include "base/words.h"
 #include "scenarios/exam/result_code.h"
-#include "scenarios/file/words.h"
 #include "scenarios/grading/escaped_text.h"
 
 namespace paxoscope::grading {

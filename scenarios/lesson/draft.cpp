@@ -5,7 +5,7 @@
 #include "base/text.h"
 #include "protocols.h"
 #include "scenarios/file/word_count.h"
-#include "scenarios/file/words.h"
+#include "base/words.h"
 #include "scenarios/file/writer.h"
 #include "scenarios/run/played.h"
 

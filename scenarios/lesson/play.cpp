@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/file/words.h"
+#include "base/words.h"
 
 namespace paxoscope {
 

@@ -5,7 +5,7 @@
 #include "base/text.h"
 #include "scenarios/builtin.h"
 #include "scenarios/run/journal_text.h"
-#include "scenarios/file/words.h"
+#include "base/words.h"
 #include "scenarios/link/deflate.h"
 #include "scenarios/link/url_text.h"
 

@@ -3,8 +3,8 @@
 #include <utility>
 
 #include "base/text.h"
+#include "base/words.h"
 #include "scenarios/file/scenario.h"
-#include "scenarios/file/words.h"
 #include "scenarios/reference/search_topics.h"
 
 namespace paxoscope::reference {

@@ -4,7 +4,7 @@
 
 #include "base/text.h"
 #include "history/run_consistency.h"
-#include "scenarios/file/words.h"
+#include "base/words.h"
 #include "scenarios/run/analysis/membership.h"
 #include "scenarios/run/analysis/timeline_claim_check.h"
 #include "scenarios/run/run_state.h"

@@ -10,7 +10,7 @@
 #include <set>
 #include <string>
 
-#include "scenarios/file/words.h"
+#include "base/words.h"
 #include "scenarios/recording/reported_messages.h"
 #include "scenarios/run/run.h"
 #include "tests/places.h"

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "scenarios/file/words.h"
+#include "base/words.h"
 #include "scenarios/run/journal_text.h"
 
 namespace paxoscope::ui {

@@ -14,7 +14,7 @@
 #include "protocols.h"
 #include "ui/cli/command.h"
 #include "ui/cli/fuzz_server.h"
-#include "ui/cli/ordered_jobs.h"
+#include "fuzzing/ordered_jobs.h"
 #include "ui/cli/reports/status_line.h"
 #include "scenarios/file/ignored_settings.h"
 #include "scenarios/file/optimizations_reader.h"

@@ -15,10 +15,10 @@
 
 #include "base/hash.h"
 #include "base/quantity.h"
+#include "fuzzing/ordered_jobs.h"
 #include "protocols.h"
 #include "server_sim/workload/case_file.h"
 #include "server_sim/workload/case_shrinker.h"
-#include "ui/cli/ordered_jobs.h"
 #include "ui/cli/reports/status_line.h"
 
 namespace paxoscope::command {

@@ -9,7 +9,7 @@
 
 #include "base/text.h"
 #include "ui/cli/command.h"
-#include "scenarios/file/words.h"
+#include "base/words.h"
 #include "scenarios/link/link.h"
 
 namespace paxoscope::command {

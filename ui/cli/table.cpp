@@ -9,9 +9,9 @@
 #include "base/text.h"
 #include "kinds/kinds.h"
 #include "ui/cli/command.h"
-#include "ui/cli/ordered_jobs.h"
+#include "fuzzing/ordered_jobs.h"
 #include "scenarios/file/scenario.h"
-#include "scenarios/file/words.h"
+#include "base/words.h"
 #include "scenarios/link/link.h"
 #include "scenarios/measure/survival.h"
 

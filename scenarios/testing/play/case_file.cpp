@@ -5,8 +5,8 @@
 
 #include "base/hash.h"
 #include "base/text.h"
-#include "scenarios/file/toml_reader.h"
 #include "scenarios/testing/play/schedules.h"
+#include "world/toml_reader.h"
 
 namespace paxoscope::testing {
 namespace {

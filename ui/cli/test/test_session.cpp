@@ -4,9 +4,9 @@
 #include <utility>
 
 #include "base/quantity.h"
+#include "fuzzing/ordered_jobs.h"
 #include "scenarios/testing/trace_export.h"
 #include "ui/cli/command.h"
-#include "ui/cli/ordered_jobs.h"
 #include "ui/cli/test/case_store.h"
 
 namespace paxoscope::command {

@@ -6,7 +6,7 @@
 #include "base/text.h"
 #include "scenarios/file/glossary.h"
 #include "scenarios/file/lesson_text.h"
-#include "scenarios/file/words.h"
+#include "base/words.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lesson/look.h"

@@ -8,7 +8,7 @@
 #include <system_error>
 
 #include "base/text.h"
-#include "ui/cli/ordered_jobs.h"
+#include "fuzzing/ordered_jobs.h"
 #include "ui/cli/test/nodes/node_cluster.h"
 #include "ui/cli/test/nodes/node_command.h"
 #include "ui/cli/test/nodes/real_time_runner.h"

@@ -1,9 +1,9 @@
-#include "scenarios/file/toml_reader.h"
+#include "world/toml_reader.h"
 
 #include <algorithm>
 
 #include "base/text.h"
-#include "scenarios/file/words.h"
+#include "base/words.h"
 #include "world/action.h"
 #include "world/action_text.h"
 

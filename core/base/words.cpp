@@ -1,4 +1,4 @@
-#include "scenarios/file/words.h"
+#include "base/words.h"
 
 #include <algorithm>
 #include <charconv>
