@@ -85,13 +85,6 @@ endif()
 find_package(Threads REQUIRED)
 target_link_libraries(paxoscope_scenarios PUBLIC Threads::Threads)
 
-# The faults, checks and shrinker of `paxoscope test`.
-file(GLOB_RECURSE testing_sources CONFIGURE_DEPENDS testing/*.cpp)
-paxoscope_join(testing_sources scenarios_testing "/testing/")
-paxoscope_library(paxoscope_testing ${testing_sources})
-paxoscope_without_exceptions(paxoscope_testing)
-target_link_libraries(paxoscope_testing PUBLIC paxoscope_scenarios)
-
 # Permalinks, which the page reads and writes in JavaScript.
 find_package(ZLIB QUIET)
 if(NOT ZLIB_FOUND)

@@ -79,7 +79,7 @@ if(TARGET test-scenarios)  # it also tries the command as a person would
   add_dependencies(test-scenarios paxoscope)
   target_link_libraries(test-scenarios PRIVATE ZLIB::ZLIB)  # it makes what unpacks to too much
 endif()
-paxoscope_tests(testing paxoscope_testing)
+paxoscope_tests(testing paxoscope_testing paxoscope_scenarios)
 paxoscope_tests(textbook paxoscope_link)
 file(GLOB fixture_sources CONFIGURE_DEPENDS ui/fixture/*.cpp)
 paxoscope_library(paxoscope_fixture ${fixture_sources})

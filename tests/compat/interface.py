@@ -122,7 +122,7 @@ def scenario_keys(source: Path):
     tables = re.compile(r'check_keys\(\s*[^,]+,\s*"([^"]+)",\s*\{([^}]*)\}')
     return {
         f"{key} {table}"
-        for path in source.glob("scenarios/**/*.cpp")
+        for path in (*source.glob("scenarios/**/*.cpp"), *source.glob("core/tester/**/*.cpp"))
         for table, keys in tables.findall(path.read_text())
         for key in re.findall(r'"(\w+)"', keys)
     }

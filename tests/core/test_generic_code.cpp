@@ -33,9 +33,9 @@ constexpr const char* kMayNameProtocols[] = {
     // Traces of other systems' implementations of Raft.
     "core/trace/etcd_events.cpp", "core/trace/line_decoder.cpp", "scenarios/recording/safety_checks.cpp",
     // The tests of an outside Raft, which name our rules for its bugs and the lab's package.
-    "scenarios/testing/checks/", "scenarios/testing/trace_export.cpp", "ui/cli/test/go/",
+    "core/tester/checks/", "core/tester/model/trace_export.cpp", "core/tester/go/",
     // A node's report of its Raft state, which has the key "term".
-    "ui/cli/test/nodes/state_line.cpp",
+    "core/tester/maelstrom/state_line.cpp",
     // Defaults.
     "core/node/host/startup.cpp", "ui/cli/command.h", "ui/cli/serve/live_commands.h",
     "ui/screens/course/empty_lab.h", "ui/screens/home/demo.cpp",

@@ -6,8 +6,8 @@ import subprocess
 import tempfile
 from pathlib import Path
 
-ADAPTER = Path("ui/cli/test/go/adapter")
-RUNTIME_FILE = Path("ui/cli/test/go/runtime/paxoscope.go")
+ADAPTER = Path("core/tester/go/adapter")
+RUNTIME_FILE = Path("core/tester/go/runtime/paxoscope.go")
 
 
 def run(program: str, *arguments: str, directory: Path) -> subprocess.CompletedProcess[str]:

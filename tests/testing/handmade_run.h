@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/testing/failure.h"
-#include "scenarios/testing/transcript.h"
+#include "tester/model/failure.h"
+#include "tester/model/transcript.h"
 
 namespace paxoscope::testing::export_tests {
 

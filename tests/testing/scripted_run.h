@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/testing/checks/checks.h"
-#include "scenarios/testing/recognizer.h"
+#include "tester/checks/checks.h"
+#include "tester/model/recognizer.h"
 
 namespace paxoscope::testing {
 

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "base/rules.h"
-#include "scenarios/testing/cluster.h"
+#include "tester/model/cluster.h"
 #include "tests/testing/simulated_messages.h"
 
 namespace paxoscope::testing {

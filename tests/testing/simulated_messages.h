@@ -5,7 +5,7 @@
 
 #include "replica/command.h"
 #include "replica/envelope.h"
-#include "scenarios/testing/transcript.h"
+#include "tester/model/transcript.h"
 
 namespace paxoscope::testing {
 

@@ -3,7 +3,7 @@
 
 #include <map>
 
-#include "scenarios/testing/transcript.h"
+#include "tester/model/transcript.h"
 
 namespace paxoscope::testing {
 

@@ -1,7 +1,7 @@
 // The roles and terms that a test infers from the messages of nodes.
 #include <doctest/doctest.h>
 
-#include "scenarios/testing/play/cluster_status.h"
+#include "tester/play/cluster_status.h"
 #include "tests/testing/handmade_run.h"
 
 namespace paxoscope::testing::cluster_status_tests {

@@ -1,7 +1,7 @@
 // The explanations of crashes, hangs, deadlocks and stalls.
 #include <doctest/doctest.h>
 
-#include "scenarios/testing/checks/endings.h"
+#include "tester/checks/endings.h"
 #include "tests/testing/scripted_run.h"
 
 namespace paxoscope::testing::ending_tests {

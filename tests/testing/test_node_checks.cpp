@@ -1,7 +1,7 @@
 // What the recognizer and the checks make of one-way messages and of the answers to clients.
 #include <doctest/doctest.h>
 
-#include "scenarios/testing/checks/endings.h"
+#include "tester/checks/endings.h"
 #include "tests/testing/scripted_run.h"
 #include "tests/testing/values.h"
 

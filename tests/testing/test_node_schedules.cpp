@@ -5,7 +5,7 @@
 #include <memory>
 #include <optional>
 
-#include "scenarios/testing/play/node_schedules.h"
+#include "tester/play/node_schedules.h"
 #include "tests/testing/simulated_cluster.h"
 
 namespace paxoscope::testing::node_schedule_tests {

@@ -5,9 +5,9 @@
 #include <set>
 
 #include "protocols.h"
-#include "scenarios/testing/play/election_timeout.h"
-#include "scenarios/testing/play/schedules.h"
-#include "scenarios/testing/play/shrinker.h"
+#include "tester/play/election_timeout.h"
+#include "tester/play/schedules.h"
+#include "tester/play/shrinker.h"
 #include "tests/testing/simulated_cluster.h"
 
 namespace player_tests {

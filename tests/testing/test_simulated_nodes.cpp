@@ -7,11 +7,11 @@
 #include <string_view>
 
 #include "raft/rules.h"
-#include "scenarios/testing/play/case_file.h"
-#include "scenarios/testing/play/election_timeout.h"
-#include "scenarios/testing/play/schedules.h"
-#include "scenarios/testing/play/shrinker.h"
-#include "scenarios/testing/trace_export.h"
+#include "tester/model/trace_export.h"
+#include "tester/play/case_file.h"
+#include "tester/play/election_timeout.h"
+#include "tester/play/schedules.h"
+#include "tester/play/shrinker.h"
 #include "tests/effort.h"
 #include "tests/scenarios/recording/traces.h"
 #include "tests/testing/scripted_run.h"

@@ -4,7 +4,7 @@
 #include <string_view>
 
 #include "raft/rules.h"
-#include "scenarios/testing/play/player.h"
+#include "tester/play/player.h"
 #include "tests/effort.h"
 #include "tests/testing/scripted_run.h"
 #include "tests/testing/simulated_cluster.h"

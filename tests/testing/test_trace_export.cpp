@@ -2,7 +2,7 @@
 #include <doctest/doctest.h>
 
 #include "base/text.h"
-#include "scenarios/testing/trace_export.h"
+#include "tester/model/trace_export.h"
 #include "tests/scenarios/recording/traces.h"
 #include "tests/testing/handmade_run.h"
 

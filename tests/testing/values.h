@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/testing/transcript.h"
+#include "tester/model/transcript.h"
 
 namespace paxoscope::testing::values {
 

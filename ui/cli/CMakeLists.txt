@@ -1,29 +1,16 @@
 # The `paxoscope` program.
 paxoscope_find_headers(header_cli11 CLI CLI11 CLI11::CLI11)
 paxoscope_require_headers(header_cli11 CLI11 libcli11-dev cli11)
-file(GLOB command_sources CONFIGURE_DEPENDS *.cpp */*.cpp test/go/*.cpp test/nodes/*.cpp test/process/*.cpp
-     test/supervisor/*.cpp test/autograder/*.cpp)
+file(GLOB command_sources CONFIGURE_DEPENDS *.cpp */*.cpp test/autograder/*.cpp)
 # CLI11 takes half of the time to compile, so the files that declare the options are a unit of their own.
 paxoscope_join(command_sources ui_cli_options "/ui/cli/(main|.*/[a-z]+_(options|config))\\.cpp$")
-paxoscope_join(command_sources ui_cli_test_go "/ui/cli/test/(go|process)/")
-paxoscope_join(command_sources ui_cli_test_nodes "/ui/cli/test/nodes/")
-paxoscope_join(command_sources ui_cli_test_supervisor "/ui/cli/test/supervisor/")
 paxoscope_join(command_sources ui_cli_test "/ui/cli/test/")
 paxoscope_join(command_sources ui_cli "/ui/cli/" 14)
-file(GLOB carried_files CONFIGURE_DEPENDS test/go/adapter/*.go test/go/runtime/*.go test/starters/python/*.py
-     test/starters/go/*.go test/starters/go/go.mod test/starters/cpp/*.h test/starters/cpp/*.cpp test/starters/cpp/Makefile)
-set(embedded_files ${PAXOSCOPE_GENERATED_DIR}/embedded_files.cpp)
-add_custom_command(
-  OUTPUT ${embedded_files}
-  COMMAND ${PAXOSCOPE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/test/embedded/embed_files.py ${embedded_files} ${carried_files}
-  DEPENDS test/embedded/embed_files.py ${carried_files}
-  COMMENT "Embedding the Go adapter and the starters" VERBATIM)
-list(APPEND command_sources ${embedded_files})
 # A library, main() included: the tests link it with a table of protocols of their own.
 paxoscope_library(paxoscope_command ${command_sources})
 paxoscope_small(paxoscope_command)
 paxoscope_precompile(paxoscope_command filesystem fstream future sstream)
-target_link_libraries(paxoscope_command PUBLIC paxoscope_link paxoscope_histories paxoscope_testing header_json PRIVATE header_cli11)
+target_link_libraries(paxoscope_command PUBLIC paxoscope_link paxoscope_histories paxoscope_tester_shell header_json PRIVATE header_cli11)
 if(TARGET paxoscope_node)
   target_link_libraries(paxoscope_command PUBLIC paxoscope_server_sim paxoscope_node paxoscope_native)
   target_compile_definitions(paxoscope_command PRIVATE PAXOSCOPE_SERVERS)

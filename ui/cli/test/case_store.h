@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "scenarios/testing/play/case_file.h"
+#include "tester/play/case_file.h"
 
 namespace paxoscope::command {
 

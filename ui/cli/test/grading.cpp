@@ -4,7 +4,7 @@
 #include <chrono>
 #include <sstream>
 
-#include "scenarios/testing/play/election_timeout.h"
+#include "tester/play/election_timeout.h"
 #include "ui/cli/command.h"
 #include "ui/cli/test/case_store.h"
 #include "ui/cli/test/graded_case_report.h"

@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "base/text.h"
-#include "scenarios/testing/play/schedules.h"
+#include "tester/play/schedules.h"
 
 namespace paxoscope::command {
 namespace {

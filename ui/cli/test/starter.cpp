@@ -4,9 +4,9 @@
 #include <filesystem>
 #include <vector>
 
+#include "tester/embedded/embedded_files.h"
 #include "ui/cli/reports/terminal.h"
 #include "ui/cli/test/case_store.h"
-#include "ui/cli/test/embedded/embedded_files.h"
 
 namespace paxoscope::command {
 namespace {

@@ -5,12 +5,12 @@
 #include <csignal>
 #include <sstream>
 
-#include "scenarios/testing/play/election_timeout.h"
+#include "tester/play/election_timeout.h"
+#include "tester/process/subprocess.h"
 #include "ui/cli/command.h"
 #include "ui/cli/open.h"
 #include "ui/cli/test/case_store.h"
 #include "ui/cli/test/grading.h"
-#include "ui/cli/test/process/subprocess.h"
 #include "ui/cli/test/starter.h"
 #include "ui/cli/test/test_session.h"
 

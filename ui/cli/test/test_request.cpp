@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/testing/play/schedules.h"
+#include "tester/play/schedules.h"
 #include "world/action.h"
 
 namespace paxoscope::command {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/testing/play/player.h"
+#include "tester/play/player.h"
 #include "ui/cli/test/tested_program.h"
 
 namespace paxoscope::command {

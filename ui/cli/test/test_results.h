@@ -7,7 +7,7 @@
 #include <string>
 
 #include "base/hash.h"
-#include "scenarios/testing/play/player.h"
+#include "tester/play/player.h"
 
 namespace paxoscope::command {
 

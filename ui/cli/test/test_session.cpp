@@ -5,7 +5,7 @@
 
 #include "base/quantity.h"
 #include "fuzzing/ordered_jobs.h"
-#include "scenarios/testing/trace_export.h"
+#include "tester/model/trace_export.h"
 #include "ui/cli/command.h"
 #include "ui/cli/test/case_store.h"
 

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/testing/play/case_file.h"
-#include "scenarios/testing/play/shrinker.h"
+#include "tester/play/case_file.h"
+#include "tester/play/shrinker.h"
 #include "ui/cli/reports/status_line.h"
 #include "ui/cli/test/test_report.h"
 #include "ui/cli/test_command.h"

@@ -3,10 +3,10 @@
 #include <utility>
 
 #include "base/text.h"
+#include "tester/go/go_program.h"
+#include "tester/maelstrom/node_program.h"
 #include "ui/cli/reports/status_line.h"
 #include "ui/cli/test/case_store.h"
-#include "ui/cli/test/go/go_program.h"
-#include "ui/cli/test/nodes/node_program.h"
 
 namespace paxoscope::command {
 namespace {

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/testing/cluster.h"
-#include "scenarios/testing/play/test_case.h"
+#include "tester/model/cluster.h"
+#include "tester/play/test_case.h"
 #include "ui/cli/test_command.h"
 
 namespace paxoscope::command {

@@ -1,1 +1,1 @@
-../../../../ui/cli/test/starters/cpp/node.h
+../../../../core/tester/starters/cpp/node.h

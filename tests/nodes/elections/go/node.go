@@ -1,1 +1,1 @@
-../../../../ui/cli/test/starters/go/node.go
+../../../../core/tester/starters/go/node.go

@@ -1,0 +1,198 @@
+#include "tester/checks/checks.h"
+
+#include <algorithm>
+
+#include "tester/checks/ack_checks.h"
+#include "tester/checks/commit_checks.h"
+#include "tester/checks/completeness_check.h"
+#include "tester/checks/evidence.h"
+#include "tester/checks/leader_checks.h"
+#include "tester/checks/linearizable_check.h"
+#include "tester/checks/log_matching_check.h"
+#include "tester/checks/one_vote_check.h"
+#include "tester/checks/service_checks.h"
+#include "tester/checks/stale_term_check.h"
+
+namespace paxoscope::testing {
+
+namespace {
+
+/// Such a reply can still be unpaired, because a restarted node may use a msg_id again.
+bool names_its_request(const Message& reply) {
+  return std::any_of(reply.body.items.begin(), reply.body.items.end(), [](const Value& field) {
+    return field.name == "in_reply_to" && field.kind != Value::Kind::null;
+  });
+}
+
+/// If one event breaks several rules, the first of these is reported, because it says most about the cause.
+constexpr CheckId kReportingOrder[] = {
+    CheckId::one_leader,       CheckId::leader_majority, CheckId::stale_term,  CheckId::one_vote,
+    CheckId::vote_restriction, CheckId::log_matching,    CheckId::ack_kept,    CheckId::apply_order,
+    CheckId::decided_agree,    CheckId::commit_majority, CheckId::commit_term, CheckId::leader_complete,
+    CheckId::snapshots_agree,  CheckId::linearizable,
+};
+
+}  // namespace
+
+struct Checks::Parts {
+  Parts(uint32_t servers, bool takes_snapshots, bool has_store)
+      : evidence(servers), snapshots(takes_snapshots), store(has_store) {}
+
+  [[nodiscard]] bool proves_nothing(const checks::Moment& now) const;
+  std::optional<Failure> run(CheckId check, const checks::Moment& now);
+  void add_coverage(const checks::Moment& now);
+  void add_reply_coverage(const checks::Moment& now, const Message& reply);
+
+  checks::Evidence evidence;
+  checks::ServiceTracker services;
+  checks::LeaderMajorityCheck leader_majority;
+  checks::OneVoteCheck one_vote;
+  checks::StaleTermCheck stale_term;
+  checks::LogMatchingCheck log_matching;
+  checks::CompletenessCheck completeness;
+  checks::AgreementCheck agreement;
+  bool snapshots;
+  bool store;
+  std::vector<CheckId> enabled;
+  Coverage coverage;
+  bool votes_describe_logs = false;
+  bool entries_acknowledged = false;
+};
+
+std::optional<Failure> Checks::Parts::run(CheckId check, const checks::Moment& now) {
+  switch (check) {
+    case CheckId::one_leader:
+      return checks::check_one_leader(now);
+    case CheckId::one_vote:
+      return one_vote.observe(now);
+    case CheckId::stale_term:
+      return stale_term.observe(now);
+    case CheckId::leader_majority:
+      return leader_majority.observe(now);
+    case CheckId::vote_restriction:
+      return checks::check_vote_restriction(now);
+    case CheckId::log_matching:
+      return log_matching.observe(now);
+    case CheckId::ack_kept:
+      return checks::check_ack_kept(now);
+    case CheckId::commit_majority:
+      return checks::check_commit_majority(now);
+    case CheckId::commit_term:
+      return checks::check_commit_term(now);
+    case CheckId::leader_complete:
+      return completeness.observe(now);
+    case CheckId::decided_agree:
+      return agreement.observe(now);
+    case CheckId::apply_order:
+      return checks::check_apply_order(now, services, snapshots);
+    case CheckId::snapshots_agree:
+      return checks::check_snapshot(now, services);
+    case CheckId::linearizable:
+      return checks::check_linearizability(now);
+  }
+  return std::nullopt;
+}
+
+bool Checks::Parts::proves_nothing(const checks::Moment& now) const {
+  switch (now.event.type) {
+    case EventType::print:
+      return true;
+    case EventType::state:
+      return now.transcript.front_end.clients;
+    case EventType::answered:
+      return !store;
+    case EventType::delivered:
+      // A reply may answer either copy of a duplicated request, so only the first arrival counts.
+      return evidence.message(now.event.message).delivered != checks::kNever;
+    default:
+      return false;
+  }
+}
+
+void Checks::Parts::add_coverage(const checks::Moment& now) {
+  const Event& event = now.event;
+  if (evidence.claimed_term()) coverage.add_evidence(CheckId::one_leader);
+  if (now.transcript.front_end.clients) coverage.set_nodes(store);
+  if (evidence.newly_committed() != 0) coverage.add_evidence(CheckId::leader_complete);
+  if (event.type == EventType::proposed || event.type == EventType::invoked) {
+    coverage.add_commands();
+  } else if (event.type == EventType::answered) {
+    if (event.answer->kind == Answer::Kind::ok) coverage.add_evidence(CheckId::linearizable);
+  } else if (event.type == EventType::snapshot_restored) {
+    coverage.add_evidence(CheckId::snapshots_agree);
+  } else if (event.type == EventType::applied) {
+    for (const CheckId check : {CheckId::leader_complete, CheckId::decided_agree, CheckId::apply_order})
+      coverage.add_evidence(check);
+    const checks::WireEntry* entry =
+        evidence.wire().reliable() ? evidence.wire().entry_of(event.command) : nullptr;
+    if (entry != nullptr && entry->index != event.index) coverage.add_oddity(Oddity::hidden_entries);
+  } else if (event.type == EventType::sent) {
+    const Message& message = now.transcript.message(event.message);
+    if (message.raft.type != RaftType::other) coverage.add_raft_message();
+    if (message.raft.guessed_type == RaftType::append_reply && !names_its_request(message))
+      coverage.add_oddity(Oddity::unpaired_replies);
+    if (message.reply_to != 0) add_reply_coverage(now, message);
+  }
+}
+
+void Checks::Parts::add_reply_coverage(const checks::Moment& now, const Message& reply) {
+  const Message& request = now.request_of(reply);
+  if (reply.raft.type == RaftType::other || !request.raft.term) return;
+  // Only a refused leader depends on the term in a reply.
+  if (reply.raft.term == 0 && reply.raft.accepted != true && reply.raft.type == RaftType::append_reply)
+    coverage.add_oddity(Oddity::reply_term_zero);
+  if (!reply.raft.accepted) return;
+  coverage.add_evidence(CheckId::stale_term);
+  if (reply.raft.type == RaftType::vote_reply) {
+    if (!*reply.raft.accepted || !evidence.vote_kinds().is_binding(request)) return;
+    coverage.add_evidence(CheckId::leader_majority);
+    coverage.add_evidence(CheckId::one_vote);
+    votes_describe_logs |= request.raft.log_term.has_value();
+  }
+  entries_acknowledged |= !evidence.server(reply.from).acknowledged.empty();
+}
+
+Checks::Checks(uint32_t servers, const std::vector<std::string>& skipped_ids, bool snapshots, bool store)
+    : parts_(std::make_unique<Parts>(servers, snapshots, store)) {
+  parts_->coverage.set_snapshots(snapshots);
+  for (const CheckId check : kReportingOrder) {
+    if (std::find(skipped_ids.begin(), skipped_ids.end(), check_info(check).id) == skipped_ids.end())
+      parts_->enabled.push_back(check);
+    else
+      parts_->coverage.disable(check);
+  }
+}
+
+Checks::Checks(Checks&&) noexcept = default;
+Checks& Checks::operator=(Checks&&) noexcept = default;
+Checks::~Checks() = default;
+
+std::optional<Failure> Checks::observe(const Transcript& transcript, EventIndex event) {
+  const checks::Moment now{transcript, parts_->evidence, event, transcript.events[event]};
+  if (parts_->proves_nothing(now)) return std::nullopt;
+  parts_->evidence.add(transcript, event);
+  parts_->add_coverage(now);
+  for (const CheckId check : parts_->enabled)
+    if (std::optional<Failure> failure = parts_->run(check, now)) return failure;
+  parts_->services.add(now);
+  return std::nullopt;
+}
+
+Coverage Checks::coverage() const {
+  const checks::Evidence& evidence = parts_->evidence;
+  Coverage coverage = parts_->coverage;
+  const auto add_if = [&](CheckId check, bool had_fields) {
+    if (had_fields) coverage.add_evidence(check);
+  };
+  const bool indexed = evidence.wire().reliable();
+  add_if(CheckId::vote_restriction, indexed && parts_->entries_acknowledged && parts_->votes_describe_logs);
+  add_if(CheckId::log_matching, indexed);
+  add_if(CheckId::ack_kept, parts_->entries_acknowledged && (indexed || evidence.commands().logs_readable()));
+  add_if(CheckId::commit_majority,
+         coverage.of_nodes() ? evidence.wire_is_complete() : evidence.commands().visible_in_messages());
+  add_if(CheckId::commit_term, evidence.wire_is_complete());
+  if (evidence.vote_kinds().found_pre_vote()) coverage.add_oddity(Oddity::unflagged_pre_vote);
+  return coverage;
+}
+
+}  // namespace paxoscope::testing

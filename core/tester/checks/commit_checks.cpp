@@ -1,0 +1,226 @@
+#include "tester/checks/commit_checks.h"
+
+#include "tester/checks/failure_builder.h"
+#include "tester/checks/follower_commit.h"
+
+namespace paxoscope::testing::checks {
+
+namespace {
+
+constexpr const char* kMajorityRule =
+    "An entry is committed only once a majority of the servers have stored it (Raft paper, §5.3).";
+constexpr const char* kCountingAdvice =
+    "Set matchIndex to prevLogIndex + number of entries of the request that succeeded, not from the log's "
+    "current length or nextIndex. Ignore replies to requests of earlier terms, reset matchIndex after each "
+    "election, and count more than half of all servers.";
+
+bool is_first_application(const Moment& now) {
+  return now.event.type == EventType::applied &&
+         now.evidence.commands().facts(now.event.command).applied == now.index;
+}
+
+/// Returns the AppendEntries that this event sends, if its leaderCommit is comparable and names a real entry.
+const Message* commit_announcement(const Moment& now) {
+  const Message* append = now.sent(RaftType::append);
+  const WireLog& wire = now.evidence.wire();
+  if (append == nullptr || !append->raft.term || !now.evidence.wire_is_complete() || !wire.commit_is_index())
+    return nullptr;
+  return append->raft.leader_commit > wire.dummy_index() ? append : nullptr;
+}
+
+void add_proposal_step(const Moment& now, FailureBuilder& failure, int64_t command) {
+  const EventIndex proposed = now.evidence.commands().facts(command).proposed;
+  if (proposed == kNever) return failure.invocation_step(now.evidence.operation(command).invoked);
+  const Event& event = now.transcript.events[proposed];
+  failure.step(proposed,
+               concat(now.name(event.server), " appends entry ", event.index, " in term ", event.term),
+               concat("It has ", command_text(command), "."));
+}
+
+/// Adds the step in which the entry is applied or announced.
+void add_commit_step(const Moment& now, FailureBuilder& failure, int64_t index, std::string detail) {
+  const bool applies = now.event.type == EventType::applied;
+  failure.step(now.index,
+               applies ? concat(now.name(now.server()), " applies entry ", now.event.index)
+                       : concat(now.name(now.server()), " announces entry ", index, " as committed"),
+               std::move(detail));
+}
+
+/// Returns the last reply to an AppendEntries that has reached the leader, or null.
+const Message* last_append_reply(const Moment& now) {
+  for (EventIndex i = now.index; i-- > now.evidence.server(now.server()).started;) {
+    const Event& event = now.transcript.events[i];
+    if (event.type != EventType::delivered) continue;
+    const Message& reply = now.transcript.message(event.message);
+    if (reply.to == now.server() && reply.likely_type() == RaftType::append_reply) return &reply;
+  }
+  return nullptr;
+}
+
+/// Adds the reply that the leader may have misread, if it came from a server without the entry, or else that
+/// there was none.
+void add_misread_reply(const Moment& now, FailureBuilder& failure, int64_t index, ServerSet holders) {
+  const Message* reply = last_append_reply(now);
+  const int64_t term = now.evidence.server(now.server()).led_term;
+  if (term == 0) return;
+  if (const EventIndex elected = now.evidence.leader_of(term)->event;
+      reply == nullptr || now.arrival(*reply) < elected) {
+    if (elected != now.index)
+      failure.leadership_step(elected, now.server(), term, "No follower replies to it after this.");
+    return;
+  }
+  if (contains(holders, reply->from)) return;
+  if (reply->reply_to == 0) return;
+  const Message& request = now.request_of(*reply);
+  const std::string leader = now.name(now.server());
+  const std::string follower = now.name(reply->from);
+  const bool old_term = request.raft.term && request.raft.term < term;
+  failure.step(request.sent, concat(leader, " sends ", payload_text(request), " to ", follower),
+               old_term ? concat("This is in term ", *request.raft.term, ".")
+                        : concat("The request does not carry entry ", index, "."));
+  failure.step(now.arrival(*reply), concat(leader, " receives ", follower, "'s reply"),
+               old_term ? "It answers a request of an earlier term."
+                        : concat("It does not acknowledge entry ", index, "."));
+}
+
+Failure committed_without_majority(const Moment& now, int64_t index, int64_t command, ServerSet holders) {
+  const bool applies = now.event.type == EventType::applied;
+  const std::string name = now.name(now.server());
+  const std::string who = concat("only ", names_text(now.transcript, holders));
+  FailureBuilder failure(now.transcript, CheckId::commit_majority, now.server());
+  failure.verdict(name, applies ? " applied entry " : " announced entry ", index,
+                  applies ? "" : " as committed", " when it had reached only ", count_of(holders), " of the ",
+                  now.evidence.server_count(), " servers.");
+  failure.rule(kMajorityRule);
+  failure.advice(kCountingAdvice);
+  failure.lesson(lessons::kReplication);
+  add_proposal_step(now, failure, command);
+  if (!applies || now.evidence.acts_as_leader(now.server()) ||
+      !explain_follower_commit(now, now.event, failure))
+    add_misread_reply(now, failure, index, holders);
+  add_commit_step(now, failure, index, concat("It has reached ", who, ", which is not a majority."));
+  if (!applies) {
+    failure.blame(now.transcript.message(now.event.message));
+    failure.remark(RaftField::leader_commit, concat("has reached ", who), true);
+  }
+  return failure.finish();
+}
+
+Failure confirmed_without_majority(const Moment& now, const Operation& operation, ServerSet holders) {
+  const std::string name = now.name(now.server());
+  const WireEntry* entry =
+      now.evidence.wire().reliable() ? now.evidence.wire().entry_of(operation.id) : nullptr;
+  const int64_t led_term = now.evidence.server(now.server()).led_term;
+  const EventIndex elected = led_term != 0 ? now.evidence.leader_of(led_term)->event : kNever;
+  const bool reelected = entry != nullptr && contains(holders, now.server()) && entry->term < led_term;
+
+  FailureBuilder failure(now.transcript, CheckId::commit_majority, now.server());
+  failure.verdict(name, " confirmed ", operation_text(operation),
+                  holders == 0 ? " before any server had sent it to a follower"
+                               : concat(" when it had reached only ", count_of(holders), " of the ",
+                                        now.evidence.server_count(), " servers"),
+                  ".");
+  failure.rule(kMajorityRule);
+  failure.advice(concat("Answer a client only when its own entry is committed and applied. ",
+                        reelected ? "A later leader may have replaced the entry at that index, so forget the "
+                                    "waiting clients when the term changes."
+                                  : kCountingAdvice));
+  failure.lesson(lessons::kReplication);
+  failure.invocation_step(now.evidence.operation(operation.id).invoked);
+  if (entry != nullptr) {
+    const Message& append = now.transcript.message(entry->first_message);
+    failure.step(append.sent, concat(now.name(append.from), " sends ", payload_text(append)),
+                 concat("The request is entry ", entry->index, " of term ", entry->term, "."));
+    if (reelected) failure.leadership_step(elected, now.server(), led_term);
+    if (!reelected && contains(holders, now.server())) add_misread_reply(now, failure, entry->index, holders);
+  }
+  failure.step(now.index, concat(name, " confirms c", operation.client, "'s ", kind_text(operation.kind)),
+               holders == 0 ? "No follower has it."
+                            : concat("It has reached only ", names_text(now.transcript, holders),
+                                     ", which is not a majority."));
+  return failure.finish();
+}
+
+/// A node does not show what it applies, but a successful write or cas must have been committed.
+std::optional<Failure> check_confirmation(const Moment& now) {
+  const Evidence& evidence = now.evidence;
+  const Operation& operation = now.transcript.operation(evidence.confirmed_operation());
+  if (!evidence.appears_in_entries(operation.kind)) return std::nullopt;
+  const ServerSet holders = evidence.commands().holders(operation.id);
+  if (evidence.is_majority(holders) || !evidence.wire_is_complete()) return std::nullopt;
+  return confirmed_without_majority(now, operation, holders);
+}
+
+Failure committed_old_entry(const Moment& now, const WireEntry& entry, int64_t leader_term) {
+  const ServerSet receivers = now.evidence.receivers(entry);
+  const std::string name = now.name(now.server());
+  FailureBuilder failure(now.transcript, CheckId::commit_term, now.server());
+  failure.verdict(name, ", the leader of term ", leader_term, ", committed entry ", entry.index, " of term ",
+                  entry.term, " before any entry of its own term had reached a majority.");
+  failure.rule(
+      "A leader commits by counting replicas only an entry of its current term; earlier entries are "
+      "committed with it "
+      "(Raft paper, §5.4.2 and Figure 8).");
+  failure.advice("Advance commitIndex to N only if log[N].term equals currentTerm.");
+  failure.lesson(lessons::kFigure8);
+  if (now.evidence.is_majority(receivers)) failure.same_bug_as("R5.term");
+  add_proposal_step(now, failure, entry.command);
+  if (const Leadership* leader = now.evidence.leader_of(leader_term);
+      leader != nullptr && leader->event != now.index)
+    failure.leadership_step(leader->event, leader->server, leader_term,
+                            concat("Its log has entry ", entry.index, " of term ", entry.term, "."));
+  if (const Message* reply = last_append_reply(now); reply != nullptr && reply->raft.accepted == true)
+    failure.step(now.arrival(*reply), concat(name, " receives ", now.name(reply->from), "'s acknowledgement"),
+                 concat("Entry ", entry.index, " has reached ", names_text(now.transcript, receivers), "."));
+  add_commit_step(now, failure, entry.index,
+                  "A server with a later last term could still be elected and overwrite it.");
+  if (now.event.type == EventType::sent) {
+    failure.blame(now.transcript.message(now.event.message));
+    failure.remark(RaftField::leader_commit, concat("an entry of term ", entry.term), true);
+  }
+  return failure.finish();
+}
+
+}  // namespace
+
+std::optional<Failure> check_commit_majority(const Moment& now) {
+  const Evidence& evidence = now.evidence;
+  if (evidence.confirmed_operation() != 0) return check_confirmation(now);
+  if (is_first_application(now) && evidence.commands().visible_in_messages()) {
+    const ServerSet holders = evidence.commands().holders(now.event.command);
+    if (evidence.is_majority(holders)) return std::nullopt;
+    return committed_without_majority(now, now.event.index, now.event.command, holders);
+  }
+  const Message* append = commit_announcement(now);
+  if (append == nullptr) return std::nullopt;
+  const int64_t index = *append->raft.leader_commit;
+  const WireEntry* entry = evidence.wire().sent_by_leader(*append->raft.term, index);
+  // If the leader has not shown us its entry, any entry at that index may be the one.
+  ServerSet holders = evidence.wire().reached(index) | evidence.past_leaders();
+  if (entry != nullptr)
+    holders = entry->command != 0 ? evidence.commands().holders(entry->command) : evidence.receivers(*entry);
+  holders |= server_bit(append->from);
+  if (evidence.is_majority(holders)) return std::nullopt;
+  return committed_without_majority(now, index, entry != nullptr ? entry->command : 0, holders);
+}
+
+std::optional<Failure> check_commit_term(const Moment& now) {
+  const Evidence& evidence = now.evidence;
+  const WireEntry* entry = nullptr;
+  int64_t leader_term = 0;
+  if (const Message* append = commit_announcement(now)) {
+    leader_term = *append->raft.term;
+    entry = evidence.wire().sent_by_leader(leader_term, *append->raft.leader_commit);
+  } else if (is_first_application(now) && evidence.wire_is_complete() &&
+             evidence.acts_as_leader(now.server())) {
+    leader_term = evidence.server(now.server()).led_term;
+    entry = evidence.wire().entry_of(now.event.command);
+  }
+  if (entry == nullptr || entry->term >= leader_term || entry->index <= evidence.wire().committable_index())
+    return std::nullopt;
+  // No leader can overwrite an entry that every server has (§5.4.2).
+  if (evidence.receivers(*entry) == evidence.all_servers()) return std::nullopt;
+  return committed_old_entry(now, *entry, leader_term);
+}
+
+}  // namespace paxoscope::testing::checks

@@ -1,0 +1,134 @@
+#include "tester/checks/coverage.h"
+
+namespace paxoscope::testing {
+
+namespace {
+
+constexpr CheckInfo kCheckInfos[kCheckCount] = {
+    {"one-leader", "Election Safety"},
+    {"one-vote", "one vote per term"},
+    {"stale-term", "Monotonic Terms"},
+    {"leader-majority", "election by majority"},
+    {"vote-restriction", "Election Restriction"},
+    {"log-matching", "Log Matching"},
+    {"ack-kept", "acknowledged entries stay"},
+    {"commit-majority", "commit by majority"},
+    {"commit-term", "commit in the current term"},
+    {"leader-complete", "Leader Completeness"},
+    {"decided-agree", "State Machine Safety"},
+    {"apply-order", "in-order application"},
+    {"snapshots-agree", "Snapshot Consistency"},
+    {"linearizable", "Linearizability"},
+};
+
+constexpr const char* kOddityRemarks[kOddityCount] = {
+    "Some replies have term 0. Figure 2 puts currentTerm in every reply, so that a stale leader or candidate "
+    "steps "
+    "down.",
+    "Your messages number entries differently from applyCh, as a log that starts at 0 or hides no-ops "
+    "does. That is no bug. Steps about messages use the numbers in the messages.",
+    "Some vote requests did not make either server enter a new term. They were taken for PreVotes, "
+    "and "
+    "requests like them did not count as votes.",
+    "Replies to AppendEntries have no in_reply_to, so they do not show which entries a follower has "
+    "acknowledged. Give each request a msg_id, and copy it into the reply, to enable the checks that need "
+    "this.",
+};
+
+/// Says what no run showed, given that commands were submitted if the check needs them.
+const char* missing_evidence(CheckId check) {
+  switch (check) {
+    case CheckId::one_leader:
+      return "no server acted as leader";
+    case CheckId::one_vote:
+    case CheckId::leader_majority:
+      return "no vote was recognized; name its fields with --field term=NAME or votegranted=NAME";
+    case CheckId::stale_term:
+      return "no reply was recognized; name its fields with --field term=NAME or success=NAME";
+    case CheckId::vote_restriction:
+      return "it needs lastlogindex and lastlogterm in votes, and acknowledged entries; name the fields with "
+             "--field";
+    case CheckId::log_matching:
+    case CheckId::commit_term:
+      return "it needs prevlogindex, prevlogterm and entries with terms; name the fields with --field";
+    case CheckId::ack_kept:
+      return "no acknowledgement was recognized; name the fields with --field entries=NAME or success=NAME";
+    case CheckId::commit_majority:
+      return "no message showed a command";
+    case CheckId::leader_complete:
+    case CheckId::decided_agree:
+    case CheckId::apply_order:
+      return "no entry was applied";
+    case CheckId::snapshots_agree:
+      return "no snapshot was delivered";
+    case CheckId::linearizable:
+      break;
+  }
+  return "the lab has no clients";
+}
+
+}  // namespace
+
+std::span<const CheckInfo> all_checks() {
+  return kCheckInfos;
+}
+
+const CheckInfo& check_info(CheckId check) {
+  return kCheckInfos[static_cast<size_t>(check)];
+}
+
+void Coverage::merge(const Coverage& other) {
+  evidence_ |= other.evidence_;
+  disabled_ |= other.disabled_;
+  oddities_ |= other.oddities_;
+  snapshots_ |= other.snapshots_;
+  commands_ |= other.commands_;
+  raft_messages_ |= other.raft_messages_;
+  nodes_ |= other.nodes_;
+  store_ |= other.store_;
+}
+
+const char* Coverage::reason_for_nodes(CheckId check) const {
+  if (check == CheckId::linearizable) return store_ ? "no request succeeded" : "it belongs to --part store";
+  if (check >= CheckId::decided_agree) return "a node does not show what it applies";
+  if (!raft_messages_) return "no message was recognized as Raft's";
+  if (check >= CheckId::vote_restriction && !commands_) return "it belongs to --part log";
+  const bool needs_replies = check == CheckId::vote_restriction || check == CheckId::ack_kept;
+  if (needs_replies && oddities_[static_cast<size_t>(Oddity::unpaired_replies)])
+    return "replies have no in_reply_to";
+  if (check == CheckId::commit_majority) return missing_evidence(CheckId::commit_term);
+  return check == CheckId::leader_complete ? "no entry with a client's value was seen to be committed"
+                                           : nullptr;
+}
+
+std::vector<SkippedCheck> Coverage::skipped() const {
+  std::vector<SkippedCheck> checks;
+  for (size_t i = 0; i < kCheckCount; ++i) {
+    if (evidence_[i] && !disabled_[i]) continue;
+    const auto check = static_cast<CheckId>(i);
+    const char* reason = missing_evidence(check);
+    if (disabled_[i])
+      reason = "turned off with --skip";
+    else if (nodes_)
+      reason = reason_for_nodes(check) != nullptr ? reason_for_nodes(check) : reason;
+    else if (check == CheckId::snapshots_agree && !snapshots_)
+      reason = "no snapshots were taken";
+    else if (check >= CheckId::vote_restriction && check <= CheckId::apply_order && !commands_)
+      reason = "no commands were submitted";
+    checks.push_back({kCheckInfos[i].id, kCheckInfos[i].name, reason});
+  }
+  return checks;
+}
+
+std::vector<std::string> Coverage::remarks() const {
+  std::bitset<kOddityCount> shown = oddities_;
+  // A busy lock can make one run's votes look like PreVotes. That matters only if no run had any real vote.
+  if (evidence_[static_cast<size_t>(CheckId::one_vote)])
+    shown.reset(static_cast<size_t>(Oddity::unflagged_pre_vote));
+  std::vector<std::string> texts;
+  for (size_t i = 0; i < kOddityCount; ++i)
+    if (shown[i]) texts.emplace_back(kOddityRemarks[i]);
+  return texts;
+}
+
+}  // namespace paxoscope::testing

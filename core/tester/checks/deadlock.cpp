@@ -1,0 +1,142 @@
+#include "tester/checks/deadlock.h"
+
+#include <algorithm>
+
+#include "tester/checks/failure_builder.h"
+
+namespace paxoscope::testing::checks {
+
+namespace {
+
+/// A server that is silent for this long is not merely slow. It exceeds the usual election timeouts.
+constexpr TimeUs kDeadlockSilenceUs = 3'000'000;
+
+/// What a server last did since it started.
+struct LastActivity {
+  EventIndex action = 0;           ///< Its start, or its last message or delivery to the service.
+  EventIndex unanswered = kNever;  ///< The first request that arrived after its last reply.
+  EventIndex snapshot = kNever;    ///< A snapshot after which its service received nothing more.
+};
+
+LastActivity last_activity(const Transcript& transcript, ServerId server) {
+  LastActivity last;
+  for (EventIndex i = 0; i < transcript.events.size(); ++i) {
+    const Event& event = transcript.events[i];
+    if (event.server != server) continue;
+    if (event.type == EventType::started) {
+      last = {i};
+    } else if (event.type == EventType::sent) {
+      last.action = i;
+      if (transcript.message(event.message).reply_to != 0) last.unanswered = kNever;
+    } else if (event.type == EventType::delivered && transcript.message(event.message).reply_to == 0) {
+      last.unanswered = std::min(last.unanswered, i);
+    } else if (event.type == EventType::applied || event.type == EventType::snapshot_restored) {
+      last.action = i;
+      last.snapshot = kNever;
+    } else if (event.type == EventType::snapshot_taken) {
+      last.snapshot = i;
+    }
+  }
+  return last;
+}
+
+struct WaitSite {
+  std::string location;
+  size_t threads = 0;
+};
+
+/// Returns where the server's threads wait for this reason. The rarest site comes first, because the cause of
+/// a deadlock is one thread, while its victims pile up.
+std::vector<WaitSite> wait_sites(const std::vector<BlockedThread>& blocked, ServerId server,
+                                 BlockedThread::Reason reason) {
+  std::vector<WaitSite> sites;
+  for (const BlockedThread& thread : blocked) {
+    if (thread.server != server || thread.reason != reason) continue;
+    const auto site = std::find_if(sites.begin(), sites.end(),
+                                   [&](const WaitSite& one) { return one.location == thread.location; });
+    if (site == sites.end())
+      sites.push_back({thread.location, 1});
+    else
+      ++site->threads;
+  }
+  std::stable_sort(sites.begin(), sites.end(),
+                   [](const WaitSite& a, const WaitSite& b) { return a.threads < b.threads; });
+  return sites;
+}
+
+std::string site_lines(const std::vector<WaitSite>& sites, const char* activity) {
+  std::string lines;
+  for (const WaitSite& site : sites)
+    lines += concat(site.location.empty() ? "unknown line" : site.location, ": ",
+                    count_text(site.threads, "thread"), " ", activity, "\n");
+  return lines;
+}
+
+std::string site_suffix(const WaitSite& site) {
+  return site.location.empty() ? "" : concat(" (", site.location, ")");
+}
+
+Failure describe_deadlock(const Transcript& transcript, ServerId server, const LastActivity& last,
+                          EventIndex since, const std::vector<WaitSite>& locks,
+                          const std::vector<WaitSite>& sends) {
+  const std::string name = transcript.name(server);
+  const std::string lock = locks.empty() ? "" : concat("waiting for a lock", site_suffix(locks.front()));
+  const std::string send =
+      sends.empty() ? "" : concat("blocked sending on a channel", site_suffix(sends.front()));
+  FailureBuilder failure(transcript, FailureKind::deadlock, server);
+  failure.verdict(name, " has not responded since ", instant_text(transcript.events[since].time_us),
+                  ": a thread is ", send, !send.empty() && !lock.empty() ? ", and another is " : "", lock,
+                  ".");
+  std::string sites = site_lines(sends, "sending on a channel") + site_lines(locks, "waiting for a lock");
+  sites.pop_back();
+  failure.location((sends.empty() ? locks : sends).front().location, std::move(sites));
+  if (sends.empty()) {
+    failure.advice(
+        "The lock is never released. Look for a return without an unlock, a function that takes the lock "
+        "while its "
+        "caller holds it, or an RPC or a wait while holding it.");
+  } else if (!locks.empty() && last.snapshot != kNever) {
+    failure.advice(
+        "Release the lock before you hand an entry to the service. The service takes snapshots on the thread "
+        "that "
+        "receives the entries, and taking one needs the lock.");
+    failure.step(last.snapshot,
+                 concat(name, " takes a snapshot up to index ", transcript.events[last.snapshot].index),
+                 "Its service receives nothing after this.");
+  } else {
+    failure.advice(
+        "Never send on a channel while holding the lock, or from the thread that reads that channel. For a "
+        "mere "
+        "signal, use a buffered channel and a send that does not block.");
+  }
+  failure.step(last.action, concat(name, " acts for the last time"),
+               "It sends and applies nothing after this.");
+  if (last.unanswered != kNever) {
+    const Message& request = transcript.message(transcript.events[last.unanswered].message);
+    failure.step(last.unanswered,
+                 concat(name, " receives ", payload_text(request), " from ", transcript.name(request.from)),
+                 "It never replies.");
+  }
+  return failure.finish();
+}
+
+}  // namespace
+
+std::optional<Failure> find_deadlock(const Transcript& transcript, const std::vector<BlockedThread>& blocked,
+                                     TimeUs end_us) {
+  std::optional<Failure> first;
+  EventIndex first_since = kNever;
+  for (ServerId server = 1; server <= transcript.servers; ++server) {
+    const std::vector<WaitSite> locks = wait_sites(blocked, server, BlockedThread::Reason::lock);
+    const std::vector<WaitSite> sends = wait_sites(blocked, server, BlockedThread::Reason::channel_send);
+    if (locks.empty() && sends.empty()) continue;
+    const LastActivity last = last_activity(transcript, server);
+    const EventIndex since = locks.empty() ? last.unanswered : std::min(last.action, last.unanswered);
+    if (since >= first_since || end_us - transcript.events[since].time_us < kDeadlockSilenceUs) continue;
+    first = describe_deadlock(transcript, server, last, since, locks, sends);
+    first_since = since;
+  }
+  return first;
+}
+
+}  // namespace paxoscope::testing::checks

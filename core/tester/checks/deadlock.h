@@ -1,0 +1,17 @@
+// Finds the server whose blocked threads explain a stall.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "tester/model/cluster.h"
+#include "tester/model/failure.h"
+
+namespace paxoscope::testing::checks {
+
+/// A blocked thread alone proves nothing: the lock may be held only briefly, and many correct programs leave
+/// threads behind that send on a channel. So it also requires that the server has stopped responding.
+std::optional<Failure> find_deadlock(const Transcript& transcript, const std::vector<BlockedThread>& blocked,
+                                     TimeUs end_us);
+
+}  // namespace paxoscope::testing::checks

@@ -1,0 +1,52 @@
+#include "tester/checks/follower_commit.h"
+
+namespace paxoscope::testing::checks {
+
+bool explain_follower_commit(const Moment& now, const Event& applied, FailureBuilder& failure) {
+  const Evidence& evidence = now.evidence;
+  if (!evidence.wire().reliable()) return false;
+  // A deposed leader may never have sent the entry, so that only Start() has told us its index and term.
+  const EventIndex proposed = evidence.commands().facts(applied.command).proposed;
+  const WireEntry* entry = evidence.wire().entry_of(applied.command);
+  if (entry == nullptr && proposed == kNever) return false;
+  const int64_t index = entry != nullptr ? entry->index : applied.index;
+  const int64_t term = entry != nullptr ? entry->term : now.transcript.events[proposed].term;
+
+  const Message* cause = nullptr;
+  for (EventIndex i = evidence.server(applied.server).started; i < now.index && cause == nullptr; ++i) {
+    const Event& event = now.transcript.events[i];
+    if (&event == &applied) break;
+    if (event.type != EventType::delivered) continue;
+    const Message& append = now.transcript.message(event.message);
+    if (append.to != applied.server || !(append.raft.leader_commit >= index) || !(append.raft.term > term))
+      continue;
+    const MessageId reply = evidence.message(append.id).reply;
+    const bool refused = reply != 0 && now.transcript.message(reply).raft.accepted == false;
+    if (!refused || event.time_us == applied.time_us) cause = &append;
+  }
+  if (cause == nullptr) return false;
+  const WireEntry* leaders = evidence.wire().sent_by_leader(*cause->raft.term, index);
+  if (leaders != nullptr && leaders->command == applied.command) return false;
+
+  const std::string name = now.name(applied.server);
+  const bool stops_short = cause->raft.log_index && last_index_of(*cause) < index;
+  failure.step(now.arrival(*cause),
+               concat(name, " hears that index ", *cause->raft.leader_commit, " is committed"),
+               concat("That refers to ", now.name(cause->from), "'s log, not to ", name, "'s entry of term ",
+                      term, "."));
+  failure.advice(
+      "A follower may advance commitIndex only after the prevLogIndex check has passed, also in a heartbeat, "
+      "and only "
+      "to min(leaderCommit, prevLogIndex + number of entries). Its log may have stale entries beyond that.");
+  failure.lesson(lessons::kLogRepair);
+  failure.blame(*cause);
+  if (stops_short) {
+    failure.remark(RaftField::log_index,
+                   concat("the request vouches only up to index ", last_index_of(*cause)));
+    failure.same_bug_as("R6.last_new");
+  }
+  failure.remark(RaftField::leader_commit, concat(name, "'s entry ", index, " is not the leader's"), true);
+  return true;
+}
+
+}  // namespace paxoscope::testing::checks

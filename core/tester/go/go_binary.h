@@ -1,0 +1,18 @@
+// A built solution, with what its runs need to know about it.
+#pragma once
+
+#include <filesystem>
+
+#include "tester/go/stack_dump.h"
+#include "tester/process/subprocess.h"
+
+namespace paxoscope::command {
+
+struct GoBinary {
+  TemporaryDirectory directory;
+  std::filesystem::path executable = {};
+  bool exact = false;  ///< It has the edited runtime.
+  OwnSources sources = {};
+};
+
+}  // namespace paxoscope::command

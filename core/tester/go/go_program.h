@@ -1,0 +1,34 @@
+// The Go front end of `paxoscope test`: builds a solution to MIT's 6.824/6.5840 Raft lab and runs it.
+#pragma once
+
+#include <memory>
+#include <string>
+
+#include "base/result.h"
+#include "tester/model/cluster.h"
+
+namespace paxoscope::command {
+
+struct GoBinary;
+
+/// A solution that has been built together with the adapter.
+struct GoProgram {
+  std::string directory = {};       ///< The absolute path of the directory with the solution's Raft.
+  std::string go_version = {};      ///< Such as "go1.26.3".
+  bool exact = false;               ///< A seed always gives the same run.
+  std::string inexact_reason = {};  ///< If not `exact`: a sentence that says why, and what would help.
+  /// What the source implements, beyond the skeleton's empty functions and comments.
+  bool replicates = false, persists = false, has_snapshots = false;
+  /// The executable, which is deleted with the last program, factory or cluster that refers to it.
+  std::shared_ptr<const GoBinary> binary = {};
+};
+
+/// Builds the solution in `directory`, which may be its Raft directory, `src` or the repository's root.
+/// Writes nothing there. An error consists of finished sentences, and of the compiler's messages if it
+/// failed.
+Result<GoProgram> build_go_program(const std::string& directory);
+
+/// Returns a factory whose clusters each run `program` in a new process.
+testing::ClusterFactory go_cluster_factory(const GoProgram& program);
+
+}  // namespace paxoscope::command

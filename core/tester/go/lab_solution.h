@@ -1,0 +1,48 @@
+// Finds a solution to the Raft lab and reads its layout. Students mix years and rename modules, so each
+// feature is detected by itself.
+#pragma once
+
+#include <filesystem>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "base/result.h"
+#include "tester/go/go_source.h"
+
+namespace paxoscope::command {
+
+struct LabSolution {
+  /// How the solution imports labrpc: "6.5840/labrpc", "labrpc" or "../labrpc".
+  enum class Imports : uint8_t { module, gopath, relative };
+
+  std::filesystem::path directory = {};  ///< Of its Raft. Like all paths here, it is absolute.
+  Imports imports = Imports::module;
+  std::filesystem::path root = {};         ///< The directory that import paths start from.
+  std::string module = {};                 ///< The import path of `root`, for Imports::module.
+  std::optional<std::string> go_mod = {};  ///< The text of root/go.mod, if it declares that module.
+
+  std::vector<GoFile> raft = {};  ///< The student's files in `directory`.
+  std::vector<GoFile> labrpc = {};
+  std::string labrpc_import = {};
+  std::string persister_import = {};  ///< Empty if the Raft package has the Persister.
+  bool has_make_persister = false;
+  /// The course's tester, which needs Porcupine, the real network or several processes.
+  std::vector<GoFile> tester = {};
+  /// The packages that the Raft consists of, without the course's.
+  std::vector<std::filesystem::path> own_directories = {};
+
+  bool replicates = false, persists = false, has_snapshots = false;
+  bool asks_before_restoring = false;  ///< Its tester calls CondInstallSnapshot.
+  bool imports_crypto_rand = false;
+
+  /// Returns the path by which a package in a subdirectory of `directory` imports the Raft.
+  [[nodiscard]] std::string raft_import() const;
+};
+
+/// Returns the Raft directory in or below `path`, which may also be one of its files.
+Result<std::filesystem::path> find_raft_directory(const std::string& path);
+
+Result<LabSolution> read_lab_solution(const std::filesystem::path& raft_directory);
+
+}  // namespace paxoscope::command

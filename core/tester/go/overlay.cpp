@@ -1,0 +1,208 @@
+#include "tester/go/overlay.h"
+
+#include <algorithm>
+#include <cctype>
+#include <fstream>
+
+#include "tester/embedded/embedded_files.h"
+#include "tester/process/subprocess.h"
+
+namespace paxoscope::command {
+namespace {
+
+// In these files, $1, $2… stand for names that depend on the solution.
+
+constexpr std::string_view kLabrpcGlue = R"(package $1
+
+import (
+	paxoscopeGob "$2"
+	paxoscopeIO "io"
+	paxoscopeAdapter "$3/paxoscope"
+)
+
+func (e *ClientEnd) Call(method string, args interface{}, reply interface{}) bool {
+	return e.paxoscope.(*paxoscopeAdapter.End).Call(method, args, reply)
+}
+
+func PaxoscopeRun(makeRaft, makePersister interface{}, asksBeforeRestoring bool) {
+	paxoscopeAdapter.Run(paxoscopeAdapter.Solution{
+		Make:                makeRaft,
+		MakePersister:       makePersister,
+		NewEncoder:          func(w paxoscopeIO.Writer) paxoscopeAdapter.Encoder { return paxoscopeGob.NewEncoder(w) },
+		NewDecoder:          func(r paxoscopeIO.Reader) paxoscopeAdapter.Decoder { return paxoscopeGob.NewDecoder(r) },
+		NewEnd:              func(end *paxoscopeAdapter.End) interface{} { return &ClientEnd{paxoscope: end} },
+		AsksBeforeRestoring: asksBeforeRestoring,
+	})
+}
+)";
+
+constexpr std::string_view kRaftGlue = R"(package $1
+
+import paxoscopeLabrpc "$2"
+$3
+
+func PaxoscopeMain() { paxoscopeLabrpc.PaxoscopeRun(Make, $4, $5) }
+)";
+
+constexpr std::string_view kMainGlue = R"(package main
+
+import raft "$1"
+
+func main() { raft.PaxoscopeMain() }
+)";
+
+std::string filled_glue(std::string_view pattern, const std::vector<std::string>& names) {
+  std::string text;
+  for (size_t i = 0; i < pattern.size(); ++i) {
+    if (pattern[i] == '$')
+      text += names[pattern[++i] - '1'];
+    else
+      text += pattern[i];
+  }
+  return text;
+}
+
+/// Gives ClientEnd a field for the adapter, and renames its Call method. Everything else stays, because
+/// students add to labrpc.
+Result<void> connect_labrpc(const LabSolution& solution, GoOverlay& overlay) {
+  bool has_type = false, has_call = false;
+  std::string gob = "encoding/gob";
+  for (const GoFile& file : solution.labrpc) {
+    if (const GoImport* import = file.import_ending_in("labgob")) gob = import->path;
+    std::string text = file.text;
+    for (auto declaration = file.declarations.rbegin(); declaration != file.declarations.rend();
+         ++declaration) {
+      const std::vector<GoToken>& tokens = declaration->tokens;
+      if (declaration->receiver == "ClientEnd" && declaration->declares("Call")) {
+        text.insert(tokens[declaration->name_token].offset, "paxoscopeReplaced");
+        has_call = true;
+      }
+      for (size_t i = 0; declaration->keyword == "type" && i + 2 < tokens.size(); ++i) {
+        if (tokens[i].text != "ClientEnd" || tokens[i + 1].text != "struct") continue;
+        text.insert(tokens[i + 2].offset + 1, " paxoscope interface{};");
+        has_type = true;
+        break;
+      }
+    }
+    if (text != file.text) overlay[file.path] = text;
+  }
+  if (!has_type || !has_call)
+    return fail("The package \"" + solution.labrpc_import +
+                "\" is not the lab's labrpc: it has no struct ClientEnd with a method Call.");
+
+  const std::filesystem::path directory = solution.labrpc[0].path.parent_path();
+  const std::string own_import =
+      solution.imports == LabSolution::Imports::relative ? "." : solution.labrpc_import;
+  overlay[directory / "paxoscope.go"] =
+      filled_glue(kLabrpcGlue, {solution.labrpc[0].package, gob, own_import});
+  for (const EmbeddedFile& file : embedded_files())
+    if (file.directory == "adapter") overlay[directory / "paxoscope" / file.name] = file.text;
+  return {};
+}
+
+std::string raft_glue(const LabSolution& solution) {
+  const bool imported = !solution.persister_import.empty();
+  const std::string qualifier = imported ? "paxoscopeTester." : "";
+  const std::string persister = qualifier + "Persister";
+  const auto with_make = std::find_if(solution.raft.begin(), solution.raft.end(),
+                                      [](const GoFile& file) { return file.find("Make") != nullptr; });
+  return filled_glue(
+      kRaftGlue, {with_make == solution.raft.end() ? "raft" : with_make->package, solution.labrpc_import,
+                  imported ? "import paxoscopeTester \"" + solution.persister_import + "\"" : "",
+                  solution.has_make_persister ? qualifier + "MakePersister"
+                                              : "func() *" + persister + " { return new(" + persister + ") }",
+                  solution.asks_before_restoring ? "true" : "false"});
+}
+
+std::string source_of_tokens(const GoFile& file, std::span<const GoToken> tokens) {
+  if (tokens.empty()) return {};
+  return file.text.substr(tokens.front().offset,
+                          tokens.back().offset + tokens.back().text.size() - tokens.front().offset);
+}
+
+/// Returns a tester's file with only the declarations of `names`. Functions that annotate the course's
+/// visualization get empty bodies.
+std::string reduced_tester_file(const GoFile& file, const std::set<std::string>& names) {
+  std::string declarations;
+  std::set<std::string> qualifiers;
+  for (const GoDeclaration& declaration : file.declarations) {
+    const auto is_wanted = [&](const std::string& name) { return names.contains(name); };
+    if (declaration.receiver.empty()
+            ? std::none_of(declaration.names.begin(), declaration.names.end(), is_wanted)
+            : !is_wanted(declaration.receiver))
+      continue;
+    std::span<const GoToken> tokens = declaration.tokens;
+    if (declaration.keyword == "func" && has_text(declaration.names[0], "Annotat")) {
+      tokens = tokens.first(tokens.size() - declaration.body().size());
+      const size_t results_token = declaration.results_token();
+      const std::string result = source_of_tokens(file, tokens.subspan(results_token));
+      declarations += source_of_tokens(file, tokens.first(results_token));
+      declarations += (result.empty() || result[0] == '(' ? result : "(_ " + result + ")") + " { return }\n";
+    } else {
+      declarations += source_of_tokens(file, tokens) + "\n";
+    }
+    for (size_t i = 1; i < tokens.size(); ++i)
+      if (tokens[i].text == ".") qualifiers.insert(tokens[i - 1].text);
+  }
+  std::string text = "package " + file.package + "\n";
+  for (const GoImport& import : file.imports) {
+    std::string name(import.last_element());
+    if (name == "tester1") name = "tester";
+    if (qualifiers.contains(import.alias.empty() ? name : import.alias))
+      text += "import " + import.alias + " \"" + import.path + "\"\n";
+  }
+  return text + declarations;
+}
+
+std::string overlay_json_string(const std::string& text) {
+  static constexpr std::string_view kDigits = "0123456789abcdef";
+  std::string quoted = "\"";
+  for (const char character : text) {
+    const auto byte = static_cast<unsigned char>(character);
+    if (byte < 0x20 || byte == '"' || byte == '\\')
+      quoted.append("\\u00").append(1, kDigits[byte >> 4]).append(1, kDigits[byte & 15]);
+    else
+      quoted += character;
+  }
+  return quoted + '"';
+}
+
+}  // namespace
+
+Result<GoOverlay> solution_overlay(const LabSolution& solution, const std::set<std::string>& tester_names) {
+  GoOverlay overlay;
+  if (auto connected = connect_labrpc(solution, overlay); !connected)
+    return tl::unexpected(connected.error());
+  overlay[solution.directory / "paxoscope_glue.go"] = raft_glue(solution);
+  overlay[solution.directory / kGoMainDirectory / "main.go"] =
+      filled_glue(kMainGlue, {solution.raft_import()});
+  for (const GoFile& file : solution.tester) overlay[file.path] = reduced_tester_file(file, tester_names);
+  return overlay;
+}
+
+Result<std::filesystem::path> write_go_overlay(const GoOverlay& overlay,
+                                               const std::filesystem::path& directory) {
+  std::string json = R"({"Replace": {)";
+  int count = 0;
+  for (const auto& [path, text] : overlay) {
+    const std::filesystem::path copy = directory / (std::to_string(++count) + "-" + path.filename().string());
+    if (auto written = write_build_file(copy, text); !written) return tl::unexpected(written.error());
+    json.append(count > 1 ? ",\n" : "\n")
+        .append(overlay_json_string(path.string()))
+        .append(": ")
+        .append(overlay_json_string(copy.string()));
+  }
+  std::filesystem::path list = directory / "overlay.json";
+  if (auto written = write_build_file(list, json + "}}\n"); !written) return tl::unexpected(written.error());
+  return list;
+}
+
+Result<void> write_build_file(const std::filesystem::path& path, const std::string& text) {
+  std::ofstream file(path, std::ios::binary);
+  file << text;
+  file.close();
+  if (!file) return system_call_failure("write " + path.string());
+  return {};
+}
+
+}  // namespace paxoscope::command

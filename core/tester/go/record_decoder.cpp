@@ -1,0 +1,184 @@
+#include "tester/go/record_decoder.h"
+
+namespace paxoscope::command {
+namespace {
+
+constexpr size_t kMaxStepValues = 3'000'000;
+constexpr int kMaxValueDepth = 2000;
+
+std::optional<int64_t> read_optional_number(adapter::Reader& reader) {
+  if (!reader.flag()) return std::nullopt;
+  return reader.number();
+}
+
+std::shared_ptr<const testing::SnapshotContents> read_snapshot_contents(adapter::Reader& reader) {
+  auto contents = std::make_shared<testing::SnapshotContents>();
+  contents->from_disk = reader.flag();
+  contents->readable = reader.flag();
+  contents->commands.resize(reader.count());
+  for (int64_t& command : contents->commands) command = reader.number();
+  return contents;
+}
+
+}  // namespace
+
+Result<void> RecordDecoder::decode(std::string_view records, testing::Transcript& transcript,
+                                   PrintCollector& prints) {
+  using adapter::Record;
+  using testing::EventType;
+  adapter::Reader reader(records);
+  while (!reader.at_end()) {
+    const auto kind = static_cast<Record>(reader.up_to(static_cast<size_t>(Record::unusable)));
+    testing::Event event;
+    event.time_us = reader.number();
+    event.server = static_cast<ServerId>(reader.up_to(states_.size() - 1));
+    switch (kind) {
+      case Record::sent:
+        event.type = EventType::sent;
+        read_message(reader, event, transcript);
+        break;
+      case Record::proposed:
+        event.type = EventType::proposed;
+        event.command = reader.number();
+        event.accepted = reader.flag();
+        event.index = reader.number();
+        event.term = reader.number();
+        break;
+      case Record::applied:
+        event.type = EventType::applied;
+        event.index = reader.number();
+        event.command = reader.number();
+        break;
+      case Record::snapshot_taken:
+        event.type = EventType::snapshot_taken;
+        event.index = reader.number();
+        break;
+      case Record::snapshot_restored:
+        event.type = EventType::snapshot_restored;
+        event.index = reader.number();
+        event.snapshot = read_snapshot_contents(reader);
+        break;
+      case Record::state:
+        event.type = EventType::state;
+        event.state = read_state(reader, event.server);
+        break;
+      case Record::print: {
+        const auto size = static_cast<uint64_t>(reader.number());
+        prints.add(event.server, event.time_us, reader.text(), size, transcript.events);
+        continue;
+      }
+      case Record::aborted:
+        ending_ = {.server = event.server, .time_us = event.time_us};
+        ending_->abort.kind = static_cast<testing::Abort::Kind>(
+            reader.up_to(static_cast<size_t>(testing::Abort::Kind::output_limit)));
+        ending_->abort.text = reader.text();
+        ending_->abort.stack = reader.text();
+        continue;
+      case Record::made:
+        addresses_[event.server] = static_cast<uint64_t>(reader.number());
+        continue;
+      case Record::goroutines:
+        goroutines_ = {.dump = std::string(reader.text())};
+        while (const int64_t id = reader.number())
+          goroutines_.servers[id] = static_cast<ServerId>(reader.up_to(states_.size() - 1));
+        continue;
+      case Record::unusable:
+        return fail("The solution cannot be tested: " + as_valid_utf8(reader.text()) + ".");
+    }
+    if (!reader.damaged()) transcript.events.push_back(std::move(event));
+  }
+  if (reader.damaged())
+    return fail("The solution's process sent a damaged report, which suggests that it overwrites memory.");
+  return {};
+}
+
+void RecordDecoder::read_message(adapter::Reader& reader, testing::Event& event,
+                                 testing::Transcript& transcript) {
+  testing::Message message;
+  message.id = event.message = static_cast<testing::MessageId>(transcript.messages.size() + 1);
+  message.from = event.server;
+  message.to = static_cast<ServerId>(reader.up_to(states_.size() - 1));
+  message.reply_to = static_cast<testing::MessageId>(reader.up_to(transcript.messages.size()));
+  message.name = as_valid_utf8(reader.text());
+  read_value(reader, message.body, 0);
+  message.snapshot_index = static_cast<LogIndex>(reader.number());
+  transcript.messages.push_back(std::move(message));
+}
+
+void RecordDecoder::read_value(adapter::Reader& reader, testing::Value& value, int depth) {
+  using adapter::ValueTag;
+  using Kind = testing::Value::Kind;
+  ++step_values_;
+  if (depth > kMaxValueDepth) reader.mark_damaged();
+  const auto tag = static_cast<ValueTag>(reader.up_to(static_cast<size_t>(ValueTag::map)));
+  switch (tag) {
+    case ValueTag::null:
+      break;
+    case ValueTag::boolean:
+    case ValueTag::number:
+    case ValueTag::bytes:
+      value.kind = tag == ValueTag::boolean  ? Kind::boolean
+                   : tag == ValueTag::number ? Kind::number
+                                             : Kind::bytes;
+      value.number = reader.number();
+      break;
+    case ValueTag::text:
+      value.kind = Kind::text;
+      value.text = as_valid_utf8(reader.text());
+      break;
+    case ValueTag::list:
+    case ValueTag::map:
+      value.kind = tag == ValueTag::list ? Kind::list : Kind::record;
+      value.items.resize(reader.count());
+      for (testing::Value& item : value.items) {
+        if (tag == ValueTag::map) item.name = as_valid_utf8(reader.text());
+        read_value(reader, item, depth + 1);
+      }
+      break;
+    case ValueTag::record:
+      read_record_value(reader, value, depth);
+      break;
+  }
+}
+
+void RecordDecoder::read_record_value(adapter::Reader& reader, testing::Value& value, int depth) {
+  const size_t shape = reader.up_to(shapes_.size());
+  if (shape == shapes_.size())
+    for (std::string& name : shapes_.emplace_back(reader.count())) name = reader.text();
+  value.kind = testing::Value::Kind::record;
+  value.items.resize(shapes_[shape].size());
+  for (size_t i = 0; i < value.items.size(); ++i) {
+    value.items[i].name = shapes_[shape][i];
+    read_value(reader, value.items[i], depth + 1);
+  }
+}
+
+std::shared_ptr<const testing::ServerState> RecordDecoder::read_state(adapter::Reader& reader,
+                                                                      ServerId server) {
+  auto state = std::make_shared<testing::ServerState>();
+  state->term = reader.number();
+  state->leads = reader.flag();
+  state->commit_index = read_optional_number(reader);
+  state->last_applied = read_optional_number(reader);
+  if (const std::optional<int64_t> vote = read_optional_number(reader))
+    state->voted_for = *vote >= 0 && *vote < std::ssize(states_) - 1 ? static_cast<ServerId>(*vote + 1) : 0;
+
+  // The log is the start of the previous one, followed by new entries.
+  const bool has_log = reader.flag();
+  std::vector<testing::LogEntry> log;
+  if (states_[server] && states_[server]->log) log = *states_[server]->log;
+  log.resize(reader.up_to(log.size()));
+  for (size_t added = reader.count(); added > 0; --added)
+    log.push_back({read_optional_number(reader), reader.number()});
+  if (has_log) state->log = std::move(log);
+  return states_[server] = state;
+}
+
+std::optional<testing::Abort> RecordDecoder::exceeded_limit() const {
+  if (step_values_ > kMaxStepValues)
+    return testing::Abort{testing::Abort::Kind::output_limit,
+                          "the limit is 3,000,000 message fields at one instant"};
+  return std::nullopt;
+}
+
+}  // namespace paxoscope::command

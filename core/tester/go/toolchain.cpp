@@ -1,0 +1,77 @@
+#include "tester/go/toolchain.h"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <optional>
+
+#include "tester/go/go_mod.h"
+#include "tester/go/go_source.h"
+#include "tester/process/subprocess.h"
+
+namespace paxoscope::command {
+namespace {
+
+constexpr int kOldestGo = 17;
+constexpr int kFirstGoThatSwitches = 21;
+
+std::optional<std::string> go_on_path() {
+  const char* variable = std::getenv("PATH");
+  for (std::string_view rest = variable != nullptr ? variable : ""; !rest.empty();) {
+    const std::string_view directory = rest.substr(0, rest.find(':'));
+    rest.remove_prefix(std::min(directory.size() + 1, rest.size()));
+    std::error_code error;
+    const std::filesystem::path program =
+        std::filesystem::absolute(std::filesystem::path(directory) / "go", error);
+    if (std::filesystem::is_regular_file(program, error) && access(program.c_str(), X_OK) == 0)
+      return program.string();
+  }
+  return std::nullopt;
+}
+
+Result<GoToolchain> ask_go_toolchain(const std::string& program, const std::filesystem::path& directory,
+                                     bool may_switch) {
+  GoToolchain go{.program = program};
+  Launch launch{.arguments = {program, "env", "GOVERSION", "GOROOT", "GOMODCACHE", "GOPATH", "GOCACHE",
+                              "GOHOSTOS", "GOHOSTARCH"},
+                .environment = {kNoGoTelemetryProcess, kPlainGoFlags, "GOWORK=off"}};
+  const auto answers = {&go.version, &go.goroot,  &go.gomodcache, &go.gopath,
+                        &go.gocache, &go.host_os, &go.host_arch};
+  if (!may_switch) launch.environment.emplace_back("GOTOOLCHAIN=local");
+  const Result<CommandOutput> output = run_in_directory(directory, launch);
+  if (!output) return tl::unexpected(output.error());
+  const std::vector<std::string_view> lines = text_lines(output->text);
+  if (!output->succeeded || lines.size() < answers.size()) {
+    std::string text = may_switch ? "The solution's go.mod requires a newer Go than " + program +
+                                        ", which could not get one."
+                                  : "Go does not work: `" + program + " env` failed.";
+    for (const std::string_view line : lines) text.append("\n  ").append(line);
+    return fail(text);
+  }
+  // Any warnings come first.
+  for (size_t line = lines.size() - answers.size(); std::string * answer : answers) *answer = lines[line++];
+  go.number = parse_go_version(go.version);
+  if (may_switch) go.program = go.goroot + "/bin/go";
+  return go;
+}
+
+}  // namespace
+
+Result<GoToolchain> find_go_toolchain(const std::filesystem::path& directory,
+                                      std::string_view required_version) {
+  const std::optional<std::string> program = go_on_path();
+  if (!program)
+    return fail(
+        "Go was not found on the PATH. Install Go 1.22 or later from https://go.dev/dl/, and check that `go "
+        "version` works.");
+  Result<GoToolchain> go = ask_go_toolchain(*program, "/", false);
+  if (!go) return go;
+  if (go->number.minor < kOldestGo)
+    return fail(*program + " is older than Go 1.17. Install Go 1.22 or later from https://go.dev/dl/.");
+  if (go->number.minor >= kFirstGoThatSwitches && go->number < parse_go_version(required_version))
+    return ask_go_toolchain(*program, directory, true);
+  return go;
+}
+
+}  // namespace paxoscope::command

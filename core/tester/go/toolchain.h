@@ -1,0 +1,30 @@
+// The user's Go installation.
+#pragma once
+
+#include <filesystem>
+#include <string>
+
+#include "base/result.h"
+#include "tester/go/go_mod.h"
+
+namespace paxoscope::command {
+
+struct GoToolchain {
+  std::string program = {};  ///< The path of `go`.
+  std::string version = {};  ///< "go1.26.3"
+  GoVersion number = {};
+  /// As `go env` reports them.
+  std::string goroot = {}, gomodcache = {}, gopath = {}, gocache = {}, host_os = {}, host_arch = {};
+};
+
+/// Returns the `go` on the PATH. If that is older than `required_version`, and so would switch to another
+/// toolchain in `directory`, returns the other one.
+Result<GoToolchain> find_go_toolchain(const std::filesystem::path& directory,
+                                      std::string_view required_version);
+
+/// Keeps `go` from starting a telemetry process, which would leave the process group and outlive the command.
+inline constexpr const char* kNoGoTelemetryProcess = "GO_TELEMETRY_CHILD=2";
+/// Replaces the user's GOFLAGS, in which -race or -trimpath would break the test. An empty value would not.
+inline constexpr const char* kPlainGoFlags = "GOFLAGS=-trimpath=false";
+
+}  // namespace paxoscope::command

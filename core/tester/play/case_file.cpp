@@ -1,0 +1,258 @@
+#include "tester/play/case_file.h"
+
+#include <charconv>
+#include <span>
+
+#include "base/hash.h"
+#include "base/text.h"
+#include "tester/play/schedules.h"
+#include "world/toml_reader.h"
+
+namespace paxoscope::testing {
+namespace {
+
+constexpr int64_t kLabCaseFormat = 1;
+constexpr int64_t kNodeCaseFormat = 2;
+constexpr size_t kMaxCommandWords = 1'000;
+constexpr int64_t kMaxCaseTimeUs = 600'000'000;
+constexpr size_t kMaxCaseOptions = 64;
+
+std::string toml_string(std::string_view text) {
+  std::string out = "\"";
+  for (const char c : text) {
+    const auto byte = static_cast<unsigned char>(c);
+    if (byte < 0x20 || byte == 0x7f)
+      out += "\\u" + hex16(byte).substr(12);
+    else
+      out.append(c == '"' || c == '\\' ? "\\" : "").push_back(c);
+  }
+  return out + '"';
+}
+
+std::string toml_list(const std::vector<std::string>& texts) {
+  std::string out;
+  for (const std::string& text : texts) out += concat(out.empty() ? "" : ", ", toml_string(text));
+  return "[" + out + "]";
+}
+
+class CaseReader {
+ public:
+  SavedCase read(const TomlNode& root) {
+    SavedCase saved;
+    reader_.check_keys(root, "in a test case",
+                       {"test_case_format",
+                        "program",
+                        "command",
+                        "restarts",
+                        "real_time",
+                        "found_by_seed",
+                        "check",
+                        "skip",
+                        "fields",
+                        "seed",
+                        "part",
+                        "servers",
+                        "election_timeout_us",
+                        "faults_until_us",
+                        "max_latency_us",
+                        "loss_permille",
+                        "late_permille",
+                        "duplicate_permille",
+                        "init_delay_us",
+                        "command_interval_us",
+                        "max_commands",
+                        "snapshot_every",
+                        "service_delay_us",
+                        "schedule",
+                        "strikes",
+                        "fault",
+                        "message_fault"});
+    for (const char* key : {"program", "seed", "part", "servers", "election_timeout_us", "faults_until_us"})
+      reader_.require(root, "in a test case", key);
+    if (const auto program = reader_.string(root, "program")) saved.program = program->text;
+    for (const TomlString& word : reader_.strings(root, "command", kMaxCommandWords))
+      saved.command.emplace_back(word.text);
+    reader_.boolean(root, "restarts", saved.restarts);
+    reader_.boolean(root, "real_time", saved.real_time);
+    read_seed(root, "found_by_seed", saved.found_by_seed);
+    reader_.text(root, "check", saved.check, 64);
+    for (const TomlString& id : reader_.strings(root, "skip", kMaxCaseOptions))
+      saved.skipped_checks.emplace_back(id.text);
+    for (const TomlString& name : reader_.strings(root, "fields", kMaxCaseOptions))
+      saved.field_names.emplace_back(name.text);
+    read_case(root, saved.test_case);
+    const TestPlan plan{
+        .part = saved.test_case.part,
+        .front_end = saved.command.empty() ? FrontEnd{} : node_front_end(saved.restarts, true)};
+    if (!reader_.error() && !check_plan(plan))
+      reader_.report(*root.get("part"),
+                     saved.command.empty()
+                         ? "'part' can be store only in a case with a 'command'"
+                         : "'part' must be election, log or store in a case with a 'command'");
+    return saved;
+  }
+
+  [[nodiscard]] const std::optional<TomlError>& error() const { return reader_.error(); }
+
+ private:
+  void read_case(const TomlNode& root, TestCase& c) {
+    read_seed(root, "seed", c.seed);
+    read_choice(root, "part", kPartNames, c.part);
+    reader_.integer(root, "servers", c.servers, kMinTestServers, kMaxTestServers);
+    read_time(root, "election_timeout_us", c.election_timeout_us, 10'000, 10'000'000);
+    read_time(root, "faults_until_us", c.faults_until_us, 0, kMaxCaseTimeUs);
+    read_time(root, "max_latency_us", c.max_latency_us, 1'000, 1'000'000);
+    reader_.integer(root, "loss_permille", c.loss_permille, 0, 1000);
+    reader_.integer(root, "late_permille", c.late_permille, 0, 1000);
+    reader_.integer(root, "duplicate_permille", c.duplicate_permille, 0, 1000);
+    read_time(root, "init_delay_us", c.init_delay_us, 0, kMaxCaseTimeUs);
+    read_time(root, "command_interval_us", c.command_interval_us, 1'000, kMaxCaseTimeUs);
+    reader_.integer(root, "max_commands", c.max_commands, 0, 2'000);
+    reader_.integer(root, "snapshot_every", c.snapshot_every, 0, 1'000);
+    read_time(root, "service_delay_us", c.service_delay_us, 0, 1'000'000);
+    if (const auto name = reader_.string(root, "schedule")) {
+      c.schedule = name->text;
+      if (find_schedule(name->text) == nullptr)
+        reader_.report(*name->node, "unknown schedule " + quote(name->text));
+    }
+    reader_.integer(root, "strikes", c.strikes, 0, 100);
+    for (const TomlNode* table : reader_.tables(root, "fault", kMaxListedFaults))
+      c.faults.push_back(read_fault(*table));
+    for (const TomlNode* table : reader_.tables(root, "message_fault", kMaxListedFaults))
+      c.message_faults.push_back(read_message_fault(*table));
+  }
+
+  Fault read_fault(const TomlNode& table) {
+    Fault fault;
+    reader_.check_keys(table, "in [[fault]]", {"kind", "after_leader", "at_us", "lasts_us"});
+    for (const char* key : {"kind", "at_us", "lasts_us"}) reader_.require(table, "in [[fault]]", key);
+    read_choice(table, "kind", kFaultKindNames, fault.kind);
+    reader_.integer(table, "after_leader", fault.after_leader, 0, kMaxTestServers - 1);
+    read_time(table, "at_us", fault.at_us, 0, kMaxCaseTimeUs);
+    read_time(table, "lasts_us", fault.lasts_us, 0, kMaxCaseTimeUs);
+    return fault;
+  }
+
+  MessageFault read_message_fault(const TomlNode& table) {
+    MessageFault fault;
+    reader_.check_keys(table, "in [[message_fault]]", {"from", "to", "number", "delay_us", "duplicated"});
+    for (const char* key : {"from", "to", "number"}) reader_.require(table, "in [[message_fault]]", key);
+    // The file numbers the servers as the program does, from 0.
+    reader_.integer(table, "from", fault.from, 0, kMaxTestServers - 1);
+    reader_.integer(table, "to", fault.to, 0, kMaxTestServers - 1);
+    ++fault.from;
+    ++fault.to;
+    reader_.integer(table, "number", fault.number, 1, UINT32_MAX);
+    read_time(table, "delay_us", fault.delay_us, 0, kMaxCaseTimeUs);
+    reader_.boolean(table, "duplicated", fault.duplicated);
+    return fault;
+  }
+
+  void read_time(const TomlNode& table, std::string_view key, TimeUs& time_us, TimeUs min_us, TimeUs max_us) {
+    if (const TomlNode* node = table.get(key))
+      time_us = reader_.integer_of(*node, key, min_us, max_us).value_or(time_us);
+  }
+
+  /// Seeds are strings, because TOML's integers are signed.
+  void read_seed(const TomlNode& table, std::string_view key, uint64_t& seed) {
+    const auto value = reader_.string(table, key);
+    if (!value) return;
+    const char* end = value->text.data() + value->text.size();
+    const auto parsed = std::from_chars(value->text.data(), end, seed);
+    if (parsed.ec != std::errc() || parsed.ptr != end)
+      reader_.report(*value->node, concat("'", key, "' must be a whole number in quotes"));
+  }
+
+  template <class Enum>
+  void read_choice(const TomlNode& table, std::string_view key, std::span<const std::string_view> names,
+                   Enum& choice) {
+    const auto value = reader_.string(table, key);
+    if (!value) return;
+    std::string list;
+    for (size_t i = 0; i < names.size(); ++i) {
+      if (names[i] == value->text) {
+        choice = static_cast<Enum>(i);
+        return;
+      }
+      list += concat(i == 0 ? "" : ", ", names[i]);
+    }
+    reader_.report(*value->node, concat("'", key, "' must be one of ", list));
+  }
+
+  TomlReader reader_;
+};
+
+}  // namespace
+
+std::string write_case_file(const SavedCase& saved) {
+  const TestCase& c = saved.test_case;
+  std::string out = "# A failing case. Run it again with: paxoscope test --replay THIS-FILE\n";
+  const auto key = [&out](std::string_view name, const auto& value) {
+    out += concat(name, " = ", value, "\n");
+  };
+  key("test_case_format", saved.command.empty() ? kLabCaseFormat : kNodeCaseFormat);
+  key("program", toml_string(saved.program));
+  if (!saved.command.empty()) key("command", toml_list(saved.command));
+  if (saved.restarts) key("restarts", "true");
+  if (saved.real_time) key("real_time", "true");
+  key("found_by_seed", toml_string(concat(saved.found_by_seed)));
+  key("check", toml_string(saved.check));
+  if (!saved.skipped_checks.empty()) key("skip", toml_list(saved.skipped_checks));
+  if (!saved.field_names.empty()) key("fields", toml_list(saved.field_names));
+  out += "\n";
+  key("seed", toml_string(concat(c.seed)));
+  key("part", toml_string(kPartNames[static_cast<size_t>(c.part)]));
+  key("servers", c.servers);
+  key("election_timeout_us", c.election_timeout_us);
+  key("faults_until_us", c.faults_until_us);
+  key("max_latency_us", c.max_latency_us);
+  key("loss_permille", c.loss_permille);
+  key("late_permille", c.late_permille);
+  if (c.duplicate_permille != 0) key("duplicate_permille", c.duplicate_permille);
+  if (c.init_delay_us != 0) key("init_delay_us", c.init_delay_us);
+  key("command_interval_us", c.command_interval_us);
+  key("max_commands", c.max_commands);
+  key("snapshot_every", c.snapshot_every);
+  key("service_delay_us", c.service_delay_us);
+  if (!c.schedule.empty()) {
+    key("schedule", toml_string(c.schedule));
+    key("strikes", c.strikes);
+  }
+  for (const Fault& fault : c.faults) {
+    out += "\n[[fault]]\n";
+    key("kind", toml_string(kFaultKindNames[static_cast<size_t>(fault.kind)]));
+    key("after_leader", fault.after_leader);
+    key("at_us", fault.at_us);
+    key("lasts_us", fault.lasts_us);
+  }
+  for (const MessageFault& fault : c.message_faults) {
+    out += "\n[[message_fault]]\n";
+    key("from", fault.from - 1);
+    key("to", fault.to - 1);
+    key("number", fault.number);
+    if (fault.delay_us != 0) key("delay_us", fault.delay_us);
+    if (fault.duplicated) key("duplicated", "true");
+  }
+  return out;
+}
+
+Result<SavedCase> read_case_file(std::string_view text, std::string_view name) {
+  const auto located = [name](const TomlError& error) {
+    return fail(concat(name, ":", error.place.line, ":", error.place.column, ": ", error.text));
+  };
+  TomlDocument document;
+  if (const std::optional<TomlError> error = document.parse(text, kMaxCaseFileBytes)) return located(*error);
+  const TomlNode* format = document.root().get("test_case_format");
+  if (format == nullptr || !format->is(TomlType::integer))
+    return fail(concat(name, " is not a case that 'paxoscope test' saved: it has no test_case_format"));
+  if (format->number != kLabCaseFormat && format->number != kNodeCaseFormat)
+    return fail(concat(name, " has format ", format->number,
+                       ", but this version of Paxoscope reads only formats ", kLabCaseFormat, " and ",
+                       kNodeCaseFormat));
+  CaseReader reader;
+  SavedCase saved = reader.read(document.root());
+  if (reader.error()) return located(*reader.error());
+  return saved;
+}
+
+}  // namespace paxoscope::testing
