@@ -25,7 +25,7 @@ endif()
 
 # Each group of tests is compiled in units of at most this many files. Larger units build sooner, because each unit instantiates
 # the same templates, but take longer after an edit. A file whose names would meet another's has a namespace of its own.
-set(test_groups core/raft core/omnipaxos core native/library native scenarios ui testing textbook server_sim)
+set(test_groups core/raft core/omnipaxos core library server/process scenarios ui testing textbook server/sim)
 set(files_per_unit 20 20 30 10 20 40 50 40 30 20)
 
 # One precompiled header for all test programs. GCC accepts it although they define other macros.
@@ -47,11 +47,19 @@ function(paxoscope_test_options target)
   endif()
 endfunction()
 
+# The program test-AREA has the tests in the directory AREA, or else in those that directories_of_AREA lists.
+set(directories_of_native library server/process)
+set(directories_of_server_sim server/sim)
 function(paxoscope_tests area)
-  file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${area}/*.cpp)
+  set(patterns ${area})
+  if(DEFINED directories_of_${area})
+    set(patterns ${directories_of_${area}})
+  endif()
+  list(TRANSFORM patterns APPEND /*.cpp)
+  file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${patterns})
   list(FILTER sources EXCLUDE REGEX "/ui/fixture/")
   if(NOT has_hocon)
-    list(FILTER sources EXCLUDE REGEX "/native/test_(config_file|hocon_[a-z_]+)\\.cpp$")
+    list(FILTER sources EXCLUDE REGEX "/server/process/test_(config_file|hocon_[a-z_]+)\\.cpp$")
   endif()
   foreach(group max_files IN ZIP_LISTS test_groups files_per_unit)
     string(REPLACE / _ name ${group})

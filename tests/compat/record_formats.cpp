@@ -15,7 +15,7 @@
 #include "protocols.h"
 #include "sample_cases.h"
 #include "server_sim/workload/case_file.h"
-#include "tests/native/library/key_value.h"
+#include "tests/library/key_value.h"
 #include "tests/scenarios/assignment/solutions.h"
 
 namespace {

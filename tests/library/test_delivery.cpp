@@ -4,7 +4,7 @@
 
 #include "base/rng.h"
 #include "tests/effort.h"
-#include "tests/native/library/checked_cluster.h"
+#include "tests/library/checked_cluster.h"
 
 namespace test_library::delivery {
 

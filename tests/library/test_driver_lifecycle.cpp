@@ -7,8 +7,8 @@
 
 #include "library/driver.h"
 #include "node/storage_file/storage_file.h"
-#include "tests/native/library/key_value.h"
-#include "tests/native/processes.h"
+#include "tests/library/key_value.h"
+#include "tests/server/process/processes.h"
 
 namespace test_library::lifecycle {
 

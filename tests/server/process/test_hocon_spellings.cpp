@@ -6,7 +6,7 @@
 #include "node/configuration/duration.h"
 #include "node/configuration/hocon.h"
 #include "node/configuration/loaded_config.h"
-#include "tests/native/processes.h"
+#include "tests/server/process/processes.h"
 
 namespace test_hocon_spellings {
 

@@ -162,7 +162,7 @@ bool ask_by(const std::string& program, bool writes, const Cluster& servers, Rec
   const int process = recorder.process();
   const size_t id = process % servers.size() + 1;
   const std::string key = key_of(process), value = writes ? program + std::to_string(process) : "";
-  std::vector<std::string> arguments{std::to_string(kBound.count()), "sh", source_path("tests/native/client.sh"), program,
+  std::vector<std::string> arguments{std::to_string(kBound.count()), "sh", source_path("tests/server/process/client.sh"), program,
                                      std::to_string(servers.port(id)), std::to_string(servers.page(id)), key};
   if (writes) arguments.push_back(value);
   recorder.line(process, "invoke", writes, key, value);

@@ -6,7 +6,7 @@
 #include <set>
 
 #include "library/encoding.h"
-#include "tests/native/library/key_value.h"
+#include "tests/library/key_value.h"
 
 namespace test_library::relayed {
 

@@ -8,7 +8,7 @@
 
 #include "base/text.h"
 #include "node/live/trace_file.h"
-#include "tests/native/processes.h"
+#include "tests/server/process/processes.h"
 
 namespace paxoscope::native::trace_file_test {
 

@@ -8,9 +8,9 @@
 
 #include "library/encoding.h"
 #include "node/storage_file/storage_file.h"
-#include "tests/native/library/key_value.h"
-#include "tests/native/processes.h"
+#include "tests/library/key_value.h"
 #include "tests/places.h"
+#include "tests/server/process/processes.h"
 
 namespace test_storage_upgrade {
 

@@ -11,7 +11,7 @@
 #include "base/text.h"
 #include "node/live/reporter.h"
 #include "protocols.h"
-#include "tests/native/processes.h"
+#include "tests/server/process/processes.h"
 
 namespace paxoscope::native::trace_writers_test {
 

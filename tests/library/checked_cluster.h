@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "library/encoding.h"
-#include "tests/native/library/key_value.h"
+#include "tests/library/key_value.h"
 
 namespace test_library {
 

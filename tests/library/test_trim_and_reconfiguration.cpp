@@ -2,7 +2,7 @@
 // (C10).
 #include <doctest/doctest.h>
 
-#include "tests/native/library/checked_cluster.h"
+#include "tests/library/checked_cluster.h"
 
 namespace test_library::trims {
 

@@ -8,8 +8,8 @@
 #include <set>
 
 #include "library/driver.h"
-#include "tests/native/library/key_value.h"
-#include "tests/native/processes.h"
+#include "tests/library/key_value.h"
+#include "tests/server/process/processes.h"
 
 namespace test_library {
 

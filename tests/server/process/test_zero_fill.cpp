@@ -6,7 +6,7 @@
 
 #include "node/files/folder.h"
 #include "node/files/zero_fill.h"
-#include "tests/native/processes.h"
+#include "tests/server/process/processes.h"
 
 namespace test_zero_fill {
 

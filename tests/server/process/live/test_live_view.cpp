@@ -9,7 +9,7 @@
 
 #include "base/text.h"
 #include "tests/effort.h"
-#include "tests/native/serve_processes.h"
+#include "tests/server/process/serve_processes.h"
 
 namespace paxoscope::test::live_view_test {
 
