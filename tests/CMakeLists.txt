@@ -25,7 +25,7 @@ endif()
 
 # Each group of tests is compiled in units of at most this many files. Larger units build sooner, because each unit instantiates
 # the same templates, but take longer after an edit. A file whose names would meet another's has a namespace of its own.
-set(test_groups core/raft core/omnipaxos core library server/process scenarios ui testing textbook server/sim)
+set(test_groups core/raft core/omnipaxos core library server/process scenarios ui tester/unit textbook server/sim)
 set(files_per_unit 20 20 30 10 20 40 50 40 30 20)
 
 # One precompiled header for all test programs. GCC accepts it although they define other macros.
@@ -50,6 +50,7 @@ endfunction()
 # The program test-AREA has the tests in the directory AREA, or else in those that directories_of_AREA lists.
 set(directories_of_native library server/process)
 set(directories_of_server_sim server/sim)
+set(directories_of_testing tester/unit)
 function(paxoscope_tests area)
   set(patterns ${area})
   if(DEFINED directories_of_${area})

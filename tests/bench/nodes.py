@@ -45,7 +45,7 @@ def measure(command: str, seeds: int) -> float:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--seeds", type=int, default=20)
-    ours = shlex.join([sys.executable, "-B", str(ROOT / "tests/nodes/programs/raft.py")])
+    ours = shlex.join([sys.executable, "-B", str(ROOT / "tests/tester/maelstrom/programs/raft.py")])
     parser.add_argument("commands", nargs="*", default=[ours])
     arguments = parser.parse_args()
     print("| Node | Virtual seconds per seed | Seeds per minute |\n|---|---|---|")

@@ -47,7 +47,7 @@ provide_go() {
     go_environment=${PAXOSCOPE_CONDA_DIR:-${XDG_CACHE_HOME:-$HOME/.cache}/paxoscope/conda}/go
     PAXOSCOPE_GO_BIN=$go_environment/bin
     if [ "$package_source" != none ] && conda_program >/dev/null; then
-      create_conda_environment "$go_environment" tests/own_code/go.yml || return
+      create_conda_environment "$go_environment" tests/tester/go/go.yml || return
     elif [ ! -x "$PAXOSCOPE_GO_BIN/go" ]; then
       echo "== No Go 1.22 or later is on the PATH. Install one, or micromamba or conda, which get it from conda-forge."
     fi

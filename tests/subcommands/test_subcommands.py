@@ -20,7 +20,7 @@ FINITE = {
     "list": ("", 0),
     "open": ("no-such-scenario", 2),  # test_open.py lets it serve.
     "fuzz": ("--seeds 1", 0),
-    "test": ("--replay SOURCE/scenarios/quorum-loss.toml", 2),  # tests/own_code runs it with Go.
+    "test": ("--replay SOURCE/scenarios/quorum-loss.toml", 2),  # tests/tester/go runs it with Go.
     "explore": ("SOURCE/scenarios/raft-one-entry.toml --goal violation --without R1.once --until 1ms --timers 2", 0),
     "exam": ("--count 2 --sheet exam.html", 0),
     "mark": (f"--assignment {HAND_INS} {HAND_INS}", 0),

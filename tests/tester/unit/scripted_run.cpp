@@ -1,4 +1,4 @@
-#include "tests/testing/scripted_run.h"
+#include "tests/tester/unit/scripted_run.h"
 
 #include <doctest/doctest.h>
 
@@ -7,7 +7,7 @@
 
 #include "raft/rules.h"
 #include "scenarios/builtin.h"
-#include "tests/testing/values.h"
+#include "tests/tester/unit/values.h"
 
 namespace paxoscope::testing {
 

@@ -1,8 +1,8 @@
 // The checks on logs and commits: for each, a transcript that proves it and the near misses that do not.
 #include <doctest/doctest.h>
 
-#include "tests/testing/scripted_run.h"
-#include "tests/testing/values.h"
+#include "tests/tester/unit/scripted_run.h"
+#include "tests/tester/unit/values.h"
 
 namespace paxoscope::testing::log_check_tests {
 namespace {

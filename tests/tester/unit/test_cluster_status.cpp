@@ -2,7 +2,7 @@
 #include <doctest/doctest.h>
 
 #include "tester/play/cluster_status.h"
-#include "tests/testing/handmade_run.h"
+#include "tests/tester/unit/handmade_run.h"
 
 namespace paxoscope::testing::cluster_status_tests {
 namespace {

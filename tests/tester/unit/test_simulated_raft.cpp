@@ -6,8 +6,8 @@
 #include "raft/rules.h"
 #include "tester/play/player.h"
 #include "tests/effort.h"
-#include "tests/testing/scripted_run.h"
-#include "tests/testing/simulated_cluster.h"
+#include "tests/tester/unit/scripted_run.h"
+#include "tests/tester/unit/simulated_cluster.h"
 
 namespace paxoscope::testing::simulated_raft_tests {
 namespace {

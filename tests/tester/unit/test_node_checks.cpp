@@ -2,8 +2,8 @@
 #include <doctest/doctest.h>
 
 #include "tester/checks/endings.h"
-#include "tests/testing/scripted_run.h"
-#include "tests/testing/values.h"
+#include "tests/tester/unit/scripted_run.h"
+#include "tests/tester/unit/values.h"
 
 namespace paxoscope::testing::node_check_tests {
 namespace {

@@ -1,4 +1,4 @@
-#include "tests/testing/simulated_cluster.h"
+#include "tests/tester/unit/simulated_cluster.h"
 
 #include <algorithm>
 #include <deque>
@@ -9,7 +9,7 @@
 #include "base/text.h"
 #include "protocols.h"
 #include "replica/textbook.h"
-#include "tests/testing/simulated_store.h"
+#include "tests/tester/unit/simulated_store.h"
 
 namespace paxoscope::testing {
 

@@ -4,7 +4,7 @@
 #include "base/text.h"
 #include "tester/model/trace_export.h"
 #include "tests/scenarios/recording/traces.h"
-#include "tests/testing/handmade_run.h"
+#include "tests/tester/unit/handmade_run.h"
 
 namespace paxoscope::testing::export_tests {
 

@@ -1,7 +1,7 @@
 // The checks on applied entries and snapshots, and the account of which checks ran.
 #include <doctest/doctest.h>
 
-#include "tests/testing/scripted_run.h"
+#include "tests/tester/unit/scripted_run.h"
 
 namespace paxoscope::testing::service_check_tests {
 namespace {

@@ -1,11 +1,11 @@
-#include "tests/testing/simulated_messages.h"
+#include "tests/tester/unit/simulated_messages.h"
 
 #include <algorithm>
 
 #include "base/overloaded.h"
 #include "raft/messages.h"
 #include "replica/key_value.h"
-#include "tests/testing/values.h"
+#include "tests/tester/unit/values.h"
 
 namespace paxoscope::testing {
 

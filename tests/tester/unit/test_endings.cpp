@@ -2,7 +2,7 @@
 #include <doctest/doctest.h>
 
 #include "tester/checks/endings.h"
-#include "tests/testing/scripted_run.h"
+#include "tests/tester/unit/scripted_run.h"
 
 namespace paxoscope::testing::ending_tests {
 namespace {

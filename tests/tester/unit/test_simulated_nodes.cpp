@@ -14,8 +14,8 @@
 #include "tester/play/shrinker.h"
 #include "tests/effort.h"
 #include "tests/scenarios/recording/traces.h"
-#include "tests/testing/scripted_run.h"
-#include "tests/testing/simulated_cluster.h"
+#include "tests/tester/unit/scripted_run.h"
+#include "tests/tester/unit/simulated_cluster.h"
 
 namespace paxoscope::testing::simulated_node_tests {
 namespace {

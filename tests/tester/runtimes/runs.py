@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 PROGRAMS = Path(__file__).resolve().parent / "programs"
-PROGRAM = Path(os.environ.get("PAXOSCOPE_PROGRAM", PROGRAMS.parents[2] / "build/native/paxoscope")).resolve()
+PROGRAM = Path(os.environ.get("PAXOSCOPE_PROGRAM", PROGRAMS.parents[3] / "build/native/paxoscope")).resolve()
 PYTHON_NODE = [sys.executable, "-B", "-S", PROGRAMS / "store.py"]
 PATIENCE_S = 600  # A guard against a hang. No verdict depends on it.
 DEEP = os.environ.get("PAXOSCOPE_DEEP") == "1"

@@ -1,8 +1,8 @@
 // The spellings and layouts in which programs write Raft's messages.
 #include <doctest/doctest.h>
 
-#include "tests/testing/scripted_run.h"
-#include "tests/testing/values.h"
+#include "tests/tester/unit/scripted_run.h"
+#include "tests/tester/unit/values.h"
 
 namespace paxoscope::testing::recognizer_tests {
 namespace {

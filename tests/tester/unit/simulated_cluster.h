@@ -7,7 +7,7 @@
 
 #include "base/rules.h"
 #include "tester/model/cluster.h"
-#include "tests/testing/simulated_messages.h"
+#include "tests/tester/unit/simulated_messages.h"
 
 namespace paxoscope::testing {
 

@@ -12,7 +12,7 @@ from xml.etree import ElementTree
 
 from command import PROGRAM, PROGRAMS, PYTHON, RAFT, NodeTest
 
-GUIDE = (PROGRAMS.parents[2] / "web/docs/teaching.md").read_text()
+GUIDE = (PROGRAMS.parents[3] / "web/docs/teaching.md").read_text()
 MARKUP = "<script>alert(1)</script> ]]> &amp; **bold**"
 # It prints markup, a terminal's escape sequence and a byte that is not UTF-8, and then raises the markup.
 UNRULY = f"""

@@ -2,8 +2,8 @@
 // not.
 #include <doctest/doctest.h>
 
-#include "tests/testing/scripted_run.h"
-#include "tests/testing/values.h"
+#include "tests/tester/unit/scripted_run.h"
+#include "tests/tester/unit/values.h"
 
 namespace paxoscope::testing::election_check_tests {
 namespace {

@@ -8,7 +8,7 @@
 #include "tester/play/election_timeout.h"
 #include "tester/play/schedules.h"
 #include "tester/play/shrinker.h"
-#include "tests/testing/simulated_cluster.h"
+#include "tests/tester/unit/simulated_cluster.h"
 
 namespace player_tests {
 

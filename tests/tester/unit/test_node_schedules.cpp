@@ -6,7 +6,7 @@
 #include <optional>
 
 #include "tester/play/node_schedules.h"
-#include "tests/testing/simulated_cluster.h"
+#include "tests/tester/unit/simulated_cluster.h"
 
 namespace paxoscope::testing::node_schedule_tests {
 namespace {

@@ -14,7 +14,7 @@ from pathlib import Path
 
 from layouts import LAB, write_files
 
-PROGRAM = Path(os.environ.get("PAXOSCOPE_PROGRAM", LAB.parents[2] / "build/native/paxoscope")).resolve()
+PROGRAM = Path(os.environ.get("PAXOSCOPE_PROGRAM", LAB.parents[3] / "build/native/paxoscope")).resolve()
 DEEP = os.environ.get("PAXOSCOPE_DEEP") == "1"
 PATIENCE_S = 600  # A guard against a hang. No verdict depends on it.
 

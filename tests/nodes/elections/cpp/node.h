@@ -1,1 +1,0 @@
-../../../../core/tester/starters/cpp/node.h

@@ -1,1 +1,0 @@
-../../../../core/tester/starters/go/node.go

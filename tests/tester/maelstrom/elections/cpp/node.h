@@ -1,0 +1,1 @@
+../../../../../core/tester/starters/cpp/node.h

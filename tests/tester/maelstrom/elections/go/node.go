@@ -1,0 +1,1 @@
+../../../../../core/tester/starters/go/node.go
