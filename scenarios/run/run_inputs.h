@@ -9,7 +9,7 @@
 
 namespace paxoscope {
 
-/// The number in "#v1/". Whatever changes a run raises it, here and in web/link.js; tests/node/runs.txt notices such a change.
+/// The number in "#v1/". Whatever changes a run raises it, here and in web/link.js; tests/web/module/runs.txt notices such a change.
 inline constexpr uint32_t kLinkVersion = 1;
 /// What every link of a version begins with: "#v1/".
 std::string link_start(uint32_t version = kLinkVersion);

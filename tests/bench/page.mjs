@@ -7,7 +7,7 @@ import assert from 'node:assert/strict';
 import {parseArgs} from 'node:util';
 import {deflateSync} from 'node:zlib';
 import {serve} from '../../web/serve.mjs';
-import {kFirstLesson, start, stop, withPage} from '../browser/page.mjs';
+import {kFirstLesson, start, stop, withPage} from '../web/browser/page.mjs';
 
 const kLab = '#v1/steady-replication/omnipaxos';
 const kEntryPoints = [

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import {spawn} from 'node:child_process';
 import {createInterface} from 'node:readline';
 
-import {stop, until, withPage} from '../browser/page.mjs';
+import {stop, until, withPage} from '../web/browser/page.mjs';
 
 const [scenario, program, ...words] = process.argv.slice(2);
 // npx runs the server as a grandchild, so the whole process group is stopped at the end.

@@ -3,8 +3,8 @@
 //   node live_view.mjs OUT.png
 import {spawn} from 'node:child_process';
 import {once} from 'node:events';
-import {stop, until, withPage} from '../browser/page.mjs';
-import {kSite} from '../node/native.mjs';
+import {stop, until, withPage} from '../web/browser/page.mjs';
+import {kSite} from '../web/module/native.mjs';
 
 const kFirstPort = 7601;
 

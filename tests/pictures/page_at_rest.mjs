@@ -1,7 +1,7 @@
 // Takes a screenshot of the page once it has finished its work, which the desktop app does not wait for. Run by
 // ui/pictures/generate.sh.
 //   node page_at_rest.mjs OUT.png LINK [BUTTON…]
-import {stop, withPage} from '../browser/page.mjs';
+import {stop, withPage} from '../web/browser/page.mjs';
 
 const [path, hash, ...buttons] = process.argv.slice(2);
 

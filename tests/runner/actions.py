@@ -123,16 +123,16 @@ def lint(run: SuiteRun) -> None:
 
 
 def module(run: SuiteRun) -> None:
-    run.node_test(*matching("tests/node/*.test.mjs"))
+    run.node_test(*matching("tests/web/module/*.test.mjs"))
 
 
 def browser(run: SuiteRun) -> None:
     """A browser that does not paint waits half of its time, so four run at once. In the deep run they do paint."""
-    run.node_test(f"--test-concurrency={2 if run.deep else 4}", *matching("tests/browser/shards/*.test.mjs"))
+    run.node_test(f"--test-concurrency={2 if run.deep else 4}", *matching("tests/web/browser/shards/*.test.mjs"))
 
 
 def browser_engines(run: SuiteRun) -> None:
-    run.node_test(*matching("tests/browser/engines/*.test.mjs"), launcher=("xvfb-run", "-a"))
+    run.node_test(*matching("tests/web/browser/engines/*.test.mjs"), launcher=("xvfb-run", "-a"))
 
 
 def other_systems(run: SuiteRun) -> None:

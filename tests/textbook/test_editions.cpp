@@ -38,7 +38,7 @@ std::string reshared(const std::string& text) {
   return encode_link(link_to(**run, linked_text(link)));
 }
 
-/// Returns how a run ends, in the format of tests/node/runs.txt.
+/// Returns how a run ends, in the format of tests/web/module/runs.txt.
 std::string ending_of(Run& run) {
   run.run_to_end();
   const RunSummary summary = summarize(run);
@@ -103,7 +103,7 @@ TEST_CASE("editions: a link's step and edition are read strictly") {
 
 TEST_CASE("editions: each released copy ends as it did when it was released, and has its lesson's steps") {
   std::map<std::string, std::string> endings;
-  std::ifstream file(source_path("tests/node/runs.txt"));
+  std::ifstream file(source_path("tests/web/module/runs.txt"));
   for (std::string line; std::getline(file, line);)
     if (const size_t colon = line.find(": "); colon != std::string::npos)
       endings[line.substr(0, colon)] = line.substr(colon + 2);

@@ -5,7 +5,7 @@ import {tmpdir} from 'node:os';
 import path from 'node:path';
 import {fileURLToPath} from 'node:url';
 
-export const kRoot = fileURLToPath(new URL('../..', import.meta.url));
+export const kRoot = fileURLToPath(new URL('../../..', import.meta.url));
 export const kSite = process.env.PAXOSCOPE_SITE ?? path.join(kRoot, 'build/web');
 
 /** Native builds that exist, by preset. `native` must; the others count where they were built. */

@@ -185,7 +185,7 @@ test('plots and diagrams are saved as SVG and PNG, and the dialog explains what 
     assert.match(await statusOf(page).textContent(), /The limit is 5 minutes\. Video needs a browser with a WebCodecs encoder/);
     assert.deepEqual([await button('Save video').isDisabled(), await button('Save GIF').isDisabled()], [true, false]);
 
-    await page.evaluate(readFileSync(new URL('../../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8'));
+    await page.evaluate(readFileSync(new URL('../../../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8'));
     assert.deepEqual(await page.evaluate(async () => (await window.axe.run('#slides', {preload: false})).violations.map(({id}) => id)), []);
     await page.setViewportSize({width: 390, height: 844});
     assert.ok(await page.getByRole('dialog').evaluate((dialog) => dialog.scrollWidth <= dialog.clientWidth));

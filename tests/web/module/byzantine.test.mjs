@@ -17,7 +17,7 @@ servers = 4
 
 /**
  * Returns a run in which the primary A has proposed x=1 to B and C, and y=2 to D.
- * @returns {import('../../web/paxoscope.d.ts').Simulation}
+ * @returns {import('../../../web/paxoscope.d.ts').Simulation}
  */
 function equivocation() {
   const run = Simulation.fromScenario(kScenario);

@@ -1,8 +1,8 @@
 // Opens the built page in headless Chromium for the tests, and notes everything that should not happen there.
 import {existsSync} from 'node:fs';
 import {chromium} from 'playwright-core';
-import {serve} from '../../web/serve.mjs';
-import {effort, kSite} from '../node/native.mjs';
+import {serve} from '../../../web/serve.mjs';
+import {effort, kSite} from '../module/native.mjs';
 import {installVirtualTime, kHangMs, until} from './timing.mjs';
 
 const kBrowser = process.env.PAXOSCOPE_CHROMIUM ??

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import {readFileSync} from 'node:fs';
 import path from 'node:path';
 import {after, test} from 'node:test';
-import {kRoot} from '../node/native.mjs';
+import {kRoot} from '../module/native.mjs';
 import {reopen, stop, until, withPage} from './page.mjs';
 
 after(stop);

@@ -4,7 +4,7 @@ import {readFileSync} from 'node:fs';
 import path from 'node:path';
 import {test} from 'node:test';
 import {pathToFileURL} from 'node:url';
-import {describeModule} from '../compat/javascript.mjs';
+import {describeModule} from '../../compat/javascript.mjs';
 import {kRoot, kSite} from './native.mjs';
 
 let currentInterface;

@@ -8,8 +8,8 @@ import {tmpdir} from 'node:os';
 import path from 'node:path';
 import {after, test} from 'node:test';
 import {pathToFileURL} from 'node:url';
-import {serve} from '../../web/serve.mjs';
-import {kRoot} from '../node/native.mjs';
+import {serve} from '../../../web/serve.mjs';
+import {kRoot} from '../module/native.mjs';
 import {newContext, stop, until} from './page.mjs';
 
 after(stop);

@@ -5,7 +5,7 @@ import {once} from 'node:events';
 import {readFileSync} from 'node:fs';
 import path from 'node:path';
 import {after, test} from 'node:test';
-import {kRoot, kSite} from '../node/native.mjs';
+import {kRoot, kSite} from '../module/native.mjs';
 import {stop, until, withPage} from './page.mjs';
 
 after(stop);

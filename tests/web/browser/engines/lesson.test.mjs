@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import {readdirSync} from 'node:fs';
 import {after, test} from 'node:test';
-import {serve} from '../../../web/serve.mjs';
-import {kSite} from '../../node/native.mjs';
+import {serve} from '../../../../web/serve.mjs';
+import {kSite} from '../../module/native.mjs';
 import {kFirstLesson, until} from '../page.mjs';
 import {startFirefox} from './firefox.mjs';
 import {startBrowser} from './webdriver.mjs';

@@ -4,8 +4,8 @@ import {readFileSync} from 'node:fs';
 import path from 'node:path';
 import {after, test} from 'node:test';
 import {brotliCompressSync, constants} from 'node:zlib';
-import {serve} from '../../web/serve.mjs';
-import {kSite} from '../node/native.mjs';
+import {serve} from '../../../web/serve.mjs';
+import {kSite} from '../module/native.mjs';
 import {kBlankPage, kFirstLesson, stop, withPage} from './page.mjs';
 
 after(stop);

@@ -5,8 +5,8 @@ import {mkdtempSync, rmSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import path from 'node:path';
 import {test} from 'node:test';
-import {serve} from '../../../web/serve.mjs';
-import {kSite} from '../../node/native.mjs';
+import {serve} from '../../../../web/serve.mjs';
+import {kSite} from '../../module/native.mjs';
 import {kFirstLesson, until} from '../page.mjs';
 import {startFirefox} from './firefox.mjs';
 

@@ -4,7 +4,7 @@ import {readFileSync} from 'node:fs';
 import path from 'node:path';
 import {test} from 'node:test';
 import {pathToFileURL} from 'node:url';
-import {endingOf} from '../compat/journals.mjs';
+import {endingOf} from '../../compat/journals.mjs';
 import {kRoot, kSite} from './native.mjs';
 
 const {default: createPaxoscope, decodeLink, encodeLink} = await import(pathToFileURL(path.join(kSite, 'paxoscope.js')).href);

@@ -8,12 +8,12 @@ import {tmpdir} from 'node:os';
 import path from 'node:path';
 import {after, test} from 'node:test';
 
-import {sharePerFile} from '../../public/files.js';
+import {sharePerFile} from '../../../public/files.js';
 
 const directory = mkdtempSync(path.join(tmpdir(), 'paxoscope-npm-'));
 after(() => rmSync(directory, {recursive: true}));
 for (const file of ['package.json', 'web/link.js', 'web/serve.mjs', 'web/npm']) {
-  cpSync(new URL(`../../${file}`, import.meta.url), path.join(directory, file), {recursive: true});
+  cpSync(new URL(`../../../${file}`, import.meta.url), path.join(directory, file), {recursive: true});
 }
 mkdirSync(path.join(directory, 'build/npm'), {recursive: true});
 const kFiles = {

@@ -6,8 +6,8 @@ import path from 'node:path';
 import {after, test} from 'node:test';
 import {pathToFileURL} from 'node:url';
 import {deflateSync} from 'node:zlib';
-import {serve} from '../../web/serve.mjs';
-import {kRoot, kSite, replay, runCommand} from '../node/native.mjs';
+import {serve} from '../../../web/serve.mjs';
+import {kRoot, kSite, replay, runCommand} from '../module/native.mjs';
 import {effort, kFirstLesson, start, stop, until, withPage} from './page.mjs';
 import {passFrames} from './timing.mjs';
 

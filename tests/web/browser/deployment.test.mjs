@@ -5,8 +5,8 @@ import {cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs'
 import {tmpdir} from 'node:os';
 import path from 'node:path';
 import {after, test} from 'node:test';
-import {serve} from '../../web/serve.mjs';
-import {kSite} from '../node/native.mjs';
+import {serve} from '../../../web/serve.mjs';
+import {kSite} from '../module/native.mjs';
 import {newContext, stop, until} from './page.mjs';
 
 after(stop);
