@@ -10,8 +10,8 @@
 #include "ui/screens/lab/run_stage.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lab/standing_view.h"
-#include "ui/views/log_area/log_area.h"
-#include "ui/views/logs/proposals.h"
+#include "ui/views/state_area/log_area.h"
+#include "ui/views/log_grid/proposals.h"
 #include "ui/views/menus/menus.h"
 #include "view/lookup.h"
 

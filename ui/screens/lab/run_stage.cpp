@@ -4,7 +4,7 @@
 
 #include "ui/kit/widgets.h"
 #include "ui/screens/lab/step_bar.h"
-#include "ui/views/log_area/log_area.h"
+#include "ui/views/state_area/log_area.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "ui/kit/view.h"
-#include "ui/views/log_area/column_plan.h"
+#include "ui/views/state_area/column_plan.h"
 
 namespace paxoscope::ui {
 

@@ -4,12 +4,12 @@
 #include <optional>
 
 #include "ui/kit/view.h"
-#include "ui/views/log_area/column_plan.h"
-#include "ui/views/log_area/grid_legend.h"
-#include "ui/views/log_area/message_lineup.h"
-#include "ui/views/log_area/shadow_column.h"
-#include "ui/views/log_area/view_options.h"
-#include "ui/views/logs/log_view.h"
+#include "ui/views/log_grid/log_view.h"
+#include "ui/views/state_area/column_plan.h"
+#include "ui/views/state_area/grid_legend.h"
+#include "ui/views/state_area/message_lineup.h"
+#include "ui/views/state_area/shadow_column.h"
+#include "ui/views/state_area/view_options.h"
 
 namespace paxoscope::ui {
 

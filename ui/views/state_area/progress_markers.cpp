@@ -1,4 +1,4 @@
-#include "ui/views/log_area/progress_markers.h"
+#include "ui/views/state_area/progress_markers.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,4 +1,4 @@
-#include "ui/views/log_area/shadow_column.h"
+#include "ui/views/state_area/shadow_column.h"
 
 #include <algorithm>
 #include <cmath>
@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/logs/proposals.h"
+#include "ui/views/log_grid/proposals.h"
 #include "ui/views/shadow/future_selection.h"
 
 namespace paxoscope::ui {

@@ -1,4 +1,4 @@
-#include "ui/views/log_area/message_lineup.h"
+#include "ui/views/state_area/message_lineup.h"
 
 #include <cmath>
 #include <string>

@@ -1,4 +1,4 @@
-#include "ui/views/log_area/registers.h"
+#include "ui/views/state_area/registers.h"
 
 #include <algorithm>
 #include <cmath>
@@ -9,10 +9,10 @@
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/cluster/nodes.h"
-#include "ui/views/logs/byzantine_marks.h"
-#include "ui/views/logs/chosen.h"
-#include "ui/views/logs/log_cells.h"
-#include "ui/views/logs/proposals.h"
+#include "ui/views/log_grid/byzantine_marks.h"
+#include "ui/views/log_grid/chosen.h"
+#include "ui/views/log_grid/log_cells.h"
+#include "ui/views/log_grid/proposals.h"
 #include "view/describe_text.h"
 
 namespace paxoscope::ui {

@@ -1,4 +1,4 @@
-#include "ui/views/log_area/grid_legend.h"
+#include "ui/views/state_area/grid_legend.h"
 
 #include <algorithm>
 #include <cmath>
@@ -9,8 +9,8 @@
 
 #include "base/text.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/log_area/progress_markers.h"
 #include "ui/views/shadow/shadow_entries.h"
+#include "ui/views/state_area/progress_markers.h"
 
 namespace paxoscope::ui {
 namespace {

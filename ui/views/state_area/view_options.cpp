@@ -1,4 +1,4 @@
-#include "ui/views/log_area/view_options.h"
+#include "ui/views/state_area/view_options.h"
 
 #include <functional>
 #include <string>

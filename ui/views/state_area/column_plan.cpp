@@ -1,4 +1,4 @@
-#include "ui/views/log_area/column_plan.h"
+#include "ui/views/state_area/column_plan.h"
 
 #include <algorithm>
 #include <cassert>

@@ -1,4 +1,4 @@
-#include "ui/views/log_area/log_area.h"
+#include "ui/views/state_area/log_area.h"
 
 #include <algorithm>
 #include <cmath>
@@ -9,10 +9,10 @@
 #include "kinds/kinds.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/certificates/certificate_view.h"
-#include "ui/views/log_area/log_grid.h"
-#include "ui/views/log_area/log_scroll.h"
-#include "ui/views/log_area/registers.h"
 #include "ui/views/recording/tested_frame.h"
+#include "ui/views/state_area/log_grid.h"
+#include "ui/views/state_area/log_scroll.h"
+#include "ui/views/state_area/registers.h"
 #include "ui/views/state_table/state_table.h"
 
 namespace paxoscope::ui {

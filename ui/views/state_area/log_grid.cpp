@@ -1,4 +1,4 @@
-#include "ui/views/log_area/log_grid.h"
+#include "ui/views/state_area/log_grid.h"
 
 #include <algorithm>
 #include <cmath>
@@ -8,10 +8,10 @@
 #include "scenarios/run/analysis/log_conflicts.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/following/server_following.h"
-#include "ui/views/log_area/log_scroll.h"
-#include "ui/views/log_area/progress_markers.h"
-#include "ui/views/logs/byzantine_marks.h"
+#include "ui/views/log_grid/byzantine_marks.h"
 #include "ui/views/recording/tested_frame.h"
+#include "ui/views/state_area/log_scroll.h"
+#include "ui/views/state_area/progress_markers.h"
 #include "view/difference.h"
 
 namespace paxoscope::ui {

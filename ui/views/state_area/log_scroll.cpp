@@ -1,4 +1,4 @@
-#include "ui/views/log_area/log_scroll.h"
+#include "ui/views/state_area/log_scroll.h"
 
 #include <algorithm>
 #include <utility>
