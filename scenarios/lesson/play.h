@@ -87,7 +87,6 @@ class LessonPlay {
   struct ToolLeft { ToolKind kind; uint32_t left, of; };
   bool has_task() const { return lesson().task.has_value(); }
   bool begin_task();                            ///< at its step, in a run of its own; again: from its beginning
-  const std::string& task_words() const;
   std::vector<ToolLeft> tools() const;
   struct Station { std::string words; bool passed; };
   std::vector<Station> stations() const;        ///< on the way to the goal; empty: none are told

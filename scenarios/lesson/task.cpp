@@ -19,11 +19,6 @@ ClientConfig patient_client(ServerId server, TimeUs election_timeout_us) {
 
 }  // namespace
 
-const std::string& LessonPlay::task_words() const {
-  static const std::string kNone;
-  return has_task() ? lesson().task->words : kNone;
-}
-
 bool LessonPlay::begin_task() {
   if (!has_task()) return false;
   const LessonTask& task = *lesson().task;

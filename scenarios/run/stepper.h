@@ -35,7 +35,6 @@ class Stepper {
   [[nodiscard]] const std::vector<Stop>& breakpoints() const { return breakpoints_; }
   /// Makes each event that puts a message into a traitor's tray count as a breakpoint.
   void set_pauses_at_tray(bool pauses) { pauses_at_tray_ = pauses; }
-  [[nodiscard]] bool pauses_at_tray() const { return pauses_at_tray_; }
   [[nodiscard]] bool at_breakpoint() const { return hits_breakpoint(simulation_.event()); }
   /// Returns whether `event`, which must have been computed, meets `stop`.
   [[nodiscard]] bool meets(const Stop& stop, uint64_t event) const;

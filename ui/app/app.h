@@ -145,7 +145,6 @@ class App {
   ThemeName theme_name() const { return display_.theme; }
   void set_reduced_motion(bool reduced) { shell_.reduced_motion = reduced; }
   /// Keys of one letter, digit or sign do something; Space and the named keys always do.
-  void set_letter_keys(bool on) { shell_.letter_keys = on; }
   bool letter_keys() const { return shell_.letter_keys; }
   /// What a person chose, to be found again. The window's size is the platform's.
   Settings settings() const;

@@ -40,11 +40,6 @@ inline Rect grown(const Rect& rect, float by) {
 inline bool overlap(const Rect& a, const Rect& b) {
   return a.min.x < b.max.x && b.min.x < a.max.x && a.min.y < b.max.y && b.min.y < a.max.y;
 }
-/// Returns the area that both rectangles cover.
-inline float common_area(const Rect& a, const Rect& b) {
-  return std::max(0.0f, std::min(a.max.x, b.max.x) - std::max(a.min.x, b.min.x)) *
-         std::max(0.0f, std::min(a.max.y, b.max.y) - std::max(a.min.y, b.min.y));
-}
 inline bool inside(const Rect& inner, const Rect& outer) {
   return inner.min.x >= outer.min.x && inner.max.x <= outer.max.x && inner.min.y >= outer.min.y &&
          inner.max.y <= outer.max.y;

@@ -120,9 +120,6 @@ bool key_pressed(int imgui_key, bool repeat) {
 void cover(const Rect& rect) {
   covers_next.push_back(rect);
 }
-void take_pointer(const Rect& rect) {
-  covers_now.push_back(rect);
-}
 Within::Within(Context& context, const Rect& rect) : context_(context) {
   only_within = &rect;
   context_.semantics.confine(rect.min, rect.max);

@@ -49,8 +49,6 @@ void hand_cursor();
 /// While a menu or card is open, its rectangle takes the pointer from the views below. Cleared every frame by
 /// the App: who is on top calls it each frame, before the views are drawn or in the frame before.
 void cover(const Rect& rect);
-/// The same for what is asked from now on in this frame.
-void take_pointer(const Rect& rect);
 /// While it stands, only what lies in `rect` is under the pointer, and is told to the semantic layer.
 class Within {
  public:

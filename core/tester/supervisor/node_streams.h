@@ -45,7 +45,6 @@ class NodeStreams {
 
   /// Returns the unreported bytes of FileKind::output or FileKind::error.
   std::string& buffer(FileKind stream);
-  [[nodiscard]] bool has_output() const { return !output_.empty() || !error_.empty(); }
   [[nodiscard]] bool full() const;
   /// Returns whether the node has ever written to standard output, which ends its start-up.
   [[nodiscard]] bool has_answered() const { return answered_ || !output_.empty(); }
