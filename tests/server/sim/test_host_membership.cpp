@@ -1,6 +1,4 @@
 // The parts of the host that change the membership and admit peers, each by itself.
-#ifdef PAXOSCOPE_SERVERS
-
 #include <doctest/doctest.h>
 
 #include "host_fakes.h"
@@ -265,5 +263,3 @@ TEST_CASE("host: writes are numbered once every member has announced format 2, w
 }
 
 }  // namespace test_host_membership
-
-#endif

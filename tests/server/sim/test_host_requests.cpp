@@ -1,6 +1,4 @@
 // The parts of the host that order requests and schedule WAL writes, each by itself.
-#ifdef PAXOSCOPE_SERVERS
-
 #include <doctest/doctest.h>
 
 #include "host_fakes.h"
@@ -300,5 +298,3 @@ TEST_CASE("host: rounds share one posted job, and only an earlier deadline repla
 }
 
 }  // namespace test_host_requests
-
-#endif

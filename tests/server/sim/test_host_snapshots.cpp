@@ -1,6 +1,4 @@
 // The parts of the host that take, transfer and restore snapshots, each by itself.
-#ifdef PAXOSCOPE_SERVERS
-
 #include <doctest/doctest.h>
 
 #include "host_fakes.h"
@@ -383,5 +381,3 @@ TEST_CASE("host: a snapshot is named again only if this process has completed it
 }
 
 }  // namespace test_host_snapshots
-
-#endif

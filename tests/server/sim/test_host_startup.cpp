@@ -1,6 +1,4 @@
 // The errors with which a server refuses its options.
-#ifdef PAXOSCOPE_SERVERS
-
 #include <doctest/doctest.h>
 
 #include "host_fakes.h"
@@ -62,5 +60,3 @@ TEST_CASE("host: a path that looks like a flag is not renamed") {
 }
 
 }  // namespace test_host_startup
-
-#endif

@@ -1,6 +1,4 @@
 // The decisions of the links between servers, on sockets that the test plays by hand.
-#ifdef PAXOSCOPE_SERVERS
-
 #include <doctest/doctest.h>
 
 #include <memory>
@@ -195,5 +193,3 @@ TEST_CASE("peer links: silent connections give way to new ones and time out, but
 }
 
 }  // namespace test_peer_links
-
-#endif

@@ -1,6 +1,4 @@
 // Whole servers run on the simulated machines, recover from every kind of fault, and repeat their runs.
-#ifdef PAXOSCOPE_SERVERS
-
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -151,5 +149,3 @@ TEST_CASE("simulated cluster: a server joins, and a backup starts a new cluster"
 }
 
 }  // namespace test_simulated_cluster
-
-#endif

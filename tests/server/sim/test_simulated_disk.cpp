@@ -1,6 +1,4 @@
 // The simulated disk keeps what was synced, and really loses, tears and refuses the rest.
-#ifdef PAXOSCOPE_SERVERS
-
 #include <doctest/doctest.h>
 
 #include <set>
@@ -121,5 +119,3 @@ TEST_CASE("simulated disk: after a failed sync the next one succeeds, although t
 }
 
 }  // namespace test_simulated_disk
-
-#endif

@@ -1,6 +1,4 @@
 // The simulated network behaves like TCP, and the event loop and clock like those of a process.
-#ifdef PAXOSCOPE_SERVERS
-
 #include <doctest/doctest.h>
 
 #include <string>
@@ -270,5 +268,3 @@ TEST_CASE("simulated process: a failed assertion becomes a result") {
 }
 
 }  // namespace test_simulated_network
-
-#endif

@@ -1,6 +1,4 @@
 // The WAL and snapshot files survive sequences of faults: disk errors, killed processes and power losses.
-#ifdef PAXOSCOPE_SERVERS
-
 #include <doctest/doctest.h>
 
 #include <optional>
@@ -133,5 +131,3 @@ TEST_CASE("storage faults: a snapshot that a killed process has not synced is du
 }
 
 }  // namespace test_storage_faults
-
-#endif
