@@ -1,20 +1,12 @@
 #include "scenarios/file/word_count.h"
 
+#include <algorithm>
 #include <utility>
+
+#include "base/utf8.h"
 
 namespace paxoscope {
 namespace {
-
-/// Decodes the character at the start of `text`, which must not be empty, and removes it.
-char32_t take_code_point(std::string_view& text) {
-  const auto lead = static_cast<unsigned char>(text.front());
-  text.remove_prefix(1);
-  int more = lead >= 0xF0 ? 3 : lead >= 0xE0 ? 2 : lead >= 0xC0 ? 1 : 0;
-  char32_t code = more == 0 ? lead : lead & (0x3FU >> more);
-  for (; more > 0 && !text.empty(); --more, text.remove_prefix(1))
-    code = (code << 6U) | (static_cast<unsigned char>(text.front()) & 0x3FU);
-  return code;
-}
 
 bool is_ideograph_or_kana(char32_t code) {
   return (code >= 0x3040 && code <= 0x30FF) || (code >= 0x3400 && code <= 0x9FFF) ||
@@ -39,7 +31,10 @@ size_t count_text_words(std::string_view text) {
   size_t words = 0, ideographs = 0;
   bool in_word = false;
   while (!text.empty()) {
-    const char32_t code = take_code_point(text);
+    uint32_t code = 0;
+    const size_t length = decode_utf8(text, code);
+    text.remove_prefix(std::max<size_t>(length, 1));
+    if (length == 0) continue;
     if (is_ideograph_or_kana(code)) {
       ++ideographs;
       in_word = false;

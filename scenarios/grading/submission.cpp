@@ -4,6 +4,7 @@
 
 #include "base/hash.h"
 #include "base/text.h"
+#include "base/utf8.h"
 #include "base/words.h"
 #include "scenarios/exam/result_code.h"
 #include "scenarios/grading/escaped_text.h"
@@ -55,27 +56,6 @@ std::optional<std::string> decode_name(std::string_view text) {
     i += 2;
   }
   return name;
-}
-
-struct Utf8Character {
-  uint32_t code = 0;
-  size_t bytes = 0;  ///< 0 if the sequence is not valid UTF-8.
-};
-
-Utf8Character first_character(std::string_view text) {
-  const uint32_t lead = static_cast<unsigned char>(text.front());
-  if (lead < 0x80) return {lead, 1};
-  const size_t bytes = lead >= 0xf0 ? 4 : lead >= 0xe0 ? 3 : 2;
-  if (lead < 0xc2 || lead > 0xf4 || bytes > text.size()) return {};
-  uint32_t code = lead & (0x7fU >> bytes);
-  for (size_t i = 1; i < bytes; ++i) {
-    const uint32_t next = static_cast<unsigned char>(text[i]);
-    if ((next & 0xc0) != 0x80) return {};
-    code = code << 6 | (next & 0x3f);
-  }
-  const bool overlong = (bytes == 3 && code < 0x800) || (bytes == 4 && code < 0x10000);
-  if (overlong || code > 0x10ffff || (code >= 0xd800 && code <= 0xdfff)) return {};
-  return {code, bytes};
 }
 
 bool is_blank_or_control(uint32_t code) {
@@ -175,10 +155,11 @@ std::string clean_name(std::string_view name) {
   std::string cleaned;
   bool space_pending = false;
   while (!name.empty()) {
-    const Utf8Character character = first_character(name);
-    const std::string_view bytes = character.bytes == 0 ? "\xef\xbf\xbd" : name.substr(0, character.bytes);
-    name.remove_prefix(std::max<size_t>(character.bytes, 1));
-    if (character.bytes != 0 && is_blank_or_control(character.code)) {
+    uint32_t code = 0;
+    const size_t length = decode_utf8(name, code);
+    const std::string_view bytes = length == 0 ? "\xef\xbf\xbd" : name.substr(0, length);
+    name.remove_prefix(std::max<size_t>(length, 1));
+    if (length != 0 && is_blank_or_control(code)) {
       space_pending = !cleaned.empty();
       continue;
     }

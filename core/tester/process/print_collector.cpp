@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "base/utf8.h"
+
 namespace paxoscope::command {
 namespace {
 
@@ -9,26 +11,13 @@ constexpr size_t kMaxPrintLineBytes = 2000;
 constexpr uint64_t kKeptPrintLines = 100'000, kKeptPrintBytes = uint64_t{16} << 20;
 constexpr uint64_t kMaxPrintLines = 1'000'000, kMaxPrintBytes = uint64_t{256} << 20;
 
-/// Returns the length of the UTF-8 character with which `text` starts, or 0.
-size_t utf8_character_length(std::string_view text) {
-  const auto first = static_cast<uint8_t>(text[0]);
-  if (first < 0x80) return 1;
-  const size_t length = first < 0xE0 ? 2 : first < 0xF0 ? 3 : 4;
-  if (first < 0xC2 || first > 0xF4 || text.size() < length) return 0;
-  for (size_t i = 1; i < length; ++i)
-    if ((static_cast<uint8_t>(text[i]) & 0xC0) != 0x80) return 0;
-  const auto second = static_cast<uint8_t>(text[1]);
-  const bool overlong = (first == 0xE0 && second < 0xA0) || (first == 0xF0 && second < 0x90);
-  const bool not_a_character = (first == 0xED && second >= 0xA0) || (first == 0xF4 && second >= 0x90);
-  return overlong || not_a_character ? 0 : length;
-}
-
 }  // namespace
 
 std::string as_valid_utf8(std::string_view text) {
   std::string valid(text);
   for (size_t i = 0; i < text.size();) {
-    const size_t length = utf8_character_length(text.substr(i));
+    uint32_t code = 0;
+    const size_t length = decode_utf8(text.substr(i), code);
     if (length == 0) valid[i] = '?';
     i += std::max<size_t>(length, 1);
   }
