@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "fuzzing/list_minimizer.h"
 #include "swarm/byzantine_case.h"
 #include "swarm/schedules.h"
 #include "swarm/server_variation.h"
@@ -118,21 +119,9 @@ class Shrinker {
   /// Takes away runs of ever smaller length.
   template <class Item>
   bool fewer(std::vector<Item> SwarmCase::*list) {
-    bool moved = false;
-    for (size_t length = std::max<size_t>(1, (best_.*list).size() / 2); !spent(); length /= 2) {
-      for (size_t from = 0; from < (best_.*list).size() && !spent();) {
-        SwarmCase candidate = best_;
-        auto& items = candidate.*list;
-        const size_t end = std::min(items.size(), from + length);
-        items.erase(items.begin() + static_cast<std::ptrdiff_t>(from), items.begin() + static_cast<std::ptrdiff_t>(end));
-        if (accept_varied(candidate, length > 1 ? 8 : 4))
-          moved = true;
-        else
-          from += length;
-      }
-      if (length <= 1) break;
-    }
-    return moved;
+    return minimize_list(best_, list, {.first_size = std::max<size_t>(1, (best_.*list).size() / 2)},
+                         [this](const SwarmCase& candidate, size_t length) { return accept_varied(candidate, length > 1 ? 8 : 4); },
+                         [this] { return !spent(); });
   }
 
   bool fewer_clients() {

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "fuzzing/list_minimizer.h"
+
 namespace paxoscope::native::sim::workload {
 
 namespace {
@@ -39,18 +41,13 @@ class CaseShrinker {
     return true;
   }
 
-  /// Removes ever smaller runs of elements. It works from the end, because that leaves the run before them
-  /// as it was.
   template <class Element>
   void remove_elements(std::vector<Element> ServerCase::*list, size_t keep = 0) {
-    for (size_t chunk = (smallest_.*list).size(); chunk != 0 && may_continue(); chunk /= 2) {
-      for (size_t end = (smallest_.*list).size(); end != 0; end -= std::min(end, chunk)) {
-        ServerCase candidate = smallest_;
-        std::vector<Element>& elements = candidate.*list;
-        elements.erase(elements.begin() + (end - std::min(end, chunk)), elements.begin() + end);
-        if (elements.size() >= keep) try_case(std::move(candidate));
-      }
-    }
+    const auto try_smaller = [&](ServerCase candidate, size_t /*chunk_size*/) {
+      return (candidate.*list).size() >= keep && try_case(std::move(candidate));
+    };
+    minimize_list(smallest_, list, {.first_size = (smallest_.*list).size(), .from_end = true}, try_smaller,
+                  [this] { return may_continue(); });
   }
 
   /// Stops the faults soon after the last thing in the case has begun.

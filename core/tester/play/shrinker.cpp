@@ -6,6 +6,7 @@
 
 #include "base/assert.h"
 #include "base/hash.h"
+#include "fuzzing/list_minimizer.h"
 
 namespace paxoscope::testing {
 namespace {
@@ -103,17 +104,11 @@ class Shrinker {
   template <class Element>
   void remove_from(std::vector<Element> TestCase::*list, uint32_t max_runs) {
     const uint32_t last_run = runs_ + max_runs;
-    for (size_t chunk = ((best_.test_case.*list).size() + 1) / 2; chunk > 0;
-         chunk = chunk == 1 ? 0 : (chunk + 1) / 2) {
-      for (size_t first = 0; first < (best_.test_case.*list).size() && runs_ < last_run && !exhausted();) {
-        const bool removed = try_edit([&](TestCase& c) {
-          std::vector<Element>& elements = c.*list;
-          const auto begin = elements.begin() + static_cast<ptrdiff_t>(first);
-          elements.erase(begin, begin + static_cast<ptrdiff_t>(std::min(chunk, elements.size() - first)));
-        });
-        if (!removed) first += chunk;
-      }
-    }
+    const ChunkOrder order{.first_size = ((best_.test_case.*list).size() + 1) / 2, .rounds_up = true};
+    minimize_list(
+        best_.test_case, list, order,
+        [this](const TestCase& candidate, size_t /*chunk_size*/) { return try_case(candidate); },
+        [&] { return runs_ < last_run && !exhausted(); });
   }
 
   void remove_single_faults() {
