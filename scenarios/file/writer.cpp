@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "base/toml_writer.h"
 #include "scenarios/file/setup_reader.h"
 #include "base/words.h"
 #include "view/describe_text.h"
@@ -20,7 +21,7 @@ std::string duration_text(TimeUs us) {
   return std::to_string(us) + "us";
 }
 
-class Writer {
+class Writer : TomlWriter {
  public:
   explicit Writer(const Scenario& scenario) : scenario_(scenario) {}
 
@@ -42,13 +43,10 @@ class Writer {
       line("\n[[concept]]");
       write_question(*scenario_.lesson->concept_question);
     }
-    return std::move(out_);
+    return take();
   }
 
  private:
-  void line(const std::string& text) { out_.append(text).append(1, '\n'); }
-  void key(const char* name, const std::string& value) { line(std::string(name) + " = " + value); }
-  void text(const char* name, const std::string& value) { key(name, in_quotes(value)); }
   void duration(const char* name, TimeUs us) { text(name, duration_text(us)); }
   void permille(const char* name, uint32_t value) {
     text(name, std::to_string(value / 10) + (value % 10 == 0 ? "" : "." + std::to_string(value % 10)) + "%");
@@ -59,7 +57,7 @@ class Writer {
   /// On one line if there is only one.
   void list(const char* name, const std::vector<std::string>& values) {
     if (values.empty()) return;
-    if (values.size() == 1) return key(name, "[" + in_quotes(values[0]) + "]");
+    if (values.size() == 1) return texts(name, values);
     line(std::string(name) + " = [");
     for (const std::string& value : values) line("  " + in_quotes(value) + ",");
     line("]");
@@ -320,7 +318,6 @@ class Writer {
   }
 
   const Scenario& scenario_;
-  std::string out_;
 };
 
 void expect(Scenario& scenario, const std::string& text) {

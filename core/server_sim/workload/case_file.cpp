@@ -7,6 +7,7 @@
 
 #include "base/text.h"
 #include "base/toml_document.h"
+#include "base/toml_writer.h"
 
 namespace paxoscope::native::sim::workload {
 
@@ -82,40 +83,28 @@ void case_keys(Table& table, ServerCase& whole, int64_t version) {
   table.list("requests", whole.requests);
 }
 
-class CaseTableWriter {
+class CaseTableWriter : public TomlWriter {
  public:
-  explicit CaseTableWriter(const char* separator) : separator_(separator) {}
-
   template <class Number>
-  void number(const char* key, Number value, int64_t /*min*/, int64_t /*max*/) {
-    add(key, concat(value));
+  void number(const char* name, Number value, int64_t /*min*/, int64_t /*max*/) {
+    key(name, value);
   }
-  void flag(const char* key, bool value) { add(key, value ? "true" : "false"); }
   /// TOML's integers are signed, so a seed is a string.
-  void seed(const char* key, uint64_t value) { add(key, concat("\"", value, "\"")); }
+  void seed(const char* name, uint64_t value) { text(name, concat(value)); }
   template <class Enum>
-  void choice(const char* key, Enum value, const Names& names) {
-    add(key, concat("\"", names[static_cast<size_t>(value)], "\""));
+  void choice(const char* name, Enum value, const Names& names) {
+    text(name, names[static_cast<size_t>(value)]);
   }
   template <class Element>
-  void list(const char* key, std::vector<Element>& elements) {
+  void list(const char* name, std::vector<Element>& elements) {
     std::string lines;
     for (Element& element : elements) {
-      CaseTableWriter table(", ");
+      CaseTableWriter table;
       case_keys(table, element);
-      lines += concat("\n  { ", table.text(), " },");
+      lines += concat("\n  ", table.take_inline(), ",");
     }
-    add(key, concat("[", lines, lines.empty() ? "]" : "\n]"));
+    key(name, concat("[", lines, lines.empty() ? "]" : "\n]"));
   }
-  [[nodiscard]] const std::string& text() const { return text_; }
-
- private:
-  void add(const char* key, const std::string& value) {
-    text_ += concat(text_.empty() ? "" : separator_, key, " = ", value);
-  }
-
-  const char* separator_;
-  std::string text_;
 };
 
 /// Keeps the first error, and leaves the values that it cannot read as they are.
@@ -220,14 +209,14 @@ Result<void> check_whole_case(const ServerCase& whole) {
 
 std::string write_server_case(const ServerCase& saved) {
   ServerCase copy = saved;
-  CaseTableWriter table("\n");
+  CaseTableWriter table;
+  table.line("# Replay this case with: paxoscope fuzz --target server --replay FILE");
   // A case that earlier releases can play is written so that they can read it.
   const int64_t version = saved.bandwidth == Bandwidth{} ? 1 : kCaseVersion;
   table.number(kCaseVersionKey, version, 0, 0);
   table.choice("protocol", size_t{0}, {saved.protocol->info().id});
   case_keys(table, copy, version);
-  return concat("# Replay this case with: paxoscope fuzz --target server --replay FILE\n", table.text(),
-                "\n");
+  return table.take();
 }
 
 Result<ServerCase> read_server_case(std::string_view text, NodeCore::Protocols protocols) {

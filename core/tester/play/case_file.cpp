@@ -3,8 +3,8 @@
 #include <charconv>
 #include <span>
 
-#include "base/hash.h"
 #include "base/text.h"
+#include "base/toml_writer.h"
 #include "tester/play/schedules.h"
 #include "world/toml_reader.h"
 
@@ -16,24 +16,6 @@ constexpr int64_t kNodeCaseFormat = 2;
 constexpr size_t kMaxCommandWords = 1'000;
 constexpr int64_t kMaxCaseTimeUs = 600'000'000;
 constexpr size_t kMaxCaseOptions = 64;
-
-std::string toml_string(std::string_view text) {
-  std::string out = "\"";
-  for (const char c : text) {
-    const auto byte = static_cast<unsigned char>(c);
-    if (byte < 0x20 || byte == 0x7f)
-      out += "\\u" + hex16(byte).substr(12);
-    else
-      out.append(c == '"' || c == '\\' ? "\\" : "").push_back(c);
-  }
-  return out + '"';
-}
-
-std::string toml_list(const std::vector<std::string>& texts) {
-  std::string out;
-  for (const std::string& text : texts) out += concat(out.empty() ? "" : ", ", toml_string(text));
-  return "[" + out + "]";
-}
 
 class CaseReader {
  public:
@@ -186,54 +168,52 @@ class CaseReader {
 
 std::string write_case_file(const SavedCase& saved) {
   const TestCase& c = saved.test_case;
-  std::string out = "# A failing case. Run it again with: paxoscope test --replay THIS-FILE\n";
-  const auto key = [&out](std::string_view name, const auto& value) {
-    out += concat(name, " = ", value, "\n");
-  };
-  key("test_case_format", saved.command.empty() ? kLabCaseFormat : kNodeCaseFormat);
-  key("program", toml_string(saved.program));
-  if (!saved.command.empty()) key("command", toml_list(saved.command));
-  if (saved.restarts) key("restarts", "true");
-  if (saved.real_time) key("real_time", "true");
-  key("found_by_seed", toml_string(concat(saved.found_by_seed)));
-  key("check", toml_string(saved.check));
-  if (!saved.skipped_checks.empty()) key("skip", toml_list(saved.skipped_checks));
-  if (!saved.field_names.empty()) key("fields", toml_list(saved.field_names));
-  out += "\n";
-  key("seed", toml_string(concat(c.seed)));
-  key("part", toml_string(kPartNames[static_cast<size_t>(c.part)]));
-  key("servers", c.servers);
-  key("election_timeout_us", c.election_timeout_us);
-  key("faults_until_us", c.faults_until_us);
-  key("max_latency_us", c.max_latency_us);
-  key("loss_permille", c.loss_permille);
-  key("late_permille", c.late_permille);
-  if (c.duplicate_permille != 0) key("duplicate_permille", c.duplicate_permille);
-  if (c.init_delay_us != 0) key("init_delay_us", c.init_delay_us);
-  key("command_interval_us", c.command_interval_us);
-  key("max_commands", c.max_commands);
-  key("snapshot_every", c.snapshot_every);
-  key("service_delay_us", c.service_delay_us);
+  TomlWriter out;
+  out.line("# A failing case. Run it again with: paxoscope test --replay THIS-FILE");
+  out.key("test_case_format", saved.command.empty() ? kLabCaseFormat : kNodeCaseFormat);
+  out.text("program", saved.program);
+  if (!saved.command.empty()) out.texts("command", saved.command);
+  if (saved.restarts) out.flag("restarts", true);
+  if (saved.real_time) out.flag("real_time", true);
+  out.text("found_by_seed", concat(saved.found_by_seed));
+  out.text("check", saved.check);
+  if (!saved.skipped_checks.empty()) out.texts("skip", saved.skipped_checks);
+  if (!saved.field_names.empty()) out.texts("fields", saved.field_names);
+  out.line("");
+  out.text("seed", concat(c.seed));
+  out.text("part", kPartNames[static_cast<size_t>(c.part)]);
+  out.key("servers", c.servers);
+  out.key("election_timeout_us", c.election_timeout_us);
+  out.key("faults_until_us", c.faults_until_us);
+  out.key("max_latency_us", c.max_latency_us);
+  out.key("loss_permille", c.loss_permille);
+  out.key("late_permille", c.late_permille);
+  if (c.duplicate_permille != 0) out.key("duplicate_permille", c.duplicate_permille);
+  if (c.init_delay_us != 0) out.key("init_delay_us", c.init_delay_us);
+  out.key("command_interval_us", c.command_interval_us);
+  out.key("max_commands", c.max_commands);
+  out.key("snapshot_every", c.snapshot_every);
+  out.key("service_delay_us", c.service_delay_us);
   if (!c.schedule.empty()) {
-    key("schedule", toml_string(c.schedule));
-    key("strikes", c.strikes);
+    out.text("schedule", c.schedule);
+    out.key("strikes", c.strikes);
   }
   for (const Fault& fault : c.faults) {
-    out += "\n[[fault]]\n";
-    key("kind", toml_string(kFaultKindNames[static_cast<size_t>(fault.kind)]));
-    key("after_leader", fault.after_leader);
-    key("at_us", fault.at_us);
-    key("lasts_us", fault.lasts_us);
+    out.line("\n[[fault]]");
+    out.text("kind", kFaultKindNames[static_cast<size_t>(fault.kind)]);
+    out.key("after_leader", fault.after_leader);
+    out.key("at_us", fault.at_us);
+    out.key("lasts_us", fault.lasts_us);
   }
   for (const MessageFault& fault : c.message_faults) {
-    out += "\n[[message_fault]]\n";
-    key("from", fault.from - 1);
-    key("to", fault.to - 1);
-    key("number", fault.number);
-    if (fault.delay_us != 0) key("delay_us", fault.delay_us);
-    if (fault.duplicated) key("duplicated", "true");
+    out.line("\n[[message_fault]]");
+    out.key("from", fault.from - 1);
+    out.key("to", fault.to - 1);
+    out.key("number", fault.number);
+    if (fault.delay_us != 0) out.key("delay_us", fault.delay_us);
+    if (fault.duplicated) out.flag("duplicated", true);
   }
-  return out;
+  return out.take();
 }
 
 Result<SavedCase> read_case_file(std::string_view text, std::string_view name) {
