@@ -8,11 +8,10 @@
 #include <memory>
 #include <vector>
 
-#include <nlohmann/json.hpp>
-
 #include "node/storage_file/storage_file.h"
 
 #include "ui/cli/command.h"
+#include "ui/cli/reports/json_line.h"
 
 namespace paxoscope::command {
 
@@ -93,14 +92,14 @@ int bench(const BenchArguments& arguments) {
   const BenchSizes full;
   const BenchReport report = run_bench(steady_seconds, {full.entries / divisor, full.events / divisor, full.copies / divisor});
   if (arguments.json) {
-    nlohmann::ordered_json json;
+    Json json;
     for (size_t i = 0; i < kBenchSetupCount; ++i)
       json["decided_per_s"][kBenchSetups[i].id] = whole(report.decided_per_s[i]);
     for (const FileRate& rate : in_files)
       json["decided_per_s"]["batch_" + std::to_string(rate.batch) + "_files"] = whole(rate.entries_per_s);
     json["world_copies_per_s"] = whole(report.world_copies_per_s);
     json["events_per_s"] = whole(report.events_per_s);
-    say(json.dump());
+    say(json_line(json));
     return kHeld;
   }
   const auto million = [](double rate) { return rate / 1e6; };

@@ -4,6 +4,7 @@
 #include "scenarios/recording/opened_files.h"
 #include "scenarios/recording/streamed_check.h"
 #include "ui/cli/command.h"
+#include "ui/cli/reports/json_line.h"
 
 namespace paxoscope::command {
 namespace {
@@ -94,21 +95,21 @@ void print_trace_report(const TraceReport& report) {
   }
 }
 
-std::string trace_report_json(const TraceReport& report) {
-  std::string warnings, checks;
-  for (const std::string& warning : report.warnings)
-    warnings += concat(warnings.empty() ? "" : ",", json_string_literal(warning));
+Json trace_report_json(const TraceReport& report) {
+  Json checks = Json::array();
   for (const TraceVerdict& verdict : report.verdicts) {
-    std::string events;
+    Json events = Json::array();
     for (const TraceReport::Event& event : report.proof(verdict))
-      events += concat(events.empty() ? "" : ",", "{\"event\":", event.number,
-                       ",\"location\":", json_string_literal(event.location), "}");
-    checks += concat(checks.empty() ? "" : ",", "{\"check\":", json_string_literal(verdict.id),
-                     ",\"result\":", json_string_literal(outcome_name(verdict.outcome)),
-                     ",\"text\":", json_string_literal(verdict.detail), ",\"events\":[", events, "]}");
+      events.push_back({{"event", event.number}, {"location", event.location}});
+    checks.push_back({{"check", verdict.id},
+                      {"result", outcome_name(verdict.outcome)},
+                      {"text", verdict.detail},
+                      {"events", events}});
   }
-  return concat("{\"events\":", report.events, ",\"time_us\":", report.duration_us, ",\"warnings\":[",
-                warnings, "],\"checks\":[", checks, "]}");
+  return {{"events", report.events},
+          {"time_us", report.duration_us},
+          {"warnings", report.warnings},
+          {"checks", checks}};
 }
 
 }  // namespace
@@ -119,7 +120,7 @@ int check_trace(const CheckTraceArguments& arguments) {
   const auto report = check_trace_files(std::move(*files));
   if (!report) return bad_input(report.error().text);
   if (arguments.json)
-    say(trace_report_json(*report));
+    say(json_line(trace_report_json(*report)));
   else
     print_trace_report(*report);
   if (!report->proofs.empty()) return kNotHeld;

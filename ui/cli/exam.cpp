@@ -1,19 +1,16 @@
 // paxoscope exam
 #include <cstdio>
 
-#include <nlohmann/json.hpp>
-
 #include "base/text.h"
 #include "ui/cli/command.h"
 #include "scenarios/exam/sheets.h"
 #include "scenarios/grading/gradebook.h"
 #include "scenarios/link/link.h"
+#include "ui/cli/reports/json_line.h"
 
 namespace paxoscope::command {
 
 namespace {
-
-using Json = nlohmann::ordered_json;
 
 /// What a person sees, so that others can check the answer.
 Json state_of(const Run& run) {
@@ -54,10 +51,10 @@ void print_json(const exam::Question& question) {
   }
   for (const exam::Proof& proof : question.proofs) proofs.push_back({{"shows", proof.words}, {"link", link_of(proof.until)}});
   const std::unique_ptr<Run> run = exam::open(question.at);
-  std::printf("%s\n", Json{{"kind", question.kind}, {"seed", question.seed}, {"text", question.text}, {"detail", question.detail},
+  std::printf("%s\n", json_line({{"kind", question.kind}, {"seed", question.seed}, {"text", question.text}, {"detail", question.detail},
                            {"options", options}, {"right", right}, {"answer", question.answer}, {"rule", question.rule},
                            {"link", encode_link(link_to(*run, question.at.source))}, {"state", state_of(*run)}, {"proofs", proofs},
-                           {"draws", question.draws}, {"also_accepted", also_accepted}}.dump().c_str());
+                           {"draws", question.draws}, {"also_accepted", also_accepted}}).c_str());
 }
 
 void print_text(const exam::Question& question) {

@@ -1,6 +1,4 @@
 // paxoscope explore
-#include <nlohmann/json.hpp>
-
 #include "base/quantity.h"
 #include "base/text.h"
 #include "ui/cli/command.h"
@@ -8,12 +6,11 @@
 #include "scenarios/debug/counterexample.h"
 #include "scenarios/link/link.h"
 #include "scenarios/run/search.h"
+#include "ui/cli/reports/json_line.h"
 
 namespace paxoscope::command {
 
 namespace {
-
-using Json = nlohmann::ordered_json;
 
 Result<ExploreBounds> bounds_of(const ExploreArguments& arguments) {
   ExploreBounds bounds;
@@ -87,7 +84,7 @@ int explore(const ExploreArguments& arguments) {
     link = encode_link(link_to(run, opened->source));
   }
   if (arguments.json)
-    say(Json{{"end", id_of(result.end)}, {"situations", result.situations}, {"tried", result.steps}, {"steps", steps}, {"link", link}}.dump());
+    say(json_line({{"end", id_of(result.end)}, {"situations", result.situations}, {"tried", result.steps}, {"steps", steps}, {"link", link}}));
   else
     print_text(result, steps, link, arguments.situations);
   return exit_of(result.end);

@@ -8,13 +8,12 @@
 #include <fstream>
 #include <set>
 
-#include <nlohmann/json.hpp>
-
 #include "base/text.h"
 #include "protocols.h"
 #include "ui/cli/command.h"
 #include "ui/cli/fuzz_server.h"
 #include "fuzzing/ordered_jobs.h"
+#include "ui/cli/reports/json_line.h"
 #include "ui/cli/reports/status_line.h"
 #include "scenarios/file/ignored_settings.h"
 #include "scenarios/file/optimizations_reader.h"
@@ -27,7 +26,6 @@ namespace paxoscope::command {
 
 namespace {
 
-using Json = nlohmann::ordered_json;
 using Clock = std::chrono::steady_clock;
 
 volatile std::sig_atomic_t interrupted = 0;
@@ -196,7 +194,7 @@ class Fuzzer {
       if (!path.empty()) json["scenario"] = path;
       json["servers"] = servers;
       json["actions"] = actions;
-      say(json.dump(-1, ' ', false, Json::error_handler_t::replace));
+      say(json_line(json));
     } else {
       say("seed ", drawn.seed, ": ", failure.check, " at ", time_label(failure.at_us), ", event ", failure.event, ": ", failure.text);
       for (const auto& [name, value] : options) std::printf("  %-20s %s\n", name.c_str(), value.c_str());
@@ -222,7 +220,7 @@ class Fuzzer {
       json["profile"] = arguments_.profile;
       json["without"] = arguments_.without;
       json["interrupted"] = interrupted != 0;
-      say(json.dump(-1, ' ', false, Json::error_handler_t::replace));
+      say(json_line(json));
       return;
     }
     const double real = std::max(totals_.real_s(), 1e-3);

@@ -9,7 +9,6 @@
 #include <csignal>
 #include <filesystem>
 #include <fstream>
-#include <nlohmann/json.hpp>
 #include <set>
 #include <utility>
 
@@ -19,6 +18,7 @@
 #include "protocols.h"
 #include "server_sim/workload/case_file.h"
 #include "server_sim/workload/case_shrinker.h"
+#include "ui/cli/reports/json_line.h"
 #include "ui/cli/reports/status_line.h"
 
 namespace paxoscope::command {
@@ -29,8 +29,8 @@ namespace workload = native::sim::workload;
 
 std::atomic<bool> server_fuzz_interrupted = false;
 
-void say_json_line(const nlohmann::ordered_json& json) {
-  say(json.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace));
+void say_json_line(const Json& json) {
+  say(json_line(json));
 }
 
 bool is_stall(const workload::Failure& failure) {
@@ -72,8 +72,8 @@ class ServerFuzzTotals {
       say("Reached ", counters_.size() - unreached, " of ", counters_.size(), " paths.");
   }
 
-  [[nodiscard]] nlohmann::ordered_json json() const {
-    nlohmann::ordered_json paths = nlohmann::ordered_json::object();
+  [[nodiscard]] Json json() const {
+    Json paths = Json::object();
     for (const native::sim::Counter& counter : counters_) paths[counter.name] = counter.count;
     return {{"seeds", seeds},
             {"violations", violations},
@@ -154,7 +154,7 @@ class ServerFuzzer {
     }
     progress_.clear();
     if (arguments_.json) {
-      nlohmann::ordered_json summary = totals_.json();
+      Json summary = totals_.json();
       summary["target"] = "server";
       summary["first_seed"] = concat(arguments_.first_seed);
       for (const Protocol<Payload>* protocol : protocols) summary["protocols"].push_back(protocol->info().id);
@@ -174,7 +174,7 @@ class ServerFuzzer {
     const Result<workload::CaseResult> result = record(*saved, files);
     if (!result) return bad_input(result.error().text);
     if (arguments_.json) {
-      nlohmann::ordered_json json = run_json(*saved, *result);
+      Json json = run_json(*saved, *result);
       json["hash"] = hex16(result->hash);
       add_files(json, *saved, files);
       say_json_line(json);
@@ -218,7 +218,7 @@ class ServerFuzzer {
   /// Prints a failure. The first one of each check is also minimized and saved.
   Result<void> report(const workload::ServerCase& drawn, const workload::CaseResult& failed) {
     const workload::Failure& failure = *failed.failure;
-    nlohmann::ordered_json json = run_json(drawn, failed);
+    Json json = run_json(drawn, failed);
     progress_.clear();
     if (!arguments_.json) say(run_text(drawn, failed));
     if (minimized_.insert(failure.check).second) {
@@ -258,11 +258,9 @@ class ServerFuzzer {
     return concat(run, info_of(failure->check).id, " at ", failure->at_us / 1'000, " ms: ", failure->text);
   }
 
-  static nlohmann::ordered_json run_json(const workload::ServerCase& played,
-                                         const workload::CaseResult& result) {
+  static Json run_json(const workload::ServerCase& played, const workload::CaseResult& result) {
     const std::optional<workload::Failure>& failure = result.failure;
-    nlohmann::ordered_json json{
-        {"target", "server"}, {"seed", concat(played.seed)}, {"protocol", played.protocol->info().id}};
+    Json json{{"target", "server"}, {"seed", concat(played.seed)}, {"protocol", played.protocol->info().id}};
     json["kind"] = result.undecided ? "inconclusive" : "passed";
     if (!failure) return json;
     json["kind"] = is_stall(*failure) ? "stall" : "violation";
@@ -272,8 +270,7 @@ class ServerFuzzer {
     return json;
   }
 
-  static void add_files(nlohmann::ordered_json& json, const workload::ServerCase& saved,
-                        const ServerCaseFiles& files) {
+  static void add_files(Json& json, const workload::ServerCase& saved, const ServerCaseFiles& files) {
     json["case"] = files.saved_case;
     json["trace"] = files.trace;
     json["log"] = files.log;

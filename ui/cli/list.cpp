@@ -2,12 +2,12 @@
 
 #include <algorithm>
 #include <cstring>
-#include <nlohmann/json.hpp>
 #include <span>
 #include <vector>
 
 #include "scenarios/builtin.h"
 #include "ui/cli/command.h"
+#include "ui/cli/reports/json_line.h"
 
 namespace paxoscope::command {
 
@@ -44,12 +44,11 @@ void print_scenario_table(BuiltinScenarios scenarios) {
 
 void print_scenario_lines(BuiltinScenarios scenarios) {
   for (const BuiltinScenario& scenario : scenarios)
-    say(nlohmann::ordered_json{{"id", scenario.id},
-                               {"title", scenario.title},
-                               {"topic", scenario.topic},
-                               {"protocol", scenario.protocol},
-                               {"lesson", scenario.minutes != 0}}
-            .dump());
+    say(json_line({{"id", scenario.id},
+                   {"title", scenario.title},
+                   {"topic", scenario.topic},
+                   {"protocol", scenario.protocol},
+                   {"lesson", scenario.minutes != 0}}));
 }
 
 }  // namespace

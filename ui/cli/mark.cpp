@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <filesystem>
 #include <map>
-#include <nlohmann/json.hpp>
 
 #include "base/quantity.h"
 #include "scenarios/assignment/markbook.h"
 #include "ui/cli/command.h"
 #include "ui/cli/mark_files.h"
+#include "ui/cli/reports/json_line.h"
 
 namespace paxoscope::command {
 namespace {
@@ -60,13 +60,12 @@ void report_unmarked(const assignment::Markbook& book, const std::set<std::strin
   }
 }
 
-nlohmann::ordered_json unmarked_json(const grading::UnmarkedEntry& entry) {
-  using nlohmann::ordered_json;
-  ordered_json json = {{"file", entry.place.file},
-                       {entry.is_problem() ? "error" : "reason", entry.message()},
-                       {"line", entry.place.line == 0 ? ordered_json() : ordered_json(entry.place.line)},
-                       {"row", entry.label},
-                       {"count", entry.count}};
+Json unmarked_json(const grading::UnmarkedEntry& entry) {
+  Json json = {{"file", entry.place.file},
+               {entry.is_problem() ? "error" : "reason", entry.message()},
+               {"line", entry.place.line == 0 ? Json() : Json(entry.place.line)},
+               {"row", entry.label},
+               {"count", entry.count}};
   if (entry.original) json["duplicate_of"] = {{"file", entry.original->file}, {"line", entry.original->line}};
   return json;
 }
@@ -84,29 +83,27 @@ const char* marked_outcome_id(assignment::Outcome outcome) {
 }
 
 void print_marks_json(const assignment::Markbook& book) {
-  using nlohmann::ordered_json;
-  ordered_json results = ordered_json::array();
+  Json results = Json::array();
   for (const assignment::MarkedCode& row : book.marked())
-    results.push_back(
-        {{"name", row.student.name},
-         {"number", row.student.number},
-         {"attempt", row.attempt},
-         {"variant", row.variant},
-         {"outcome", marked_outcome_id(row.outcome)},
-         {"moves", row.moves},
-         {"identical_group", row.identical_group == 0 ? ordered_json() : ordered_json(row.identical_group)},
-         {"detail", row.detail},
-         {"file", row.source},
-         {"line", row.line}});
-  ordered_json rejected = ordered_json::array(), ignored = ordered_json::array();
+    results.push_back({{"name", row.student.name},
+                       {"number", row.student.number},
+                       {"attempt", row.attempt},
+                       {"variant", row.variant},
+                       {"outcome", marked_outcome_id(row.outcome)},
+                       {"moves", row.moves},
+                       {"identical_group", row.identical_group == 0 ? Json() : Json(row.identical_group)},
+                       {"detail", row.detail},
+                       {"file", row.source},
+                       {"line", row.line}});
+  Json rejected = Json::array(), ignored = Json::array();
   for (const grading::UnmarkedEntry& entry : book.ledger().entries())
     (entry.is_problem() ? rejected : ignored).push_back(unmarked_json(entry));
-  const ordered_json report = {{"assignment", assignment_id(book.assignment())},
-                               {"title", original_title(book.assignment())},
-                               {"results", results},
-                               {"rejected", rejected},
-                               {"ignored", ignored}};
-  say(report.dump(-1, ' ', false, ordered_json::error_handler_t::replace));
+  const Json report = {{"assignment", assignment_id(book.assignment())},
+                       {"title", original_title(book.assignment())},
+                       {"results", results},
+                       {"rejected", rejected},
+                       {"ignored", ignored}};
+  say(json_line(report));
 }
 
 void print_marks_table(const assignment::Markbook& book) {

@@ -3,19 +3,16 @@
 #include <fstream>
 #include <set>
 
-#include <nlohmann/json.hpp>
-
 #include "base/text.h"
 #include "protocols.h"
 #include "replica/textbook.h"
 #include "scenarios/reference/paper_sections.h"
 #include "ui/cli/command.h"
+#include "ui/cli/reports/json_line.h"
 
 namespace paxoscope::command {
 
 namespace {
-
-using Json = nlohmann::ordered_json;
 
 /// "P5.session" belongs to "P5".
 bool belongs_to(const SwitchInfo& info, const RuleInfo& rule) {
@@ -121,7 +118,7 @@ int rules(const RulesArguments& arguments) {
     add_rules(json["rules"], protocol);
     add_differences(json, protocol);
   }
-  if (arguments.json) say(json.dump());
+  if (arguments.json) say(json_line(json));
   return kHeld;
 }
 

@@ -4,8 +4,6 @@
 #include <filesystem>
 #include <fstream>
 
-#include <nlohmann/json.hpp>
-
 #include "base/hash.h"
 #include "base/text.h"
 #include "ui/cli/command.h"
@@ -13,6 +11,7 @@
 #include "scenarios/export/etcd_trace.h"
 #include "scenarios/export/trace.h"
 #include "ui/cli/open_run.h"
+#include "ui/cli/reports/json_line.h"
 #include "ui/cli/reports/run_answers.h"
 #include "ui/cli/reports/run_metrics.h"
 #include "scenarios/file/warnings.h"
@@ -24,8 +23,6 @@
 namespace paxoscope::command {
 
 namespace {
-
-using Json = nlohmann::ordered_json;
 
 AskedRun asked_of(const RunArguments& arguments) {
   return {arguments.file, arguments.protocol, arguments.seed, arguments.until, arguments.without};
@@ -143,9 +140,6 @@ Json result_json(const RunArguments& arguments, const Opened& opened) {
   if (arguments.answers && arguments.json) json["answers"] = read_answers(arguments, opened, answers_json);
   return json;
 }
-
-/// One line. A file name may hold invalid UTF-8, which is replaced.
-std::string json_line(const Json& json) { return json.dump(-1, ' ', false, Json::error_handler_t::replace); }
 
 Result<ExperimentOptions> metrics_options(const RunArguments& arguments, const Opened& opened) {
   const auto window_us = parse_duration(arguments.window);

@@ -4,8 +4,6 @@
 #include <cstdio>
 #include <vector>
 
-#include <nlohmann/json.hpp>
-
 #include "base/text.h"
 #include "kinds/kinds.h"
 #include "ui/cli/command.h"
@@ -14,12 +12,11 @@
 #include "base/words.h"
 #include "scenarios/link/link.h"
 #include "scenarios/measure/survival.h"
+#include "ui/cli/reports/json_line.h"
 
 namespace paxoscope::command {
 
 namespace {
-
-using Json = nlohmann::ordered_json;
 
 /// Of many seeds.
 struct Spread {
@@ -89,7 +86,7 @@ void print_json(const ProtocolInfo& protocol, const SurvivalScript& script, uint
     if (*known->difference != '\0') json["difference"] = known->difference;
   }
   json["link"] = cell.link;
-  say(json.dump());
+  say(json_line(json));
 }
 
 void print_line(const ProtocolInfo& protocol, const SurvivalScript& script, uint32_t servers, const Cell& cell,

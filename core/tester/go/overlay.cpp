@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cctype>
 #include <fstream>
+#include <nlohmann/json.hpp>
 
 #include "tester/embedded/embedded_files.h"
 #include "tester/process/subprocess.h"
@@ -154,19 +155,6 @@ std::string reduced_tester_file(const GoFile& file, const std::set<std::string>&
   return text + declarations;
 }
 
-std::string overlay_json_string(const std::string& text) {
-  static constexpr std::string_view kDigits = "0123456789abcdef";
-  std::string quoted = "\"";
-  for (const char character : text) {
-    const auto byte = static_cast<unsigned char>(character);
-    if (byte < 0x20 || byte == '"' || byte == '\\')
-      quoted.append("\\u00").append(1, kDigits[byte >> 4]).append(1, kDigits[byte & 15]);
-    else
-      quoted += character;
-  }
-  return quoted + '"';
-}
-
 }  // namespace
 
 Result<GoOverlay> solution_overlay(const LabSolution& solution, const std::set<std::string>& tester_names) {
@@ -182,18 +170,17 @@ Result<GoOverlay> solution_overlay(const LabSolution& solution, const std::set<s
 
 Result<std::filesystem::path> write_go_overlay(const GoOverlay& overlay,
                                                const std::filesystem::path& directory) {
-  std::string json = R"({"Replace": {)";
+  nlohmann::json replacements = nlohmann::json::object();
   int count = 0;
   for (const auto& [path, text] : overlay) {
     const std::filesystem::path copy = directory / (std::to_string(++count) + "-" + path.filename().string());
     if (auto written = write_build_file(copy, text); !written) return tl::unexpected(written.error());
-    json.append(count > 1 ? ",\n" : "\n")
-        .append(overlay_json_string(path.string()))
-        .append(": ")
-        .append(overlay_json_string(copy.string()));
+    replacements[path.string()] = copy.string();
   }
   std::filesystem::path list = directory / "overlay.json";
-  if (auto written = write_build_file(list, json + "}}\n"); !written) return tl::unexpected(written.error());
+  const std::string json =
+      nlohmann::json{{"Replace", replacements}}.dump(1, ' ', false, nlohmann::json::error_handler_t::replace);
+  if (auto written = write_build_file(list, json); !written) return tl::unexpected(written.error());
   return list;
 }
 

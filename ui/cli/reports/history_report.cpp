@@ -1,18 +1,16 @@
 #include "ui/cli/reports/history_report.h"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 
 #include "base/quantity.h"
 #include "history/readers/diagnosis.h"
 #include "history/readers/history_reader.h"
+#include "ui/cli/reports/json_line.h"
 #include "ui/cli/reports/terminal.h"
 
 namespace paxoscope::command {
 
 namespace {
-
-using Json = nlohmann::ordered_json;
 
 constexpr size_t kMaxPrintedOrder = 20;
 
@@ -113,7 +111,7 @@ void print_history_json(const HistoryReport& report, const SequentialResult* seq
   }
   if (sequential != nullptr) add_sequential_json(history, *sequential, json);
   if (!hints.empty()) json["hints"] = hints;
-  say(json.dump(-1, ' ', false, Json::error_handler_t::replace));
+  say(json_line(json));
 }
 
 }  // namespace paxoscope::command

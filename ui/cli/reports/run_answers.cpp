@@ -7,19 +7,17 @@
 namespace paxoscope::command {
 namespace {
 
-using AnswersJson = nlohmann::ordered_json;
-
-AnswersJson letters_json(ServerSet servers) {
-  AnswersJson json = AnswersJson::array();
+Json letters_json(ServerSet servers) {
+  Json json = Json::array();
   for (const ServerId id : servers_in(servers)) json.push_back(server_label(id));
   return json;
 }
 
-AnswersJson election_json(const Election& election) {
+Json election_json(const Election& election) {
   // By CastVote::Reason.
   static constexpr const char* kReasons[] = {"own",        "up_to_date", "already_given",
                                              "better_log", "later_term", "already_voted"};
-  AnswersJson votes = AnswersJson::array();
+  Json votes = Json::array();
   for (const CastVote& vote : election.votes)
     votes.push_back({{"server", server_label(vote.voter)},
                      {"granted", vote.granted()},
@@ -27,13 +25,13 @@ AnswersJson election_json(const Election& election) {
   return {{"term", election.term}, {"won", election.won}, {"votes", std::move(votes)}};
 }
 
-void add_log_answers(AnswersJson& json, const ExamAnswers& answers) {
+void add_log_answers(Json& json, const ExamAnswers& answers) {
   const bool by_votes = answers.holdings.rule == RecoveryRule::by_votes;
   ServerSet winners = 0;
-  json["candidates"] = AnswersJson::array();
+  json["candidates"] = Json::array();
   for (const Candidacy& candidacy : answers.candidacies) {
     if (candidacy.can_win()) winners |= server_bit(candidacy.server);
-    AnswersJson elections = AnswersJson::array({election_json(candidacy.next)});
+    Json elections = Json::array({election_json(candidacy.next)});
     if (candidacy.earliest.term != candidacy.next.term)
       elections.push_back(election_json(candidacy.earliest));
     json["candidates"].push_back(
@@ -42,7 +40,7 @@ void add_log_answers(AnswersJson& json, const ExamAnswers& answers) {
   json["can_win"] = letters_json(by_votes ? winners : answers.holdings.voters);
   if (!answers.holdings.ranks_slots()) json["adoptable_logs"] = letters_json(winners);
   json["safe_up_to"] = answers.safe_up_to;
-  json["entries"] = AnswersJson::array();
+  json["entries"] = Json::array();
   for (const EntryFate& fate : answers.entries)
     json["entries"].push_back({{"index", fate.index},
                                {"term", fate.entry.term},
@@ -52,19 +50,19 @@ void add_log_answers(AnswersJson& json, const ExamAnswers& answers) {
                                {"can_be_lost", !fate.is_safe()}});
 }
 
-void add_value_answers(AnswersJson& json, const ExamAnswers& answers) {
+void add_value_answers(Json& json, const ExamAnswers& answers) {
   const EntryFate* chosen = answers.chosen_value();
-  json["chosen"] = chosen != nullptr ? AnswersJson(chosen->entry.label) : AnswersJson();
-  json["can_be_chosen"] = AnswersJson::array();
+  json["chosen"] = chosen != nullptr ? Json(chosen->entry.label) : Json();
+  json["can_be_chosen"] = Json::array();
   for (const EntryFate& fate : answers.entries)
     if (fate.kept_by) json["can_be_chosen"].push_back(fate.entry.label);
   json["any_value"] = answers.free_choice.has_value();
 }
 
-AnswersJson proof_json(const Run& run, const ExamAnswers& answers, const std::string& claim) {
+Json proof_json(const Run& run, const ExamAnswers& answers, const std::string& claim) {
   const Result<Moves> moves = proof_for_run(run.simulation(), answers, claim);
   if (!moves) return {{"claim", claim}, {"error", moves.error().text}};
-  AnswersJson journal = AnswersJson::array();
+  Json journal = Json::array();
   for (size_t i = 0; i < moves->size(); ++i)
     if (const std::optional<Action>& move = (*moves)[i])
       journal.push_back({{"after_event", run.event() + i}, {"action", format_action(*move)}});
@@ -73,8 +71,8 @@ AnswersJson proof_json(const Run& run, const ExamAnswers& answers, const std::st
 
 }  // namespace
 
-AnswersJson answers_json(const Run& run) {
-  AnswersJson json{{"event", run.event()}};
+Json answers_json(const Run& run) {
+  Json json{{"event", run.event()}};
   const Result<ExamAnswers> answers = exam_answers(run.world(), run.simulation().state().chosen);
   if (!answers) {
     json["error"] = answers.error().text;
@@ -87,7 +85,7 @@ AnswersJson answers_json(const Run& run) {
   const AnswerSheet sheet = write_answer_sheet(run.world(), *answers);
   json["warnings"] = sheet.warnings;
   json["assumptions"] = sheet.assumptions;
-  json["proofs"] = AnswersJson::array();
+  json["proofs"] = Json::array();
   for (const AnswerSection& section : sheet.sections)
     for (const AnswerRow& row : section.rows)
       for (const ProofOffer& offer : row.proofs)

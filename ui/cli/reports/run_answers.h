@@ -1,16 +1,16 @@
 // The output of `paxoscope run --answers`.
 #pragma once
 
-#include <nlohmann/json.hpp>
 #include <string>
 #include <vector>
 
 #include "scenarios/run/run.h"
+#include "ui/cli/reports/json_line.h"
 
 namespace paxoscope::command {
 
 /// Returns the answers for the run's current moment, with a proof for each thing that can happen.
-nlohmann::ordered_json answers_json(const Run& run);
+Json answers_json(const Run& run);
 /// Returns the same answers as lines of text, without the proofs.
 std::vector<std::string> answer_lines(const Run& run);
 

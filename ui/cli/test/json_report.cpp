@@ -1,5 +1,4 @@
-#include <nlohmann/json.hpp>
-
+#include "ui/cli/reports/json_line.h"
 #include "ui/cli/reports/terminal.h"
 #include "ui/cli/test/test_report.h"
 
@@ -66,8 +65,6 @@ class JsonTestReport final : public TestReport {
   }
 
  private:
-  using Json = nlohmann::ordered_json;
-
   static Json describe(uint64_t seed, const testing::Failure& failure) {
     return {{"seed", std::to_string(seed)},
             {"kind", testing::kFailureKindNames[static_cast<size_t>(failure.kind)]},
@@ -76,7 +73,7 @@ class JsonTestReport final : public TestReport {
             {"location", failure.location}};
   }
 
-  static void print(const Json& json) { say(json.dump(-1, ' ', false, Json::error_handler_t::replace)); }
+  static void print(const Json& json) { say(json_line(json)); }
 };
 
 }  // namespace

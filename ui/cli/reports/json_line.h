@@ -1,0 +1,17 @@
+// How the command writes JSON.
+#pragma once
+
+#include <nlohmann/json.hpp>
+#include <string>
+
+namespace paxoscope::command {
+
+/// Keeps its keys in the order in which they were added.
+using Json = nlohmann::ordered_json;
+
+/// Returns `json` on one line. Bytes that are not UTF-8, as in a file's name, become U+FFFD.
+inline std::string json_line(const Json& json) {
+  return json.dump(-1, ' ', false, Json::error_handler_t::replace);
+}
+
+}  // namespace paxoscope::command
