@@ -1,5 +1,5 @@
 // The part of the server that the simulator runs must not reach a clock, a socket, a thread or a random
-// source.
+// source. Nor may the part of the tester that plays and judges a run.
 #include <doctest/doctest.h>
 
 #include <filesystem>
@@ -22,7 +22,7 @@ struct Scan {
 
 bool is_nondeterministic(const std::string& line) {
   static const std::regex kInclude(
-      R"(#include (<(boost/|openssl/|sys/|netinet/|(chrono|ctime|time\.h|thread|random|unistd\.h)>)|"node/platform/))");
+      R"(#include (<(boost/|openssl/|sys/|netinet/|(chrono|ctime|time\.h|thread|random|unistd\.h)>)|"node/platform/|"tester/(go|maelstrom|process|supervisor)/))");
   if (line.starts_with("#include")) return std::regex_search(line, kInclude);
   // These are reachable through <future>, which the public API needs.
   const std::string code = line.substr(0, line.find("//"));
@@ -31,7 +31,7 @@ bool is_nondeterministic(const std::string& line) {
   return false;
 }
 
-/// Scans `file` and the server's headers that it includes, directly or not.
+/// Scans `file` and the headers of the server and of fuzzing/ that it includes, directly or not.
 void scan_file(const std::string& file, const std::string& included_by, Scan& scan) {
   if (!scan.files.insert(file).second) return;
   const std::string chain = included_by + file + ": ";
@@ -40,7 +40,7 @@ void scan_file(const std::string& file, const std::string& included_by, Scan& sc
   for (std::string line; std::getline(stream, line);) {
     if (is_nondeterministic(line)) {
       scan.faults.push_back(chain + line);
-    } else if (line.starts_with("#include \"node/")) {
+    } else if (line.starts_with("#include \"node/") || line.starts_with("#include \"fuzzing/")) {
       const size_t begin = line.find('"') + 1;
       scan_file(line.substr(begin, line.find('"', begin) - begin), chain, scan);
     }
@@ -48,7 +48,8 @@ void scan_file(const std::string& file, const std::string& included_by, Scan& sc
 }
 
 TEST_CASE("deterministic host: the scan finds the shell's sockets and clock, also through other headers") {
-  for (const char* file : {"node/io/clients.h", "node/platform/clock.h", "node/io/disk_thread.cpp"}) {
+  for (const char* file : {"node/io/clients.h", "node/platform/clock.h", "node/io/disk_thread.cpp",
+                           "fuzzing/ordered_jobs.h", "tester/go/overlay.cpp"}) {
     Scan scan;
     scan_file(file, "", scan);
     CHECK_MESSAGE(!scan.faults.empty(), file);
@@ -57,9 +58,11 @@ TEST_CASE("deterministic host: the scan finds the shell's sockets and clock, als
   CHECK_FALSE(is_nondeterministic("  return now_ms;  // not steady_clock::now()"));
 }
 
-TEST_CASE("deterministic host: host, store, links and simulator use no clock, socket, thread or Asio") {
+TEST_CASE(
+    "deterministic host: host, store, links, simulator and tester use no clock, socket, thread or Asio") {
   Scan scan;
-  for (const std::string directory : {"node/host", "node/store", "node/links", "server_sim"})
+  for (const std::string directory : {"node/host", "node/store", "node/links", "server_sim", "tester/model",
+                                      "tester/play", "tester/checks"})
     for (const auto& entry : fs::recursive_directory_iterator(source_path("core/" + directory)))
       if (entry.is_regular_file() && entry.path().extension() != ".txt")
         scan_file(entry.path().lexically_relative(source_path("core")).generic_string(), "", scan);
