@@ -12,7 +12,7 @@ list(FILTER sources EXCLUDE REGEX "/ui/(cli|desktop|cmake)/")
 list(FILTER sources EXCLUDE REGEX "/panels/panels\\.cpp$")
 # Every unit spends three seconds on the same headers, so folders are compiled in groups. A folder that is in none is a unit by itself.
 set(groups kit+kit/glyphs+kit/svg app+chrome+chrome/search
-    views/cluster+views/regions+views/focus+views/configurations+views/legend+views/log_grid+views/election
+    views/cluster+views/regions+views/focus+views/configurations+views/legend+views/log_view+views/election
     views/panels+views/history+views/print+views/live+views/recording
     views/timeline+views/clocks+views/menus+views/setup+views/following+views/pending
     views/shadow+views/metrics+views/algorithm+views/script

@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "tests/ui/shown.h"
-#include "ui/views/log_grid/proposals.h"
+#include "ui/views/log_view/proposals.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -9,8 +9,8 @@
 #include "tests/ui/certificates/byzantine_lab.h"
 #include "ui/views/cluster/client_box.h"
 #include "ui/views/cluster/gestures.h"
-#include "ui/views/log_grid/byzantine_marks.h"
-#include "ui/views/log_grid/request_colours.h"
+#include "ui/views/log_view/byzantine_marks.h"
+#include "ui/views/log_view/request_colours.h"
 #include "ui/views/print/pictures.h"
 
 namespace paxoscope::ui::certificates_test {

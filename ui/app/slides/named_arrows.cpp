@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "ui/kit/widgets.h"
-#include "ui/views/log_grid/request_colours.h"
+#include "ui/views/log_view/request_colours.h"
 #include "view/message_text.h"
 
 namespace paxoscope::ui {

@@ -11,7 +11,7 @@
 #include "ui/kit/widgets.h"
 #include "ui/screens/lab/standing_view.h"
 #include "ui/views/state_area/log_area.h"
-#include "ui/views/log_grid/proposals.h"
+#include "ui/views/log_view/proposals.h"
 #include "ui/views/menus/menus.h"
 #include "view/lookup.h"
 

@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "ui/kit/draw.h"
-#include "ui/views/log_grid/byzantine_marks.h"
+#include "ui/views/log_view/byzantine_marks.h"
 
 namespace paxoscope::ui {
 namespace {

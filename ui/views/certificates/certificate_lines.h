@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "ui/views/certificates/certificate_layout.h"
-#include "ui/views/log_grid/request_colours.h"
+#include "ui/views/log_view/request_colours.h"
 
 namespace paxoscope::ui {
 

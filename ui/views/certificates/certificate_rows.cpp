@@ -4,9 +4,9 @@
 #include <utility>
 
 #include "base/text.h"
-#include "ui/views/log_grid/byzantine_marks.h"
-#include "ui/views/log_grid/log_view.h"
-#include "ui/views/log_grid/request_colours.h"
+#include "ui/views/log_view/byzantine_marks.h"
+#include "ui/views/log_view/log_view.h"
+#include "ui/views/log_view/request_colours.h"
 #include "view/describe_text.h"
 #include "view/difference.h"
 #include "view/lookup.h"

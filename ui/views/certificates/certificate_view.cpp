@@ -10,8 +10,8 @@
 #include "ui/kit/widgets.h"
 #include "ui/views/certificates/certificate_layout.h"
 #include "ui/views/certificates/certificate_lines.h"
-#include "ui/views/log_grid/byzantine_marks.h"
-#include "ui/views/log_grid/log_view.h"
+#include "ui/views/log_view/byzantine_marks.h"
+#include "ui/views/log_view/log_view.h"
 #include "view/difference.h"
 #include "view/lookup.h"
 

@@ -8,8 +8,8 @@
 #include "ui/kit/widgets.h"
 #include "ui/views/cluster/message_label.h"
 #include "ui/views/cluster/messages.h"
-#include "ui/views/log_grid/byzantine_marks.h"
-#include "ui/views/log_grid/proposals.h"
+#include "ui/views/log_view/byzantine_marks.h"
+#include "ui/views/log_view/proposals.h"
 #include "ui/views/recording/tested_frame.h"
 #include "ui/views/timeline/in_sight.h"
 

@@ -3,7 +3,7 @@
 #include "scenarios/file/setup_edit.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/log_grid/byzantine_marks.h"
+#include "ui/views/log_view/byzantine_marks.h"
 #include "ui/views/regions/region_view.h"
 #include "ui/views/cluster/gestures.h"
 #include "view/lookup.h"

@@ -8,7 +8,7 @@
 #include "base/quantity.h"
 #include "base/text.h"
 #include "ui/kit/draw.h"
-#include "ui/views/log_grid/byzantine_marks.h"
+#include "ui/views/log_view/byzantine_marks.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -12,7 +12,7 @@
 #include "base/sort_indexes.h"
 #include "base/text.h"
 #include "ui/views/cluster/message_label.h"
-#include "ui/views/log_grid/byzantine_marks.h"
+#include "ui/views/log_view/byzantine_marks.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -10,7 +10,7 @@
 #include "ui/views/cluster/cluster_view.h"
 #include "ui/views/cluster/links.h"
 #include "ui/views/live/live_view.h"
-#include "ui/views/log_grid/byzantine_marks.h"
+#include "ui/views/log_view/byzantine_marks.h"
 #include "ui/views/recording/tested_frame.h"
 #include "view/knowledge.h"
 #include "view/lookup.h"

@@ -11,8 +11,8 @@
 #include "ui/views/election/election_view.h"
 #include "ui/views/election/suspicion_view.h"
 #include "ui/views/history/lesson_history.h"
-#include "ui/views/log_grid/entry_focus.h"
-#include "ui/views/log_grid/log_view.h"
+#include "ui/views/log_view/entry_focus.h"
+#include "ui/views/log_view/log_view.h"
 #include "ui/views/shadow/life_line.h"
 #include "ui/views/shadow/shadow_rows.h"
 

@@ -9,7 +9,7 @@
 #include "ui/views/history/history_view.h"
 #include "ui/views/history/sequential_check.h"
 #include "ui/views/legend/legend.h"
-#include "ui/views/log_grid/proposals.h"
+#include "ui/views/log_view/proposals.h"
 #include "ui/views/timeline/timeline_parts.h"
 
 namespace paxoscope::ui {

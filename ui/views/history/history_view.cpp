@@ -9,7 +9,7 @@
 #include "scenarios/exam/exam.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/history/sequential_check.h"
-#include "ui/views/log_grid/proposals.h"
+#include "ui/views/log_view/proposals.h"
 #include "ui/views/menus/menus.h"
 
 namespace paxoscope::ui {

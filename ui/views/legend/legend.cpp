@@ -6,9 +6,9 @@
 #include "base/text.h"
 #include "kinds/kinds.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/log_grid/byzantine_marks.h"
-#include "ui/views/log_grid/entry_focus.h"
-#include "ui/views/log_grid/log_cells.h"
+#include "ui/views/log_view/byzantine_marks.h"
+#include "ui/views/log_view/entry_focus.h"
+#include "ui/views/log_view/log_cells.h"
 
 namespace paxoscope::ui {
 namespace {

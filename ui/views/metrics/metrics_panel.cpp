@@ -10,7 +10,7 @@
 #include "scenarios/run/run.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/log_grid/proposals.h"
+#include "ui/views/log_view/proposals.h"
 #include "ui/views/metrics/plot.h"
 #include "ui/views/metrics/summary_card.h"
 

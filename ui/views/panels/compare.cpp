@@ -8,8 +8,8 @@
 #include "ui/kit/draw.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/log_grid/log_cells.h"
-#include "ui/views/log_grid/proposals.h"
+#include "ui/views/log_view/log_cells.h"
+#include "ui/views/log_view/proposals.h"
 #include "view/difference.h"
 
 namespace paxoscope::ui {

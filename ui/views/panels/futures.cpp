@@ -9,7 +9,7 @@
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/panels/panels.h"
-#include "ui/views/log_grid/proposals.h"
+#include "ui/views/log_view/proposals.h"
 #include "ui/views/shadow/future_page.h"
 #include "ui/views/shadow/future_selection.h"
 #include "ui/views/timeline/timeline.h"

@@ -9,7 +9,7 @@
 #include "ui/kit/values.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/panels/panels.h"
-#include "ui/views/log_grid/proposals.h"
+#include "ui/views/log_view/proposals.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -13,7 +13,7 @@
 #include "scenarios/run/run.h"
 #include "ui/kit/bar_button.h"
 #include "ui/kit/scroll.h"
-#include "ui/views/log_grid/request_colours.h"
+#include "ui/views/log_view/request_colours.h"
 #include "ui/views/pending/filter_bar.h"
 #include "ui/views/pending/task_view.h"
 #include "ui/views/pending/timeouts.h"

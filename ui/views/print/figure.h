@@ -8,7 +8,7 @@
 #include "ui/kit/view.h"
 #include "ui/views/cluster/cluster_style.h"
 #include "ui/views/legend/legend.h"
-#include "ui/views/log_grid/log_view.h"
+#include "ui/views/log_view/log_view.h"
 #include "ui/views/timeline/timeline.h"
 
 namespace paxoscope::ui {

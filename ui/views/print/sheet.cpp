@@ -5,7 +5,7 @@
 #include "scenarios/export/xml_text.h"
 #include "scenarios/lesson/play.h"
 #include "ui/views/certificates/certificate_view.h"
-#include "ui/views/log_grid/entry_focus.h"
+#include "ui/views/log_view/entry_focus.h"
 #include "ui/views/print/focus_figure.h"
 
 namespace paxoscope::ui {

@@ -4,7 +4,7 @@
 
 #include "ui/kit/panel_id.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/log_grid/proposals.h"
+#include "ui/views/log_view/proposals.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -7,7 +7,7 @@
 
 #include "base/text.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/log_grid/proposals.h"
+#include "ui/views/log_view/proposals.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -9,8 +9,8 @@
 #include "base/text.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/legend/legend.h"
-#include "ui/views/log_grid/log_view.h"
-#include "ui/views/log_grid/proposals.h"
+#include "ui/views/log_view/log_view.h"
+#include "ui/views/log_view/proposals.h"
 #include "ui/views/shadow/shadow_entries.h"
 
 namespace paxoscope::ui {

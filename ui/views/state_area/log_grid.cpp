@@ -8,7 +8,7 @@
 #include "scenarios/run/analysis/log_conflicts.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/following/server_following.h"
-#include "ui/views/log_grid/byzantine_marks.h"
+#include "ui/views/log_view/byzantine_marks.h"
 #include "ui/views/recording/tested_frame.h"
 #include "ui/views/state_area/log_scroll.h"
 #include "ui/views/state_area/progress_markers.h"

@@ -4,7 +4,7 @@
 #include <optional>
 
 #include "ui/kit/view.h"
-#include "ui/views/log_grid/log_view.h"
+#include "ui/views/log_view/log_view.h"
 #include "ui/views/state_area/column_plan.h"
 #include "ui/views/state_area/grid_legend.h"
 #include "ui/views/state_area/message_lineup.h"

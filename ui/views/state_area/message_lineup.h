@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "scenarios/recording/tested_run.h"
-#include "ui/views/log_grid/log_view.h"
+#include "ui/views/log_view/log_view.h"
 
 namespace paxoscope::ui {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "ui/kit/view.h"
-#include "ui/views/log_grid/log_view.h"
+#include "ui/views/log_view/log_view.h"
 
 namespace paxoscope::ui {
 

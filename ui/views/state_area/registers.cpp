@@ -9,10 +9,10 @@
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/cluster/nodes.h"
-#include "ui/views/log_grid/byzantine_marks.h"
-#include "ui/views/log_grid/chosen.h"
-#include "ui/views/log_grid/log_cells.h"
-#include "ui/views/log_grid/proposals.h"
+#include "ui/views/log_view/byzantine_marks.h"
+#include "ui/views/log_view/chosen.h"
+#include "ui/views/log_view/log_cells.h"
+#include "ui/views/log_view/proposals.h"
 #include "view/describe_text.h"
 
 namespace paxoscope::ui {

@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/log_grid/proposals.h"
+#include "ui/views/log_view/proposals.h"
 #include "ui/views/shadow/future_selection.h"
 
 namespace paxoscope::ui {

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "ui/kit/view.h"
-#include "ui/views/log_grid/log_view.h"
+#include "ui/views/log_view/log_view.h"
 #include "ui/views/shadow/shadow_entries.h"
 
 namespace paxoscope::ui {

@@ -10,7 +10,7 @@
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/legend/legend.h"
-#include "ui/views/log_grid/byzantine_marks.h"
+#include "ui/views/log_view/byzantine_marks.h"
 #include "ui/views/state_table/table_cell.h"
 #include "ui/views/state_table/table_layout.h"
 #include "view/lookup.h"

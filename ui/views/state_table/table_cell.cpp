@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "ui/kit/widgets.h"
-#include "ui/views/log_grid/log_cells.h"
+#include "ui/views/log_view/log_cells.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -9,7 +9,7 @@
 #include "scenarios/recording/reported_messages.h"
 #include "ui/kit/layout_recorder.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/log_grid/request_colours.h"
+#include "ui/views/log_view/request_colours.h"
 #include "ui/views/recording/tested_frame.h"
 #include "view/message_text.h"
 

@@ -5,8 +5,8 @@
 
 #include "base/address.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/log_grid/byzantine_marks.h"
-#include "ui/views/log_grid/request_colours.h"
+#include "ui/views/log_view/byzantine_marks.h"
+#include "ui/views/log_view/request_colours.h"
 #include "view/lookup.h"
 
 namespace paxoscope::ui {

@@ -12,7 +12,7 @@
 #include "ui/kit/bar_button.h"
 #include "ui/kit/layout_recorder.h"
 #include "ui/views/certificates/certificate_view.h"
-#include "ui/views/log_grid/request_colours.h"
+#include "ui/views/log_view/request_colours.h"
 #include "ui/views/timeline/event_plane.h"
 #include "ui/views/timeline/lane_order.h"
 #include "ui/views/timeline/phase_plan.h"

@@ -4,8 +4,8 @@
 
 #include "base/text.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/log_grid/proposals.h"
-#include "ui/views/log_grid/request_colours.h"
+#include "ui/views/log_view/proposals.h"
+#include "ui/views/log_view/request_colours.h"
 #include "ui/views/timeline/in_sight.h"
 #include "ui/views/timeline/lane_order.h"
 #include "ui/views/timeline/timeline_parts.h"

@@ -10,7 +10,7 @@
 #include "base/text.h"
 #include "ui/kit/bar_button.h"
 #include "ui/kit/scroll.h"
-#include "ui/views/log_grid/request_colours.h"
+#include "ui/views/log_view/request_colours.h"
 #include "ui/views/traitor/tray_model.h"
 #include "view/describe_text.h"
 

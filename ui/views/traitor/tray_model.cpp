@@ -8,7 +8,7 @@
 #include "scenarios/run/run.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/view.h"
-#include "ui/views/log_grid/request_colours.h"
+#include "ui/views/log_view/request_colours.h"
 #include "view/describe_text.h"
 
 namespace paxoscope::ui {

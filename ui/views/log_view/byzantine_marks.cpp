@@ -1,4 +1,4 @@
-#include "ui/views/log_grid/byzantine_marks.h"
+#include "ui/views/log_view/byzantine_marks.h"
 
 #include "ui/kit/canvas.h"
 

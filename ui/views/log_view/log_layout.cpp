@@ -4,8 +4,8 @@
 
 #include "base/text.h"
 #include "ui/kit/draw.h"
-#include "ui/views/log_grid/byzantine_marks.h"
-#include "ui/views/log_grid/log_view.h"
+#include "ui/views/log_view/byzantine_marks.h"
+#include "ui/views/log_view/log_view.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "ui/kit/view.h"
-#include "ui/views/log_grid/log_cells.h"
+#include "ui/views/log_view/log_cells.h"
 
 namespace paxoscope::ui {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "ui/kit/view.h"
-#include "ui/views/log_grid/request_colours.h"
+#include "ui/views/log_view/request_colours.h"
 
 namespace paxoscope::ui {
 

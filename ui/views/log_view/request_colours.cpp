@@ -1,4 +1,4 @@
-#include "ui/views/log_grid/request_colours.h"
+#include "ui/views/log_view/request_colours.h"
 
 #include <algorithm>
 #include <iterator>

@@ -1,10 +1,10 @@
-#include "ui/views/log_grid/chosen.h"
+#include "ui/views/log_view/chosen.h"
 
 #include "base/quantity.h"
 #include "base/text.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/log_grid/log_cells.h"
+#include "ui/views/log_view/log_cells.h"
 #include "view/describe_text.h"
 
 namespace paxoscope::ui {

@@ -1,13 +1,13 @@
-#include "ui/views/log_grid/log_view.h"
+#include "ui/views/log_view/log_view.h"
 
 #include <algorithm>
 #include <cmath>
 
 #include "base/text.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/log_grid/byzantine_marks.h"
-#include "ui/views/log_grid/chosen.h"
-#include "ui/views/log_grid/proposals.h"
+#include "ui/views/log_view/byzantine_marks.h"
+#include "ui/views/log_view/chosen.h"
+#include "ui/views/log_view/proposals.h"
 #include "view/describe_text.h"
 
 namespace paxoscope::ui {

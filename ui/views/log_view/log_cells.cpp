@@ -1,4 +1,4 @@
-#include "ui/views/log_grid/log_cells.h"
+#include "ui/views/log_view/log_cells.h"
 
 #include <algorithm>
 #include <cmath>
@@ -8,7 +8,7 @@
 #include "ui/kit/draw.h"
 #include "ui/kit/layout_recorder.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/log_grid/proposals.h"
+#include "ui/views/log_view/proposals.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -1,4 +1,4 @@
-#include "ui/views/log_grid/entry_focus.h"
+#include "ui/views/log_view/entry_focus.h"
 
 #include <algorithm>
 

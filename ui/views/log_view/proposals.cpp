@@ -1,4 +1,4 @@
-#include "ui/views/log_grid/proposals.h"
+#include "ui/views/log_view/proposals.h"
 
 #include <algorithm>
 #include <cmath>
