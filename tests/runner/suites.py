@@ -28,7 +28,8 @@ def portable_suites(preset: str) -> dict[str, Suite]:
     """Returns the suites that run both in the optimized build and under AddressSanitizer, by name."""
     suites = [
         doctest_suite("native", "Real servers, the library's hosts and storage", preset, "paxoscope",
-                      tools=NATIVE_TOOLS, reads="tests/server/process tests/library tests/compat package-lock.json", real_time=True),
+                      tools=NATIVE_TOOLS, real_time=True,
+                      reads="tests/server/process tests/library tests/compat package-lock.json"),
         Suite("subcommands", "Every subcommand, once", unittest("tests/subcommands", preset), f"{preset}/paxoscope",
               tools="redis node", real_time=True,
               reads="scenarios public/sample-failure.jsonl tests/subcommands tests/compat web/serve.mjs package.json"),
@@ -113,7 +114,8 @@ SANITIZE = in_stage(
     replace(under_asan("native")[0], action=sanitized(actions.sanitized_servers)),
     *under_asan("subcommands scenarios core testing server-sim inputs"),
     Suite("native-tsan", "The threaded tests of `native` under ThreadSanitizer", sanitized(actions.threaded_servers),
-          "tsan/test-native tsan/paxoscope", tools=NATIVE_TOOLS, reads="tests/server/process tests/library tests/compat", real_time=True),
+          "tsan/test-native tsan/paxoscope", tools=NATIVE_TOOLS, real_time=True,
+          reads="tests/server/process tests/library tests/compat"),
     Suite("canary-asan", "Deliberate mistakes are reported", canary("asan", "use-after-free", "overflow"),
           "asan/sanitizer-canary"),
     Suite("canary-tsan", "A deliberate data race is reported", canary("tsan", "data-race"), "tsan/sanitizer-canary"),
