@@ -105,7 +105,7 @@ struct HostLimits {
   /// New writes wait while the proposed ones add up to this size.
   size_t max_bytes_in_flight = NodeCore::kMaxEntryBytes;
   /// New writes wait once this much has been proposed without a commit. A new leader sends all of it again,
-  /// so it must fit into a link's queue, or else that leader's heartbeats are dropped too.
+  /// and while that overflows a link's queue, its heartbeats are dropped too.
   size_t max_uncommitted_bytes = NodeCore::kMaxEntryBytes;
   int64_t snapshot_part_timeout_ms = 2'000;  ///< A snapshot part is requested again after this time.
   int64_t full_disk_retry_ms = 1'000;        ///< A write to a full disk is repeated after this time.

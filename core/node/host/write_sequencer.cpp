@@ -183,8 +183,8 @@ void WriteSequencer::settle(LogIndex applied, AppliedReplies& replies) {
   });
 }
 
-/// The uncommitted writes may be lost, and then nothing would commit until another write does. Forgetting all
-/// of them would let the backlog grow with each election.
+/// The uncommitted writes may be lost, and then nothing would commit until another write does. The backlog
+/// can therefore grow by one write with each election or reconnection (see limits.md).
 void WriteSequencer::admit_one_write() {
   uncommitted_bytes_ = std::min(uncommitted_bytes_, config_.max_uncommitted_bytes);
 }
