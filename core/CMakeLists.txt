@@ -1,6 +1,6 @@
 # The library, a folder per room. node/ needs files and sockets, and the page has no use for the swarm.
 file(GLOB sources CONFIGURE_DEPENDS *.cpp */*.cpp)
-list(FILTER sources EXCLUDE REGEX "/core/(node|examples)/")
+list(FILTER sources EXCLUDE REGEX "/core/(node|examples|tester)/")
 if(EMSCRIPTEN)
   list(FILTER sources EXCLUDE REGEX "/core/(swarm|library)/")
 endif()

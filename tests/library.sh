@@ -83,8 +83,8 @@ configure() {
     -DCMAKE_CXX_COMPILER_LAUNCHER="$launcher" -DCMAKE_EXE_LINKER_FLAGS="$linker"
 }
 
-# history/readers, tester and the job queue belong to the programs: they are neither installed nor built with the library alone.
-alone() { ! grep -rn --include=*.h --include=*.cpp --exclude-dir=node --exclude-dir=examples --exclude-dir=readers --exclude-dir=tester --exclude=ordered_jobs.h '#include <.*[/.]' core | grep -v '<tl/expected.hpp>'; }
+# history/readers, tester and the job queue's <sched.h> belong to the programs: they are neither installed nor built with the library alone.
+alone() { ! grep -rn --include=*.h --include=*.cpp --exclude-dir=node --exclude-dir=examples --exclude-dir=readers --exclude-dir=tester '#include <.*[/.]' core | grep -v '<tl/expected.hpp>\|ordered_jobs.h.*<sched.h>'; }
 
 check "without servers the library needs tl::expected and no other package" alone
 check "the library is installed" cmake --install "$build" --component library --prefix "$folder/prefix"
