@@ -6,6 +6,7 @@
 #include "check/atomic_commit.h"
 #include "check/checker.h"
 #include "check/invariant_text.h"
+#include "kinds/kinds.h"
 #include "world/optimizations.h"
 
 namespace paxoscope {
@@ -55,7 +56,8 @@ void Checker::count_servers(const World& world) {
 }
 
 void Checker::check_signed(const World& world) {
-  for (ByzantineChecks::Failure& failure : byzantine_.check(world)) report(failure.check, failure.text, std::move(failure.events));
+  for (ByzantineChecks::Failure& failure : byzantine_.check(world))
+    if (invariant_applies(failure.check, *protocol_)) report(failure.check, failure.text, std::move(failure.events));
 }
 
 void Checker::check_added(const World& world) {
@@ -276,7 +278,7 @@ void Checker::check_leader(const World& world, const World::Host& host,
                : concat("servers ", server_label(led->second.server), " and ", server_label(host.id),
                         " both became leader in the same ballot"),
            {led->second.event, world.event()});
-  if (is_signed_) return;  // A new primary proposes the prepared requests again, and may fetch a checkpoint later.
+  if (leaders_may_lack_entries(world.kind())) return;
   const Durable<Command>& log = host.storage();
   const LogIndex gone = log.facts().gone;
   for (LogIndex index = gone + 1; index <= chosen_.length(); ++index) {

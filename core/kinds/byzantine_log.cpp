@@ -32,11 +32,14 @@ constinit const ProtocolKind kByzantineLogKind{.name = "Byzantine fault-tolerant
                                                .elects_leaders = true,
                                                .built_in_invariants = kByzantineInvariants,
                                                .wordings = kByzantineWordings,
+                                               .clients = {.always_has_sessions = true},
                                                .legend = {.crown = "primary",
                                                           .hollow_crown = "old primary",
                                                           .ring = "view-change timeout",
                                                           .dot = "status",
                                                           .decision = "commit",
-                                                          .transfer = "state transfer"}};
+                                                          .transfer = "state transfer"},
+                                               .has_checkpoints = true,
+                                               .exceeds_model_checker = true};
 
 }  // namespace paxoscope

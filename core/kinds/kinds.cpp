@@ -1,12 +1,15 @@
 #include "kinds/kinds.h"
 
+#include <algorithm>
+
 #include "view/observation.h"
 
 namespace paxoscope {
 namespace {
 
-/// Programs written before there were kinds, and traces of unknown protocols, give only these two traits.
-const ProtocolKind& kind_from_traits(bool has_log, bool decides_one_value) {
+/// Programs written before there were kinds, and traces of unknown protocols, give only these traits.
+const ProtocolKind& kind_from_traits(bool has_log, bool decides_one_value, bool is_signed) {
+  if (is_signed) return kByzantineLogKind;
   if (!has_log) return kRegisterKind;
   return decides_one_value ? kSingleValueKind : kReplicatedLogKind;
 }
@@ -15,12 +18,30 @@ const ProtocolKind& kind_from_traits(bool has_log, bool decides_one_value) {
 
 const ProtocolKind& kind_of(const ProtocolInfo& protocol) {
   if (protocol.kind != nullptr) return *protocol.kind;
-  return kind_from_traits(protocol.traits.has_log, protocol.traits.decides_one_value);
+  const ProtocolTraits& traits = protocol.traits;
+  return kind_from_traits(traits.has_log, traits.decides_one_value, traits.signs_messages);
 }
 
 const ProtocolKind& kind_of(const Observation& seen) {
   if (seen.kind != nullptr) return *seen.kind;
-  return kind_from_traits(seen.has_log, seen.decides_one_value);
+  return kind_from_traits(seen.has_log, seen.decides_one_value, seen.byzantine.is_signed);
+}
+
+bool lists_invariant(const ProtocolKind& kind, std::string_view id) {
+  const std::span<const char* const> listed = kind.built_in_invariants;
+  return std::find(listed.begin(), listed.end(), id) != listed.end();
+}
+
+bool uses_certificates(const ProtocolKind& kind) {
+  return lists_invariant(kind, "one-certificate");
+}
+
+bool leaders_may_lack_entries(const ProtocolKind& kind) {
+  return kind.elects_leaders && !lists_invariant(kind, "leader-complete");
+}
+
+uint32_t servers_per_fault(const ProtocolInfo& protocol) {
+  return protocol.traits.signs_messages ? kind_of(protocol).servers_per_liar : kServersPerCrash;
 }
 
 }  // namespace paxoscope

@@ -22,4 +22,16 @@ const ProtocolKind& kind_of(const ProtocolInfo& protocol);
 /// Returns the kind of the observed protocol, in the same way.
 const ProtocolKind& kind_of(const Observation& seen);
 
+/// Returns whether the built-in invariant with this ID is meaningful for the kind.
+bool lists_invariant(const ProtocolKind& kind, std::string_view id);
+/// Returns whether a quorum's certificate, and not a leader's log, settles which request an index holds.
+bool uses_certificates(const ProtocolKind& kind);
+/// Returns whether a new leader may lack committed entries, so that Leader Completeness does not apply.
+bool leaders_may_lack_entries(const ProtocolKind& kind);
+
+/// A cluster that tolerates f crashes has 2f + 1 servers.
+inline constexpr uint32_t kServersPerCrash = 2;
+/// Returns how many servers the protocol needs for each fault that it tolerates, besides the first server.
+uint32_t servers_per_fault(const ProtocolInfo& protocol);
+
 }  // namespace paxoscope

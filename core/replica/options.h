@@ -36,7 +36,7 @@ struct Roles {
 
 /// The settings of a protocol that tolerates Byzantine faults.
 struct ByzantineOptions {
-  uint32_t tolerated = 0;            ///< f. 0: the most that n servers can tolerate, (n - 1) / 3.
+  uint32_t tolerated = 0;            ///< f. 0: the most that the servers can tolerate, such as (n - 1) / 3.
   uint32_t checkpoint_interval = 4;  ///< A checkpoint follows every index that is a multiple of this.
   uint32_t window = 8;               ///< The distance between the watermarks; at least the checkpoint interval.
   uint32_t replies = 0;              ///< The matching replies that a client waits for. 0: f + 1.

@@ -31,6 +31,8 @@ struct ClientSemantics {
   ShortText (*result)(const News<Command>& news) = nullptr;
   /// What a request waits for until it is in a log: "a quorum". If it is null, it waits for a leader.
   const char* waits_for = nullptr;
+  /// Servers recognize a repeated request even if the scenario turns sessions off.
+  bool always_has_sessions = false;
 };
 
 /// The facts behind the violation of a built-in invariant about one decided entry.
@@ -84,6 +86,14 @@ struct ProtocolKind {
   /// views of their own.
   StateTable (*state_table)(const Observation& seen) = nullptr;
   KindLegend legend = {};
+
+  /// A protocol that tolerates f liars needs servers_per_liar * f + 1 servers. See servers_per_fault().
+  uint32_t servers_per_liar = 3;
+  /// Servers agree on checkpoints, so ByzantineOptions::checkpoint_interval and window have an effect.
+  bool has_checkpoints = false;
+  /// A search from the initial state ends long before any violation, so only the fuzzer finds
+  /// counterexamples.
+  bool exceeds_model_checker = false;
 };
 
 }  // namespace paxoscope

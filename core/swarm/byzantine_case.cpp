@@ -55,13 +55,14 @@ class ByzantineDrawer {
       : rng_(seed ^ 0x62797a616e74696eull), profile_(profile), options_(options) {
     drawn_.seed = seed;
     drawn_.byzantine = true;
+    drawn_.servers_per_liar = options.kind->servers_per_liar;
   }
 
   Result<SwarmCase> draw() {
     if (const Result<void> cluster = draw_cluster(); !cluster) return tl::unexpected<Error>(cluster.error());
     draw_timing();
     draw_network();
-    if (options_.signs_messages) draw_checkpoints();
+    if (options_.signs_messages && options_.kind->has_checkpoints) draw_checkpoints();
     draw_clients();
     draw_faults();
     drawn_.heal_draw = rng_.next();
@@ -76,10 +77,15 @@ class ByzantineDrawer {
   ServerId any_server() { return static_cast<ServerId>(1 + rng_.below(server_count())); }
 
   Result<void> draw_cluster() {
-    static constexpr std::array<uint32_t, 8> kSigningSizes = {4, 4, 4, 4, 4, 5, 7, 7};
+    const uint32_t smallest = drawn_.servers_per_liar + 1;
+    const uint32_t for_two_liars = smallest + drawn_.servers_per_liar;
+    const std::array signing_sizes = {smallest, smallest,     smallest,      smallest,
+                                      smallest, smallest + 1, for_two_liars, for_two_liars};
     static constexpr std::array<uint32_t, 8> kOtherSizes = {3, 3, 3, 3, 4, 5, 5, 5};
-    uint32_t servers = (options_.signs_messages ? kSigningSizes : kOtherSizes)[rng_.below(8)];
-    const auto tolerated = [&] { return options_.signs_messages ? tolerated_liars(servers) : 0; };
+    uint32_t servers = (options_.signs_messages ? signing_sizes : kOtherSizes)[rng_.below(8)];
+    const auto tolerated = [&] {
+      return options_.signs_messages ? tolerated_liars(servers, drawn_.servers_per_liar) : 0;
+    };
     if (options_.servers != 0) servers = options_.servers;
     // A fixed number of liars may need a larger cluster than was drawn.
     while (options_.servers == 0 && options_.liars && servers < kMaxServers &&
@@ -96,8 +102,8 @@ class ByzantineDrawer {
     while (count_of(liars_) < count)
       liars_ |= server_bit(chance(500) ? static_cast<ServerId>(1 + rng_.below(2)) : any_server());
     mark_liars(liars_, drawn_);
-    // Three servers tolerate no liar, so a failure there would say little about the protocol.
-    if (options_.signs_messages) drawn_.min_servers = 4;
+    // Fewer servers tolerate no liar, so a failure there would say little about the protocol.
+    if (options_.signs_messages) drawn_.min_servers = smallest;
     drawn_.liveness = options_.signs_messages && count <= tolerated();
     return {};
   }
@@ -159,7 +165,7 @@ class ByzantineDrawer {
         draw_times(kind, benign_share);
     if (liars_ != 0)
       for (const FaultKind kind : kLiarFaults) draw_times(kind, 1000);
-    if (options_.signs_messages) {
+    if (options_.signs_messages && uses_certificates(*options_.kind)) {
       // Before the first request, every index is still contested.
       if (chance(600)) drawn_.faults.push_back({1, FaultKind::attack_views, rng_.next()});
       draw_times(FaultKind::attack_views, 1000);
@@ -214,10 +220,12 @@ ServerSet liars_of(const SwarmCase& drawn) {
 std::vector<SwarmCase> smaller_byzantine_clusters(const SwarmCase& drawn) {
   const auto servers = static_cast<uint32_t>(drawn.world.servers.size());
   const ServerSet liars = liars_of(drawn);
-  const uint32_t excess = count_of(liars) - std::min(count_of(liars), tolerated_liars(servers));
+  const uint32_t excess =
+      count_of(liars) - std::min(count_of(liars), tolerated_liars(servers, drawn.servers_per_liar));
   std::vector<SwarmCase> variants;
   for (uint32_t fewer = drawn.min_servers; fewer < servers; ++fewer) {
-    const uint32_t count = std::min({count_of(liars), tolerated_liars(fewer) + excess, fewer - 1});
+    const uint32_t count =
+        std::min({count_of(liars), tolerated_liars(fewer, drawn.servers_per_liar) + excess, fewer - 1});
     const ServerSet first_servers = (ServerSet{1} << count) - 1;
     const ServerSet remaining = liars & ((ServerSet{1} << fewer) - 1);
     if (count_of(remaining) <= count) variants.push_back(with_cluster(drawn, fewer, remaining));

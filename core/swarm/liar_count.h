@@ -21,8 +21,12 @@ struct LiarCount {
 Result<LiarCount> parse_liar_count(std::string_view text);
 
 /// Returns f for a protocol that signs its messages and has the default ByzantineOptions.
+constexpr uint32_t tolerated_liars(uint32_t servers, uint32_t servers_per_liar) {
+  return (servers - 1) / servers_per_liar;
+}
+/// Returns f for a protocol that needs 3f + 1 servers.
 constexpr uint32_t tolerated_liars(uint32_t servers) {
-  return (servers - 1) / 3;
+  return tolerated_liars(servers, 3);
 }
 
 }  // namespace paxoscope

@@ -33,6 +33,7 @@ DrawOptions draw_options(const ProtocolTraits& traits) {
 DrawOptions draw_options(const ProtocolInfo& protocol) {
   DrawOptions options = draw_options(protocol.traits);
   options.textbook = protocol.textbook;
+  options.kind = &kind_of(protocol);
   return options;
 }
 

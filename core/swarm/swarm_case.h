@@ -10,6 +10,7 @@
 
 #include "base/result.h"
 #include "base/rng.h"
+#include "kinds/kinds.h"
 #include "swarm/liar_count.h"
 #include "world/action.h"
 #include "world/world_config.h"
@@ -111,6 +112,7 @@ struct SwarmCase {
   bool byzantine = false;        ///< It was drawn by draw_byzantine_case().
   uint32_t min_servers = 3;      ///< Shrinking a Byzantine case keeps at least this many.
   bool names_messages = false;   ///< SwarmResult::actions names messages by type and link where it can.
+  uint32_t servers_per_liar = 3;  ///< As in ProtocolKind.
 };
 
 /// A named bias of the draw.
@@ -147,6 +149,7 @@ struct DrawOptions {
   uint32_t servers = 0;                    ///< The number of servers, at most kMaxServers. 0: each seed draws one.
   std::optional<LiarCount> liars = {};     ///< Unset: up to f.
   bool trims = false;                      ///< Some seeds aim trims and snapshots at reconfigurations.
+  const ProtocolKind* kind = &kByzantineLogKind;  ///< Shapes the cases of a protocol that signs its messages.
 };
 
 /// Everything from the seed. Errors: an unknown profile, or liars that leave no server correct.

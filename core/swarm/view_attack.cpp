@@ -105,7 +105,8 @@ class ViewAttack {
     const uint64_t shape = rng_.below(10);
     if (shape < 2) return;
     if (shape < 8)
-      for (uint32_t left = tolerated_liars(count_of(servers_)); left > 0; --left)
+      for (uint32_t left = tolerated_liars(count_of(servers_), world_.kind().servers_per_liar); left > 0;
+           --left)
         plan_.apart.add(draw_member(servers_, rng_));
     else
       plan_.apart.originals = any_subset();

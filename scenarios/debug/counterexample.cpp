@@ -68,8 +68,7 @@ CounterexampleSearch::CounterexampleSearch(CounterexampleQuery query) : query_(s
   query_.mode.apply_to(world);
   lacks_optimizations_ = optimization_set(world, protocol->info()) != SwitchSet();
   if (!affects_safety(protocol->info(), query_.switches_off)) return;
-  // With four servers that all send to all, a search from the initial state ends long before a violation.
-  beyond_model_checker_ = protocol->info().traits.signs_messages;
+  beyond_model_checker_ = kind_of(protocol->info()).exceeds_model_checker;
   if (!beyond_model_checker_) add_models(protocol->info());
 }
 

@@ -49,8 +49,10 @@ WorldConfig without_ignored_settings(WorldConfig world, const ProtocolInfo& prot
   keep_if(supports.one_at_a_time, &WorldConfig::buffer);
   keep_if(world.reads == ReadPath::lease ? supports.lease_reads : supports.log_reads, &WorldConfig::reads);
   keep_if(world.reads == ReadPath::lease, &WorldConfig::clock_drift_permille);
-  keep_if(!traits.signs_messages, &WorldConfig::sessions);
+  keep_if(!kind_of(protocol).clients.always_has_sessions, &WorldConfig::sessions);
   keep_if(supports.byzantine, &WorldConfig::byzantine);
+  if (!kind_of(protocol).has_checkpoints)
+    world.byzantine = {.tolerated = world.byzantine.tolerated, .replies = world.byzantine.replies};
   keep_if(traits.keeps_disks, &WorldConfig::disk);
   keep_if(has_textbook_mode(protocol), &WorldConfig::textbook);
   std::erase_if(world.optimizations,

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/address.h"
+#include "kinds/kinds.h"
 #include "protocols.h"
 #include "scenarios/file/writer.h"
 #include "world/initial_logs.h"
@@ -99,12 +100,10 @@ void set_cluster_size(WorldConfig& world, uint32_t members, uint32_t spares) {
 }
 
 uint32_t size_for_protocol(const WorldConfig& world, std::string_view protocol) {
-  constexpr uint32_t kSmallestByzantineCluster = 4;
   const Protocol<Command>* found = find_protocol(protocol);
-  const bool is_too_small =
-      world.servers.size() < kSmallestByzantineCluster && world.byzantine.tolerated == 0;
-  return found != nullptr && found->info().traits.signs_messages && is_too_small ? kSmallestByzantineCluster
-                                                                                 : 0;
+  if (found == nullptr || found->byzantine() == nullptr || world.byzantine.tolerated != 0) return 0;
+  const uint32_t smallest = servers_per_fault(found->info()) + 1;
+  return world.servers.size() < smallest ? smallest : 0;
 }
 
 void move_to_region(WorldConfig& world, ServerId id, size_t position) {

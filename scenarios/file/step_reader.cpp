@@ -119,7 +119,7 @@ void StepReader::read_focus(const TomlNode& table, ScenarioStep& step) {
     step.view = static_cast<StepView>(known - std::begin(kStepViewNames));
     if ((step.view == StepView::shadow_log || step.view == StepView::election || step.view == StepView::suspicions) && !has_shadow_log)
       reader_.report(*name->node, concat("the view ", quote(name->text), " applies only to OmniPaxos"));
-    if (step.view == StepView::certificates && !signs_messages())
+    if (step.view == StepView::certificates && !any_protocol([](const ProtocolInfo& p) { return uses_certificates(kind_of(p)); }))
       reader_.report(*name->node, concat("the view ", quote(name->text), " applies only to PBFT"));
   }
   if (const auto name = reader_.string(table, "event")) {

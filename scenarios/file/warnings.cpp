@@ -124,18 +124,20 @@ class SupportCheck {
 
   void check_fault_bounds() {
     const ByzantineOptions& options = world_.byzantine;
-    if (!protocol_.supports.byzantine) {
-      constexpr std::string_view kInstead = "it tolerates no Byzantine faults, so [byzantine] does not apply";
-      const ByzantineOptions& usual = defaults_.byzantine;
-      ignores(options.tolerated != usual.tolerated, "tolerated", kInstead);
-      ignores(options.checkpoint_interval != usual.checkpoint_interval, "checkpoint_interval", kInstead);
-      ignores(options.window != 2 * options.checkpoint_interval, "window", kInstead);
-      ignores(options.replies != usual.replies, "replies", kInstead);
-      return;
+    const ByzantineOptions& usual = defaults_.byzantine;
+    const bool applies = protocol_.supports.byzantine;
+    const char* why =
+        applies ? "it has no checkpoints" : "it tolerates no Byzantine faults, so [byzantine] does not apply";
+    ignores(!applies && options.tolerated != usual.tolerated, "tolerated", why);
+    if (!kind_of(protocol_).has_checkpoints) {
+      ignores(options.checkpoint_interval != usual.checkpoint_interval, "checkpoint_interval", why);
+      ignores(options.window != 2 * options.checkpoint_interval, "window", why);
     }
+    ignores(!applies && options.replies != usual.replies, "replies", why);
+    if (!applies) return;
     const size_t servers = world_.servers.size();
-    if (servers < 3 * bounds_.tolerated + 1)
-      warn(concat(protocol_.id, " needs ", 3 * bounds_.tolerated + 1, " servers to tolerate ",
+    if (const uint32_t needed = servers_per_fault(protocol_) * bounds_.tolerated + 1; servers < needed)
+      warn(concat(protocol_.id, " needs ", needed, " servers to tolerate ",
                   quantity(bounds_.tolerated, "Byzantine server"), ", but this cluster has ", servers,
                   ", so progress is not guaranteed"));
     if (bounds_.replies <= bounds_.tolerated)
@@ -157,7 +159,7 @@ class SupportCheck {
 
   void check_election() {
     const SupportedOptions& supports = protocol_.supports;
-    const bool rotates = protocol_.traits.signs_messages && protocol_.traits.rotates_leaders;
+    const bool rotates = protocol_.traits.rotates_leaders;
     ignores(world_.first_leader != 0 && !supports.first_leader &&
                 !(rotates && world_.first_leader == world_.servers.front()),
             "first_leader", rotates ? "its first server is always the first primary" : "it has no leader");
@@ -194,7 +196,7 @@ class SupportCheck {
     ignores(!world_.resubmit && !supports.resubmit, "resubmit", "it has no shadow log to resubmit from");
     ignores(world_.buffer && !supports.one_at_a_time, "buffer",
             "only a register's coordinator queues requests");
-    ignores(!world_.sessions && protocol_.traits.signs_messages, "sessions",
+    ignores(!world_.sessions && kind_of(protocol_).clients.always_has_sessions, "sessions",
             "its servers always answer a repeated request from the saved reply");
     const bool leases = world_.reads == ReadPath::lease;
     ignores(leases && !supports.lease_reads, "reads", "leases require Raft with CheckQuorum");

@@ -117,7 +117,7 @@ std::vector<TableRow> table_rows(const std::string& only_protocol) {
   for (const SurvivalScript& script : survival_scripts())
     for (const Protocol<Command>* protocol : protocols()) {
       const ProtocolInfo& info = protocol->info();
-      const bool replicates = kind_of(info).elects_leaders && info.traits.keeps_disks && !info.traits.signs_messages;
+      const bool replicates = kind_of(info).elects_leaders && info.traits.keeps_disks && servers_per_fault(info) == kServersPerCrash;
       if (!replicates || (!only_protocol.empty() && only_protocol != info.id)) continue;
       for (const uint32_t servers : script.servers)
         if (servers != 0) rows.push_back({&script, protocol, servers});

@@ -4,6 +4,7 @@
 
 #include <string>
 
+#include "kinds/kinds.h"
 #include "ui/kit/view.h"
 #include "ui/views/legend/legend.h"
 
@@ -20,7 +21,7 @@ struct CertificateStyle {
 
 /// A recording of a signing protocol has no phases, because a trace reports no votes.
 inline bool has_certificates(const Observation& seen) {
-  return seen.byzantine.is_signed && !seen.byzantine.phases.empty();
+  return uses_certificates(kind_of(seen)) && !seen.byzantine.phases.empty();
 }
 
 /// Returns the index that the user has clicked, or else the one that changed last.

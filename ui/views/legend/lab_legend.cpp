@@ -28,7 +28,7 @@ bool stands(Symbol symbol, const Observation& seen) {
   // They count whom they hear, though none may have come to the end of it.
   if (symbol == Symbol::quorum)
     return std::any_of(seen.servers.begin(), seen.servers.end(), [](const ServerView& server) { return server.heard > 0; });
-  if (symbol == Symbol::decision && seen.byzantine.is_signed) return false;  // Its Commit is a vote, and has no tick.
+  if (symbol == Symbol::decision && uses_certificates(kind_of(seen))) return false;  // Its Commit is a vote, and has no tick.
   return kind_has_symbol(symbol, seen);
 }
 
@@ -73,7 +73,7 @@ std::vector<LegendItem> cluster_items(const Frame& frame) {
 std::vector<LegendItem> log_items(const Frame& frame) {
   std::vector<LegendItem> items;
   if (!frame.observation.has_log || kind_of(frame.observation).state_table != nullptr) return items;
-  const std::span<const Symbol> symbols = frame.observation.byzantine.is_signed ? std::span<const Symbol>(kSignedLogSymbols) : kLogSymbols;
+  const std::span<const Symbol> symbols = uses_certificates(kind_of(frame.observation)) ? std::span<const Symbol>(kSignedLogSymbols) : kLogSymbols;
   for (const Symbol symbol : symbols) items.push_back(legend_item(symbol, frame, sample_epoch(frame)));
   return items;
 }

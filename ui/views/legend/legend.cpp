@@ -165,7 +165,7 @@ void SymbolSet::add_logs(const Observation& seen, bool shows_overwritten) {
   for (const ServerView& server : seen.servers) {
     add(Symbol::decided, server.decided_index > 0);
     add(Symbol::decided_line, server.decided_index > 0);
-    add(Symbol::accepted, server.log_length > server.decided_index && !seen.byzantine.is_signed);
+    add(Symbol::accepted, server.log_length > server.decided_index && !uses_certificates(kind_of(seen)));
     add(Symbol::byzantine, is_byzantine(seen, server.id));
     add(Symbol::epochs, server.log_length > 0);
     add(Symbol::snapshot, server.snapshot_to > 0);
@@ -264,7 +264,7 @@ LegendItem legend_item(Symbol symbol, const Frame& frame, const Epoch& epoch) {
     case Symbol::stop_sign:
       return item(seen.words.stop_sign, 1.5f);
     case Symbol::snapshot:
-      return item(seen.byzantine.is_signed ? "checkpoint" : "snapshot");
+      return item(kind_of(seen).has_checkpoints ? "checkpoint" : "snapshot");
     case Symbol::missing:
       break;
   }

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "base/address.h"
+#include "kinds/kinds.h"
 #include "protocols.h"
 #include "view/observation.h"
 
@@ -18,12 +19,11 @@ inline uint32_t server_count(const Observation& seen) {
                                              [](const ServerView& server) { return !is_twin(server.id); }));
 }
 
-/// Returns the smallest clusters that tolerate one, two and three faults: 3f + 1 servers if these may be
-/// Byzantine, and otherwise 2f + 1.
+/// Returns the smallest clusters that tolerate one, two and three faults.
 inline std::array<uint32_t, 3> usual_sizes(const std::string& protocol_id) {
   const auto* protocol = find_protocol(protocol_id);
-  if (protocol != nullptr && protocol->info().traits.signs_messages) return {4, 7, 10};
-  return {3, 5, 7};
+  const uint32_t step = protocol != nullptr ? servers_per_fault(protocol->info()) : kServersPerCrash;
+  return {step + 1, 2 * step + 1, 3 * step + 1};
 }
 
 }  // namespace paxoscope::ui

@@ -6,7 +6,8 @@
 
 namespace paxoscope::ui {
 
-bool edit_byzantine_options(Fields& fields, uint32_t servers, ByzantineOptions& options) {
+bool edit_byzantine_options(Fields& fields, const ProtocolKind& kind, uint32_t servers,
+                            ByzantineOptions& options) {
   constexpr int64_t kMaxIndexes = 1000;
   const ByzantineOptions before = options;
   // A field with a default is empty while its value is 0.
@@ -14,13 +15,15 @@ bool edit_byzantine_options(Fields& fields, uint32_t servers, ByzantineOptions& 
     if (const auto typed = fields.number(name, value == 0 ? kUnsetNumber : int64_t{value}, format))
       value = static_cast<uint32_t>(std::max<int64_t>(*typed, 0));
   };
-  fields.section("Byzantine faults", concat("by default, f = ", (servers - 1) / 3));
+  fields.section("Byzantine faults", concat("by default, f = ", (servers - 1) / kind.servers_per_liar));
   fields.columns(2);
   edit("Tolerated faults (f)", options.tolerated, {"", 1, 1, kMaxServers - 1, "Default"});
   edit("Matching replies", options.replies, {"", 1, 1, kMaxServers, "f + 1"});
-  fields.columns(2);
-  edit("Checkpoint interval", options.checkpoint_interval, {"indexes", 1, 1, kMaxIndexes});
-  edit("Watermark window", options.window, {"indexes", 1, 1, kMaxIndexes});
+  if (kind.has_checkpoints) {
+    fields.columns(2);
+    edit("Checkpoint interval", options.checkpoint_interval, {"indexes", 1, 1, kMaxIndexes});
+    edit("Watermark window", options.window, {"indexes", 1, 1, kMaxIndexes});
+  }
   return options != before;
 }
 

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "kinds/kinds.h"
 #include "protocols.h"
 #include "scenarios/file/setup_edit.h"
 #include "scenarios/file/setup_reader.h"
@@ -227,9 +228,13 @@ class SetupSections {
   }
 
   void byzantine() {
-    if (world_.byzantine != ByzantineOptions{} ||
-        either_protocol([](const ProtocolInfo& info) { return info.supports.byzantine; }))
-      changed_ |= edit_byzantine_options(fields_, member_count(), world_.byzantine);
+    const ProtocolKind* kind = &kByzantineLogKind;  // It has every option, so that ignored ones can be reset.
+    const bool is_supported = either_protocol([&kind](const ProtocolInfo& info) {
+      if (info.supports.byzantine) kind = &kind_of(info);
+      return info.supports.byzantine;
+    });
+    if (is_supported || world_.byzantine != ByzantineOptions{})
+      changed_ |= edit_byzantine_options(fields_, *kind, member_count(), world_.byzantine);
   }
 
   void timeouts() {

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "base/text.h"
+#include "kinds/kinds.h"
 #include "scenarios/run/analysis/log_conflicts.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/following/server_following.h"
@@ -32,7 +33,7 @@ constexpr size_t kMaxLinedUpServers = 4;
 /// Returns the running leader if no server has seen a higher term or ballot, and otherwise null.
 const ServerView* undisputed_leader(const Observation& seen) {
   // A primary's log replaces nothing: certificates decide which requests survive.
-  if (seen.byzantine.is_signed) return nullptr;
+  if (uses_certificates(kind_of(seen))) return nullptr;
   const ServerView* leader = nullptr;
   Epoch highest;
   for (const ServerView& server : seen.servers) {
