@@ -18,6 +18,8 @@ struct ProtocolWords {
   const char* stored = "accepted";      ///< one that a server has, whatever becomes of it
   const char* promise = "promise";      ///< what a candidate gets: "vote"
   const char* leader = "leader";        ///< The server that drives a round: "primary". say() does not replace this word.
+  const char* uncertified = "pre-prepared";  ///< An entry that lacks a certificate (AgreementPhase::pre_prepared).
+  const char* certified = "prepared";        ///< An entry that has its first certificate (AgreementPhase::prepared).
 
   /// "Decided logs agree" → "Committed logs agree". Only whole beginnings of words are replaced: "undecided" stays.
   std::string say(std::string_view sentence) const;

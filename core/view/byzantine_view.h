@@ -13,7 +13,7 @@
 
 namespace paxoscope {
 
-/// How far a server has got with the request at one index.
+/// How far a server has got with the request at one index. ProtocolWords has each protocol's names for these.
 enum class AgreementPhase : uint8_t { none, pre_prepared, prepared, committed };
 
 enum class VoteStatus : uint8_t {

@@ -240,9 +240,9 @@ ScrambledProtocol::ScrambledProtocol(const Protocol<Command>& original)
       narration_(scrambled_narration(original.info().narration)),
       info_(original.info()) {
   ProtocolWords& words = info_.words;
-  for (const char** text :
-       {&info_.name, &words.epoch, &words.stop_sign, &words.joined, &words.chosen, &words.ended,
-        &words.decide, &words.final, &words.stored, &words.promise, &words.leader})
+  for (const char** text : {&info_.name, &words.epoch, &words.stop_sign, &words.joined, &words.chosen,
+                            &words.ended, &words.decide, &words.final, &words.stored, &words.promise,
+                            &words.leader, &words.uncertified, &words.certified})
     *text = scrambled_literal(*text);
   if (info_.extension != nullptr) info_.extension = scrambled_literal(info_.extension);
   for (const RuleInfo& rule : info_.rules)

@@ -214,9 +214,9 @@ LegendItem legend_item(Symbol symbol, const Frame& frame, const Epoch& epoch) {
     case Symbol::altered:
       return item("altered or forged message");
     case Symbol::pre_prepared:
-      return item("pre-prepared");
+      return item(seen.words.uncertified);
     case Symbol::prepared:
-      return item("prepared");
+      return item(seen.words.certified);
     case Symbol::request:
       return item(seen.byzantine.is_signed ? "message" : "request");
     case Symbol::reply:

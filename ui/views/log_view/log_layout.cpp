@@ -116,7 +116,7 @@ LogGrid lay_out_logs(const Context& context, const Rect& area, const LogStyle& s
 const char* entry_state(const ServerView& server, const LogCell& cell, const ProtocolWords& words) {
   if (cell.index <= server.decided_index || cell.phase == AgreementPhase::committed) return words.final;
   if (cell.phase == AgreementPhase::none) return words.stored;
-  return cell.phase == AgreementPhase::prepared ? "prepared" : "pre-prepared";
+  return cell.phase == AgreementPhase::prepared ? words.certified : words.uncertified;
 }
 
 LogIndex longest_log(const Observation& observation) {

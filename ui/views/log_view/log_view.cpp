@@ -41,7 +41,7 @@ std::string describe_cell(const LogCell& cell, bool decided, bool conflicts, con
   if (cell.state == CellState::stop_sign) result = concat(capital(words.stop_sign), " (", cell.label, ")");
   result +=
       concat(" at index ", cell.index, ", ", words.stored, " in ", words.epoch, " ", epoch_label(cell.epoch));
-  if (!decided && cell.phase == AgreementPhase::prepared) result += ", prepared";
+  if (!decided && cell.phase == AgreementPhase::prepared) result += concat(", ", words.certified);
   if (decided) result += concat(", ", words.final);
   if (conflicts) result += decided ? ", but the leader's log lacks it" : ", may be overwritten";
   if (cell.fetched_from != 0) result += concat(", fetched from ", server_label(cell.fetched_from));

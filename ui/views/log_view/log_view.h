@@ -93,8 +93,7 @@ inline bool is_decided(const ServerView& server, const LogCell& cell) {
   return cell.index <= server.decided_index || cell.state == CellState::decided || cell.fetched_from != 0 ||
          cell.phase == AgreementPhase::committed;
 }
-/// Returns "pre-prepared", "prepared" or "committed", or else the protocol's word for a stored or decided
-/// entry.
+/// Returns the protocol's word for the entry's state, such as "prepared" or "committed".
 const char* entry_state(const ServerView& server, const LogCell& cell, const ProtocolWords& words);
 /// Returns the highest index at which any server has an entry.
 LogIndex longest_log(const Observation& observation);

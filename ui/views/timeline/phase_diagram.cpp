@@ -228,9 +228,7 @@ class PhaseDiagram {
     if (until_reply < 0) return concat(seen_.words.epoch, " ", plan_.new_view);
     if (record.lie == LieKind::wrong_reply) return "false";
     const bool plain = downwards_ || until_reply > 1 || contains(seen_.byzantine.marked, record.from);
-    return concat(plain              ? ""
-                  : until_reply == 0 ? "committed "
-                                     : "prepared ",
+    return concat(plain ? "" : concat(until_reply == 0 ? seen_.words.final : seen_.words.certified, " "),
                   record.slot.request == 0 ? "null" : request_name(seen_, record.slot.request));
   }
 
@@ -289,8 +287,8 @@ class PhaseDiagram {
       if (downwards_ || senders == 0 || contains(senders, lane) || certificate == nullptr ||
           certificate->counted >= certificate->needed)
         continue;
-      const std::string words =
-          certificate->kind == CertificateKind::commit ? "not committed" : "not prepared";
+      const std::string words = concat(
+          "not ", certificate->kind == CertificateKind::commit ? seen_.words.final : seen_.words.certified);
       draw_chip(at_sender(lane, words), words, ink.neutral, false);
     }
   }
