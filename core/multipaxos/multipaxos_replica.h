@@ -193,7 +193,8 @@ class BasicMultiPaxosProtocol final
               .code_features = candidates_beat ? "candidates-beat" : "",
               .kind = &kReplicatedLogKind,
               .narration = multipaxos::narration(),
-              .textbook = &multipaxos::textbook()},
+              .textbook = &multipaxos::textbook(),
+              .message_classes = kClasses},
         candidates_beat_(candidates_beat) {}
   const ProtocolInfo& info() const override { return info_; }
   std::unique_ptr<Durable<T>> empty() const override {
@@ -234,6 +235,11 @@ class BasicMultiPaxosProtocol final
   static constexpr const char* kTimers[] = {"election", "heartbeat", "resend"};
   static constexpr const char* kMessages[] = {"Heartbeat", "Heartbeat reply", "Prepare", "Promise", "Accept", "Accepted", "Refused",
                                               "Decide", "Learn", "Learnt", "Forward", "Read", "Read reply"};
+  static constexpr MessageClass kClasses[] = {
+      {.type = "Heartbeat reply", .role = MessageClass::Role::report},
+      {.type = "Accept", .value = MessageClass::Value::entries, .is_fenced = true},
+      {.type = "Accepted", .value = MessageClass::Value::index},
+      {.type = "Decide", .value = MessageClass::Value::index}};
   /// A world's commands have sessions, so that one that is decided twice acts once. What a real server's entries do is not known here.
   static constexpr bool kActsOnce = std::is_same_v<T, Command>;
 

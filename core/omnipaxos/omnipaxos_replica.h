@@ -270,6 +270,17 @@ class BasicOmniPaxosProtocol
         "Heartbeat request", "Heartbeat reply", "Prepare", "Promise", "AcceptSync", "Accept", "Accepted", "Decide",
         "NotAccepted", "PrepareRequest", "Forward", "Rejected", "NewConfiguration", "Complete", "SegmentRequest",
         "Segment", "Snapshot", "Compact", "Trim", "Relay", "Report"};
+    static constexpr MessageClass kClasses[] = {
+        {.type = "Heartbeat reply", .role = MessageClass::Role::report},
+        {.type = "AcceptSync", .is_fenced = true},
+        {.type = "Accept", .value = MessageClass::Value::entries, .is_fenced = true},
+        {.type = "Accepted", .value = MessageClass::Value::index},
+        {.type = "Decide", .value = MessageClass::Value::index},
+        {.type = "SegmentRequest", .value = MessageClass::Value::entries},
+        {.type = "Segment", .value = MessageClass::Value::entries},
+        {.type = "Compact", .value = MessageClass::Value::index},
+        {.type = "Trim", .value = MessageClass::Value::index},
+        {.type = "Report", .role = MessageClass::Role::report}};
     static const ProtocolInfo kInfo{.id = "omnipaxos",
                                     .name = "OmniPaxos",
                                     .traits = {.has_shadow_log = true, .has_ballot_election = true},
@@ -294,7 +305,8 @@ class BasicOmniPaxosProtocol
                                     .pseudo_code = omnipaxos::pseudo_code(),
                                     .kind = &kReplicatedLogKind,
                                     .narration = omnipaxos::narration(),
-                                    .textbook = &omnipaxos::textbook()};
+                                    .textbook = &omnipaxos::textbook(),
+                                    .message_classes = kClasses};
     return kInfo;
   }
   std::unique_ptr<Durable<T>> empty() const override {

@@ -106,6 +106,9 @@ class PaxosProtocol final : public CodedProtocol<Command, paxos::Message, PaxosD
   const ProtocolInfo& info() const override {
     static constexpr const char* kTimers[] = {"resend"};
     static constexpr const char* kMessages[] = {"Query", "Decided", "Prepare", "Promise", "Accept", "Accepted", "Refused"};
+    static constexpr MessageClass kClasses[] = {
+        {.type = "Accept", .value = MessageClass::Value::entries, .is_fenced = true},
+        {.type = "Accepted", .value = MessageClass::Value::index}};
     static const ProtocolInfo kInfo{.id = "paxos",
                                     .name = "Paxos",
                                     .traits = {.draws_timeouts = true,
@@ -124,7 +127,8 @@ class PaxosProtocol final : public CodedProtocol<Command, paxos::Message, PaxosD
                                     .pseudo_code = paxos::pseudo_code(),
                                     .kind = &kSingleValueKind,
                                     .narration = paxos::narration(),
-                                    .textbook = &paxos::textbook()};
+                                    .textbook = &paxos::textbook(),
+                                    .message_classes = kClasses};
     return kInfo;
   }
   std::unique_ptr<Durable<Command>> empty() const override { return std::make_unique<PaxosDurable>(paxos::Paxos::State()); }

@@ -175,7 +175,8 @@ class RegisterProtocol final : public CodedProtocol<Command, RegisterMessage, Re
               .code_features = local_reads ? "local" : "",
               .kind = &kRegisterKind,
               .narration = quorum_register::narration(),
-              .textbook = &quorum_register::textbook(local_reads)} {}
+              .textbook = &quorum_register::textbook(local_reads),
+              .message_classes = kClasses} {}
 
   const ProtocolInfo& info() const override { return info_; }
   std::unique_ptr<Durable<Command>> empty() const override { return std::make_unique<RegisterDurable>(RegisterStorage(true)); }
@@ -208,6 +209,7 @@ class RegisterProtocol final : public CodedProtocol<Command, RegisterMessage, Re
  private:
   static constexpr const char* kTimers[] = {"resend"};
   static constexpr const char* kMessages[] = {"Query", "Query reply", "Store", "Store reply"};
+  static constexpr MessageClass kClasses[] = {{.type = "Query reply", .role = MessageClass::Role::report}};
 
   ProtocolInfo info_;
 };

@@ -308,7 +308,8 @@ class BasicRaftProtocol final : public CodedProtocol<T, raft::Message<T>, BasicR
               .kind = &kReplicatedLogKind,
               .narration = raft::narration(),
               .extension = pre_vote && check_quorum ? "PreVote and CheckQuorum" : nullptr,
-              .textbook = &raft::textbook()} {}
+              .textbook = &raft::textbook(),
+              .message_classes = kClasses} {}
   /// The same, whose servers keep their steps: BasicRaftReplica::raft().steps().
   BasicRaftProtocol traced() const {
     BasicRaftProtocol same = *this;
@@ -383,6 +384,15 @@ class BasicRaftProtocol final : public CodedProtocol<T, raft::Message<T>, BasicR
       "Heartbeat", "Heartbeat reply", "PreVote", "PreVote reply", "RequestVote", "RequestVote reply", "AppendEntries",
       "AppendEntries reply", "Refused", "TimeoutNow", "Forward", "ReadIndex", "ReadIndex reply", "InstallSnapshot",
       "InstallSnapshot reply"};
+  static constexpr MessageClass kClasses[] = {
+      {.type = "Heartbeat reply", .role = MessageClass::Role::report},
+      {.type = "PreVote reply", .role = MessageClass::Role::pre_vote},
+      {.type = "RequestVote", .is_fenced = true},
+      {.type = "RequestVote reply", .role = MessageClass::Role::vote},
+      {.type = "AppendEntries", .value = MessageClass::Value::entries, .is_fenced = true},
+      {.type = "AppendEntries reply", .role = MessageClass::Role::acknowledgement, .value = MessageClass::Value::index},
+      {.type = "ReadIndex reply", .value = MessageClass::Value::index},
+      {.type = "InstallSnapshot", .is_fenced = true}};
 
   ProtocolInfo info_;
   bool trace_ = false;

@@ -37,6 +37,25 @@ inline constexpr MessageTraits kNegativeReply{ReplyKind::negative};
 inline constexpr MessageTraits kPromiseReply{ReplyKind::positive, Persisted::promise};
 inline constexpr MessageTraits kAcknowledgement{ReplyKind::positive, Persisted::entries};
 
+/// What a trace cannot say about one type of message, because it gives only a name, a family and a value.
+struct MessageClass {
+  enum class Role : uint8_t {
+    by_family,
+    request,          ///< It answers nothing, although its family is that of replies or refusals.
+    report,           ///< A neutral reply.
+    acknowledgement,  ///< A reply that is neutral if it answers a heartbeat.
+    vote,
+    pre_vote,
+  };
+  /// What a number in the message's value counts.
+  enum class Value : uint8_t { other, entries, index };
+
+  const char* type = "";  ///< One of ProtocolInfo::message_names.
+  Role role = Role::by_family;
+  Value value = Value::other;
+  bool is_fenced = false;  ///< A receiver in a later epoch is certain to refuse it.
+};
+
 /// The few words on a timeline's arrow, as a template with typed values, so that sending a message builds no
 /// string. brief_text() in view/message_text.h replaces {e} with the message's epoch, {n} with `number`, {r}
 /// with the `count` entries from index `number` on, and {c} with `command`.

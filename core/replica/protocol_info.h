@@ -7,6 +7,7 @@
 
 #include "base/rules.h"
 #include "replica/invariant.h"
+#include "replica/message_facts.h"
 #include "replica/protocol_words.h"
 
 namespace paxoscope {
@@ -96,6 +97,7 @@ struct ProtocolInfo {
   const TextbookInfo* textbook = nullptr;  ///< How it differs from its paper; null if it cites none.
   /// If ordinary faults can break agreement with every rule enabled, a phrase that says so; otherwise null.
   const char* known_limit = nullptr;
+  std::span<const MessageClass> message_classes = {};  ///< Only the types that differ from the defaults.
 
   bool has_timer(std::string_view timer) const {
     for (const char* one : timers)

@@ -62,7 +62,8 @@ struct TwoPhaseVariant {
             .pseudo_code = pseudo_code(),
             .kind = &kAtomicCommitKind,
             .narration = narration(),
-            .textbook = &textbook()};
+            .textbook = &textbook(),
+            .message_classes = kMessageClasses};
   }
 };
 

@@ -8,6 +8,12 @@ namespace paxoscope::two_phase_commit {
 /// The names of two-phase commit's messages, in the order of Body's alternatives.
 inline constexpr const char* kMessageNames[] = {"Forward", "Prepare", "Yes", "No",     "Commit",
                                                 "Abort",   "Done",    "Ask", "InDoubt"};
+/// Includes the types that three-phase commit adds.
+inline constexpr MessageClass kMessageClasses[] = {
+    {.type = "Abort", .role = MessageClass::Role::request},
+    {.type = "InDoubt", .role = MessageClass::Role::report},
+    {.type = "PreCommitted", .role = MessageClass::Role::report},
+    {.type = "Recovering", .role = MessageClass::Role::report}};
 /// The name of a server's only timer, as used by the `fire` action.
 inline constexpr const char* kTimerName = "transaction";
 

@@ -185,7 +185,8 @@ class VrProtocol final : public CodedProtocol<Command, vr::Message, VrDurable, v
               .code_features = disks ? "disks" : "",
               .kind = &kReplicatedLogKind,
               .narration = vr::narration(),
-              .textbook = &vr::textbook(disks)} {}
+              .textbook = &vr::textbook(disks),
+              .message_classes = kClasses} {}
   const ProtocolInfo& info() const override { return info_; }
   std::unique_ptr<Durable<Command>> empty() const override { return std::make_unique<VrDurable>(vr::Storage()); }
   std::unique_ptr<Durable<Command>> preloaded(const InitialState<Command>& initial) const override {
@@ -220,6 +221,11 @@ class VrProtocol final : public CodedProtocol<Command, vr::Message, VrDurable, v
   static constexpr const char* kTimers[] = {"election", "heartbeat", "resend"};
   static constexpr const char* kMessages[] = {"Heartbeat", "Request", "Prepare", "PrepareOk", "Commit", "StartViewChange",
                                               "DoViewChange", "StartView", "GetState", "NewState", "Recovery", "Recovery reply"};
+  static constexpr MessageClass kClasses[] = {
+      {.type = "PrepareOk", .value = MessageClass::Value::index},
+      {.type = "DoViewChange", .role = MessageClass::Role::request},
+      {.type = "StartView", .is_fenced = true},
+      {.type = "Recovery reply", .role = MessageClass::Role::report}};
 
   ProtocolInfo info_;
 };

@@ -2,6 +2,7 @@
 
 #include "base/address.h"
 #include "base/text.h"
+#include "protocols.h"
 #include "scenarios/recording/line_titles.h"
 
 namespace paxoscope::traces {
@@ -42,6 +43,7 @@ void EventStore::add_header(const TraceHeader& header) {
   for (const auto& [server, address] : header.addresses) addresses_[server] = address;
   checks_.add_header(header);
   test_.add_header(header);
+  if (const auto* known = find_protocol(protocol())) timeline_.set_protocol(known->info());
 }
 
 void EventStore::add_line(const TraceLine& line, size_t part, TimeUs time_us, std::optional<uint64_t> order) {

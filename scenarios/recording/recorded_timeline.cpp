@@ -49,7 +49,7 @@ ArrowRecord& RecordedTimeline::add_arrow(const TraceLine& line, ServerId from, S
                                                 .sent_us = timeline_.last_time_us,
                                                 .end_us = timeline_.last_time_us + kAssumedFlightUs,
                                                 .sent_event = timeline_.last_event});
-  complete_reported_arrow(arrow, words);
+  complete_reported_arrow(arrow, protocol_, words);
   if (line.message) {
     contents_.emplace(arrow.message_id, *line.message);
     use_value_as_brief(arrow, texts_.shown(line.text));
@@ -200,7 +200,7 @@ MessageView RecordedTimeline::message(const ArrowRecord& arrow, const ProtocolWo
   view.deliver_us = arrow.end_us;
   view.held = arrow.held;
   view.fields = contents(arrow.message_id).fields;
-  describe_reported_message(arrow, words, view);
+  describe_reported_message(arrow, protocol_, words, view);
   return view;
 }
 

@@ -5,6 +5,7 @@
 #include <array>
 #include <set>
 
+#include "replica/protocol_info.h"
 #include "scenarios/recording/server_history.h"
 #include "scenarios/recording/tested_run.h"
 #include "view/timeline.h"
@@ -18,6 +19,7 @@ class RecordedTimeline {
 
   explicit RecordedTimeline(const TextPool& texts);
 
+  void set_protocol(const ProtocolInfo& protocol) { protocol_ = &protocol; }
   void begin_event(TimeUs time_us, const OriginRecord& origin);
   /// Records a `send`, `receive` or `drop` line. Returns the message's arrow, which is valid until the next
   /// call; null if the line has none, as for a message to oneself.
@@ -49,6 +51,7 @@ class RecordedTimeline {
   ArrowRecord& add_arrow(const TraceLine& line, ServerId from, ServerId to, const ProtocolWords& words);
 
   const TextPool& texts_;
+  const ProtocolInfo* protocol_ = nullptr;  ///< Null unless the recording is of one of our protocols.
   Timeline timeline_;
   std::vector<TextId> values_;            ///< For each arrow.
   std::vector<uint32_t> arrows_by_text_;  ///< For the text of each message id: its arrow's message_id, or 0.

@@ -1,48 +1,51 @@
 #include "scenarios/recording/reported_messages.h"
 
 #include <algorithm>
-#include <initializer_list>
 #include <string>
 #include <string_view>
 
 #include "base/address.h"
 #include "base/text.h"
+#include "protocols.h"
 #include "view/message_text.h"
 
 namespace paxoscope::traces {
 namespace {
 
-bool has_type_among(const ArrowRecord& arrow, std::initializer_list<std::string_view> types) {
-  return std::find(types.begin(), types.end(), type_of(arrow)) != types.end();
+/// Other systems name their messages as the papers do, so a type that `own` lacks is sought in every
+/// protocol.
+MessageClass class_of(const ArrowRecord& arrow, const ProtocolInfo* own) {
+  const std::string_view type = type_of(arrow);
+  const bool is_own =
+      own != nullptr && std::ranges::find(own->message_names, type) != own->message_names.end();
+  for (const Protocol<Command>* protocol : protocols())
+    if (!is_own || &protocol->info() == own)
+      for (const MessageClass& one : protocol->info().message_classes)
+        if (type == one.type) return one;
+  return {};
 }
 
-ReplyKind reported_reply_kind(const ArrowRecord& arrow) {
-  // These two share a family with replies, but answer no request.
-  if (has_type_among(arrow, {"Abort", "DoViewChange"})) return ReplyKind::none;
-  if (has_type_among(arrow, {"Heartbeat reply", "Query reply", "Recovery reply", "Report", "InDoubt",
-                             "PreCommitted", "Recovering"}))
-    return ReplyKind::neutral;
-  if (is_client(arrow.to)) return ReplyKind::neutral;  // It only carries a result.
-  // In textbook Raft, an empty AppendEntries is the heartbeat.
-  if (arrow.family == MessageFamily::heartbeat && has_type_among(arrow, {"AppendEntries reply"}))
+ReplyKind reported_reply_kind(const ArrowRecord& arrow, MessageClass::Role role) {
+  if (role == MessageClass::Role::request) return ReplyKind::none;
+  // A message to a client only carries a result.
+  if (role == MessageClass::Role::report || is_client(arrow.to)) return ReplyKind::neutral;
+  if (role == MessageClass::Role::acknowledgement && arrow.family == MessageFamily::heartbeat)
     return ReplyKind::neutral;
   if (arrow.family == MessageFamily::refusal) return ReplyKind::negative;
   return arrow.family == MessageFamily::reply ? ReplyKind::positive : ReplyKind::none;
 }
 
 /// Returns a trace's `value` with the word that its number lacks, or nothing if it adds nothing to the epoch.
-std::string reported_value_text(const ArrowRecord& arrow, const std::string& value) {
+std::string reported_value_text(const ArrowRecord& arrow, const MessageClass& type,
+                                const std::string& value) {
   if (arrow.traits.reply == ReplyKind::negative) return "refused";
-  if (has_type_among(arrow, {"RequestVote reply", "PreVote reply"})) return "granted";
+  if (type.role == MessageClass::Role::vote || type.role == MessageClass::Role::pre_vote) return "granted";
   if (value.empty() || value == "?") return {};
   const bool is_number = value.find_first_not_of("0123456789") == std::string::npos;
   const bool is_range = !is_number && value.find_first_not_of("0123456789–") == std::string::npos;
-  if (has_type_among(arrow, {"AppendEntries", "Accept", "Segment", "SegmentRequest"}) &&
-      (is_number || is_range))
+  if (type.value == MessageClass::Value::entries && (is_number || is_range))
     return (is_number ? "entry " : "entries ") + value;
-  if (is_number && has_type_among(arrow, {"AppendEntries reply", "Accepted", "PrepareOk", "Decide", "Compact",
-                                          "Trim", "ReadIndex reply"}))
-    return "index " + value;
+  if (is_number && type.value == MessageClass::Value::index) return "index " + value;
   return is_number || value == epoch_label(arrow.epoch) ? std::string() : value;
 }
 
@@ -54,12 +57,13 @@ std::string held_text(const ArrowRecord& arrow) {
   return "held for " + duration_value(flight_us < 1000 ? flight_us : flight_us / 1000 * 1000).text;
 }
 
-void complete_reported_arrow(ArrowRecord& arrow, const ProtocolWords& words) {
-  arrow.traits.reply = reported_reply_kind(arrow);
+void complete_reported_arrow(ArrowRecord& arrow, const ProtocolInfo* protocol, const ProtocolWords& words) {
+  const MessageClass::Role role = class_of(arrow, protocol).role;
+  arrow.traits.reply = reported_reply_kind(arrow, role);
   if (arrow.traits.reply == ReplyKind::negative)
     arrow.brief = {"no"};
   else if (arrow.traits.is_reply())
-    arrow.brief = {has_type_among(arrow, {"RequestVote reply"}) ? "vote" : "ok"};
+    arrow.brief = {role == MessageClass::Role::vote ? "vote" : "ok"};
   else if (arrow.epoch)
     arrow.brief = {.format = "{w} {e}", .command = ShortText(words.epoch)};
 }
@@ -69,19 +73,18 @@ void use_value_as_brief(ArrowRecord& arrow, const std::string& value) {
     arrow.brief = {.format = "{w}", .command = ShortText(value)};
 }
 
-void describe_reported_message(const ArrowRecord& arrow, const ProtocolWords& words, MessageView& view) {
+void describe_reported_message(const ArrowRecord& arrow, const ProtocolInfo* protocol,
+                               const ProtocolWords& words, MessageView& view) {
+  const MessageClass type = class_of(arrow, protocol);
   view.traits = arrow.traits;
   view.brief = brief_text(arrow);
-  view.detail = reported_value_text(arrow, view.value);
+  view.detail = reported_value_text(arrow, type, view.value);
   const std::string epoch = arrow.epoch ? concat(words.epoch, " ", epoch_label(arrow.epoch)) : "";
   view.summary = concat(epoch, epoch.empty() || view.detail.empty() ? "" : ", ", view.detail);
   if (arrow.held)
     view.summary =
         concat(view.detail.empty() ? epoch : view.detail, view.summary.empty() ? "" : ", ", held_text(arrow));
-  // Only these are certain to be refused once their receiver is in a later epoch.
-  if (has_type_among(
-          arrow, {"AppendEntries", "RequestVote", "InstallSnapshot", "AcceptSync", "Accept", "StartView"}))
-    view.fencing_epoch = arrow.epoch;
+  if (type.is_fenced) view.fencing_epoch = arrow.epoch;
 }
 
 }  // namespace paxoscope::traces

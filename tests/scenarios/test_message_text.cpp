@@ -132,7 +132,7 @@ TEST_SUITE("message text") {
           CHECK(arrow->traits == message.traits);
           ArrowRecord reported{
               .to = arrow->to, .family = arrow->family, .name = arrow->name, .epoch = arrow->epoch};
-          traces::complete_reported_arrow(reported, protocol.info().words);
+          traces::complete_reported_arrow(reported, &protocol.info(), protocol.info().words);
           CHECK(reported.traits.reply == message.traits.reply);
         }
     }
@@ -208,10 +208,10 @@ TEST_SUITE("message text") {
     const ProtocolWords& words = find_protocol("raft")->info().words;
     const auto summary = [&](MessageFamily family, const char* name, const char* value) {
       ArrowRecord arrow{.family = family, .name = name, .epoch = {1, 4, 0, 0, true}};
-      traces::complete_reported_arrow(arrow, words);
+      traces::complete_reported_arrow(arrow, nullptr, words);
       MessageView view;
       view.value = value;
-      traces::describe_reported_message(arrow, words, view);
+      traces::describe_reported_message(arrow, nullptr, words, view);
       return concat(view.summary, " | ", view.brief);
     };
     CHECK(summary(MessageFamily::request, "AppendEntries", "3–5") == "term 4, entries 3–5 | term 4");
