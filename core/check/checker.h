@@ -53,6 +53,8 @@ struct EntryEvidence;  // replica/protocol_kind.h
 struct CheckInfo {
   const char* id;
   const char* name;  ///< for a person, once ProtocolWords::say has read it
+  const char* description = "";      ///< A complete sentence, in OmniPaxos's terms like `name`.
+  const char* raft_title = nullptr;  ///< Set if the Raft paper has a title of its own for it.
 };
 
 /// Position = CheckId.
