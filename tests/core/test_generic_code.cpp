@@ -37,10 +37,7 @@ constexpr const char* kMayNameProtocols[] = {
     // A node's report of its Raft state, which has the key "term".
     "core/tester/maelstrom/state_line.cpp",
     // Defaults.
-    "core/node/host/startup.cpp", "ui/cli/command.h", "ui/cli/serve/live_commands.h",
-    "ui/screens/course/empty_lab.h", "ui/screens/home/demo.cpp",
-    // It tests for the key "register".
-    "core/node/live/reporting_commands.cpp",
+    "core/default_protocols.h", "ui/screens/home/demo.cpp",
     // A released function.
     "core/check/atomic_commit.h"};
 

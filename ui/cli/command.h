@@ -8,6 +8,7 @@
 
 #include "base/result.h"
 #include "base/text.h"
+#include "default_protocols.h"
 #include "ui/cli/serve/serve_arguments.h"
 #include "ui/cli/reports/terminal.h"
 
@@ -38,7 +39,7 @@ struct RunArguments {
 int run(const RunArguments& arguments);
 
 struct FuzzArguments {
-  std::string protocol = "omnipaxos";
+  std::string protocol = kDefaultProtocol;
   uint64_t seeds = 1000;
   uint64_t first_seed = 1;
   std::string profile = "default";

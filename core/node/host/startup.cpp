@@ -7,14 +7,13 @@
 #include "base/assert.h"
 #include "base/hash.h"
 #include "base/text.h"
+#include "default_protocols.h"
 #include "node/host/log_entries.h"
 #include "node/host/peer_formats.h"
 
 namespace paxoscope::native {
 
 namespace {
-
-constexpr const char* kDefaultProtocol = "raft-both";
 
 template <class... Pieces>
 tl::unexpected<NodeFailure> bad_input(const Pieces&... pieces) {
@@ -94,7 +93,7 @@ Result<void, NodeFailure> Startup::resume() {
 
 Result<void, NodeFailure> Startup::found_cluster(uint64_t directory) {
   const NodeOptions& options = state_.options;
-  const std::string protocol = options.protocol.empty() ? kDefaultProtocol : options.protocol;
+  const std::string protocol = options.protocol.empty() ? kDefaultServerProtocol : options.protocol;
   state_.stored.protocol = find_server_protocol(protocols_, protocol);
   if (state_.stored.protocol == nullptr) {
     std::string choices;

@@ -2,6 +2,7 @@
 
 #include "base/text.h"
 #include "node/live/json_text.h"
+#include "node/register/json_format.h"
 #include "trace/events.h"
 
 namespace paxoscope::native {
@@ -37,7 +38,7 @@ void ReportingCommands::take(Client& client, const ClientCommand& command, resp:
   if (command.name == "DEL" && has_one_key) type = OperationType::del;
   if (is_plain_set(words)) type = OperationType::put;
   // The register's JSON route writes this key without passing through here.
-  if (is_register_ && has_one_key && words[1] == "register") type = OperationType::other;
+  if (is_register_ && has_one_key && words[1] == kRegisterKey) type = OperationType::other;
   const std::string key = has_one_key ? fingerprinted(words[1]) : "", label = label_of_command(words);
   const std::string value = type == OperationType::put ? fingerprinted(words[2]) : "";
   traces::ClientRequest request{.type = type, .key = key, .label = label};

@@ -5,6 +5,8 @@
 #include <optional>
 #include <string>
 
+#include "default_protocols.h"
+
 namespace CLI {
 class App;
 }
@@ -12,7 +14,7 @@ class App;
 namespace paxoscope::command {
 
 struct ClusterArguments {
-  std::string protocol = "raft-both";
+  std::string protocol = kDefaultServerProtocol;
   uint16_t port = 7101;  ///< The first server's peer port.
 };
 void describe_cluster(CLI::App& command, ClusterArguments& to);

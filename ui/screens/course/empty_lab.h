@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "default_protocols.h"
 #include "ui/kit/scroll.h"
 
 namespace paxoscope::ui {
@@ -21,7 +22,7 @@ class EmptyLabCard {
 
   void choose_protocol(const std::string& id);
 
-  std::string protocol_ = "omnipaxos";
+  std::string protocol_ = kDefaultProtocol;
   uint32_t servers_ = kDefaultServers;
 };
 
