@@ -4,8 +4,8 @@
 
 #include <variant>
 
-#include "replica/coded.h"
 #include "replica/key_value.h"
+#include "tests/toy/logless_durable.h"
 #include "tests/toy/ring/mutual_exclusion.h"
 #include "view/futures.h"
 
@@ -53,26 +53,14 @@ inline constexpr RuleInfo kRules[] = {
 inline constexpr SwitchInfo kSwitches[] = {
     {"M1.duplicate", SwitchKind::safety, "A server accepts a token that it has received before."}};
 
-struct RingDurable final : CodedDurable<Command, RingDurable, Ring> {
-  using CodedDurable::CodedDurable;
-  DiskFacts facts() const override { return {{}, {}, 0, 0, 0, 1, 1, storage().members, 0, UINT32_MAX}; }
-  const Command* at(LogIndex) const override { return nullptr; }
-  uint64_t identity(LogIndex) const override { return 0; }
-  AttemptName attempt(LogIndex) const override { return {}; }
-  Snapshot snapshot() const override { return {}; }
-  AcceptedLog accepted() const override { return {}; }
-  void configurations(std::vector<Configuration>& out) const override {
-    if (storage().members != 0) out.push_back({1, storage().members, 0, 0, 0, true});
-  }
-  void registers(std::vector<HeldValue>& held) const override { held.clear(); }
+struct RingDurable final : LoglessDurable<RingDurable, Ring> {
+  using LoglessDurable::LoglessDurable;
   void describe(const LogWindow&, ServerView& view) const override {
     view.epoch = mutual_exclusion::token_epoch(storage().token);
     view.role_text = view.activity = "Server";
     add_field(view, {mutual_exclusion::kTokenField, "Token"}, epoch_value(view.epoch), true);
     add_field(view, {mutual_exclusion::kHoldsField, "Holds it"}, boolean_value(storage().holds), true);
   }
-  void add_to(Hasher& hasher) const override { HashWriter(hasher).value(storage()); }
-  void learn_decided(const Durable&) override {}
 };
 
 class RingReplica final : public Replica<Command> {

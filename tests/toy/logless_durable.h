@@ -1,0 +1,28 @@
+// The disk of a toy protocol that has neither a log nor registers.
+#pragma once
+
+#include "replica/coded.h"
+#include "replica/key_value.h"
+
+namespace paxoscope {
+
+/// `Storage` has the field `members`.
+template <class Own, class Storage>
+struct LoglessDurable : CodedDurable<Command, Own, Storage> {
+  using CodedDurable<Command, Own, Storage>::CodedDurable;
+  ServerSet members() const { return this->storage().members; }
+  DiskFacts facts() const override { return {{}, {}, 0, 0, 0, 1, 1, members(), 0, UINT32_MAX}; }
+  const Command* at(LogIndex) const override { return nullptr; }
+  uint64_t identity(LogIndex) const override { return 0; }
+  AttemptName attempt(LogIndex) const override { return {}; }
+  Durable<Command>::Snapshot snapshot() const override { return {}; }
+  AcceptedLog accepted() const override { return {}; }
+  void configurations(std::vector<Configuration>& out) const override {
+    if (members() != 0) out.push_back({1, members(), 0, 0, 0, true});
+  }
+  void registers(std::vector<HeldValue>& held) const override { held.clear(); }
+  void add_to(Hasher& hasher) const override { HashWriter(hasher).value(this->storage()); }
+  void learn_decided(const Durable<Command>&) override {}
+};
+
+}  // namespace paxoscope
