@@ -1,8 +1,11 @@
 // Code that serves every protocol asks for a kind or a trait. It never names a protocol or one of its rules.
 #include <doctest/doctest.h>
 
+#include <array>
+#include <bit>
 #include <filesystem>
 #include <fstream>
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -10,6 +13,8 @@
 #include "base/text.h"
 #include "protocols.h"
 #include "tests/places.h"
+#include "tests/toy/board/notice_board.h"
+#include "tests/toy/ring/token_ring.h"
 
 namespace paxoscope::test_generic_code {
 namespace {
@@ -71,11 +76,49 @@ std::string forbidden_text_in(std::string_view line, const std::set<std::string>
   return "";
 }
 
-bool is_generic_source(const std::filesystem::path& file, const std::string& relative) {
-  if (file.extension() != ".h" && file.extension() != ".cpp" && file.extension() != ".js") return false;
+/// Calls `visit` with the path and the text of each line of the product's source.
+template <class Visit>
+void each_source_line(Visit visit) {
+  size_t files = 0;
+  for (const char* directory : {"core", "scenarios", "ui", "web", "public"})
+    for (const auto& entry : std::filesystem::recursive_directory_iterator(source_path(directory))) {
+      const std::filesystem::path extension = entry.path().extension();
+      if (extension != ".h" && extension != ".cpp" && extension != ".js") continue;
+      ++files;
+      const std::string path =
+          concat(directory, "/", entry.path().lexically_relative(source_path(directory)).generic_string());
+      std::ifstream source(entry.path());
+      for (std::string line; std::getline(source, line);) visit(path, line);
+    }
+  CHECK(files > 400);
+}
+
+/// Returns the entry of kMayNameProtocols that covers `path`, or null for generic code.
+const char* exemption_of(const std::string& path) {
   for (const char* allowed : kMayNameProtocols)
-    if (relative.starts_with(allowed)) return false;
-  return true;
+    if (path.starts_with(allowed)) return allowed;
+  return nullptr;
+}
+
+/// Returns the traits in which a single protocol, with its variants, differs from all of the others.
+std::set<std::string> traits_of_one_protocol(const std::vector<const ProtocolInfo*>& all) {
+  std::vector<std::string> names;
+  std::ifstream header(source_path("core/replica/protocol_info.h"));
+  for (std::string line; std::getline(header, line) && line != "};";)
+    if (line.starts_with("  bool ")) names.push_back(line.substr(7, line.find(" =") - 7));
+  REQUIRE(names.size() == sizeof(ProtocolTraits));
+
+  std::set<std::string> found;
+  for (size_t i = 0; i < names.size(); ++i) {
+    std::array<std::set<std::string>, 2> families;
+    for (const ProtocolInfo* info : all) {
+      const std::string id = info->id;
+      const bool has_trait = std::bit_cast<std::array<bool, sizeof(ProtocolTraits)>>(info->traits)[i];
+      families[has_trait ? 1 : 0].insert(id.substr(0, id.find('-')));
+    }
+    if (families[0].size() == 1 || families[1].size() == 1) found.insert(names[i]);
+  }
+  return found;
 }
 
 }  // namespace
@@ -90,29 +133,42 @@ TEST_CASE("the search for protocols' names finds them in code, and not in commen
   CHECK(forbidden_text_in("title = \"draft\";", texts).empty());
 }
 
-TEST_CASE("generic code names no protocol and no rule") {
+TEST_CASE("generic code names no protocol and no rule, and every exemption is needed") {
   const std::set<std::string> texts = forbidden_texts();
-  size_t files = 0;
-  for (const std::string directory : {"core", "scenarios", "ui", "web", "public"}) {
-    const std::filesystem::path root = source_path(directory);
-    for (const auto& entry : std::filesystem::recursive_directory_iterator(root)) {
-      const std::string relative =
-          concat(directory, "/", entry.path().lexically_relative(root).generic_string());
-      if (!is_generic_source(entry.path(), relative)) continue;
-      ++files;
-      std::ifstream source(entry.path());
-      size_t number = 1;
-      for (std::string line; std::getline(source, line); ++number)
-        if (const std::string text = forbidden_text_in(line, texts); !text.empty())
-          FAIL_CHECK(concat(relative, ":", number, " contains ", text, "; use a kind or a trait instead"));
-    }
-  }
-  CHECK(files > 400);
+  std::set<std::string> unused(std::begin(kMayNameProtocols), std::end(kMayNameProtocols));
+  each_source_line([&](const std::string& path, const std::string& line) {
+    const char* exemption = exemption_of(path);
+    if ((exemption != nullptr && !unused.contains(exemption)) || forbidden_text_in(line, texts).empty())
+      return;
+    if (exemption != nullptr)
+      unused.erase(exemption);
+    else
+      FAIL_CHECK(concat(path, " must use a kind or a trait instead of a name: ", line));
+  });
+  for (const std::string& exemption : unused) FAIL_CHECK(concat(exemption, " names no protocol"));
 }
 
-TEST_CASE("every path that may name protocols exists") {
-  for (const std::string allowed : kMayNameProtocols)
-    CHECK_MESSAGE(std::filesystem::exists(source_path(allowed)), allowed);
+// A trait that only one protocol has can stand in for that protocol's name, and gathers meanings unnoticed.
+// To read it more widely, add a toy protocol that has this trait and little else in common.
+TEST_CASE("few generic files read a trait that only one protocol has") {
+  constexpr size_t kMaxReaders = 10;
+  std::vector<const ProtocolInfo*> all;
+  for (const Protocol<Command>* protocol : protocols()) all.push_back(&protocol->info());
+  CHECK(traits_of_one_protocol(all).contains("signs_messages"));
+  all.push_back(&token_ring::RingProtocol().info());
+  all.push_back(&notice_board::BoardProtocol().info());
+  const std::set<std::string> traits = traits_of_one_protocol(all);
+
+  std::map<std::string, std::set<std::string>> readers;
+  each_source_line([&](const std::string& path, const std::string& line) {
+    if (line.find("traits") == std::string::npos || exemption_of(path) != nullptr) return;
+    for (const std::string& trait : traits)
+      if (line.find("traits." + trait) != std::string::npos ||
+          line.find("traits()." + trait) != std::string::npos)
+        readers[trait].insert(path);
+  });
+  CHECK(!readers.empty());
+  for (const auto& reader : readers) CHECK_MESSAGE(reader.second.size() <= kMaxReaders, reader.first);
 }
 
 }  // namespace paxoscope::test_generic_code
