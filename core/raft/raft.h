@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/assert.h"
 #include "base/fifo.h"
 #include "base/overloaded.h"
 #include "base/rng.h"
@@ -53,6 +54,9 @@ using paxoscope::ProposeError;
 ///
 /// A restart needs all four parts of Storage. If State has `stage(const MarkLog&, const SnapshotRef<T>&)`, it receives the
 /// entries' terms and the snapshot before each commit() that changes the log, and must save them in that write.
+///
+/// Assertions state the local forms of the paper's properties (Figures 2 and 3). They hold whatever other servers say, unless
+/// the rule that they name is disabled. What also depends on other servers goes through fact(), which does not abort.
 template <class T, class Log = MemorySequence<T>, class State = MemoryRaftState, class Observer = NoNotes>
 class Raft {
   static_assert(Sequence<Log, T> && RaftState<State>);
@@ -371,6 +375,7 @@ class Raft {
     return send<BodyType>(to, term());
   }
   void send_after(Write write, ServerId to, Body<T> body) {
+    PAXO_ASSERT(!term_dirty_ && write.number() >= term_write_.number());  // Figure 2: persist term and vote before replying.
     outbox_.send_after(write.number(), {config_.id, to, term(), std::move(body)});
   }
   bool on(Switch which) const { return config_.on(which); }

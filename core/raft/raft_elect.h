@@ -75,10 +75,12 @@ void Raft<T, Log, State, Observer>::pre_campaign() {
 /// R1: the new term and the vote for itself are one write, and the requests leave after it.
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::hold_election(bool transfer) {
+  PAXO_ASSERT(role_ != Role::leader);
   PAXO_LINE(lines_, "elect.term", "{} → {}", term(), term() + 1);
   PAXO_LINE(lines_, "elect.vote", "{} → {}", line_server(values().vote), line_server(config_.id));
   if (role_ == Role::pre_candidate && !uses(Optimization::step_down_restart)) reset_election_timer();
   become_follower(term() + 1, 0);
+  PAXO_ASSERT(values().vote == 0 || term() == UINT32_MAX);  // §5.2: one vote per term. The last term has no successor.
   backoff_.start_election(term());
   role_ = Role::candidate;
   edit().vote = config_.id;
@@ -122,6 +124,7 @@ void Raft<T, Log, State, Observer>::count_votes(bool after_reply) {
 
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::become_leader() {
+  PAXO_ASSERT(role_ == Role::candidate && (values().vote == config_.id || !on(Switch::R1_once)));  // Election Safety
   role_ = Role::leader;
   leader_ = config_.id;
   election_elapsed_ = heartbeat_elapsed_ = 0;
@@ -146,6 +149,7 @@ void Raft<T, Log, State, Observer>::become_leader() {
 /// A newer term, or the end of the own part in this one. `leader`: of that term, if it is known.
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::become_follower(Term term, ServerId leader) {
+  PAXO_ASSERT(term >= values().term || values().term == UINT32_MAX);  // §5.1: currentTerm never decreases.
   if (term > values().term) {
     edit().term = term;
     edit().vote = 0;
@@ -302,6 +306,8 @@ void Raft<T, Log, State, Observer>::handle_vote_request(ServerId from, const Vot
     return note(Rule::R12, "{s} ignores {0}'s RequestVote: a leader's lease may still rely on its promise not to vote",
                 {note_server("candidate", from), note_count("term", term())});
   PAXO_LINE(lines_, "vote.grant", "{} → {}", line_server(values().vote), line_server(from));
+  PAXO_ASSERT(free || !on(Switch::R1_once));  // §5.2: one vote per term.
+  PAXO_ASSERT(up_to_date(m.last_index, m.last_term) || !on(Switch::R2_uptodate));  // §5.4.1: the election restriction.
   if (values().vote != from) {
     edit().vote = from;
     term_dirty_ = true;

@@ -53,6 +53,7 @@ void Raft<T, Log, State, Observer>::handle_append(ServerId from, const AppendEnt
   }
   if (first <= last_new) {
     PAXO_LINE(lines_, "append.append", "{} to {}", first, last_new);
+    PAXO_ASSERT(first > log_length());  // §5.3: conflicting entries have been deleted.
     storage_.log.append(m.entries, static_cast<uint32_t>(first - m.previous - 1));
     bool memberships = false;
     m.for_each_run([&](const Mark& mark, LogIndex begin, LogIndex end) {
@@ -145,6 +146,7 @@ void Raft<T, Log, State, Observer>::report_lost_entries(ServerId leader, LogInde
 
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::learn_commit(LogIndex commit) {
+  PAXO_ASSERT(role_ == Role::follower && commit <= log_length());  // Figure 2: only entries in the log are committed.
   if (commit <= commit_index()) return;
   if (!membership_committed() && membership_index_ <= commit) trace_membership();
   if (std::exchange(reapplies_log_, false)) PAXO_LINE(lines_, "apply.again", "from index {}", commit_index() + 1);
@@ -189,6 +191,7 @@ void Raft<T, Log, State, Observer>::answer_append() {
 
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::send_ack(LogIndex match, const HeartbeatPart& beat) {
+  PAXO_ASSERT(!log_dirty_ && (match <= flushed_length() || !on(Switch::R4_durable)));  // Figure 2: persist, then reply.
   (void)PAXO_STEP(lines_, "append.persist", on(Switch::R4_durable),
                   match > flushed_length() || !term_write_.done(storage_.state.durable()), "up to {}", flushed_length());
   PAXO_LINE(lines_, "append.reply", "{}, true, {}", term(), match);
@@ -201,6 +204,7 @@ void Raft<T, Log, State, Observer>::send_ack(LogIndex match, const HeartbeatPart
 /// Drops what lies behind `length`; a membership that was there is undone (R7).
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::cut(LogIndex length) {
+  PAXO_ASSERT(role_ == Role::follower && length >= commit_index());  // Leader Append-Only, State Machine Safety
   storage_.log.truncate(length);
   storage_.marks.truncate(length);
   log_dirty_ = true;
@@ -259,6 +263,7 @@ void Raft<T, Log, State, Observer>::handle_snapshot(ServerId from, const Install
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::install(SnapshotRef<T> snapshot) {
   const LogIndex index = snapshot->index;
+  PAXO_ASSERT(role_ == Role::follower && (index > commit_index() || !on(Switch::R13_commit)));  // §7: commitIndex never decreases.
   const bool keeps = index > storage_.marks.base() && index <= log_length() &&
                      storage_.marks.term_at(index) == snapshot->term;
   note(Rule::R13, keeps ? "{s} installs a snapshot up to index {0} and keeps the entries after it"

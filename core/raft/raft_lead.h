@@ -5,6 +5,7 @@ namespace paxoscope::raft {
 
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::append(const T& entry, const Mark& mark, const Origin& origin) {
+  PAXO_ASSERT(role_ == Role::leader && mark.term == term());  // Log Matching: only a term's leader creates its entries.
   moved(Move::entry, &mark);
   storage_.log.append(entry);
   storage_.marks.append(mark, 1);
@@ -204,6 +205,7 @@ LogIndex Raft<T, Log, State, Observer>::majority_index(LogIndex own, bool voters
 /// R5: what a quorum holds durably is committed if it is of this term, and all before it.
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::advance_commit_index(bool after_reply) {
+  PAXO_ASSERT(role_ == Role::leader);
   const LogIndex reached = majority_index(own_match(), on(Switch::R7_members));
   if (reached <= commit_index() && !(after_reply && PAXO_TRACING(lines_))) return;
   if (reached > log_length()) return;
@@ -220,6 +222,7 @@ void Raft<T, Log, State, Observer>::advance_commit_index(bool after_reply) {
     return;
   PAXO_LINE(lines_, "commit.advance", "{} → {}", commit_index(), reached);
   if (std::exchange(reapplies_log_, false)) PAXO_LINE(lines_, "apply.again", "from index {}", commit_index() + 1);
+  PAXO_ASSERT(would_commit(reached));  // §5.4.2: replicas are counted only for an entry of the current term.
   edit().commit = reached;
   commit_membership_ = membership_;
   moved(Move::commit);
@@ -251,6 +254,7 @@ bool Raft<T, Log, State, Observer>::waits_for_own_disk() {
 
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::collect_to(Progress<T>& p, bool beats) {
+  PAXO_ASSERT(p.match < p.next && p.next - 1 <= log_length());  // Figure 2: matchIndex < nextIndex <= last index + 1.
   const bool replaces_heartbeat = beats && !uses(Optimization::heartbeat_message);
   if (replaces_heartbeat) PAXO_LINE(lines_, "beat.each", "{}", line_server(p.id));
   if (replaces_heartbeat || (beats && !uses(Optimization::pipelining))) retry_unanswered(p);
@@ -343,6 +347,7 @@ bool Raft<T, Log, State, Observer>::needs_snapshot(Progress<T>& p) {
 
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::send_append(Progress<T>& p, LogIndex previous, LogIndex last) {
+  PAXO_ASSERT(role_ == Role::leader && previous <= last && last <= log_length());
   const MarkLog& marks = storage_.marks;
   AppendEntries<T>& m = send<AppendEntries<T>>(p.id);
   if (const LogIndex first = previous + 1; first <= last) {
@@ -392,6 +397,7 @@ void Raft<T, Log, State, Observer>::send_part(Progress<T>& p) {
 
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::start_round() {
+  PAXO_ASSERT(role_ == Role::leader && confirmed_round_ <= round_);  // §8: only rounds that were sent confirm a read.
   heartbeat_due_ = false;
   ++round_;
   PAXO_LINE(lines_, "beat.round", "{} → {}", round_ - 1, round_);

@@ -42,6 +42,9 @@ Result<void> Raft<T, Log, State, Observer>::may_change() const {
 
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::append_membership(Membership next) {
+  PAXO_ASSERT(!(membership_->joint() && next.joint()));  // §6: only the new configuration follows a joint one.
+  PAXO_ASSERT(membership_committed() || !on(Switch::R7_one));  // Dissertation §4.1: one change at a time.
+  PAXO_ASSERT(committed_in_term() || !on(Switch::R7_own_term) || !on(Switch::R5_term));
   // Skipping a check of may_change() has an effect only when a configuration is appended.
   if (!on(Switch::R7_one)) PAXO_SKIPPED(lines_, "change.one", !membership_committed(), "{} > {}", membership_index_, commit_index());
   if (!on(Switch::R7_own_term)) PAXO_SKIPPED(lines_, "change.term", !committed_in_term(), "");

@@ -131,6 +131,8 @@ void Raft<T, Log, State, Observer>::settle_reads() {
 
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::answer_read(const PendingRead& read) {
+  PAXO_ASSERT(role_ == Role::leader && read.index <= commit_index());
+  PAXO_ASSERT(read.logged || committed_in_term() || !on(Switch::R12_term));  // §8: the leader knows what is committed.
   note(Rule::R12, read.logged ? "{s} answers {1}'s read: the read's log entry, at index {0}, is committed"
                               : "{s} answers {1}'s read: it has confirmed that it is still leader, and the read index is {0}",
        {note_index("index", read.index), note_server("requested by", read.from)});

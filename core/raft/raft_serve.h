@@ -172,6 +172,8 @@ void Raft<T, Log, State, Observer>::take_outgoing(std::vector<Message<T>>& out) 
     collect_leader();
   else
     answer_append();
+  PAXO_ASSERT(storage_.log.trimmed_to() <= commit_index() && commit_index() <= log_length());  // §7: snapshots are committed.
+  PAXO_ASSERT(is_leader() ? leader_ == config_.id : leader_ != config_.id && progress_.empty());  // Figure 2: state on leaders.
   const uint64_t durable = storage_.state.durable();
   outbox_.release(out, [&](const Message<T>& m) {
     const bool append = std::holds_alternative<AppendAnswer>(m.body);
