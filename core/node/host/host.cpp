@@ -184,6 +184,7 @@ void Host::round() {
 }
 
 void Host::step_replica(int64_t now_ms) {
+  PAXO_ASSERT(!wal_.paused());
   // Time comes first: a leader whose lease ran out during a pause must know that before it answers a read.
   advance_clock(now_ms);
   messages_.deliver(*replica_, clock_.paused_for(), *observer_);
@@ -221,6 +222,7 @@ Result<void, NodeFailure> Host::apply_committed_entries() {
   const Durable<Payload>& log = replica_->durable();
   const Result<bool, NodeFailure> installed = snapshots_.load_if_ahead(log);
   if (!installed) return tl::unexpected<NodeFailure>(installed.error());
+  PAXO_ASSERT(*installed ? state_.applied() > before : state_.applied() == before);
   if (*installed) {
     paths_.count(HostPath::snapshot_installed);
     writes_.snapshot_installed(state_.last_own_write());
@@ -256,6 +258,7 @@ void Host::hand_over_leadership(ServerId to) {
 }
 
 void Host::settle_requests() {
+  PAXO_ASSERT(state_.applied() >= facts_.decided);
   for (const News<Payload>& news : output_.news)
     if (news.fate != Fate::placed && !news.again && !writes_.hear(news)) requests_.hear(news);
   writes_.settle(state_.applied(), applied_replies_);
@@ -283,6 +286,7 @@ void Host::write_wal(int64_t now_ms) {
   const size_t room = formats_.needs_checkpoint() ? 0 : ports_.storage.room();
   formats_.checkpoint_began();
   WalWrite write = wal_.begin(current, output_.write, room, [this] { return metadata(); });
+  PAXO_ASSERT(room != 0 || write.kind != WalWrite::Kind::changes);
   snapshots_.wal_write_began(write);
   metrics_.wal_bytes += write.record.size();
   wal_write_began_us_ = ports_.runtime.now_us();
@@ -302,6 +306,7 @@ void Host::wal_write_ended(const StorageError* full) {
   }
   if (wal_.paused()) options_.tell("the log is writable again; resuming");
   const uint64_t write = wal_.completed(now_ms);
+  PAXO_ASSERT(write <= output_.write && wal_.stored() != nullptr);
   const int64_t duration_us = now_us - wal_write_began_us_;
   metrics_.wal_writes.add(static_cast<uint64_t>(duration_us));
   advance_clock(now_ms);

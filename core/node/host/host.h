@@ -43,6 +43,8 @@
 
 namespace paxoscope::native {
 
+/// The applied index never decreases, and requests are settled only after every committed entry is applied.
+/// The replica takes no step while the disk is full.
 class Host {
  public:
   using Done = NodeCore::Done;

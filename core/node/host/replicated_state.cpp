@@ -85,11 +85,15 @@ Result<std::string> ReplicatedState::apply_in_session(std::string_view content) 
     return kSessionExpired + concat("session ", id.session, " has expired or does not exist; open a new one");
   }
   const SessionTable::Session& session = *sessions_.find(id.session);
+  PAXO_ASSERT(session.id == id.session);
   if (check == SequenceCheck::stale) {
     paths_.count(HostPath::session_stale);
     return kSequenceStale + concat("sequence number ", id.sequence,
                                    " is stale: the session has already applied number ", session.sequence);
   }
+  // Exactly once: only a higher number reaches the state machine, and only the same one gets the old reply.
+  PAXO_ASSERT(check == SequenceCheck::repeat ? id.sequence == session.sequence
+                                             : id.sequence > session.sequence);
   if (check == SequenceCheck::repeat) paths_.count(HostPath::session_duplicate);
   Result<std::string> reply =
       check == SequenceCheck::repeat ? Result<std::string>(session.reply) : apply_to_machine(command);
@@ -130,6 +134,7 @@ void ReplicatedState::apply_membership_entry(char kind, std::string_view content
 
 SnapshotContents ReplicatedState::snapshot() {
   PAXO_ASSERT(last_entry_ != 0 && last_entry_ <= applied_);
+  PAXO_ASSERT(needs_format_2_ || (sessions_.empty() && writes_.newest.empty()));
   const Identity& identity = roster_.identity();
   const HostPart header{applied_,         identity.positions_from, identity.wanted,
                         identity.servers, roster_.learners(),      !sessions_.empty()};

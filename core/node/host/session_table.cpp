@@ -3,6 +3,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/assert.h"
 #include "replica/codec.h"
 
 namespace paxoscope::native {
@@ -16,7 +17,9 @@ constexpr char kLastTablePart = '.';
 class SessionParts final : public Parts {
  public:
   SessionParts(std::string table, std::unique_ptr<Parts> machine)
-      : table_(std::move(table)), machine_(std::move(machine)) {}
+      : table_(std::move(table)), machine_(std::move(machine)) {
+    PAXO_ASSERT(!table_.empty());  // Even a table without sessions needs its last part.
+  }
 
   std::string next() override {
     if (offset_ == table_.size()) return machine_->next();
@@ -35,6 +38,7 @@ class SessionParts final : public Parts {
 
 SessionTable& SessionTable::operator=(const SessionTable& other) {
   if (this != &other) assign(other.sessions());
+  PAXO_ASSERT(rows_->size() == other.rows_->size());
   return *this;
 }
 
@@ -42,6 +46,7 @@ void SessionTable::put(Session session) {
   const uint64_t id = session.id;
   rows_->put(id, std::move(session));
   rows_->expire({kMaxSessions, kMaxReplyBytes}, [](const Session&) { return false; });
+  PAXO_ASSERT(find(id) != nullptr);
 }
 
 std::vector<SessionTable::Session> SessionTable::sessions() const {
@@ -49,6 +54,7 @@ std::vector<SessionTable::Session> SessionTable::sessions() const {
   rows_->start_reading();
   while (rows_->read_next([&](uint64_t, const Session& session) { sessions.push_back(session); })) {
   }
+  PAXO_ASSERT(sessions.size() == rows_->size());
   return sessions;
 }
 

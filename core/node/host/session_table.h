@@ -11,6 +11,8 @@
 
 namespace paxoscope::native {
 
+/// The table stays within its limits, except that the newest session is always kept. A copy or a snapshot
+/// holds every session in order of use, so that all servers expire the same ones.
 class SessionTable {
  public:
   /// Beyond either limit, the least recently used sessions expire.

@@ -26,6 +26,7 @@ void SnapshotCatalog::written(LogIndex index, bool may_compact) {
   on_disk_.insert(index);
   // A newer snapshot may have been installed meanwhile, or a lost file may have been written again.
   if (index <= newest_applied_) return;
+  PAXO_ASSERT(candidates_.empty() || candidates_.back().index < index);
   newest_applied_ = index;
   if (may_compact) candidates_.push_back({index, wal_bytes_at_begin_});
 }

@@ -53,6 +53,7 @@ bool SnapshotManager::maintain(Replica<Payload>& replica) {
     if (!busy()) begin_snapshot();
   }
   const std::optional<LogIndex> index = catalog_.due_compaction(sender_.longest_transfer());
+  PAXO_ASSERT(!index || *index <= state_.applied());  // An entry is applied before it is compacted.
   if (!index || !replica.compact(*index, Compaction::here)) return false;
   paths_.count(HostPath::log_compacted);
   catalog_.compacted(*index);
@@ -111,6 +112,7 @@ void SnapshotManager::wal_write_completed(const Durable<Payload>& stored, int64_
   LogIndex needed = sender_.oldest_in_use(base->position);
   if (writer_.busy()) needed = std::min(needed, writer_.index());
   if (fetcher_.state() != SnapshotFetcher::State::idle) needed = std::min(needed, fetcher_.index());
+  PAXO_ASSERT(needed <= base->position);  // A restart needs the snapshot that the stored log begins with.
   if (!catalog_.drop_before(needed)) return;
   paths_.count(HostPath::snapshot_dropped);
   storage_.drop_states_before(needed);

@@ -9,6 +9,7 @@ namespace paxoscope::native {
 /// The commit index can be learned again after a crash, so nothing waits for it. By itself it is written only
 /// when the WAL is idle, where it cannot delay the next entry.
 bool WalScheduler::is_due(const Durable<Payload>& current, uint64_t number, int64_t now_ms) {
+  check_invariants();
   if (state_ == State::full) return now_ms >= deadline_ms_;
   if (state_ != State::ready) return false;
   if (!base_ || metadata_changed_) return true;
@@ -51,6 +52,9 @@ WalWrite WalScheduler::begin(const Durable<Payload>& current, uint64_t number, s
     else
       write.growth = write.record.size();
   }
+  PAXO_ASSERT(!write.record.empty());  // An empty record is the idle mark.
+  PAXO_ASSERT(state_ != State::full || write.kind == WalWrite::Kind::rewrite);
+  PAXO_ASSERT(write.kind != WalWrite::Kind::changes || write.record.size() <= room);
   state_ = state_ == State::full ? State::retrying : State::writing;
   base_ = current.copy();
   base_number_ = number;
@@ -79,7 +83,7 @@ void WalScheduler::found_disk_full(std::string reason, int64_t now_ms) {
 
 bool WalScheduler::take_idle_mark(int64_t now_ms) {
   if (state_ != State::ready || now_ms < deadline_ms_) return false;
-  PAXO_ASSERT(base_ != nullptr);
+  PAXO_ASSERT(base_ != nullptr && !metadata_changed_ && deferred_number_ <= base_number_);
   deadline_ms_ = kNoDeadline;
   return true;
 }
@@ -87,6 +91,13 @@ bool WalScheduler::take_idle_mark(int64_t now_ms) {
 const std::string& WalScheduler::pause_reason() const {
   PAXO_ASSERT(paused());
   return pause_reason_;
+}
+
+void WalScheduler::check_invariants() const {
+  PAXO_ASSERT(state_ == State::ready || (state_ == State::full) == (base_ == nullptr));
+  PAXO_ASSERT(state_ == State::ready || (state_ == State::full) == (deadline_ms_ != kNoDeadline));
+  // A deferred write has a deadline.
+  PAXO_ASSERT(state_ != State::ready || deferred_number_ <= base_number_ || deadline_ms_ != kNoDeadline);
 }
 
 }  // namespace paxoscope::native

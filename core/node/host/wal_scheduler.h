@@ -28,6 +28,8 @@ struct WalWrite {
   uint64_t growth = 0;  ///< The size of what is new in `record`.
 };
 
+/// Changes are always relative to the previous write, so a write that failed is followed by a checkpoint. The
+/// WAL is marked as idle only when nothing waits to be written.
 class WalScheduler {
  public:
   /// After this long without a write, the WAL is idle.
@@ -69,6 +71,7 @@ class WalScheduler {
 
  private:
   bool only_commit_index_changed(const Durable<Payload>& current) const;
+  void check_invariants() const;
 
   int64_t full_disk_retry_ms_;
   PathCounters& paths_;

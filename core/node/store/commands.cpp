@@ -261,6 +261,7 @@ void once(StoreState& state, Words words, Replies& out) {
   if (check == SequenceCheck::repeat) {
     answer = known->answer;
   } else {
+    PAXO_ASSERT(*number > known->number);  // A command takes effect at most once.
     Replies kept(answer);
     (*command)->write(state, words.subspan(3), kept);
   }

@@ -95,7 +95,7 @@ class Rows {
 
   /// From now on read_next() goes through the rows of this moment. One reader at a time.
   void start_reading() {
-    PAXO_ASSERT(!reading_);
+    PAXO_ASSERT(!reading_ && rows_.size() == index_.size());  // No erased row returns in a snapshot.
     next_ = rows_.begin();
     read_to_ = changes_;
     reading_ = next_ != rows_.end();
@@ -104,6 +104,7 @@ class Rows {
   template <class See>
   bool read_next(See&& see) {
     if (!reading_) return false;
+    PAXO_ASSERT(next_->changed <= read_to_);  // No later change leaks into a snapshot.
     see(std::as_const(next_->key), std::as_const(next_->value));
     next_ = next_->gone ? rows_.erase(next_) : std::next(next_);
     reading_ = next_ != rows_.end() && next_->changed <= read_to_;
