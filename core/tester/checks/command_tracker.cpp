@@ -1,5 +1,7 @@
 #include "tester/checks/command_tracker.h"
 
+#include "base/assert.h"
+
 namespace paxoscope::testing::checks {
 
 void CommandTracker::add_sent(const Message& message) {
@@ -73,6 +75,7 @@ const CommandFacts& CommandTracker::facts(int64_t command) const {
 
 ServerSet CommandTracker::holders(int64_t command) const {
   const CommandFacts& known = facts(command);
+  PAXO_ASSERT(((known.stored | known.applied_by) & ~known.had) == 0 && (known.had & ~known.received) == 0);
   // Only the true log can confirm that a refusal stored nothing.
   if (!logs_readable_) return known.received;
   ServerSet servers = known.had;
@@ -82,6 +85,7 @@ ServerSet CommandTracker::holders(int64_t command) const {
 }
 
 CommandFacts& CommandTracker::edit(int64_t command) {
+  PAXO_ASSERT(is_command(command));
   const auto position = static_cast<size_t>(command - kFirstCommand);
   if (position >= facts_.size()) facts_.resize(position + 1);
   return facts_[position];

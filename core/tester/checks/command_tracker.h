@@ -26,6 +26,7 @@ struct CommandFacts {
 };
 
 /// Commands are unique, so they identify entries whatever indexes the program uses.
+/// A server that stores or has applied a command has had it, and one that has had it has received it.
 class CommandTracker {
  public:
   void add_sent(const Message& message);

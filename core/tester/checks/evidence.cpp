@@ -57,7 +57,7 @@ void Evidence::add(const Transcript& transcript, EventIndex index) {
 void Evidence::add_sent(const Transcript& transcript, const Message& message, EventIndex index) {
   const RaftMessage& raft = message.raft;
   messages_.emplace_back();
-  PAXO_ASSERT(message.id == messages_.size());
+  PAXO_ASSERT(message.id == messages_.size() && message.likely_request() < message.id);
   commands_.add_sent(message);
   const bool carries_entries = !raft.commands.empty() || !raft.entries.empty();
   other_transfers_ |= carries_entries && (raft.type != RaftType::append || raft.entries.empty());
@@ -113,12 +113,14 @@ void Evidence::add_node_append(const Transcript& transcript, const Message& appe
 void Evidence::add_client_event(const Transcript& transcript, const Event& event, EventIndex index) {
   const auto position = static_cast<size_t>(event.command - kFirstCommand);
   if (event.type == EventType::invoked) {
+    PAXO_ASSERT(is_command(event.command) && operation(event.command).invoked == kNever);
     operations_.resize(std::max(operations_.size(), position + 1));
     operations_[position].invoked = index;
     return;
   }
   const OperationFacts facts = operation(event.command);
   if (facts.invoked == kNever || facts.answered != kNever) return;
+  PAXO_ASSERT(facts.invoked < index && event.answer != nullptr);
   operations_[position].answered = index;
   if (event.answer->kind != Answer::Kind::ok ||
       transcript.operation(event.command).kind == OperationKind::read)
@@ -156,6 +158,7 @@ void Evidence::add_acknowledgement(const Message& request, const Message& reply)
 }
 
 void Evidence::add_delivered(const Message& message, EventIndex index) {
+  PAXO_ASSERT(message.id <= messages_.size() && message.sent < index);
   const RaftMessage& raft = message.raft;
   if (messages_[message.id - 1].delivered != kNever) return;
   messages_[message.id - 1].delivered = index;
@@ -194,12 +197,14 @@ void Evidence::add_state(const Event& event, EventIndex index) {
   }
   if (!state.log) return;
   commands_.add_true_log(event.server, facts.logged_state ? &*facts.logged_state->log : nullptr, *state.log);
+  PAXO_ASSERT(facts.logged_at == kNever || facts.logged_at < index);
   facts.logged_state = event.state;
   facts.previously_logged_at = facts.logged_at;
   facts.logged_at = index;
 }
 
 void Evidence::add_leadership(ServerId id, int64_t term, EventIndex index) {
+  PAXO_ASSERT(term > 0);
   claimed_term_ = term;
   leaders_.try_emplace(term, Leadership{id, index});
   raise_to(servers_[id - 1].led_term, term);
@@ -218,6 +223,7 @@ bool Evidence::leads(ServerId server, int64_t term) const {
 
 bool Evidence::acts_as_leader(ServerId id) const {
   const ServerFacts& facts = server(id);
+  PAXO_ASSERT(facts.led_term <= latest_leader_term());
   return facts.led_term > 0 && facts.led_term >= facts.heard_leader_term &&
          (!facts.true_terms || facts.true_terms->highest <= facts.led_term) &&
          !facts.restarted_since(leader_of(facts.led_term)->event);

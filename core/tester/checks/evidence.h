@@ -59,6 +59,8 @@ struct ServerFacts {
 };
 
 /// Wherever a fact is uncertain, it errs in the program's favor.
+/// Events are added in order: a message is sent before it is delivered or answered, and an operation is
+/// invoked once. A server's `led_term` is 0 or a term with a known leader.
 class Evidence {
  public:
   explicit Evidence(uint32_t servers);

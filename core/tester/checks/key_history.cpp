@@ -4,6 +4,8 @@
 #include <string>
 #include <utility>
 
+#include "base/assert.h"
+
 namespace paxoscope::testing::checks {
 namespace {
 
@@ -31,6 +33,8 @@ HistoryValue stored_value(int64_t number) {
 
 HistoryOperation as_history_operation(const KeyOperation& operation) {
   const Operation& request = *operation.request;
+  // A refused operation, or a read without an answer, would constrain the order although it proves nothing.
+  PAXO_ASSERT(operation.answer != nullptr ? !operation.ended_as(Answer::Kind::failed) : operation.writes());
   HistoryOperation result;
   result.invoked = operation.invoked;
   if (operation.answer != nullptr) result.returned = operation.answered;
@@ -57,8 +61,10 @@ KeyHistory::KeyHistory(const Moment& now, int64_t key) {
   for (const Operation& request : now.transcript.operations) {
     const OperationFacts facts = now.evidence.operation(request.id);
     if (request.key != key || facts.invoked == kNever) continue;
+    PAXO_ASSERT(operations_.empty() || operations_.back().request->id < request.id);
     KeyOperation& operation = operations_.emplace_back(KeyOperation{&request, facts.invoked, facts.answered});
     if (facts.answered == kNever) continue;
+    PAXO_ASSERT(facts.invoked < facts.answered && facts.answered <= now.index);
     const Answer& answer = *now.transcript.events[facts.answered].answer;
     if (is_possible_result(request.kind, answer.kind)) operation.answer = &answer;
   }
@@ -115,6 +121,7 @@ void KeyHistory::keep_only_proof() {
     const Answer* answer = std::exchange(operation.answer, nullptr);
     if (answer != nullptr && check() != Linearizable::no) operation.answer = answer;
   }
+  PAXO_ASSERT(check() == Linearizable::no);
 }
 
 }  // namespace paxoscope::testing::checks

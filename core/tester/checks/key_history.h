@@ -26,7 +26,7 @@ class KeyHistory {
   KeyHistory(const Moment& now, int64_t key);
 
   [[nodiscard]] Linearizable check() const;
-  /// Forgets, from the oldest on, every answer without which there is still no order.
+  /// Forgets, from the oldest on, every answer without which there is still no order. check() must be `no`.
   void keep_only_proof();
 
   /// Returns the operations in the order of their IDs.

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <functional>
 
+#include "base/assert.h"
+
 namespace paxoscope::testing::checks {
 
 namespace {
@@ -49,6 +51,7 @@ void WireLog::add_leader_term(LeaderLog& log, int64_t index, int64_t term) {
 }
 
 void WireLog::add_entry(const Message& append, int64_t index, const LogEntry& entry) {
+  PAXO_ASSERT(index > dummy_index_ && entry.term && entry.term <= append.raft.term);
   if (static_cast<size_t>(index) >= entries_.size()) entries_.resize(index + 1);
   std::vector<WireEntry>& rivals = entries_[index];
   const auto known = std::find_if(rivals.begin(), rivals.end(),
@@ -71,6 +74,8 @@ void WireLog::add_entry(const Message& append, int64_t index, const LogEntry& en
 void WireLog::add_delivered(const Message& append) {
   const RaftMessage& raft = append.raft;
   if (raft.entries.empty() || !consistent_) return;
+  // add_sent() has recorded these entries.
+  PAXO_ASSERT(raft.log_index && *raft.log_index + std::ssize(raft.entries) < std::ssize(entries_));
   int64_t index = *raft.log_index;
   for (const LogEntry& entry : raft.entries)
     for (WireEntry& known : entries_[++index])
@@ -84,6 +89,7 @@ void WireLog::add_delivered(const Message& append) {
   auto sorted = own_entries;
   std::sort(sorted.begin(), sorted.begin() + servers_, std::greater<>());
   committable_index_ = std::max(committable_index_, sorted[servers_ / 2].value_or(-1));
+  PAXO_ASSERT(committable_index_ < std::ssize(entries_));
 }
 
 const WireEntry* WireLog::find(int64_t index, int64_t term) const {
