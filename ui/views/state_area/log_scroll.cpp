@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/assert.h"
 #include "ui/kit/widgets.h"
 #include "view/fields.h"
 
@@ -60,6 +61,7 @@ ColumnPlan LogScroll::plan(Context& context, const LogExtent& extent, const Colu
   follow_changes(seen);
   const LogIndex focus = focus_ != 0 ? focus_ : extent.conflicts.empty() ? last : extent.conflicts.front();
   ColumnPlan plan = plan_columns(extent, widths, {last, focus, previous_first_, asked_first_});
+  PAXO_ASSERT(plan.columns <= kMaxLogColumns);
   const bool at_end = plan.last() >= extent.longest;
   if (std::exchange(just_asked_, false) && at_end && plan.last() >= last) {
     asked_first_ = 0;
@@ -90,6 +92,7 @@ void LogScroll::scroll_to(Context& context, LogIndex first) {
 }
 
 void LogScroll::take_input(Context& context, const Rect& area, const ColumnPlan& plan) {
+  PAXO_ASSERT(window_anchor_ == 0 || window_anchor_ == (just_asked_ ? asked_first_ : previous_first_));
   if (!hovered(area)) return;
   const ImGuiIO& io = ImGui::GetIO();
   const bool dragged =

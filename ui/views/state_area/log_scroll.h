@@ -10,6 +10,8 @@
 namespace paxoscope::ui {
 
 /// Kept between frames. The grid follows the index that changed last, until the user scrolls it.
+/// After plan(), the window is anchored at the end of the logs, at the planned first column, or at the one
+/// that the user has asked for since. A plan has at most kMaxLogColumns columns, so the window covers it.
 class LogScroll {
  public:
   static LogScroll& of(Memory& memory) { return memory.of<LogScroll>("log scroll"); }
