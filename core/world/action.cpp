@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "replica/command.h"
 #include "world/action_text.h"
+#include "world/disk.h"
 #include "world/lie_text.h"
 
 namespace paxoscope {
@@ -313,9 +314,8 @@ Result<void> parse_next_members(std::string_view& rest, Action& action) {
 }
 
 Result<void> parse_disk_state(std::string_view text, Action& action) {
-  if (text != "full" && text != "lies" && text != "ok")
-    return fail(quote(text) + " is not a disk state; use full, lies or ok");
   action.text = text;
+  if (!action.disk_state()) return fail(quote(text) + " is not a disk state; use full, lies or ok");
   return {};
 }
 
@@ -511,6 +511,16 @@ std::string messages_text(const Action& action) {
 }
 
 }  // namespace
+
+std::optional<DiskState> Action::disk_state() const {
+  for (const DiskState state : {DiskState::ok, DiskState::full, DiskState::lies})
+    if (kind == ActionKind::set_disk && text == disk_state_name(state)) return state;
+  return std::nullopt;
+}
+
+Action disk_action(ServerId server, DiskState state) {
+  return {.kind = ActionKind::set_disk, .a = server, .text = disk_state_name(state)};
+}
 
 bool Action::names(ServerId from, ServerId to) const {
   const auto one = [&](ServerId x, ServerId y, bool one_way) {

@@ -33,6 +33,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -44,6 +45,8 @@
 #include "world/mix.h"
 
 namespace paxoscope {
+
+enum class DiskState : uint8_t;  // world/disk.h
 
 enum class ActionKind : uint8_t {
   cut, heal, heal_all, isolate, partition, only,
@@ -75,7 +78,7 @@ struct Action {
                               ///< set_retry: 1 for on, 0 for off; propose: the ballot number (0: the server's choice)
   std::vector<LinkEnds> more = {};  ///< further links; each pair of servers stands once, except one way and the other
   std::vector<ServerSet> groups = {};  ///< partition; reconfigure: groups[0] = the new members
-  std::string text = {};      ///< propose: the command; fire: the timer's id; disk: "full", "lies" or "ok"; drop and delay
+  std::string text = {};      ///< propose: the command; fire: the timer's id; disk: see disk_state(); drop and delay
                               ///< without a number: the message's name, from `a` to `b` (0: whoever sends one from now on)
   bool open_loop = false;     ///< add_client: it does not wait for answers
   OperationMix mix{};         ///< add_client: what it asks for
@@ -91,8 +94,12 @@ struct Action {
   bool slows_kind() const { return kind == ActionKind::delay && message_id == 0 && a == 0; }
   /// Whether it names this direction of a link.
   bool names(ServerId from, ServerId to) const;
+  /// Returns the state that set_disk names in `text`: "full", "lies" or "ok". Returns nothing for any other action or text.
+  std::optional<DiskState> disk_state() const;
   bool operator==(const Action&) const = default;
 };
+
+Action disk_action(ServerId server, DiskState state);
 
 inline constexpr size_t kMaxActionLength = 512;
 inline constexpr uint32_t kMaxClients = 32;  ///< that a world ever has, those removed included

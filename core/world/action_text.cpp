@@ -6,6 +6,7 @@
 #include "base/address.h"
 #include "base/text.h"
 #include "world/action.h"
+#include "world/disk.h"
 #include "world/lie_text.h"
 
 namespace paxoscope {
@@ -177,9 +178,9 @@ std::string describe_action(const Action& action) {
     case ActionKind::trim:
       return (action.a == 0 ? "every server trims its log" : shown(action.a) + " trims its log") + up_to(action.amount);
     case ActionKind::set_disk:
-      return shown(action.a) + (action.text == "full"   ? "'s disk is full"
-                                 : action.text == "lies" ? "'s disk acknowledges writes without storing them"
-                                                         : "'s disk works again");
+      return shown(action.a) + (action.disk_state() == DiskState::full   ? "'s disk is full"
+                                : action.disk_state() == DiskState::lies ? "'s disk acknowledges writes without storing them"
+                                                                         : "'s disk works again");
     case ActionKind::add_client:
       return concat("new client at ", shown(action.a), ": ", mix_shares(action.mix), ", every ", duration_text(action.amount));
     case ActionKind::remove_client: return concat("client k", action.amount, " is removed");

@@ -20,6 +20,10 @@ enum class DiskState : uint8_t {
   full,  ///< nothing is written; what waits goes on when there is room again
   lies,  ///< it reports writes that it has not made
 };
+/// Returns the word for a state in an action, as in "disk A full".
+constexpr const char* disk_state_name(DiskState state) {
+  return state == DiskState::full ? "full" : state == DiskState::lies ? "lies" : "ok";
+}
 
 /// Each write carries all of a server's storage, so a later one makes the earlier ones real, and a crash leaves the storage as
 /// of some write, never a mixture: a batch that is torn fails its checksum.

@@ -114,7 +114,7 @@ Result<void> World::check_action(const Action& action) const {
       if (host.status != ServerStatus::paused) return fail(name + " is not paused");
       return {};
     case ActionKind::set_disk:
-      if (config_.disk.max_us == 0 && action.text != "ok")
+      if (config_.disk.max_us == 0 && action.disk_state() != DiskState::ok)
         return fail(traits().keeps_disks ? "disk faults need a disk latency; set 'latency' in [disk]"
                                          : concat(protocol_->info().name, " does not use disks, so disk faults do not apply"));
       return {};
@@ -508,9 +508,7 @@ Result<void> World::act_on_server(const Action& action, Recorder* recorder) {
       pump(position, recorder);
       return {};
     case ActionKind::set_disk:
-      host.disk.set_state(action.text == "full"   ? DiskState::full
-                          : action.text == "lies" ? DiskState::lies
-                                                  : DiskState::ok);
+      host.disk.set_state(action.disk_state().value_or(DiskState::ok));
       resume_writes(host, position);
       return {};
     case ActionKind::set_clock:

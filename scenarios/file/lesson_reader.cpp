@@ -210,7 +210,7 @@ std::optional<ToolKind> tool_of(const Action& action) {
     case ActionKind::propose: return ToolKind::propose;
     case ActionKind::drop: return ToolKind::lose;
     case ActionKind::delay: return action.slows_kind() ? std::nullopt : std::optional(ToolKind::delay);
-    case ActionKind::set_disk: return action.text == "full" ? std::optional(ToolKind::full_disk) : std::nullopt;
+    case ActionKind::set_disk: return action.disk_state() == DiskState::full ? std::optional(ToolKind::full_disk) : std::nullopt;
     case ActionKind::lie: return ToolKind::lie;
     case ActionKind::play_as: return action.amount != 0 ? std::optional(ToolKind::recruit) : std::nullopt;
     default: return std::nullopt;
@@ -219,7 +219,7 @@ std::optional<ToolKind> tool_of(const Action& action) {
 
 bool costs_nothing(const Action& action) {
   return action.kind == ActionKind::heal || action.kind == ActionKind::heal_all || action.kind == ActionKind::restart ||
-         action.kind == ActionKind::resume || (action.kind == ActionKind::set_disk && action.text == "ok") ||
+         action.kind == ActionKind::resume || action.disk_state() == DiskState::ok ||
          action.kind == ActionKind::send_held || action.kind == ActionKind::withhold;
 }
 

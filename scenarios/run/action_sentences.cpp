@@ -136,9 +136,11 @@ const char* consequence_of_setting(const Action& action) {
     case ActionKind::set_rate:
       return "A fast clock makes its timeouts and leases end early, and a slow one makes them end late.";
     case ActionKind::set_disk:
-      return action.text == "full"   ? "Its writes no longer complete, so whatever waits for the disk stalls."
-             : action.text == "lies" ? "A crash will lose what the server believes to be durable."
-                                     : "Writes that were waiting can now complete.";
+      if (action.disk_state() == DiskState::full)
+        return "Its writes no longer complete, so whatever waits for the disk stalls.";
+      return action.disk_state() == DiskState::lies
+                 ? "A crash will lose what the server believes to be durable."
+                 : "Writes that were waiting can now complete.";
     case ActionKind::add_client:
       return action.open_loop ? "It sends operations at that rate, without waiting for the replies."
                               : "It waits for each reply before it sends its next operation.";

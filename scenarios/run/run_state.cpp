@@ -197,8 +197,7 @@ uint8_t notice_server(RunState& state, size_t position, TimelineBuilder* timelin
 /// Links, messages and faults of an action that was just performed.
 void notice_action(RunState& state, const RunRecorder& recorder) {
   const Action& action = recorder.info().action;
-  const bool fills_disk = action.kind == ActionKind::set_disk && action.text == "full";
-  if (is_fault(action.kind) || fills_disk) state.progress.fault(state.world.now_us());
+  if (is_fault(action.kind) || action.disk_state() == DiskState::full) state.progress.fault(state.world.now_us());
   if (action.kind == ActionKind::wipe && !is_twin(action.a)) state.progress.lost_state(action.a);
   TimelineBuilder* timeline = recorder.timeline();
   if (timeline == nullptr) return;

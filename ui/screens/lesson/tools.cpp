@@ -26,7 +26,7 @@ const ToolWords& words_of(ToolKind kind) {
       {"Send a write", "Now select a server", icon::plus, Aim::running_server, ActionKind::propose},
       {"Drop a message", "Now select a message", icon::bin, Aim::message, ActionKind::drop},
       {"Delay a message", "Now select a message", icon::clock, Aim::message, ActionKind::delay},
-      {"Fill a disk", "Now select a server", icon::drive, Aim::running_server, ActionKind::set_disk, "full"},
+      {"Fill a disk", "Now select a server", icon::drive, Aim::running_server, ActionKind::set_disk, disk_state_name(DiskState::full)},
       {"Tell a lie", "Now choose in the tray", icon::pencil, Aim::nothing, ActionKind::lie},
       {"Recruit a server", "Now select a server", icon::plus, Aim::running_server, ActionKind::play_as},
   };
