@@ -48,8 +48,7 @@ class ByzantineProgress {
     for (const World::Host& host : world_.hosts()) {
       // A liar may stay silent for ever.
       if (!world_.is_correct(host.id) && rng_.chance_permille(200)) continue;
-      if (host.disk.state() != DiskState::ok)
-        simulation_.perform(server_action(ActionKind::set_disk, host.id, "ok"));
+      if (host.disk.state() != DiskState::ok) simulation_.perform(disk_action(host.id, DiskState::ok));
       if (host.status == ServerStatus::down) simulation_.perform(server_action(ActionKind::restart, host.id));
       if (host.status == ServerStatus::paused)
         simulation_.perform(server_action(ActionKind::resume, host.id));

@@ -152,7 +152,7 @@ class LeaderSchedule {
         const bool has_begun = world().host(candidate)->facts.promised != old_promise;
         if (stalled != 0 && has_begun && hops_before_stall-- == 0) {
           network_.finish_writes();
-          is_full = network_.perform(server_action(ActionKind::set_disk, stalled, "full"));
+          is_full = network_.perform(disk_action(stalled, DiskState::full));
         }
         if (!hop(start, has_begun ? voters : suspects)) break;
       }
@@ -160,7 +160,7 @@ class LeaderSchedule {
     if (is_full) {
       propose(candidate);
       exchange(start, voters);
-      network_.perform(server_action(ActionKind::set_disk, stalled, "ok"));
+      network_.perform(disk_action(stalled, DiskState::ok));
     }
     exchange(start, voters);
     return leader_among(voters, old_ballot);

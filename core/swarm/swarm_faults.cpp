@@ -40,8 +40,8 @@ class FaultMaker {
       case FaultKind::snapshot: return add(0, server_action(ActionKind::snapshot, any_server()));
       case FaultKind::compact_all: return add(0, any_compaction());
       case FaultKind::reconfigure: return reconfigure();
-      case FaultKind::disk_full: return trouble_disk("full");
-      case FaultKind::disk_lies: return trouble_disk("lies");
+      case FaultKind::disk_full: return trouble_disk(DiskState::full);
+      case FaultKind::disk_lies: return trouble_disk(DiskState::lies);
       case FaultKind::depose: return depose();
       case FaultKind::split_change: return split_change();
       case FaultKind::contest: return contest();
@@ -175,10 +175,10 @@ class FaultMaker {
     if (!any_link(a, b)) return;
     add(0, link_action(ActionKind::reconnect, a, b, false));
   }
-  void trouble_disk(const char* state) {
+  void trouble_disk(DiskState state) {
     const ServerId server = some_server();
-    add(0, server_action(ActionKind::set_disk, server, state));
-    add(a_while(), server_action(ActionKind::set_disk, server, "ok"));
+    add(0, disk_action(server, state));
+    add(a_while(), disk_action(server, DiskState::ok));
   }
   void propose() {
     const ServerId server = any_server();

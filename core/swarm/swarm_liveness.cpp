@@ -34,7 +34,7 @@ void SwarmPlay::calm() {
   end_faults();
   const WorldConfig& config = world_.config();
   for (const auto& host : world_.hosts())
-    if (host.disk.state() != DiskState::ok) perform(server_action(ActionKind::set_disk, host.id, "ok"));
+    if (host.disk.state() != DiskState::ok) perform(disk_action(host.id, DiskState::ok));
   for (const auto& a : world_.hosts())
     for (const auto& b : world_.hosts()) {
       if (a.id == b.id) continue;
