@@ -8,13 +8,14 @@
 #include <string>
 
 #include "ui/screens/lesson/parts.h"
+#include "ui/screens/lesson/sides.h"
 
 namespace paxoscope::ui {
 
 struct BareComparison {
   std::string title;  ///< The open question, or else the step's title.
   std::string caption;
-  std::array<std::string, 2> names;
+  std::array<SideName, 2> names;
   std::array<LessonLook*, 2> looks;
   FootLook foot;
   float faded = 0;         ///< How far a lecture's buttons have faded since the pointer last moved.

@@ -305,7 +305,7 @@ Rect LessonScreen::draw_both(Context& context, const Rect& area, const LessonLoo
   return strip > 0 ? Rect{{left, above.max.y}, {left + width, area.max.y}} : Rect{};
 }
 
-std::array<std::string, 2> LessonScreen::names_of_sides() const {
+std::array<SideName, 2> LessonScreen::names_of_sides() const {
   return side_names(seen_, *beside_,
                     {play_->has_introduced(seen_.protocol, told_.step), play_->has_introduced(beside_->protocol, told_.step)});
 }

@@ -11,6 +11,7 @@
 
 #include "scenarios/lesson/play.h"
 #include "ui/screens/lesson/parts.h"
+#include "ui/screens/lesson/sides.h"
 #include "ui/views/print/figure.h"
 
 namespace paxoscope::ui {
@@ -125,7 +126,7 @@ class LessonScreen {
   /// Whether a lecture or a phone gives its whole screen to the two clusters.
   bool shows_bare_sides(LessonForm form) const;
   Wish draw_bare_comparison(Context& context, const Rect& view, TopBarView& bar, const std::string& next_title);
-  std::array<std::string, 2> names_of_sides() const;
+  std::array<SideName, 2> names_of_sides() const;
   Wish take_press(FootPress press);
   float foot_faded() const;
   void draw_black(Context& context, const Rect& view);

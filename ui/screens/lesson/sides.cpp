@@ -117,8 +117,8 @@ void draw_band(Context& context, const Rect& band, const std::string& name, cons
 /// A side's name in the upper left corner of its cluster: the protocol, its addition, and a line for the client's status.
 class Corner {
  public:
-  Corner(const Rect& area, const std::string& name, bool lecture)
-      : name_(name), protocol_(name.substr(0, name.find(" with "))), addition_(name.substr(std::min(name.size(), protocol_.size() + 1))),
+  Corner(const Rect& area, const SideName& name, bool lecture)
+      : name_(name.whole()), protocol_(name.title), addition_(name.addition),
         size_(lecture ? 18 : 13), title_size_(lecture ? 23 : 15), line_(px(size_ * 1.3f)), width_(std::round(area.width() * 0.39f)),
         at_{area.min.x + px(12), area.min.y} {
     title_size_ = fitting_size(Font::semibold, title_size_, size_, protocol_, width_);
@@ -227,27 +227,27 @@ SidesLayout lay_out_sides(LessonForm form, const Rect& area, size_t rows, bool l
   return layout;
 }
 
-std::array<std::string, 2> side_names(const Observation& left, const Observation& right, std::array<bool, 2> introduced) {
-  if (left.protocol == right.protocol) return {"Left", "Right"};
-  const auto name_of = [](const std::string& id, bool known) {
+std::array<SideName, 2> side_names(const Observation& left, const Observation& right, std::array<bool, 2> introduced) {
+  if (left.protocol == right.protocol) return {{{"Left"}, {"Right"}}};
+  const auto name_of = [](const std::string& id, bool known) -> SideName {
     const std::string name = protocol_name(id);
     const size_t plus = name.find(" + ");
-    if (plus == std::string::npos) return name;
+    if (plus == std::string::npos) return {name};
     const auto* protocol = find_protocol(id);
     const char* extension = protocol != nullptr ? protocol->info().extension : nullptr;
     const std::string addition = extension != nullptr ? extension : name.substr(plus + 3);
-    return concat(name.substr(0, plus), " with ", known ? addition : "an extension");
+    return {name.substr(0, plus), concat("with ", known ? addition : "an extension")};
   };
   return {name_of(left.protocol, introduced[0]), name_of(right.protocol, introduced[1])};
 }
 
-void draw_sides(Context& context, const SidesLayout& layout, const std::array<std::string, 2>& names,
+void draw_sides(Context& context, const SidesLayout& layout, const std::array<SideName, 2>& names,
                 const std::array<LessonLook*, 2>& looks) {
   for (size_t i = 0; i < 2; ++i) {
     LessonLook& look = *looks[i];
     const SidesLayout::Part& part = layout.parts[i];
     context.semantics.name_side(kPlaces[i]);
-    draw_band(context, part.band, names[i], look);
+    draw_band(context, part.band, names[i].whole(), look);
     ClusterStyle style = cluster_style_of(look);
     style.instance = static_cast<int>(i) + 1;
     style.keep_clear = layout.clock;
@@ -262,7 +262,7 @@ void draw_sides(Context& context, const SidesLayout& layout, const std::array<st
   draw_clock(context, layout, looks[0]->shown_us);
 }
 
-bool draw_bare_sides(Context& context, const std::array<Rect, 2>& areas, const std::array<std::string, 2>& names,
+bool draw_bare_sides(Context& context, const std::array<Rect, 2>& areas, const std::array<SideName, 2>& names,
                      const std::array<LessonLook*, 2>& looks, const Asked* question) {
   const bool lecture = looks[0]->form == LessonForm::lecture;
   const bool with_status = question == nullptr || question->about.has(Topic::clients);
