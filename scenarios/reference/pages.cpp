@@ -49,8 +49,11 @@ Section rule_section(const ProtocolInfo& protocol, std::span<const RuleTitle> ti
       "can see what it prevents."};
   for (const RuleInfo& rule : protocol.rules) {
     Row row{rule.id, rule.text, rule.source};
-    for (const RuleTitle& entry : titles)
-      if (entry.code == rule.id) row.heading = entry.title;
+    for (const RuleTitle& entry : titles) {
+      if (entry.code != rule.id) continue;
+      row.heading = entry.title;
+      row.published_name = entry.published_name;
+    }
     std::string switches;
     for (const SwitchInfo& part : protocol.switches) {
       if (!std::string_view(part.id).starts_with(concat(rule.id, "."))) continue;

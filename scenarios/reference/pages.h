@@ -35,6 +35,7 @@ struct Row {
   std::vector<std::string> aliases = {};  ///< Other names under which the search finds the row.
   std::string heading = {};               ///< A rule's short title. Empty for other rows.
   std::vector<CodeLine> code = {};        ///< A handler's pseudo-code. Empty for other rows.
+  std::string_view published_name = {};   ///< See RuleTitle.
 };
 
 struct Section {

@@ -22,6 +22,7 @@ struct SheetEntry {
 struct RuleTitle {
   std::string_view code;
   std::string_view title;
+  std::string_view published_name = {};  ///< The paper's name for the rule, if it has one.
 };
 
 struct ProtocolSheet {

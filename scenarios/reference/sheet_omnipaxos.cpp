@@ -102,7 +102,7 @@ constexpr RuleTitle kOmniPaxosRuleTitles[] = {
     {"C1", "A stop-sign seals the configuration"},
     {"C2", "Messages for a sealed configuration"},
     {"C3", "Announcing the next configuration"},
-    {"C4", "Fetching the sealed log"},
+    {"C4", "Fetching the sealed log", "Log migration"},
     {"C5", "When removed servers may stop"},
     {"C6", "A designated first leader"},
     {"C7", "Joining with the whole log"},

@@ -40,9 +40,9 @@ constexpr SheetEntry kPaxosMessages[] = {
 
 constexpr RuleTitle kPaxosRuleTitles[] = {
     {"S1", "Unique ballots"},
-    {"S2", "Promising a ballot"},
+    {"S2", "Promising a ballot", "Phase 1"},
     {"S3", "Picking the value to propose"},
-    {"S4", "Accepting a proposal"},
+    {"S4", "Accepting a proposal", "Phase 2"},
     {"S5", "When a value is chosen"},
     {"S6", "Retries and backoff"},
     {"S7", "Learning and reading the value"},

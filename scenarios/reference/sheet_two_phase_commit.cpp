@@ -39,7 +39,7 @@ constexpr SheetEntry kTwoPhaseCommitMessages[] = {
 constexpr RuleTitle kTwoPhaseCommitRuleTitles[] = {
     {"T1", "Voting"},
     {"T2", "The coordinator's decision"},
-    {"T3", "Presumed abort"},
+    {"T3", "Presumed abort", "Presumed abort"},
     {"T4", "Cooperative termination and blocking"},
 };
 

@@ -45,10 +45,14 @@ constexpr SheetEntry kVrMessages[] = {
 };
 
 constexpr RuleTitle kVrRuleTitles[] = {
-    {"V1", "Accepting a Prepare"},          {"V2", "Committing an operation"},
-    {"V3", "Starting a view change"},       {"V4", "Adopting the most recent log"},
-    {"V5", "Starting the new view"},        {"V6", "Restarting with a disk"},
-    {"V7", "Restarting without a disk"},    {"V8", "Fetching missed operations"},
+    {"V1", "Accepting a Prepare"},
+    {"V2", "Committing an operation"},
+    {"V3", "Starting a view change"},
+    {"V4", "Adopting the most recent log"},
+    {"V5", "Starting the new view"},
+    {"V6", "Restarting with a disk"},
+    {"V7", "Restarting without a disk", "Recovery"},
+    {"V8", "Fetching missed operations", "State transfer"},
     {"V9", "Filtering duplicate requests"},
 };
 

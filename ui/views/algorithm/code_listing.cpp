@@ -445,15 +445,12 @@ ListingLayout draw_code_listing(Context& context, const Rect& column, float top,
 }
 
 std::string switch_title(const Run& run, Listing listing, const std::string& switch_id) {
-  // A rule's statement may begin with its published name, as in "Election restriction: a server…".
-  constexpr size_t kMaxRuleNameBytes = 24;
   const std::string_view code = std::string_view(switch_id).substr(0, switch_id.find('.'));
   const reference::Row* rule = reference::find_rule(run.options().protocol, code).row;
   if (rule == nullptr) return switch_id;
-  const size_t colon = rule->text.find(": ");
-  const bool has_name = colon <= kMaxRuleNameBytes;
-  if (listing == Listing::textbook) return has_name ? rule->text.substr(0, colon) : rule->heading;
-  return has_name ? concat(rule->text.substr(0, colon), " (", switch_id, ")") : switch_id;
+  const std::string_view name = rule->published_name;
+  if (listing == Listing::textbook) return name.empty() ? rule->heading : std::string(name);
+  return name.empty() ? switch_id : concat(name, " (", switch_id, ")");
 }
 
 }  // namespace paxoscope::ui
