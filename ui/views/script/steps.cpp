@@ -182,7 +182,7 @@ Expected expectation(const Frame& frame, size_t i) {
   const std::vector<ExpectationResult>* results = frame.expectations;
   if (i >= frame.scenario.expectations.size()) return {(*results)[i].text, true, false};
   const Expectation& written = frame.scenario.expectations[i];
-  const bool names_invariant = written.kind == Expectation::Kind::violated && written.text == "violation " + written.name;
+  const bool names_invariant = written.kind == Expectation::Kind::violated && !written.name.empty() && written.side == Side::both;
   Expected expected{frame.observation.words.say(accurate_text(written)), false, false, written.kind == Expectation::Kind::violated};
   if (results != nullptr && i < results->size()) expected.known = (*results)[i].known, expected.held = (*results)[i].held;
   if (names_invariant) {
