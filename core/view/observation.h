@@ -2,6 +2,7 @@
 // views draw it by kind and never include a protocol header. Plain values, no pointers into the world.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -9,6 +10,7 @@
 
 #include "base/epoch.h"
 #include "base/types.h"
+#include "replica/command.h"
 #include "replica/message_facts.h"
 #include "replica/protocol_words.h"
 #include "view/byzantine_view.h"
@@ -334,6 +336,7 @@ struct ClientView {
   std::string mix;         ///< "put 1, get 1"
   uint32_t waiting = 0;    ///< operations without an answer
   ClientProgress progress = {};  ///< Filled only if ByzantineView::is_signed.
+  std::array<uint16_t, kOperationKinds> weights = {};  ///< The weights in `mix`, by OperationKind.
 };
 
 /// What a client asked and saw, from invocation to response.

@@ -182,7 +182,7 @@ Observation describe(const World& world, const LogWindow& window) {
     const bool open_loop = config.every_us != 0;
     seen.clients.push_back({static_cast<uint32_t>(seen.clients.size()) + 1, client.at, client.gone, open_loop,
                             open_loop ? config.every_us : config.think_us, format_mix(config.mix),
-                            static_cast<uint32_t>(client.open.size())});
+                            static_cast<uint32_t>(client.open.size()), {}, config.mix});
   }
   if (world.marked() != 0 || protocol.traits.signs_messages) describe_byzantine(world, seen);
   return seen;
