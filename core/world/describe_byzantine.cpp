@@ -52,6 +52,7 @@ void describe_signing_clients(const World& world, const SigningClients& clients,
     if (!world.clients()[position].on_demand) continue;
     client.every_us = 0;
     client.mix.clear();
+    client.weights = {};
   }
 }
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <cstdlib>
 
 #include "base/text.h"
 #include "scenarios/exam/consistency_models.h"
@@ -11,6 +10,7 @@
 #include "ui/views/history/sequential_check.h"
 #include "ui/views/log_view/proposals.h"
 #include "ui/views/menus/menus.h"
+#include "world/mix.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -45,41 +45,31 @@ std::string describe_effect(const OperationView& operation) {
   return operation.result.empty() ? "reads no value" : "reads " + operation.result;
 }
 
-/// Turns the weights "put 1, get 1" into "50% writes, 50% reads".
-std::string mix_in_percent(const std::string& mix) {
-  std::vector<std::pair<std::string, uint64_t>> weights;
-  uint64_t total = 0;
-  for (size_t at = 0; at < mix.size();) {
-    const size_t space = mix.find(' ', at);
-    const size_t end = std::min(mix.find(", ", at), mix.size());
-    if (space >= end) return mix;
-    weights.emplace_back(mix.substr(at, space - at), std::strtoull(mix.c_str() + space, nullptr, 10));
-    total += weights.back().second;
-    at = end + 2;
-  }
-  if (total == 0) return mix;
+/// Returns "50% writes, 50% reads".
+std::string mix_in_percent(const OperationMix& mix) {
+  static constexpr const char* kPlurals[kOperationKinds] = {"writes", "reads", "deletes", "appends", "CAS"};
+  uint32_t total = 0;
+  for (const uint32_t weight : mix) total += weight;
   std::string shares;
-  for (const auto& [kind, weight] : weights) {
-    const std::string name = kind == "put"   ? "writes"
-                             : kind == "get" ? "reads"
-                             : kind == "del" ? "deletes"
-                             : kind == "cas" ? "CAS"
-                                             : kind + "s";
-    shares += concat(shares.empty() ? "" : ", ", (100 * weight + total / 2) / total, "% ", name);
-  }
+  for (size_t kind = 0; kind < kOperationKinds; ++kind)
+    if (mix[kind] != 0)
+      shares +=
+          concat(shares.empty() ? "" : ", ", (100 * mix[kind] + total / 2) / total, "% ", kPlurals[kind]);
   return shares;
 }
 
 std::string describe_client(const ClientView& client) {
   if (client.gone) return "removed";
-  return concat("at ", server_label(client.server), ": ", mix_in_percent(client.mix), ", every ",
+  return concat("at ", server_label(client.server), ": ", mix_in_percent(client.weights), ", every ",
                 duration_value(client.every_us).text, client.open_loop ? ", open loop, " : ", closed loop, ",
                 client.waiting, " pending");
 }
 
 /// Writes the command and its result into a bar, or as much of them as fits between `left` and `right`.
-void write_in_bar(float left, float right, float middle, std::string_view words, uint32_t position,
-                  float size, bool failed) {
+void write_in_bar(float left, float right, float middle, const OperationView& operation, uint32_t position,
+                  float size) {
+  const bool failed = operation.end == OperationEnd::failed;
+  std::string words = operation_label(operation);
   left += px(failed ? 16 : 6);
   const float room = right - left - px(4);
   if (failed && room > 0) cross(canvas(), {left - px(8), middle}, px(3), ink.danger, 1.5f * scale());
@@ -92,11 +82,10 @@ void write_in_bar(float left, float right, float middle, std::string_view words,
     if (fits(shown)) text({left, middle}, Font::mono, size, ink.text, shown);
     return;
   }
-  const size_t result = words.find(" \u2192");
   // What a read returned says more than the fact that it is a read.
-  if (!fits(words) && result != std::string_view::npos && words.starts_with("get ") && fits(words.substr(4)))
-    words.remove_prefix(4);
-  if (!fits(words)) words = words.substr(0, result);
+  if (!fits(words) && is_read(operation) && operation.end == OperationEnd::ok && !operation.result.empty())
+    words = concat(parse_operation(operation.command).key, " \u2192 ", operation.result);
+  if (!fits(words)) words = operation.command;
   if (fits(words)) text({left, middle}, Font::mono, size, failed ? ink.text2 : ink.text, words);
 }
 
@@ -236,8 +225,8 @@ void HistoryView::draw_selectable(size_t number, const Rect& bar, const HistoryA
                      ink.neutral.fill);
   const std::string label = operation_label(operation);
   const float end = bar.max.x + (operation.end == OperationEnd::open ? px(kPendingFade) : 0);
-  write_in_bar(std::max(bar.min.x, axis.left), std::min(end, axis.right), middle, label, position,
-               style_.text_size, operation.end == OperationEnd::failed);
+  write_in_bar(std::max(bar.min.x, axis.left), std::min(end, axis.right), middle, operation, position,
+               style_.text_size);
   if (operation.point_us >= 0 && sequential == nullptr)
     draw_linearization_point({axis.x_of(operation.point_us, 0), bar.min.y});
   if (++offered_ > kMaxOfferedBars) return;
