@@ -19,4 +19,15 @@ std::vector<ServerId> servers_of(ServerSet set) {
   return servers;
 }
 
+std::string listed_servers(ServerSet servers) {
+  std::string text;
+  uint32_t left = count_of(servers);
+  for (ServerId id : servers_in(servers)) {
+    text += server_label(id);
+    --left;
+    text += left > 1 ? ", " : left == 1 ? " and " : "";
+  }
+  return text;
+}
+
 }  // namespace paxoscope

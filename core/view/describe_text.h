@@ -23,5 +23,7 @@ std::string labels_of(const Servers& servers, const char* between = ", ") {
   return text;
 }
 inline std::string labels_of(ServerSet servers, const char* between = ", ") { return labels_of(servers_of(servers), between); }
+/// Returns "A", "A and B" or "A, B and C".
+std::string listed_servers(ServerSet servers);
 
 }  // namespace paxoscope

@@ -11,13 +11,6 @@ namespace paxoscope {
 
 namespace {
 
-/// Returns "A", "A and D" or "A, B and D".
-std::string list_in_words(ServerSet servers) {
-  std::string text = labels_of(servers);
-  if (const size_t comma = text.rfind(", "); comma != std::string::npos) text.replace(comma, 2, " and ");
-  return text;
-}
-
 /// Writes the text about one attempt.
 class AttemptText {
  public:
@@ -86,8 +79,8 @@ class AttemptText {
                    ? "proposed at the leader"
                    : concat("forwarded to ", server_label(sent_in.owner));
       case LifeStageKind::accepted:
-        if (count_of(stage.holders) >= stage.quorum) return concat("on ", list_in_words(stage.holders));
-        return concat("on ", list_in_words(stage.holders), " only: a ", quorum_, " is ", stage.quorum);
+        if (count_of(stage.holders) >= stage.quorum) return concat("on ", listed_servers(stage.holders));
+        return concat("on ", listed_servers(stage.holders), " only: a ", quorum_, " is ", stage.quorum);
       case LifeStageKind::overwritten:
         if (!stage.ballot) return "by the sealed log";
         if (stage.ballot.owner == attempt_.entry.proposer) return concat("by the log adopted for ", cause);

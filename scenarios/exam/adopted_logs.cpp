@@ -79,7 +79,7 @@ bool draw_adopted_log(Rng& rng, Level level, Question& question) {
   const std::string name = server_label(leader);
   question.text = concat("Which log does the new OmniPaxos leader, **", name, "**, adopt?");
   question.detail = concat(name, " has sent Prepare for ballot ", epoch_label(run.host(leader).facts.leads),
-                           ". Its majority consists of ", listed(group), ".");
+                           ". Its majority consists of ", listed_servers(group), ".");
   question.answer = concat("**", server_label(source), "**'s: ",
                            tied ? "it is the longest log accepted in the highest ballot."
                                 : "it was accepted in the highest ballot.");

@@ -19,7 +19,7 @@ DetectorVerdict judge_completeness(const FailureDetection& detection, bool stron
       return {false, concat("Nobody suspects ", server_label(id), ", which has crashed.")};
     if (strong && unaware != 0)
       return {false, concat("Server ", server_label(id), " has crashed, but is not suspected by ",
-                            listed(unaware), ".")};
+                            listed_servers(unaware), ".")};
   }
   return {true,
           concat("Every crashed server is suspected by ", strong ? "every" : "some", " correct server.")};
@@ -30,7 +30,7 @@ DetectorVerdict judge_accuracy(const FailureDetection& detection, bool strong) {
     const ServerSet observers = detection.suspected_by(id);
     if (strong && observers != 0)
       return {false, concat("Server ", server_label(id), " is correct, but is suspected by ",
-                            listed(observers), ".")};
+                            listed_servers(observers), ".")};
     if (!strong && observers == 0)
       return {true, concat("One correct server, ", server_label(id), ", is never suspected.")};
   }
@@ -102,7 +102,7 @@ std::string detector_question_html(const Question& question) {
   for (const ServerId id : servers_in(detection.running() | detection.crashed())) {
     const bool crashed = contains(detection.crashed(), id);
     const std::string suspects =
-        crashed || detection.suspects(id) != 0 ? listed(detection.suspects(id)) : "nobody";
+        crashed || detection.suspects(id) != 0 ? listed_servers(detection.suspects(id)) : "nobody";
     html += concat("<tr><th>", server_label(id), crashed ? " (crashed)" : "", "</th><td>", suspects,
                    "</td></tr>");
   }

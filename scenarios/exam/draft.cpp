@@ -129,17 +129,6 @@ std::string letters(ServerSet servers) {
   return text;
 }
 
-std::string listed(ServerSet servers) {
-  std::string text;
-  uint32_t left = count_of(servers);
-  for (ServerId id : servers_in(servers)) {
-    text += server_label(id);
-    --left;
-    text += left > 1 ? ", " : left == 1 ? " and " : "";
-  }
-  return text;
-}
-
 ServerSet all_servers(uint32_t count) { return server_bit(count + 1) - 1; }
 
 ServerId pick(Rng& rng, ServerSet from) {

@@ -8,6 +8,7 @@
 
 #include "check/chosen.h"
 #include "scenarios/exam/exam.h"
+#include "view/describe_text.h"
 #include "world/world.h"
 
 namespace paxoscope::exam {
@@ -77,8 +78,6 @@ inline uint32_t by_level(Level level, uint64_t easy, uint64_t medium, uint64_t h
 }
 /// "A,C"
 std::string letters(ServerSet servers);
-/// "A, C and D"
-std::string listed(ServerSet servers);
 ServerSet all_servers(uint32_t count);
 ServerId pick(Rng& rng, ServerSet from);
 /// `count` of them.

@@ -77,8 +77,8 @@ bool draw_future(Rng& rng, Level level, Question& question) {
   question.text = concat("In OmniPaxos, what is the state of **", name, "**'s future for `x=1`?");
   question.detail =
       concat(name, " proposed it in ballot ", epoch_label(old_ballot), ". The log of the new ballot, ",
-             epoch_label(run.host(second).facts.leads), ", has been accepted only by ", listed(synchronized),
-             ". No messages are in flight.");
+             epoch_label(run.host(second).facts.leads), ", has been accepted only by ",
+             listed_servers(synchronized), ". No messages are in flight.");
   if (question.textbook) question.detail += concat(" ", find_kind(question.kind)->origin);
   question.options = {{"Resolved", outcome == FutureOutcome::resolved},
                       {"Cancelled", outcome == FutureOutcome::cancelled},

@@ -23,7 +23,7 @@ bool commits(Draft& run, ServerId server) {
 std::string join_one_way(Draft& run, ServerSet senders, ServerSet receivers) {
   for (ServerId from : servers_in(senders))
     for (ServerId to : servers_in(receivers)) run.act(concat("heal ", server_label(from), ">", server_label(to)));
-  return concat("Messages from ", listed(senders), " reach ", listed(receivers), ", but not the other way round.");
+  return concat("Messages from ", listed_servers(senders), " reach ", listed_servers(receivers), ", but not the other way round.");
 }
 
 }  // namespace
@@ -62,7 +62,7 @@ bool draw_partition(Rng& rng, Level level, Question& question) {
       if (right == i || proof.words.empty()) proof = {server_label(id) + (right == i ? " commits" : " cannot commit"), trial.moment()};
     }
     question.proofs.push_back(std::move(proof));
-    question.options.push_back({listed(alive), false, 0, i});
+    question.options.push_back({listed_servers(alive), false, 0, i});
   }
   if ((right != groups.size()) != somebody) return false;
 
@@ -80,10 +80,10 @@ bool draw_partition(Rng& rng, Level level, Question& question) {
   if (right != groups.size()) question.options[right].right = true, question.options.back().proof = right;
   question.text = "In which group can a Raft leader commit a new entry?";  // over a one-way link others learn of the commit, too
   question.detail = concat("Before the partition, ", server_label(leader), " was the leader of all ", in_words(servers), " servers. ",
-                           down == 0 ? "" : concat(listed(down), count_of(down) == 1 ? " is" : " are", " down. "), links);
+                           down == 0 ? "" : concat(listed_servers(down), count_of(down) == 1 ? " is" : " are", " down. "), links);
   const std::string needed = in_words(servers / 2 + 1);
   question.answer = right == groups.size() ? concat("None: no group has ", needed, " running servers.")
-                                           : concat(listed(groups[right] & ~down), " are a majority: ", in_words(size(groups[right])), " of ", in_words(servers), ".");
+                                           : concat(listed_servers(groups[right] & ~down), " are a majority: ", in_words(size(groups[right])), " of ", in_words(servers), ".");
   question.rule = "A majority is counted over all members, including those that are down or unreachable.";
   if (level == Level::hard) question.rule += " A vote or an acknowledgement counts only if the reply gets through.";
   question.at = run.moment();

@@ -105,7 +105,7 @@ bool draw_quorums(Rng&, Level level, Question& question) {
                     : fail == 0 ? "None: one of the quorums needs every server."
                                 : concat("Any ", in_words(fail), ": the larger quorum needs ", in_words(std::max(asked, stored)), " servers.");
   question.rule = safe ? concat("Every read quorum intersects every write quorum, because ", asked, " + ", stored, " > ", servers, ".")
-                       : concat("A read that contacts only ", listed(readers), " misses a write that is stored only on ", listed(writers), ".");
+                       : concat("A read that contacts only ", listed_servers(readers), " misses a write that is stored only on ", listed_servers(writers), ".");
   question.at = start.moment();
   return true;
 }

@@ -50,8 +50,9 @@ struct TerminationOutcomes {
 
 /// Returns " B commits." or " B and C commit.", or nothing for no servers.
 std::string sentence_about(ServerSet servers, const char* singular, const char* plural) {
-  return servers == 0 ? ""
-                      : concat(" ", listed(servers), " ", count_of(servers) == 1 ? singular : plural, ".");
+  return servers == 0
+             ? ""
+             : concat(" ", listed_servers(servers), " ", count_of(servers) == 1 ? singular : plural, ".");
 }
 
 }  // namespace
@@ -91,13 +92,14 @@ bool draw_termination(Rng& rng, Level level, Question& question) {
   if (outcomes.ending() != static_cast<TerminationEndingId>(ending)) return false;
 
   question.text = "In three-phase commit, what do the running servers do with the transaction?";
-  question.detail = concat(
-      "Participants B to ", server_label(servers), " voted Yes. The coordinator, A, crashed ",
-      pre_committed == 0 ? "before sending PreCommit" : "after sending PreCommit to " + listed(pre_committed),
-      ".", sentence_about(participants & ~running, "is down too", "are down too"),
-      sentence_about(restarted, "has since crashed and restarted", "have since crashed and restarted"),
-      sentence_about(cut_off, "is partitioned from the rest", "are partitioned from the rest"),
-      " Nothing is repaired.");
+  question.detail =
+      concat("Participants B to ", server_label(servers), " voted Yes. The coordinator, A, crashed ",
+             pre_committed == 0 ? "before sending PreCommit"
+                                : "after sending PreCommit to " + listed_servers(pre_committed),
+             ".", sentence_about(participants & ~running, "is down too", "are down too"),
+             sentence_about(restarted, "has since crashed and restarted", "have since crashed and restarted"),
+             sentence_about(cut_off, "is partitioned from the rest", "are partitioned from the rest"),
+             " Nothing is repaired.");
   for (const TerminationEnding& one : kTerminationEndings)
     question.options.push_back({one.option, &one == &kTerminationEndings[ending]});
   question.answer = concat(sentence_about(outcomes.committed, "commits", "commit"),

@@ -164,12 +164,6 @@ std::string standing_lie_sentence(const StandingLie& standing, const ProtocolWor
                 ".");
 }
 
-std::string listed_servers(ServerSet servers) {
-  std::string words = labels_of(servers);
-  if (const size_t comma = words.rfind(", "); comma != std::string::npos) words.replace(comma, 2, " and ");
-  return words;
-}
-
 std::string exemption_phrase(const ByzantineView& byzantine) {
   if (byzantine.marked == 0) return {};
   return concat(listed_servers(byzantine.marked), count_of(byzantine.marked) == 1 ? " is" : " are",

@@ -56,8 +56,6 @@ std::vector<TrayOption> tray_options(const Observation& seen, const TrayEntry& e
 std::string lie_phrase(const Lie& lie, const ProtocolWords& words);
 /// Returns "A withholds every Commit to C."
 std::string standing_lie_sentence(const StandingLie& standing, const ProtocolWords& words);
-/// Returns "A", "A and B" or "A, B and C".
-std::string listed_servers(ServerSet servers);
 /// Returns "A is exempt" or "A and B are exempt" for the Byzantine servers, or else an empty string.
 std::string exemption_phrase(const ByzantineView& byzantine);
 /// Returns a warning if more servers are Byzantine than the protocol tolerates, or else an empty string.

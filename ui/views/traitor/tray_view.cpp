@@ -12,6 +12,7 @@
 #include "ui/views/traitor/lie_menu.h"
 #include "ui/views/traitor/tray_cards.h"
 #include "ui/views/traitor/tray_model.h"
+#include "view/describe_text.h"
 #include "view/lookup.h"
 
 namespace paxoscope::ui {
