@@ -64,7 +64,7 @@ std::vector<ServerId> diagram_servers(const Run& run) {
 std::vector<Line> diagram_lines(const Run& run, TimeUs from_us, TimeUs to_us, size_t* left_out) {
   std::vector<Line> lines;
   size_t messages = 0;
-  const std::string last = mermaid_id(diagram_servers(run).back());
+  const ServerId last = diagram_servers(run).back();
   for (const ArrowRecord& arrow : run.timeline().arrows) {
     const bool ends = arrow.fate != MessageFate::flying && arrow.end_us >= from_us && arrow.end_us <= to_us;
     if (!is_drawn(arrow) || !ends) continue;
@@ -76,7 +76,7 @@ std::vector<Line> diagram_lines(const Run& run, TimeUs from_us, TimeUs to_us, si
   for (const MarkRecord& mark : run.timeline().marks) {
     const bool told = mark.kind == MarkKind::action || mark.kind == MarkKind::narration || mark.kind == MarkKind::violation;
     if (told && mark.time_us >= from_us && mark.time_us <= to_us)
-      lines.push_back({mark.event, concat("Note over A", last == "A" ? "" : "," + last, ": ", mermaid_text(mark.label))});
+      lines.push_back({mark.event, concat("Note over A", last == 1 ? "" : "," + mermaid_id(last), ": ", mermaid_text(mark.label))});
   }
   *left_out = messages - std::min(messages, kMaxDiagramMessages);
   return in_order(std::move(lines), [](const Line& a, const Line& b) { return a.event < b.event; });

@@ -30,7 +30,7 @@ float badges(Canvas* list, float x, float middle_y, const std::vector<ServerId>&
 
 /// Badges, and the text behind them when it says more than their letters ("4 of 4").
 float badges_and_count(Canvas* list, float x, float middle_y, const FieldValue& value, float max_width) {
-  const bool counted = value.text.find_first_of("0123456789") != std::string::npos;
+  const bool counted = value.number != 0;
   const float words = counted ? px(12) + text_width(Font::mono, 12, value.text) : 0;
   const float width =
       badges(list, x, middle_y, value.servers, max_width > 0 ? std::max(max_width - words, px(20)) : 0);

@@ -435,7 +435,7 @@ void ExamScreen::draw_proofs(Context& context, const Rect& row) {
   for (size_t i = 0; i < question.proofs.size(); ++i) {
     const std::string& words = question.proofs[i].words;
     const float width = tight ? share : text_width(Font::semibold, 13, words) + px(24);
-    const std::string shown = tight && question.several ? words.substr(0, words.find(' ')) : words;
+    const std::string shown = tight && question.several ? question.options[i].words : words;
     if (button(context, concat("proof ", i), {{x, middle - half}, {x + width, middle + half}}, ButtonStyle::outline, "Show the run: " + words, shown,
                nullptr, true, proof_ == i))
       pressed = i;

@@ -94,7 +94,9 @@ void place_key(std::vector<ShownConfiguration>& shown, const Observation& seen, 
     const ImVec2 corner = centred ? layout.centre() : ImVec2{layout.field.min.x + px(16), layout.field.min.y};
     for (ShownConfiguration& one : shown) one.state = configuration_words(seen, *one.configuration);
     if (try_key(shown, layout, corner, centred)) return;
-    for (ShownConfiguration& one : shown) one.state.resize(std::min(one.state.find(','), one.state.size()));
+    for (ShownConfiguration& one : shown)
+      if (one.configuration->joint && !one.configuration->sealed && !one.configuration->committed)
+        one.state = "joint";
     if (try_key(shown, layout, corner, centred)) return;
     for (ShownConfiguration& one : shown) one.state.clear();
     if (try_key(shown, layout, corner, centred)) return;
