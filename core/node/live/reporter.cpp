@@ -20,12 +20,6 @@ std::string boot_clock_name() {
   return name;
 }
 
-traces::TraceLine disk_event(traces::LineKind kind, uint64_t write) {
-  traces::TraceLine event = traces::plain_event(kind);
-  event.number = write;
-  return event;
-}
-
 }  // namespace
 
 Reporter::Reporter(Server server)
@@ -106,11 +100,11 @@ void Reporter::stepped(const std::vector<Note>& notes) {
 }
 
 void Reporter::began_write(uint64_t write) {
-  trace_->report(disk_event(traces::LineKind::write, write));
+  trace_->report(traces::LineKind::write, write);
 }
 
 void Reporter::finished_write(uint64_t write) {
-  trace_->report(disk_event(traces::LineKind::durable, write));
+  trace_->report(traces::LineKind::durable, write);
   report_disk();
 }
 
@@ -128,6 +122,8 @@ void Reporter::report_response(const std::string& operation, const traces::Clien
   trace_->report(traces::answer_event(operation, response, trace_->texts()));
 }
 
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wdeprecated-declarations"
 std::string Reporter::asked(const std::string& members) {
   std::string operation = R"(,"op":)" + json_string_literal(next_operation());
   trace_->event("ask", operation + members);
@@ -137,6 +133,7 @@ std::string Reporter::asked(const std::string& members) {
 void Reporter::answered(const std::string& operation, const std::string& members) {
   trace_->event("answer", operation + members);
 }
+#pragma GCC diagnostic pop
 
 void Reporter::flush() {
   if (has_file_) trace_->flush();

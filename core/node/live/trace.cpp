@@ -106,6 +106,12 @@ void Trace::report(const traces::TraceLine& event) { line(event, {}); }
 
 void Trace::report(const traces::TraceLine& event, const Envelope& message, uint64_t number) { line(event, {}, message.from, number); }
 
+void Trace::report(traces::LineKind kind, uint64_t number) {
+  traces::TraceLine event = traces::plain_event(kind);
+  event.number = number;
+  report(event);
+}
+
 void Trace::event(const char* kind, const std::string& more) { line({}, {kind, more}); }
 
 traces::TraceLine Trace::message_event(const Envelope& message, uint64_t number) {
@@ -130,11 +136,7 @@ void Trace::note(const Note& note) {
   report(traces::note_event(rules[note.rule].id, render_note(note, rules).sentence, *texts_));
 }
 
-void Trace::step(LogIndex applied) {
-  traces::TraceLine event = traces::plain_event(traces::LineKind::step);
-  event.number = applied;
-  report(event);
-}
+void Trace::step(LogIndex applied) { report(traces::LineKind::step, applied); }
 
 void Trace::forget_state() {
   promised_.reset();
@@ -160,7 +162,7 @@ void Trace::state(const Facts& facts, const std::string& more) {
   if (const auto changed = traces::state_event(std::move(changes)))
     line(*changed, {.members = more});
   else if (!more.empty())
-    event("state", more);
+    line({}, {"state", more});
 }
 
 }  // namespace paxoscope::native

@@ -19,6 +19,7 @@
 #include "trace/limits.h"
 
 namespace paxoscope::traces {
+enum class LineKind : uint8_t;
 class TextPool;
 struct EventExtension;
 struct StateReport;
@@ -38,27 +39,30 @@ class Trace {
   Trace(const Protocol<Payload>& protocol, ServerId own);
   Trace(Trace&&) noexcept;
   ~Trace();
+
+  // The deprecated functions take kinds and JSON members as text. The typed interface below replaces them.
+
   /// Begins a new file, and sets an earlier one aside. Here and below, `more` holds further JSON members, each after a comma.
-  static Result<std::unique_ptr<Trace>> open(const std::string& path, const Protocol<Payload>& protocol, ServerId own, uint32_t incarnation,
-                                             const std::string& more = {});
+  [[deprecated]] static Result<std::unique_ptr<Trace>> open(const std::string& path, const Protocol<Payload>& protocol, ServerId own,
+                                                            uint32_t incarnation, const std::string& more = {});
   /// Like open(), but continues the file of an earlier start with the same data directory: see prepare_trace_file().
-  static Result<std::unique_ptr<Trace>> resume(const std::string& path, const Protocol<Payload>& protocol, ServerId own, uint32_t incarnation,
-                                               uint64_t directory, const std::string& more);
+  [[deprecated]] static Result<std::unique_ptr<Trace>> resume(const std::string& path, const Protocol<Payload>& protocol, ServerId own,
+                                                              uint32_t incarnation, uint64_t directory, const std::string& more);
 
   /// `number`: (the sender's start << 40) + which of its messages.
-  void message(const char* kind, const Envelope& message, uint64_t number, const std::string& more = {});
+  [[deprecated]] void message(const char* kind, const Envelope& message, uint64_t number, const std::string& more = {});
   /// "write", "durable": up to this one.
-  void write(const char* kind, uint64_t write);
+  [[deprecated]] void write(const char* kind, uint64_t write);
   /// Which rule moved it.
   void note(const Note& note);
   /// Entries up to here were applied.
   void step(LogIndex applied);
   /// Only what has changed since the last call.
-  void state(const Facts& facts, const std::string& more = {});
+  [[deprecated]] void state(const Facts& facts, const std::string& more = {});
   /// Makes the next state() report everything.
   void forget_state();
   /// Reports an event of any kind.
-  void event(const char* kind, const std::string& more);
+  [[deprecated]] void event(const char* kind, const std::string& more);
   /// Never waits for the reader of a pipe or a terminal. If that reader falls behind, lines are dropped until end_gap().
   void flush();
   /// If lines were dropped and the reader has caught up since, reports a gap and returns their number. The caller must then report
@@ -77,6 +81,8 @@ class Trace {
   /// Returns the send or receive event of a message. `number` is as in message().
   traces::TraceLine message_event(const Envelope& message, uint64_t number);
   void report(const traces::TraceLine& event);
+  /// Reports an event that consists of its kind and a number: `write`, `durable` or `step`.
+  void report(traces::LineKind kind, uint64_t number);
   /// Reports an event that message_event() returned.
   void report(const traces::TraceLine& event, const Envelope& message, uint64_t number);
   /// Reports `changes`, together with what has changed in `facts` since the last state event.

@@ -44,8 +44,10 @@ class TraceRecorder::Observer final : public HostObserver {
     }
     trace_.report(event);
   }
-  void began_write(uint64_t write) override { trace_.write("write", write); }
-  void finished_write(uint64_t write, int64_t /*duration_us*/) override { trace_.write("durable", write); }
+  void began_write(uint64_t write) override { trace_.report(traces::LineKind::write, write); }
+  void finished_write(uint64_t write, int64_t /*duration_us*/) override {
+    trace_.report(traces::LineKind::durable, write);
+  }
   void applied(LogIndex index) override { trace_.step(index); }
 
  private:

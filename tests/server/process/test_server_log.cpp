@@ -16,6 +16,7 @@
 #include "node/monitoring/server_log.h"
 #include "protocols.h"
 #include "serve_processes.h"
+#include "trace/events.h"
 
 namespace server_log_tests {
 
@@ -215,10 +216,9 @@ TEST_SUITE("server log") {
     IdleServer server;
     Reporter& reporter = server.reporter;
     REQUIRE(reporter.open_file(scratch.file("trace"), true));
-    const std::string padding =
-        concat(R"(,"label":")", std::string(TracePipe::kMaxQueuedBytes / 8, 'x'), "\"");
+    const std::string padding(TracePipe::kMaxQueuedBytes / 8, 'x');
     for (int i = 0; i < 12; ++i) {
-      reporter.asked(padding);
+      reporter.report_request({.label = padding});
       reporter.flush();
     }
     REQUIRE(reporter.dropped_trace_lines() == 4);

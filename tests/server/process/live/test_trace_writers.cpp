@@ -55,6 +55,7 @@ class ReportingServer {
     finish_step();
   }
 
+  Reporter& reporter() { return reporter_; }
   void time_out() {
     replica_->fire("election");
     finish_step();
@@ -146,6 +147,8 @@ TEST_CASE("trace writers: a server and the simulator give the same lines for the
   }
 }
 
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wdeprecated-declarations"
 TEST_CASE("trace writers: a program can still pass kinds and members as text") {
   const test::Scratch scratch;
   const auto trace = Trace::open(scratch.file("trace"), *server_protocols().front(), 2, 5, R"(,"title":"T")");
@@ -170,6 +173,15 @@ TEST_CASE("trace writers: a program can still pass kinds and members as text") {
 {"s":2,"n":4,"k":"state","snapshot":2}
 )");
 }
+
+TEST_CASE("trace writers: a program can still report a request as text") {
+  const test::Scratch scratch;
+  ReportingServer server(*server_protocols().front(), 1, scratch.file("trace"));
+  server.reporter().asked(R"(,"label":"L")");
+  server.reporter().flush();
+  CHECK(lines_in(scratch.file("trace")).back().at("label") == "L");
+}
+#pragma GCC diagnostic pop
 
 }  // namespace paxoscope::native::trace_writers_test
 
