@@ -39,6 +39,7 @@ TEST_CASE("reference: every protocol has a sheet with all of its rules") {
       REQUIRE(row != nullptr);
       CHECK(row->text == rule.text);
       CHECK_FALSE(row->heading.empty());
+      CHECK(row->text.starts_with(row->published_name));
     }
   }
   CHECK(find_rule("raft", "F5").row == nullptr);
