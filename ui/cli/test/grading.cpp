@@ -53,7 +53,7 @@ class Grader {
   using Clock = std::chrono::steady_clock;
 
   Result<void> play_cases() {
-    const Result<TestedProgram> program = prepare_program(arguments_);
+    const Result<TestedProgram> program = request_.prepare();
     if (!program) return tl::unexpected<Error>(program.error());
     const testing::Subject subject = request_.subject_for(*program);
     const Result<testing::TestPlan> plan =

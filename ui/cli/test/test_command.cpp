@@ -12,7 +12,7 @@
 #include "ui/cli/test/case_store.h"
 #include "ui/cli/test/grading.h"
 #include "ui/cli/test/starter.h"
-#include "ui/cli/test/test_session.h"
+#include "ui/cli/test/test_report.h"
 
 namespace paxoscope::command {
 namespace {
@@ -60,7 +60,7 @@ Result<void> adopt_saved_case(const testing::SavedCase& saved, TestArguments& ar
 }
 
 Result<TestSetting> prepare_test(const TestRequest& request, const std::optional<testing::SavedCase>& saved) {
-  Result<TestedProgram> program = prepare_program(request.arguments);
+  Result<TestedProgram> program = request.prepare();
   if (!program) return tl::unexpected<Error>(program.error());
   TestSetting setting{.program = std::move(*program)};
   if (saved) {

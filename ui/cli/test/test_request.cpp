@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "tester/play/schedules.h"
+#include "ui/cli/reports/status_line.h"
 #include "world/action.h"
 
 namespace paxoscope::command {
@@ -58,6 +59,15 @@ std::string list_parts(const testing::FrontEnd& front_end) {
     list += testing::kPartNames[static_cast<size_t>(part)];
   }
   return list;
+}
+
+Result<TestedProgram> TestRequest::prepare() const {
+  if (!arguments.command.empty()) return prepare_program(arguments);
+  StatusLine status;
+  status.show("Building. The first build takes about half a minute…");
+  Result<TestedProgram> program = prepare_program(arguments);
+  status.clear();
+  return program;
 }
 
 testing::Subject TestRequest::subject_for(const TestedProgram& program) const {

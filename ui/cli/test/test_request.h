@@ -7,6 +7,7 @@
 
 #include "tester/play/player.h"
 #include "ui/cli/test/tested_program.h"
+#include "ui/cli/test_command.h"
 
 namespace paxoscope::command {
 
@@ -16,6 +17,8 @@ struct TestRequest {
   TimeUs budget_us = 0;                    ///< 0: no limit.
   testing::Recognizer recognizer = {};
 
+  /// Calls prepare_program(), and shows a status line during a build.
+  [[nodiscard]] Result<TestedProgram> prepare() const;
   [[nodiscard]] testing::Subject subject_for(const TestedProgram& program) const;
   /// Returns the plan that the flags ask for. Its election timeout has not been measured.
   [[nodiscard]] testing::TestPlan plan_for(const testing::FrontEnd& front_end,

@@ -3,10 +3,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/quantity.h"
+#include "base/text.h"
 #include "fuzzing/ordered_jobs.h"
 #include "tester/model/trace_export.h"
-#include "ui/cli/command.h"
 #include "ui/cli/test/case_store.h"
 
 namespace paxoscope::command {
@@ -40,24 +39,23 @@ std::vector<Result<testing::Outcome>> play_together(const std::vector<testing::T
 
 }  // namespace
 
-TestSession::TestSession(const TestArguments& arguments, const TestSetting& setting,
-                         const testing::Subject& subject, TestReport& report,
+TestSession::TestSession(const SessionOptions& options, const TestSetting& setting,
+                         const testing::Subject& subject, SessionObserver& observer,
                          const std::atomic<bool>& interrupted)
-    : arguments_(arguments),
+    : options_(options),
       setting_(setting),
       subject_(subject),
-      report_(report),
+      observer_(observer),
       interrupted_(interrupted),
-      directory_(arguments.out.empty() ? setting.program.output_directory
-                                       : std::filesystem::path(arguments.out)),
-      jobs_(arguments.jobs != 0 ? arguments.jobs : setting.program.default_jobs) {}
+      directory_(options.out.empty() ? setting.program.output_directory : std::filesystem::path(options.out)),
+      jobs_(options.jobs != 0 ? options.jobs : setting.program.default_jobs) {}
 
 Result<void> TestSession::play_seeds(TimeUs budget_us) {
-  const bool unlimited = budget_us != 0 && !arguments_.seeds;
-  const uint64_t first_seed = arguments_.seed.value_or(arguments_.first_seed);
-  const uint64_t count = arguments_.seed ? 1
-                         : unlimited     ? UINT64_MAX
-                                         : arguments_.seeds.value_or(setting_.program.default_seeds);
+  const bool unlimited = budget_us != 0 && !options_.seeds;
+  const uint64_t first_seed = options_.seed.value_or(options_.first_seed);
+  const uint64_t count = options_.seed ? 1
+                         : unlimited   ? UINT64_MAX
+                                       : options_.seeds.value_or(setting_.program.default_seeds);
   std::optional<testing::FailingCase> last_failure;
   {
     // A seed in real time takes its full length, so those that nobody will look at are cancelled.
@@ -69,7 +67,7 @@ Result<void> TestSession::play_seeds(TimeUs budget_us) {
       Result<testing::Outcome> outcome = testing::play_case(test_case, subject);
       if (!outcome) return tl::unexpected<Error>(outcome.error());
       const uint64_t fingerprint = testing::fingerprint(outcome->transcript);
-      if (!outcome->failure && !arguments_.seed) outcome->transcript = {};
+      if (!outcome->failure && !options_.seed) outcome->transcript = {};
       return PlayedSeed{std::move(test_case), std::move(*outcome), fingerprint};
     });
     while (totals_.seeds < count && !last_failure) {
@@ -77,27 +75,24 @@ Result<void> TestSession::play_seeds(TimeUs budget_us) {
       if (interrupted_) break;
       if (!played) {
         enough = true;
-        status_.clear();
+        observer_.clear_progress();
         return tl::unexpected<Error>(played.error());
       }
       totals_.add(played->test_case, played->outcome, played->fingerprint);
       const uint64_t seed = played->test_case.seed;
       const std::optional<testing::Failure>& failure = played->outcome.failure;
       if (!failure) {
-        if (arguments_.seed) save_passed_trace(seed, played->outcome, directory_ / concat("seed-", seed));
+        if (options_.seed) save_passed_trace(seed, played->outcome, directory_ / concat("seed-", seed));
       } else if (!is_new(*failure)) {
-        status_.clear();
-        report_.repeated_failure(seed, *failure);
-      } else if (arguments_.keep_going) {
+        observer_.clear_progress();
+        observer_.repeated_failure(seed, *failure);
+      } else if (options_.keep_going) {
         investigate({std::move(played->test_case), std::move(played->outcome)});
       } else {
         last_failure = {std::move(played->test_case), std::move(played->outcome)};
       }
       if (budget_us != 0 && elapsed_s() * 1e6 >= static_cast<double>(budget_us)) break;
-      if (status_.is_due())
-        status_.show(concat(totals_.seeds, unlimited ? "" : concat(" of ", count), " seeds, ",
-                            static_cast<uint64_t>(static_cast<double>(totals_.seeds) * 60 / elapsed_s()),
-                            " a minute, ", quantity(totals_.failures, "failure")));
+      observer_.show_seeds(totals_, unlimited ? 0 : count, elapsed_s());
     }
     enough = true;
   }
@@ -118,39 +113,38 @@ bool TestSession::is_new(const testing::Failure& failure) {
 
 void TestSession::investigate(testing::FailingCase failing) {
   Finding finding{.seed = failing.test_case.seed, .original_faults = failing.outcome.faults};
-  if (!arguments_.no_shrink && is_worth_reproducing(*failing.outcome.failure)) {
-    status_.show(concat("Seed ", finding.seed, " fails. Searching for a smaller case, for up to ",
-                        kShrinkTime.count(), " s…"));
+  if (!options_.no_shrink && is_worth_reproducing(*failing.outcome.failure)) {
+    observer_.show_shrinking(finding.seed, kShrinkTime);
     const Clock::time_point deadline = Clock::now() + kShrinkTime;
     testing::Subject subject = subject_;
     subject.cancelled = [&] { return interrupted_ || Clock::now() >= deadline; };
-    testing::ShrinkOptions options{.attempts = setting_.program.exact ? 1 : kInexactAttempts,
-                                   .keeps_servers = arguments_.servers != 0,
-                                   .cancelled = subject.cancelled};
+    testing::ShrinkOptions shrinking{.attempts = setting_.program.exact ? 1 : kInexactAttempts,
+                                     .keeps_servers = options_.servers != 0,
+                                     .cancelled = subject.cancelled};
     if (!subject.front_end.exact) {
-      options.play_together = [&subject](const auto& cases) { return play_together(cases, subject); };
-      options.max_together = std::max(jobs_, kInexactAttempts);
+      shrinking.play_together = [&subject](const auto& cases) { return play_together(cases, subject); };
+      shrinking.max_together = std::max(jobs_, kInexactAttempts);
     }
-    failing = testing::shrink(std::move(failing), subject, options);
+    failing = testing::shrink(std::move(failing), subject, shrinking);
   }
   finding.test_case = std::move(failing.test_case);
   finding.outcome = std::move(failing.outcome);
   finding.repeats = repeats(finding);
-  status_.clear();
+  observer_.clear_progress();
 
   const std::string stem = (directory_ / concat("seed-", finding.seed)).string();
   finding.case_path =
       save(stem + ".toml", testing::write_case_file({.program = setting_.program.directory,
                                                      .found_by_seed = finding.seed,
                                                      .check = finding.outcome.failure->check,
-                                                     .skipped_checks = arguments_.skip,
-                                                     .field_names = arguments_.fields,
+                                                     .skipped_checks = options_.skip,
+                                                     .field_names = options_.fields,
                                                      .test_case = finding.test_case,
                                                      .command = setting_.program.command,
-                                                     .restarts = arguments_.restarts,
+                                                     .restarts = options_.restarts,
                                                      .real_time = !subject_.front_end.exact}));
   save_trace(finding, stem + ".jsonl");
-  report_.finding(finding);
+  observer_.finding(finding);
 }
 
 std::optional<bool> TestSession::repeats(const Finding& finding) const {
@@ -174,18 +168,18 @@ Result<void> TestSession::replay(const testing::SavedCase& saved) {
   if (!outcome && !interrupted_) return tl::unexpected<Error>(outcome.error());
   if (!interrupted_) {
     totals_.add(saved.test_case, *outcome, testing::fingerprint(outcome->transcript));
-    const std::filesystem::path case_path = arguments_.replay;
+    const std::filesystem::path case_path = options_.replay;
     const std::filesystem::path stem =
-        (arguments_.out.empty() ? case_path.parent_path() : directory_) / case_path.stem();
+        (options_.out.empty() ? case_path.parent_path() : directory_) / case_path.stem();
     if (outcome->failure) {
       Finding finding{
           .seed = saved.found_by_seed, .test_case = saved.test_case, .outcome = std::move(*outcome)};
       finding.original_faults = finding.outcome.faults;
-      finding.case_path = arguments_.replay;
+      finding.case_path = options_.replay;
       finding.repeats = repeats(finding);
       save_trace(finding, stem.string() + ".jsonl");
-      report_.finding(finding);
-    } else if (arguments_.open) {
+      observer_.finding(finding);
+    } else if (options_.open) {
       save_passed_trace(saved.found_by_seed, *outcome, stem);
     }
   }
@@ -195,7 +189,7 @@ Result<void> TestSession::replay(const testing::SavedCase& saved) {
 
 std::string TestSession::save(const std::filesystem::path& path, const std::string& contents) {
   const Result<void> saved = save_file(path, contents);
-  if (!saved) bad_input(saved.error().text);
+  if (!saved) observer_.cannot_save(saved.error());
   return saved ? path.string() : "";
 }
 
@@ -216,10 +210,10 @@ void TestSession::save_passed_trace(uint64_t seed, const testing::Outcome& outco
 }
 
 void TestSession::finish() {
-  status_.clear();
+  observer_.clear_progress();
   totals_.real_s = elapsed_s();
   totals_.interrupted = interrupted_;
-  report_.end(setting_, totals_, totals_.failures == 0 ? first_trace_ : "");
+  observer_.end(setting_, totals_, totals_.failures == 0 ? first_trace_ : "");
 }
 
 }  // namespace paxoscope::command

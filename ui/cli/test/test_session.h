@@ -10,17 +10,49 @@
 
 #include "tester/play/case_file.h"
 #include "tester/play/shrinker.h"
-#include "ui/cli/reports/status_line.h"
-#include "ui/cli/test/test_report.h"
-#include "ui/cli/test_command.h"
+#include "ui/cli/test/test_results.h"
+#include "ui/cli/test/tested_program.h"
 
 namespace paxoscope::command {
+
+/// What is being tested, and how.
+struct TestSetting {
+  TestedProgram program = {};
+  testing::TestPlan plan = {};
+  bool part_was_detected = false;
+  std::string replayed_check = {};  ///< In a replay: the check that the case failed when it was saved.
+  bool is_replay = false;
+  std::string graded_case = {};  ///< For an autograder: the name of the case that is being played.
+};
+
+/// Receives a session's results and progress, on the thread that runs the session.
+class SessionObserver {
+ public:
+  SessionObserver() = default;
+  SessionObserver(const SessionObserver&) = delete;
+  SessionObserver& operator=(const SessionObserver&) = delete;
+  virtual ~SessionObserver() = default;
+
+  virtual void finding(const Finding& finding) = 0;
+  /// Reports a failure like one that has been reported in full.
+  virtual void repeated_failure(uint64_t seed, const testing::Failure& failure) = 0;
+  /// `passed_trace` is the trace of a single run that passed, or empty.
+  virtual void end(const TestSetting& setting, const TestTotals& totals, const std::string& passed_trace) = 0;
+
+  /// Follows a seed. `planned` is 0 if the time budget decides the number of seeds.
+  virtual void show_seeds(const TestTotals& totals, uint64_t planned, double elapsed_s) = 0;
+  virtual void show_shrinking(uint64_t seed, std::chrono::seconds limit) = 0;
+  /// The progress is out of date, because a result or an error follows.
+  virtual void clear_progress() = 0;
+  /// A case or a trace could not be written. The session continues without it.
+  virtual void cannot_save(const Error& error) = 0;
+};
 
 class TestSession {
  public:
   /// A signal handler sets `interrupted`. The references must outlive the session.
-  TestSession(const TestArguments& arguments, const TestSetting& setting, const testing::Subject& subject,
-              TestReport& report, const std::atomic<bool>& interrupted);
+  TestSession(const SessionOptions& options, const TestSetting& setting, const testing::Subject& subject,
+              SessionObserver& observer, const std::atomic<bool>& interrupted);
 
   /// `budget_us` limits the real time; 0 means no limit. An error means that the test itself could not run.
   Result<void> play_seeds(TimeUs budget_us);
@@ -37,8 +69,8 @@ class TestSession {
   bool is_new(const testing::Failure& failure);
   void investigate(testing::FailingCase failing);
   [[nodiscard]] std::optional<bool> repeats(const Finding& finding) const;
-  /// Returns the path, or an empty string after it has printed the error.
-  static std::string save(const std::filesystem::path& path, const std::string& contents);
+  /// Returns the path, or an empty string after it has reported the error.
+  std::string save(const std::filesystem::path& path, const std::string& contents);
   void save_trace(Finding& finding, const std::filesystem::path& path);
   void save_passed_trace(uint64_t seed, const testing::Outcome& outcome, const std::filesystem::path& stem);
   /// Plays the case again, or in real time several times at once, and returns a failing run if there is one.
@@ -48,15 +80,14 @@ class TestSession {
   }
   void finish();
 
-  const TestArguments& arguments_;
+  const SessionOptions& options_;
   const TestSetting& setting_;
   const testing::Subject& subject_;
-  TestReport& report_;
+  SessionObserver& observer_;
   const std::atomic<bool>& interrupted_;
   const std::filesystem::path directory_;
   const uint32_t jobs_;
   const Clock::time_point began_ = Clock::now();
-  StatusLine status_;
   TestTotals totals_;
   std::vector<testing::Failure> distinct_;
   std::string first_trace_;

@@ -5,7 +5,6 @@
 #include "base/text.h"
 #include "tester/go/go_program.h"
 #include "tester/maelstrom/node_program.h"
-#include "ui/cli/reports/status_line.h"
 #include "ui/cli/test/case_store.h"
 
 namespace paxoscope::command {
@@ -17,11 +16,8 @@ testing::Part last_implemented_part(const GoProgram& program) {
   return program.has_snapshots ? testing::Part::snapshot : testing::Part::persist;
 }
 
-Result<TestedProgram> prepare_lab_solution(const TestArguments& arguments) {
-  StatusLine status;
-  status.show("Building. The first build takes about half a minute…");
-  const Result<GoProgram> built = build_go_program(arguments.directory);
-  status.clear();
+Result<TestedProgram> prepare_lab_solution(const SessionOptions& options) {
+  const Result<GoProgram> built = build_go_program(options.directory);
   if (!built) return tl::unexpected<Error>(built.error());
   return TestedProgram{.name = std::filesystem::path(built->directory).filename().string(),
                        .description = concat(built->directory, " with ", built->go_version),
@@ -37,11 +33,11 @@ Result<TestedProgram> prepare_lab_solution(const TestArguments& arguments) {
                        .output_directory = default_output_directory(built->directory)};
 }
 
-Result<TestedProgram> prepare_node(const TestArguments& arguments) {
-  const Result<NodeProgram> node = prepare_node_program({.command = arguments.command,
-                                                         .directory = arguments.directory,
-                                                         .real_time = arguments.real_time,
-                                                         .restarts = arguments.restarts});
+Result<TestedProgram> prepare_node(const SessionOptions& options) {
+  const Result<NodeProgram> node = prepare_node_program({.command = options.command,
+                                                         .directory = options.directory,
+                                                         .real_time = options.real_time,
+                                                         .restarts = options.restarts});
   if (!node) return tl::unexpected<Error>(node.error());
   const std::string command = shell_command(node->command);
   return TestedProgram{.name = node->name,
@@ -61,13 +57,13 @@ Result<TestedProgram> prepare_node(const TestArguments& arguments) {
 
 }  // namespace
 
-Result<TestedProgram> prepare_program(const TestArguments& arguments) {
-  return arguments.command.empty() ? prepare_lab_solution(arguments) : prepare_node(arguments);
+Result<TestedProgram> prepare_program(const SessionOptions& options) {
+  return options.command.empty() ? prepare_lab_solution(options) : prepare_node(options);
 }
 
-testing::FrontEnd front_end_of(const TestArguments& arguments) {
-  if (arguments.command.empty()) return {};
-  return testing::node_front_end(arguments.restarts, !arguments.real_time);
+testing::FrontEnd front_end_of(const SessionOptions& options) {
+  if (options.command.empty()) return {};
+  return testing::node_front_end(options.restarts, !options.real_time);
 }
 
 }  // namespace paxoscope::command

@@ -8,7 +8,7 @@
 
 #include "tester/model/cluster.h"
 #include "tester/play/test_case.h"
-#include "ui/cli/test_command.h"
+#include "ui/cli/test/session_options.h"
 
 namespace paxoscope::command {
 
@@ -33,10 +33,10 @@ struct TestedProgram {
 };
 
 /// Builds the lab solution, or checks the node's command. A command's relative paths start at
-/// `arguments.directory`, or else at the current directory.
-Result<TestedProgram> prepare_program(const TestArguments& arguments);
+/// `options.directory`, or else at the current directory.
+Result<TestedProgram> prepare_program(const SessionOptions& options);
 
-/// Returns the front end that the arguments select, without running anything.
-testing::FrontEnd front_end_of(const TestArguments& arguments);
+/// Returns the front end that the options select, without running anything.
+testing::FrontEnd front_end_of(const SessionOptions& options);
 
 }  // namespace paxoscope::command
