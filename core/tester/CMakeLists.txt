@@ -9,9 +9,9 @@ target_link_libraries(paxoscope_testing PUBLIC paxoscope_core)
 
 # The shell, which builds and runs the program under test.
 find_package(Threads REQUIRED)
-file(GLOB shell_sources CONFIGURE_DEPENDS go/*.cpp maelstrom/*.cpp process/*.cpp supervisor/*.cpp)
+file(GLOB shell_sources CONFIGURE_DEPENDS go/*.cpp maelstrom/*.cpp process/*.cpp session/*.cpp supervisor/*.cpp)
 paxoscope_join(shell_sources tester_go "/core/tester/(go|process)/")
-paxoscope_join(shell_sources tester_maelstrom "/core/tester/maelstrom/")
+paxoscope_join(shell_sources tester_maelstrom "/core/tester/(maelstrom|session)/")
 paxoscope_join(shell_sources tester_supervisor "/core/tester/supervisor/")
 file(GLOB carried_files CONFIGURE_DEPENDS go/adapter/*.go go/runtime/*.go starters/python/*.py
      starters/go/*.go starters/go/go.mod starters/cpp/*.h starters/cpp/*.cpp starters/cpp/Makefile)

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "ui/cli/test/session_options.h"
+#include "tester/session/session_options.h"
 
 namespace CLI {
 class App;

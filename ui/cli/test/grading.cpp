@@ -5,11 +5,11 @@
 #include <sstream>
 
 #include "tester/play/election_timeout.h"
+#include "tester/session/case_store.h"
+#include "tester/session/test_session.h"
 #include "ui/cli/command.h"
-#include "ui/cli/test/case_store.h"
 #include "ui/cli/test/graded_case_report.h"
 #include "ui/cli/test/rubric.h"
-#include "ui/cli/test/test_session.h"
 
 namespace paxoscope::command {
 namespace {

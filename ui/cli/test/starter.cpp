@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "tester/embedded/embedded_files.h"
+#include "tester/session/case_store.h"
 #include "ui/cli/reports/terminal.h"
-#include "ui/cli/test/case_store.h"
 
 namespace paxoscope::command {
 namespace {

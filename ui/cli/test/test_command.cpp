@@ -7,9 +7,9 @@
 
 #include "tester/play/election_timeout.h"
 #include "tester/process/subprocess.h"
+#include "tester/session/case_store.h"
 #include "ui/cli/command.h"
 #include "ui/cli/open.h"
-#include "ui/cli/test/case_store.h"
 #include "ui/cli/test/grading.h"
 #include "ui/cli/test/starter.h"
 #include "ui/cli/test/test_report.h"

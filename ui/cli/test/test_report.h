@@ -5,8 +5,8 @@
 #include <memory>
 #include <string>
 
+#include "tester/session/test_session.h"
 #include "ui/cli/reports/status_line.h"
-#include "ui/cli/test/test_session.h"
 
 namespace paxoscope::command {
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "tester/play/player.h"
-#include "ui/cli/test/tested_program.h"
+#include "tester/session/tested_program.h"
 #include "ui/cli/test_command.h"
 
 namespace paxoscope::command {

@@ -4,8 +4,8 @@
 #include <sstream>
 
 #include "base/quantity.h"
+#include "tester/session/case_store.h"
 #include "ui/cli/reports/terminal.h"
-#include "ui/cli/test/case_store.h"
 #include "ui/cli/test/test_report.h"
 #include "view/observation.h"
 

@@ -1,4 +1,4 @@
-#include "ui/cli/test/case_store.h"
+#include "tester/session/case_store.h"
 
 #include <algorithm>
 #include <cerrno>

@@ -8,7 +8,7 @@
 
 #include "tester/model/cluster.h"
 #include "tester/play/test_case.h"
-#include "ui/cli/test/session_options.h"
+#include "tester/session/session_options.h"
 
 namespace paxoscope::command {
 

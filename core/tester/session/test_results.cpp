@@ -1,7 +1,7 @@
-#include "ui/cli/test/test_results.h"
+#include "tester/session/test_results.h"
 
 #include "base/quantity.h"
-#include "ui/cli/test/case_store.h"
+#include "tester/session/case_store.h"
 
 namespace paxoscope::command {
 

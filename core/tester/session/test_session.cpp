@@ -1,4 +1,4 @@
-#include "ui/cli/test/test_session.h"
+#include "tester/session/test_session.h"
 
 #include <algorithm>
 #include <utility>
@@ -6,7 +6,7 @@
 #include "base/text.h"
 #include "fuzzing/ordered_jobs.h"
 #include "tester/model/trace_export.h"
-#include "ui/cli/test/case_store.h"
+#include "tester/session/case_store.h"
 
 namespace paxoscope::command {
 namespace {

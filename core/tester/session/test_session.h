@@ -10,8 +10,8 @@
 
 #include "tester/play/case_file.h"
 #include "tester/play/shrinker.h"
-#include "ui/cli/test/test_results.h"
-#include "ui/cli/test/tested_program.h"
+#include "tester/session/test_results.h"
+#include "tester/session/tested_program.h"
 
 namespace paxoscope::command {
 

@@ -1,11 +1,11 @@
-#include "ui/cli/test/tested_program.h"
+#include "tester/session/tested_program.h"
 
 #include <utility>
 
 #include "base/text.h"
 #include "tester/go/go_program.h"
 #include "tester/maelstrom/node_program.h"
-#include "ui/cli/test/case_store.h"
+#include "tester/session/case_store.h"
 
 namespace paxoscope::command {
 namespace {
