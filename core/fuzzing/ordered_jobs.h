@@ -16,7 +16,7 @@
 #include <thread>
 #include <vector>
 
-namespace paxoscope::command {
+namespace paxoscope {
 
 /// The number of cores that this process may use. Under taskset or Slurm that is fewer than the machine has.
 inline uint32_t available_cores() {
@@ -96,4 +96,4 @@ class OrderedJobs {
   std::vector<std::thread> workers_;
 };
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope

@@ -15,7 +15,7 @@ namespace paxoscope::command {
 /// The exit code after Ctrl-C if nothing had failed, as a shell reports it.
 inline constexpr int kInterrupted = 130;
 
-struct TestArguments : SessionOptions {
+struct TestArguments : testing::SessionOptions {
   std::string init;  ///< The language of a starter to write into `directory`.
   std::string part;  ///< Empty: the last one that the program implements.
   std::string schedule;

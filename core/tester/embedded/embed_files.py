@@ -12,7 +12,7 @@ def main(output: str, files: list[str]) -> None:
     )
     Path(output).write_text(
         '#include "tester/embedded/embedded_files.h"\n\n'
-        "std::span<const paxoscope::command::EmbeddedFile> paxoscope::command::embedded_files() {\n"
+        "std::span<const paxoscope::testing::EmbeddedFile> paxoscope::testing::embedded_files() {\n"
         f"  static constexpr EmbeddedFile kFiles[] = {{\n{rows}  }};\n"
         "  return kFiles;\n"
         "}\n",

@@ -4,7 +4,7 @@
 #include <span>
 #include <string_view>
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 struct EmbeddedFile {
   std::string_view directory;  ///< "adapter", "runtime" or a starter's language.
@@ -14,4 +14,4 @@ struct EmbeddedFile {
 
 std::span<const EmbeddedFile> embedded_files();
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

@@ -11,7 +11,7 @@
 #include <csignal>
 #include <cstring>
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 namespace {
 
 // A stack dump may take this much processor time, or be blocked for this long. Waiting for a processor does
@@ -32,7 +32,7 @@ std::vector<std::string> adapter_environment(bool exact) {
 }  // namespace
 
 Result<std::unique_ptr<AdapterProcess>> AdapterProcess::start(const GoBinary& binary,
-                                                              const testing::ClusterOptions& options) {
+                                                              const ClusterOptions& options) {
   Result<TemporaryDirectory> directory = TemporaryDirectory::create();
   if (!directory) return tl::unexpected(directory.error());
   auto adapter = std::make_unique<AdapterProcess>(std::move(*directory));
@@ -53,8 +53,8 @@ Result<std::unique_ptr<AdapterProcess>> AdapterProcess::start(const GoBinary& bi
   header.seed = options.seed;
   header.snapshot_every = options.snapshot_every;
   header.service_delay_us = static_cast<uint64_t>(options.service_delay_us);
-  header.first_command = testing::kFirstCommand;
-  header.command_count = testing::kMaxCommands;
+  header.first_command = kFirstCommand;
+  header.command_count = kMaxCommands;
 
   Result<Pipe> requests = Pipe::open(), responses = Pipe::open(), output = Pipe::open();
   for (const Result<Pipe>* pipe : {&requests, &responses, &output})
@@ -121,7 +121,7 @@ bool AdapterProcess::read_output(const OutputHandler& output) {
   return true;
 }
 
-std::optional<testing::Abort> AdapterProcess::exceeded_limit() {
+std::optional<Abort> AdapterProcess::exceeded_limit() {
   const auto now = std::chrono::steady_clock::now();
   if (now - last_check_ < std::chrono::milliseconds(Watchdog::kIntervalMs)) return std::nullopt;
   last_check_ = now;
@@ -160,4 +160,4 @@ std::string_view AdapterProcess::take_records() {
   return {static_cast<const char*>(memory_) + adapter::kOutputOffset, size};
 }
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

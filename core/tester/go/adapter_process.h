@@ -13,7 +13,7 @@
 #include "tester/process/subprocess.h"
 #include "tester/process/watchdog.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 class AdapterProcess {
  public:
@@ -26,8 +26,7 @@ class AdapterProcess {
   /// Receives what the process writes to standard output and standard error.
   using OutputHandler = std::function<void(std::string_view)>;
 
-  static Result<std::unique_ptr<AdapterProcess>> start(const GoBinary& binary,
-                                                       const testing::ClusterOptions& options);
+  static Result<std::unique_ptr<AdapterProcess>> start(const GoBinary& binary, const ClusterOptions& options);
   explicit AdapterProcess(TemporaryDirectory directory) : directory_(std::move(directory)) {}
   AdapterProcess(const AdapterProcess&) = delete;
   AdapterProcess& operator=(const AdapterProcess&) = delete;
@@ -38,7 +37,7 @@ class AdapterProcess {
   /// Waits briefly for the process.
   Status wait(const OutputHandler& output);
   /// Returns the limit on processor time or memory that the process has exceeded, if any.
-  std::optional<testing::Abort> exceeded_limit();
+  std::optional<Abort> exceeded_limit();
   /// Makes the process write its stack traces and end.
   void dump_stacks_and_end(const OutputHandler& output);
   /// Returns the status of the process, which has ended, as waitpid() does.
@@ -63,4 +62,4 @@ class AdapterProcess {
   std::chrono::steady_clock::time_point last_check_ = std::chrono::steady_clock::now();
 };
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

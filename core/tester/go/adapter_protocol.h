@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-namespace paxoscope::command::adapter {
+namespace paxoscope::testing::adapter {
 
 inline constexpr size_t kInputOffset = 4096;
 inline constexpr size_t kOutputOffset = size_t{4} << 20;
@@ -102,4 +102,4 @@ class Reader {
   bool damaged_ = false;
 };
 
-}  // namespace paxoscope::command::adapter
+}  // namespace paxoscope::testing::adapter

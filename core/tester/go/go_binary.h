@@ -6,7 +6,7 @@
 #include "tester/go/stack_dump.h"
 #include "tester/process/subprocess.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 struct GoBinary {
   TemporaryDirectory directory;
@@ -15,4 +15,4 @@ struct GoBinary {
   OwnSources sources = {};
 };
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

@@ -11,10 +11,8 @@
 #include "tester/go/playback_stream.h"
 #include "tester/go/record_decoder.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 namespace {
-
-using testing::Abort;
 
 constexpr size_t kMaxAbortTextBytes = 500;
 
@@ -29,7 +27,7 @@ std::string_view without_log_time(std::string_view line) {
 }
 
 /// All servers of a run, in one process of the built solution.
-class GoCluster final : public testing::Cluster {
+class GoCluster final : public Cluster {
  public:
   GoCluster(std::shared_ptr<const GoBinary> binary, std::unique_ptr<AdapterProcess> process, uint32_t servers)
       : binary_(std::move(binary)),
@@ -40,15 +38,15 @@ class GoCluster final : public testing::Cluster {
 
   void start(ServerId server) override { queue(adapter::Input::start, server); }
   void crash(ServerId server) override { queue(adapter::Input::crash, server); }
-  void deliver(testing::MessageId message) override { inputs_.push_back({adapter::Input::deliver, message}); }
-  void time_out(testing::MessageId request) override { lose(request); }
+  void deliver(MessageId message) override { inputs_.push_back({adapter::Input::deliver, message}); }
+  void time_out(MessageId request) override { lose(request); }
   void delay_service(ServerId server, TimeUs delay_us) override {
     queue(adapter::Input::delay_service, server, delay_us);
   }
-  void lose(testing::MessageId message) override { inputs_.push_back({adapter::Input::lose, message}); }
+  void lose(MessageId message) override { inputs_.push_back({adapter::Input::lose, message}); }
   void propose(ServerId server, int64_t command) override { queue(adapter::Input::propose, server, command); }
 
-  Result<TimeUs> run_until(TimeUs deadline_us, testing::Transcript& transcript) override {
+  Result<TimeUs> run_until(TimeUs deadline_us, Transcript& transcript) override {
     if (ended_) return fail("The run cannot continue, because the solution's process has ended.");
     const auto first_event = std::ssize(transcript.events);
     deadline_us_ = std::max(deadline_us, now_us_);
@@ -59,9 +57,7 @@ class GoCluster final : public testing::Cluster {
 
     // Prints that came through the pipe, or had no line break, arrived out of order.
     prints_.flush(transcript.events);
-    const auto is_earlier = [](const testing::Event& a, const testing::Event& b) {
-      return a.time_us < b.time_us;
-    };
+    const auto is_earlier = [](const Event& a, const Event& b) { return a.time_us < b.time_us; };
     const auto added = transcript.events.begin() + first_event;
     if (!std::is_sorted(added, transcript.events.end(), is_earlier))
       std::stable_sort(added, transcript.events.end(), is_earlier);
@@ -70,7 +66,7 @@ class GoCluster final : public testing::Cluster {
 
     if (const std::optional<RecordDecoder::Ending>& last = *ending) {
       now_us_ = std::clamp(last->time_us, now_us_, deadline_us_);
-      transcript.events.push_back({.type = testing::EventType::aborted,
+      transcript.events.push_back({.type = EventType::aborted,
                                    .time_us = now_us_,
                                    .server = last->server,
                                    .abort = std::make_shared<const Abort>(last->abort)});
@@ -78,14 +74,14 @@ class GoCluster final : public testing::Cluster {
     return now_us_;
   }
 
-  std::vector<testing::BlockedThread> blocked_threads() override {
+  std::vector<BlockedThread> blocked_threads() override {
     if (std::exchange(ended_, true)) return {};
-    testing::Transcript ignored;
+    Transcript ignored;
     inputs_ = {{adapter::Input::list_goroutines}};
     deadline_us_ = now_us_;
     if (!exchange(take_inputs(ignored), ignored)) return {};
 
-    std::vector<testing::BlockedThread> threads;
+    std::vector<BlockedThread> threads;
     const RecordDecoder::GoroutineList& list = decoder_.goroutines();
     for (const Goroutine& goroutine : parse_goroutines(list.dump)) {
       const auto listed = list.servers.find(goroutine.id);
@@ -114,17 +110,17 @@ class GoCluster final : public testing::Cluster {
   }
 
   /// Returns the server that reacts to an input.
-  static ServerId recipient(const QueuedInput& input, const testing::Transcript& transcript) {
+  static ServerId recipient(const QueuedInput& input, const Transcript& transcript) {
     if (input.kind != adapter::Input::deliver && input.kind != adapter::Input::lose) return input.subject;
     PAXO_ASSERT(input.subject >= 1 && input.subject <= transcript.messages.size());
-    const testing::Message& message = transcript.message(input.subject);
+    const Message& message = transcript.message(input.subject);
     return input.kind == adapter::Input::lose && message.reply_to == 0 ? message.from : message.to;
   }
 
   /// Encodes the queued inputs. A server that crashes at this instant does so before it can react to earlier
   /// ones; otherwise its reaction would follow the crash in the transcript, and be blamed on its next
   /// incarnation.
-  std::string take_inputs(const testing::Transcript& transcript) {
+  std::string take_inputs(const Transcript& transcript) {
     std::array<size_t, kMaxServers + 1> last_crash = {};
     for (size_t i = 0; i < inputs_.size(); ++i)
       if (inputs_[i].kind == adapter::Input::crash) last_crash[inputs_[i].subject] = i;
@@ -140,8 +136,7 @@ class GoCluster final : public testing::Cluster {
   }
 
   /// Sends one request and reads the answer. Returns how the run ended, if it did.
-  Result<std::optional<RecordDecoder::Ending>> exchange(const std::string& inputs,
-                                                        testing::Transcript& transcript) {
+  Result<std::optional<RecordDecoder::Ending>> exchange(const std::string& inputs, Transcript& transcript) {
     using Status = AdapterProcess::Status;
     const PlaybackStream::PrintHandler print = [&](TimeUs time_us, std::string_view text) {
       prints_.add(0, std::clamp(time_us, now_us_, deadline_us_), text, text.size(), transcript.events);
@@ -252,9 +247,8 @@ class GoCluster final : public testing::Cluster {
 
 }  // namespace
 
-testing::ClusterFactory go_cluster_factory(const GoProgram& program) {
-  return [binary = program.binary](
-             const testing::ClusterOptions& options) -> Result<std::unique_ptr<testing::Cluster>> {
+ClusterFactory go_cluster_factory(const GoProgram& program) {
+  return [binary = program.binary](const ClusterOptions& options) -> Result<std::unique_ptr<Cluster>> {
     PAXO_ASSERT(options.servers >= 1 && options.servers <= kMaxServers);
     auto process = AdapterProcess::start(*binary, options);
     if (!process) return tl::unexpected(process.error());
@@ -262,4 +256,4 @@ testing::ClusterFactory go_cluster_factory(const GoProgram& program) {
   };
 }
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

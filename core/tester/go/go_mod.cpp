@@ -6,7 +6,7 @@
 
 #include "tester/go/go_source.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 namespace {
 
 struct GoModLine {
@@ -68,4 +68,4 @@ GoVersion parse_go_version(std::string_view text) {
   return version;
 }
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

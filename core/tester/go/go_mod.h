@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 /// Returns the argument of a directive such as "module" or "go", or an empty string.
 std::string go_mod_value(std::string_view go_mod, std::string_view directive);
@@ -24,4 +24,4 @@ struct GoVersion {
 /// Reads a version such as "go1.22.3" or "1.22". What is missing is 0.
 GoVersion parse_go_version(std::string_view text);
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

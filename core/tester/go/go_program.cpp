@@ -9,7 +9,7 @@
 #include "tester/go/runtime_edits.h"
 #include "tester/go/toolchain.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 namespace {
 
 constexpr size_t kMaxCompilerLines = 30;
@@ -213,4 +213,4 @@ Result<GoProgram> build_go_program(const std::string& directory) {
                                                           OwnSources{solution->own_directories}})};
 }
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

@@ -7,7 +7,7 @@
 #include "base/result.h"
 #include "tester/model/cluster.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 struct GoBinary;
 
@@ -29,6 +29,6 @@ struct GoProgram {
 Result<GoProgram> build_go_program(const std::string& directory);
 
 /// Returns a factory whose clusters each run `program` in a new process.
-testing::ClusterFactory go_cluster_factory(const GoProgram& program);
+ClusterFactory go_cluster_factory(const GoProgram& program);
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

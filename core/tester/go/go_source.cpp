@@ -5,7 +5,7 @@
 #include <fstream>
 #include <sstream>
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 namespace {
 
 bool is_go_word_character(char character) {
@@ -219,4 +219,4 @@ std::vector<std::string_view> text_lines(std::string_view text) {
   return lines;
 }
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

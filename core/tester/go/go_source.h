@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 /// An identifier, a number, a literal with its quotes, or one other character. Comments are left out.
 struct GoToken {
@@ -70,4 +70,4 @@ inline bool has_text(std::string_view text, std::string_view part) {
   return text.find(part) != std::string_view::npos;
 }
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

@@ -5,7 +5,7 @@
 
 #include "tester/go/go_mod.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 namespace {
 
 namespace fs = std::filesystem;
@@ -230,4 +230,4 @@ Result<LabSolution> read_lab_solution(const fs::path& raft_directory) {
   return solution;
 }
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

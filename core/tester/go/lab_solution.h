@@ -10,7 +10,7 @@
 #include "base/result.h"
 #include "tester/go/go_source.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 struct LabSolution {
   /// How the solution imports labrpc: "6.5840/labrpc", "labrpc" or "../labrpc".
@@ -45,4 +45,4 @@ Result<std::filesystem::path> find_raft_directory(const std::string& path);
 
 Result<LabSolution> read_lab_solution(const std::filesystem::path& raft_directory);
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

@@ -8,7 +8,7 @@
 #include "tester/embedded/embedded_files.h"
 #include "tester/process/subprocess.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 namespace {
 
 // In these files, $1, $2… stand for names that depend on the solution.
@@ -192,4 +192,4 @@ Result<void> write_build_file(const std::filesystem::path& path, const std::stri
   return {};
 }
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

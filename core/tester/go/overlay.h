@@ -9,7 +9,7 @@
 #include "base/result.h"
 #include "tester/go/lab_solution.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 /// The text of each file, by its absolute path.
 using GoOverlay = std::map<std::filesystem::path, std::string>;
@@ -28,4 +28,4 @@ Result<std::filesystem::path> write_go_overlay(const GoOverlay& overlay,
 
 Result<void> write_build_file(const std::filesystem::path& path, const std::string& text);
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

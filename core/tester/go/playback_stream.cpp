@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 namespace {
 
 constexpr std::string_view kPlaybackMagic("\0\0PB", 4);
@@ -64,4 +64,4 @@ void PlaybackStream::release_crash_report(const PrintHandler& print) {
   crash_report_.clear();
 }
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

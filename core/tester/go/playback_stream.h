@@ -7,7 +7,7 @@
 
 #include "base/types.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 /// Separates the program's prints from the runtime's report of a crash. Each write is preceded by a header
 /// with its virtual time and its length.
@@ -32,4 +32,4 @@ class PlaybackStream {
   std::string crash_report_;
 };
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

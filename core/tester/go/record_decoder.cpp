@@ -1,6 +1,6 @@
 #include "tester/go/record_decoder.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 namespace {
 
 constexpr size_t kMaxStepValues = 3'000'000;
@@ -11,8 +11,8 @@ std::optional<int64_t> read_optional_number(adapter::Reader& reader) {
   return reader.number();
 }
 
-std::shared_ptr<const testing::SnapshotContents> read_snapshot_contents(adapter::Reader& reader) {
-  auto contents = std::make_shared<testing::SnapshotContents>();
+std::shared_ptr<const SnapshotContents> read_snapshot_contents(adapter::Reader& reader) {
+  auto contents = std::make_shared<SnapshotContents>();
   contents->from_disk = reader.flag();
   contents->readable = reader.flag();
   contents->commands.resize(reader.count());
@@ -22,14 +22,12 @@ std::shared_ptr<const testing::SnapshotContents> read_snapshot_contents(adapter:
 
 }  // namespace
 
-Result<void> RecordDecoder::decode(std::string_view records, testing::Transcript& transcript,
-                                   PrintCollector& prints) {
+Result<void> RecordDecoder::decode(std::string_view records, Transcript& transcript, PrintCollector& prints) {
   using adapter::Record;
-  using testing::EventType;
   adapter::Reader reader(records);
   while (!reader.at_end()) {
     const auto kind = static_cast<Record>(reader.up_to(static_cast<size_t>(Record::unusable)));
-    testing::Event event;
+    Event event;
     event.time_us = reader.number();
     event.server = static_cast<ServerId>(reader.up_to(states_.size() - 1));
     switch (kind) {
@@ -69,8 +67,8 @@ Result<void> RecordDecoder::decode(std::string_view records, testing::Transcript
       }
       case Record::aborted:
         ending_ = {.server = event.server, .time_us = event.time_us};
-        ending_->abort.kind = static_cast<testing::Abort::Kind>(
-            reader.up_to(static_cast<size_t>(testing::Abort::Kind::output_limit)));
+        ending_->abort.kind =
+            static_cast<Abort::Kind>(reader.up_to(static_cast<size_t>(Abort::Kind::output_limit)));
         ending_->abort.text = reader.text();
         ending_->abort.stack = reader.text();
         continue;
@@ -92,22 +90,21 @@ Result<void> RecordDecoder::decode(std::string_view records, testing::Transcript
   return {};
 }
 
-void RecordDecoder::read_message(adapter::Reader& reader, testing::Event& event,
-                                 testing::Transcript& transcript) {
-  testing::Message message;
-  message.id = event.message = static_cast<testing::MessageId>(transcript.messages.size() + 1);
+void RecordDecoder::read_message(adapter::Reader& reader, Event& event, Transcript& transcript) {
+  Message message;
+  message.id = event.message = static_cast<MessageId>(transcript.messages.size() + 1);
   message.from = event.server;
   message.to = static_cast<ServerId>(reader.up_to(states_.size() - 1));
-  message.reply_to = static_cast<testing::MessageId>(reader.up_to(transcript.messages.size()));
+  message.reply_to = static_cast<MessageId>(reader.up_to(transcript.messages.size()));
   message.name = as_valid_utf8(reader.text());
   read_value(reader, message.body, 0);
   message.snapshot_index = static_cast<LogIndex>(reader.number());
   transcript.messages.push_back(std::move(message));
 }
 
-void RecordDecoder::read_value(adapter::Reader& reader, testing::Value& value, int depth) {
+void RecordDecoder::read_value(adapter::Reader& reader, Value& value, int depth) {
   using adapter::ValueTag;
-  using Kind = testing::Value::Kind;
+  using Kind = Value::Kind;
   ++step_values_;
   if (depth > kMaxValueDepth) reader.mark_damaged();
   const auto tag = static_cast<ValueTag>(reader.up_to(static_cast<size_t>(ValueTag::map)));
@@ -130,7 +127,7 @@ void RecordDecoder::read_value(adapter::Reader& reader, testing::Value& value, i
     case ValueTag::map:
       value.kind = tag == ValueTag::list ? Kind::list : Kind::record;
       value.items.resize(reader.count());
-      for (testing::Value& item : value.items) {
+      for (Value& item : value.items) {
         if (tag == ValueTag::map) item.name = as_valid_utf8(reader.text());
         read_value(reader, item, depth + 1);
       }
@@ -141,11 +138,11 @@ void RecordDecoder::read_value(adapter::Reader& reader, testing::Value& value, i
   }
 }
 
-void RecordDecoder::read_record_value(adapter::Reader& reader, testing::Value& value, int depth) {
+void RecordDecoder::read_record_value(adapter::Reader& reader, Value& value, int depth) {
   const size_t shape = reader.up_to(shapes_.size());
   if (shape == shapes_.size())
     for (std::string& name : shapes_.emplace_back(reader.count())) name = reader.text();
-  value.kind = testing::Value::Kind::record;
+  value.kind = Value::Kind::record;
   value.items.resize(shapes_[shape].size());
   for (size_t i = 0; i < value.items.size(); ++i) {
     value.items[i].name = shapes_[shape][i];
@@ -153,9 +150,8 @@ void RecordDecoder::read_record_value(adapter::Reader& reader, testing::Value& v
   }
 }
 
-std::shared_ptr<const testing::ServerState> RecordDecoder::read_state(adapter::Reader& reader,
-                                                                      ServerId server) {
-  auto state = std::make_shared<testing::ServerState>();
+std::shared_ptr<const ServerState> RecordDecoder::read_state(adapter::Reader& reader, ServerId server) {
+  auto state = std::make_shared<ServerState>();
   state->term = reader.number();
   state->leads = reader.flag();
   state->commit_index = read_optional_number(reader);
@@ -165,7 +161,7 @@ std::shared_ptr<const testing::ServerState> RecordDecoder::read_state(adapter::R
 
   // The log is the start of the previous one, followed by new entries.
   const bool has_log = reader.flag();
-  std::vector<testing::LogEntry> log;
+  std::vector<LogEntry> log;
   if (states_[server] && states_[server]->log) log = *states_[server]->log;
   log.resize(reader.up_to(log.size()));
   for (size_t added = reader.count(); added > 0; --added)
@@ -174,11 +170,10 @@ std::shared_ptr<const testing::ServerState> RecordDecoder::read_state(adapter::R
   return states_[server] = state;
 }
 
-std::optional<testing::Abort> RecordDecoder::exceeded_limit() const {
+std::optional<Abort> RecordDecoder::exceeded_limit() const {
   if (step_values_ > kMaxStepValues)
-    return testing::Abort{testing::Abort::Kind::output_limit,
-                          "the limit is 3,000,000 message fields at one instant"};
+    return Abort{Abort::Kind::output_limit, "the limit is 3,000,000 message fields at one instant"};
   return std::nullopt;
 }
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

@@ -12,13 +12,13 @@
 #include "tester/model/transcript.h"
 #include "tester/process/print_collector.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 class RecordDecoder {
  public:
   /// The adapter has ended the run.
   struct Ending {
-    testing::Abort abort = {};  ///< Its stack is as Go prints it.
+    Abort abort = {};  ///< Its stack is as Go prints it.
     ServerId server = 0;
     TimeUs time_us = 0;
   };
@@ -32,24 +32,24 @@ class RecordDecoder {
 
   explicit RecordDecoder(uint32_t servers) : states_(servers + 1), addresses_(servers + 1) {}
 
-  Result<void> decode(std::string_view records, testing::Transcript& transcript, PrintCollector& prints);
+  Result<void> decode(std::string_view records, Transcript& transcript, PrintCollector& prints);
   /// Starts the count of values that limits the size of one step's messages.
   void begin_step() { step_values_ = 0; }
 
   /// Returns the limit on the size of messages that the step has exceeded, if any.
-  [[nodiscard]] std::optional<testing::Abort> exceeded_limit() const;
+  [[nodiscard]] std::optional<Abort> exceeded_limit() const;
   [[nodiscard]] const std::optional<Ending>& ending() const { return ending_; }
   [[nodiscard]] const GoroutineList& goroutines() const { return goroutines_; }
   /// Returns the address of the Raft that the server's latest Make has returned, or 0.
   [[nodiscard]] uint64_t raft_address(ServerId server) const { return addresses_[server]; }
 
  private:
-  void read_message(adapter::Reader& reader, testing::Event& event, testing::Transcript& transcript);
-  void read_value(adapter::Reader& reader, testing::Value& value, int depth);
-  void read_record_value(adapter::Reader& reader, testing::Value& value, int depth);
-  std::shared_ptr<const testing::ServerState> read_state(adapter::Reader& reader, ServerId server);
+  void read_message(adapter::Reader& reader, Event& event, Transcript& transcript);
+  void read_value(adapter::Reader& reader, Value& value, int depth);
+  void read_record_value(adapter::Reader& reader, Value& value, int depth);
+  std::shared_ptr<const ServerState> read_state(adapter::Reader& reader, ServerId server);
 
-  std::vector<std::shared_ptr<const testing::ServerState>> states_;  ///< The last of each server.
+  std::vector<std::shared_ptr<const ServerState>> states_;  ///< The last of each server.
   std::vector<uint64_t> addresses_;
   std::vector<std::vector<std::string>> shapes_;  ///< The field names of each struct type.
   size_t step_values_ = 0;
@@ -57,4 +57,4 @@ class RecordDecoder {
   GoroutineList goroutines_;
 };
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

@@ -2,7 +2,7 @@
 
 #include "tester/embedded/embedded_files.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 namespace {
 
 constexpr int kOldestEditableGo = 22;
@@ -129,4 +129,4 @@ Result<GoOverlay> edited_go_runtime(const GoToolchain& go) {
   return overlay;
 }
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

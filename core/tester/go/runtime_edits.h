@@ -5,7 +5,7 @@
 #include "tester/go/overlay.h"
 #include "tester/go/toolchain.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 /// Returns edited copies of the toolchain's own files, together with runtime/paxoscope.go, which the edits
 /// call. An error says why this toolchain cannot replay exactly, and what would help.
@@ -14,4 +14,4 @@ Result<GoOverlay> edited_go_runtime(const GoToolchain& go);
 /// The same sentence for a toolchain whose source differs from what the edits expect.
 std::string unknown_go_runtime(const GoToolchain& go);
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

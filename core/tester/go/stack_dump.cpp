@@ -5,7 +5,7 @@
 
 #include "tester/go/go_source.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 namespace {
 
 constexpr int kMaxStackLines = 12;
@@ -116,8 +116,8 @@ std::string OwnSources::stack(const Goroutine& goroutine) const {
   return text;
 }
 
-std::optional<testing::BlockedThread::Reason> OwnSources::blocking_reason(const Goroutine& goroutine) const {
-  using Reason = testing::BlockedThread::Reason;
+std::optional<BlockedThread::Reason> OwnSources::blocking_reason(const Goroutine& goroutine) const {
+  using Reason = BlockedThread::Reason;
   const GoFrame* frame = innermost(goroutine);
   // The adapter's own call of GetState is no thread of the program.
   if (frame == nullptr || frame->creator || goroutine.calls("paxoscope.(*End).Call") ||
@@ -134,4 +134,4 @@ std::optional<testing::BlockedThread::Reason> OwnSources::blocking_reason(const 
   return std::nullopt;
 }
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

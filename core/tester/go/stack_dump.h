@@ -10,7 +10,7 @@
 
 #include "tester/model/cluster.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 struct GoFrame {
   std::string function = {};  ///< "6.5840/raft.(*Raft).ticker"
@@ -45,12 +45,11 @@ struct OwnSources {
   [[nodiscard]] std::string stack(const Goroutine& goroutine) const;
   /// Returns what the student's goroutine waits for, or nothing if that is a timer, the network or several
   /// things.
-  [[nodiscard]] std::optional<testing::BlockedThread::Reason> blocking_reason(
-      const Goroutine& goroutine) const;
+  [[nodiscard]] std::optional<BlockedThread::Reason> blocking_reason(const Goroutine& goroutine) const;
 
  private:
   [[nodiscard]] bool owns(const GoFrame& frame) const;
   [[nodiscard]] std::string place(const GoFrame& frame) const;
 };
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

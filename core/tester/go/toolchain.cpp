@@ -10,7 +10,7 @@
 #include "tester/go/go_source.h"
 #include "tester/process/subprocess.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 namespace {
 
 constexpr int kOldestGo = 17;
@@ -74,4 +74,4 @@ Result<GoToolchain> find_go_toolchain(const std::filesystem::path& directory,
   return go;
 }
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

@@ -7,7 +7,7 @@
 #include "base/result.h"
 #include "tester/go/go_mod.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 struct GoToolchain {
   std::string program = {};  ///< The path of `go`.
@@ -27,4 +27,4 @@ inline constexpr const char* kNoGoTelemetryProcess = "GO_TELEMETRY_CHILD=2";
 /// Replaces the user's GOFLAGS, in which -race or -trimpath would break the test. An empty value would not.
 inline constexpr const char* kPlainGoFlags = "GOFLAGS=-trimpath=false";
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

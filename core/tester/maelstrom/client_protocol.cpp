@@ -6,7 +6,7 @@
 #include "base/text.h"
 #include "tester/maelstrom/node_json.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 namespace {
 
 constexpr int64_t kInitMessageId = 1;
@@ -17,10 +17,10 @@ constexpr int64_t kKeyDoesNotExist = 20, kPreconditionFailed = 22;
 /// The codes that Maelstrom calls definite: the operation has had no effect, and will have none.
 constexpr int64_t kDefiniteErrors[] = {1, 10, 11, 12, 14, kKeyDoesNotExist, 21, kPreconditionFailed, 30};
 
-testing::Answer::Kind error_kind(testing::OperationKind operation, int64_t code) {
-  using Kind = testing::Answer::Kind;
-  if (code == kKeyDoesNotExist && operation != testing::OperationKind::write) return Kind::missing_key;
-  if (code == kPreconditionFailed && operation == testing::OperationKind::cas) return Kind::mismatch;
+Answer::Kind error_kind(OperationKind operation, int64_t code) {
+  using Kind = Answer::Kind;
+  if (code == kKeyDoesNotExist && operation != OperationKind::write) return Kind::missing_key;
+  if (code == kPreconditionFailed && operation == OperationKind::cas) return Kind::mismatch;
   const bool definite = std::count(std::begin(kDefiniteErrors), std::end(kDefiniteErrors), code) != 0;
   return definite ? Kind::failed : Kind::unknown;
 }
@@ -50,17 +50,16 @@ Result<void> check_init_reply(const traces::JsonValue& body) {
   return {};
 }
 
-std::string request_body(const testing::Operation& operation) {
+std::string request_body(const Operation& operation) {
   std::string body = concat(R"({"type":")", kRequestTypes[static_cast<size_t>(operation.kind)],
                             R"(","msg_id":)", operation.id, R"(,"key":)", operation.key);
-  if (operation.kind == testing::OperationKind::write) body += concat(R"(,"value":)", operation.id);
-  if (operation.kind == testing::OperationKind::cas)
+  if (operation.kind == OperationKind::write) body += concat(R"(,"value":)", operation.id);
+  if (operation.kind == OperationKind::cas)
     body += concat(R"(,"from":)", operation.from, R"(,"to":)", operation.id);
   return body + "}";
 }
 
-Result<testing::Answer> read_answer(const testing::Operation& operation, const traces::JsonValue& body) {
-  using testing::Answer;
+Result<Answer> read_answer(const Operation& operation, const traces::JsonValue& body) {
   const std::string type = json_text(body["type"]);
   if (type == "error") {
     const std::optional<int64_t> code = json_integer(body["code"]);
@@ -72,11 +71,11 @@ Result<testing::Answer> read_answer(const testing::Operation& operation, const t
   if (type != concat(request, "_ok"))
     return fail(concat("answered c", operation.client, "'s ", request, " with a message whose type is ",
                        json_excerpt(body["type"]), ". The type must be \"", request, R"(_ok" or "error")"));
-  if (operation.kind != testing::OperationKind::read) return Answer{.kind = Answer::Kind::ok};
+  if (operation.kind != OperationKind::read) return Answer{.kind = Answer::Kind::ok};
   const traces::JsonValue& value = body["value"];
   if (!value.given()) return Answer{.kind = Answer::Kind::missing_key};
   const std::optional<int64_t> integer = json_integer(value);
   return Answer{.kind = Answer::Kind::ok, .value = integer, .text = integer ? "" : json_excerpt(value)};
 }
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

@@ -8,7 +8,7 @@
 #include "tester/model/transcript.h"
 #include "trace/json_line.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 /// The client that sends `init`. The clients of operations count from 1.
 inline constexpr uint32_t kInitClient = 0;
@@ -17,8 +17,8 @@ std::string init_body(ServerId server, uint32_t servers);
 /// An error says what is wrong with the reply, as a sentence without its subject.
 Result<void> check_init_reply(const traces::JsonValue& body);
 
-std::string request_body(const testing::Operation& operation);
+std::string request_body(const Operation& operation);
 /// An error is a sentence without its subject.
-Result<testing::Answer> read_answer(const testing::Operation& operation, const traces::JsonValue& body);
+Result<Answer> read_answer(const Operation& operation, const traces::JsonValue& body);
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

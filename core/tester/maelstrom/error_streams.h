@@ -15,21 +15,21 @@
 #include "tester/model/transcript.h"
 #include "tester/process/print_collector.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 class ErrorStreams {
  public:
   explicit ErrorStreams(uint32_t servers) : streams_(servers + 1), prints_(servers), state_reader_(servers) {}
 
   /// Turns each whole line into a print or a state. Returns the limit that the output has exceeded, if any.
-  std::optional<testing::Abort> add(ServerId server, TimeUs now_us, std::string_view bytes,
-                                    std::vector<testing::Event>& events);
+  std::optional<Abort> add(ServerId server, TimeUs now_us, std::string_view bytes,
+                           std::vector<Event>& events);
   /// Ends a line that has no line break yet.
-  void end_line(ServerId server, TimeUs now_us, std::vector<testing::Event>& events);
+  void end_line(ServerId server, TimeUs now_us, std::vector<Event>& events);
   /// Forgets a server's state and tracebacks, because its process is gone.
   void reset(ServerId server) { streams_[server] = {}; }
   /// Adds a sentence of ours to a server's prints, unless the run has had it or too many others.
-  void remark(ServerId server, TimeUs now_us, const std::string& text, std::vector<testing::Event>& events);
+  void remark(ServerId server, TimeUs now_us, const std::string& text, std::vector<Event>& events);
 
   [[nodiscard]] const TracebackReader& tracebacks(ServerId server) const {
     return streams_[server].tracebacks;
@@ -41,14 +41,14 @@ class ErrorStreams {
   struct Stream {
     LineBuffer lines = {};
     TracebackReader tracebacks = {};
-    testing::ServerState state = {};
+    ServerState state = {};
     std::deque<std::string> recent_prints = {};
   };
 
-  void read_line(ServerId server, TimeUs now_us, std::string_view line, std::vector<testing::Event>& events);
+  void read_line(ServerId server, TimeUs now_us, std::string_view line, std::vector<Event>& events);
   /// Returns whether all of the line was understood.
-  bool read_state(ServerId server, TimeUs now_us, std::string_view json, std::vector<testing::Event>& events);
-  void print(ServerId server, TimeUs now_us, std::string_view line, std::vector<testing::Event>& events);
+  bool read_state(ServerId server, TimeUs now_us, std::string_view json, std::vector<Event>& events);
+  void print(ServerId server, TimeUs now_us, std::string_view line, std::vector<Event>& events);
 
   std::vector<Stream> streams_;  ///< By server.
   PrintCollector prints_;
@@ -58,6 +58,6 @@ class ErrorStreams {
 };
 
 /// Returns the abort for a line that is longer than kMaxNodeLineBytes.
-testing::Abort line_too_long(std::string_view stream);
+Abort line_too_long(std::string_view stream);
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

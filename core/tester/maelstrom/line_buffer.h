@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 inline constexpr size_t kMaxNodeLineBytes = size_t{4} << 20;
 
@@ -42,4 +42,4 @@ class LineBuffer {
   size_t line_start_ = 0, searched_ = 0;
 };
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

@@ -8,7 +8,7 @@
 #include "tester/maelstrom/client_protocol.h"
 #include "tester/maelstrom/node_json.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 namespace {
 
 constexpr size_t kMaxStrayTextBytes = 100, kMaxTypeBytes = 60;
@@ -16,7 +16,7 @@ constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
 constexpr std::string_view kMaelstromServices[] = {"lin-kv", "seq-kv", "lww-kv", "lin-tso"};
 
 MessageRouter::Reading broken_protocol(std::string text) {
-  return {.abort = testing::Abort{testing::Abort::Kind::protocol_error, std::move(text)}};
+  return {.abort = Abort{Abort::Kind::protocol_error, std::move(text)}};
 }
 
 /// Returns a text that is equal for equal IDs, or an empty one if `id` is no number or string.
@@ -39,7 +39,7 @@ std::string unknown_destination(const traces::JsonValue& dest, uint32_t servers)
 }  // namespace
 
 MessageRouter::Reading MessageRouter::read_line(ServerId writer, std::string_view line, TimeUs now_us,
-                                                testing::Transcript& transcript) {
+                                                Transcript& transcript) {
   if (line.starts_with(kByteOrderMark)) line.remove_prefix(kByteOrderMark.size());
   line.remove_prefix(std::min(line.find_first_not_of(" \t\r"), line.size()));
   if (line.empty()) return {};
@@ -49,8 +49,7 @@ MessageRouter::Reading MessageRouter::read_line(ServerId writer, std::string_vie
         concat("wrote a message that cannot be read (", parsed.error().text,
                "). Write each message as one line of JSON, and let only one thread write at a time"));
   if (!parsed || (!(**parsed)["dest"].present() && !(**parsed)["body"].present()))
-    return {.abort =
-                testing::Abort{testing::Abort::Kind::stray_output, line_excerpt(line, kMaxStrayTextBytes)}};
+    return {.abort = Abort{Abort::Kind::stray_output, line_excerpt(line, kMaxStrayTextBytes)}};
 
   const traces::JsonValue &envelope = **parsed, &body = envelope["body"];
   if (envelope["src"].type != traces::JsonType::string)
@@ -63,7 +62,7 @@ MessageRouter::Reading MessageRouter::read_line(ServerId writer, std::string_vie
   const ServerId to = server_named(dest, servers_);
   if (to == 0) return broken_protocol(unknown_destination(envelope["dest"], servers_));
 
-  const auto id = static_cast<testing::MessageId>(transcript.messages.size() + 1);
+  const auto id = static_cast<MessageId>(transcript.messages.size() + 1);
   const std::string type = line_excerpt(json_text(body["type"]), kMaxTypeBytes);
   transcript.messages.push_back({.id = id,
                                  .reply_to = find_request(to, writer, body["in_reply_to"]),
@@ -71,15 +70,14 @@ MessageRouter::Reading MessageRouter::read_line(ServerId writer, std::string_vie
                                  .to = to,
                                  .name = type.empty() ? "message" : type,
                                  .body = json_to_value(body)});
-  transcript.events.push_back(
-      {.type = testing::EventType::sent, .time_us = now_us, .server = writer, .message = id});
+  transcript.events.push_back({.type = EventType::sent, .time_us = now_us, .server = writer, .message = id});
   in_flight_[id] = {writer, to, std::string(line), id_key(body["msg_id"]), envelope["id"].present()};
   return {.is_message = true};
 }
 
 MessageRouter::Reading MessageRouter::read_client_reply(ServerId writer, uint32_t client,
                                                         const traces::JsonValue& body, TimeUs now_us,
-                                                        testing::Transcript& transcript) const {
+                                                        Transcript& transcript) const {
   const traces::JsonValue& in_reply_to = body["in_reply_to"];
   if (client == kInitClient) {
     const Result<void> valid = check_init_reply(body);
@@ -93,18 +91,18 @@ MessageRouter::Reading MessageRouter::read_client_reply(ServerId writer, uint32_
   if (found == operations_.end() || found->second.client != client)
     return {.remark = concat("c", client, " ignores a reply, because it has sent no request with the msg_id ",
                              json_excerpt(in_reply_to))};
-  Result<testing::Answer> answer = read_answer(found->second, body);
+  Result<Answer> answer = read_answer(found->second, body);
   if (!answer) return broken_protocol(answer.error().text);
-  transcript.events.push_back({.type = testing::EventType::answered,
+  transcript.events.push_back({.type = EventType::answered,
                                .time_us = now_us,
                                .server = writer,
                                .command = found->first,
-                               .answer = std::make_shared<const testing::Answer>(std::move(*answer))});
+                               .answer = std::make_shared<const Answer>(std::move(*answer))});
   return {.is_message = true};
 }
 
-testing::MessageId MessageRouter::find_request(ServerId requester, ServerId replier,
-                                               const traces::JsonValue& in_reply_to) {
+MessageId MessageRouter::find_request(ServerId requester, ServerId replier,
+                                      const traces::JsonValue& in_reply_to) {
   const auto found = delivered_.find({requester, replier, id_key(in_reply_to)});
   if (found == delivered_.end()) return 0;
   found->second.answered = found->second.message != 0;
@@ -115,7 +113,7 @@ MessageRouter::Delivery MessageRouter::init(ServerId server) {
   return from_client(kInitClient, server, init_body(server, servers_));
 }
 
-MessageRouter::Delivery MessageRouter::request(const testing::Operation& operation) {
+MessageRouter::Delivery MessageRouter::request(const Operation& operation) {
   PAXO_ASSERT(operation.client != kInitClient);
   operations_[operation.id] = operation;
   return from_client(operation.client, operation.server, request_body(operation));
@@ -127,7 +125,7 @@ MessageRouter::Delivery MessageRouter::from_client(uint32_t client, ServerId ser
                          node_name(server), R"(","body":)", body, "}\n")};
 }
 
-MessageRouter::Delivery MessageRouter::deliver(testing::MessageId message) {
+MessageRouter::Delivery MessageRouter::deliver(MessageId message) {
   const auto found = in_flight_.find(message);
   PAXO_ASSERT(found != in_flight_.end());
   const SentLine& sent = found->second;
@@ -149,4 +147,4 @@ void MessageRouter::forget_conversations(ServerId server) {
   });
 }
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

@@ -11,7 +11,7 @@
 #include "tester/model/transcript.h"
 #include "trace/json_line.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 /// A message comes from the process that wrote it, whatever its `src` says, because nodes forward a client's
 /// request under the client's name.
@@ -20,9 +20,9 @@ class MessageRouter {
   /// What a line on standard output was.
   struct Reading {
     bool is_init_reply = false;
-    bool is_message = false;                   ///< It went to a server or a client, and is in the transcript.
-    std::string remark = {};                   ///< Why it was ignored.
-    std::optional<testing::Abort> abort = {};  ///< It breaks the protocol.
+    bool is_message = false;          ///< It went to a server or a client, and is in the transcript.
+    std::string remark = {};          ///< Why it was ignored.
+    std::optional<Abort> abort = {};  ///< It breaks the protocol.
   };
   /// A line for a node's standard input, with its line break.
   struct Delivery {
@@ -32,13 +32,13 @@ class MessageRouter {
 
   explicit MessageRouter(uint32_t servers) : servers_(servers) {}
 
-  Reading read_line(ServerId writer, std::string_view line, TimeUs now_us, testing::Transcript& transcript);
+  Reading read_line(ServerId writer, std::string_view line, TimeUs now_us, Transcript& transcript);
 
   Delivery init(ServerId server);
-  Delivery request(const testing::Operation& operation);
+  Delivery request(const Operation& operation);
   /// From here on, the receiver may reply to the message.
-  Delivery deliver(testing::MessageId message);
-  void forget(testing::MessageId message) { in_flight_.erase(message); }
+  Delivery deliver(MessageId message);
+  void forget(MessageId message) { in_flight_.erase(message); }
   /// The server has crashed, and will probably use its message IDs again.
   void forget_conversations(ServerId server);
 
@@ -50,22 +50,22 @@ class MessageRouter {
     bool has_id = false;      ///< It has the field `id`, which Maelstrom would otherwise add.
   };
   struct DeliveredRequest {
-    testing::MessageId message = 0;  ///< 0: several messages have this ID.
+    MessageId message = 0;  ///< 0: several messages have this ID.
     bool answered = false;
   };
 
   Reading read_client_reply(ServerId writer, uint32_t client, const traces::JsonValue& body, TimeUs now_us,
-                            testing::Transcript& transcript) const;
-  testing::MessageId find_request(ServerId requester, ServerId replier, const traces::JsonValue& in_reply_to);
+                            Transcript& transcript) const;
+  MessageId find_request(ServerId requester, ServerId replier, const traces::JsonValue& in_reply_to);
   Delivery from_client(uint32_t client, ServerId server, const std::string& body);
 
   uint32_t servers_;
   traces::JsonLineParser parser_;
-  std::map<testing::MessageId, SentLine> in_flight_;
+  std::map<MessageId, SentLine> in_flight_;
   /// By sender, receiver and `msg_id`.
   std::map<std::tuple<ServerId, ServerId, std::string>, DeliveredRequest> delivered_;
-  std::map<int64_t, testing::Operation> operations_;
+  std::map<int64_t, Operation> operations_;
   uint64_t next_envelope_id_ = 0;
 };
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

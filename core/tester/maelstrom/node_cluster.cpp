@@ -8,10 +8,8 @@
 #include "base/text.h"
 #include "tester/maelstrom/node_json.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 namespace {
-
-using testing::Abort;
 
 constexpr TimeUs kInitLimitUs = 10'000'000, kUnreadLimitUs = 10'000'000;
 constexpr TimeUs kCheckIntervalUs = 1'000'000;
@@ -33,7 +31,7 @@ std::string signal_text(int number) {
 }  // namespace
 
 Result<std::unique_ptr<NodeCluster>> NodeCluster::create(const NodeCommand& command,
-                                                         const testing::ClusterOptions& options,
+                                                         const ClusterOptions& options,
                                                          std::unique_ptr<NodeRunner> runner) {
   PAXO_ASSERT(options.servers >= 1 && options.servers <= kMaxServers);
   Result<TemporaryDirectory> directory = TemporaryDirectory::create();
@@ -47,7 +45,7 @@ Result<std::unique_ptr<NodeCluster>> NodeCluster::create(const NodeCommand& comm
   return cluster;
 }
 
-NodeCluster::NodeCluster(const testing::ClusterOptions& options, TemporaryDirectory directory,
+NodeCluster::NodeCluster(const ClusterOptions& options, TemporaryDirectory directory,
                          std::unique_ptr<NodeRunner> runner)
     : servers_(options.servers),
       init_delay_us_(options.init_delay_us),
@@ -76,13 +74,13 @@ void NodeCluster::crash(ServerId server) {
   errors_.reset(server);
 }
 
-void NodeCluster::deliver(testing::MessageId message) {
+void NodeCluster::deliver(MessageId message) {
   deliver_copy(message);
   router_.forget(message);
 }
 
 void NodeCluster::propose(ServerId server, int64_t command) {
-  request({.id = command, .client = server, .server = server, .kind = testing::OperationKind::write});
+  request({.id = command, .client = server, .server = server, .kind = OperationKind::write});
 }
 
 void NodeCluster::send(const MessageRouter::Delivery& delivery) {
@@ -112,7 +110,7 @@ TimeUs NodeCluster::send_due_inits(TimeUs latest_us) {
   return latest_us;
 }
 
-Result<TimeUs> NodeCluster::run_until(TimeUs deadline_us, testing::Transcript& transcript) {
+Result<TimeUs> NodeCluster::run_until(TimeUs deadline_us, Transcript& transcript) {
   if (ended_) return fail("The run cannot continue, because a node has failed.");
   if (start_error_) return tl::unexpected(*start_error_);
   deadline_us = std::max(deadline_us, now_us_);
@@ -128,7 +126,7 @@ Result<TimeUs> NodeCluster::run_until(TimeUs deadline_us, testing::Transcript& t
     if (ending) {
       ended_ = true;
       errors_.end_line(ending->server, now_us_, transcript.events);
-      transcript.events.push_back({.type = testing::EventType::aborted,
+      transcript.events.push_back({.type = EventType::aborted,
                                    .time_us = now_us_,
                                    .server = ending->server,
                                    .abort = std::make_shared<const Abort>(std::move(ending->abort))});
@@ -137,8 +135,7 @@ Result<TimeUs> NodeCluster::run_until(TimeUs deadline_us, testing::Transcript& t
   }
 }
 
-Result<std::optional<NodeCluster::Ending>> NodeCluster::step(TimeUs deadline_us,
-                                                             testing::Transcript& transcript,
+Result<std::optional<NodeCluster::Ending>> NodeCluster::step(TimeUs deadline_us, Transcript& transcript,
                                                              bool& has_sent) {
   std::vector<NodeOutput> outputs;
   const Result<TimeUs> reached = runner_->run_until(deadline_us, outputs);
@@ -168,7 +165,7 @@ Result<std::optional<NodeCluster::Ending>> NodeCluster::step(TimeUs deadline_us,
   return std::nullopt;
 }
 
-std::optional<Abort> NodeCluster::read_messages(const NodeOutput& output, testing::Transcript& transcript,
+std::optional<Abort> NodeCluster::read_messages(const NodeOutput& output, Transcript& transcript,
                                                 bool& has_sent) {
   Process& process = nodes_[output.server].process;
   process.output.append(output.standard_output);
@@ -187,7 +184,7 @@ std::optional<Abort> NodeCluster::read_messages(const NodeOutput& output, testin
 }
 
 // The run is over, so what the nodes do meanwhile is no part of it.
-Result<void> NodeCluster::read_rest_of_traceback(ServerId server, testing::Transcript& transcript) {
+Result<void> NodeCluster::read_rest_of_traceback(ServerId server, Transcript& transcript) {
   for (ServerId other = 1; other <= servers_; ++other)
     if (other != server) runner_->kill(other);
   runner_->measure_lag();
@@ -248,4 +245,4 @@ std::optional<NodeCluster::Ending> NodeCluster::find_unresponsive_node() {
   return std::nullopt;
 }
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

@@ -15,25 +15,25 @@
 #include "tester/process/node_runner.h"
 #include "tester/process/subprocess.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
-class NodeCluster final : public testing::Cluster {
+class NodeCluster final : public Cluster {
  public:
   /// Creates a working directory for each server.
   static Result<std::unique_ptr<NodeCluster>> create(const NodeCommand& command,
-                                                     const testing::ClusterOptions& options,
+                                                     const ClusterOptions& options,
                                                      std::unique_ptr<NodeRunner> runner);
-  NodeCluster(const testing::ClusterOptions& options, TemporaryDirectory directory,
+  NodeCluster(const ClusterOptions& options, TemporaryDirectory directory,
               std::unique_ptr<NodeRunner> runner);
 
   void start(ServerId server) override;
   void crash(ServerId server) override;
-  void deliver(testing::MessageId message) override;
-  void deliver_copy(testing::MessageId message) override { send(router_.deliver(message)); }
-  void lose(testing::MessageId message) override { router_.forget(message); }
+  void deliver(MessageId message) override;
+  void deliver_copy(MessageId message) override { send(router_.deliver(message)); }
+  void lose(MessageId message) override { router_.forget(message); }
   void propose(ServerId server, int64_t command) override;
-  void request(const testing::Operation& operation) override { send(router_.request(operation)); }
-  Result<TimeUs> run_until(TimeUs deadline_us, testing::Transcript& transcript) override;
+  void request(const Operation& operation) override { send(router_.request(operation)); }
+  Result<TimeUs> run_until(TimeUs deadline_us, Transcript& transcript) override;
   [[nodiscard]] TimeUs lag_us() const override { return runner_->lag_us(); }
 
   [[nodiscard]] bool has_answered_init(ServerId server) const { return nodes_[server].process.initialized; }
@@ -58,7 +58,7 @@ class NodeCluster final : public testing::Cluster {
   };
   struct Ending {
     ServerId server = 0;
-    testing::Abort abort = {};
+    Abort abort = {};
   };
 
   /// Returns the time without the part in which a busy machine kept the nodes waiting.
@@ -68,11 +68,10 @@ class NodeCluster final : public testing::Cluster {
   /// Sends each `init` that is due, and returns when the next one is, or else `latest_us`.
   TimeUs send_due_inits(TimeUs latest_us);
   /// Runs the nodes once, and sets `has_sent` if one of them has sent a message.
-  Result<std::optional<Ending>> step(TimeUs deadline_us, testing::Transcript& transcript, bool& has_sent);
-  std::optional<testing::Abort> read_messages(const NodeOutput& output, testing::Transcript& transcript,
-                                              bool& has_sent);
-  Result<void> read_rest_of_traceback(ServerId server, testing::Transcript& transcript);
-  [[nodiscard]] Result<testing::Abort> explain_end(ServerId server, const NodeEnd& end) const;
+  Result<std::optional<Ending>> step(TimeUs deadline_us, Transcript& transcript, bool& has_sent);
+  std::optional<Abort> read_messages(const NodeOutput& output, Transcript& transcript, bool& has_sent);
+  Result<void> read_rest_of_traceback(ServerId server, Transcript& transcript);
+  [[nodiscard]] Result<Abort> explain_end(ServerId server, const NodeEnd& end) const;
   std::optional<Ending> find_unresponsive_node();
 
   const uint32_t servers_;
@@ -88,4 +87,4 @@ class NodeCluster final : public testing::Cluster {
   bool ended_ = false;
 };
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

@@ -13,7 +13,7 @@
 #include "base/text.h"
 #include "tester/process/subprocess.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 namespace {
 
 using std::filesystem::path;
@@ -186,4 +186,4 @@ Result<NodeLaunch> NodeCommand::set_up(const path& working_directory) const {
   return NodeLaunch{arguments_, {"PWD=" + directory, "PAXOSCOPE_DATA_DIR=" + directory}, directory};
 }
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

@@ -9,7 +9,7 @@
 #include "base/result.h"
 #include "tester/process/node_runner.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 /// Each server of each run has a working directory of its own, so that it finds only the files that it has
 /// written. To keep relative paths working, that directory has links to the code and the configuration in the
@@ -35,4 +35,4 @@ class NodeCommand {
   std::optional<std::string> missing_script_;
 };
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

@@ -9,7 +9,7 @@
 #include "tester/process/print_collector.h"
 #include "trace/limits.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 namespace {
 
 constexpr double kMaxExactDouble = 0x1p53;
@@ -64,8 +64,8 @@ std::string json_excerpt(const traces::JsonValue& value) {
   return value.type == traces::JsonType::string ? '"' + text + '"' : text;
 }
 
-testing::Value json_to_value(const traces::JsonValue& json) {
-  using Kind = testing::Value::Kind;
+Value json_to_value(const traces::JsonValue& json) {
+  using Kind = Value::Kind;
   using traces::JsonType;
   if (json.type == JsonType::boolean) return {.kind = Kind::boolean, .number = json.is_true() ? 1 : 0};
   if (json.type == JsonType::string) return {.kind = Kind::text, .text = json_text(json)};
@@ -73,7 +73,7 @@ testing::Value json_to_value(const traces::JsonValue& json) {
     return {.kind = Kind::number, .number = *integer};
   if (json.type == JsonType::number) return {.kind = Kind::text, .text = std::string(json.text)};
   if (!json.given()) return {};
-  testing::Value value{.kind = json.type == JsonType::array ? Kind::list : Kind::record};
+  Value value{.kind = json.type == JsonType::array ? Kind::list : Kind::record};
   for (const traces::JsonValue& item : json)
     value.items.emplace_back(json_to_value(item)).name = as_valid_utf8(traces::unescape_json(item.key));
   return value;
@@ -105,4 +105,4 @@ ServerId server_named(std::string_view name, uint32_t servers) {
   return number < servers ? number + 1 : 0;
 }
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

@@ -11,7 +11,7 @@
 #include "tester/model/value.h"
 #include "trace/json_line.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 /// Like JsonLineParser::parse(), but an error also explains nesting that is too deep.
 Result<const traces::JsonValue*> parse_node_json(traces::JsonLineParser& parser, std::string_view line);
@@ -22,7 +22,7 @@ std::optional<int64_t> json_integer(const traces::JsonValue& value);
 std::string json_text(const traces::JsonValue& value);
 /// Returns the beginning of a value, for a sentence.
 std::string json_excerpt(const traces::JsonValue& value);
-testing::Value json_to_value(const traces::JsonValue& json);
+Value json_to_value(const traces::JsonValue& json);
 
 /// Returns the first line of `text` as valid UTF-8, shortened to about `max_bytes`.
 std::string line_excerpt(std::string_view text, size_t max_bytes);
@@ -34,4 +34,4 @@ std::optional<uint32_t> number_in_name(std::string_view name, char letter);
 /// Returns the server with this name among `servers`, or 0.
 ServerId server_named(std::string_view name, uint32_t servers);
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

@@ -14,7 +14,7 @@
 #include "tester/maelstrom/real_time_runner.h"
 #include "tester/supervisor/virtual_time.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 namespace {
 
 constexpr uint32_t kProbeServers = 3;
@@ -27,19 +27,19 @@ constexpr uint32_t kMaxRealTimeJobs = 32, kMaxRealTimeJobsPerCore = 8;
 
 /// How a short run without faults has ended.
 struct Probe {
-  std::optional<testing::Abort> abort = {};
+  std::optional<Abort> abort = {};
   TimeUs end_us = 0;
   bool started = true;  ///< False: the abort concerns a node that had not answered `init`.
 
-  [[nodiscard]] bool hangs() const { return abort && abort->kind == testing::Abort::Kind::endless_loop; }
+  [[nodiscard]] bool hangs() const { return abort && abort->kind == Abort::Kind::endless_loop; }
 };
 
 /// Runs the nodes for `length_us` after they have all answered `init`, with a write for each every second.
 Result<Probe> run_probe(NodeCluster& cluster, TimeUs length_us) {
-  testing::Transcript transcript{.servers = kProbeServers};
+  Transcript transcript{.servers = kProbeServers};
   for (ServerId server = 1; server <= kProbeServers; ++server) cluster.start(server);
-  testing::MessageId delivered = 0;
-  int64_t next_command = testing::kFirstCommand;
+  MessageId delivered = 0;
+  int64_t next_command = kFirstCommand;
   TimeUs now_us = 0, started_us = 0, next_write_us = kProbeWriteIntervalUs;
   while (now_us - cluster.lag_us() < started_us + length_us && delivered < kMaxProbeMessages) {
     const TimeUs step_end_us = now_us + kProbeStepUs;
@@ -47,8 +47,8 @@ Result<Probe> run_probe(NodeCluster& cluster, TimeUs length_us) {
       const Result<TimeUs> reached = cluster.run_until(step_end_us, transcript);
       if (!reached) return tl::unexpected(reached.error());
       now_us = *reached;
-      if (!transcript.events.empty() && transcript.events.back().type == testing::EventType::aborted) {
-        const testing::Event& end = transcript.events.back();
+      if (!transcript.events.empty() && transcript.events.back().type == EventType::aborted) {
+        const Event& end = transcript.events.back();
         return Probe{*end.abort, now_us, cluster.has_answered_init(end.server)};
       }
     }
@@ -63,7 +63,7 @@ Result<Probe> run_probe(NodeCluster& cluster, TimeUs length_us) {
 }
 
 Result<std::unique_ptr<NodeCluster>> make_virtual_cluster(const NodeCommand& command,
-                                                          const testing::ClusterOptions& options) {
+                                                          const ClusterOptions& options) {
   Result<std::unique_ptr<NodeRunner>> runner = make_virtual_runner(options.servers, options.seed);
   if (!runner) return tl::unexpected(runner.error());
   return NodeCluster::create(command, options, std::move(*runner));
@@ -103,12 +103,12 @@ Result<Probe> probe_real_time(const NodeCommand& command, TimeUs length_us, uint
 
 /// Whether the program cannot be tested at all. Bad output is a failure of the first seed instead.
 bool cannot_start(const Probe& probe) {
-  return !probe.started && probe.abort->kind != testing::Abort::Kind::stray_output &&
-         probe.abort->kind != testing::Abort::Kind::output_limit;
+  return !probe.started && probe.abort->kind != Abort::Kind::stray_output &&
+         probe.abort->kind != Abort::Kind::output_limit;
 }
 
-std::string describe_failed_start(const NodeProgram& program, const testing::Abort& abort) {
-  using Kind = testing::Abort::Kind;
+std::string describe_failed_start(const NodeProgram& program, const Abort& abort) {
+  using Kind = Abort::Kind;
   if (const std::optional<std::string>& script = program.prepared->missing_script();
       script && (abort.kind == Kind::exit || abort.kind == Kind::panic))
     return concat("Cannot start ", *script, ": there is no such file",
@@ -173,12 +173,12 @@ Result<NodeProgram> prepare_node_program(const NodeProgramOptions& options) {
   return program;
 }
 
-testing::ClusterFactory node_cluster_factory(const NodeProgram& program) {
-  return [command = program.prepared, exact = program.exact](
-             const testing::ClusterOptions& options) -> Result<std::unique_ptr<testing::Cluster>> {
+ClusterFactory node_cluster_factory(const NodeProgram& program) {
+  return [command = program.prepared,
+          exact = program.exact](const ClusterOptions& options) -> Result<std::unique_ptr<Cluster>> {
     if (exact) return make_virtual_cluster(*command, options);
     return NodeCluster::create(*command, options, std::make_unique<RealTimeRunner>(options.servers));
   };
 }
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

@@ -9,7 +9,7 @@
 #include "base/result.h"
 #include "tester/model/cluster.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 class NodeCommand;
 
@@ -37,6 +37,6 @@ struct NodeProgram {
 Result<NodeProgram> prepare_node_program(const NodeProgramOptions& options);
 
 /// Returns a factory whose clusters run each server in a new process, with a working directory of its own.
-testing::ClusterFactory node_cluster_factory(const NodeProgram& program);
+ClusterFactory node_cluster_factory(const NodeProgram& program);
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

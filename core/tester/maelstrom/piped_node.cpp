@@ -12,7 +12,7 @@
 
 #include "base/text.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 namespace {
 
 constexpr uint64_t kMaxNodeResidentBytes = uint64_t{1} << 30;
@@ -154,4 +154,4 @@ void PipedNode::check_for_endless_loop(int64_t user_ms) {
   if (has_written_output_) limit(deaf_ms_, kMaxDeafMs);
 }
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

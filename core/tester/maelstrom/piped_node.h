@@ -15,7 +15,7 @@
 #include "tester/process/node_runner.h"
 #include "tester/process/subprocess.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 class PipedNode {
  public:
@@ -70,4 +70,4 @@ class PipedNode {
   bool has_input_since_output_ = false;
 };
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

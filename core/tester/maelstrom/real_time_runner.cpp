@@ -9,7 +9,7 @@
 
 #include "base/assert.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 namespace {
 
 constexpr TimeUs kSampleIntervalUs = 200'000;
@@ -163,4 +163,4 @@ void RealTimeRunner::advance_clock(TimeUs deadline_us) {
   now_us_ = std::clamp(reached_us, now_us_, deadline_us);
 }
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

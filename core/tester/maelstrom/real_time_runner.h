@@ -11,7 +11,7 @@
 #include "tester/maelstrom/piped_node.h"
 #include "tester/process/node_runner.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 /// A slow machine must not look like a slow node. So the run's clock pauses while the first nodes owe
 /// their first reply, and it leaves out the time by which this thread was late. The time for which a node or
@@ -60,4 +60,4 @@ class RealTimeRunner final : public NodeRunner {
   Load load_;
 };
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

@@ -5,7 +5,7 @@
 #include "tester/model/body_fields.h"
 #include "trace/limits.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 namespace {
 
 constexpr std::string_view kStateMarker = "paxoscope-state";
@@ -21,10 +21,9 @@ const char* read_state_number(const traces::JsonValue& field, std::optional<int6
   return nullptr;
 }
 
-const char* read_state_role(const traces::JsonValue& field, testing::ServerState& state) {
+const char* read_state_role(const traces::JsonValue& field, ServerState& state) {
   const std::string text = json_text(field);
-  const std::string role =
-      testing::fold_name(text.substr(text.rfind('.') + 1));  // Python writes Role.LEADER.
+  const std::string role = fold_name(text.substr(text.rfind('.') + 1));  // Python writes Role.LEADER.
   if (role != "leader" && role != "candidate" && role != "follower")
     return R"("leader", "candidate" or "follower")";
   state.leads = role == "leader";
@@ -32,7 +31,7 @@ const char* read_state_role(const traces::JsonValue& field, testing::ServerState
   return nullptr;
 }
 
-const char* read_state_vote(const traces::JsonValue& field, uint32_t servers, testing::ServerState& state) {
+const char* read_state_vote(const traces::JsonValue& field, uint32_t servers, ServerState& state) {
   const ServerId server = server_named(json_text(field), servers);
   const bool nobody = !field.given() || (field.type == traces::JsonType::string && field.text.empty());
   if (server == 0 && !nobody) return R"(a server's name, such as "n0", or null)";
@@ -40,11 +39,10 @@ const char* read_state_vote(const traces::JsonValue& field, uint32_t servers, te
   return nullptr;
 }
 
-const char* read_state_log(const traces::JsonValue& field, testing::FieldNames& names,
-                           testing::ServerState& state) {
+const char* read_state_log(const traces::JsonValue& field, FieldNames& names, ServerState& state) {
   // Go writes an empty slice as null.
   if (field.given() && field.type != traces::JsonType::array) return "a list of entries";
-  state.log = testing::read_node_entries(json_to_value(field), names);
+  state.log = read_node_entries(json_to_value(field), names);
   return nullptr;
 }
 
@@ -58,7 +56,7 @@ std::optional<std::string_view> state_line_json(std::string_view line) {
   return line.substr(start);
 }
 
-std::string StateLineReader::update(std::string_view json, testing::ServerState& state) {
+std::string StateLineReader::update(std::string_view json, ServerState& state) {
   const Result<const traces::JsonValue*> fields = parse_node_json(parser_, json);
   if (!fields) return fields.error().text;
   std::string first_problem;
@@ -68,8 +66,8 @@ std::string StateLineReader::update(std::string_view json, testing::ServerState&
   return first_problem;
 }
 
-std::string StateLineReader::read_field(const traces::JsonValue& field, testing::ServerState& state) {
-  const std::string name = testing::fold_name(traces::unescape_json(field.key));
+std::string StateLineReader::read_field(const traces::JsonValue& field, ServerState& state) {
+  const std::string name = fold_name(traces::unescape_json(field.key));
   const std::string shown = line_excerpt(field.key, 40);
   const char* expected = nullptr;
   if (name == "term")
@@ -93,4 +91,4 @@ std::string StateLineReader::read_field(const traces::JsonValue& field, testing:
                              : concat("\"", shown, "\" must be ", expected, ", not ", json_excerpt(field));
 }
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

@@ -12,7 +12,7 @@
 #include "tester/model/transcript.h"
 #include "trace/json_line.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 /// Returns the JSON of a state line, or nothing for another line. A logger's prefix may precede the marker.
 std::optional<std::string_view> state_line_json(std::string_view line);
@@ -23,14 +23,14 @@ class StateLineReader {
 
   /// Changes the members of `state` for which `json` has a valid field. Returns what is wrong with the line,
   /// or an empty string.
-  std::string update(std::string_view json, testing::ServerState& state);
+  std::string update(std::string_view json, ServerState& state);
 
  private:
-  std::string read_field(const traces::JsonValue& field, testing::ServerState& state);
+  std::string read_field(const traces::JsonValue& field, ServerState& state);
 
   uint32_t servers_;
   traces::JsonLineParser parser_;
-  testing::FieldNames entry_names_;
+  FieldNames entry_names_;
 };
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

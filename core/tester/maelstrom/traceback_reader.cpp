@@ -6,7 +6,7 @@
 #include "base/text.h"
 #include "tester/maelstrom/node_json.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 namespace {
 
 constexpr size_t kMaxTracebackLineBytes = 1000, kMaxCrashTextBytes = 300;
@@ -94,10 +94,10 @@ bool TracebackReader::shows_crash() const {
          (!last_.logged && std::count(std::begin(kBugTypes), std::end(kBugTypes), last_.type) != 0);
 }
 
-std::optional<testing::Abort> TracebackReader::describe() const {
+std::optional<Abort> TracebackReader::describe() const {
   const bool recent = last_.format == Format::go || line_ - traceback_line_ <= kMaxTracebackGap;
   if (last_.message.empty() || (!recent && !shows_crash())) return std::nullopt;
-  testing::Abort abort{testing::Abort::Kind::panic, line_excerpt(last_.message, kMaxCrashTextBytes)};
+  Abort abort{Abort::Kind::panic, line_excerpt(last_.message, kMaxCrashTextBytes)};
   size_t shown = 0;
   for (const Frame& frame : last_.frames) {
     if (frame.in_library || ++shown > kMaxShownFrames) continue;
@@ -270,4 +270,4 @@ bool TracebackReader::read_rust(std::string_view line) {
   return true;
 }
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

@@ -9,7 +9,7 @@
 
 #include "tester/model/transcript.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 /// A traceback shows a crash if its exception has ended a thread, or is of a type that only a bug raises,
 /// such as IndexError. A program may catch and print other exceptions, such as a timeout.
@@ -20,7 +20,7 @@ class TracebackReader {
   /// Whether the node has crashed, even if its process still runs. More of the traceback may follow.
   [[nodiscard]] bool shows_crash() const;
   /// Describes the crash, or else a traceback among the last lines, which explains an exit.
-  [[nodiscard]] std::optional<testing::Abort> describe() const;
+  [[nodiscard]] std::optional<Abort> describe() const;
 
  private:
   enum class Format : uint8_t { none, python, ruby, at_lines, go, rust };
@@ -59,4 +59,4 @@ class TracebackReader {
   uint64_t traceback_line_ = 0, thread_heading_line_ = 0, exception_line_number_ = 0;
 };
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

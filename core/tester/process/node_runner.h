@@ -11,7 +11,7 @@
 #include "base/result.h"
 #include "base/types.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 /// One call of NodeRunner::run_until() returns at most about this much of each stream of a node.
 inline constexpr size_t kMaxNodeOutputBytes = size_t{1} << 20;
@@ -69,4 +69,4 @@ class NodeRunner {
   virtual void measure_lag() {}
 };
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

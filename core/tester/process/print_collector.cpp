@@ -4,7 +4,7 @@
 
 #include "base/utf8.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 namespace {
 
 constexpr size_t kMaxPrintLineBytes = 2000;
@@ -25,7 +25,7 @@ std::string as_valid_utf8(std::string_view text) {
 }
 
 void PrintCollector::add(ServerId server, TimeUs time_us, std::string_view text, uint64_t size,
-                         std::vector<testing::Event>& events) {
+                         std::vector<Event>& events) {
   byte_count_ += size;
   const bool truncated = size > text.size();
   OpenLine& line = lines_[server];
@@ -39,12 +39,12 @@ void PrintCollector::add(ServerId server, TimeUs time_us, std::string_view text,
   }
 }
 
-void PrintCollector::flush(std::vector<testing::Event>& events) {
+void PrintCollector::flush(std::vector<Event>& events) {
   for (ServerId server = 0; server < lines_.size(); ++server)
     if (!lines_[server].text.empty()) end_line(server, events);
 }
 
-void PrintCollector::end_line(ServerId server, std::vector<testing::Event>& events) {
+void PrintCollector::end_line(ServerId server, std::vector<Event>& events) {
   OpenLine& line = lines_[server];
   ++line_count_;
   if (line.text.ends_with('\r')) line.text.pop_back();
@@ -55,19 +55,17 @@ void PrintCollector::end_line(ServerId server, std::vector<testing::Event>& even
   if (dropping_) return;
   kept_bytes_ += last_line_.size();
   dropping_ = line_count_ > kKeptPrintLines || kept_bytes_ > kKeptPrintBytes;
-  events.push_back({.type = testing::EventType::print,
+  events.push_back({.type = EventType::print,
                     .time_us = line.time_us,
                     .server = server,
                     .text = dropping_ ? "(Later prints are left out: a run keeps 100,000 lines or 16 MB.)"
                                       : as_valid_utf8(last_line_)});
 }
 
-std::optional<testing::Abort> PrintCollector::exceeded_limit() const {
-  if (line_count_ > kMaxPrintLines)
-    return testing::Abort{testing::Abort::Kind::output_limit, "the limit is 1,000,000 lines"};
-  if (byte_count_ > kMaxPrintBytes)
-    return testing::Abort{testing::Abort::Kind::output_limit, "the limit is 256 MB"};
+std::optional<Abort> PrintCollector::exceeded_limit() const {
+  if (line_count_ > kMaxPrintLines) return Abort{Abort::Kind::output_limit, "the limit is 1,000,000 lines"};
+  if (byte_count_ > kMaxPrintBytes) return Abort{Abort::Kind::output_limit, "the limit is 256 MB"};
   return std::nullopt;
 }
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

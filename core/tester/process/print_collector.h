@@ -9,7 +9,7 @@
 
 #include "tester/model/transcript.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 /// A chatty program only loses its later prints; one that floods its output exceeds the limit.
 class PrintCollector {
@@ -17,13 +17,12 @@ class PrintCollector {
   explicit PrintCollector(uint32_t servers) : lines_(servers + 1) {}
 
   /// Adds a write of `size` bytes that starts with `text`. `server` is 0 if the writer is not known.
-  void add(ServerId server, TimeUs time_us, std::string_view text, uint64_t size,
-           std::vector<testing::Event>& events);
+  void add(ServerId server, TimeUs time_us, std::string_view text, uint64_t size, std::vector<Event>& events);
   /// Ends the lines that have no line break yet.
-  void flush(std::vector<testing::Event>& events);
+  void flush(std::vector<Event>& events);
 
   /// Returns the limit that the output has exceeded, if any.
-  [[nodiscard]] std::optional<testing::Abort> exceeded_limit() const;
+  [[nodiscard]] std::optional<Abort> exceeded_limit() const;
   [[nodiscard]] const std::string& last_line() const { return last_line_; }
 
  private:
@@ -32,7 +31,7 @@ class PrintCollector {
     TimeUs time_us = 0;
   };
 
-  void end_line(ServerId server, std::vector<testing::Event>& events);
+  void end_line(ServerId server, std::vector<Event>& events);
 
   std::vector<OpenLine> lines_;  ///< By server.
   uint64_t line_count_ = 0, byte_count_ = 0, kept_bytes_ = 0;
@@ -43,4 +42,4 @@ class PrintCollector {
 /// Replaces each byte that is not part of a UTF-8 character by "?".
 std::string as_valid_utf8(std::string_view text);
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

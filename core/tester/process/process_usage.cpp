@@ -17,7 +17,7 @@
 
 #include "base/text.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 namespace {
 
 constexpr size_t kMaxTreeProcesses = 4096;
@@ -144,4 +144,4 @@ int64_t own_run_queue_delay_us() {
 #endif
 }
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 struct ProcessUsage {
   int64_t user_ms = 0, system_ms = 0;
@@ -38,4 +38,4 @@ bool has_ready_thread(pid_t process);
 /// Returns for how long the calling thread has waited for a processor. Only Linux counts that.
 int64_t own_run_queue_delay_us();
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

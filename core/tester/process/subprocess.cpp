@@ -20,7 +20,7 @@
 
 extern char** environ;
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 namespace {
 
 constexpr int kFirstPrivateDescriptor = 10;
@@ -292,4 +292,4 @@ Result<CommandOutput> run_in_directory(const std::filesystem::path& directory, L
   return output;
 }
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

@@ -18,7 +18,7 @@
 #include "base/result.h"
 #include "tester/process/process_usage.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 /// Owns a file descriptor.
 class Descriptor {
@@ -124,4 +124,4 @@ Result<void> check_not_stopped();
 /// Returns the error "Cannot ACTION: REASON." for the current errno.
 tl::unexpected<Error> system_call_failure(const std::string& action);
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

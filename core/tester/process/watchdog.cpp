@@ -1,6 +1,6 @@
 #include "tester/process/watchdog.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 namespace {
 
 constexpr uint64_t kMaxResidentBytes = uint64_t{1} << 30;
@@ -12,8 +12,8 @@ constexpr int kMaxStarvedSamples = 600'000 / Watchdog::kIntervalMs;  // A child 
 
 }  // namespace
 
-std::optional<testing::Abort> Watchdog::check(const Subprocess& child, TimeUs now_us) {
-  using Kind = testing::Abort::Kind;
+std::optional<Abort> Watchdog::check(const Subprocess& child, TimeUs now_us) {
+  using Kind = Abort::Kind;
   const ProcessUsage used = child.usage().value_or(ProcessUsage{});
   const int64_t total_ms = used.user_ms + used.system_ms;
   if (step_ended_ || now_us - step_start_us_ >= kStepLengthUs) {
@@ -28,17 +28,17 @@ std::optional<testing::Abort> Watchdog::check(const Subprocess& child, TimeUs no
     ++(has_ready_thread(child.id()) ? starved_samples_ : idle_samples_);
   last_total_ms_ = total_ms;
 
-  if (used.resident_bytes > kMaxResidentBytes) return testing::Abort{Kind::memory_limit, "the limit is 1 GB"};
+  if (used.resident_bytes > kMaxResidentBytes) return Abort{Kind::memory_limit, "the limit is 1 GB"};
   // The kernel's time does not count, because it depends on the machine's free memory.
   if (used.user_ms - step_start_user_ms_ > kMaxStepMs)
-    return testing::Abort{Kind::endless_loop, "it was stopped after 2 s of processor time"};
+    return Abort{Kind::endless_loop, "it was stopped after 2 s of processor time"};
   if (total_ms > kMaxRunMs)
-    return testing::Abort{Kind::endless_loop, "the seed was stopped after 120 s of processor time"};
+    return Abort{Kind::endless_loop, "the seed was stopped after 120 s of processor time"};
   if (idle_samples_ > kMaxIdleSamples)
-    return testing::Abort{Kind::endless_loop, "it was stopped after 30 s in a system call"};
+    return Abort{Kind::endless_loop, "it was stopped after 30 s in a system call"};
   if (starved_samples_ > kMaxStarvedSamples)
-    return testing::Abort{Kind::endless_loop, "it was stopped after ten minutes without processor time"};
+    return Abort{Kind::endless_loop, "it was stopped after ten minutes without processor time"};
   return std::nullopt;
 }
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

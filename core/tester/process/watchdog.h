@@ -7,7 +7,7 @@
 #include "tester/model/transcript.h"
 #include "tester/process/subprocess.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 /// It measures the child's own processor time, so a loaded machine causes no false alarm.
 class Watchdog {
@@ -17,7 +17,7 @@ class Watchdog {
   /// The child has answered a request.
   void end_step() { step_ended_ = true; }
   /// Takes a sample, at most once per kIntervalMs. Returns the limit that the child has exceeded, if any.
-  std::optional<testing::Abort> check(const Subprocess& child, TimeUs now_us);
+  std::optional<Abort> check(const Subprocess& child, TimeUs now_us);
 
  private:
   bool step_ended_ = true;
@@ -28,4 +28,4 @@ class Watchdog {
   int idle_samples_ = 0, starved_samples_ = 0;
 };
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

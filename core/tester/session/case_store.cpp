@@ -8,7 +8,7 @@
 
 #include "base/text.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 namespace {
 
 /// Returns the solution's repository, or else the directory that holds `src`, or else its module or itself.
@@ -56,7 +56,7 @@ Result<void> save_file(const std::filesystem::path& path, std::string_view conte
   return fail(concat("cannot write ", path.string(), "; choose a writable directory with ", flag));
 }
 
-Result<testing::SavedCase> load_case(const std::string& path) {
+Result<SavedCase> load_case(const std::string& path) {
   std::error_code ignored;
   if (std::filesystem::is_directory(path, ignored))
     return fail(concat("--replay takes a saved case, such as seed-17.toml, but ", path, " is a directory"));
@@ -65,11 +65,11 @@ Result<testing::SavedCase> load_case(const std::string& path) {
         concat(path, " is a trace, which 'paxoscope open' shows; --replay takes the .toml file beside it"));
   std::ifstream file(path, std::ios::binary);
   if (!file) return fail(concat("cannot open ", path, ": ", std::strerror(errno)));
-  std::string text(testing::kMaxCaseFileBytes + 1, '\0');
+  std::string text(kMaxCaseFileBytes + 1, '\0');
   file.read(text.data(), static_cast<std::streamsize>(text.size()));
   if (file.bad()) return fail(concat("cannot read ", path, ": ", std::strerror(errno)));
   text.resize(static_cast<size_t>(file.gcount()));
-  return testing::read_case_file(text, path);
+  return read_case_file(text, path);
 }
 
 std::string shell_argument(const std::string& path) {
@@ -86,4 +86,4 @@ std::string shell_command(const std::vector<std::string>& words) {
   return command;
 }
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

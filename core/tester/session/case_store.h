@@ -9,7 +9,7 @@
 #include "base/result.h"
 #include "tester/play/case_file.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 /// Returns the current directory as an empty path, unless it lies in the tree of the solution in
 /// `raft_directory`. Nothing is written there without --out, so it then returns paxoscope/test in the user's
@@ -20,10 +20,10 @@ std::filesystem::path default_output_directory(const std::filesystem::path& raft
 /// An error names `flag` as the way to choose another place.
 Result<void> save_file(const std::filesystem::path& path, std::string_view contents,
                        std::string_view flag = "--out");
-Result<testing::SavedCase> load_case(const std::string& path);
+Result<SavedCase> load_case(const std::string& path);
 
 /// Returns `path` as one argument of a shell command.
 std::string shell_argument(const std::string& path);
 std::string shell_command(const std::vector<std::string>& words);
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 inline constexpr uint64_t kDefaultTestSeeds = 500;
 /// Each seed of a node starts several processes, so nodes get fewer.
@@ -34,4 +34,4 @@ struct SessionOptions {
   uint32_t jobs = 0;  ///< 0: the program's default.
 };
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

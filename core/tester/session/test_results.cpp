@@ -3,7 +3,7 @@
 #include "base/quantity.h"
 #include "tester/session/case_store.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 std::string Finding::provenance() const {
   std::string text = original_faults > outcome.faults
@@ -17,8 +17,7 @@ std::string Finding::replay_command() const {
   return case_path.empty() ? "" : "paxoscope test --replay " + shell_argument(case_path);
 }
 
-void TestTotals::add(const testing::TestCase& test_case, const testing::Outcome& outcome,
-                     uint64_t run_fingerprint) {
+void TestTotals::add(const TestCase& test_case, const Outcome& outcome, uint64_t run_fingerprint) {
   ++seeds;
   inconclusive += outcome.inconclusive ? 1 : 0;
   simulated_us += outcome.simulated_us;
@@ -33,4 +32,4 @@ void TestTotals::add(const testing::TestCase& test_case, const testing::Outcome&
   schedules[test_case.schedule].completed += outcome.schedule_completed ? 1 : 0;
 }
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

@@ -9,13 +9,13 @@
 #include "base/hash.h"
 #include "tester/play/player.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 /// One failure that is reported in full.
 struct Finding {
   uint64_t seed = 0;  ///< The seed that found it.
-  testing::TestCase test_case = {};
-  testing::Outcome outcome = {};
+  TestCase test_case = {};
+  Outcome outcome = {};
   uint32_t original_faults = 0;
   std::optional<bool> repeats = {};  ///< Whether a second run was the same. Unset if there was none.
   std::string case_path = {}, trace_path = {};  ///< Empty if the file could not be written.
@@ -39,10 +39,10 @@ struct TestTotals {
   bool interrupted = false;
   std::map<std::string, uint64_t> failures_by_check = {};
   std::map<std::string, ScheduleCount> schedules = {};
-  testing::Coverage coverage = {};
+  Coverage coverage = {};
   Hasher fingerprint = {};  ///< Hashes all runs, to show whether a second test repeats them.
 
-  void add(const testing::TestCase& test_case, const testing::Outcome& outcome, uint64_t run_fingerprint);
+  void add(const TestCase& test_case, const Outcome& outcome, uint64_t run_fingerprint);
 };
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

@@ -8,40 +8,37 @@
 #include "tester/model/trace_export.h"
 #include "tester/session/case_store.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 namespace {
 
 constexpr auto kShrinkTime = std::chrono::seconds(25);
 constexpr uint32_t kInexactAttempts = 3;
 
 struct PlayedSeed {
-  testing::TestCase test_case;
-  testing::Outcome outcome;
+  TestCase test_case;
+  Outcome outcome;
   uint64_t fingerprint = 0;
 };
 
 /// Returns whether a smaller case would help. It does not if the failure is a line of output, or if each run
 /// takes seconds of real time because it ends only at a limit.
-bool is_worth_reproducing(const testing::Failure& failure) {
-  using enum testing::FailureKind;
+bool is_worth_reproducing(const Failure& failure) {
+  using enum FailureKind;
   return failure.kind != hang && failure.kind != limit && failure.kind != output;
 }
 
-std::vector<Result<testing::Outcome>> play_together(const std::vector<testing::TestCase>& cases,
-                                                    const testing::Subject& subject) {
-  OrderedJobs<Result<testing::Outcome>> runs(
-      cases.size(), static_cast<uint32_t>(cases.size()),
-      [&](uint64_t i) { return testing::play_case(cases[i], subject); });
-  std::vector<Result<testing::Outcome>> outcomes;
+std::vector<Result<Outcome>> play_together(const std::vector<TestCase>& cases, const Subject& subject) {
+  OrderedJobs<Result<Outcome>> runs(cases.size(), static_cast<uint32_t>(cases.size()),
+                                    [&](uint64_t i) { return play_case(cases[i], subject); });
+  std::vector<Result<Outcome>> outcomes;
   while (outcomes.size() < cases.size()) outcomes.push_back(runs.next());
   return outcomes;
 }
 
 }  // namespace
 
-TestSession::TestSession(const SessionOptions& options, const TestSetting& setting,
-                         const testing::Subject& subject, SessionObserver& observer,
-                         const std::atomic<bool>& interrupted)
+TestSession::TestSession(const SessionOptions& options, const TestSetting& setting, const Subject& subject,
+                         SessionObserver& observer, const std::atomic<bool>& interrupted)
     : options_(options),
       setting_(setting),
       subject_(subject),
@@ -56,19 +53,19 @@ Result<void> TestSession::play_seeds(TimeUs budget_us) {
   const uint64_t count = options_.seed ? 1
                          : unlimited   ? UINT64_MAX
                                        : options_.seeds.value_or(setting_.program.default_seeds);
-  std::optional<testing::FailingCase> last_failure;
+  std::optional<FailingCase> last_failure;
   {
     // A seed in real time takes its full length, so those that nobody will look at are cancelled.
     std::atomic<bool> enough = false;
-    testing::Subject subject = subject_;
+    Subject subject = subject_;
     subject.cancelled = [&enough] { return enough.load(); };
     OrderedJobs<Result<PlayedSeed>> runs(count, jobs_, [&](uint64_t i) -> Result<PlayedSeed> {
-      testing::TestCase test_case = testing::draw_case(first_seed + i, setting_.plan);
-      Result<testing::Outcome> outcome = testing::play_case(test_case, subject);
+      TestCase test_case = draw_case(first_seed + i, setting_.plan);
+      Result<Outcome> outcome = play_case(test_case, subject);
       if (!outcome) return tl::unexpected<Error>(outcome.error());
-      const uint64_t fingerprint = testing::fingerprint(outcome->transcript);
+      const uint64_t run_fingerprint = fingerprint(outcome->transcript);
       if (!outcome->failure && !options_.seed) outcome->transcript = {};
-      return PlayedSeed{std::move(test_case), std::move(*outcome), fingerprint};
+      return PlayedSeed{std::move(test_case), std::move(*outcome), run_fingerprint};
     });
     while (totals_.seeds < count && !last_failure) {
       Result<PlayedSeed> played = runs.next();
@@ -80,7 +77,7 @@ Result<void> TestSession::play_seeds(TimeUs budget_us) {
       }
       totals_.add(played->test_case, played->outcome, played->fingerprint);
       const uint64_t seed = played->test_case.seed;
-      const std::optional<testing::Failure>& failure = played->outcome.failure;
+      const std::optional<Failure>& failure = played->outcome.failure;
       if (!failure) {
         if (options_.seed) save_passed_trace(seed, played->outcome, directory_ / concat("seed-", seed));
       } else if (!is_new(*failure)) {
@@ -102,30 +99,28 @@ Result<void> TestSession::play_seeds(TimeUs budget_us) {
   return {};
 }
 
-bool TestSession::is_new(const testing::Failure& failure) {
-  const auto same = [&failure](const testing::Failure& earlier) {
-    return testing::is_same_failure(earlier, failure);
-  };
+bool TestSession::is_new(const Failure& failure) {
+  const auto same = [&failure](const Failure& earlier) { return is_same_failure(earlier, failure); };
   if (std::any_of(distinct_.begin(), distinct_.end(), same)) return false;
   distinct_.push_back(failure);
   return true;
 }
 
-void TestSession::investigate(testing::FailingCase failing) {
+void TestSession::investigate(FailingCase failing) {
   Finding finding{.seed = failing.test_case.seed, .original_faults = failing.outcome.faults};
   if (!options_.no_shrink && is_worth_reproducing(*failing.outcome.failure)) {
     observer_.show_shrinking(finding.seed, kShrinkTime);
     const Clock::time_point deadline = Clock::now() + kShrinkTime;
-    testing::Subject subject = subject_;
+    Subject subject = subject_;
     subject.cancelled = [&] { return interrupted_ || Clock::now() >= deadline; };
-    testing::ShrinkOptions shrinking{.attempts = setting_.program.exact ? 1 : kInexactAttempts,
-                                     .keeps_servers = options_.servers != 0,
-                                     .cancelled = subject.cancelled};
+    ShrinkOptions shrinking{.attempts = setting_.program.exact ? 1 : kInexactAttempts,
+                            .keeps_servers = options_.servers != 0,
+                            .cancelled = subject.cancelled};
     if (!subject.front_end.exact) {
       shrinking.play_together = [&subject](const auto& cases) { return play_together(cases, subject); };
       shrinking.max_together = std::max(jobs_, kInexactAttempts);
     }
-    failing = testing::shrink(std::move(failing), subject, shrinking);
+    failing = shrink(std::move(failing), subject, shrinking);
   }
   finding.test_case = std::move(failing.test_case);
   finding.outcome = std::move(failing.outcome);
@@ -133,16 +128,15 @@ void TestSession::investigate(testing::FailingCase failing) {
   observer_.clear_progress();
 
   const std::string stem = (directory_ / concat("seed-", finding.seed)).string();
-  finding.case_path =
-      save(stem + ".toml", testing::write_case_file({.program = setting_.program.directory,
-                                                     .found_by_seed = finding.seed,
-                                                     .check = finding.outcome.failure->check,
-                                                     .skipped_checks = options_.skip,
-                                                     .field_names = options_.fields,
-                                                     .test_case = finding.test_case,
-                                                     .command = setting_.program.command,
-                                                     .restarts = options_.restarts,
-                                                     .real_time = !subject_.front_end.exact}));
+  finding.case_path = save(stem + ".toml", write_case_file({.program = setting_.program.directory,
+                                                            .found_by_seed = finding.seed,
+                                                            .check = finding.outcome.failure->check,
+                                                            .skipped_checks = options_.skip,
+                                                            .field_names = options_.fields,
+                                                            .test_case = finding.test_case,
+                                                            .command = setting_.program.command,
+                                                            .restarts = options_.restarts,
+                                                            .real_time = !subject_.front_end.exact}));
   save_trace(finding, stem + ".jsonl");
   observer_.finding(finding);
 }
@@ -150,24 +144,24 @@ void TestSession::investigate(testing::FailingCase failing) {
 std::optional<bool> TestSession::repeats(const Finding& finding) const {
   if (!setting_.program.exact) return false;
   if (interrupted_ || !is_worth_reproducing(*finding.outcome.failure)) return std::nullopt;
-  const Result<testing::Outcome> again = testing::play_case(finding.test_case, subject_);
+  const Result<Outcome> again = play_case(finding.test_case, subject_);
   if (!again) return std::nullopt;
-  return testing::fingerprint(again->transcript) == testing::fingerprint(finding.outcome.transcript);
+  return fingerprint(again->transcript) == fingerprint(finding.outcome.transcript);
 }
 
-Result<testing::Outcome> TestSession::play_again(const testing::TestCase& test_case) const {
-  const std::vector<testing::TestCase> copies(subject_.front_end.exact ? 1 : kInexactAttempts, test_case);
-  std::vector<Result<testing::Outcome>> outcomes = play_together(copies, subject_);
-  for (Result<testing::Outcome>& outcome : outcomes)
+Result<Outcome> TestSession::play_again(const TestCase& test_case) const {
+  const std::vector<TestCase> copies(subject_.front_end.exact ? 1 : kInexactAttempts, test_case);
+  std::vector<Result<Outcome>> outcomes = play_together(copies, subject_);
+  for (Result<Outcome>& outcome : outcomes)
     if (outcome && outcome->failure) return std::move(outcome);
   return std::move(outcomes.front());
 }
 
-Result<void> TestSession::replay(const testing::SavedCase& saved) {
-  Result<testing::Outcome> outcome = play_again(saved.test_case);
+Result<void> TestSession::replay(const SavedCase& saved) {
+  Result<Outcome> outcome = play_again(saved.test_case);
   if (!outcome && !interrupted_) return tl::unexpected<Error>(outcome.error());
   if (!interrupted_) {
-    totals_.add(saved.test_case, *outcome, testing::fingerprint(outcome->transcript));
+    totals_.add(saved.test_case, *outcome, fingerprint(outcome->transcript));
     const std::filesystem::path case_path = options_.replay;
     const std::filesystem::path stem =
         (options_.out.empty() ? case_path.parent_path() : directory_) / case_path.stem();
@@ -194,19 +188,16 @@ std::string TestSession::save(const std::filesystem::path& path, const std::stri
 }
 
 void TestSession::save_trace(Finding& finding, const std::filesystem::path& path) {
-  const testing::TraceInfo info{finding.seed, setting_.program.name, finding.replay_command(),
-                                finding.provenance()};
-  finding.trace_path =
-      save(path, testing::export_trace(finding.outcome.transcript, &*finding.outcome.failure, info));
+  const TraceInfo info{finding.seed, setting_.program.name, finding.replay_command(), finding.provenance()};
+  finding.trace_path = save(path, export_trace(finding.outcome.transcript, &*finding.outcome.failure, info));
   if (first_trace_.empty()) first_trace_ = finding.trace_path;
 }
 
-void TestSession::save_passed_trace(uint64_t seed, const testing::Outcome& outcome,
+void TestSession::save_passed_trace(uint64_t seed, const Outcome& outcome,
                                     const std::filesystem::path& stem) {
   // It has a name of its own, so that it does not replace the trace of the failure before the fix.
-  const testing::TraceInfo info{.seed = seed, .program = setting_.program.name};
-  first_trace_ =
-      save(stem.string() + "-passed.jsonl", testing::export_trace(outcome.transcript, nullptr, info));
+  const TraceInfo info{.seed = seed, .program = setting_.program.name};
+  first_trace_ = save(stem.string() + "-passed.jsonl", export_trace(outcome.transcript, nullptr, info));
 }
 
 void TestSession::finish() {
@@ -216,4 +207,4 @@ void TestSession::finish() {
   observer_.end(setting_, totals_, totals_.failures == 0 ? first_trace_ : "");
 }
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

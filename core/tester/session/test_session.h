@@ -13,12 +13,12 @@
 #include "tester/session/test_results.h"
 #include "tester/session/tested_program.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 /// What is being tested, and how.
 struct TestSetting {
   TestedProgram program = {};
-  testing::TestPlan plan = {};
+  TestPlan plan = {};
   bool part_was_detected = false;
   std::string replayed_check = {};  ///< In a replay: the check that the case failed when it was saved.
   bool is_replay = false;
@@ -35,7 +35,7 @@ class SessionObserver {
 
   virtual void finding(const Finding& finding) = 0;
   /// Reports a failure like one that has been reported in full.
-  virtual void repeated_failure(uint64_t seed, const testing::Failure& failure) = 0;
+  virtual void repeated_failure(uint64_t seed, const Failure& failure) = 0;
   /// `passed_trace` is the trace of a single run that passed, or empty.
   virtual void end(const TestSetting& setting, const TestTotals& totals, const std::string& passed_trace) = 0;
 
@@ -51,12 +51,12 @@ class SessionObserver {
 class TestSession {
  public:
   /// A signal handler sets `interrupted`. The references must outlive the session.
-  TestSession(const SessionOptions& options, const TestSetting& setting, const testing::Subject& subject,
+  TestSession(const SessionOptions& options, const TestSetting& setting, const Subject& subject,
               SessionObserver& observer, const std::atomic<bool>& interrupted);
 
   /// `budget_us` limits the real time; 0 means no limit. An error means that the test itself could not run.
   Result<void> play_seeds(TimeUs budget_us);
-  Result<void> replay(const testing::SavedCase& saved);
+  Result<void> replay(const SavedCase& saved);
 
   [[nodiscard]] const TestTotals& totals() const { return totals_; }
   /// Returns the trace of the first failure, or of a single run that passed. It may be empty.
@@ -66,15 +66,15 @@ class TestSession {
   using Clock = std::chrono::steady_clock;
 
   /// Returns whether no earlier seed has failed in the same way.
-  bool is_new(const testing::Failure& failure);
-  void investigate(testing::FailingCase failing);
+  bool is_new(const Failure& failure);
+  void investigate(FailingCase failing);
   [[nodiscard]] std::optional<bool> repeats(const Finding& finding) const;
   /// Returns the path, or an empty string after it has reported the error.
   std::string save(const std::filesystem::path& path, const std::string& contents);
   void save_trace(Finding& finding, const std::filesystem::path& path);
-  void save_passed_trace(uint64_t seed, const testing::Outcome& outcome, const std::filesystem::path& stem);
+  void save_passed_trace(uint64_t seed, const Outcome& outcome, const std::filesystem::path& stem);
   /// Plays the case again, or in real time several times at once, and returns a failing run if there is one.
-  [[nodiscard]] Result<testing::Outcome> play_again(const testing::TestCase& test_case) const;
+  [[nodiscard]] Result<Outcome> play_again(const TestCase& test_case) const;
   [[nodiscard]] double elapsed_s() const {
     return std::chrono::duration<double>(Clock::now() - began_).count();
   }
@@ -82,15 +82,15 @@ class TestSession {
 
   const SessionOptions& options_;
   const TestSetting& setting_;
-  const testing::Subject& subject_;
+  const Subject& subject_;
   SessionObserver& observer_;
   const std::atomic<bool>& interrupted_;
   const std::filesystem::path directory_;
   const uint32_t jobs_;
   const Clock::time_point began_ = Clock::now();
   TestTotals totals_;
-  std::vector<testing::Failure> distinct_;
+  std::vector<Failure> distinct_;
   std::string first_trace_;
 };
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

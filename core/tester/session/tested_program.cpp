@@ -7,13 +7,13 @@
 #include "tester/maelstrom/node_program.h"
 #include "tester/session/case_store.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 namespace {
 
-testing::Part last_implemented_part(const GoProgram& program) {
-  if (!program.replicates) return testing::Part::election;
-  if (!program.persists) return testing::Part::log;
-  return program.has_snapshots ? testing::Part::snapshot : testing::Part::persist;
+Part last_implemented_part(const GoProgram& program) {
+  if (!program.replicates) return Part::election;
+  if (!program.persists) return Part::log;
+  return program.has_snapshots ? Part::snapshot : Part::persist;
 }
 
 Result<TestedProgram> prepare_lab_solution(const SessionOptions& options) {
@@ -45,11 +45,11 @@ Result<TestedProgram> prepare_node(const SessionOptions& options) {
                        .arguments = "-- " + command,
                        .directory = node->directory,
                        .command = node->command,
-                       .front_end = testing::node_front_end(node->restarts, node->exact),
+                       .front_end = node_front_end(node->restarts, node->exact),
                        .make_cluster = node_cluster_factory(*node),
                        .exact = node->exact,
                        .inexact_reason = node->inexact_reason,
-                       .default_part = testing::Part::store,
+                       .default_part = Part::store,
                        .default_seeds = kDefaultNodeSeeds,
                        .graded_seeds = kGradedNodeSeeds,
                        .default_jobs = node->suggested_jobs};
@@ -61,9 +61,9 @@ Result<TestedProgram> prepare_program(const SessionOptions& options) {
   return options.command.empty() ? prepare_lab_solution(options) : prepare_node(options);
 }
 
-testing::FrontEnd front_end_of(const SessionOptions& options) {
+FrontEnd front_end_of(const SessionOptions& options) {
   if (options.command.empty()) return {};
-  return testing::node_front_end(options.restarts, !options.real_time);
+  return node_front_end(options.restarts, !options.real_time);
 }
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

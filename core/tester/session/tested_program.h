@@ -10,7 +10,7 @@
 #include "tester/play/test_case.h"
 #include "tester/session/session_options.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 struct TestedProgram {
   std::string name = {};         ///< For traces and reports: "raft1" or "raft.py".
@@ -20,12 +20,12 @@ struct TestedProgram {
   std::vector<std::string> command = {};  ///< Empty for a lab solution.
   std::string go_version = {};            ///< Empty for a node.
 
-  testing::FrontEnd front_end = {};
-  testing::ClusterFactory make_cluster = {};
+  FrontEnd front_end = {};
+  ClusterFactory make_cluster = {};
   bool exact = false;               ///< A seed always gives the same run.
   std::string inexact_reason = {};  ///< If not `exact`: a sentence that says why.
 
-  testing::Part default_part = testing::Part::snapshot;
+  Part default_part = Part::snapshot;
   uint64_t default_seeds = 0;
   uint64_t graded_seeds = 0;                    ///< The default for each case of an autograder.
   uint32_t default_jobs = 0;                    ///< 0: one per core.
@@ -37,6 +37,6 @@ struct TestedProgram {
 Result<TestedProgram> prepare_program(const SessionOptions& options);
 
 /// Returns the front end that the options select, without running anything.
-testing::FrontEnd front_end_of(const SessionOptions& options);
+FrontEnd front_end_of(const SessionOptions& options);
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

@@ -13,7 +13,7 @@
 #include "base/assert.h"
 #include "tester/supervisor/calls.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 namespace {
 
 constexpr size_t kCallNumbers = 512;
@@ -113,6 +113,6 @@ const std::vector<sock_filter>& seccomp_filter() {
   return filter;
 }
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor
 
 #endif

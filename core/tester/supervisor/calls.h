@@ -8,7 +8,7 @@
 
 #include "tester/supervisor/node_state.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 
 /// A handler does one of three things: it finishes the call, it starts a wait and runs again when that ends,
 /// or it leaves the call to the kernel. The kernel must never get a call that would block.
@@ -50,4 +50,4 @@ void handle_call(NodeState& node, Thread& thread);
 
 const std::vector<sock_filter>& seccomp_filter();
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor

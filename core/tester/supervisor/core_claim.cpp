@@ -12,7 +12,7 @@
 
 #include "tester/supervisor/core_claim.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 
 CoreClaim::CoreClaim() {
   if (sched_getaffinity(0, sizeof allowed_, &allowed_) != 0) return;
@@ -47,6 +47,6 @@ int CoreClaim::claim(int preferred) {
   return preferred;
 }
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor
 
 #endif

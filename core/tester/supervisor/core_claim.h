@@ -5,7 +5,7 @@
 
 #include "tester/process/subprocess.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 
 /// The supervisor and a node take turns, and waking another core at each turn is several times slower.
 ///
@@ -27,4 +27,4 @@ class CoreClaim {
   Descriptor name_;
 };
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor

@@ -18,7 +18,7 @@
 #include "tester/supervisor/lifecycle.h"
 #include "tester/supervisor/waits.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 namespace {
 
 constexpr long kCloseRangeCall = 436;
@@ -234,6 +234,6 @@ CallRules descriptor_calls() {
           {SYS_fcntl, on_record_lock, {Test::equals, 1, F_SETLKW}}};
 }
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor
 
 #endif

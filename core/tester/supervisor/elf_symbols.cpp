@@ -12,7 +12,7 @@
 #include "tester/process/subprocess.h"
 #include "tester/supervisor/elf_symbols.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 namespace {
 
 /// Returns the elements in a range of the file, or none if it cannot be read.
@@ -52,6 +52,6 @@ std::optional<FileRange> find_exported_function(const std::string& path, std::st
   return std::nullopt;
 }
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor
 
 #endif

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 
 struct FileRange {
   uint64_t offset = 0, size = 0;
@@ -15,4 +15,4 @@ struct FileRange {
 /// Returns where the code of an exported function lies in a 64-bit ELF file, which may be damaged.
 std::optional<FileRange> find_exported_function(const std::string& path, std::string_view name);
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor

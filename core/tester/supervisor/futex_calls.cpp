@@ -12,7 +12,7 @@
 #include "tester/supervisor/calls.h"
 #include "tester/supervisor/waits.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 namespace {
 
 /// Returns 0 if the futex holds the value of argument `index`, or else the call's result.
@@ -92,6 +92,6 @@ CallRules futex_calls() {
   return {{SYS_futex, on_futex}};
 }
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor
 
 #endif

@@ -21,7 +21,7 @@
 #include "tester/supervisor/launcher.h"
 #include "tester/supervisor/step_aborted.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 namespace {
 
 constexpr long kTraceOptions = PTRACE_O_EXITKILL | PTRACE_O_TRACESECCOMP | PTRACE_O_TRACESYSGOOD |
@@ -164,6 +164,6 @@ Result<Tracee> launch_tracee(const NodeLaunch& launch, const std::array<int, 3>&
   return tl::unexpected(launch_error(launch, *progress));
 }
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor
 
 #endif

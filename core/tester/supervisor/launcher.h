@@ -7,11 +7,11 @@
 #include "tester/process/node_runner.h"
 #include "tester/supervisor/tracee.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 
 /// Returns a traced child that has stopped before its execve(). `streams` become its descriptors 0, 1 and 2.
 /// The kernel kills it and all of its descendants when the calling thread ends.
 Result<Tracee> launch_tracee(const NodeLaunch& launch, const std::array<int, 3>& streams,
                              const StopWaiter& waiter);
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor

@@ -18,7 +18,7 @@
 #include "tester/supervisor/step_aborted.h"
 #include "tester/supervisor/waits.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 namespace {
 
 void forget_thread(NodeState& node, Thread& thread) {
@@ -146,6 +146,6 @@ bool write_random_bytes(Thread& thread, Address address, size_t size) {
   return thread.tracee.memory().write_bytes(address, words.data(), size);
 }
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor
 
 #endif

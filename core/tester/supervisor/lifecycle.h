@@ -5,7 +5,7 @@
 
 #include "tester/supervisor/node_state.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 
 /// Runs the thread's execve(), and makes the new program repeatable. Returns 0 or a negated errno.
 int64_t execute_program(NodeState& node, Thread& thread);
@@ -23,4 +23,4 @@ inline constexpr uint64_t kMaxRandomBytes = uint64_t{32} << 20;
 /// Fills a range of the thread's memory from its process's random stream.
 bool write_random_bytes(Thread& thread, Address address, size_t size);
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor

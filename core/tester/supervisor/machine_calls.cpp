@@ -20,7 +20,7 @@
 #include "tester/supervisor/lifecycle.h"
 #include "tester/supervisor/waits.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 namespace {
 
 void on_getrandom(NodeState& /*node*/, Thread& thread) {
@@ -121,6 +121,6 @@ CallRules machine_calls() {
           {SYS_openat, on_open_without_following, {CallCondition::Test::has_bits, 2, O_NOFOLLOW}}};
 }
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor
 
 #endif

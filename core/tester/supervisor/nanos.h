@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <ctime>
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 
 using Nanos = int64_t;
 
@@ -35,4 +35,4 @@ inline timeval to_timeval(Nanos time) {
   return {time / kSecond, time % kSecond / kMicrosecond};
 }
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor

@@ -14,7 +14,7 @@
 #include "tester/supervisor/node_clock.h"
 #include "tester/supervisor/proc_files.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 namespace {
 
 constexpr size_t kClockMappingBytes = 2 * kPageBytes;
@@ -76,6 +76,6 @@ Nanos NodeClock::read(int clock) {
   return now() + offset(clock);
 }
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor
 
 #endif

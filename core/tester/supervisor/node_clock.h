@@ -9,7 +9,7 @@
 #include "tester/supervisor/tracee.h"
 #include "tester/supervisor/vdso_image.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 
 struct ClockOffsets {
   Nanos realtime = 0, monotonic = 0;
@@ -45,4 +45,4 @@ class NodeClock {
   ClockPage* page_ = &private_page_;
 };
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor

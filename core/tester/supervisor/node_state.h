@@ -13,7 +13,7 @@
 #include "tester/supervisor/tasks.h"
 #include "tester/supervisor/timer_table.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 
 /// All that differs between nodes and between seeds.
 struct NodeSeed {
@@ -39,4 +39,4 @@ struct NodeState {
   std::vector<TaskId> killed;                      ///< Processes to which the node has sent SIGKILL.
 };
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor

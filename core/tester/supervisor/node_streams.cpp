@@ -12,7 +12,7 @@
 #include "base/assert.h"
 #include "tester/supervisor/node_streams.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 
 Result<NodeStreams> NodeStreams::open() {
   NodeStreams opened;
@@ -76,6 +76,6 @@ void NodeStreams::take_output(NodeOutput& output) {
   output.standard_error = std::exchange(error_, {});
 }
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor
 
 #endif

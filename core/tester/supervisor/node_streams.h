@@ -12,7 +12,7 @@
 #include "tester/process/node_runner.h"
 #include "tester/process/subprocess.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 
 /// What a descriptor refers to, as far as the supervisor must know.
 enum class FileKind : uint8_t {
@@ -64,4 +64,4 @@ class NodeStreams {
   bool answered_ = false;
 };
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor

@@ -15,7 +15,7 @@
 #include "tester/supervisor/calls.h"
 #include "tester/supervisor/waits.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 namespace {
 
 constexpr uint64_t kMaxPolledDescriptors = 1 << 16;
@@ -220,6 +220,6 @@ CallRules poll_calls() {
           {SYS_epoll_ctl, on_epoll_ctl}};
 }
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor
 
 #endif

@@ -12,7 +12,7 @@
 
 #include "tester/supervisor/proc_files.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 namespace {
 
 std::string read_proc_file(pid_t id, const std::string& name) {
@@ -92,6 +92,6 @@ std::string linked_file_name(pid_t thread, const std::string& link) {
   return std::filesystem::read_symlink(proc_path(thread, link), ignored).filename().string();
 }
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor
 
 #endif

@@ -10,7 +10,7 @@
 
 #include "tester/process/process_usage.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 
 /// A set of signals as the kernel stores it: bit 0 is signal 1.
 using SignalSet = uint64_t;
@@ -42,4 +42,4 @@ std::optional<int> read_descriptor_flags(pid_t thread, int descriptor);
 /// Returns the last part of the path to which a link such as "exe" or "fd/3" leads.
 std::string linked_file_name(pid_t thread, const std::string& link);
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor

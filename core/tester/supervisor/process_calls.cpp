@@ -16,7 +16,7 @@
 #include "tester/supervisor/step_aborted.h"
 #include "tester/supervisor/waits.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 namespace {
 
 constexpr size_t kMaxThreadsPerNode = 4096;
@@ -172,6 +172,6 @@ CallRules process_calls() {
           {SYS_sched_setscheduler, on_call_about_task, names_a_task}};
 }
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor
 
 #endif

@@ -8,7 +8,7 @@
 #include "base/assert.h"
 #include "tester/supervisor/scheduler.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 namespace {
 
 bool has_unfinished_call(const Wait& wait) {
@@ -106,6 +106,6 @@ Nanos Scheduler::next_deadline() const {
   return deadline;
 }
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor
 
 #endif

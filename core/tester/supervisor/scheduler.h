@@ -7,7 +7,7 @@
 
 #include "tester/supervisor/tasks.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 
 /// Threads run in the order in which they become ready. A thread is in `ready_`, in `waiting_`, or running.
 class Scheduler {
@@ -45,4 +45,4 @@ class Scheduler {
   Events events_ = 0;
 };
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor

@@ -12,7 +12,7 @@
 #include "tester/supervisor/signals.h"
 #include "tester/supervisor/waits.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 namespace {
 
 /// Runs a call that sends `signal` to a process, or to its thread `target`, and returns the result.
@@ -115,6 +115,6 @@ CallRules signal_calls() {
           {SYS_rt_sigtimedwait, on_sigtimedwait}};
 }
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor
 
 #endif

@@ -6,7 +6,7 @@
 
 #include "tester/supervisor/signals.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 namespace {
 
 // A stopped process could never be scheduled, so these are discarded.
@@ -66,6 +66,6 @@ void receive_signal(NodeState& node, Thread& thread) {
   thread.tracee.deliver(info);
 }
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor
 
 #endif

@@ -3,7 +3,7 @@
 
 #include "tester/supervisor/node_state.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 
 /// Records that a signal has been sent to a process, or to one of its threads if `target` is not null.
 void note_signal(NodeState& node, Process& process, Thread* target = nullptr);
@@ -17,4 +17,4 @@ void make_repeatable(const NodeState& node, siginfo_t& info);
 /// Handles a thread that has stopped to receive a signal.
 void receive_signal(NodeState& node, Thread& thread);
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor

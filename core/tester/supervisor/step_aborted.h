@@ -7,7 +7,7 @@
 #include "base/result.h"
 #include "tester/process/node_runner.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 
 /// It never leaves VirtualNode.
 struct StepAborted {
@@ -23,4 +23,4 @@ inline Error unavailable(const std::string& reason) {
   return Error{"Virtual time cannot work here, because " + reason + "."};
 }
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor

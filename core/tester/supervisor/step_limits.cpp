@@ -7,7 +7,7 @@
 #include "tester/supervisor/step_limits.h"
 #include "tester/supervisor/tick_timer.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 namespace {
 
 constexpr uint64_t kMaxNodeBytes = uint64_t{1} << 30;
@@ -46,6 +46,6 @@ std::optional<NodeEnd> StepLimits::check(const Sample& sample) {
   return std::nullopt;
 }
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor
 
 #endif

@@ -8,7 +8,7 @@
 #include "tester/process/node_runner.h"
 #include "tester/process/process_usage.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 
 /// A step lasts until virtual time can pass. The limits are on the node's own processor time, so a loaded
 /// machine causes no false alarm.
@@ -33,4 +33,4 @@ class StepLimits {
   int idle_samples_ = 0;
 };
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor

@@ -13,7 +13,7 @@
 #include "tester/supervisor/stops.h"
 #include "tester/supervisor/tick_timer.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 namespace {
 
 Stop classify_status(int status) {
@@ -95,6 +95,6 @@ void reap_process(pid_t process) {
   reap_thread(process);
 }
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor
 
 #endif

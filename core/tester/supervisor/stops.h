@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 
 /// Why a traced thread has stopped.
 struct Stop {
@@ -48,4 +48,4 @@ void reap_thread(pid_t thread);
 /// Reaps all threads of a process that is exiting or has been killed. Its parent can then wait for it.
 void reap_process(pid_t process);
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor

@@ -8,7 +8,7 @@
 #include "base/assert.h"
 #include "tester/supervisor/tasks.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 
 Thread& TaskTable::add_process(const Tracee& tracee) {
   Process& process = processes_[next_id_] = {.id = next_id_, .real_id = tracee.id()};
@@ -76,6 +76,6 @@ uint64_t TaskTable::real_live_id(TaskId id) const {
   return static_cast<uint64_t>(process == processes_.end() ? kOutsideTask : process->second.real_id);
 }
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor
 
 #endif

@@ -14,7 +14,7 @@
 #include "tester/supervisor/proc_files.h"
 #include "tester/supervisor/tracee.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 
 /// Virtual IDs lie above the kernel's limit of 2^22. So a call that the supervisor does not translate fails,
 /// and can never reach an unrelated process.
@@ -116,4 +116,4 @@ class TaskTable {
   std::map<pid_t, TaskId> virtual_ids_;
 };
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor

@@ -9,7 +9,7 @@
 #include "tester/supervisor/nanos.h"
 #include "tester/supervisor/tick_timer.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 namespace {
 
 thread_local volatile std::sig_atomic_t tick_received = 0;
@@ -62,6 +62,6 @@ bool TickTimer::take_tick() {
   return true;
 }
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor
 
 #endif

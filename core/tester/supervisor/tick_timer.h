@@ -5,7 +5,7 @@
 #include <csignal>
 #include <cstdint>
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 
 /// The kernel's layout of `sigevent`. C libraries disagree on the name of the thread's ID.
 struct KernelSignalEvent {
@@ -48,4 +48,4 @@ class TickTimer {
   int timer_ = -1;
 };
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor

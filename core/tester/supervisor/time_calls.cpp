@@ -10,7 +10,7 @@
 #include "tester/supervisor/calls.h"
 #include "tester/supervisor/waits.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 namespace {
 
 void finish_reading(NodeState& node, Thread& thread, int64_t result) {
@@ -88,6 +88,6 @@ CallRules time_calls() {
           {SYS_sched_yield, on_sched_yield}};
 }
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor
 
 #endif

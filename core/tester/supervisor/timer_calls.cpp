@@ -16,7 +16,7 @@
 #include "tester/supervisor/signals.h"
 #include "tester/supervisor/tick_timer.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 namespace {
 
 struct TimerSetting {
@@ -182,6 +182,6 @@ CallRules timer_calls() {
           {SYS_timerfd_settime, on_timer_setting<Kind::descriptor, true>}};
 }
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor
 
 #endif

@@ -6,7 +6,7 @@
 
 #include "tester/supervisor/timer_table.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 
 VirtualTimer* TimerTable::find(const TimerKey& key) {
   const auto found = timers_.find(key);
@@ -43,6 +43,6 @@ std::optional<TimerExpiry> TimerTable::take_expired(Nanos now) {
   return std::nullopt;
 }
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor
 
 #endif

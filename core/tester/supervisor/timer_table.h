@@ -9,7 +9,7 @@
 #include "tester/supervisor/nanos.h"
 #include "tester/supervisor/tasks.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 
 struct TimerKey {
   enum class Kind : uint8_t { alarm, posix, descriptor };
@@ -52,4 +52,4 @@ class TimerTable {
   std::map<TimerKey, VirtualTimer> timers_;
 };
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor

@@ -11,7 +11,7 @@
 #include "tester/supervisor/step_aborted.h"
 #include "tester/supervisor/tracee.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 namespace {
 
 constexpr std::array<uint8_t, 2> kSyscallInstruction = {0x0f, 0x05};
@@ -173,6 +173,6 @@ void Tracee::load_call(long call, const Arguments& arguments) const {
   set_registers(calling);
 }
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor
 
 #endif

@@ -13,7 +13,7 @@
 #include "tester/supervisor/stops.h"
 #include "tester/supervisor/tracee_memory.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 
 using Arguments = std::array<uint64_t, 6>;
 
@@ -88,4 +88,4 @@ class Tracee {
   int signal_ = 0;
 };
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor

@@ -10,7 +10,7 @@
 
 #include "tester/supervisor/tracee_memory.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 namespace {
 
 iovec remote_range(Address address, size_t size) {
@@ -53,6 +53,6 @@ ScratchMemory::ScratchMemory(TraceeMemory memory, Address stack_pointer, const v
   memory_.write_bytes(address_, bytes, size);
 }
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor
 
 #endif

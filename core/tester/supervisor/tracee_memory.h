@@ -9,7 +9,7 @@
 #include <string>
 #include <type_traits>
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 
 /// An address in a node. Nodes may pass any value, so every access can fail.
 using Address = uint64_t;
@@ -57,4 +57,4 @@ class ScratchMemory {
   std::string saved_;
 };
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor

@@ -93,7 +93,7 @@ paxoscope_vdso_code:
 
 extern "C" const char paxoscope_vdso_code[384];
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 namespace {
 
 constexpr size_t kVdsoCodeOffset = kPageBytes - 2048;
@@ -178,6 +178,6 @@ void write_vdso_image(char* page) {
   std::memcpy(page + kVdsoCodeOffset, paxoscope_vdso_code, sizeof paxoscope_vdso_code);
 }
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor
 
 #endif

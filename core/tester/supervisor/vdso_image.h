@@ -6,7 +6,7 @@
 
 #include "tester/supervisor/nanos.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 
 inline constexpr size_t kPageBytes = 4096;
 
@@ -24,4 +24,4 @@ struct ClockPage {
 /// Writes a shared library of one page that defines clock_gettime, gettimeofday and time as Linux's does.
 void write_vdso_image(char* page);
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor

@@ -19,7 +19,7 @@
 #include "tester/supervisor/virtual_node.h"
 #include "tester/supervisor/waits.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 namespace {
 
 // Threads that keep waking each other form a busy loop together.
@@ -176,6 +176,6 @@ void VirtualNode::check_limits() {
   if (std::optional<NodeEnd> exceeded = limits_.check(sample)) throw StepAborted{std::move(*exceeded)};
 }
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor
 
 #endif

@@ -9,7 +9,7 @@
 #include "tester/supervisor/step_limits.h"
 #include "tester/supervisor/stops.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 
 /// The thread that uses it must have a TickTimer.
 class VirtualNode {
@@ -49,4 +49,4 @@ class VirtualNode {
   std::optional<NodeEnd> end_;
 };
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor

@@ -9,7 +9,7 @@
 #include "base/rng.h"
 #include "tester/supervisor/virtual_runner.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 namespace {
 
 /// A server keeps its clocks when it restarts, and gets new process IDs and a new random stream.
@@ -91,6 +91,6 @@ Result<TimeUs> VirtualRunner::run_until(TimeUs deadline_us, std::vector<NodeOutp
   return now_us_;
 }
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor
 
 #endif

@@ -10,7 +10,7 @@
 #include "tester/supervisor/tick_timer.h"
 #include "tester/supervisor/virtual_node.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 
 class VirtualRunner final : public NodeRunner {
  public:
@@ -41,4 +41,4 @@ class VirtualRunner final : public NodeRunner {
   TimeUs now_us_ = 0;
 };
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor

@@ -6,7 +6,7 @@
 #include "tester/supervisor/virtual_runner.h"
 #endif
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 #if PAXOSCOPE_HAS_SUPERVISOR
 
@@ -48,4 +48,4 @@ Result<std::unique_ptr<NodeRunner>> make_virtual_runner(uint32_t /*servers*/, ui
 
 #endif
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

@@ -13,7 +13,7 @@
 #include "base/result.h"
 #include "tester/process/node_runner.h"
 
-namespace paxoscope::command {
+namespace paxoscope::testing {
 
 /// Tries the supervisor on a trivial program. Returns a sentence that says why virtual time cannot work here,
 /// or an empty string if it works.
@@ -22,4 +22,4 @@ std::string check_virtual_time();
 /// Returns a runner for nodes 1 to `servers`. It pins the calling thread to one core while it exists.
 Result<std::unique_ptr<NodeRunner>> make_virtual_runner(uint32_t servers, uint64_t seed);
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope::testing

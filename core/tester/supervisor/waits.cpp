@@ -7,7 +7,7 @@
 #include "base/assert.h"
 #include "tester/supervisor/waits.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 namespace {
 
 constexpr Nanos kTimerSlack = 50 * kMicrosecond;  // Linux's default.
@@ -67,6 +67,6 @@ int wake_futex(NodeState& node, const Process& process, Address futex, int limit
   return node.scheduler.wake_if(matches, Attempt::woken, limit);
 }
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor
 
 #endif

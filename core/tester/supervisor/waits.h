@@ -3,7 +3,7 @@
 
 #include "tester/supervisor/node_state.h"
 
-namespace paxoscope::command::supervisor {
+namespace paxoscope::testing::supervisor {
 
 /// How long a thread pauses when it is caught in a busy loop.
 inline constexpr Nanos kForcedPause = kMillisecond;
@@ -26,4 +26,4 @@ int64_t reading_allowance(const NodeState& node, const Thread& thread);
 /// Wakes threads that wait on a futex, and returns their number.
 int wake_futex(NodeState& node, const Process& process, Address futex, int limit, uint32_t bits = ~0U);
 
-}  // namespace paxoscope::command::supervisor
+}  // namespace paxoscope::testing::supervisor

@@ -42,15 +42,15 @@ GradedCaseReport::GradedCaseReport(GradedCase& graded, std::unique_ptr<TestRepor
       recorder_(
           make_text_report([this](const std::string& line) { text_ += escape_controls(line) + "\n"; })) {}
 
-void GradedCaseReport::begin(const TestSetting& setting) {
+void GradedCaseReport::begin(const testing::TestSetting& setting) {
   terminal_->begin(setting);
   recorder_->begin(setting);
 }
 
-void GradedCaseReport::finding(const Finding& finding) {
+void GradedCaseReport::finding(const testing::Finding& finding) {
   terminal_->finding(finding);
   // The saved files stay on the grading machine, so the student gets a command that plays the seed instead.
-  Finding without_files = finding;
+  testing::Finding without_files = finding;
   without_files.case_path.clear();
   without_files.trace_path.clear();
   recorder_->finding(without_files);
@@ -69,7 +69,7 @@ void GradedCaseReport::repeated_failure(uint64_t seed, const testing::Failure& f
   terminal_->repeated_failure(seed, failure);
 }
 
-void GradedCaseReport::end(const TestSetting& setting, const TestTotals& totals,
+void GradedCaseReport::end(const testing::TestSetting& setting, const testing::TestTotals& totals,
                            const std::string& passed_trace) {
   terminal_->end(setting, totals, passed_trace);
   recorder_->end(setting, totals, "");

@@ -14,10 +14,11 @@ class GradedCaseReport final : public TestReport {
   /// `graded` must outlive the report. `arguments` select this case and the program in `paxoscope test`.
   GradedCaseReport(GradedCase& graded, std::unique_ptr<TestReport> terminal, std::string arguments);
 
-  void begin(const TestSetting& setting) override;
-  void finding(const Finding& finding) override;
+  void begin(const testing::TestSetting& setting) override;
+  void finding(const testing::Finding& finding) override;
   void repeated_failure(uint64_t seed, const testing::Failure& failure) override;
-  void end(const TestSetting& setting, const TestTotals& totals, const std::string& passed_trace) override;
+  void end(const testing::TestSetting& setting, const testing::TestTotals& totals,
+           const std::string& passed_trace) override;
 
  private:
   GradedCase& graded_;

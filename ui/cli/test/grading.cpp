@@ -20,7 +20,7 @@ std::string flags_for(const RubricItem& item, const TestArguments& arguments) {
   if (!item.schedule.empty()) flags += " --schedule " + item.schedule;
   if (arguments.servers != 0) flags += concat(" --servers ", arguments.servers);
   for (const std::string& check : arguments.skip) flags += " --skip " + check;
-  for (const std::string& field : arguments.fields) flags += " --field " + shell_argument(field);
+  for (const std::string& field : arguments.fields) flags += " --field " + testing::shell_argument(field);
   if (arguments.restarts) flags += " --restarts";
   if (arguments.real_time) flags += " --real-time";
   return flags;
@@ -33,7 +33,8 @@ class Grader {
         arguments_(request.arguments),
         rubric_(std::move(rubric)),
         interrupted_(interrupted) {
-    sheet_.program = arguments_.command.empty() ? arguments_.directory : shell_command(arguments_.command);
+    sheet_.program =
+        arguments_.command.empty() ? arguments_.directory : testing::shell_command(arguments_.command);
     sheet_.visibility = arguments_.visibility;
     for (const RubricItem& item : rubric_) sheet_.cases.push_back({.name = item.name, .points = item.points});
   }
@@ -53,14 +54,14 @@ class Grader {
   using Clock = std::chrono::steady_clock;
 
   Result<void> play_cases() {
-    const Result<TestedProgram> program = request_.prepare();
+    const Result<testing::TestedProgram> program = request_.prepare();
     if (!program) return tl::unexpected<Error>(program.error());
     const testing::Subject subject = request_.subject_for(*program);
     const Result<testing::TestPlan> plan =
         testing::calibrate(request_.plan_for(program->front_end, rubric_.front().part), subject);
     if (!plan) return tl::unexpected<Error>(plan.error());
     for (size_t i = 0; i < rubric_.size() && !interrupted_; ++i) {
-      TestSetting setting{.program = *program, .plan = *plan, .graded_case = rubric_[i].name};
+      testing::TestSetting setting{.program = *program, .plan = *plan, .graded_case = rubric_[i].name};
       setting.plan.part = rubric_[i].part;
       setting.plan.schedule = rubric_[i].schedule;
       if (Result<void> played = play_case(i, setting, subject); !played) return played;
@@ -69,7 +70,8 @@ class Grader {
     return {};
   }
 
-  Result<void> play_case(size_t position, const TestSetting& setting, const testing::Subject& subject) {
+  Result<void> play_case(size_t position, const testing::TestSetting& setting,
+                         const testing::Subject& subject) {
     TestArguments arguments = arguments_;
     // A case has fixed seeds even with a time budget, and a directory of its own because they are the same.
     if (!arguments.seed) arguments.seeds = arguments.seeds.value_or(setting.program.graded_seeds);
@@ -77,12 +79,12 @@ class Grader {
         (arguments.out.empty() ? setting.program.output_directory : std::filesystem::path(arguments.out)) /
         rubric_[position].name;
     const std::string program =
-        arguments.command.empty() ? shell_argument(arguments.directory) : setting.program.arguments;
+        arguments.command.empty() ? testing::shell_argument(arguments.directory) : setting.program.arguments;
     GradedCaseReport report(sheet_.cases[position], arguments.json ? make_json_report() : make_text_report(),
                             concat(flags_for(rubric_[position], arguments), " ", program));
     report.begin(setting);
-    Result<void> played =
-        TestSession(arguments, setting, subject, report, interrupted_).play_seeds(budget_us_for(position));
+    Result<void> played = testing::TestSession(arguments, setting, subject, report, interrupted_)
+                              .play_seeds(budget_us_for(position));
     if (!arguments.json) say("");
     return played;
   }
@@ -114,10 +116,10 @@ class Grader {
 
   [[nodiscard]] Result<void> save_reports() const {
     if (!arguments_.junit.empty())
-      if (Result<void> saved = save_file(arguments_.junit, junit_xml(sheet_), "--junit"); !saved)
+      if (Result<void> saved = testing::save_file(arguments_.junit, junit_xml(sheet_), "--junit"); !saved)
         return saved;
     if (arguments_.gradescope.empty()) return {};
-    return save_file(arguments_.gradescope, gradescope_json(sheet_), "--gradescope");
+    return testing::save_file(arguments_.gradescope, gradescope_json(sheet_), "--gradescope");
   }
 
   const TestRequest& request_;

@@ -7,9 +7,9 @@ namespace {
 
 class JsonTestReport final : public TestReport {
  public:
-  void begin(const TestSetting& /*setting*/) override {}
+  void begin(const testing::TestSetting& /*setting*/) override {}
 
-  void finding(const Finding& finding) override {
+  void finding(const testing::Finding& finding) override {
     const testing::Failure& failure = *finding.outcome.failure;
     const testing::Transcript& transcript = finding.outcome.transcript;
     Json json = describe(finding.seed, failure);
@@ -38,7 +38,8 @@ class JsonTestReport final : public TestReport {
     print(describe(seed, failure));
   }
 
-  void end(const TestSetting& setting, const TestTotals& totals, const std::string& passed_trace) override {
+  void end(const testing::TestSetting& setting, const testing::TestTotals& totals,
+           const std::string& passed_trace) override {
     Json json{{"seeds", totals.seeds},
               {"failures", totals.failures},
               {"checks", totals.failures_by_check},

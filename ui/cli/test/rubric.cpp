@@ -43,7 +43,7 @@ Result<RubricItem*> item_named(const std::string& name, const testing::TestPlan&
 }  // namespace
 
 Result<std::vector<RubricItem>> read_rubric(const TestRequest& request) {
-  const testing::FrontEnd front_end = front_end_of(request.arguments);
+  const testing::FrontEnd front_end = testing::front_end_of(request.arguments);
   const testing::TestPlan plan = request.plan_for(front_end, testing::parts_of(front_end).back());
   std::vector<RubricItem> rubric;
   if (!plan.schedule.empty())

@@ -35,23 +35,23 @@ Result<void> write_starter(const std::string& language, const std::string& direc
     return fail(concat("--init needs a directory for the files, such as 'paxoscope test --init ", language,
                        " my-raft'"));
 
-  std::vector<EmbeddedFile> files;
-  for (const EmbeddedFile& file : embedded_files())
+  std::vector<testing::EmbeddedFile> files;
+  for (const testing::EmbeddedFile& file : testing::embedded_files())
     if (file.directory == starter->language) files.push_back(file);
   const std::filesystem::path root = directory;
   std::error_code ignored;
-  for (const EmbeddedFile& file : files)
+  for (const testing::EmbeddedFile& file : files)
     if (std::filesystem::exists(std::filesystem::symlink_status(root / file.name, ignored)))
       return fail(concat((root / file.name).string(), " exists already; give --init a new directory"));
   std::string names;
-  for (const EmbeddedFile& file : files) {
-    if (Result<void> saved = save_file(root / file.name, file.text, "--init"); !saved) return saved;
+  for (const testing::EmbeddedFile& file : files) {
+    if (Result<void> saved = testing::save_file(root / file.name, file.text, "--init"); !saved) return saved;
     names += concat(names.empty() ? "" : ", ", file.name);
   }
 
   say("Wrote ", names, " to ", directory, ". Your Raft goes into ", starter->edited_file, ". To test it:");
   say("");
-  say("  cd ", shell_argument(directory));
+  say("  cd ", testing::shell_argument(directory));
   if (!starter->build.empty()) say("  ", starter->build);
   say("  paxoscope test --part election -- ", starter->command);
   say("");

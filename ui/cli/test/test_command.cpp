@@ -21,7 +21,7 @@ std::atomic<bool> test_interrupted = false;
 
 void interrupt_test(int /*signal*/) {
   test_interrupted = true;
-  stop_child_processes();
+  testing::stop_child_processes();
 }
 
 /// Prints an error that may have several lines, such as the compiler's messages.
@@ -59,10 +59,11 @@ Result<void> adopt_saved_case(const testing::SavedCase& saved, TestArguments& ar
   return {};
 }
 
-Result<TestSetting> prepare_test(const TestRequest& request, const std::optional<testing::SavedCase>& saved) {
-  Result<TestedProgram> program = request.prepare();
+Result<testing::TestSetting> prepare_test(const TestRequest& request,
+                                          const std::optional<testing::SavedCase>& saved) {
+  Result<testing::TestedProgram> program = request.prepare();
   if (!program) return tl::unexpected<Error>(program.error());
-  TestSetting setting{.program = std::move(*program)};
+  testing::TestSetting setting{.program = std::move(*program)};
   if (saved) {
     setting.plan = {.part = saved->test_case.part,
                     .election_timeout_us = saved->test_case.election_timeout_us,
@@ -90,7 +91,7 @@ Result<int> run_test(TestArguments arguments, std::string& trace) {
                        arguments.directory, ", change to that directory first"));
   std::optional<testing::SavedCase> saved;
   if (!arguments.replay.empty()) {
-    Result<testing::SavedCase> loaded = load_case(arguments.replay);
+    Result<testing::SavedCase> loaded = testing::load_case(arguments.replay);
     if (!loaded) return tl::unexpected<Error>(loaded.error());
     saved = std::move(*loaded);
     if (const Result<void> adopted = adopt_saved_case(*saved, arguments); !adopted)
@@ -102,12 +103,12 @@ Result<int> run_test(TestArguments arguments, std::string& trace) {
     return grade_program(*request, test_interrupted);
   if (!arguments.points.empty()) return fail("--points requires --gradescope or --junit");
 
-  const Result<TestSetting> setting = prepare_test(*request, saved);
+  const Result<testing::TestSetting> setting = prepare_test(*request, saved);
   if (!setting) return tl::unexpected<Error>(setting.error());
   const testing::Subject subject = request->subject_for(setting->program);
   const std::unique_ptr<TestReport> report = arguments.json ? make_json_report() : make_text_report();
   report->begin(*setting);
-  TestSession session(arguments, *setting, subject, *report, test_interrupted);
+  testing::TestSession session(arguments, *setting, subject, *report, test_interrupted);
   if (const Result<void> played = saved ? session.replay(*saved) : session.play_seeds(request->budget_us);
       !played)
     return tl::unexpected<Error>(played.error());

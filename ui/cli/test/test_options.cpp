@@ -93,8 +93,8 @@ void describe_test(CLI::App& command, TestArguments& to) {
           ->excludes(replay);
   command
       .add_option("--seeds", to.seeds,
-                  concat("Number of runs, each with its own seed. Default: ", kDefaultTestSeeds, ", or ",
-                         kDefaultNodeSeeds, " for a node."))
+                  concat("Number of runs, each with its own seed. Default: ", testing::kDefaultTestSeeds,
+                         ", or ", testing::kDefaultNodeSeeds, " for a node."))
       ->check(CLI::Range(uint64_t{1}, uint64_t{1'000'000'000}))
       ->excludes(replay, seed);
   command.add_option("--first-seed", to.first_seed, "Seed of the first run.")

@@ -5,7 +5,7 @@
 
 namespace paxoscope::command {
 
-void TestReport::show_seeds(const TestTotals& totals, uint64_t planned, double elapsed_s) {
+void TestReport::show_seeds(const testing::TestTotals& totals, uint64_t planned, double elapsed_s) {
   if (!status_.is_due()) return;
   status_.show(concat(totals.seeds, planned == 0 ? "" : concat(" of ", planned), " seeds, ",
                       static_cast<uint64_t>(static_cast<double>(totals.seeds) * 60 / elapsed_s),

@@ -11,12 +11,12 @@
 namespace paxoscope::command {
 
 /// Everything that comes from the program under test is printed with its control characters escaped.
-class TestReport : public SessionObserver {
+class TestReport : public testing::SessionObserver {
  public:
-  virtual void begin(const TestSetting& setting) = 0;
+  virtual void begin(const testing::TestSetting& setting) = 0;
 
   // Every format writes its progress and errors to standard error.
-  void show_seeds(const TestTotals& totals, uint64_t planned, double elapsed_s) final;
+  void show_seeds(const testing::TestTotals& totals, uint64_t planned, double elapsed_s) final;
   void show_shrinking(uint64_t seed, std::chrono::seconds limit) final;
   void clear_progress() final { status_.clear(); }
   void cannot_save(const Error& error) final;

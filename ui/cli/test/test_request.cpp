@@ -61,16 +61,16 @@ std::string list_parts(const testing::FrontEnd& front_end) {
   return list;
 }
 
-Result<TestedProgram> TestRequest::prepare() const {
-  if (!arguments.command.empty()) return prepare_program(arguments);
+Result<testing::TestedProgram> TestRequest::prepare() const {
+  if (!arguments.command.empty()) return testing::prepare_program(arguments);
   StatusLine status;
   status.show("Building. The first build takes about half a minute…");
-  Result<TestedProgram> program = prepare_program(arguments);
+  Result<testing::TestedProgram> program = testing::prepare_program(arguments);
   status.clear();
   return program;
 }
 
-testing::Subject TestRequest::subject_for(const TestedProgram& program) const {
+testing::Subject TestRequest::subject_for(const testing::TestedProgram& program) const {
   return {.make_cluster = program.make_cluster,
           .recognizer = recognizer,
           .skipped_checks = arguments.skip,
@@ -88,7 +88,7 @@ testing::TestPlan TestRequest::plan_for(const testing::FrontEnd& front_end,
 Result<TestRequest> read_test_request(TestArguments arguments) {
   if (const Result<void> named = check_program_arguments(arguments); !named)
     return tl::unexpected<Error>(named.error());
-  const testing::FrontEnd front_end = front_end_of(arguments);
+  const testing::FrontEnd front_end = testing::front_end_of(arguments);
   TestRequest request;
   if (!arguments.part.empty()) {
     request.part = find_part(arguments.part);

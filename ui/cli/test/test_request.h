@@ -18,8 +18,8 @@ struct TestRequest {
   testing::Recognizer recognizer = {};
 
   /// Calls prepare_program(), and shows a status line during a build.
-  [[nodiscard]] Result<TestedProgram> prepare() const;
-  [[nodiscard]] testing::Subject subject_for(const TestedProgram& program) const;
+  [[nodiscard]] Result<testing::TestedProgram> prepare() const;
+  [[nodiscard]] testing::Subject subject_for(const testing::TestedProgram& program) const;
   /// Returns the plan that the flags ask for. Its election timeout has not been measured.
   [[nodiscard]] testing::TestPlan plan_for(const testing::FrontEnd& front_end,
                                            testing::Part default_part) const;

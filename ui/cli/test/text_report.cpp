@@ -55,7 +55,7 @@ class TextTestReport final : public TestReport {
  public:
   explicit TextTestReport(LineWriter write_line) : write_line_(std::move(write_line)) {}
 
-  void begin(const TestSetting& setting) override {
+  void begin(const testing::TestSetting& setting) override {
     const testing::TestPlan& plan = setting.plan;
     const auto part = static_cast<size_t>(plan.part);
     if (!setting.graded_case.empty()) say("Case: ", setting.graded_case);
@@ -76,7 +76,7 @@ class TextTestReport final : public TestReport {
     if (!setting.program.exact) say_wrapped("", "Runs may not repeat. " + setting.program.inexact_reason);
   }
 
-  void finding(const Finding& finding) override {
+  void finding(const testing::Finding& finding) override {
     const testing::Failure& failure = *finding.outcome.failure;
     const testing::Transcript& transcript = finding.outcome.transcript;
     const bool is_violation = failure.kind == testing::FailureKind::violation;
@@ -105,7 +105,7 @@ class TextTestReport final : public TestReport {
     say(provenance, ".");
     say("");
     if (!finding.trace_path.empty())
-      say("See it:        paxoscope open ", shell_argument(finding.trace_path));
+      say("See it:        paxoscope open ", testing::shell_argument(finding.trace_path));
     if (!finding.case_path.empty()) say("Run it again:  ", finding.replay_command());
     if (!failure.lesson.empty()) say("The lesson:    paxoscope open ", failure.lesson);
   }
@@ -113,7 +113,8 @@ class TextTestReport final : public TestReport {
   // The summary counts these.
   void repeated_failure(uint64_t /*seed*/, const testing::Failure& /*failure*/) override {}
 
-  void end(const TestSetting& setting, const TestTotals& totals, const std::string& passed_trace) override {
+  void end(const testing::TestSetting& setting, const testing::TestTotals& totals,
+           const std::string& passed_trace) override {
     const std::string times = concat("(", rounded_duration(static_cast<double>(totals.simulated_us) / 1e6),
                                      setting.plan.front_end.exact ? " of virtual time in " : " of runs in ",
                                      rounded_duration(totals.real_s), ")");
@@ -148,7 +149,7 @@ class TextTestReport final : public TestReport {
                  ", the nodes made no progress, but the machine was too busy to tell a stall from slowness. "
                  "Run the test again on an idle machine, or with fewer --jobs."));
     for (const std::string& remark : totals.coverage.remarks()) say_wrapped("Remark: ", remark);
-    if (!passed_trace.empty()) say("See it:  paxoscope open ", shell_argument(passed_trace));
+    if (!passed_trace.empty()) say("See it:  paxoscope open ", testing::shell_argument(passed_trace));
   }
 
  private:
@@ -233,7 +234,7 @@ class TextTestReport final : public TestReport {
       say_wrapped(time_column(lines[i].first), lines[i].second);
   }
 
-  void say_coverage(const TestTotals& totals) {
+  void say_coverage(const testing::TestTotals& totals) {
     const std::vector<testing::SkippedCheck> skipped = totals.coverage.skipped();
     say(quantity(testing::all_checks().size() - skipped.size(), "check holds", "checks hold"),
         skipped.empty() ? "." : ". Skipped:");
