@@ -1,16 +1,10 @@
 #include "ui/cli/browser.h"
 
-#include <fcntl.h>
-#include <spawn.h>
-#include <unistd.h>
-
 #include <cstdlib>
 #include <sstream>
 #include <vector>
 
-#ifdef __APPLE__
-extern char** environ;
-#endif
+#include "tester/process/spawn.h"
 
 namespace paxoscope::command {
 
@@ -39,34 +33,15 @@ std::vector<BrowserCommand> browser_commands() {
   return commands;
 }
 
-/// Starts a program away from the terminal and in its own process group, so that Ctrl-C does not reach it.
-bool spawn_detached(BrowserCommand command) {
-  std::vector<char*> words;
-  words.reserve(command.size() + 1);
-  for (std::string& word : command) words.push_back(word.data());
-  words.push_back(nullptr);
-
-  posix_spawn_file_actions_t files;
-  posix_spawn_file_actions_init(&files);
-  for (const int stream : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO})
-    posix_spawn_file_actions_addopen(&files, stream, "/dev/null", O_RDWR, 0);
-  posix_spawnattr_t attributes;
-  posix_spawnattr_init(&attributes);
-  posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETPGROUP);
-
-  pid_t child = 0;
-  const int error = posix_spawnp(&child, words.front(), &files, &attributes, words.data(), environ);
-  posix_spawnattr_destroy(&attributes);
-  posix_spawn_file_actions_destroy(&files);
-  return error == 0;
-}
-
 }  // namespace
 
 bool launch_browser(const std::string& url) {
   for (BrowserCommand& command : browser_commands()) {
     command.push_back(url);
-    if (spawn_detached(std::move(command))) return true;
+    const testing::Launch launch{.arguments = std::move(command),
+                                 .descriptors = {-1, -1, -1},
+                                 .lifetime = testing::Launch::Lifetime::detached};
+    if (testing::spawn_process(launch) >= 0) return true;
   }
   return false;
 }

@@ -2,23 +2,18 @@
 
 #include <fcntl.h>
 #include <poll.h>
-#include <spawn.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <array>
 #include <atomic>
 #include <cerrno>
 #include <csignal>
 #include <cstdlib>
 #include <mutex>
-#include <string_view>
 #include <system_error>
 
 #include "base/assert.h"
-
-extern char** environ;
 
 namespace paxoscope::testing {
 namespace {
@@ -44,53 +39,10 @@ std::atomic<pid_t> janitor_id = 0;
 std::atomic<int> janitor_pipe = -1;
 std::atomic<bool> processes_stopped = false;
 
-std::vector<char*> environment_with(const std::vector<std::string>& additions) {
-  std::vector<char*> variables;
-  for (char** variable = environ; *variable != nullptr; ++variable) variables.push_back(*variable);
-  for (const std::string& addition : additions) {
-    const std::string_view name = std::string_view(addition).substr(0, addition.find('=') + 1);
-    std::erase_if(variables, [&](std::string_view variable) { return variable.starts_with(name); });
-    variables.push_back(const_cast<char*>(addition.c_str()));
-  }
-  variables.push_back(nullptr);
-  return variables;
-}
-
 /// Starts a process in `group`, or in a new group if that is 0.
 Result<pid_t> spawn_in_group(const Launch& launch, pid_t group) {
-  posix_spawn_file_actions_t actions;
-  posix_spawn_file_actions_init(&actions);
-  for (int target = 0; const int source : launch.descriptors) {
-    if (source < 0)
-      posix_spawn_file_actions_addopen(&actions, target++, "/dev/null", O_RDWR, 0);
-    else
-      posix_spawn_file_actions_adddup2(&actions, source, target++);
-  }
-
-  posix_spawnattr_t attributes;
-  posix_spawnattr_init(&attributes);
-  int flags = POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF;
-#ifdef __APPLE__
-  flags |= POSIX_SPAWN_CLOEXEC_DEFAULT;  // It has no pipe2(), so another thread's pipe may not be marked yet.
-#endif
-  posix_spawnattr_setflags(&attributes, static_cast<short>(flags));
-  posix_spawnattr_setpgroup(&attributes, group);
-  sigset_t signals;
-  sigemptyset(&signals);
-  posix_spawnattr_setsigmask(&attributes, &signals);
-  for (const int number : {SIGTERM, SIGQUIT, SIGPIPE}) sigaddset(&signals, number);
-  posix_spawnattr_setsigdefault(&attributes, &signals);
-
-  std::vector<char*> arguments(launch.arguments.size() + 1);
-  std::transform(launch.arguments.begin(), launch.arguments.end(), arguments.begin(),
-                 [](const std::string& argument) { return const_cast<char*>(argument.c_str()); });
-  pid_t id = 0;
-  const int error = posix_spawn(&id, arguments[0], &actions, &attributes, arguments.data(),
-                                environment_with(launch.environment).data());
-  posix_spawnattr_destroy(&attributes);
-  posix_spawn_file_actions_destroy(&actions);
-  errno = error;
-  if (error != 0) return system_call_failure("start " + launch.arguments[0]);
+  const pid_t id = spawn_process(launch, group);
+  if (id < 0) return system_call_failure("start " + launch.arguments[0]);
   return id;
 }
 

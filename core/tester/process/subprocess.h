@@ -17,6 +17,7 @@
 
 #include "base/result.h"
 #include "tester/process/process_usage.h"
+#include "tester/process/spawn.h"
 
 namespace paxoscope::testing {
 
@@ -42,7 +43,7 @@ class Descriptor {
 
 struct Pipe {
   Descriptor read_end, write_end;
-  static Result<Pipe> open();
+  static Result<Pipe> open();  ///< An error also leaves its cause in errno.
 };
 
 /// A new directory, which is removed with this object.
@@ -58,14 +59,6 @@ class TemporaryDirectory {
   explicit TemporaryDirectory(std::filesystem::path path) : path_(std::move(path)) {}
 
   std::filesystem::path path_;
-};
-
-struct Launch {
-  std::vector<std::string> arguments = {};  ///< The first is the program's path.
-  std::vector<std::string> environment =
-      {};  ///< NAME=VALUE, added to this process's environment. The last wins.
-  /// For each of the child's descriptors from 0, which of ours it gets; -1 for /dev/null.
-  std::vector<int> descriptors = {};
 };
 
 /// A child process, which is killed with this object.

@@ -14,9 +14,9 @@
 #include <cerrno>
 #include <memory>
 #include <new>
-#include <string_view>
 #include <system_error>
 
+#include "tester/process/spawn.h"
 #include "tester/supervisor/calls.h"
 #include "tester/supervisor/launcher.h"
 #include "tester/supervisor/step_aborted.h"
@@ -37,24 +37,12 @@ struct LaunchProgress {
 
 /// Everything is prepared before fork(), because another thread may hold the allocator's lock.
 struct ChildPlan {
-  std::vector<const char*> arguments, environment;
+  std::vector<char*> arguments, environment;
   const char* directory;
   std::array<int, 3> streams;
   sock_fprog filter;
   pid_t parent;
 };
-
-std::vector<const char*> child_environment(const std::vector<std::string>& additions) {
-  std::vector<const char*> variables;
-  for (char** variable = environ; *variable != nullptr; ++variable) variables.push_back(*variable);
-  for (const std::string& addition : additions) {
-    const std::string_view name = std::string_view(addition).substr(0, addition.find('=') + 1);
-    std::erase_if(variables, [&](std::string_view variable) { return variable.starts_with(name); });
-    variables.push_back(addition.c_str());
-  }
-  variables.push_back(nullptr);
-  return variables;
-}
 
 /// Removes what the child has inherited and could differ between runs.
 void reset_child(const ChildPlan& plan) {
@@ -136,14 +124,12 @@ Result<Tracee> launch_tracee(const NodeLaunch& launch, const std::array<int, 3>&
   PAXO_ASSERT(!launch.arguments.empty());
   const std::vector<sock_filter>& filter = seccomp_filter();
   ChildPlan plan = {
-      .arguments = {},
-      .environment = child_environment(launch.environment),
+      .arguments = exec_arguments(launch.arguments),
+      .environment = exec_environment(launch.environment),
       .directory = launch.directory.c_str(),
       .streams = streams,
       .filter = {static_cast<unsigned short>(filter.size()), const_cast<sock_filter*>(filter.data())},
       .parent = getpid()};
-  for (const std::string& argument : launch.arguments) plan.arguments.push_back(argument.c_str());
-  plan.arguments.push_back(nullptr);
 
   void* shared = mmap(nullptr, kPageBytes, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   if (shared == MAP_FAILED)  // NOLINT(performance-no-int-to-ptr)

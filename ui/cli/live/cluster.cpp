@@ -1,13 +1,17 @@
 // paxoscope cluster
 #ifdef PAXOSCOPE_SERVERS
 
+#include <fcntl.h>
 #include <poll.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <array>
+#include <cerrno>
 #include <csignal>
 #include <cstdlib>
+#include <cstring>
 #include <filesystem>
 #include <utility>
 
@@ -16,9 +20,9 @@
 
 #include "node/http/live_site.h"
 #include "node/http/page.h"
+#include "tester/process/subprocess.h"
 #include "ui/cli/command.h"
 #include "ui/cli/installation.h"
-#include "ui/cli/live/child_process.h"
 #include "ui/cli/serve/hangup.h"
 #include "ui/cli/serve/live_commands.h"
 #include "ui/cli/serve/serve_arguments.h"
@@ -53,6 +57,28 @@ class TemporaryDirectory {
   std::string path_;
 };
 
+/// A server's process, whose two output streams are read line by line.
+struct LocalServer {
+  testing::Descriptor output;
+  testing::Subprocess process;
+  std::string partial_line = {};
+
+  LocalServer(pid_t id, testing::Descriptor read_end) : output(std::move(read_end)), process(id) {
+    ::fcntl(output.number(), F_SETFL, O_NONBLOCK);
+  }
+
+  /// Returns the complete lines that the server has written since the last call. Never blocks.
+  std::vector<std::string> read_lines() {
+    std::array<char, 4096> bytes{};
+    for (ssize_t count = 0; (count = ::read(output.number(), bytes.data(), bytes.size())) > 0;)
+      partial_line.append(bytes.data(), static_cast<size_t>(count));
+    std::vector<std::string> lines;
+    for (size_t end = 0; (end = partial_line.find('\n')) != std::string::npos; partial_line.erase(0, end + 1))
+      lines.push_back(partial_line.substr(0, end));
+    return lines;
+  }
+};
+
 /// Three server processes. Destroying it kills them.
 class LocalCluster {
  public:
@@ -69,9 +95,9 @@ class LocalCluster {
   /// Starts the servers that are not running, and waits until each listens. Fails with a server's own error.
   Result<void> start_stopped() {
     for (ServerId id = 1; id <= kLocalServers; ++id) {
-      if (process(id)) continue;
+      if (server(id)) continue;
       if (auto started = start(id); !started) return started;
-      say(name(id), ": process ", process(id)->id(), ", peer port ", peer_port(id), ", redis-cli -p ",
+      say(name(id), ": process ", server(id)->process.id(), ", peer port ", peer_port(id), ", redis-cli -p ",
           peer_port(id) + kRedisPortOffset, ", http://127.0.0.1:", peer_port(id) + kHttpPortOffset, "/");
     }
     return {};
@@ -80,19 +106,21 @@ class LocalCluster {
   /// Prints what the servers have logged, and which of them have stopped.
   void relay_output() {
     for (ServerId id = 1; id <= kLocalServers; ++id) {
-      if (!process(id)) continue;
-      const std::optional<std::string> outcome = process(id)->outcome();
-      for (const std::string& line : process(id)->read_lines()) say(name(id), ": ", line);
-      if (!outcome) continue;
-      say(name(id), " ", *outcome, ". To restart it, press Enter or run: kill -USR1 ", ::getpid());
-      process(id).reset();
+      if (!server(id)) continue;
+      const std::optional<int> status = server(id)->process.poll();
+      for (const std::string& line : server(id)->read_lines()) say(name(id), ": ", line);
+      if (!status) continue;
+      const std::string outcome = WIFSIGNALED(*status) ? concat("was killed by signal ", WTERMSIG(*status))
+                                                       : concat("exited with code ", WEXITSTATUS(*status));
+      say(name(id), " ", outcome, ". To restart it, press Enter or run: kill -USR1 ", ::getpid());
+      server(id).reset();
     }
   }
 
  private:
   static std::string name(ServerId id) { return concat("Server ", id, " (", server_label(id), ")"); }
   [[nodiscard]] int peer_port(ServerId id) const { return arguments_.port + static_cast<int>(id) - 1; }
-  std::unique_ptr<ChildProcess>& process(ServerId id) { return processes_[id - 1]; }
+  std::unique_ptr<LocalServer>& server(ServerId id) { return servers_[id - 1]; }
 
   Result<void> start(ServerId id) {
     constexpr useconds_t kPollUs = 5'000;
@@ -101,18 +129,27 @@ class LocalCluster {
     std::string peers;
     for (const ServerAddress& peer : addresses())
       peers += concat(peers.empty() ? "" : ",", peer.id, "=", peer.port);
-    auto child =
-        ChildProcess::start({"serve", "--id", std::to_string(id), "--peers", peers, "--protocol",
-                             arguments_.protocol, "--data", concat(directory_, "/", id), "--explain"});
-    if (!child) return tl::unexpected<Error>(child.error());
+    Result<testing::Pipe> pipe = testing::Pipe::open();
+    if (!pipe) return fail(concat("cannot start a server: ", std::strerror(errno)));
+    const pid_t process = testing::spawn_process(
+        {.arguments = {program_path().string(), "serve", "--id", std::to_string(id), "--peers", peers,
+                       "--protocol", arguments_.protocol, "--data", concat(directory_, "/", id), "--explain"},
+         .descriptors = {STDIN_FILENO, pipe->write_end.number(), pipe->write_end.number()},
+         .lifetime = testing::Launch::Lifetime::bound});
+    if (process < 0) return fail(concat("cannot start a server: ", std::strerror(errno)));
+    auto child = std::make_unique<LocalServer>(process, std::move(pipe->read_end));
     std::string reason = "it did not start within 30 seconds";
     for (int polls = 0; polls < kMaxPolls; ++polls, ::usleep(kPollUs)) {
-      const bool has_ended = (*child)->outcome().has_value();
-      for (const std::string& line : (*child)->read_lines()) {
+      const bool has_ended = child->process.poll().has_value();
+      bool listens = false;
+      for (const std::string& line : child->read_lines()) {
         if (line.starts_with(kErrorPrefix)) reason = line.substr(kErrorPrefix.size());
-        if (line.starts_with(concat("server ", id, " is at "))) process(id) = std::move(*child);
+        if (line.starts_with(concat("server ", id, " is at "))) listens = true;
       }
-      if (process(id)) return {};
+      if (listens) {
+        server(id) = std::move(child);
+        return {};
+      }
       if (has_ended) break;
     }
     return fail(concat("server ", id, " cannot start: ", reason,
@@ -121,7 +158,7 @@ class LocalCluster {
 
   ClusterArguments arguments_;
   std::string directory_;
-  std::array<std::unique_ptr<ChildProcess>, kLocalServers> processes_;
+  std::array<std::unique_ptr<LocalServer>, kLocalServers> servers_;
 };
 
 /// A background job must not read the terminal, which would suspend it.
