@@ -11,7 +11,7 @@
 #include "node/storage_file/storage_file.h"
 
 #include "ui/cli/command.h"
-#include "ui/cli/reports/json_line.h"
+#include "tester/json_line.h"
 
 namespace paxoscope::command {
 

@@ -3,8 +3,8 @@
 #include "base/quantity.h"
 #include "scenarios/recording/opened_files.h"
 #include "scenarios/recording/streamed_check.h"
+#include "tester/json_line.h"
 #include "ui/cli/command.h"
-#include "ui/cli/reports/json_line.h"
 
 namespace paxoscope::command {
 namespace {

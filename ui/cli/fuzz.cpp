@@ -13,7 +13,7 @@
 #include "ui/cli/command.h"
 #include "ui/cli/fuzz_server.h"
 #include "fuzzing/ordered_jobs.h"
-#include "ui/cli/reports/json_line.h"
+#include "tester/json_line.h"
 #include "ui/cli/reports/status_line.h"
 #include "scenarios/file/ignored_settings.h"
 #include "scenarios/file/optimizations_reader.h"

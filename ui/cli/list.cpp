@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "scenarios/builtin.h"
+#include "tester/json_line.h"
 #include "ui/cli/command.h"
-#include "ui/cli/reports/json_line.h"
 
 namespace paxoscope::command {
 

@@ -6,9 +6,9 @@
 
 #include "base/quantity.h"
 #include "scenarios/assignment/markbook.h"
+#include "tester/json_line.h"
 #include "ui/cli/command.h"
 #include "ui/cli/mark_files.h"
-#include "ui/cli/reports/json_line.h"
 
 namespace paxoscope::command {
 namespace {

@@ -1,4 +1,4 @@
-#include "ui/cli/reports/json_line.h"
+#include "tester/json_line.h"
 #include "ui/cli/reports/terminal.h"
 #include "ui/cli/test/test_report.h"
 

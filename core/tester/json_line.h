@@ -1,10 +1,10 @@
-// How the command writes JSON.
+// How the tester and the command line write JSON.
 #pragma once
 
 #include <nlohmann/json.hpp>
 #include <string>
 
-namespace paxoscope::command {
+namespace paxoscope {
 
 /// Keeps its keys in the order in which they were added.
 using Json = nlohmann::ordered_json;
@@ -14,4 +14,4 @@ inline std::string json_line(const Json& json) {
   return json.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
 
-}  // namespace paxoscope::command
+}  // namespace paxoscope
