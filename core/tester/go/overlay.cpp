@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <cctype>
 #include <fstream>
-#include <nlohmann/json.hpp>
 
 #include "tester/embedded/embedded_files.h"
+#include "tester/json_line.h"
 #include "tester/process/subprocess.h"
 
 namespace paxoscope::testing {
@@ -170,7 +170,7 @@ Result<GoOverlay> solution_overlay(const LabSolution& solution, const std::set<s
 
 Result<std::filesystem::path> write_go_overlay(const GoOverlay& overlay,
                                                const std::filesystem::path& directory) {
-  nlohmann::json replacements = nlohmann::json::object();
+  std::map<std::string, std::string> replacements;
   int count = 0;
   for (const auto& [path, text] : overlay) {
     const std::filesystem::path copy = directory / (std::to_string(++count) + "-" + path.filename().string());
@@ -178,8 +178,7 @@ Result<std::filesystem::path> write_go_overlay(const GoOverlay& overlay,
     replacements[path.string()] = copy.string();
   }
   std::filesystem::path list = directory / "overlay.json";
-  const std::string json =
-      nlohmann::json{{"Replace", replacements}}.dump(1, ' ', false, nlohmann::json::error_handler_t::replace);
+  const std::string json = json_indented({{"Replace", replacements}}, 1);
   if (auto written = write_build_file(list, json); !written) return tl::unexpected(written.error());
   return list;
 }

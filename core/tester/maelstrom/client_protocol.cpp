@@ -27,12 +27,10 @@ Answer::Kind error_kind(OperationKind operation, int64_t code) {
 
 }  // namespace
 
-std::string init_body(ServerId server, uint32_t servers) {
-  std::string names;
-  for (ServerId member = 1; member <= servers; ++member)
-    names += concat(member == 1 ? "\"" : ",\"", node_name(member), "\"");
-  return concat(R"({"type":"init","msg_id":)", kInitMessageId, R"(,"node_id":")", node_name(server),
-                R"(","node_ids":[)", names, "]}");
+Json init_body(ServerId server, uint32_t servers) {
+  Json body{{"type", "init"}, {"msg_id", kInitMessageId}, {"node_id", node_name(server)}};
+  for (ServerId member = 1; member <= servers; ++member) body["node_ids"].push_back(node_name(member));
+  return body;
 }
 
 Result<void> check_init_reply(const traces::JsonValue& body) {
@@ -50,13 +48,13 @@ Result<void> check_init_reply(const traces::JsonValue& body) {
   return {};
 }
 
-std::string request_body(const Operation& operation) {
-  std::string body = concat(R"({"type":")", kRequestTypes[static_cast<size_t>(operation.kind)],
-                            R"(","msg_id":)", operation.id, R"(,"key":)", operation.key);
-  if (operation.kind == OperationKind::write) body += concat(R"(,"value":)", operation.id);
-  if (operation.kind == OperationKind::cas)
-    body += concat(R"(,"from":)", operation.from, R"(,"to":)", operation.id);
-  return body + "}";
+Json request_body(const Operation& operation) {
+  Json body{{"type", kRequestTypes[static_cast<size_t>(operation.kind)]},
+            {"msg_id", operation.id},
+            {"key", operation.key}};
+  if (operation.kind == OperationKind::write) body["value"] = operation.id;
+  if (operation.kind == OperationKind::cas) body.update({{"from", operation.from}, {"to", operation.id}});
+  return body;
 }
 
 Result<Answer> read_answer(const Operation& operation, const traces::JsonValue& body) {

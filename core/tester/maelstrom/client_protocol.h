@@ -2,9 +2,9 @@
 #pragma once
 
 #include <cstdint>
-#include <string>
 
 #include "base/result.h"
+#include "tester/json_line.h"
 #include "tester/model/transcript.h"
 #include "trace/json_line.h"
 
@@ -13,11 +13,11 @@ namespace paxoscope::testing {
 /// The client that sends `init`. The clients of operations count from 1.
 inline constexpr uint32_t kInitClient = 0;
 
-std::string init_body(ServerId server, uint32_t servers);
+Json init_body(ServerId server, uint32_t servers);
 /// An error says what is wrong with the reply, as a sentence without its subject.
 Result<void> check_init_reply(const traces::JsonValue& body);
 
-std::string request_body(const Operation& operation);
+Json request_body(const Operation& operation);
 /// An error is a sentence without its subject.
 Result<Answer> read_answer(const Operation& operation, const traces::JsonValue& body);
 

@@ -119,10 +119,10 @@ MessageRouter::Delivery MessageRouter::request(const Operation& operation) {
   return from_client(operation.client, operation.server, request_body(operation));
 }
 
-MessageRouter::Delivery MessageRouter::from_client(uint32_t client, ServerId server,
-                                                   const std::string& body) {
-  return {server, concat(R"({"id":)", next_envelope_id_++, R"(,"src":"c)", client, R"(","dest":")",
-                         node_name(server), R"(","body":)", body, "}\n")};
+MessageRouter::Delivery MessageRouter::from_client(uint32_t client, ServerId server, const Json& body) {
+  const Json envelope{
+      {"id", next_envelope_id_++}, {"src", concat("c", client)}, {"dest", node_name(server)}, {"body", body}};
+  return {server, json_line(envelope) + "\n"};
 }
 
 MessageRouter::Delivery MessageRouter::deliver(MessageId message) {
@@ -134,6 +134,7 @@ MessageRouter::Delivery MessageRouter::deliver(MessageId message) {
         delivered_.try_emplace({sent.from, sent.to, sent.msg_id}, DeliveredRequest{message}).first->second;
     if (request.message != message) request = {};
   }
+  // The ID is spliced in, so that the receiver gets the bytes that the sender wrote.
   if (sent.has_id) return {sent.to, sent.text + "\n"};
   return {sent.to,
           concat(R"({"id":)", next_envelope_id_++, ",", std::string_view(sent.text).substr(1), "\n")};

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <tuple>
 
+#include "tester/json_line.h"
 #include "tester/model/transcript.h"
 #include "trace/json_line.h"
 
@@ -57,7 +58,7 @@ class MessageRouter {
   Reading read_client_reply(ServerId writer, uint32_t client, const traces::JsonValue& body, TimeUs now_us,
                             Transcript& transcript) const;
   MessageId find_request(ServerId requester, ServerId replier, const traces::JsonValue& in_reply_to);
-  Delivery from_client(uint32_t client, ServerId server, const std::string& body);
+  Delivery from_client(uint32_t client, ServerId server, const Json& body);
 
   uint32_t servers_;
   traces::JsonLineParser parser_;

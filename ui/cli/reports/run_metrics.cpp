@@ -34,16 +34,16 @@ void print_metrics(std::span<const MetricsSeries> series) {
   }
 }
 
-nlohmann::ordered_json metrics_json(std::span<const MetricsSeries> series) {
-  auto all = nlohmann::ordered_json::array();
+Json metrics_json(std::span<const MetricsSeries> series) {
+  auto all = Json::array();
   for (const MetricsSeries& side : series) {
-    nlohmann::ordered_json json{{"protocol", side.protocol},
-                                {"variant", side.variant},
-                                {"seeds", side.runs.size()},
-                                {"truncated", any_truncated(side)}};
+    Json json{{"protocol", side.protocol},
+              {"variant", side.variant},
+              {"seeds", side.runs.size()},
+              {"truncated", any_truncated(side)}};
     for (const MetricDefinition& metric : metric_definitions()) {
       const MetricSpread spread = spread_of(metric, side.runs);
-      nlohmann::ordered_json& figure = json["summary"][metric.key];
+      Json& figure = json["summary"][metric.key];
       if (spread.runs > 0) figure = {{"median", spread.median}, {"min", spread.min}, {"max", spread.max}};
     }
     all.push_back(std::move(json));

@@ -1,16 +1,16 @@
 // The metrics of `paxoscope run --metrics`, as text and as JSON.
 #pragma once
 
-#include <nlohmann/json.hpp>
 #include <span>
 
 #include "scenarios/metrics/metrics.h"
+#include "tester/json_line.h"
 
 namespace paxoscope::command {
 
 /// Prints each protocol's figures for the whole run, or their median and range if there are several seeds.
 void print_metrics(std::span<const MetricsSeries> series);
 /// Returns the same as an array with one object per protocol.
-nlohmann::ordered_json metrics_json(std::span<const MetricsSeries> series);
+Json metrics_json(std::span<const MetricsSeries> series);
 
 }  // namespace paxoscope::command

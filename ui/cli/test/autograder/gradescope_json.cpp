@@ -1,12 +1,11 @@
 #include <cmath>
-#include <nlohmann/json.hpp>
 
+#include "tester/json_line.h"
 #include "ui/cli/test/autograder/grade_sheet.h"
 
 namespace paxoscope::command {
 
 std::string gradescope_json(const GradeSheet& sheet) {
-  using Json = nlohmann::ordered_json;
   Json tests = Json::array();
   for (const GradedCase& graded : sheet.cases) {
     std::string output = graded.report.empty() ? graded.message : graded.report;
@@ -26,7 +25,7 @@ std::string gradescope_json(const GradeSheet& sheet) {
                      {"output_format", "text"},
                      {"visibility", sheet.visibility},
                      {"tests", std::move(tests)}};
-  return results.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+  return json_indented(results, 2) + "\n";
 }
 
 }  // namespace paxoscope::command
