@@ -1,22 +1,19 @@
 """Runs `paxoscope test` for the tests in this directory."""
 
 import atexit
-import json
 import os
 import shutil
 import subprocess
+import sys
 import tempfile
-import time
 import unittest
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass
 from pathlib import Path
 
-from layouts import LAB, write_files
+sys.path.append(str(Path(__file__).resolve().parents[1]))
 
-PROGRAM = Path(os.environ.get("PAXOSCOPE_PROGRAM", LAB.parents[3] / "build/native/paxoscope")).resolve()
-DEEP = os.environ.get("PAXOSCOPE_DEEP") == "1"
-PATIENCE_S = 600  # A guard against a hang. No verdict depends on it.
+from common import DEEP, PROGRAM, Outcome, TesterTest, place_of  # noqa: E402, F401
+from layouts import LAB, write_files  # noqa: E402
 
 # A wrapper for Go. The compiler and the linker use less processor time on one thread and without garbage collection.
 # Linking takes longer than most runs, and RAFT_BUG is read at run time, so all runs of LAB share one executable.
@@ -32,27 +29,6 @@ done
 """
 
 
-@dataclass
-class Outcome:
-    code: int
-    output: str
-    errors: str
-
-    @property
-    def summary(self):
-        return json.loads(self.output.splitlines()[-1])
-
-    @property
-    def failures(self):
-        return [json.loads(line) for line in self.output.splitlines()[:-1]]
-
-    @property
-    def trace(self):
-        """The lines of the trace of the first failure, or of the seed that passed."""
-        path = (self.failures[0] if self.failures else self.summary)["trace"]
-        return [json.loads(line) for line in Path(path).read_text().splitlines()]
-
-
 def write_go_wrapper():
     """Returns its directory, which lasts as long as this process."""
     directory = write_files(Path(tempfile.mkdtemp()), {"go": GO_WRAPPER})
@@ -66,13 +42,7 @@ WRAPPER_DIRECTORY = write_go_wrapper()
 
 def planted_line(bug):
     """Returns the place of the line that ends with the bug's name, such as "bugs.go:12"."""
-    (place,) = (
-        f"{path.name}:{number}"
-        for path in (LAB / "src/raft1").glob("*.go")
-        for number, line in enumerate(path.read_text().splitlines(), 1)
-        if line.endswith(f" // {bug}")
-    )
-    return place
+    return place_of(f" // {bug}", (LAB / "src/raft1").glob("*.go"))
 
 
 def tree_state(directory):
@@ -117,15 +87,9 @@ def processes_with(text):
     return {int(line.split()[0]): line for line in listing.splitlines() if text in line}
 
 
-class CommandTest(unittest.TestCase):
+class CommandTest(TesterTest):
     go_variable = "PAXOSCOPE_GO_BIN"
-    maxDiff = None
-
-    def setUp(self):
-        self.scratch = Path(self.enterContext(tempfile.TemporaryDirectory())).resolve()
-
-    def new_directory(self):
-        return Path(tempfile.mkdtemp(dir=self.scratch))
+    poll_s = 0.1
 
     def new_lab(self, files):
         """Writes a repository with these files below src/."""
@@ -135,12 +99,6 @@ class CommandTest(unittest.TestCase):
         path = os.pathsep.join(filter(None, [os.environ.get(self.go_variable), os.environ["PATH"]]))
         go = shutil.which("go", path=path) or "false"
         return os.environ | {"PATH": f"{WRAPPER_DIRECTORY}{os.pathsep}{path}", "REAL_GO": go, "GOPROXY": "off"}
-
-    def wait_until(self, condition, what):
-        deadline = time.monotonic() + PATIENCE_S
-        while not condition():
-            self.assertLess(time.monotonic(), deadline, what)
-            time.sleep(0.1)
 
     def start(self, directory, *flags, bug="", **variables):
         """Returns the process, and the directory in which it keeps its temporary files."""
@@ -161,11 +119,6 @@ class CommandTest(unittest.TestCase):
     def run_json(self, directory, *flags, **variables):
         return self.run_plain(directory, "--json", "--no-shrink", "--jobs", 1, *flags, **variables)
 
-    def passes(self, directory, *flags, **variables):
-        outcome = self.run_json(directory, *flags, **variables)
-        self.assertEqual(outcome.code, 0, outcome.output + outcome.errors)
-        return outcome
-
     def first_failure(self, directory, *flags, **variables):
         outcome = self.run_json(directory, *flags, **variables)
         self.assertEqual(outcome.code, 1, outcome.output + outcome.errors)
@@ -176,10 +129,3 @@ class CommandTest(unittest.TestCase):
         outcome = self.run_plain(directory, "--seeds", 1, **variables)
         self.assertEqual(outcome.code, 2, outcome.output + outcome.errors)
         return outcome.errors
-
-    def for_each(self, cases, check):
-        """Calls check(case) as a subtest for each case, two at a time."""
-        with ThreadPoolExecutor(2) as pool:
-            for case, result in [(case, pool.submit(check, case)) for case in cases]:
-                with self.subTest(case):
-                    result.result()

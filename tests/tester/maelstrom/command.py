@@ -5,17 +5,13 @@ import os
 import platform
 import subprocess
 import sys
-import tempfile
-import time
-import unittest
-from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass
 from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+
+from common import DEEP, PATIENCE_S, PROGRAM, Outcome, TesterTest, place_of  # noqa: E402, F401
+
 PROGRAMS = Path(__file__).resolve().parent / "programs"
-PROGRAM = Path(os.environ.get("PAXOSCOPE_PROGRAM", PROGRAMS.parents[3] / "build/native/paxoscope")).resolve()
-DEEP = os.environ.get("PAXOSCOPE_DEEP") == "1"
-PATIENCE_S = 600  # A guard against a hang. No verdict depends on it.
 
 HAS_VIRTUAL_TIME = (platform.system(), platform.machine()) == ("Linux", "x86_64")
 # The flags for each kind of time that this machine has.
@@ -40,40 +36,9 @@ max_commands = 20
 """
 
 
-@dataclass
-class Outcome:
-    code: int
-    output: str
-    errors: str
-
-    @property
-    def summary(self):
-        return json.loads(self.output.splitlines()[-1])
-
-    @property
-    def failures(self):
-        return [json.loads(line) for line in self.output.splitlines()[:-1]]
-
-    @property
-    def trace(self):
-        """The lines of the trace of the first failure, or of the seed that passed."""
-        path = (self.failures[0] if self.failures else self.summary)["trace"]
-        return [json.loads(line) for line in Path(path).read_text().splitlines()]
-
-    @property
-    def prints(self):
-        return [line["text"] for line in self.trace if line.get("k") == "print"]
-
-
 def planted_line(name):
     """Returns the place of the line that ends with this name in a comment, such as "raft.py:12"."""
-    (place,) = (
-        f"{path.name}:{number}"
-        for path in PROGRAMS.glob("*.py")
-        for number, line in enumerate(path.read_text().splitlines(), 1)
-        if line.endswith(f"  # {name}")
-    )
-    return place
+    return place_of(f"  # {name}", PROGRAMS.glob("*.py"))
 
 
 def processes_of(temporary):
@@ -91,26 +56,12 @@ def processes_of(temporary):
     return found
 
 
-class NodeTest(unittest.TestCase):
-    maxDiff = None
-
-    def setUp(self):
-        self.scratch = Path(self.enterContext(tempfile.TemporaryDirectory())).resolve()
-
-    def new_directory(self):
-        return Path(tempfile.mkdtemp(dir=self.scratch))
-
+class NodeTest(TesterTest):
     def new_script(self, text, name="run.sh"):
         path = self.new_directory() / name
         path.write_text(text)
         path.chmod(0o755)
         return path
-
-    def wait_until(self, condition, what):
-        deadline = time.monotonic() + PATIENCE_S
-        while not condition():
-            self.assertLess(time.monotonic(), deadline, what)
-            time.sleep(0.02)
 
     def start(self, command, *flags, directory=None, **variables):
         """Returns the process, and the directory in which it keeps its temporary files."""
@@ -147,11 +98,6 @@ class NodeTest(unittest.TestCase):
         self.assertEqual(outcome.summary["exact"], HAS_VIRTUAL_TIME and "--real-time" not in flags, outcome.output)
         return outcome
 
-    def passes(self, command, *flags, **variables):
-        outcome = self.run_json(command, *flags, **variables)
-        self.assertEqual(outcome.code, 0, outcome.output + outcome.errors)
-        return outcome
-
     def short_case(self, command, directory=None, length_us=500_000):
         """Returns the flags for one brief run without faults, which needs no measurement of the election timeout."""
         path = self.new_directory() / "case.toml"
@@ -182,10 +128,3 @@ class NodeTest(unittest.TestCase):
         outcome = self.run_plain(command, "--seeds", 1, *flags, **variables)
         self.assertEqual((outcome.code, outcome.errors.count("\n")), (2, 1), outcome.output + outcome.errors)
         return outcome.errors.removeprefix("paxoscope: ").strip()
-
-    def for_each(self, cases, check, at_once=2):
-        """Calls check(case) as a subtest for each case. Runs in real time mostly sleep, so many can overlap."""
-        with ThreadPoolExecutor(at_once) as pool:
-            for case, result in [(case, pool.submit(check, case)) for case in cases]:
-                with self.subTest(case):
-                    result.result()
