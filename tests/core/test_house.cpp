@@ -40,7 +40,7 @@ TEST_CASE("core's rooms depend one way, and no protocol on another one") {
   // Whatever is not named is a protocol.
   const std::map<std::string, int> floors = {{"base", 0},  {"storage", 1}, {"replica", 2}, {"view", 3},  {"kinds", 4},  {"protocols.h", 6},
                                              {"world", 7}, {"trace", 8}, {"history", 8}, {"check", 9}, {"fuzzing", 9},   {"explore", 10}, {"swarm", 10}, {"node", 10},
-                                             {"library", 11}, {"server_sim", 11}, {"tester", 11}};
+                                             {"library", 11}, {"server_sim", 11}, {"tester", 11}, {"scenarios", 12}, {"ui", 12}};
   const auto floor = [&](const std::string& room) { return floors.count(room) != 0 ? floors.at(room) : 5; };
   size_t looked_at = 0;
   each_include("core", [&](const std::string& file, const std::string& included) {
@@ -53,6 +53,19 @@ TEST_CASE("core's rooms depend one way, and no protocol on another one") {
     ++looked_at;
   });
   CHECK(looked_at > 200);
+}
+
+TEST_CASE("the tester's directories depend one way, and no front end on another one") {
+  const std::map<std::string, int> layers = {{"model", 0}, {"checks", 1}, {"play", 2}, {"json_line.h", 3}, {"embedded", 3}, {"process", 3},
+                                             {"supervisor", 4}, {"go", 5}, {"maelstrom", 5}, {"session", 6}};
+  each_include("core/tester", [&](const std::string& file, const std::string& included) {
+    if (!included.starts_with("tester/")) return;
+    const std::string below = included.substr(included.find('/') + 1);
+    const std::string own = file.substr(0, file.find('/')), other = below.substr(0, below.find('/'));
+    CAPTURE(file);
+    CAPTURE(included);
+    CHECK((other == own || layers.at(other) < layers.at(own)));
+  });
 }
 
 TEST_CASE("the screen includes no protocol, and scenarios no screen") {
