@@ -175,6 +175,7 @@ class RegisterProtocol final : public CodedProtocol<Command, RegisterMessage, Re
               .code_features = local_reads ? "local" : "",
               .kind = &kRegisterKind,
               .narration = quorum_register::narration(),
+              .extension = local_reads ? "local reads" : nullptr,
               .textbook = &quorum_register::textbook(local_reads),
               .message_classes = kClasses} {}
 

@@ -307,7 +307,7 @@ class BasicRaftProtocol final : public CodedProtocol<T, raft::Message<T>, BasicR
                                                         : "",
               .kind = &kReplicatedLogKind,
               .narration = raft::narration(),
-              .extension = pre_vote && check_quorum ? "PreVote and CheckQuorum" : nullptr,
+              .extension = pre_vote && check_quorum ? "PreVote and CheckQuorum" : pre_vote ? "PreVote" : check_quorum ? "CheckQuorum" : nullptr,
               .textbook = &raft::textbook(),
               .message_classes = kClasses} {}
   /// The same, whose servers keep their steps: BasicRaftReplica::raft().steps().

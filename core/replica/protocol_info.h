@@ -93,7 +93,7 @@ struct ProtocolInfo {
   const ProtocolKind* kind = nullptr;
   std::span<const InvariantInfo> invariants = {};  ///< Its own, beyond those of its kind.
   const char* narration = "";  ///< Sentences for its steps, in the format of world/narration.h.
-  const char* extension = nullptr;  ///< What a variant adds, spelled out, if `name` abbreviates it after its " + ".
+  const char* extension = nullptr;  ///< What a variant adds to the protocol whose ID precedes its "-": "PreVote".
   const TextbookInfo* textbook = nullptr;  ///< How it differs from its paper; null if it cites none.
   /// If ordinary faults can break agreement with every rule enabled, a phrase that says so; otherwise null.
   const char* known_limit = nullptr;

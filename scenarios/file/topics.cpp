@@ -68,13 +68,13 @@ Topics topics_of_question(std::string_view text) {
   return topics;
 }
 
-/// A variant counts as mentioned if the text has the last word of what follows the " + " in its name.
+/// A variant counts as mentioned if the text has the last word of its extension.
 std::vector<std::string> mentioned_variants(std::string_view text) {
   std::vector<std::string> ids;
   for (const Protocol<Command>* protocol : protocols()) {
     const ProtocolInfo& info = protocol->info();
-    if (!has_phrase(info.name, " + ")) continue;
-    const std::string_view name = info.extension != nullptr ? info.extension : info.name;
+    if (info.extension == nullptr) continue;
+    const std::string_view name = info.extension;
     if (has_phrase(text, name.substr(name.rfind(' ') + 1))) ids.emplace_back(info.id);
   }
   return ids;

@@ -230,13 +230,10 @@ SidesLayout lay_out_sides(LessonForm form, const Rect& area, size_t rows, bool l
 std::array<SideName, 2> side_names(const Observation& left, const Observation& right, std::array<bool, 2> introduced) {
   if (left.protocol == right.protocol) return {{{"Left"}, {"Right"}}};
   const auto name_of = [](const std::string& id, bool known) -> SideName {
-    const std::string name = protocol_name(id);
-    const size_t plus = name.find(" + ");
-    if (plus == std::string::npos) return {name};
     const auto* protocol = find_protocol(id);
     const char* extension = protocol != nullptr ? protocol->info().extension : nullptr;
-    const std::string addition = extension != nullptr ? extension : name.substr(plus + 3);
-    return {name.substr(0, plus), concat("with ", known ? addition : "an extension")};
+    if (extension == nullptr) return {protocol_name(id)};
+    return {protocol_name(id.substr(0, id.find('-'))), concat("with ", known ? extension : "an extension")};
   };
   return {name_of(left.protocol, introduced[0]), name_of(right.protocol, introduced[1])};
 }
