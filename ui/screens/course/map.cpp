@@ -16,7 +16,6 @@ namespace paxoscope::ui {
 namespace {
 
 constexpr float kCardGap = 14;
-constexpr const char* kFilters[] = {"All", "Raft", "Paxos", "OmniPaxos", "Register", "PBFT", "Not completed"};
 constexpr size_t kNotCompleted = std::size(kFilters) - 1;
 
 size_t column_count(float width, float css_min_column) {
@@ -74,7 +73,7 @@ std::vector<const BuiltinScenario*> CourseMap::entries(bool lessons, const Progr
     const std::string_view id = entry->id;
     if ((entry->minutes != 0) != lessons || id == kEmptyLab || id == kReleasedEmptyLab) continue;
     const bool passes = filter == kNotCompleted ? lessons && !progress.has(entry->id)
-                                                : filter == 0 || protocol_family(*entry) == kFilters[filter];
+                                                : filter == 0 || protocol_family(*entry) == kFilters[filter].family;
     if (passes) found.push_back(entry);
   }
   return found;
@@ -137,9 +136,9 @@ float CourseMap::draw_header(Context& context, ImVec2 at, float width, const Pro
 float CourseMap::draw_filters(Context& context, ImVec2 at, float width) {
   FlowLayout flow(at, width, control_height());
   for (size_t i = 0; i < std::size(kFilters); ++i) {
-    const std::string key = concat("filter ", kFilters[i]);
-    const Rect chip = flow.place(kFilters[i], phone() ? 28 : 24);
-    if (button(context, key, chip, ButtonStyle::outline, concat("Show: ", kFilters[i]), kFilters[i], nullptr,
+    const std::string key = concat("filter ", kFilters[i].label);
+    const Rect chip = flow.place(kFilters[i].label, phone() ? 28 : 24);
+    if (button(context, key, chip, ButtonStyle::outline, concat("Show: ", kFilters[i].label), kFilters[i].label, nullptr,
                true, i == filter_))
       filter_ = i;
     scroll_.follow_focus(context, key, chip);

@@ -73,9 +73,17 @@ Command continue_lesson(const std::string& id, const Progress& progress) {
   return command;
 }
 
-std::string protocol_family(const BuiltinScenario& entry) {
+constinit const std::array<CourseFilter, 7> kFilters = {{{"All"},
+                                                         {"Raft", "raft"},
+                                                         {"Paxos", "paxos"},
+                                                         {"OmniPaxos", "omnipaxos"},
+                                                         {"Register", "register"},
+                                                         {"PBFT", "pbft"},
+                                                         {"Not completed"}}};
+
+std::string_view protocol_family(const BuiltinScenario& entry) {
   const std::string_view id = entry.protocol;
-  return protocol_name(id.starts_with("multipaxos") ? "paxos" : std::string(id.substr(0, id.find('-'))));
+  return id.starts_with("multipaxos") ? "paxos" : id.substr(0, id.find('-'));
 }
 
 TopicCards::TopicCards(Context& context, PageScroll& scroll, const Progress& progress,
@@ -223,7 +231,7 @@ float TopicCards::draw_heading(bool visible, ImVec2 at, float width, const Card&
 
 float TopicCards::draw_row(bool visible, ImVec2 at, float width, const BuiltinScenario& entry, float slack) {
   const bool is_lesson = entry.minutes != 0;
-  const std::string family = protocol_family(entry);
+  const std::string family = protocol_name(std::string(protocol_family(entry)));
   const float left = at.x + px(is_lesson ? 36 : 10), right = at.x + width - px(10);
   const float inner = right - left - (is_lesson ? -px(4) : text_width(Font::regular, 12, family) + px(12));
   const TextStyle title_style{is_lesson ? Font::semibold : Font::regular, phone() ? 14.0f : 13.0f, 18,

@@ -1,6 +1,7 @@
 // The cards of the course map: one per track of lessons, or per topic of experiments.
 #pragma once
 
+#include <array>
 #include <string>
 #include <vector>
 
@@ -56,7 +57,13 @@ const BuiltinScenario* current_lesson(const Progress& progress);
 /// Returns the command that opens lesson `id` where the user left it, or else at its beginning.
 Command continue_lesson(const std::string& id, const Progress& progress);
 
-/// Returns "Raft" for every Raft variant, and "Paxos" for Multi-Paxos too.
-std::string protocol_family(const BuiltinScenario& entry);
+/// Returns the ID "raft" for every Raft variant, and "paxos" for Multi-Paxos too.
+std::string_view protocol_family(const BuiltinScenario& entry);
+
+struct CourseFilter {
+  const char* label;
+  const char* family = "";  ///< As returned by protocol_family(). It is empty for the first and last filters.
+};
+extern const std::array<CourseFilter, 7> kFilters;
 
 }  // namespace paxoscope::ui
