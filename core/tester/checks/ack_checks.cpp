@@ -128,7 +128,7 @@ std::optional<Failure> check_own_request(const Moment& now, const Message& reque
   if (ack == nullptr) return std::nullopt;
 
   const std::string name = now.name(request.from);
-  FailureBuilder failure(now.transcript, CheckId::ack_kept, request.from);
+  FailureBuilder failure(now.transcript, RaftCheck::ack_kept, request.from);
   failure.verdict(name, " acknowledged entry ", *ack->index, " in term ", server.acknowledged_term,
                   ", but then asked for votes with a log that ends at ", last_entry_text(request.raft), ".");
   failure.rule(
@@ -159,7 +159,7 @@ std::optional<Failure> check_own_request(const Moment& now, const Message& reque
 Failure voted_for_outdated_log(const Moment& now, const Message& request, const Acknowledgement& ack) {
   const std::string voter = now.name(request.to);
   const std::string candidate = now.name(request.from);
-  FailureBuilder failure(now.transcript, CheckId::vote_restriction, request.to);
+  FailureBuilder failure(now.transcript, RaftCheck::vote_restriction, request.to);
   failure.verdict(voter, " voted for ", candidate, ", whose log ends at ", last_entry_text(request.raft),
                   ", although it had acknowledged entry ", *ack.index, " (term ", *ack.entry_term, ").");
   failure.rule(

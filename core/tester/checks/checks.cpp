@@ -25,11 +25,12 @@ bool names_its_request(const Message& reply) {
 }
 
 /// If one event breaks several rules, the first of these is reported, because it says most about the cause.
-constexpr CheckId kReportingOrder[] = {
-    CheckId::one_leader,       CheckId::leader_majority, CheckId::stale_term,  CheckId::one_vote,
-    CheckId::vote_restriction, CheckId::log_matching,    CheckId::ack_kept,    CheckId::apply_order,
-    CheckId::decided_agree,    CheckId::commit_majority, CheckId::commit_term, CheckId::leader_complete,
-    CheckId::snapshots_agree,  CheckId::linearizable,
+constexpr RaftCheck kReportingOrder[] = {
+    RaftCheck::one_leader,      RaftCheck::leader_majority,  RaftCheck::stale_term,
+    RaftCheck::one_vote,        RaftCheck::vote_restriction, RaftCheck::log_matching,
+    RaftCheck::ack_kept,        RaftCheck::apply_order,      RaftCheck::decided_agree,
+    RaftCheck::commit_majority, RaftCheck::commit_term,      RaftCheck::leader_complete,
+    RaftCheck::snapshots_agree, RaftCheck::linearizable,
 };
 
 }  // namespace
@@ -39,7 +40,7 @@ struct Checks::Parts {
       : evidence(servers), snapshots(takes_snapshots), store(has_store) {}
 
   [[nodiscard]] bool proves_nothing(const checks::Moment& now) const;
-  std::optional<Failure> run(CheckId check, const checks::Moment& now);
+  std::optional<Failure> run(RaftCheck check, const checks::Moment& now);
   void add_coverage(const checks::Moment& now);
   void add_reply_coverage(const checks::Moment& now, const Message& reply);
 
@@ -53,41 +54,41 @@ struct Checks::Parts {
   checks::AgreementCheck agreement;
   bool snapshots;
   bool store;
-  std::vector<CheckId> enabled;
+  std::vector<RaftCheck> enabled;
   Coverage coverage;
   bool votes_describe_logs = false;
   bool entries_acknowledged = false;
 };
 
-std::optional<Failure> Checks::Parts::run(CheckId check, const checks::Moment& now) {
+std::optional<Failure> Checks::Parts::run(RaftCheck check, const checks::Moment& now) {
   switch (check) {
-    case CheckId::one_leader:
+    case RaftCheck::one_leader:
       return checks::check_one_leader(now);
-    case CheckId::one_vote:
+    case RaftCheck::one_vote:
       return one_vote.observe(now);
-    case CheckId::stale_term:
+    case RaftCheck::stale_term:
       return stale_term.observe(now);
-    case CheckId::leader_majority:
+    case RaftCheck::leader_majority:
       return leader_majority.observe(now);
-    case CheckId::vote_restriction:
+    case RaftCheck::vote_restriction:
       return checks::check_vote_restriction(now);
-    case CheckId::log_matching:
+    case RaftCheck::log_matching:
       return log_matching.observe(now);
-    case CheckId::ack_kept:
+    case RaftCheck::ack_kept:
       return checks::check_ack_kept(now);
-    case CheckId::commit_majority:
+    case RaftCheck::commit_majority:
       return checks::check_commit_majority(now);
-    case CheckId::commit_term:
+    case RaftCheck::commit_term:
       return checks::check_commit_term(now);
-    case CheckId::leader_complete:
+    case RaftCheck::leader_complete:
       return completeness.observe(now);
-    case CheckId::decided_agree:
+    case RaftCheck::decided_agree:
       return agreement.observe(now);
-    case CheckId::apply_order:
+    case RaftCheck::apply_order:
       return checks::check_apply_order(now, services, snapshots);
-    case CheckId::snapshots_agree:
+    case RaftCheck::snapshots_agree:
       return checks::check_snapshot(now, services);
-    case CheckId::linearizable:
+    case RaftCheck::linearizable:
       return checks::check_linearizability(now);
   }
   return std::nullopt;
@@ -111,17 +112,18 @@ bool Checks::Parts::proves_nothing(const checks::Moment& now) const {
 
 void Checks::Parts::add_coverage(const checks::Moment& now) {
   const Event& event = now.event;
-  if (evidence.claimed_term()) coverage.add_evidence(CheckId::one_leader);
+  if (evidence.claimed_term()) coverage.add_evidence(RaftCheck::one_leader);
   if (now.transcript.front_end.clients) coverage.set_nodes(store);
-  if (evidence.newly_committed() != 0) coverage.add_evidence(CheckId::leader_complete);
+  if (evidence.newly_committed() != 0) coverage.add_evidence(RaftCheck::leader_complete);
   if (event.type == EventType::proposed || event.type == EventType::invoked) {
     coverage.add_commands();
   } else if (event.type == EventType::answered) {
-    if (event.answer->kind == Answer::Kind::ok) coverage.add_evidence(CheckId::linearizable);
+    if (event.answer->kind == Answer::Kind::ok) coverage.add_evidence(RaftCheck::linearizable);
   } else if (event.type == EventType::snapshot_restored) {
-    coverage.add_evidence(CheckId::snapshots_agree);
+    coverage.add_evidence(RaftCheck::snapshots_agree);
   } else if (event.type == EventType::applied) {
-    for (const CheckId check : {CheckId::leader_complete, CheckId::decided_agree, CheckId::apply_order})
+    for (const RaftCheck check :
+         {RaftCheck::leader_complete, RaftCheck::decided_agree, RaftCheck::apply_order})
       coverage.add_evidence(check);
     const checks::WireEntry* entry =
         evidence.wire().reliable() ? evidence.wire().entry_of(event.command) : nullptr;
@@ -142,11 +144,11 @@ void Checks::Parts::add_reply_coverage(const checks::Moment& now, const Message&
   if (reply.raft.term == 0 && reply.raft.accepted != true && reply.raft.type == RaftType::append_reply)
     coverage.add_oddity(Oddity::reply_term_zero);
   if (!reply.raft.accepted) return;
-  coverage.add_evidence(CheckId::stale_term);
+  coverage.add_evidence(RaftCheck::stale_term);
   if (reply.raft.type == RaftType::vote_reply) {
     if (!*reply.raft.accepted || !evidence.vote_kinds().is_binding(request)) return;
-    coverage.add_evidence(CheckId::leader_majority);
-    coverage.add_evidence(CheckId::one_vote);
+    coverage.add_evidence(RaftCheck::leader_majority);
+    coverage.add_evidence(RaftCheck::one_vote);
     votes_describe_logs |= request.raft.log_term.has_value();
   }
   entries_acknowledged |= !evidence.server(reply.from).acknowledged.empty();
@@ -155,7 +157,7 @@ void Checks::Parts::add_reply_coverage(const checks::Moment& now, const Message&
 Checks::Checks(uint32_t servers, const std::vector<std::string>& skipped_ids, bool snapshots, bool store)
     : parts_(std::make_unique<Parts>(servers, snapshots, store)) {
   parts_->coverage.set_snapshots(snapshots);
-  for (const CheckId check : kReportingOrder) {
+  for (const RaftCheck check : kReportingOrder) {
     if (std::find(skipped_ids.begin(), skipped_ids.end(), check_info(check).id) == skipped_ids.end())
       parts_->enabled.push_back(check);
     else
@@ -172,7 +174,7 @@ std::optional<Failure> Checks::observe(const Transcript& transcript, EventIndex 
   if (parts_->proves_nothing(now)) return std::nullopt;
   parts_->evidence.add(transcript, event);
   parts_->add_coverage(now);
-  for (const CheckId check : parts_->enabled)
+  for (const RaftCheck check : parts_->enabled)
     if (std::optional<Failure> failure = parts_->run(check, now)) return failure;
   parts_->services.add(now);
   return std::nullopt;
@@ -181,16 +183,17 @@ std::optional<Failure> Checks::observe(const Transcript& transcript, EventIndex 
 Coverage Checks::coverage() const {
   const checks::Evidence& evidence = parts_->evidence;
   Coverage coverage = parts_->coverage;
-  const auto add_if = [&](CheckId check, bool had_fields) {
+  const auto add_if = [&](RaftCheck check, bool had_fields) {
     if (had_fields) coverage.add_evidence(check);
   };
   const bool indexed = evidence.wire().reliable();
-  add_if(CheckId::vote_restriction, indexed && parts_->entries_acknowledged && parts_->votes_describe_logs);
-  add_if(CheckId::log_matching, indexed);
-  add_if(CheckId::ack_kept, parts_->entries_acknowledged && (indexed || evidence.commands().logs_readable()));
-  add_if(CheckId::commit_majority,
+  add_if(RaftCheck::vote_restriction, indexed && parts_->entries_acknowledged && parts_->votes_describe_logs);
+  add_if(RaftCheck::log_matching, indexed);
+  add_if(RaftCheck::ack_kept,
+         parts_->entries_acknowledged && (indexed || evidence.commands().logs_readable()));
+  add_if(RaftCheck::commit_majority,
          coverage.of_nodes() ? evidence.wire_is_complete() : evidence.commands().visible_in_messages());
-  add_if(CheckId::commit_term, evidence.wire_is_complete());
+  add_if(RaftCheck::commit_term, evidence.wire_is_complete());
   if (evidence.vote_kinds().found_pre_vote()) coverage.add_oddity(Oddity::unflagged_pre_vote);
   return coverage;
 }

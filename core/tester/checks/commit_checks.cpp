@@ -87,7 +87,7 @@ Failure committed_without_majority(const Moment& now, int64_t index, int64_t com
   const bool applies = now.event.type == EventType::applied;
   const std::string name = now.name(now.server());
   const std::string who = concat("only ", names_text(now.transcript, holders));
-  FailureBuilder failure(now.transcript, CheckId::commit_majority, now.server());
+  FailureBuilder failure(now.transcript, RaftCheck::commit_majority, now.server());
   failure.verdict(name, applies ? " applied entry " : " announced entry ", index,
                   applies ? "" : " as committed", " when it had reached only ", count_of(holders), " of the ",
                   now.evidence.server_count(), " servers.");
@@ -114,7 +114,7 @@ Failure confirmed_without_majority(const Moment& now, const Operation& operation
   const EventIndex elected = led_term != 0 ? now.evidence.leader_of(led_term)->event : kNever;
   const bool reelected = entry != nullptr && contains(holders, now.server()) && entry->term < led_term;
 
-  FailureBuilder failure(now.transcript, CheckId::commit_majority, now.server());
+  FailureBuilder failure(now.transcript, RaftCheck::commit_majority, now.server());
   failure.verdict(name, " confirmed ", operation_text(operation),
                   holders == 0 ? " before any server had sent it to a follower"
                                : concat(" when it had reached only ", count_of(holders), " of the ",
@@ -154,7 +154,7 @@ std::optional<Failure> check_confirmation(const Moment& now) {
 Failure committed_old_entry(const Moment& now, const WireEntry& entry, int64_t leader_term) {
   const ServerSet receivers = now.evidence.receivers(entry);
   const std::string name = now.name(now.server());
-  FailureBuilder failure(now.transcript, CheckId::commit_term, now.server());
+  FailureBuilder failure(now.transcript, RaftCheck::commit_term, now.server());
   failure.verdict(name, ", the leader of term ", leader_term, ", committed entry ", entry.index, " of term ",
                   entry.term, " before any entry of its own term had reached a majority.");
   failure.rule(

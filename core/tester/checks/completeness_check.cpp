@@ -30,7 +30,7 @@ FailureBuilder incomplete_leader(const Moment& now, int64_t term, int64_t comman
   const Event& commit = now.transcript.events[facts.applied];
   const std::string applier = now.name(commit.server);
   const bool answered = commit.type == EventType::answered, announced = commit.type == EventType::sent;
-  FailureBuilder failure(now.transcript, CheckId::leader_complete, now.server());
+  FailureBuilder failure(now.transcript, RaftCheck::leader_complete, now.server());
   failure.verdict(name, " leads term ", term, " without entry ", facts.applied_index, " (",
                   command_text(command), "), which ", applier, " had already ",
                   answered    ? "confirmed to a client."

@@ -4,7 +4,7 @@ namespace paxoscope::testing {
 
 namespace {
 
-constexpr CheckInfo kCheckInfos[kCheckCount] = {
+constexpr RaftCheckInfo kCheckInfos[kRaftCheckCount] = {
     {"one-leader", "Election Safety"},
     {"one-vote", "one vote per term"},
     {"stale-term", "Monotonic Terms"},
@@ -36,32 +36,32 @@ constexpr const char* kOddityRemarks[kOddityCount] = {
 };
 
 /// Says what no run showed, given that commands were submitted if the check needs them.
-const char* missing_evidence(CheckId check) {
+const char* missing_evidence(RaftCheck check) {
   switch (check) {
-    case CheckId::one_leader:
+    case RaftCheck::one_leader:
       return "no server acted as leader";
-    case CheckId::one_vote:
-    case CheckId::leader_majority:
+    case RaftCheck::one_vote:
+    case RaftCheck::leader_majority:
       return "no vote was recognized; name its fields with --field term=NAME or votegranted=NAME";
-    case CheckId::stale_term:
+    case RaftCheck::stale_term:
       return "no reply was recognized; name its fields with --field term=NAME or success=NAME";
-    case CheckId::vote_restriction:
+    case RaftCheck::vote_restriction:
       return "it needs lastlogindex and lastlogterm in votes, and acknowledged entries; name the fields with "
              "--field";
-    case CheckId::log_matching:
-    case CheckId::commit_term:
+    case RaftCheck::log_matching:
+    case RaftCheck::commit_term:
       return "it needs prevlogindex, prevlogterm and entries with terms; name the fields with --field";
-    case CheckId::ack_kept:
+    case RaftCheck::ack_kept:
       return "no acknowledgement was recognized; name the fields with --field entries=NAME or success=NAME";
-    case CheckId::commit_majority:
+    case RaftCheck::commit_majority:
       return "no message showed a command";
-    case CheckId::leader_complete:
-    case CheckId::decided_agree:
-    case CheckId::apply_order:
+    case RaftCheck::leader_complete:
+    case RaftCheck::decided_agree:
+    case RaftCheck::apply_order:
       return "no entry was applied";
-    case CheckId::snapshots_agree:
+    case RaftCheck::snapshots_agree:
       return "no snapshot was delivered";
-    case CheckId::linearizable:
+    case RaftCheck::linearizable:
       break;
   }
   return "the lab has no clients";
@@ -69,11 +69,11 @@ const char* missing_evidence(CheckId check) {
 
 }  // namespace
 
-std::span<const CheckInfo> all_checks() {
+std::span<const RaftCheckInfo> all_checks() {
   return kCheckInfos;
 }
 
-const CheckInfo& check_info(CheckId check) {
+const RaftCheckInfo& check_info(RaftCheck check) {
   return kCheckInfos[static_cast<size_t>(check)];
 }
 
@@ -88,32 +88,32 @@ void Coverage::merge(const Coverage& other) {
   store_ |= other.store_;
 }
 
-const char* Coverage::reason_for_nodes(CheckId check) const {
-  if (check == CheckId::linearizable) return store_ ? "no request succeeded" : "it belongs to --part store";
-  if (check >= CheckId::decided_agree) return "a node does not show what it applies";
+const char* Coverage::reason_for_nodes(RaftCheck check) const {
+  if (check == RaftCheck::linearizable) return store_ ? "no request succeeded" : "it belongs to --part store";
+  if (check >= RaftCheck::decided_agree) return "a node does not show what it applies";
   if (!raft_messages_) return "no message was recognized as Raft's";
-  if (check >= CheckId::vote_restriction && !commands_) return "it belongs to --part log";
-  const bool needs_replies = check == CheckId::vote_restriction || check == CheckId::ack_kept;
+  if (check >= RaftCheck::vote_restriction && !commands_) return "it belongs to --part log";
+  const bool needs_replies = check == RaftCheck::vote_restriction || check == RaftCheck::ack_kept;
   if (needs_replies && oddities_[static_cast<size_t>(Oddity::unpaired_replies)])
     return "replies have no in_reply_to";
-  if (check == CheckId::commit_majority) return missing_evidence(CheckId::commit_term);
-  return check == CheckId::leader_complete ? "no entry with a client's value was seen to be committed"
-                                           : nullptr;
+  if (check == RaftCheck::commit_majority) return missing_evidence(RaftCheck::commit_term);
+  return check == RaftCheck::leader_complete ? "no entry with a client's value was seen to be committed"
+                                             : nullptr;
 }
 
 std::vector<SkippedCheck> Coverage::skipped() const {
   std::vector<SkippedCheck> checks;
-  for (size_t i = 0; i < kCheckCount; ++i) {
+  for (size_t i = 0; i < kRaftCheckCount; ++i) {
     if (evidence_[i] && !disabled_[i]) continue;
-    const auto check = static_cast<CheckId>(i);
+    const auto check = static_cast<RaftCheck>(i);
     const char* reason = missing_evidence(check);
     if (disabled_[i])
       reason = "turned off with --skip";
     else if (nodes_)
       reason = reason_for_nodes(check) != nullptr ? reason_for_nodes(check) : reason;
-    else if (check == CheckId::snapshots_agree && !snapshots_)
+    else if (check == RaftCheck::snapshots_agree && !snapshots_)
       reason = "no snapshots were taken";
-    else if (check >= CheckId::vote_restriction && check <= CheckId::apply_order && !commands_)
+    else if (check >= RaftCheck::vote_restriction && check <= RaftCheck::apply_order && !commands_)
       reason = "no commands were submitted";
     checks.push_back({kCheckInfos[i].id, kCheckInfos[i].name, reason});
   }
@@ -123,7 +123,7 @@ std::vector<SkippedCheck> Coverage::skipped() const {
 std::vector<std::string> Coverage::remarks() const {
   std::bitset<kOddityCount> shown = oddities_;
   // A busy lock can make one run's votes look like PreVotes. That matters only if no run had any real vote.
-  if (evidence_[static_cast<size_t>(CheckId::one_vote)])
+  if (evidence_[static_cast<size_t>(RaftCheck::one_vote)])
     shown.reset(static_cast<size_t>(Oddity::unflagged_pre_vote));
   std::vector<std::string> texts;
   for (size_t i = 0; i < kOddityCount; ++i)

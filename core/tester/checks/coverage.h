@@ -10,7 +10,7 @@
 namespace paxoscope::testing {
 
 /// In the order of all_checks().
-enum class CheckId : uint8_t {
+enum class RaftCheck : uint8_t {
   one_leader,
   one_vote,
   stale_term,
@@ -26,16 +26,16 @@ enum class CheckId : uint8_t {
   snapshots_agree,
   linearizable,
 };
-inline constexpr size_t kCheckCount = static_cast<size_t>(CheckId::linearizable) + 1;
-using CheckSet = std::bitset<kCheckCount>;
+inline constexpr size_t kRaftCheckCount = static_cast<size_t>(RaftCheck::linearizable) + 1;
+using CheckSet = std::bitset<kRaftCheckCount>;
 
-struct CheckInfo {
+struct RaftCheckInfo {
   const char* id;    ///< "ack-kept"
   const char* name;  ///< "acknowledged entries stay"
 };
 
-std::span<const CheckInfo> all_checks();
-const CheckInfo& check_info(CheckId check);
+std::span<const RaftCheckInfo> all_checks();
+const RaftCheckInfo& check_info(RaftCheck check);
 
 struct SkippedCheck {
   std::string id = {};
@@ -50,9 +50,9 @@ inline constexpr size_t kOddityCount = static_cast<size_t>(Oddity::unpaired_repl
 class Coverage {
  public:
   /// Records that a run had the fields that `check` needs.
-  void add_evidence(CheckId check) { evidence_.set(static_cast<size_t>(check)); }
+  void add_evidence(RaftCheck check) { evidence_.set(static_cast<size_t>(check)); }
   /// Records that the user has turned `check` off.
-  void disable(CheckId check) { disabled_.set(static_cast<size_t>(check)); }
+  void disable(RaftCheck check) { disabled_.set(static_cast<size_t>(check)); }
   void add_oddity(Oddity oddity) { oddities_.set(static_cast<size_t>(oddity)); }
   void set_snapshots(bool snapshots) { snapshots_ = snapshots; }
   /// Records that a run submitted a command.
@@ -74,7 +74,7 @@ class Coverage {
 
  private:
   /// Returns why a node gave no evidence for `check`, or null if the reason is the same as for any program.
-  [[nodiscard]] const char* reason_for_nodes(CheckId check) const;
+  [[nodiscard]] const char* reason_for_nodes(RaftCheck check) const;
 
   CheckSet evidence_;
   CheckSet disabled_;

@@ -17,7 +17,7 @@ class EntryLoss {
         command_(*std::min_element(lost.begin(), lost.end())),
         ack_(server_.acknowledged.at(command_)),
         several_(lost.size() > 1),
-        failure_(now.transcript, CheckId::ack_kept, now.server()) {
+        failure_(now.transcript, RaftCheck::ack_kept, now.server()) {
     const int64_t last_command = *std::max_element(lost.begin(), lost.end());
     last_reply_ = server_.acknowledged.at(last_command).reply;
     const std::optional<int64_t> first = index_of(command_), last = index_of(last_command);

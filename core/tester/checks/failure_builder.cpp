@@ -85,7 +85,7 @@ int64_t last_index_of(const Message& append) {
   return *append.raft.log_index + static_cast<int64_t>(append.raft.entries.size());
 }
 
-FailureBuilder::FailureBuilder(const Transcript& transcript, CheckId check, ServerId culprit)
+FailureBuilder::FailureBuilder(const Transcript& transcript, RaftCheck check, ServerId culprit)
     : transcript_(transcript) {
   failure_.check = check_info(check).id;
   failure_.check_name = check_info(check).name;

@@ -60,7 +60,7 @@ int64_t last_index_of(const Message& append);
 class FailureBuilder {
  public:
   /// Begins a violation.
-  FailureBuilder(const Transcript& transcript, CheckId check, ServerId culprit);
+  FailureBuilder(const Transcript& transcript, RaftCheck check, ServerId culprit);
   /// Begins another kind of failure.
   FailureBuilder(const Transcript& transcript, FailureKind kind, ServerId culprit);
 

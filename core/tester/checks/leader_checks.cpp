@@ -58,7 +58,7 @@ Failure too_few_votes(const Moment& now, int64_t term, ServerSet voters) {
   const std::string name = now.name(server);
   const uint32_t needed = now.evidence.server_count() / 2 + 1;
   const Campaign campaign = find_campaign(now, server, term);
-  FailureBuilder failure(now.transcript, CheckId::leader_majority, server);
+  FailureBuilder failure(now.transcript, RaftCheck::leader_majority, server);
   failure.rule(
       "A candidate becomes leader only when a majority of the servers have voted for it in that same term "
       "(Raft "
@@ -120,7 +120,7 @@ std::optional<Failure> check_one_leader(const Moment& now) {
   const ServerId second = now.server();
   const Campaign campaign = find_campaign(now, second, *term);
 
-  FailureBuilder failure(now.transcript, CheckId::one_leader, second);
+  FailureBuilder failure(now.transcript, RaftCheck::one_leader, second);
   failure.verdict(now.name(first.server), " and ", now.name(second), " both acted as leader of term ", *term,
                   ".");
   failure.rule("At most one leader can be elected in a term (Raft paper, Figure 3 and §5.2).");

@@ -31,7 +31,7 @@ class ImpossibleHistory {
         proof_(proof),
         last_(*proof.find(now.event.command)),
         name_(now.name(now.server())),
-        failure_(now.transcript, CheckId::linearizable, now.server()) {}
+        failure_(now.transcript, RaftCheck::linearizable, now.server()) {}
 
   Failure describe() {
     failure_.rule(

@@ -11,7 +11,7 @@ namespace {
 Failure two_commands_for_one_entry(const Moment& now, const Message& second, const WireEntry& entry) {
   const Message& first = now.transcript.message(entry.first_message);
   const int64_t command = second.raft.entries[entry.index - *second.raft.log_index - 1].command;
-  FailureBuilder failure(now.transcript, CheckId::log_matching, second.from);
+  FailureBuilder failure(now.transcript, RaftCheck::log_matching, second.from);
   failure.verdict("Two different commands, ", entry.command, " and ", command, ", were sent as entry ",
                   entry.index, " of term ", entry.term, ".");
   failure.rule(
@@ -53,7 +53,7 @@ Failure accepted_without_previous_entry(const Moment& now, const Message& reply)
   const int64_t index = *append.raft.log_index;
   const int64_t term = *append.raft.log_term;
   const std::string name = now.name(append.to);
-  FailureBuilder failure(now.transcript, CheckId::log_matching, append.to);
+  FailureBuilder failure(now.transcript, RaftCheck::log_matching, append.to);
   failure.verdict(name, " accepted ", payload_text(append), ", although it never received entry ", index,
                   " of term ", term, ", which comes just before.");
   failure.rule(

@@ -44,7 +44,7 @@ Failure voted_twice(const Moment& now, int64_t term, const Vote& first, const Vo
   const bool restarted = now.evidence.server(voter).restarted_since(first.event);
   const bool forgot = restarted && !remembered_vote(now, term, first);
 
-  FailureBuilder failure(now.transcript, CheckId::one_vote, voter);
+  FailureBuilder failure(now.transcript, RaftCheck::one_vote, voter);
   // A vote request only implies its sender's own vote, so the verdict says what was seen.
   const auto deed = [&](const Vote& vote) {
     if (vote.candidate != voter) return concat("voted for ", whom(vote));

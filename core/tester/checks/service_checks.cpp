@@ -53,7 +53,7 @@ Failure skipped_entries(const Moment& now, const ServiceProgress& progress) {
   const bool just_restarted = server.crashed != kNever &&
                               (progress.event == kNever ||
                                now.transcript.events[progress.event].type == EventType::snapshot_restored);
-  FailureBuilder failure(now.transcript, CheckId::apply_order, now.server());
+  FailureBuilder failure(now.transcript, RaftCheck::apply_order, now.server());
   failure.verdict(name, " applied entry ", now.event.index, ", but its service had not received ", skipped,
                   ".");
   failure.rule(
@@ -86,7 +86,7 @@ Failure repeated_entry(const Moment& now, const ServiceProgress& progress) {
   const std::string name = now.name(now.server());
   const Event* last = progress.event != kNever ? &now.transcript.events[progress.event] : nullptr;
   const bool after_snapshot = last != nullptr && last->type == EventType::snapshot_restored;
-  FailureBuilder failure(now.transcript, CheckId::apply_order, now.server());
+  FailureBuilder failure(now.transcript, RaftCheck::apply_order, now.server());
   failure.verdict(name, " applied entry ", now.event.index, " when its service expected entry ",
                   progress.index + 1, ".");
   failure.rule("A server applies each committed entry once, in log order (Raft paper, Figure 2 and §5.3).");
@@ -108,7 +108,7 @@ Failure wrong_snapshot_contents(const Moment& now) {
   const SnapshotContents& contents = *now.event.snapshot;
   const std::string name = now.name(now.server());
   const auto real_index = static_cast<int64_t>(contents.commands.size());
-  FailureBuilder failure(now.transcript, CheckId::snapshots_agree, now.server());
+  FailureBuilder failure(now.transcript, RaftCheck::snapshots_agree, now.server());
   failure.rule(
       "A snapshot holds the service's state after exactly the entries up to its last included index (Raft "
       "paper, §7).");
@@ -143,7 +143,7 @@ Failure wrong_snapshot_contents(const Moment& now) {
 
 Failure snapshot_went_back(const Moment& now, const ServiceProgress& progress) {
   const std::string name = now.name(now.server());
-  FailureBuilder failure(now.transcript, CheckId::snapshots_agree, now.server());
+  FailureBuilder failure(now.transcript, RaftCheck::snapshots_agree, now.server());
   failure.verdict(name, " delivered a snapshot that took its service back from index ", progress.index,
                   " to index ", now.event.index, ".");
   failure.rule(
@@ -171,7 +171,7 @@ std::optional<Failure> AgreementCheck::observe(const Moment& now) {
   const Event& first = now.transcript.events[first_index];
   if (first.command == second.command) return std::nullopt;
 
-  FailureBuilder failure(now.transcript, CheckId::decided_agree, second.server);
+  FailureBuilder failure(now.transcript, RaftCheck::decided_agree, second.server);
   failure.verdict(now.name(second.server), " applied ", command_text(second.command), " at index ",
                   second.index, ", where ", first.server == second.server ? "it" : now.name(first.server),
                   " had applied ", command_text(first.command), ".");

@@ -13,7 +13,7 @@ Failure accepted_stale_request(const Moment& now, const Message& reply, const Te
   const bool vote = request.raft.type == RaftType::vote_request;
   const bool restarted = now.evidence.server(reply.from).restarted_since(proof.event);
 
-  FailureBuilder failure(now.transcript, CheckId::stale_term, reply.from);
+  FailureBuilder failure(now.transcript, RaftCheck::stale_term, reply.from);
   failure.verdict(name, vote ? " granted " : " accepted ", now.name(request.from), "'s ", rpc_text(request),
                   " of term ", term, ", although it had reached term ", proof.term,
                   restarted ? " before it restarted." : ".");

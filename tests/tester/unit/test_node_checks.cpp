@@ -256,7 +256,7 @@ TEST_CASE("node checks: a node that is not Raft is told why checks were skipped"
   run.deliver(run.send(1, 2, "accept", body({number("ballot", 3)})));
   written(run);
   const std::vector<SkippedCheck> skipped = run.coverage().skipped();
-  CHECK(skipped.size() == kCheckCount - 1);
+  CHECK(skipped.size() == kRaftCheckCount - 1);
   CHECK(skipped.front().reason == "no message was recognized as Raft's");
 }
 

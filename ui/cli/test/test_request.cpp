@@ -13,10 +13,10 @@ namespace {
 
 Result<void> check_skipped_ids(const std::vector<std::string>& ids) {
   std::string known;
-  for (const testing::CheckInfo& check : testing::all_checks()) known += concat(check.id, ", ");
+  for (const testing::RaftCheckInfo& check : testing::all_checks()) known += concat(check.id, ", ");
   for (const std::string& id : ids) {
     const auto checks = testing::all_checks();
-    const auto has_id = [&id](const testing::CheckInfo& check) { return id == check.id; };
+    const auto has_id = [&id](const testing::RaftCheckInfo& check) { return id == check.id; };
     if (id != testing::kStallCheck && std::none_of(checks.begin(), checks.end(), has_id))
       return fail(
           concat("--skip: unknown check ", quote(id), "; the checks are ", known, testing::kStallCheck));
