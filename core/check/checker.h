@@ -55,6 +55,9 @@ struct CheckInfo {
   const char* name;  ///< for a person, once ProtocolWords::say has read it
   const char* description = "";      ///< A complete sentence, in OmniPaxos's terms like `name`.
   const char* raft_title = nullptr;  ///< Set if the Raft paper has a title of its own for it.
+
+  /// Returns the part of `name` before its summary: "Election Safety".
+  std::string_view title() const { return {name, std::string_view(name).find(':')}; }
 };
 
 /// Position = CheckId.

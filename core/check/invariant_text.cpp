@@ -37,11 +37,10 @@ InvariantText invariant_text(CheckId id, const ProtocolInfo& protocol) {
   if (const InvariantWording* own = own_wording(id, protocol); own != nullptr && own->title != nullptr)
     return invariant_text(InvariantInfo{own->id, own->title, own->summary, own->description});
   const CheckInfo& info = check_info(id);
-  const std::string name = protocol.words.say(info.name);
-  const size_t colon = name.find(':');
   const bool has_raft_title = info.raft_title != nullptr && protocol.traits.leader_per_number;
-  const std::string title = has_raft_title ? info.raft_title : name.substr(0, colon);
-  return {title, title + name.substr(colon), protocol.words.say(info.description), info.id};
+  const std::string title = has_raft_title ? info.raft_title : protocol.words.say(info.title());
+  return {title, title + protocol.words.say(info.name + info.title().size()),
+          protocol.words.say(info.description), info.id};
 }
 
 }  // namespace paxoscope

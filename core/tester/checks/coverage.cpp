@@ -1,25 +1,16 @@
 #include "tester/checks/coverage.h"
 
+#include "check/checker.h"
+
 namespace paxoscope::testing {
 
 namespace {
 
-constexpr RaftCheckInfo kCheckInfos[kRaftCheckCount] = {
-    {"one-leader", "Election Safety"},
-    {"one-vote", "one vote per term"},
-    {"stale-term", "Monotonic Terms"},
-    {"leader-majority", "election by majority"},
-    {"vote-restriction", "Election Restriction"},
-    {"log-matching", "Log Matching"},
-    {"ack-kept", "acknowledged entries stay"},
-    {"commit-majority", "commit by majority"},
-    {"commit-term", "commit in the current term"},
-    {"leader-complete", "Leader Completeness"},
-    {"decided-agree", "State Machine Safety"},
-    {"apply-order", "in-order application"},
-    {"snapshots-agree", "Snapshot Consistency"},
-    {"linearizable", "Linearizability"},
-};
+/// Returns the ID of an invariant that the simulator checks too, and its title in the Raft paper.
+RaftCheckInfo from_simulator(CheckId invariant) {
+  const CheckInfo& info = paxoscope::check_info(invariant);
+  return {info.id, info.raft_title != nullptr ? info.raft_title : std::string(info.title())};
+}
 
 constexpr const char* kOddityRemarks[kOddityCount] = {
     "Some replies have term 0. Figure 2 puts currentTerm in every reply, so that a stale leader or candidate "
@@ -70,11 +61,28 @@ const char* missing_evidence(RaftCheck check) {
 }  // namespace
 
 std::span<const RaftCheckInfo> all_checks() {
-  return kCheckInfos;
+  static const RaftCheckInfo kChecks[] = {
+      from_simulator(CheckId::one_leader),
+      {"one-vote", "one vote per term"},
+      {"stale-term", "Monotonic Terms"},
+      {"leader-majority", "election by majority"},
+      {"vote-restriction", "Election Restriction"},
+      {"log-matching", "Log Matching"},
+      {"ack-kept", "acknowledged entries stay"},
+      {"commit-majority", "commit by majority"},
+      {"commit-term", "commit in the current term"},
+      from_simulator(CheckId::leader_complete),
+      from_simulator(CheckId::decided_agree),
+      {"apply-order", "in-order application"},
+      from_simulator(CheckId::snapshots_agree),
+      from_simulator(CheckId::linearizable),
+  };
+  static_assert(std::size(kChecks) == kRaftCheckCount);
+  return kChecks;
 }
 
 const RaftCheckInfo& check_info(RaftCheck check) {
-  return kCheckInfos[static_cast<size_t>(check)];
+  return all_checks()[static_cast<size_t>(check)];
 }
 
 void Coverage::merge(const Coverage& other) {
@@ -115,7 +123,7 @@ std::vector<SkippedCheck> Coverage::skipped() const {
       reason = "no snapshots were taken";
     else if (check >= RaftCheck::vote_restriction && check <= RaftCheck::apply_order && !commands_)
       reason = "no commands were submitted";
-    checks.push_back({kCheckInfos[i].id, kCheckInfos[i].name, reason});
+    checks.push_back({all_checks()[i].id, all_checks()[i].name, reason});
   }
   return checks;
 }

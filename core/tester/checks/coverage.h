@@ -9,7 +9,8 @@
 
 namespace paxoscope::testing {
 
-/// In the order of all_checks().
+/// In the order of all_checks(). Those that the simulator checks too take their names from its table
+/// (check/checker.h).
 enum class RaftCheck : uint8_t {
   one_leader,
   one_vote,
@@ -31,7 +32,7 @@ using CheckSet = std::bitset<kRaftCheckCount>;
 
 struct RaftCheckInfo {
   const char* id;    ///< "ack-kept"
-  const char* name;  ///< "acknowledged entries stay"
+  std::string name;  ///< "acknowledged entries stay"
 };
 
 std::span<const RaftCheckInfo> all_checks();
