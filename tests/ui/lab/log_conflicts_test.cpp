@@ -62,7 +62,7 @@ TEST_CASE("log grid: a conflict that cannot fit is named, and one click shows it
 TEST_CASE("log grid: logs that differ only in length scroll, and the difference is counted") {
   const std::string toml = scenario_with_logs("'A:" + repeated(" 1", 40) + "', 'B: 1 1', 'C: 1'");
   Shown shown(toml.c_str());
-  CHECK(first_log_conflict(shown.app.run()->world()) == 0);
+  CHECK(differing_log_indexes(shown.app.run()->world()).empty());
   CHECK_FALSE(shows_index(shown, 3));
   CHECK(shows_index(shown, 40));
   CHECK(shown.find("Show the folded entries") == nullptr);
@@ -114,9 +114,9 @@ step = [{at = "100ms", do = ["isolate C", "propose A x=1"]}, {at = "200ms", do =
 
 TEST_CASE("an entry that may yet replace a committed one is not marked as overwritten") {
   const std::unique_ptr<Run> run = run_to_violation("R5.term");
-  const LogIndex conflict = first_log_conflict(run->world());
-  REQUIRE(conflict != 0);
-  for (const ServerView& server : run->observe({conflict, 1}).servers)
+  const std::vector<LogIndex> conflicts = differing_log_indexes(run->world());
+  REQUIRE_FALSE(conflicts.empty());
+  for (const ServerView& server : run->observe({conflicts.front(), 1}).servers)
     for (const LogCell& cell : server.cells) CHECK_FALSE(cell.will_be_overwritten);
 }
 
