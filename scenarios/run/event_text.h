@@ -27,7 +27,6 @@ struct EventParts {
   std::vector<NoteView> notes;
   std::vector<NoteView> change_notes;  ///< For the changes that `notes` do not cover. They never make the title.
   std::optional<MessageView> arrived;  ///< the message it delivers
-  bool arrived_lost = false;           ///< nobody was there to take it
   std::vector<MessageView> sent;       ///< Includes those that enter or leave a traitor's tray.
   uint64_t withheld = 0;               ///< The ID of an earlier message that the event withholds.
   std::vector<HistoryEvent> clients;   ///< what clients asked and heard

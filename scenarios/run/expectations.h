@@ -35,7 +35,6 @@ struct RunFacts {
   uint64_t open = 0;        ///< operations that somebody still waits for…
   uint64_t clients_open = 0;  ///< …and these of them are clients
   uint64_t incomplete = 0;  ///< operations that ended without a result
-  std::vector<ConfigurationView> configurations;  ///< that any server knows of, ascending
   const Timeline* timeline = nullptr;  ///< Claims about clocks and suspicions hold only if this reaches up to `state`.
 };
 

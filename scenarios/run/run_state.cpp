@@ -312,7 +312,6 @@ void RunRecorder::delivered(const FlightInfo& flight) {
 }
 
 void RunRecorder::lost(const FlightInfo& flight, bool by_person) {
-  if (parts_ != nullptr && flight.id == info_.message_id) parts_->arrived_lost = true;
   if (timeline_ != nullptr)
     timeline_->message_ended(flight.id, by_person ? MessageFate::dropped : MessageFate::lost);
 }

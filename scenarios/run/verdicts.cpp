@@ -26,7 +26,6 @@ RunFacts run_facts(const RunState& state, const Scenario& scenario, bool at_end)
   for (const auto& host : state.world.hosts())
     for (const OpenFuture& future : host.futures)
       facts.open += future.command.client == 0 && !future.answered ? 1 : 0;
-  facts.configurations = describe_configurations(state.world);
   for (size_t i = 0; i < state.world.hosts().size(); ++i) {
     const auto& host = state.world.hosts()[i];
     if (host.status != ServerStatus::up || is_twin(host.id)) continue;

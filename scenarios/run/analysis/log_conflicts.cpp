@@ -70,39 +70,6 @@ void mark_conflicts_with_leader(Observation& seen, const ServerView& leader) {
 
 }  // namespace
 
-LogIndex first_log_conflict(const World& world) {
-  if (!world.traits().has_log) return 0;
-  LogIndex first = 0;
-  for (const World::Host& host : world.hosts()) {
-    const LogIndex length = host.storage().facts().length;
-    for (const World::Host& other : world.hosts()) {
-      // Each pair is compared once, at the end of the shorter log.
-      if (std::pair(other.storage().facts().length, other.id) <= std::pair(length, host.id)) continue;
-      const LogIndex last = first == 0 ? length : std::min(length, first - 1);
-      for (LogIndex index = length - std::min(length, kComparedEntries) + 1; index <= last; ++index) {
-        if (!identities_conflict(host.storage().identity(index), other.storage().identity(index))) continue;
-        first = index;
-        break;
-      }
-    }
-  }
-  return first;
-}
-
-LogIndex first_log_conflict(const Observation& seen) {
-  LogIndex first = 0;
-  for (const ServerView& server : seen.servers) {
-    for (const LogCell& cell : server.cells) {
-      if (first != 0 && cell.index >= first) break;
-      for (const ServerView& other : seen.servers) {
-        const LogCell* theirs = cell_at(other, cell.index);
-        if (theirs != nullptr && entries_differ(cell, *theirs)) first = cell.index;
-      }
-    }
-  }
-  return first;
-}
-
 std::vector<LogIndex> differing_log_indexes(const World& world) {
   std::vector<LogIndex> differing;
   if (!world.traits().has_log) return differing;

@@ -9,12 +9,6 @@
 
 namespace paxoscope {
 
-/// Returns the lowest index at which two logs conflict, or 0 if none do. To bound the cost, only the newest
-/// 1,024 entries of each log are compared.
-LogIndex first_log_conflict(const World& world);
-/// As above, among the observed entries.
-LogIndex first_log_conflict(const Observation& seen);
-
 /// Returns, in ascending order, the indexes at which two logs conflict or a log has a hole. Logs that merely
 /// end earlier do not count. Only the newest 1,024 entries of each log are compared.
 std::vector<LogIndex> differing_log_indexes(const World& world);

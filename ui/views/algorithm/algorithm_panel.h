@@ -5,9 +5,6 @@
 
 namespace paxoscope::ui {
 
-/// The width of the left column while it shows this panel, in CSS pixels.
-inline constexpr float kAlgorithmWidth = 448;
-
 /// Returns whether the frame shows a simulation in the lab whose protocol has pseudo-code.
 bool has_algorithm(const Frame& frame);
 

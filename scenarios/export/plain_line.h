@@ -1,2 +1,0 @@
-#pragma once
-#include "base/plain_line.h"
