@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <iterator>
 
+#include "base/ascii.h"
+
 namespace paxoscope {
 
 namespace {
@@ -20,7 +22,7 @@ bool begins_with_any(const std::vector<std::string>& names, const Words& words) 
 }
 
 bool is_name_character(char c) {
-  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '-';
+  return is_ascii_letter(c) || c == '-';
 }
 
 /// Returns the words of `text`, without subscripts and member names: "e.ballot, log[i]" gives "e" and "log".

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/ascii.h"
 #include "base/text.h"
 #include "world/initial_log_table.h"
 #include "world/initial_logs.h"
@@ -418,7 +419,7 @@ class LogFinder {
 }  // namespace
 
 std::optional<EntryNumbering> numbering_named(std::string_view word) {
-  const auto* name = std::find(std::begin(kNumberingNames), std::end(kNumberingNames), in_lower_case(word));
+  const auto* name = std::find(std::begin(kNumberingNames), std::end(kNumberingNames), ascii_lowercase(word));
   if (name == std::end(kNumberingNames)) return std::nullopt;
   return static_cast<EntryNumbering>(name - std::begin(kNumberingNames));
 }

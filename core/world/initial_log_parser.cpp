@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/ascii.h"
 #include "base/text.h"
 #include "view/observation.h"
 #include "world/action.h"
@@ -143,7 +144,7 @@ class InitialLogParser {
       return fail(concat("the name ", quote(name), " is longer than ", kMaxTypedNameBytes, " characters"));
     const InitialLog added{.server = letter, .name = letter != 0 ? "" : name};
     for (const InitialLog& other : parsed_.logs)
-      if (in_lower_case(name_of(other)) == in_lower_case(name))
+      if (ascii_lowercase(name_of(other)) == ascii_lowercase(name))
         return fail(concat("server ", name_of(added), " has two logs; remove one"));
     if (parsed_.logs.size() == kMaxServers)
       return fail(concat("a cluster can have at most ", kMaxServers, " servers"));
@@ -481,8 +482,7 @@ std::string name_in_series(std::span<const InitialLog> logs, ServerId id) {
 
 std::optional<ServerId> find_named_server(std::span<const InitialLog> logs, std::string_view name) {
   for (const InitialLog& log : logs)
-    if (!log.name.empty() && log_syntax::in_lower_case(log.name) == log_syntax::in_lower_case(name))
-      return log.server;
+    if (!log.name.empty() && ascii_lowercase(log.name) == ascii_lowercase(name)) return log.server;
   if (const ServerId letter = log_syntax::lettered_server(name); letter != 0) return letter;
   const auto wanted = log_syntax::numbered_name(name);
   if (!wanted) return std::nullopt;

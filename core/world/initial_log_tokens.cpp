@@ -4,6 +4,7 @@
 #include <charconv>
 #include <utility>
 
+#include "base/ascii.h"
 #include "base/text.h"
 #include "base/utf8.h"
 #include "world/action.h"
@@ -312,15 +313,8 @@ Keyword keyword_of(std::string_view word) {
   return none;
 }
 
-std::string in_lower_case(std::string_view text) {
-  std::string lower(text);
-  for (char& c : lower)
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-  return lower;
-}
-
 bool is_among(std::string_view word, std::string_view words) {
-  return words.find(concat(" ", in_lower_case(word), " ")) != std::string_view::npos;
+  return words.find(concat(" ", ascii_lowercase(word), " ")) != std::string_view::npos;
 }
 
 std::optional<uint32_t> whole_number(std::string_view text) {
@@ -331,11 +325,11 @@ std::optional<uint32_t> whole_number(std::string_view text) {
 }
 
 bool is_name_character(char c) {
-  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' || (c >= '0' && c <= '9');
+  return is_ascii_alphanumeric(c) || c == '_';
 }
 
 bool begins_with_letter(std::string_view text) {
-  return !text.empty() && is_name_character(text[0]) && text[0] != '_' && !begins_with_digit(text);
+  return !text.empty() && is_ascii_letter(text[0]);
 }
 
 bool begins_with_digit(std::string_view text) {
@@ -344,7 +338,7 @@ bool begins_with_digit(std::string_view text) {
 
 ServerId lettered_server(std::string_view name) {
   if (name.size() != 1 || !begins_with_letter(name)) return 0;
-  const auto id = static_cast<ServerId>(in_lower_case(name)[0] - 'a' + 1);
+  const auto id = static_cast<ServerId>(ascii_lowercase(name)[0] - 'a' + 1);
   return id <= kMaxServers ? id : 0;
 }
 
@@ -352,7 +346,7 @@ std::optional<NumberedName> numbered_name(std::string_view name) {
   const size_t digits = std::min(name.find_first_of(kDigits), name.size());
   const auto number = whole_number(name.substr(digits));
   if (!number) return std::nullopt;
-  return NumberedName{in_lower_case(name.substr(0, digits)), *number};
+  return NumberedName{ascii_lowercase(name.substr(0, digits)), *number};
 }
 
 bool is_short_name(std::string_view word) {

@@ -72,7 +72,6 @@ std::vector<Line> tokenize(std::span<const std::string_view> texts, TextPool& po
 
 /// Case, underscores and the hyphens within a word do not matter.
 Keyword keyword_of(std::string_view word);
-std::string in_lower_case(std::string_view text);
 /// Returns whether `word` is among the lower-case `words`, each of which has a space on both sides.
 bool is_among(std::string_view word, std::string_view words);
 std::optional<uint32_t> whole_number(std::string_view text);

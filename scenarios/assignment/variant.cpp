@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <numeric>
 
+#include "base/ascii.h"
 #include "base/rng.h"
 #include "base/text.h"
 #include "kinds/kinds.h"
@@ -20,10 +21,8 @@ constexpr uint32_t kTermShifts = 6;
 
 std::string comparable_text(std::string_view text) {
   std::string key;
-  for (const char c : grading::clean_name(text)) {
-    if (c >= 'A' && c <= 'Z') key += static_cast<char>(c - 'A' + 'a');
-    if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || static_cast<unsigned char>(c) >= 0x80) key += c;
-  }
+  for (const char c : grading::clean_name(text))
+    if (is_ascii_alphanumeric(c) || static_cast<unsigned char>(c) >= 0x80) key += ascii_lower(c);
   return key;
 }
 

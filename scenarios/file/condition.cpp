@@ -1,4 +1,5 @@
 // The grammar of `when`.
+#include "base/ascii.h"
 #include "base/text.h"
 #include "scenarios/file/scenario.h"
 #include "base/words.h"
@@ -17,10 +18,8 @@ tl::unexpected<Error> unreadable(std::string_view text) {
 
 bool is_name(std::string_view word) {
   if (word.empty() || word.size() > 32) return false;
-  for (char c : word) {
-    const bool letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
-    if (!letter && !(c >= '0' && c <= '9') && c != '-' && c != '_') return false;
-  }
+  for (char c : word)
+    if (!is_ascii_alphanumeric(c) && c != '-' && c != '_') return false;
   return true;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "base/ascii.h"
 #include "base/text.h"
 #include "scenarios/file/timeline_claim.h"
 #include "scenarios/file/word_count.h"
@@ -14,15 +15,6 @@ namespace {
 
 constexpr size_t kMaxLastQuestionWords = 40;  ///< it has no picture, and tells its situation itself
 constexpr size_t kMaxSteps = 10, kMaxQuestions = 2, kMaxLessonServers = 7;
-
-bool is_letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
-bool is_digit(char c) { return c >= '0' && c <= '9'; }
-
-std::string lowered(std::string text) {
-  for (char& c : text)
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-  return text;
-}
 
 /// What a protocol's people say, where others have a word of their own.
 struct Vocabulary {
@@ -64,7 +56,7 @@ bool names_a_protocol(const std::string& text) { return !phrase_in(text, {"Raft"
 
 /// "R5", "R5.term"
 bool is_rule_name(const std::string& word) {
-  if (word.size() < 2 || word[0] < 'A' || word[0] > 'Z' || !is_digit(word[1])) return false;
+  if (word.size() < 2 || word[0] < 'A' || word[0] > 'Z' || !is_ascii_digit(word[1])) return false;
   const size_t end = word.find_first_not_of("0123456789", 1);
   return end == std::string::npos || word[end] == '.';
 }
@@ -73,11 +65,11 @@ bool is_rule_name(const std::string& word) {
 std::vector<std::string> plain_words(const std::string& text) {
   std::vector<std::string> words(1);
   for (char c : text) {
-    if (is_letter(c) || is_digit(c) || c == '.' || c == '-' || c == '=') words.back() += c;
+    if (is_ascii_alphanumeric(c) || c == '.' || c == '-' || c == '=') words.back() += c;
     else if (!words.back().empty()) words.emplace_back();
   }
   for (std::string& word : words)
-    while (!word.empty() && !is_letter(word.back()) && !is_digit(word.back())) word.pop_back();
+    while (!word.empty() && !is_ascii_alphanumeric(word.back())) word.pop_back();
   return words;
 }
 
@@ -118,7 +110,7 @@ bool is_duration_or_label(std::string_view before, std::string_view after) {
   for (std::string_view label : {"Figure ", "figure ", "Phase ", "phase "})
     if (before.ends_with(label)) return true;
   const auto is_unit = [&](std::string_view unit) {
-    return after.starts_with(unit) && (after.size() == unit.size() || !is_letter(after[unit.size()]));
+    return after.starts_with(unit) && (after.size() == unit.size() || !is_ascii_letter(after[unit.size()]));
   };
   return is_unit(" ms") || is_unit(" s");
 }
@@ -136,7 +128,7 @@ std::vector<std::string> things_in(const std::string& text) {
       const size_t end = std::min(rest.find('`', 1), rest.size());
       things.emplace_back(rest.substr(1, end - 1));
       i += std::min(end, rest.size() - 1);
-    } else if (is_digit(rest[0]) && (i == 0 || !is_letter(text[i - 1]))) {
+    } else if (is_ascii_digit(rest[0]) && (i == 0 || !is_ascii_letter(text[i - 1]))) {
       const size_t end = std::min(rest.find_first_not_of("0123456789"), rest.size());
       if (!is_duration_or_label(std::string_view(text).substr(0, i), rest.substr(end))) things.emplace_back(rest.substr(0, end));
       i += end - 1;
@@ -195,7 +187,7 @@ class Wording {
     if (words > most) say(concat(where, " has ", words, " words; the limit is ", most));
     for (const std::string& word : plain_words(text)) {
       if (is_rule_name(word) && !is_claimed_event(word)) say(concat(where, " uses the rule code ", quote(word), "; describe the rule instead"));
-      if (foreign_.count(lowered(word)) != 0 && !names_a_protocol(text))
+      if (foreign_.count(ascii_lowercase(word)) != 0 && !names_a_protocol(text))
         say(concat(where, " uses ", quote(word), ", a term from another protocol; use this protocol's term or name the other one"));
     }
   }
@@ -279,9 +271,9 @@ std::string step_name(const Scenario& scenario, size_t told) {
 }
 
 std::string phrase_in(const std::string& text, const std::vector<std::string>& phrases) {
-  const std::string all = lowered(text);
+  const std::string all = ascii_lowercase(text);
   for (const std::string& phrase : phrases)
-    if (!phrase.empty() && all.find(lowered(phrase)) != std::string::npos) return phrase;
+    if (!phrase.empty() && all.find(ascii_lowercase(phrase)) != std::string::npos) return phrase;
   return {};
 }
 

@@ -4,6 +4,7 @@
 #include <numeric>
 #include <optional>
 
+#include "base/ascii.h"
 #include "base/text.h"
 #include "base/utf8.h"
 
@@ -199,12 +200,6 @@ std::optional<uint32_t> hex_byte(std::string_view text, size_t offset) {
   if (offset + 2 > text.size()) return {};
   const std::string_view digits = text.substr(offset, 2);
   return digits.find_first_of("abcdef") == std::string_view::npos ? escaped_number(digits, 16) : std::nullopt;
-}
-
-std::string ascii_lowercase(std::string_view text) {
-  std::string lower(text);
-  for (char& c : lower) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  return lower;
 }
 
 }  // namespace paxoscope::grading

@@ -38,12 +38,4 @@ std::string html_tag_name(std::string_view text);
 /// Reads the two upper-case hexadecimal digits at `offset`.
 std::optional<uint32_t> hex_byte(std::string_view text, size_t offset);
 
-inline constexpr bool is_ascii_digit(char c) {
-  return c >= '0' && c <= '9';
-}
-inline constexpr bool is_ascii_alphanumeric(char c) {
-  return is_ascii_digit(c) || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
-}
-std::string ascii_lowercase(std::string_view text);
-
 }  // namespace paxoscope::grading

@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "base/ascii.h"
 #include "base/assert.h"
 #include "base/plain_line.h"
 #include "base/text.h"

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/ascii.h"
 #include "scenarios/grading/escaped_text.h"
 
 namespace paxoscope::grading {

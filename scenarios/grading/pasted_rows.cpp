@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "base/ascii.h"
 #include "base/text.h"
 #include "scenarios/grading/escaped_text.h"
 #include "scenarios/grading/submission.h"

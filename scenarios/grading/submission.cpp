@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/ascii.h"
 #include "base/hash.h"
 #include "base/text.h"
 #include "base/utf8.h"
@@ -35,7 +36,7 @@ std::string checksum(std::string_view text) {
 std::string encode_name(std::string_view name) {
   std::string text;
   for (const char c : name) {
-    if ((c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9'))
+    if (is_ascii_alphanumeric(c))
       text += c;
     else
       text += c == ' ' ? "+" : "%" + to_hex(static_cast<unsigned char>(c), 2);
@@ -177,7 +178,7 @@ exam::Plan student_plan(const Submission& student) {
   Hasher hasher;
   hasher.add(plan.seed);
   for (const char c : student.number.empty() ? student.name : student.number)
-    if (c != ' ') hasher.add(static_cast<unsigned char>(c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c));
+    if (c != ' ') hasher.add(static_cast<unsigned char>(ascii_lower(c)));
   plan.seed = 1 + hasher.value() % kStudentSeeds;
   return plan;
 }

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cstdint>
 
+#include "base/ascii.h"
+#include "base/toml_words.h"
 #include "base/utf8.h"
 
 namespace paxoscope {
@@ -16,18 +18,12 @@ int digit_of(char c, std::string_view digits) {
   return at == std::string_view::npos ? -1 : static_cast<int>(at);
 }
 
-int hex_value(char c) { return digit_of(c >= 'A' && c <= 'F' ? static_cast<char>(c - 'A' + 'a') : c, "0123456789abcdef"); }
-
-bool is_alphanumeric(char c) {
-  return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z');
-}
-
 std::string encoded(std::string_view text, std::string_view kept) {
   constexpr char kHex[] = "0123456789ABCDEF";
   std::string out;
   for (const char c : text) {
     const auto byte = static_cast<unsigned char>(c);
-    if (is_alphanumeric(c) || kept.find(c) != std::string_view::npos) out += c;
+    if (is_ascii_alphanumeric(c) || kept.find(c) != std::string_view::npos) out += c;
     else out += {'%', kHex[byte >> 4], kHex[byte & 15]};
   }
   return out;
@@ -37,9 +33,9 @@ std::string encoded(std::string_view text, std::string_view kept) {
 std::optional<std::string> decoded(std::string_view text, bool stray_stays) {
   std::string out;
   for (size_t i = 0; i < text.size(); ++i) {
-    const bool escape = text[i] == '%' && i + 2 < text.size() && hex_value(text[i + 1]) >= 0 && hex_value(text[i + 2]) >= 0;
+    const bool escape = text[i] == '%' && i + 2 < text.size() && hex_digit(text[i + 1]) < 16 && hex_digit(text[i + 2]) < 16;
     if (text[i] == '%' && !escape && !stray_stays) return std::nullopt;
-    out += escape ? static_cast<char>(hex_value(text[i + 1]) * 16 + hex_value(text[i + 2])) : text[i];
+    out += escape ? static_cast<char>(hex_digit(text[i + 1]) * 16 + hex_digit(text[i + 2])) : text[i];
     if (escape) i += 2;
   }
   return out;

@@ -1,6 +1,7 @@
 #include "scenarios/recording/event_store.h"
 
 #include "base/address.h"
+#include "base/ascii.h"
 #include "base/text.h"
 #include "protocols.h"
 #include "scenarios/recording/line_titles.h"
@@ -27,10 +28,6 @@ EventKind event_kind_of(LineKind kind) {
 
 uint16_t unit_bit(StepUnit unit) {
   return static_cast<uint16_t>(1U << static_cast<unsigned>(unit));
-}
-
-char ascii_lower(char c) {
-  return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
 }
 
 }  // namespace

@@ -3,12 +3,10 @@
 #include <algorithm>
 #include <numeric>
 
+#include "base/ascii.h"
+
 namespace paxoscope::reference {
 namespace {
-
-bool is_word_character(char c) {
-  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
-}
 
 /// Returns whether the word at `position` is the "s" of a possessive such as "leader's".
 bool is_possessive(std::string_view text, size_t position, size_t end) {
@@ -31,8 +29,7 @@ void strip_plural(std::string& word) {
 /// The result need not be a real word. It only has to be the same for all spellings of one.
 std::string normalize_word(std::string_view source) {
   std::string word;
-  for (char c : source) {
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
+  for (const char c : ascii_lowercase(source)) {
     if (c == 'l' && word.ends_with('l')) continue;  // cancelled, canceled
     word += c == 'z' ? 's' : c;                     // linearizable, linearisable
   }
@@ -46,7 +43,7 @@ std::string normalize_word(std::string_view source) {
 NormalizedText::NormalizedText(std::string_view text) {
   for (size_t begin = 0; begin < text.size();) {
     size_t end = begin;
-    while (end < text.size() && is_word_character(text[end])) ++end;
+    while (end < text.size() && is_ascii_alphanumeric(text[end])) ++end;
     if (end > begin && !is_possessive(text, begin, end)) {
       const size_t first_letter = letters_.size();
       letters_ += normalize_word(text.substr(begin, end - begin));

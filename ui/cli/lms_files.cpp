@@ -5,6 +5,7 @@
 #include <span>
 #include <string_view>
 
+#include "base/ascii.h"
 #include "scenarios/grading/escaped_text.h"
 
 namespace paxoscope::command {
@@ -66,7 +67,7 @@ constexpr int kMaxSubmissionDepth = 2;
 
 std::string submission_owner(std::filesystem::path path) {
   const auto owner_by = [&path](std::span<const std::string_view> patterns) -> std::string {
-    const std::string name = grading::ascii_lowercase(path.filename().string());
+    const std::string name = ascii_lowercase(path.filename().string());
     for (const std::string_view pattern : patterns)
       if (const auto after = match_file_name(pattern, name))
         return (path.parent_path() / name.substr(0, name.size() - *after)).string();
@@ -85,7 +86,7 @@ std::string submission_owner(std::filesystem::path path) {
 }  // namespace
 
 LmsFile describe_lms_file(const std::filesystem::path& path) {
-  const std::string name = grading::ascii_lowercase(path.filename().string());
+  const std::string name = ascii_lowercase(path.filename().string());
   LmsFile file{.owner = submission_owner(path)};
   file.is_index = file.owner.empty() && matches_any_name(kIndexPatterns, name);
   file.is_generated = file.is_index || is_system_entry(path) ||
@@ -100,7 +101,7 @@ bool is_hidden_entry(const std::filesystem::path& path) {
 
 bool is_system_entry(const std::filesystem::path& path) {
   return is_hidden_entry(path) ||
-         matches_any_name(kSystemFilePatterns, grading::ascii_lowercase(path.filename().string()));
+         matches_any_name(kSystemFilePatterns, ascii_lowercase(path.filename().string()));
 }
 
 }  // namespace paxoscope::command

@@ -6,6 +6,7 @@
 #include <iostream>
 #include <map>
 
+#include "base/ascii.h"
 #include "base/text.h"
 #include "base/utf8.h"
 #include "history/readers/text_input.h"
@@ -109,7 +110,7 @@ void import_code_file(CodeFile& file, assignment::Markbook& book) {
   const auto content = read_code_file(file.path);
   // Only a page quotes what students wrote. Any other index that has codes is a table like every other.
   const bool is_index_page =
-      file.lms.is_index && grading::ascii_lowercase(file.path).rfind("index.htm") != std::string::npos;
+      file.lms.is_index && ascii_lowercase(file.path).rfind("index.htm") != std::string::npos;
   const auto report = content.and_then([&](const CodeFileText& read) {
     return book.read_codes(read.text, {file.path, file.lms.owner, is_index_page});
   });

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/ascii.h"
 #include "base/text.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lesson/traitor_tools.h"
@@ -206,8 +207,7 @@ void LessonScreen::read_terms() {
     if (told_.place == LessonPlace::hook || (at_step && !step.title.empty() && narrated++ == told_.step)) break;
     terms_.met += " " + step.text;
   }
-  for (char& c : terms_.met)
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
+  terms_.met = ascii_lowercase(terms_.met);
   if (play_->question() != nullptr) terms_.tells = play_->question()->tells;
 }
 

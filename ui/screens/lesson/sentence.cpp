@@ -1,6 +1,7 @@
 // Words of a lesson: as few lines as fit, all of them about as long.
 #include <algorithm>
 
+#include "base/ascii.h"
 #include "ui/kit/glyphs/line_breaks.h"
 #include "ui/screens/lesson/look.h"
 
@@ -117,14 +118,13 @@ void draw_piece(Canvas& list, float x, float middle, const Piece& piece, const S
 /// A plain word; commands and names of servers are none.
 void note_spot(const Word& word, float x, float middle, const SentenceStyle& style, std::vector<WordSpot>& spots) {
   const Piece& piece = word.pieces.front();
-  const auto is_part = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '-'; };
+  const auto is_part = [](char c) { return is_ascii_letter(c) || c == '-'; };
   const auto end = std::find_if_not(piece.what.begin(), piece.what.end(), is_part);
   if (piece.face == Font::mono || end == piece.what.begin()) return;
   WordSpot spot;
   spot.word.assign(piece.what.begin(), end);
   const float half = px(style.css_size * 0.62f), width = text_width(piece.face, style.css_size, spot.word);
-  for (char& c : spot.word)
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
+  spot.word = ascii_lowercase(spot.word);
   spot.rect = {{x, middle - half}, {x + width, middle + half}};
   spots.push_back(std::move(spot));
 }

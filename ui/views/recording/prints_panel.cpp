@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/ascii.h"
 #include "base/quantity.h"
 #include "base/text.h"
 #include "scenarios/recording/recording.h"
@@ -46,9 +47,9 @@ struct PrintsPanelState {
 };
 
 bool contains_ignoring_case(std::string_view content, std::string_view query) {
-  const auto lower = [](char c) { return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c; };
-  return query.empty() || std::search(content.begin(), content.end(), query.begin(), query.end(),
-                                      [&](char a, char b) { return lower(a) == lower(b); }) != content.end();
+  return query.empty() ||
+         std::search(content.begin(), content.end(), query.begin(), query.end(),
+                     [&](char a, char b) { return ascii_lower(a) == ascii_lower(b); }) != content.end();
 }
 
 void list_prints(const Recording& recording, PrintFilter filter, PrintsPanelState& state) {
