@@ -13,6 +13,12 @@ namespace paxoscope {
 
 /// Splits at spaces and tabs.
 std::vector<std::string_view> split_words(std::string_view text);
+/// Returns the text before the first `separator`, or all of it, and removes it and the separator from `text`.
+std::string_view take_until(std::string_view& text, char separator);
+/// Splits at each `separator`. Parts may be empty, but a final separator does not begin another one.
+std::vector<std::string> split_at(std::string_view text, char separator);
+/// Returns `text` without its leading and trailing spaces. Tabs stay.
+std::string_view trim_spaces(std::string_view text);
 
 /// A line's words, taken one after the other.
 class WordReader {
@@ -47,6 +53,8 @@ std::string in_quotes(std::string_view text);
 
 /// A decimal number without sign, at most `max`.
 std::optional<uint64_t> read_number(std::string_view text, uint64_t max);
+/// Returns the number of single-letter insertions, deletions and substitutions that turn `a` into `b`.
+size_t edit_distance(std::string_view a, std::string_view b);
 /// The candidate most like `word`, or "" when none is close.
 std::string_view nearest(std::string_view word, const std::vector<std::string_view>& candidates);
 

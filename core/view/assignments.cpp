@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "base/ascii.h"
+#include "base/words.h"
 
 namespace paxoscope {
 
@@ -77,11 +78,7 @@ std::vector<std::string> variables_written(const PseudoCode& code, const Execute
   std::string_view effect = statement;
   if (begins_with_any(names_in_code(effect), kGuardWords))
     effect.remove_prefix(std::min(effect.find(':'), effect.size()));
-  while (!effect.empty()) {
-    const size_t end = std::min(effect.find(';'), effect.size());
-    add_targets_of_clause(effect.substr(0, end), written);
-    effect.remove_prefix(std::min(end + 1, effect.size()));
-  }
+  while (!effect.empty()) add_targets_of_clause(take_until(effect, ';'), written);
   return written;
 }
 

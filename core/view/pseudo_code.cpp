@@ -5,26 +5,13 @@
 
 #include "base/assert.h"
 #include "base/text.h"
+#include "base/words.h"
 #include "replica/protocol_info.h"
 #include "replica/textbook.h"
 
 namespace paxoscope {
 
 namespace {
-
-std::string_view without_spaces(std::string_view text) {
-  while (text.starts_with(' ')) text.remove_prefix(1);
-  while (text.ends_with(' ')) text.remove_suffix(1);
-  return text;
-}
-
-/// Removes the text up to the next `separator` from `text`, and returns it.
-std::string_view take_until(std::string_view& text, char separator) {
-  const size_t end = std::min(text.find(separator), text.size());
-  const std::string_view taken = text.substr(0, end);
-  text.remove_prefix(std::min(end + 1, text.size()));
-  return taken;
-}
 
 bool has_feature(std::string_view features, std::string_view wanted) {
   while (!features.empty())
@@ -50,10 +37,10 @@ bool take_features(std::string_view& row, std::string_view features) {
 CodeHandler read_handler_title(std::string_view text) {
   CodeHandler handler;
   if (const size_t slash = text.find(" / "); slash != std::string_view::npos) {
-    handler.phase = without_spaces(text.substr(0, slash));
+    handler.phase = trim_spaces(text.substr(0, slash));
     text.remove_prefix(slash + 3);
   }
-  handler.title = without_spaces(text);
+  handler.title = trim_spaces(text);
   return handler;
 }
 
@@ -115,7 +102,7 @@ Result<void> add_code_line(PseudoCode& code, std::string_view row) {
   const size_t mark = row.find(" @ ");
   CodeLine line;
   line.indent = static_cast<uint32_t>(row.find_first_not_of(' '));
-  line.text = without_spaces(row.substr(0, mark));
+  line.text = trim_spaces(row.substr(0, mark));
   if (line.text.starts_with("# ")) {
     line.kind = CodeLineKind::comment;
     line.text.erase(0, 2);
@@ -124,7 +111,7 @@ Result<void> add_code_line(PseudoCode& code, std::string_view row) {
       return fail("it has no id and continues nothing");
     continue_statement(lines.back(), line);
   } else {
-    std::string_view annotation = without_spaces(row.substr(mark + 3));
+    std::string_view annotation = trim_spaces(row.substr(mark + 3));
     const std::string_view id = take_until(annotation, ' ');
     if (id == "then" || id == "else") {
       if (!attach_branch(lines, id, line)) return fail("there is no condition above it");
@@ -222,7 +209,7 @@ Result<PseudoCode> parse_pseudo_code(std::string_view text, std::string_view fea
   for (uint32_t number = 1; !text.empty(); ++number) {
     std::string_view row = take_until(text, '\n');
     bool kept = take_features(row, features);
-    if (without_spaces(row).empty()) continue;
+    if (trim_spaces(row).empty()) continue;
     if (row.starts_with("== ")) {
       handler_kept = kept;
       statement_kept = true;
@@ -231,12 +218,12 @@ Result<PseudoCode> parse_pseudo_code(std::string_view text, std::string_view fea
     }
     if (row.find(" @ ") != std::string_view::npos)
       statement_kept = kept;
-    else if (!without_spaces(row).starts_with("# "))
+    else if (!trim_spaces(row).starts_with("# "))
       kept = kept && statement_kept;
     if (!handler_kept || !kept) continue;
     if (const Result<void> added = add_code_line(code, row); !added)
       return fail(
-          concat("pseudo-code line ", number, ", ", quote(without_spaces(row)), ": ", added.error().text));
+          concat("pseudo-code line ", number, ", ", quote(trim_spaces(row)), ": ", added.error().text));
   }
   return code;
 }

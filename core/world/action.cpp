@@ -139,10 +139,6 @@ std::optional<int64_t> parse_scaled(std::string_view text, int64_t unit) {
   return value;
 }
 
-bool ends_with(std::string_view text, std::string_view end) {
-  return text.size() >= end.size() && text.substr(text.size() - end.size()) == end;
-}
-
 Result<int64_t> parse_signed(std::string_view text, Result<int64_t> (*parse)(std::string_view)) {
   const bool negative = !text.empty() && text.front() == '-';
   if (negative || (!text.empty() && text.front() == '+')) text.remove_prefix(1);
@@ -152,7 +148,7 @@ Result<int64_t> parse_signed(std::string_view text, Result<int64_t> (*parse)(std
 }
 
 Result<int64_t> parse_ppm(std::string_view text) {
-  if (!ends_with(text, "ppm")) return fail(quote(text) + " is not a clock rate such as 500ppm");
+  if (!text.ends_with("ppm")) return fail(quote(text) + " is not a clock rate such as 500ppm");
   const auto value = parse_whole(text.substr(0, text.size() - 3));
   if (!value || *value > static_cast<uint64_t>(kMaxRatePpm))
     return fail(quote(text) + " is not a clock rate of at most 500000ppm");
@@ -539,7 +535,7 @@ Result<TimeUs> parse_duration(std::string_view text) {
   };
   constexpr Unit kUnits[] = {{"us", 1}, {"ms", 1000}, {"s", 1'000'000}, {"min", 60'000'000}};
   for (const Unit& unit : kUnits) {
-    if (!ends_with(text, unit.suffix)) continue;
+    if (!text.ends_with(unit.suffix)) continue;
     const auto value = parse_scaled(text.substr(0, text.size() - unit.suffix.size()), unit.us);
     if (!value) continue;
     if (*value > kMaxDurationUs) return fail(quote(text) + " is longer than one hour");
@@ -557,7 +553,7 @@ Result<ServerId> parse_server(std::string_view text) {
 
 Result<ServerId> parse_instance(std::string_view text) {
   for (const std::string_view prime : {"'", "′"})
-    if (ends_with(text, prime))
+    if (text.ends_with(prime))
       if (const auto server = parse_server(text.substr(0, text.size() - prime.size()))) return twin_address(*server);
   return parse_server(text);
 }
@@ -569,7 +565,7 @@ Result<ServerId> parse_address(std::string_view text) {
 
 Result<int64_t> parse_permille(std::string_view text) {
   const auto fail_here = [&] { return fail(quote(text) + " is not a percentage such as 30% (0% to 100%, in steps of 0.1%)"); };
-  if (!ends_with(text, "%")) return fail_here();
+  if (!text.ends_with("%")) return fail_here();
   const auto value = parse_scaled(text.substr(0, text.size() - 1), 10);
   if (!value || *value > 1000) return fail_here();
   return *value;

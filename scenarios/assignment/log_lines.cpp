@@ -11,7 +11,7 @@ ParsedLogs parse_log_lines(const std::vector<std::string>& lines) {
 }
 
 std::vector<std::string> log_lines_for_link(std::string_view text) {
-  std::vector<std::string> lines = split_lines(text);
+  std::vector<std::string> lines = split_at(text, '\n');
   const ParsedLogs typed = parse_log_lines(lines);
   if (!typed.error.empty()) return lines;
   // The text determines the assignment's ID, so it stays as typed if it keeps its meaning.

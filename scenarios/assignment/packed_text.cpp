@@ -5,6 +5,7 @@
 #include "base/assert.h"
 #include "base/hash.h"
 #include "base/text.h"
+#include "base/words.h"
 #include "scenarios/link/url_text.h"
 
 namespace paxoscope::assignment {
@@ -46,7 +47,7 @@ Result<std::vector<std::string>> unpack_lines(const PackedFormat& format, std::s
   bool cut_off = false;
   const auto content = from_base64url(text.substr(start.size(), dot - start.size()), &cut_off);
   if (!content || !is_utf8(*content)) return damaged_text(format);
-  return split_lines(*content);
+  return split_at(*content, '\n');
 }
 
 size_t find_packed(std::string_view mark, std::string_view text, size_t from) {
@@ -70,16 +71,6 @@ std::string unwrap_packed(std::string_view text) {
       break;
   }
   return packed;
-}
-
-std::vector<std::string> split_lines(std::string_view text) {
-  std::vector<std::string> lines;
-  for (size_t begin = 0; begin < text.size();) {
-    const size_t end = std::min(text.find('\n', begin), text.size());
-    lines.emplace_back(text.substr(begin, end - begin));
-    begin = end + 1;
-  }
-  return lines;
 }
 
 }  // namespace paxoscope::assignment

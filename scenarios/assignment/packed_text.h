@@ -29,7 +29,4 @@ size_t find_packed(std::string_view mark, std::string_view text, size_t from = 0
 /// Returns the packed text at the start of `text`, without the line breaks and quoting that e-mail adds.
 std::string unwrap_packed(std::string_view text);
 
-/// Splits `text` at line feeds. A final line feed does not begin another line.
-std::vector<std::string> split_lines(std::string_view text);
-
 }  // namespace paxoscope::assignment

@@ -1,5 +1,6 @@
 #include "scenarios/assignment/ready_made.h"
 
+#include "base/words.h"
 #include "scenarios/assignment/packed_text.h"
 
 namespace paxoscope::assignment {
@@ -211,11 +212,11 @@ std::vector<ReadyMadeTask> ready_made_tasks() {
                       .description = task.description,
                       .protocol = task.protocol,
                       .servers = task.servers,
-                      .logs = split_lines(task.logs),
-                      .opening = split_lines(task.opening),
-                      .disabled_rules = split_lines(task.disabled_rules),
+                      .logs = split_at(task.logs, '\n'),
+                      .opening = split_at(task.opening, '\n'),
+                      .disabled_rules = split_at(task.disabled_rules, '\n'),
                       .permissions = task.permissions,
-                      .goal = split_lines(task.goal),
+                      .goal = split_at(task.goal, '\n'),
                       .max_moves = task.max_moves,
                       .max_crashes = 3}});
   return tasks;

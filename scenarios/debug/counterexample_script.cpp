@@ -3,23 +3,14 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "base/words.h"
 #include "scenarios/run/run.h"
 
 namespace paxoscope {
 namespace {
 
-std::vector<std::string> script_items(std::string_view list, char separator) {
-  std::vector<std::string> items;
-  for (size_t begin = 0; begin < list.size();) {
-    const size_t end = std::min(list.find(separator, begin), list.size());
-    items.emplace_back(list.substr(begin, end - begin));
-    begin = end + 1;
-  }
-  return items;
-}
-
 bool is_written_for(const CounterexampleScript& script, std::string_view protocol) {
-  const std::vector<std::string> protocols = script_items(script.protocols, ' ');
+  const std::vector<std::string> protocols = split_at(script.protocols, ' ');
   return std::find(protocols.begin(), protocols.end(), protocol) != protocols.end();
 }
 
@@ -53,7 +44,7 @@ const CounterexampleScript* find_counterexample_script(std::string_view protocol
                                                        const std::vector<std::string>& switches_off,
                                                        bool textbook) {
   for (const CounterexampleScript& script : counterexample_scripts()) {
-    const std::vector<std::string> needed = script_items(script.switches, ' ');
+    const std::vector<std::string> needed = split_at(script.switches, ' ');
     if (std::is_permutation(needed.begin(), needed.end(), switches_off.begin(), switches_off.end()) &&
         is_written_for(script, protocol) && is_textbook_script(script) == textbook)
       return &script;
@@ -63,7 +54,7 @@ const CounterexampleScript* find_counterexample_script(std::string_view protocol
 
 std::vector<std::string> companion_switches(std::string_view protocol, std::string_view switch_id) {
   for (const CounterexampleScript& script : counterexample_scripts()) {
-    std::vector<std::string> switches = script_items(script.switches, ' ');
+    std::vector<std::string> switches = split_at(script.switches, ' ');
     if (switches.front() != switch_id || !is_written_for(script, protocol)) continue;
     switches.erase(switches.begin());
     return switches;
@@ -78,7 +69,7 @@ Result<std::unique_ptr<Run>> play_counterexample_script(const CounterexampleScri
   if (mode != nullptr) mode->apply_to(scenario->world);
   auto run = Run::create(*scenario, options);
   if (!run) return run;
-  for (const std::string& step : script_items(script.steps, ';'))
+  for (const std::string& step : split_at(script.steps, ';'))
     if (const Result<void> played = play_script_step(**run, step); !played)
       return fail(concat("step ", (*run)->event() + 1, ", ", quote(step), ": ", played.error().text));
   return run;

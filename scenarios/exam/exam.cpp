@@ -100,27 +100,19 @@ Result<Plan> read_plan(std::string_view id) {
   std::string_view rest = id.substr(plan.practice ? kPractice.size() : kExam.size());
   plan.textbook = rest.starts_with(kTextbook);
   if (plan.textbook) rest.remove_prefix(kTextbook.size());
-  const auto part = [&](char end) {
-    const size_t length = std::min(rest.find(end), rest.size());
-    const std::string_view one = rest.substr(0, length);
-    rest.remove_prefix(std::min(length + 1, rest.size()));
-    return one;
-  };
-  std::string_view list = part('-');
+  std::string_view list = take_until(rest, '-');
   const Level* level = std::find_if(std::begin(kLevels), std::end(kLevels), [&](Level one) { return list == level_id(one); });
   if (level != std::end(kLevels)) {
     plan.level = *level;
-    list = part('-');
+    list = take_until(rest, '-');
   }
   while (!list.empty()) {
-    const size_t length = std::min(list.find('.'), list.size());
-    const auto kind = read_number(list.substr(0, length), 99);
+    const auto kind = read_number(take_until(list, '.'), 99);
     if (!kind || find_kind(static_cast<uint32_t>(*kind)) == nullptr) return bad();
     const auto number = static_cast<uint32_t>(*kind);
     if (std::find(plan.kinds.begin(), plan.kinds.end(), number) == plan.kinds.end()) plan.kinds.push_back(number);
-    list.remove_prefix(std::min(length + 1, list.size()));
   }
-  const auto seed = read_number(part('-'), 1'000'000'000), count = read_number(part('-'), kMostQuestions);
+  const auto seed = read_number(take_until(rest, '-'), 1'000'000'000), count = read_number(take_until(rest, '-'), kMostQuestions);
   if (plan.kinds.empty() || !seed || !count || *count == 0 || !rest.empty()) return bad();
   plan.seed = *seed;
   plan.count = static_cast<uint32_t>(*count);

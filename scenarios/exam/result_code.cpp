@@ -9,11 +9,7 @@ namespace {
 
 constexpr std::string_view kDigits = "0123456789abcdef";
 
-std::string in_digits(uint64_t number, int count) {
-  std::string text;
-  for (int i = count; i-- > 0;) text += kDigits[number >> (4 * i) & 15];
-  return text;
-}
+std::string in_digits(uint64_t number, size_t count) { return hex16(number).substr(16 - count); }
 
 std::string sum_of(std::string_view text) {
   Hasher hasher;

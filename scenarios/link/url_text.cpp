@@ -6,6 +6,7 @@
 #include "base/ascii.h"
 #include "base/toml_words.h"
 #include "base/utf8.h"
+#include "base/words.h"
 
 namespace paxoscope {
 namespace {
@@ -98,8 +99,7 @@ std::string form_decoded(std::string_view text) {
 
 std::optional<std::string> query_value(std::string_view query, std::string_view name) {
   while (!query.empty()) {
-    const std::string_view pair = query.substr(0, query.find('&'));
-    query.remove_prefix(std::min(pair.size() + 1, query.size()));
+    const std::string_view pair = take_until(query, '&');
     const size_t equals = std::min(pair.find('='), pair.size());
     if (form_decoded(pair.substr(0, equals)) != name) continue;
     return form_decoded(pair.substr(std::min(equals + 1, pair.size())));

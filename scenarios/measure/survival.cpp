@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "base/words.h"
 #include "scenarios/run/analysis/progress.h"
 #include "view/observation.h"
 #include "world/world.h"
@@ -51,9 +52,7 @@ std::string step_text(const SurvivalScript& script, uint32_t servers) {
   };
   std::string_view rest = script.steps;
   while (!rest.empty()) {
-    const size_t end = std::min(rest.find('\n'), rest.size());
-    const std::string_view line = rest.substr(0, end);
-    rest.remove_prefix(std::min(end + 1, rest.size()));
+    const std::string_view line = take_until(rest, '\n');
     if (line.front() == '+') {
       close();
       text += concat("\n[[step]]\nafter = \"", line.substr(1), "\"\n");

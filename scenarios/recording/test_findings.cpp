@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/plain_line.h"
+#include "base/words.h"
 
 namespace paxoscope::traces {
 namespace {
@@ -13,8 +14,7 @@ constexpr size_t kMaxStackLines = 64;
 std::vector<std::string> stack_lines(std::string_view stack) {
   std::vector<std::string> lines;
   while (!stack.empty() && lines.size() < kMaxStackLines) {
-    const std::string_view line = stack.substr(0, stack.find('\n'));
-    stack.remove_prefix(std::min(line.size() + 1, stack.size()));
+    const std::string_view line = take_until(stack, '\n');
     if (!line.empty()) lines.push_back(visible_text(line));
   }
   return lines;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "base/words.h"
 
 namespace paxoscope::reference {
 namespace {
@@ -125,7 +126,7 @@ std::string QuestionRanker::nearest_stem(const std::string& stem, bool may_be_un
         known.size() > kLengthForOneTypo || (known.size() == kLengthForOneTypo && stem.size() < known.size());
     const size_t typos = stem.size() >= kLengthForTwoTypos ? 2 : allows_one ? 1 : 0;
     if ((may_be_unfinished && known.starts_with(stem)) || is_transposition(stem, known) ||
-        spelling_distance(stem, known) <= typos) {
+        edit_distance(stem, known) <= typos) {
       nearest = meaning;
       most_documents = term.documents;
     }

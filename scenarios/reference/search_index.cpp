@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "base/words.h"
 #include "scenarios/reference/search_topics.h"
 
 namespace paxoscope::reference {
@@ -286,7 +287,7 @@ std::vector<std::string> SearchIndex::nearest_terms(std::string_view query) cons
     if (document.group != ResultGroup::glossary && document.group != ResultGroup::messages) continue;
     size_t distance = SIZE_MAX;
     for (const NormalizedText& name : document.names)
-      distance = std::min(distance, spelling_distance(typed.letters(), name.letters()));
+      distance = std::min(distance, edit_distance(typed.letters(), name.letters()));
     // A term that is more than a few typos away is unrelated.
     if (distance > kMaxTypos || 3 * distance > typed.letters().size()) continue;
     insert_ranked(candidates, Candidate{-static_cast<int>(distance), &document},

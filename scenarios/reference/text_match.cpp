@@ -1,7 +1,6 @@
 #include "scenarios/reference/text_match.h"
 
 #include <algorithm>
-#include <numeric>
 
 #include "base/ascii.h"
 
@@ -91,20 +90,6 @@ std::vector<std::string_view> split_list(std::string_view text, char separator) 
     begin = text.find_first_not_of(' ', end + 1);
   }
   return parts;
-}
-
-size_t spelling_distance(std::string_view a, std::string_view b) {
-  std::vector<size_t> row(b.size() + 1);
-  std::iota(row.begin(), row.end(), size_t{0});
-  for (const char letter : a) {
-    size_t diagonal = row[0]++;
-    for (size_t j = 1; j <= b.size(); ++j) {
-      const size_t substitution = diagonal + (letter == b[j - 1] ? 0 : 1);
-      diagonal = row[j];
-      row[j] = std::min({substitution, row[j] + 1, row[j - 1] + 1});
-    }
-  }
-  return row.back();
 }
 
 }  // namespace paxoscope::reference

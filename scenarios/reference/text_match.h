@@ -48,7 +48,4 @@ class NormalizedText {
 /// Returns the non-empty parts of `text` between separators, without their leading spaces.
 std::vector<std::string_view> split_list(std::string_view text, char separator);
 
-/// Returns the number of single-letter insertions, deletions and substitutions that turn `a` into `b`.
-size_t spelling_distance(std::string_view a, std::string_view b);
-
 }  // namespace paxoscope::reference

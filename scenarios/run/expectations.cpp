@@ -255,12 +255,6 @@ Side take_side(WordReader& words) {
   return Side::both;
 }
 
-std::string_view trimmed(std::string_view text) {
-  while (!text.empty() && text.front() == ' ') text.remove_prefix(1);
-  while (!text.empty() && text.back() == ' ') text.remove_suffix(1);
-  return text;
-}
-
 }  // namespace
 
 bool holds_on(Side side, bool left, bool right) {
@@ -292,11 +286,7 @@ Result<Expectation> parse_expectation(std::string_view text, TimeUs election_tim
 Result<Answer> parse_answer(std::string_view text, TimeUs election_timeout_us) {
   constexpr size_t kMaxWords = 40, kMaxBecause = 200;
   std::string_view parts[3], rest = text;
-  for (std::string_view& part : parts) {
-    const size_t bar = std::min(rest.find('|'), rest.size());
-    part = trimmed(rest.substr(0, bar));
-    rest.remove_prefix(std::min(bar + 1, rest.size()));
-  }
+  for (std::string_view& part : parts) part = trim_spaces(take_until(rest, '|'));
   if (!rest.empty()) return fail(concat("the answer ", quote(text), " has more than three parts separated by '|'"));
   if (parts[0].empty() || parts[0].size() > kMaxWords)
     return fail(concat("the answer ", quote(text), " must begin with 1 to ", kMaxWords, " bytes of text"));

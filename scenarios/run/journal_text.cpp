@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "base/text.h"
+#include "base/words.h"
 
 namespace paxoscope {
 namespace {
@@ -40,9 +41,7 @@ Result<std::vector<JournalEntry>> parse_journal(std::string_view text) {
   if (text.size() > kMaxJournalBytes) return fail("The journal is longer than 64 KiB.");
   std::vector<JournalEntry> journal;
   for (size_t number = 1; !text.empty(); ++number) {
-    const size_t length = std::min(text.find('\n'), text.size());
-    const std::string_view line = text.substr(0, length);
-    text.remove_prefix(std::min(length + 1, text.size()));
+    const std::string_view line = take_until(text, '\n');
     if (line.empty()) continue;
     if (journal.size() == kMaxJournalEntries)
       return fail(concat("The journal has more than ", kMaxJournalEntries, " actions."));

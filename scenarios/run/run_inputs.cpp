@@ -4,18 +4,15 @@
 #include <charconv>
 
 #include "base/text.h"
+#include "base/words.h"
 #include "scenarios/run/journal_text.h"
 
 namespace paxoscope {
 namespace {
 
 std::vector<std::string> split_switches(const std::string& text) {
-  std::vector<std::string> words;
-  for (size_t at = 0; at < text.size();) {
-    const size_t end = std::min(text.find(',', at), text.size());
-    if (end > at) words.push_back(text.substr(at, end - at));
-    at = end + 1;
-  }
+  std::vector<std::string> words = split_at(text, ',');
+  std::erase(words, "");
   return words;
 }
 

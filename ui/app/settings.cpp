@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "base/words.h"
 #include "ui/chrome/control_bar.h"
 
 namespace paxoscope::ui {
@@ -85,9 +86,7 @@ Settings read_settings(std::string_view text) {
   Settings settings;
   text = text.substr(0, kMaxSettingsBytes);
   while (!text.empty()) {
-    const size_t end = std::min(text.find('\n'), text.size());
-    const std::string_view line = text.substr(0, end);
-    text.remove_prefix(std::min(end + 1, text.size()));
+    const std::string_view line = take_until(text, '\n');
     const size_t sign = line.find('=');
     if (sign != std::string_view::npos) take(line.substr(0, sign), line.substr(sign + 1), settings);
   }

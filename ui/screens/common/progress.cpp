@@ -3,6 +3,7 @@
 #include <charconv>
 
 #include "base/text.h"
+#include "base/words.h"
 #include "scenarios/exam/exam.h"
 
 namespace paxoscope::ui {
@@ -13,14 +14,6 @@ constexpr size_t kMostLessons = 200, kMostSteps = 200, kLongestId = 48;
 bool is_id(std::string_view text) {
   return !text.empty() && text.size() <= kLongestId &&
          std::all_of(text.begin(), text.end(), [](char c) { return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-'; });
-}
-
-/// What stands before the next `end`, which goes with it.
-std::string_view take_until(std::string_view& text, char end) {
-  const size_t length = std::min(text.find(end), text.size());
-  const std::string_view taken = text.substr(0, length);
-  text.remove_prefix(std::min(length + 1, text.size()));
-  return taken;
 }
 
 size_t take_number(std::string_view& text) {

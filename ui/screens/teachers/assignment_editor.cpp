@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "base/words.h"
 #include "protocols.h"
 #include "scenarios/assignment/goal.h"
 #include "scenarios/assignment/log_lines.h"
@@ -23,7 +24,7 @@ std::string list_box_text(const std::vector<std::string>& items) {
 }
 
 std::vector<std::string> list_box_items(std::string_view content) {
-  std::vector<std::string> items = assignment::split_lines(content);
+  std::vector<std::string> items = split_at(content, '\n');
   for (std::string& item : items) item = WordReader(item).rest();
   std::erase(items, "");
   return items;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "base/words.h"
 #include "ui/kit/fonts.h"
 
 namespace paxoscope::ui {
@@ -297,10 +298,8 @@ bool Fields::lines(const std::string& name, const Rect& box, std::string& value,
   const float step = line_height();
   for (ImVec2 at{box.min.x + px(10), box.min.y + lines_padding() + step / 2};
        !rest.empty() && at.y < box.max.y - step / 2; at.y += step) {
-    const size_t end = std::min(rest.find('\n'), rest.size());
-    elided_text(at, Font::mono, 13, value.empty() ? ink.text3 : ink.text, rest.substr(0, end),
+    elided_text(at, Font::mono, 13, value.empty() ? ink.text3 : ink.text, take_until(rest, '\n'),
                 box.width() - px(12));
-    rest.remove_prefix(std::min(end + 1, rest.size()));
   }
   return changed;
 }

@@ -5,6 +5,7 @@
 #include <iterator>
 
 #include "base/text.h"
+#include "base/words.h"
 #include "check/log_feasibility.h"
 #include "view/describe_text.h"
 
@@ -38,10 +39,7 @@ void TypedLogs::assign(const std::vector<InitialLog>& logs) {
 
 void TypedLogs::parse() {
   std::vector<std::string_view> lines;
-  for (std::string_view rest = text_; !rest.empty();) {
-    lines.push_back(rest.substr(0, rest.find('\n')));
-    rest.remove_prefix(std::min(lines.back().size() + 1, rest.size()));
-  }
+  for (std::string_view rest = text_; !rest.empty();) lines.push_back(take_until(rest, '\n'));
   ParsedLogs parsed = parse_initial_lines(lines);
   logs_ = std::move(parsed.logs);
   lines_ = std::move(parsed.lines);
