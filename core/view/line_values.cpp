@@ -25,10 +25,7 @@ std::string line_value_text(const LineValue& value) {
     case LineValue::Kind::server:
       return value.number == 0 ? "null" : server_label(static_cast<ServerId>(value.number));
     case LineValue::Kind::servers: {
-      std::string names;
-      for (ServerId id : servers_in(value.number))
-        names += concat(names.empty() ? "" : ", ", server_label(id));
-      return concat("{", names, "}");
+      return concat("{", labels_of(static_cast<ServerSet>(value.number)), "}");
     }
     case LineValue::Kind::ballot: {
       const Ballot& ballot = *static_cast<const Ballot*>(value.pointer);

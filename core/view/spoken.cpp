@@ -8,19 +8,15 @@
 
 namespace paxoscope {
 
-namespace {
-
-std::string joined_with_and(const std::vector<std::string>& items) {
+std::string list_in_words(const std::vector<std::string>& items, const char* last_separator) {
   std::string text;
   for (size_t i = 0; i < items.size(); ++i)
-    text += concat(i == 0 ? "" : i + 1 == items.size() ? " and " : ", ", items[i]);
+    text += concat(i == 0 ? "" : i + 1 == items.size() ? last_separator : ", ", items[i]);
   return text;
 }
 
-}  // namespace
-
 std::string spoken_list(const std::vector<std::string>& items) {
-  if (items.size() <= 3) return joined_with_and(items);
+  if (items.size() <= 3) return list_in_words(items);
   return concat(items[0], ", ", items[1], " and ", items.size() - 2, " more");
 }
 
@@ -36,7 +32,7 @@ std::string spoken_servers(ServerSet servers) {
   ServerId last = 0;
   for (const ServerId id : servers_in(servers)) names.push_back(server_label(last = id));
   if (count >= 5 && last - first_of(servers) + 1 == count) return concat(names.front(), " to ", names.back());
-  return count > 6 ? concat(count, " servers") : joined_with_and(names);
+  return count > 6 ? concat(count, " servers") : list_in_words(names);
 }
 
 std::string spoken_messages(std::span<const MessageView> messages) {

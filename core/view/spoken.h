@@ -10,6 +10,8 @@
 
 namespace paxoscope {
 
+/// Returns "x", "x and y" or "x, y and z", however long the list is.
+std::string list_in_words(const std::vector<std::string>& items, const char* last_separator = " and ");
 /// Returns "x", "x and y" or "x, y and z". A longer list ends with a count: "x, y and 3 more".
 std::string spoken_list(const std::vector<std::string>& items);
 /// Returns spoken_list() as a text value whose number is the length of the list.

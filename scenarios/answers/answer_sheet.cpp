@@ -5,18 +5,11 @@
 #include "base/text.h"
 #include "check/log_feasibility.h"
 #include "scenarios/answers/campaigns.h"
+#include "view/spoken.h"
 #include "world/initial_logs.h"
 
 namespace paxoscope {
 namespace {
-
-/// Returns "x", "x and y" or "x, y and z".
-std::string list_in_words(const std::vector<std::string>& items, const char* last_joint = " and ") {
-  std::string text;
-  for (size_t i = 0; i < items.size(); ++i)
-    text += concat(i == 0 ? "" : i + 1 == items.size() ? last_joint : ", ", items[i]);
-  return text;
-}
 
 class SheetWriter {
  public:

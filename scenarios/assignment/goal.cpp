@@ -5,21 +5,15 @@
 #include "base/text.h"
 #include "check/invariant_text.h"
 #include "kinds/kinds.h"
+#include "view/describe_text.h"
 
 namespace paxoscope::assignment {
 namespace {
 
-std::string join_servers(ServerSet servers, const char* conjunction) {
-  std::string text;
-  for (const ServerId id : servers_in(servers))
-    text += concat(text.empty() ? "" : conjunction, server_label(id));
-  return text;
-}
-
 std::string describe_state_goal(const StateClaim& claim) {
   if (claim.negated || claim.twins != 0) return {};
   const bool several = count_of(claim.servers) > 1;
-  const std::string all = join_servers(claim.servers, " and ");
+  const std::string all = labels_of(claim.servers, " and ");
   switch (claim.kind) {
     case StateKind::role:
       if (claim.text == "down" || claim.text == "paused")
@@ -35,7 +29,7 @@ std::string describe_state_goal(const StateClaim& claim) {
       return concat(claim.text, " is chosen");
     case StateKind::committed:
       if (claim.servers == 0) return concat(claim.text, " is committed");
-      return concat(join_servers(claim.servers, " or "), " knows that ", claim.text, " is committed");
+      return concat(labels_of(claim.servers, " or "), " knows that ", claim.text, " is committed");
     default:
       return {};
   }

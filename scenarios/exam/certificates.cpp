@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "scenarios/exam/kinds.h"
 #include "scenarios/exam/pbft_draft.h"
+#include "view/spoken.h"
 
 namespace paxoscope::exam {
 namespace {
@@ -39,10 +40,8 @@ std::string list_votes(const Draft& run, std::string_view type, uint64_t request
     votes.erase(votes.begin() + static_cast<std::ptrdiff_t>(i));
     votes[i] += " (twice)";
   }
-  std::string list = votes.size() == 1 ? concat("a ", type, " from ") : concat(type, "s from ");
-  for (size_t i = 0; i < votes.size(); ++i)
-    list += concat(i == 0 ? "" : i + 1 == votes.size() ? " and " : ", ", votes[i]);
-  return list;
+  const std::string lead = votes.size() == 1 ? concat("a ", type, " from ") : concat(type, "s from ");
+  return lead + list_in_words(votes);
 }
 
 std::string count_sentence(const ServerView& backup, CertificateKind kind, const char* votes) {

@@ -6,6 +6,7 @@
 #include "history/run_consistency.h"
 #include "scenarios/exam/draft.h"
 #include "scenarios/exam/kinds.h"
+#include "view/spoken.h"
 #include "world/describe_clients.h"
 
 namespace paxoscope::exam {
@@ -39,13 +40,10 @@ Draft run_with_local_reads(Rng& rng, uint32_t count) {
 }
 
 std::string join_operation_letters(const std::vector<uint32_t>& operations, const char* last_separator) {
-  std::string text;
-  for (size_t i = 0; i < operations.size(); ++i)
-    text += concat(i == 0                       ? ""
-                   : i + 1 == operations.size() ? last_separator
-                                                : ", ",
-                   operation_letter(operations[i]));
-  return text;
+  std::vector<std::string> names;
+  names.reserve(operations.size());
+  for (const uint32_t operation : operations) names.push_back(operation_letter(operation));
+  return list_in_words(names, last_separator);
 }
 
 bool has_several_keys(const std::vector<OperationView>& operations) {

@@ -7,6 +7,7 @@
 
 #include "base/text.h"
 #include "protocols.h"
+#include "view/spoken.h"
 
 namespace paxoscope::reference {
 namespace {
@@ -36,16 +37,12 @@ bool contains_code_line(const std::vector<CodeLine>& lines, const CodeLine& line
 
 /// Returns the names of the variants that have this line, or nothing if all of them do.
 std::string variants_with(const std::vector<CodeVariant>& variants, const CodeLine& line) {
-  std::vector<std::string_view> names;
+  std::vector<std::string> names;
   for (const CodeVariant& variant : variants)
     if (std::any_of(variant.code.handlers.begin(), variant.code.handlers.end(),
                     [&](const CodeHandler& handler) { return contains_code_line(handler.lines, line); }))
-      names.push_back(variant.name);
-  if (names.size() == variants.size()) return "";
-  std::string list;
-  for (size_t i = 0; i < names.size(); ++i)
-    list += concat(i == 0 ? "" : i + 1 == names.size() ? " and " : ", ", names[i]);
-  return list;
+      names.emplace_back(variant.name);
+  return names.size() == variants.size() ? "" : list_in_words(names);
 }
 
 /// Returns "Only in Raft + PreVote and Raft + both: lines 9–11." for each such range of lines.

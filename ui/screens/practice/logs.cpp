@@ -6,6 +6,7 @@
 #include "ui/kit/draw.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/practice/parts.h"
+#include "view/describe_text.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -74,8 +75,7 @@ void draw_votes(Context& context, const Grid& grid, float middle, float right, s
   good ? tick(canvas(), corner, ink.ok) : cross(canvas(), corner, px(3.5f), ink.danger, px(1.8f));
   x += half + px(wide ? 48 : 34);
   const EpochColours colours = ink.epochs[0];
-  std::string voters;
-  for (const ServerId id : servers_in(votes)) voters += (voters.empty() ? "" : ", ") + server_label(id);
+  const std::string voters = labels_of(votes);
   for (const ServerView& server : look.seen.servers) {
     if (!wide || server.status != ServerStatus::up) continue;
     const bool gives = contains(votes, server.id);

@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "scenarios/run/analysis/failure_detection.h"
 #include "ui/kit/widgets.h"
+#include "view/describe_text.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -19,12 +20,6 @@ struct DetectorMeasure {
   bool holds;
   std::string detail;
 };
-
-std::string suspect_list(ServerSet servers) {
-  std::string list;
-  for (const ServerId id : servers_in(servers)) list += concat(list.empty() ? "" : ", ", server_label(id));
-  return list;
-}
 
 DetectorMeasure measure_completeness(const FailureDetection& detection) {
   const char* name = "Completeness";
@@ -38,9 +33,8 @@ DetectorMeasure measure_completeness(const FailureDetection& detection) {
     longest_us = std::max(longest_us, *time_us);
   }
   if (detection.crashed() == 0) return {name, true, "no server is down"};
-  return {
-      name, true,
-      concat(suspect_list(detection.crashed()), " detected by all in ", (longest_us + 500) / 1000, " ms")};
+  return {name, true,
+          concat(labels_of(detection.crashed()), " detected by all in ", (longest_us + 500) / 1000, " ms")};
 }
 
 DetectorMeasure measure_accuracy(const FailureDetection& detection) {
@@ -71,8 +65,8 @@ void draw_suspicion_row(Context& context, const Rect& row, const FailureDetectio
   const bool crashed = contains(detection.crashed(), id);
   const ServerSet wrong = style.measures ? detection.suspects(id) & detection.running() : 0;
   const ServerSet others = detection.suspects(id) & ~wrong;
-  std::string suspects = suspect_list(others);
-  if (wrong != 0) suspects += concat(others != 0 ? "; " : "", "falsely ", suspect_list(wrong));
+  std::string suspects = labels_of(others);
+  if (wrong != 0) suspects += concat(others != 0 ? "; " : "", "falsely ", labels_of(wrong));
   if (suspects.empty()) suspects = "nobody";
   const std::string name = server_label(id),
                     leader = detection.trusts(id) != 0 ? server_label(detection.trusts(id)) : "nobody";
