@@ -5,6 +5,7 @@
 
 #include "imgui_internal.h"
 #include "ui/chrome/marks.h"
+#include "ui/kit/field_window.h"
 #include "ui/kit/fonts.h"
 
 namespace paxoscope::ui {
@@ -24,12 +25,6 @@ Rect draw_search_box(const Rect& box, bool open) {
 void draw_search_hint(const Rect& line) {
   text({line.min.x, line.middle().y}, Font::regular, 14, ink.text3,
        text_width(Font::regular, 14, kSearchHint) <= line.width() ? kSearchHint : "Search");
-}
-
-/// ImGui selects all text when code focuses a field, so the next key would replace the query.
-int move_cursor_to_end(ImGuiInputTextCallbackData* data) {
-  data->CursorPos = data->SelectionStart = data->SelectionEnd = data->BufTextLen;
-  return 0;
 }
 
 }  // namespace
@@ -72,21 +67,10 @@ void SearchField::take_early_characters() {
 }
 
 void SearchField::edit(const Rect& line) {
-  constexpr ImGuiWindowFlags kFlags = ImGuiWindowFlags_NoDecoration | ImGuiWindowFlags_NoMove |
-                                      ImGuiWindowFlags_NoSavedSettings | ImGuiWindowFlags_NoNav |
-                                      ImGuiWindowFlags_NoBackground;
   ImGui::PushFont(font(Font::regular, 14));
-  ImGui::SetNextWindowPos(line.min);
-  ImGui::SetNextWindowSize({line.width(), line.height()});
-  ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {0, 0});
-  ImGui::PushStyleVar(ImGuiStyleVar_WindowMinSize, {1, 1});
-  ImGui::PushStyleVar(ImGuiStyleVar_WindowBorderSize, 0);
-  ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize, 0);
-  ImGui::PushStyleVar(ImGuiStyleVar_FramePadding,
-                      {0, std::floor((line.height() - ImGui::GetFontSize()) / 2)});
-  ImGui::PushStyleColor(ImGuiCol_FrameBg, 0u);
+  const ImVec2 padding{0, std::floor((line.height() - ImGui::GetFontSize()) / 2)};
   ImGui::PushStyleColor(ImGuiCol_NavHighlight, 0u);
-  if (ImGui::Begin("##search", nullptr, kFlags)) {
+  if (const FieldWindow window("##search", line, padding, /*focus_on_appearing=*/true); window.visible()) {
     ImGui::PushID(generation_);
     ImGui::SetNextItemWidth(line.width());
     const bool focusing = wants_focus_ && !active_;
@@ -99,9 +83,7 @@ void SearchField::edit(const Rect& line) {
     if (active_) wants_focus_ = false;
     ImGui::PopID();
   }
-  ImGui::End();
-  ImGui::PopStyleColor(2);
-  ImGui::PopStyleVar(5);
+  ImGui::PopStyleColor();
   ImGui::PopFont();
 }
 

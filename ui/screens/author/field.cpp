@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "imgui_internal.h"
+#include "ui/kit/field_window.h"
 #include "ui/kit/fonts.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/author/soft_wrap.h"
@@ -77,20 +78,9 @@ bool text_field(Context& context, std::string_view key, const Rect& rect, std::s
   std::replace(value.begin(), value.end(), '\n', ' ');
   std::vector<char> typed(std::max(look.most_bytes, value.size()) * (look.wraps ? 2 : 1) + 1);
   std::copy(value.begin(), value.end(), typed.begin());
-  ImGui::SetNextWindowPos(rect.min);
-  ImGui::SetNextWindowSize({rect.width(), rect.height()});
-  ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {0, 0});
-  ImGui::PushStyleVar(ImGuiStyleVar_WindowMinSize, {1, 1});
-  ImGui::PushStyleVar(ImGuiStyleVar_WindowBorderSize, 0);
-  ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize, 0);
-  ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {px(4), px(4)});
-  for (const int part : {ImGuiCol_FrameBg, ImGuiCol_FrameBgHovered, ImGuiCol_FrameBgActive}) ImGui::PushStyleColor(part, 0u);
-  constexpr ImGuiWindowFlags kFlags = ImGuiWindowFlags_NoTitleBar | ImGuiWindowFlags_NoResize | ImGuiWindowFlags_NoMove |
-                                      ImGuiWindowFlags_NoScrollbar | ImGuiWindowFlags_NoSavedSettings | ImGuiWindowFlags_NoNav |
-                                      ImGuiWindowFlags_NoBackground | ImGuiWindowFlags_NoFocusOnAppearing;
   bool entered = false;
   const std::string name = concat("##", key);
-  if (ImGui::Begin(name.c_str(), nullptr, kFlags)) {
+  if (const FieldWindow window(name.c_str(), rect, {px(4), px(4)}); window.visible()) {
     ImGui::PushFont(font(look.face, look.css_size));
     if (context.semantics.add(key, SemanticRole::button, label, value, rect) || look.takes_focus) ImGui::SetKeyboardFocusHere();
     if (look.wraps) {
@@ -108,9 +98,6 @@ bool text_field(Context& context, std::string_view key, const Rect& rect, std::s
     use_letters(typed.data());
     ImGui::PopFont();
   }
-  ImGui::End();
-  ImGui::PopStyleColor(3);
-  ImGui::PopStyleVar(5);
   value = soft_unwrap(typed.data(), wraps_by_insertion(typed.data()));
   if (value.empty())
     text({rect.min.x + px(4), rect.min.y + px(4) + px(look.css_size * 0.62f)}, look.face, look.css_size, ink.text3,

@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "ui/chrome/wrapped_text.h"
+#include "ui/kit/field_window.h"
 #include "ui/kit/fonts.h"
 
 namespace paxoscope::ui {
@@ -148,28 +149,13 @@ bool Form::text_box(std::string_view label, std::string& value, const TextBoxOpt
   const Rect shown = scroll_.clipped(box);
   if (shown.height() < px(24)) return false;
 
-  ImGui::SetNextWindowPos(shown.min);
-  ImGui::SetNextWindowSize({shown.width(), shown.height()});
-  ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {0, 0});
-  ImGui::PushStyleVar(ImGuiStyleVar_WindowMinSize, {1, 1});
-  ImGui::PushStyleVar(ImGuiStyleVar_WindowBorderSize, 0);
-  ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize, 0);
-  ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {px(12), px(12)});
-  ImGui::PushStyleColor(ImGuiCol_FrameBg, 0U);
-  ImGui::PushStyleColor(ImGuiCol_Text, ink.text);
-  constexpr ImGuiWindowFlags kFlags = ImGuiWindowFlags_NoDecoration | ImGuiWindowFlags_NoMove |
-                                      ImGuiWindowFlags_NoSavedSettings | ImGuiWindowFlags_NoNav |
-                                      ImGuiWindowFlags_NoBackground | ImGuiWindowFlags_NoFocusOnAppearing;
   bool entered = false;
-  if (ImGui::Begin(concat("##", label).c_str(), nullptr, kFlags)) {
+  if (const FieldWindow window(concat("##", label).c_str(), shown, {px(12), px(12)}); window.visible()) {
     ImGui::PushFont(options.lines > 1 ? font(Font::mono, 13) : font(Font::regular, 14));
     if (activated || options.take_focus) ImGui::SetKeyboardFocusHere();
     entered = edit_text_box(value, options, {shown.width(), shown.height()});
     ImGui::PopFont();
   }
-  ImGui::End();
-  ImGui::PopStyleColor(2);
-  ImGui::PopStyleVar(5);
   return entered;
 }
 

@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "base/words.h"
+#include "ui/kit/field_window.h"
 #include "ui/kit/fonts.h"
 
 namespace paxoscope::ui {
@@ -16,11 +17,6 @@ constexpr size_t kMaxNumberBytes = 12, kMaxLinesBytes = 32768;
 
 float field_height() {
   return px(phone() ? 44 : 28);
-}
-
-int move_cursor_to_end(ImGuiInputTextCallbackData* data) {
-  data->CursorPos = data->SelectionStart = data->SelectionEnd = data->BufTextLen;
-  return 0;
 }
 
 }  // namespace
@@ -156,19 +152,7 @@ bool Fields::run_input(const Rect& box, bool multiline) {
   bool active = false;
   if (shown.height() >= px(20)) {
     const float padding = multiline ? lines_padding() : std::floor((box.height() - line_height()) / 2);
-    ImGui::SetNextWindowPos(shown.min);
-    ImGui::SetNextWindowSize({shown.width(), shown.height()});
-    ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {0, 0});
-    ImGui::PushStyleVar(ImGuiStyleVar_WindowMinSize, {1, 1});
-    ImGui::PushStyleVar(ImGuiStyleVar_WindowBorderSize, 0);
-    ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize, 0);
-    ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {px(10), padding});
-    ImGui::PushStyleColor(ImGuiCol_FrameBg, 0U);
-    ImGui::PushStyleColor(ImGuiCol_Text, ink.text);
-    constexpr ImGuiWindowFlags kFlags = ImGuiWindowFlags_NoDecoration | ImGuiWindowFlags_NoMove |
-                                        ImGuiWindowFlags_NoSavedSettings | ImGuiWindowFlags_NoNav |
-                                        ImGuiWindowFlags_NoBackground | ImGuiWindowFlags_NoFocusOnAppearing;
-    if (ImGui::Begin("##setup field", nullptr, kFlags)) {
+    if (const FieldWindow window("##setup field", shown, {px(10), padding}); window.visible()) {
       const std::string id = "##" + state_.editing;
       ImGui::PushFont(font(Font::mono, 13));
       if (starting) ImGui::SetKeyboardFocusHere();
@@ -186,9 +170,6 @@ bool Fields::run_input(const Rect& box, bool multiline) {
       active = ImGui::IsAnyItemActive();
       ImGui::PopFont();
     }
-    ImGui::End();
-    ImGui::PopStyleColor(2);
-    ImGui::PopStyleVar(5);
   }
   state_.frames_to_focus = active ? 0 : std::max(state_.frames_to_focus - 1, 0);
   if (!active && state_.frames_to_focus == 0) state_.editing.clear();

@@ -1,0 +1,35 @@
+#include "ui/kit/field_window.h"
+
+#include "ui/kit/theme.h"
+
+namespace paxoscope::ui {
+
+FieldWindow::FieldWindow(const char* name, const Rect& rect, ImVec2 padding, bool focus_on_appearing) {
+  ImGui::SetNextWindowPos(rect.min);
+  ImGui::SetNextWindowSize({rect.width(), rect.height()});
+  ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {0, 0});
+  ImGui::PushStyleVar(ImGuiStyleVar_WindowMinSize, {1, 1});
+  ImGui::PushStyleVar(ImGuiStyleVar_WindowBorderSize, 0);
+  ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize, 0);
+  ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, padding);
+  ImGui::PushStyleColor(ImGuiCol_FrameBg, 0U);
+  ImGui::PushStyleColor(ImGuiCol_Text, ink.text);
+  constexpr ImGuiWindowFlags kFlags = ImGuiWindowFlags_NoDecoration | ImGuiWindowFlags_NoMove |
+                                      ImGuiWindowFlags_NoSavedSettings | ImGuiWindowFlags_NoNav |
+                                      ImGuiWindowFlags_NoBackground;
+  visible_ =
+      ImGui::Begin(name, nullptr, focus_on_appearing ? kFlags : kFlags | ImGuiWindowFlags_NoFocusOnAppearing);
+}
+
+FieldWindow::~FieldWindow() {
+  ImGui::End();
+  ImGui::PopStyleColor(2);
+  ImGui::PopStyleVar(5);
+}
+
+int move_cursor_to_end(ImGuiInputTextCallbackData* data) {
+  data->CursorPos = data->SelectionStart = data->SelectionEnd = data->BufTextLen;
+  return 0;
+}
+
+}  // namespace paxoscope::ui

@@ -1,0 +1,26 @@
+// The invisible ImGui window that a text field needs, because ImGui edits text only inside a window.
+#pragma once
+
+#include "ui/kit/geometry.h"
+
+namespace paxoscope::ui {
+
+/// A window over `rect` without a background or border, which ends with its scope. `padding` surrounds the
+/// field's text.
+class FieldWindow {
+ public:
+  FieldWindow(const char* name, const Rect& rect, ImVec2 padding, bool focus_on_appearing = false);
+  FieldWindow(const FieldWindow&) = delete;
+  FieldWindow& operator=(const FieldWindow&) = delete;
+  ~FieldWindow();
+
+  [[nodiscard]] bool visible() const { return visible_; }
+
+ private:
+  bool visible_;
+};
+
+/// An input callback. ImGui selects all text when code focuses a field, so the next key would replace it.
+int move_cursor_to_end(ImGuiInputTextCallbackData* data);
+
+}  // namespace paxoscope::ui
