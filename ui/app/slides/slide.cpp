@@ -8,6 +8,7 @@
 #include "ui/kit/svg/svg_canvas.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lesson/look.h"
+#include "ui/views/print/figure.h"
 #include "ui/views/timeline/timeline.h"
 
 namespace paxoscope::ui {
@@ -62,13 +63,8 @@ std::string slide_svg(const Frame& frame, const Slide& slide, const SlideStyle& 
   const SlideEnvironment environment(style.theme);
   SvgCanvas svg;
   const CanvasRedirect redirect(svg);
-  Selection selection;
-  TimelineView timeline_view;
-  Memory memory;
-  Semantics semantics;
-  std::vector<Command> commands;
-  bool animating = false;
-  Context context{frame, selection, timeline_view, memory, semantics, commands, animating};
+  DetachedState detached;
+  Context context = detached.context(frame);
 
   const float zoom = slide.width / 800, small_size = std::round(11 * zoom);
   const Rect whole{{0, 0}, {slide.width * scale(), slide.width * 9 / 16 * scale()}};

@@ -68,18 +68,11 @@ std::string figure_svg(const Frame& frame, const Figure& figure, const FigureOpt
   const bool on_phone = phone();
   use_phone(false);
 
-  // The views get a context of their own, so that a figure shows no selection and changes nothing on the
-  // screen.
   Frame still = frame;
   still.playing = false;
   still.reduced_motion = false;
-  Selection selection;
-  TimelineView timeline_view;
-  Memory memory;
-  Semantics semantics;
-  std::vector<Command> commands;
-  bool animating = false;
-  Context context{still, selection, timeline_view, memory, semantics, commands, animating};
+  DetachedState detached;
+  Context context = detached.context(still);
   const float width = px(figure.size.x);
   const float top = options.title ? draw_figure_heading(figure, width) : 0;
   float bottom = top + px(figure.size.y);

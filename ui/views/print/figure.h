@@ -13,6 +13,20 @@
 
 namespace paxoscope::ui {
 
+/// The state behind a context of its own, in which views show no selection and change nothing on the screen.
+struct DetachedState {
+  Selection selection;
+  TimelineView timeline_view;
+  Memory memory;
+  Semantics semantics;
+  std::vector<Command> commands;
+  bool animating = false;
+
+  Context context(const Frame& frame) {
+    return {frame, selection, timeline_view, memory, semantics, commands, animating};
+  }
+};
+
 /// A picture that can be exported. The functions below describe the lab's figures, and `LessonScreen::figure`
 /// describes a lesson's current step.
 struct Figure {

@@ -26,13 +26,8 @@ std::string focus_description(const Observation& seen, const StepFocus& focus) {
 Figure focus_figure(const Frame& frame, const FocusStyle& style) {
   constexpr float kWidth = 1000;
   // Measuring draws nothing, so the context's outputs are thrown away.
-  Selection selection;
-  TimelineView timeline_view;
-  Memory memory;
-  Semantics semantics;
-  std::vector<Command> commands;
-  bool animating = false;
-  const Context measuring{frame, selection, timeline_view, memory, semantics, commands, animating};
+  DetachedState detached;
+  const Context measuring = detached.context(frame);
   const char* name = style.focus.view == StepView::election       ? "Ballot leader election"
                      : shows_events(style.focus.view)             ? "Events"
                      : style.focus.view == StepView::suspicions   ? "Failure detectors"
