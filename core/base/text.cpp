@@ -6,6 +6,10 @@ void append_piece(std::string& out, const char* words) { out += words; }
 void append_piece(std::string& out, const std::string& words) { out += words; }
 void append_piece(std::string& out, std::string_view words) { out += words; }
 
+void append_separator(std::string& list, const char* separator) {
+  if (!list.empty()) list += separator;
+}
+
 void append_number(std::string& out, uint64_t number) {
   char digits[20];
   size_t at = sizeof digits;

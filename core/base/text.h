@@ -32,6 +32,15 @@ template <class... Pieces>
   return out;
 }
 
+/// Appends `separator` unless `list` is empty.
+void append_separator(std::string& list, const char* separator);
+/// Appends an item, made of pieces as in concat(), to a list such as "A, B". No piece may refer to `list`.
+template <class... Pieces>
+[[gnu::always_inline]] inline void append_item(std::string& list, const char* separator, const Pieces&... pieces) {
+  append_separator(list, separator);
+  (append_piece(list, pieces), ...);
+}
+
 /// One line, printable, at most 40 bytes of it, in quotes.
 inline std::string quote(std::string_view text) {
   constexpr size_t kShown = 40;

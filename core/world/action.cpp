@@ -269,7 +269,7 @@ Result<void> parse_message_name(std::string_view& rest, Action& action) {
     }
     for (char c : word)
       if (!(c >= 'a' && c <= 'z') && !(c >= 'A' && c <= 'Z')) return fail(quote(word) + " is not a message name such as Accept");
-    action.text.append(action.text.empty() ? "" : " ").append(word);
+    append_item(action.text, " ", word);
   }
   if (action.text.empty() || action.text.size() > Command::kMaxText)
     return fail("identify a message by its number, or by its name and link, as in: Accept A>C");

@@ -45,7 +45,7 @@ std::string letter(ServerId id) {
 
 std::string members_text(ServerSet set) {
   std::string text;
-  for (ServerId id : servers_in(set)) text += (text.empty() ? "" : ",") + letter(id);
+  for (ServerId id : servers_in(set)) append_item(text, ",", letter(id));
   return text;
 }
 
@@ -58,8 +58,8 @@ std::string groups_text(const std::vector<ServerSet>& groups, const std::vector<
     std::string names;
     for (const ServerId server : servers_in(group.originals | group.twins))
       for (const ServerId address : {server, twin_address(server)})
-        if (group.has(address)) names += (names.empty() ? "" : ",") + letter(address);
-    text += (text.empty() ? "" : "|") + names;
+        if (group.has(address)) append_item(names, ",", letter(address));
+    append_item(text, "|", names);
   }
   return text;
 }
@@ -120,7 +120,7 @@ std::string mix_shares(const OperationMix& mix) {
   for (size_t kind = 0; kind < kOperationKinds; ++kind) {
     if (mix[kind] == 0) continue;
     if (mix[kind] == total) return concat(kPlurals[kind], " only");
-    text += concat(text.empty() ? "" : ", ", (200u * mix[kind] + total) / (2 * total), "% ", kPlurals[kind]);
+    append_item(text, ", ", (200u * mix[kind] + total) / (2 * total), "% ", kPlurals[kind]);
   }
   return text;
 }

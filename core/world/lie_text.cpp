@@ -50,7 +50,7 @@ Result<Lie> parse_lie(std::string_view text) {
                                    [&](const LieWords& lie) { return name == lie.name; });
   if (words == std::end(kLieWords)) {
     std::string names;
-    for (const LieWords& lie : kLieWords) names += concat(names.empty() ? "" : ", ", lie.name);
+    for (const LieWords& lie : kLieWords) append_item(names, ", ", lie.name);
     return fail(
         concat(name.empty() ? "the lie is missing" : quote(name) + " is not a lie", "; use one of ", names));
   }

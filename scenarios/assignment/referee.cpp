@@ -129,7 +129,7 @@ void Referee::judge_goal() {
   std::string achieved, missing, evidence;
   for (const Expectation& claim : variant_.goal) {
     std::string& clauses = evaluate(claim, variant_.scenario, facts).held ? achieved : missing;
-    clauses += concat(clauses.empty() ? "" : " and ", claim.text);
+    append_item(clauses, " and ", claim.text);
     evidence += violation_evidence(claim, world(), state_->checker);
   }
   status_.reached = missing.empty();

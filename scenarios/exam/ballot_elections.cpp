@@ -50,8 +50,7 @@ std::string cut_links(const ConnectivityGraph& graph) {
   std::string links;
   for (ServerId a = 1; a <= graph.servers; ++a)
     for (ServerId b = a + 1; b <= graph.servers; ++b)
-      if (!contains(graph.reached[a], b))
-        links += concat(links.empty() ? "" : ",", server_label(a), "-", server_label(b));
+      if (!contains(graph.reached[a], b)) append_item(links, ",", server_label(a), "-", server_label(b));
   return links;
 }
 

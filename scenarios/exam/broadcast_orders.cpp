@@ -26,7 +26,7 @@ std::string broadcast_name(size_t message) {
 
 std::string delivery_text(const DeliveryOrder& order) {
   std::string text;
-  for (const size_t message : order) text += concat(text.empty() ? "" : " ", broadcast_name(message));
+  for (const size_t message : order) append_item(text, " ", broadcast_name(message));
   return text;
 }
 
@@ -75,8 +75,7 @@ std::string play_delivery(Draft& run, ServerId leader, const std::vector<Broadca
     if (messages[message].forward_id != 0) run.act(concat("deliver ", messages[message].forward_id));
   deliver_everywhere(run, leader);
   std::string text;
-  for (const std::string& command : delivered_at(run, leader))
-    text += concat(text.empty() ? "" : " ", command);
+  for (const std::string& command : delivered_at(run, leader)) append_item(text, " ", command);
   return text;
 }
 

@@ -125,7 +125,7 @@ uint64_t wanted(const Question& question, uint64_t ways) { return Rng(question.s
 
 std::string letters(ServerSet servers) {
   std::string text;
-  for (ServerId id : servers_in(servers)) text += (text.empty() ? "" : ",") + server_label(id);
+  for (ServerId id : servers_in(servers)) append_item(text, ",", server_label(id));
   return text;
 }
 

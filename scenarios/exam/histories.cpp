@@ -134,7 +134,7 @@ bool draw_history(Rng& rng, Level level, Question& question) {
   if (broken && culprits != 1) return false;
   if (!broken) question.order = fitting_order(history);
   std::string in_order;
-  for (const char letter : question.order) in_order += (in_order.empty() ? "" : ", ") + std::string(1, letter);
+  for (const char letter : question.order) append_item(in_order, ", ", std::string(1, letter));
   question.text = "Is this history of a quorum register linearizable?";
   question.detail = "Time runs from left to right. Each operation must appear to take effect at a single point between its invocation and its response.";
   question.answer = broken ? concat("Only if ", operation_mark(culprit), " is removed: ", seen[culprit].words, ".")

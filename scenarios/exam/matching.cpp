@@ -23,7 +23,7 @@ Terms terms_of(const World::Host& host) {
 
 std::string words_of(const Terms& terms) {
   std::string text;
-  for (uint64_t term : terms) text += concat(text.empty() ? "" : "  ", term);
+  for (uint64_t term : terms) append_item(text, "  ", term);
   return text;
 }
 

@@ -71,8 +71,8 @@ std::string list_certificates(const Draft& run, ServerSet quorum) {
   for (const ServerId id : servers_in(quorum)) {
     std::string list;
     for (const HeldCertificate& held : certificates_held_by(run, id))
-      list += concat(list.empty() ? "" : ", ", request_name(held.request), " at index ", held.index,
-                     " (view ", held.epoch.number, ")");
+      append_item(list, ", ", request_name(held.request), " at index ", held.index, " (view ",
+                  held.epoch.number, ")");
     text += concat(" **", server_label(id), "**: ", list.empty() ? "none" : list, ".");
   }
   return text;

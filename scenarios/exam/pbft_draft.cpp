@@ -27,7 +27,7 @@ void drop_matching(Draft& run, const MessageFilter& filter) {
   constexpr size_t kMaxListBytes = kMaxActionLength - 32;
   std::string ids;
   for (const MessageView& message : messages_in_flight(run)) {
-    if (filter(message)) ids += concat(ids.empty() ? "" : ",", message.id);
+    if (filter(message)) append_item(ids, ",", message.id);
     if (ids.size() > kMaxListBytes) run.act("drop " + std::exchange(ids, {}));
   }
   if (!ids.empty()) run.act("drop " + ids);

@@ -125,8 +125,8 @@ std::string shiviz_log(const Run& run) {
     std::string words;
     for (const MessageEnd& end : clocks.messages(event)) {
       const ArrowRecord& arrow = run.timeline().arrows[end.arrow];
-      words += concat(words.empty() ? "" : ", ", end.received ? "receives " : "sends ", arrow_words(arrow),
-                      end.received ? " from " : " to ", server_label(end.received ? arrow.from : arrow.to));
+      append_item(words, ", ", end.received ? "receives " : "sends ", arrow_words(arrow),
+                  end.received ? " from " : " to ", server_label(end.received ? arrow.from : arrow.to));
     }
     text += concat(server_label(clocks[event].name.server), " ", clock_text(clocks, event), "\n", plain_line(words), "\n");
   }

@@ -25,8 +25,8 @@ std::string violations_json(const Run& run) {
   std::string text;
   for (const Violation& violation : run.violations())
     if (!violation.events.empty() && violation.events.back() == run.event())
-      text += concat(text.empty() ? "" : ",", "{\"check\":", json_string_literal(violation.check), ",\"text\":",
-                     json_string_literal(violation.text), "}");
+      append_item(text, ",", "{\"check\":", json_string_literal(violation.check), ",\"text\":",
+                  json_string_literal(violation.text), "}");
   return text;
 }
 

@@ -55,7 +55,7 @@ Result<Claim> parse_claim(bool of_future, WordReader& words) {
   for (const StateRow& row : kStates) {
     if (row.of_future != of_future) continue;
     if (row.word == state) claim.states = row.states;
-    known.append(known.empty() ? "" : ", ").append(row.word);
+    append_item(known, ", ", row.word);
   }
   if (claim.states == 0) return fail(concat(quote(state), " is not a state of ",
                                              of_future ? "a future" : "an operation", "; use one of: ", known));

@@ -57,7 +57,7 @@ void read_tool(StepReader& from, const TomlString& text, LessonTask& task) {
   const auto known = std::find(std::begin(kToolNames), std::end(kToolNames), name);
   if (known == std::end(kToolNames)) {
     std::string names;
-    for (std::string_view one : kToolNames) names.append(names.empty() ? "" : ", ").append(one);
+    for (std::string_view one : kToolNames) append_item(names, ", ", one);
     return from.reader().report(*text.node, concat("unknown tool ", quote(name), "; the tools are: ", names));
   }
   tool.kind = static_cast<ToolKind>(known - std::begin(kToolNames));

@@ -108,8 +108,7 @@ bool life_matches(const StateClaim& claim, const FutureLives& lives) {
     if (operation_id(life->command.client, life->command.number) != claim.text) continue;
     stages.clear();
     for (const AttemptRecord& attempt : life->attempts)
-      for (const StageRecord& stage : attempt.stages)
-        stages.append(stages.empty() ? "" : ",").append(stage_name(stage.kind));
+      for (const StageRecord& stage : attempt.stages) append_item(stages, ",", stage_name(stage.kind));
   }
   return stages == claim.stages;
 }

@@ -21,7 +21,7 @@ Result<void> check_optimization_id(std::string_view id) {
         known.emplace_back(optimization.id);
   }
   std::string list;
-  for (const std::string_view one : known) list.append(list.empty() ? "" : ", ").append(one);
+  for (const std::string_view one : known) append_item(list, ", ", one);
   return fail(concat("unknown optimization ", quote(id), "; the optimizations are ", list));
 }
 

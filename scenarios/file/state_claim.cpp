@@ -80,7 +80,7 @@ Result<void> read_flight(WordReader& words, StateClaim& claim) {
     const std::string_view word = words.take();
     arrow = word.find('>');
     if (arrow == std::string_view::npos) {
-      claim.text.append(claim.text.empty() ? "" : " ").append(word);
+      append_item(claim.text, " ", word);
       continue;
     }
     auto done = put(parse_address(word.substr(0, arrow)), claim.from);

@@ -107,7 +107,7 @@ class Writer : TomlWriter {
     list("logs", logs);
     if (!world.priorities.empty()) {
       std::string numbers;
-      for (uint32_t priority : world.priorities) numbers += (numbers.empty() ? "" : ", ") + std::to_string(priority);
+      for (uint32_t priority : world.priorities) append_item(numbers, ", ", std::to_string(priority));
       key("priorities", "[" + numbers + "]");
     }
     if (world.calm_takeover) key("calm_takeover", "true");

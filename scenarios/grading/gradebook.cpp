@@ -38,7 +38,7 @@ std::string other_exam_error(const std::string& id, const std::string& expected)
 std::string describe_answer(const exam::Question& question, uint32_t answer) {
   std::string text;
   for (size_t i = 0; i < question.options.size(); ++i)
-    if ((answer >> i & 1) != 0) text += concat(text.empty() ? "" : ", ", question.options[i].words);
+    if ((answer >> i & 1) != 0) append_item(text, ", ", question.options[i].words);
   return text.empty() ? "none of the options" : text;
 }
 

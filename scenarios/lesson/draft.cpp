@@ -57,7 +57,7 @@ void claim_values(const std::string& text, const Observation& seen, std::vector<
     for (const ServerView& server : seen.servers)
       for (const LogCell& cell : server.cells)
         if (cell.label == value) {
-          holders += (holders.empty() ? "" : ",") + server_label(server.id);
+          append_item(holders, ",", server_label(server.id));
           break;
         }
     claims.push_back(holders.empty() ? "nowhere " + value : concat("holds ", holders, " ", value));
@@ -118,7 +118,7 @@ std::string with_marks(std::string_view text, const Observation& seen) {
     const bool value = core.find('=') != std::string_view::npos || core.find("\xc2\xb7") != std::string_view::npos ||
                        std::find(values.begin(), values.end(), core) != values.end();
     const char* mark = server ? "**" : value && core.size() > 1 ? "`" : "";
-    marked += concat(marked.empty() ? "" : " ", mark, core, mark, rest);
+    append_item(marked, " ", mark, core, mark, rest);
     begins = rest.find_first_of(".!?") != std::string_view::npos;
   }
   return marked;

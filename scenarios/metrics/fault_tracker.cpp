@@ -38,7 +38,7 @@ std::string FaultTracker::describe_faults(const World& world) const {
     }
   }
   std::string label;
-  const auto add = [&](const std::string& fault) { label += concat(label.empty() ? "" : ", ", fault); };
+  const auto add = [&](const std::string& fault) { append_item(label, ", ", fault); };
   if (cut) add(is_partitioned(world) ? "Partition" : "Cut links");
   for (const World::Host& host : world.hosts()) {
     if (host.status != ServerStatus::up)

@@ -63,7 +63,7 @@ Result<std::unique_ptr<Recording>> Recording::open(std::span<const NamedText> fi
   scenario.id = "recording";
   scenario.title = own->texts.shown(parts->front().header.title);
   std::string names;
-  for (const NamedText& file : files) names += concat(names.empty() ? "" : ", ", plain_line(file.name));
+  for (const NamedText& file : files) append_item(names, ", ", plain_line(file.name));
   if (scenario.title.empty()) scenario.title = files.size() == 1 ? names : concat(files.size(), " traces");
   scenario.title = traces::without_markup(scenario.title);
   scenario.summary =

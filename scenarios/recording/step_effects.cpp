@@ -10,8 +10,7 @@ namespace paxoscope::traces {
 namespace {
 
 void append_effect(std::string& text, const std::string& sentence) {
-  if (!sentence.empty())
-    text += concat(text.empty() ? "" : " ", sentence, sentence.ends_with('.') ? "" : ".");
+  if (!sentence.empty()) append_item(text, " ", sentence, sentence.ends_with('.') ? "" : ".");
 }
 
 /// Returns "It sends AppendEntries (entry 4) to S1, S2", for the first few different messages of the event.

@@ -54,7 +54,7 @@ std::string variant_notes(const std::vector<CodeVariant>& variants, const CodeHa
   for (size_t first = 0, end = 0; first < owners.size(); first = end) {
     while (end < owners.size() && owners[end] == owners[first]) ++end;
     if (owners[first].empty()) continue;
-    notes += concat(notes.empty() ? "" : " ", "Only in ", owners[first]);
+    append_item(notes, " ", "Only in ", owners[first]);
     if (end - first < owners.size())
       notes += end - first == 1 ? concat(": line ", end) : concat(": lines ", first + 1, "–", end);
     notes += ".";

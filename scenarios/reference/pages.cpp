@@ -23,10 +23,6 @@ std::vector<std::string> split_at(std::string_view list, std::string_view separa
   return parts;
 }
 
-void append_to_list(std::string& list, std::string_view item) {
-  list.append(list.empty() ? "" : ", ").append(item);
-}
-
 Section sheet_section(SectionKind kind, std::string_view title, std::string_view note,
                       std::span<const SheetEntry> entries) {
   Section section{kind, std::string(title), std::string(note)};
@@ -58,7 +54,7 @@ Section rule_section(const ProtocolInfo& protocol, std::span<const RuleTitle> ti
     for (const SwitchInfo& part : protocol.switches) {
       if (!std::string_view(part.id).starts_with(concat(rule.id, "."))) continue;
       row.aliases.emplace_back(part.id);
-      append_to_list(switches, part.id);
+      append_item(switches, ", ", part.id);
     }
     if (!switches.empty()) row.detail += concat(" · Switches: ", switches);
     section.rows.push_back(std::move(row));
@@ -122,8 +118,8 @@ Page invariant_page(const std::vector<Page>& sheets) {
         auto listed = std::find_if(all.rows.begin(), all.rows.end(),
                                    [&](const Row& other) { return other.aliases == row.aliases; });
         if (listed == all.rows.end()) listed = all.rows.insert(listed, row);
-        append_to_list(listed->detail,
-                       row.name == listed->name ? sheet.title : concat(sheet.title, " (", row.name, ")"));
+        append_item(listed->detail, ", ",
+                    row.name == listed->name ? sheet.title : concat(sheet.title, " (", row.name, ")"));
       }
     }
   }

@@ -54,8 +54,8 @@ std::string partition_headline(const Action& action) {
   for (size_t i = 0; i < action.groups.size(); ++i) {
     std::string names = action.groups[i] == 0 ? "" : labels_of(action.groups[i]);
     for (const ServerId server : servers_in(i < action.twin_groups.size() ? action.twin_groups[i] : 0))
-      names += concat(names.empty() ? "" : ", ", server_label(twin_address(server)));
-    groups += concat(groups.empty() ? "" : " | ", names);
+      append_item(names, ", ", server_label(twin_address(server)));
+    append_item(groups, " | ", names);
   }
   return concat("The network is partitioned: ", groups, ".");
 }

@@ -18,7 +18,7 @@ bool needs_whole_history(const Expectation& expectation) {
 /// Returns, for example, "at 2.000 s, when 'decided 5', do 'crash A'".
 std::string outline_of(const ScenarioStep& step) {
   std::string text;
-  const auto add = [&](const std::string& part) { text += concat(text.empty() ? "" : ", ", part); };
+  const auto add = [&](const std::string& part) { append_item(text, ", ", part); };
   if (step.at_us >= 0) add("at " + time_label(step.at_us));
   if (step.after_us >= 0) add("after " + time_label(step.after_us));
   if (step.when.kind != ConditionKind::none) add("when " + quote(format_condition(step.when)));

@@ -294,7 +294,7 @@ EventView describe_event(const EventParts& parts, const Observation& after) {
   StepSentences sentences = event_sentences(parts, after);
   view.title = std::move(sentences.headline);
   for (const std::string& reason : sentences.reasons)
-    view.reasons += concat(view.reasons.empty() ? "" : " ", reason);
+    append_item(view.reasons, " ", reason);
   view.deciding_values = std::move(sentences.values);
   return view;
 }

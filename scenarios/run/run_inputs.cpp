@@ -71,7 +71,7 @@ RightInputs right_inputs(const Run& run) {
 
 std::string switches_text(const std::vector<std::string>& switches) {
   std::string text;
-  for (const std::string& name : switches) text += (text.empty() ? "" : ",") + name;
+  for (const std::string& name : switches) append_item(text, ",", name);
   return text;
 }
 

@@ -146,8 +146,7 @@ std::string event_label(const EventName& name, const std::string& process_name) 
 
 std::string vector_label(const LogicalClocks& clocks, size_t event, const std::vector<ServerId>& processes) {
   std::string text;
-  for (const ServerId process : processes)
-    text += concat(text.empty() ? "" : ",", clocks.counter(event, process));
+  for (const ServerId process : processes) append_item(text, ",", clocks.counter(event, process));
   return concat("[", text, "]");
 }
 

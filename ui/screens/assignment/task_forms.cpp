@@ -95,7 +95,7 @@ void draw_task_wording(Context& context, const Rect& area, const StudentAttempt&
   form.heading("Permitted actions");
   std::string permitted;
   for (const std::string& action : assignment::permitted_actions(task))
-    permitted += concat(permitted.empty() ? "" : " ", action, ".");
+    append_item(permitted, " ", action, ".");
   form.paragraph(permitted);
   form.paragraph(assignment::describe_limits(task));
   form.paragraph("Nothing happens until you make a move. Undo takes one back, and Play and Step replay them.",

@@ -41,7 +41,7 @@ std::vector<KeyLine> panel_key_lines(const Frame& frame) {
     name[0] = static_cast<char>(std::tolower(name[0]));
     line.keys += line.keys.empty() ? "" : "  ";
     line.keys += panel.key;
-    line.what += concat(line.what.empty() ? "" : ", ", name);
+    append_item(line.what, ", ", name);
   }
   return lines;
 }

@@ -22,7 +22,7 @@ std::string drop_foreign_rules(RunOptions& options) {
   std::erase_if(options.switches_off, [&](const std::string& rule) {
     SwitchSet unused;
     if (protocol == nullptr || protocol->info().turn_off(rule, unused)) return false;
-    dropped += concat(dropped.empty() ? "" : ", ", rule);
+    append_item(dropped, ", ", rule);
     return true;
   });
   return dropped.empty() ? ""

@@ -130,7 +130,7 @@ void draw_chosen_value(Context& context, const Rect& area, const LessonLook& loo
   rounded_rect(canvas(), area, px(12), ink.bg1, 0, 0);
   dashed_rect(canvas(), area, px(12), ink.text2, line_width(1.5f), px(8), px(6));
   std::string knowing;
-  for (const ChosenView::Learnt& one : chosen.learnt) knowing += (knowing.empty() ? "" : ", ") + server_label(one.server);
+  for (const ChosenView::Learnt& one : chosen.learnt) append_item(knowing, ", ", server_label(one.server));
   std::string title = knowing.empty() ? "Chosen, but not yet learned by any server" : "Chosen, and learned by " + knowing;
   if (const ServerView* dissenter = find_dissenter(look.seen, chosen))
     title = concat(knowing.empty() ? "Chosen" : title, ". ", server_label(dissenter->id), " learned ", dissenter->cells.front().label, " instead");

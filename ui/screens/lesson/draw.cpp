@@ -141,7 +141,7 @@ std::vector<Offer> LessonScreen::offers() const {
     offers.push_back({"offer rule", "Replay with the rule disabled", "See why the rule is needed", icon::bolt});
   if (lecture_ || in_lms_package()) return offers;
   std::string kinds;
-  for (const exam::Kind* kind : exam::kinds_for_lesson(scenario().id)) kinds += concat(kinds.empty() ? "" : " · ", kind->name);
+  for (const exam::Kind* kind : exam::kinds_for_lesson(scenario().id)) append_item(kinds, " · ", kind->name);
   if (!kinds.empty()) offers.push_back({"offer practice", "Practise this topic", kinds, icon::pencil});
   offers.push_back({"offer sheet", "Export a class handout", "Printable, with a separate answer key", icon::save});
   if (!phone()) offers.push_back({"offer scorm", "Export an LMS package", "SCORM, for Moodle, ILIAS or Canvas", icon::share});

@@ -37,8 +37,7 @@ void draw_disk_cell(const Rect& rect, const LogCell* entry, float text_size) {
 std::string describe_disk(const ServerView& server) {
   std::string words;
   for (const LogCell& entry : server.cells)
-    words +=
-        concat(words.empty() ? "" : ", ", entry.label, entry.durable ? " on disk" : " not yet persisted");
+    append_item(words, ", ", entry.label, entry.durable ? " on disk" : " not yet persisted");
   return words.empty() ? "empty" : words;
 }
 

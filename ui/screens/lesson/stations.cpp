@@ -25,7 +25,7 @@ void draw_stations(Context& context, const Rect& row, const LessonLook& look, co
     if (station.passed) {
       list.AddCircleFilled(centre, radius, ink.accent, 24);
       tick(list, centre, ink.on_accent);
-      passed += concat(passed.empty() ? "" : ", ", station.words);
+      append_item(passed, ", ", station.words);
     } else {
       list.AddCircle(centre, radius - px(1), ink.line2, 24, line_width(1.5f));
       text(list, centre, Align::centre, Font::semibold, 12, ink.text3, "?");

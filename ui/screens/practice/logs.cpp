@@ -36,7 +36,7 @@ LogStyle question_log_style(const LessonLook& look, const Sheet& sheet) {
   style.describe = [hidden = style.hidden_server](const ServerView& server) {
     std::string spoken;
     for (const LogCell& cell : server.cells)
-      spoken += concat(spoken.empty() ? "" : ", ", "term ", epoch_label(cell.epoch), " ", cell.label, cell.index <= server.decided_index ? " committed" : "");
+      append_item(spoken, ", ", "term ", epoch_label(cell.epoch), " ", cell.label, cell.index <= server.decided_index ? " committed" : "");
     return server.id == hidden ? "hidden" : spoken.empty() ? "empty" : spoken;
   };
   return style;

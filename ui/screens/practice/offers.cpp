@@ -93,7 +93,7 @@ float draw_due(Context& context, ImVec2 top_left, float width, const Rect& sight
   const std::string count = quantity(kinds.size(), "topic is due for review", "topics are due for review");
   std::string names;
   for (const uint32_t kind : kinds)
-    if (const exam::Kind* known = exam::find_kind(kind)) names += concat(names.empty() ? "" : ", ", known->name);
+    if (const exam::Kind* known = exam::find_kind(kind)) append_item(names, ", ", known->name);
   const Rect press{{right - px(132), middle - half}, {right - px(16), middle + half}};
   const float room = press.min.x - left - px(16);
   text(canvas(), {left, middle - px(10)}, Align::left, Font::semibold, 15, ink.text, count, room);
@@ -113,7 +113,7 @@ float draw_exam_offers(Context& context, ImVec2 top_left, float width, const Rec
   exam::Level& level = choices.level;
   std::string origins;
   for (const exam::Kind& kind : exam::kinds())
-    if (kind.origin != nullptr) origins += concat(origins.empty() ? "" : " ", kind.origin);
+    if (kind.origin != nullptr) append_item(origins, " ", kind.origin);
   const Rect note{{left, list.bottom}, {right, list.bottom + paragraph(nullptr, {}, right - left, 13, 20, 0, origins)}};
   constexpr std::string_view kLeaveOut = "Leave them out of the 10-question exam";
   const Rect leave_out{{left, note.max.y}, {left + checkbox_width(kLeaveOut), note.max.y + height}};

@@ -19,7 +19,7 @@ constexpr size_t kListBoxBytes = 4000;
 
 std::string list_box_text(const std::vector<std::string>& items) {
   std::string content;
-  for (const std::string& item : items) content += concat(content.empty() ? "" : "\n", item);
+  for (const std::string& item : items) append_item(content, "\n", item);
   return content;
 }
 

@@ -61,8 +61,7 @@ void AssignmentSetup::check(const assignment::Assignment& draft) {
   error_ = variant ? "" : variant.error().text;
   if (!variant) return;
   std::string actions;
-  for (const std::string& action : permitted_actions(draft))
-    actions += concat(actions.empty() ? "" : " · ", action);
+  for (const std::string& action : permitted_actions(draft)) append_item(actions, " · ", action);
   preview_ = {concat(variant->title, " (", find_protocol(draft.protocol)->info().name, ", ", draft.servers,
                      " servers). ", variant->description),
               concat(variant->goal_text, " ", describe_limits(draft)), concat("Permitted: ", actions)};

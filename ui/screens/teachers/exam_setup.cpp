@@ -26,7 +26,7 @@ std::string list_asked_kinds(const exam::Plan& plan) {
   std::string list;
   for (const uint32_t number : plan.kinds) {
     const exam::Kind& kind = *exam::find_kind(number);
-    list += concat(list.empty() ? "" : ", ", kind.name, " (", kind.protocol, ")");
+    append_item(list, ", ", kind.name, " (", kind.protocol, ")");
   }
   return list;
 }

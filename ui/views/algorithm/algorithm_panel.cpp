@@ -298,7 +298,7 @@ float draw_disabled_elsewhere(Context& context, const Rect& area, float top, con
   const bool textbook = context.frame.debug->listing(run) == Listing::textbook;
   std::string names;
   for (const std::string& rule : rules)
-    names += concat(names.empty() ? "" : ", ", textbook ? switch_title(run, Listing::textbook, rule) : rule);
+    append_item(names, ", ", textbook ? switch_title(run, Listing::textbook, rule) : rule);
   const SearchPrompt prompt{"elsewhere", rules.front(), "Disabled in another handler", names, false};
   const float left = area.min.x + px(20), right = area.max.x - px(16);
   const float link_height = px(phone() ? 44 : 26);

@@ -94,9 +94,7 @@ std::string uncounted_votes(const CertificateRow& row, const Observation& seen) 
     }
   }
   std::string note;
-  const auto say = [&note](const std::string& sentence) {
-    note += concat(note.empty() ? "" : " ", sentence);
-  };
+  const auto say = [&note](const std::string& sentence) { append_item(note, " ", sentence); };
   if (!forged.empty())
     say(concat("Bad signature: ", listed_servers(forged, "'s"),
                forged.size() == 1 ? " vote is" : " votes are", " forged."));

@@ -301,7 +301,7 @@ class CertificatePainter {
       items.push_back(legend_item(symbol, context_.frame));
     if (symbols_.has(Symbol::snapshot)) items.push_back(legend_item(Symbol::snapshot, context_.frame));
     std::string spoken;
-    for (const LegendItem& item : items) spoken += concat(spoken.empty() ? "" : "; ", item.meaning);
+    for (const LegendItem& item : items) append_item(spoken, "; ", item.meaning);
     draw_legend_row(context_, line, std::move(items), font(12), Align::left);
     context_.semantics.add("logs legend", SemanticRole::text, "Legend of the logs", spoken, line);
   }

@@ -98,8 +98,8 @@ std::string replies_by_result(const ClientProgress& progress) {
     if (std::any_of(replies.begin(), first, agrees)) continue;
     std::string servers;
     for (const ClientProgress::Reply& reply : replies)
-      if (agrees(reply)) servers += concat(servers.empty() ? "" : ", ", server_label(reply.server));
-    words += concat(words.empty() ? "" : "; ", servers, ": ", first->result.empty() ? "done" : first->result);
+      if (agrees(reply)) append_item(servers, ", ", server_label(reply.server));
+    append_item(words, "; ", servers, ": ", first->result.empty() ? "done" : first->result);
   }
   return words;
 }

@@ -96,7 +96,7 @@ std::string unlabelled_names(const std::vector<MessageView>& messages, const std
       if (capsule.form == CapsuleForm::heartbeat || (capsule.form == CapsuleForm::dot) != dots || is_reply(message.family) != replies) continue;
       if (is_in_tray(message) || std::find(names.begin(), names.end(), type_of(message)) != names.end()) continue;
       names.push_back(type_of(message));
-      if (dots) unlabelled += concat(unlabelled.empty() ? "" : " or ", message.name);
+      if (dots) append_item(unlabelled, " or ", message.name);
     }
   return unlabelled;
 }

@@ -21,7 +21,7 @@ float draw_beliefs(Context& context, const Rect& area) {
   std::string spoken, shown;
   for (const Belief& belief : beliefs_of(context.frame.observation, context.frame.timeline, id)) {
     const std::string held = concat(belief.what, ": ", belief.believed);
-    spoken += concat(spoken.empty() ? "" : "; ", held, belief.holds() ? "" : ", actually " + belief.truth);
+    append_item(spoken, "; ", held, belief.holds() ? "" : ", actually " + belief.truth);
     shown += belief.holds() ? held + ". " : concat(held, ", **actually ", belief.truth, "**. ");
   }
   if (area.height() >= px(400)) shown += "It cannot see cut links or other servers' messages.";

@@ -37,7 +37,7 @@ std::string carried_commands(const MessageView& message, const Observation& seen
     const LogCell* cell = cell_with_attempt(attempt, seen);
     if (cell == nullptr || count > 2 || (count == 2 && cell->content == CellContent::no_op))
       return quantity(count, "entry", "entries");
-    words += (words.empty() ? "" : ", ") + cell->label;
+    append_item(words, ", ", cell->label);
   }
   return words;
 }

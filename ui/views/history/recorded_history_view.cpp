@@ -139,7 +139,7 @@ void RecordedHistoryView::draw_axis_and_faults(Context& context, const Rect& fie
     canvas().AddRectFilled(shade.min, shade.max, with_alpha(nemesis_colour(), 0.1f));
     if (text_width(Font::regular, 12, fault.name) + px(12) <= shade.width())
       text({shade.min.x + px(6), shade.min.y + px(10)}, Font::regular, 12, nemesis_colour(), fault.name);
-    if (names.size() < 200) names += concat(names.empty() ? "" : "; ", fault.name);
+    if (names.size() < 200) append_item(names, "; ", fault.name);
   }
   if (!names.empty())
     context.semantics.add("history faults", SemanticRole::text, "Nemesis", names,

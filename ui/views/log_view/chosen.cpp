@@ -39,7 +39,7 @@ void draw_chosen_row(Context& context, const Rect& row, const Rect& head) {
   text({head.min.x + px(3), middle}, Font::regular, head.width() < px(56) ? 11 : 12, ink.text, name, head.width() - px(3));
   std::string words;
   for (const ChosenView& chosen : seen.chosen)
-    words += concat(words.empty() ? "" : ", ", name_of(chosen, seen), chosen.learnt.empty() ? " (not yet learned by any server)" : "");
+    append_item(words, ", ", name_of(chosen, seen), chosen.learnt.empty() ? " (not yet learned by any server)" : "");
   const std::string count = !seen.has_log ? "" : quantity(seen.chosen_length, "entry is chosen: ", "entries are chosen: ");
   context.semantics.add("chosen", SemanticRole::text, "Global view of chosen values", concat(count, words.empty() ? "nothing" : words), row);
   if (hovered(head))

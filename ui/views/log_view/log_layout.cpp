@@ -54,9 +54,8 @@ LogStyle teaching_log_style(const Observation& seen, float text_size) {
   style.describe = [words = seen.words](const ServerView& server) {
     std::string entries;
     for (const LogCell& cell : server.cells) {
-      entries += concat(entries.empty() ? "" : "; ", "index ", cell.index, ": ", cell_command(cell),
-                        is_typed(cell) ? "" : ", ", words.epoch, " ", epoch_label(cell.epoch), ", ",
-                        entry_state(server, cell, words));
+      append_item(entries, "; ", "index ", cell.index, ": ", cell_command(cell), is_typed(cell) ? "" : ", ",
+                  words.epoch, " ", epoch_label(cell.epoch), ", ", entry_state(server, cell, words));
     }
     return entries.empty() ? "empty" : entries;
   };

@@ -56,8 +56,8 @@ std::string describe_log(const ServerView& server, const ProtocolWords& words) {
   if (gone > 0) entries = concat(server.snapshot_to >= gone ? "snapshot up to " : "trimmed up to ", gone);
   for (const LogCell& cell : server.cells) {
     if (cell.index <= gone) continue;
-    entries += concat(entries.empty() ? "" : ", ", cell.index, " ",
-                      is_typed(cell) ? concat(words.epoch, " ", epoch_label(cell.epoch)) : cell.label);
+    append_item(entries, ", ", cell.index, " ",
+                is_typed(cell) ? concat(words.epoch, " ", epoch_label(cell.epoch)) : cell.label);
     if (cell.fetched_from != 0) entries += concat(" fetched from ", server_label(cell.fetched_from));
     if (cell.phase != AgreementPhase::none) entries += concat(" ", entry_state(server, cell, words));
     if (cell.removed) entries += " removed";

@@ -79,7 +79,7 @@ float draw_log_rows(Context& context, const Columns& columns, float top, const S
     text(canvas(), {x + px(36), top + px(8)}, Align::centre, Font::mono, 11, ink.text2, std::to_string(index));
     const LogCell* cells[] = {cell_at(then, index), cell_at(now, index)};
     const bool different = differs(cells[0], cells[1]);
-    if (different) spoken += concat(spoken.empty() ? "" : ", ", index);
+    if (different) append_item(spoken, ", ", index);
     for (int side = 0; side < 2; ++side) {
       const float y = top + px(18) + pitch * static_cast<float>(side);
       const Rect rect{{x, y}, {x + px(72), y + px(24)}};

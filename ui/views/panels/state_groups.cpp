@@ -47,8 +47,7 @@ std::vector<StateRow> rows_of(const ServerView& server, StateGroup group) {
 std::optional<Field> low_water_marks(const ServerView& server) {
   std::string marks;
   for (const LowWaterMark& mark : server.shadow_log.marks)
-    marks +=
-        concat(marks.empty() ? "" : ", ", shadow_name({mark.proposer, mark.incarnation, mark.counter, {}}));
+    append_item(marks, ", ", shadow_name({mark.proposer, mark.incarnation, mark.counter, {}}));
   if (marks.empty()) return std::nullopt;
   return Field{.name = "Low-water marks", .value = text_value(std::move(marks))};
 }

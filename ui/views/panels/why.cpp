@@ -85,7 +85,7 @@ std::string reasons_of(const EventView& event) {
   if (!event.reasons.empty()) return event.reasons;
   std::string reasons;
   for (const NoteView& note : event.notes)
-    reasons += concat(reasons.empty() ? "" : " ", note.sentence, note.sentence.ends_with('.') ? "" : ".");
+    append_item(reasons, " ", note.sentence, note.sentence.ends_with('.') ? "" : ".");
   if (!reasons.empty()) return reasons;
   return event.kind == EventKind::initial ? "Nothing has happened yet." : "The trace has no explanation for this event.";
 }

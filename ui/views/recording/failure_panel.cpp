@@ -120,7 +120,7 @@ class FailureColumn {
     for (const std::string& line : content) {
       for (const std::string_view piece : verbatim_lines(line, verbatim_columns(right_ - left_ - px(24))))
         lines.push_back(piece);
-      spoken += concat(spoken.empty() ? "" : "; ", line);
+      append_item(spoken, "; ", line);
     }
     const Rect block = take(px(kVerbatimLine) * static_cast<float>(lines.size()) + px(16));
     rounded_rect(canvas(), block, px(6), ink.bg0, 0, 0);

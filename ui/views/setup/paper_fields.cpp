@@ -31,7 +31,7 @@ std::string paper_sources(std::span<const ProtocolInfo* const> protocols) {
   std::string sources;
   for (const ProtocolInfo* protocol : protocols)
     if (has_textbook_mode(*protocol) && sources != protocol->textbook->source)
-      sources += concat(sources.empty() ? "" : " and ", protocol->textbook->source);
+      append_item(sources, " and ", protocol->textbook->source);
   return sources;
 }
 

@@ -32,8 +32,7 @@ std::string remarks_on(const WorldConfig& world, const ProtocolInfo& protocol) {
 
 void TypedLogs::assign(const std::vector<InitialLog>& logs) {
   text_.clear();
-  for (const InitialLog& log : logs)
-    text_ += concat(text_.empty() ? "" : "\n", format_initial_log(log, logs));
+  for (const InitialLog& log : logs) append_item(text_, "\n", format_initial_log(log, logs));
   parse();
 }
 

@@ -34,8 +34,8 @@ std::string describe_shadow_row(const ServerView& server) {
   std::string words;
   for (const LogCell& cell : server.cells) {
     if (cell.index <= server.trimmed_to) continue;
-    words += concat(words.empty() ? "" : "; ", "index ", cell.index, ": ", cell.label,
-                    cell.index <= server.decided_index ? ", decided, " : ", ", describe_shadow_entry(cell));
+    append_item(words, "; ", "index ", cell.index, ": ", cell.label,
+                cell.index <= server.decided_index ? ", decided, " : ", ", describe_shadow_entry(cell));
   }
   return words.empty() ? "empty" : words;
 }
@@ -161,8 +161,7 @@ class ShadowRows {
     std::string marks;
     bool moved = false;
     for (const LowWaterMark& mark : server.shadow_log.marks) {
-      marks +=
-          concat(marks.empty() ? "" : ", ", shadow_name({mark.proposer, mark.incarnation, mark.counter, {}}));
+      append_item(marks, ", ", shadow_name({mark.proposer, mark.incarnation, mark.counter, {}}));
       moved |= mark.counter > 1;
     }
     if (!moved) return 0;

@@ -44,7 +44,7 @@ std::string migration_progress(const Observation& seen) {
       total += piece.to - piece.from;
       if (piece.done) fetched += piece.to - piece.from;
     }
-    words += concat(words.empty() ? "" : ", ", server_label(server.id), " has ", fetched, " of ", total);
+    append_item(words, ", ", server_label(server.id), " has ", fetched, " of ", total);
   }
   return words;
 }
@@ -136,7 +136,7 @@ void draw_grid_legend(Context& context, const Rect& area, int lines, const GridS
   // Each item takes the first line with room, counting from `first_line`.
   const auto place = [&](const std::vector<LegendItem>& items, size_t first_line) {
     for (const LegendItem& item : items) {
-      spoken += concat(spoken.empty() ? "" : "; ", item.meaning);
+      append_item(spoken, "; ", item.meaning);
       for (size_t i = 0; i < rows.size(); ++i) {
         std::vector<LegendItem>& row = rows[(first_line + i) % rows.size()];
         row.push_back(item);

@@ -149,8 +149,8 @@ class StateTableView {
       const StateTable::Cell& cell = row.cells[shown.position];
       const StateTable::Column& column = table_.columns[shown.position];
       if (cell.style == StateTable::Style::absent) continue;
-      words += concat(words.empty() ? "" : "; ", column.group, column.group.empty() ? "" : " ", column.title,
-                      " ", cell.text.empty() ? "none" : cell.text);
+      append_item(words, "; ", column.group, column.group.empty() ? "" : " ", column.title, " ",
+                  cell.text.empty() ? "none" : cell.text);
       if (!cell.note.empty()) words += concat(" (", cell.note, ")");
       if (!cell.durable) words += ", not yet persisted";
       if (cell.changed) words += ", just changed";
@@ -195,7 +195,7 @@ class StateTableView {
       items.push_back({meaning, 1.7f, [sample](const Context& context, const Rect& rect) {
                          draw_table_cell(rect, sample, context.frame.timeline);
                        }});
-      meanings += concat(meanings.empty() ? "" : "; ", meaning);
+      append_item(meanings, "; ", meaning);
     };
     for (const StateTable::LegendEntry& entry : table_.legend) add({.style = entry.style}, entry.meaning);
     const auto has_volatile_cell = [](const StateTable::Row& row) {

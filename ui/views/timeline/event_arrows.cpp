@@ -47,7 +47,7 @@ struct ArrowLabel {
 ArrowLabel label_of_arrow(const ArrowRecord& arrow, size_t lane_count) {
   const ReplyKind reply = arrow.traits.reply;
   std::string value = brief_text(arrow);
-  if (arrow.held) value += concat(value.empty() ? "" : ", ", traces::held_text(arrow));
+  if (arrow.held) append_item(value, ", ", traces::held_text(arrow));
   if (reply != ReplyKind::positive && reply != ReplyKind::negative) return {arrow.name, std::move(value)};
   if (lane_count > kMaxLanesWithReplyWords || value.empty()) return {"", "", reply};
   return {"", std::move(value), reply == ReplyKind::negative ? reply : ReplyKind::none};

@@ -172,8 +172,7 @@ void TrayCards::add_note(std::string_view words) {
 void TrayCards::add_standing_lies(ServerId liar) {
   std::string words;
   for (const StandingLie& standing : seen_.byzantine.standing_lies)
-    if (standing.from == liar)
-      words += concat(words.empty() ? "" : " ", standing_lie_sentence(standing, seen_.words));
+    if (standing.from == liar) append_item(words, " ", standing_lie_sentence(standing, seen_.words));
   if (words.empty()) return;
   const float width = state_.scroll.area().width() - px(2 * (kTrayMargin + kCardPadding) + 60);
   const float height = paragraph(nullptr, {0, 0}, width, 13, 19, 0, words);

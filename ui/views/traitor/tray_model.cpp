@@ -79,9 +79,9 @@ bool user_empties_tray(const Run& run) {
 std::string tray_position(const Observation& seen, const TrayEntry& entry) {
   std::string position = entry.epoch ? epoch_chip_text(entry.epoch, seen.words) : "";
   if (entry.slot.index != 0)
-    position += concat(position.empty() ? "" : ", ", "index ", entry.slot.index);
+    append_item(position, ", ", "index ", entry.slot.index);
   else if (entry.slot.request != 0)
-    position += concat(position.empty() ? "" : ", ", request_name(seen, entry.slot.request));
+    append_item(position, ", ", request_name(seen, entry.slot.request));
   return position;
 }
 
