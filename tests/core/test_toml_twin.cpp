@@ -6,7 +6,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
 #include <iterator>
 #include <string>
 #include <vector>
@@ -23,6 +22,7 @@
 
 #include "base/text.h"
 #include "base/toml_document.h"
+#include "tests/files.h"
 #include "tests/places.h"
 
 namespace test_toml_twin {
@@ -91,16 +91,11 @@ std::string with_theirs(const std::string& text) {
 
 bool refused(const std::string& result) { return result.rfind("refused: ", 0) == 0; }
 
-std::string read(const std::filesystem::path& path) {
-  std::ifstream file(path, std::ios::binary);
-  return {std::istreambuf_iterator<char>(file), {}};
-}
-
 std::vector<std::string> documents() {
   std::vector<std::string> texts;
   for (const char* folder : {"scenarios", "tests/fuzz/corpus/scenario"})
     for (const auto& file : std::filesystem::recursive_directory_iterator(source_path(folder)))
-      if (file.path().extension() == ".toml") texts.push_back(read(file.path()));
+      if (file.path().extension() == ".toml") texts.push_back(read_file(file.path()));
   std::sort(texts.begin(), texts.end());
   return texts;
 }

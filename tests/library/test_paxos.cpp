@@ -5,11 +5,11 @@
 #include <fstream>
 #include <map>
 #include <set>
-#include <sstream>
 
 #include "base/rng.h"
 #include "library/encoding.h"
 #include "node/storage_file/storage_file.h"
+#include "tests/files.h"
 #include "tests/library/key_value.h"
 #include "tests/server/process/processes.h"
 
@@ -71,12 +71,6 @@ struct Cluster {
   std::map<ServerId, Replica> replicas;
   std::set<ServerId> isolated;
 };
-
-std::string file_content(const std::string& path) {
-  std::ostringstream text;
-  text << std::ifstream(path).rdbuf();
-  return text.str();
-}
 
 template <class Value, class Failure>
 std::string error_of(const Result<Value, Failure>& result) {
@@ -322,7 +316,7 @@ TEST_SUITE("library") {
                              "debug configuration 1: server 2 has decided the log up to index 1\n",
                              "has decided the stop-sign that starts configuration 2\n",
                              "info configuration 2: server 2 enters the accept phase"})
-      CHECK_MESSAGE(file_content(log).find(line) != std::string::npos, std::string(line));
+      CHECK_MESSAGE(read_file(log).find(line) != std::string::npos, std::string(line));
   }
 
   TEST_CASE("a configuration that cannot be used is an error") {
@@ -358,11 +352,11 @@ TEST_SUITE("library") {
       auto file = File::open(path).value();
       for (const std::string& key : {std::string(), std::string(70'000, 'x'), std::string("a\0b", 3)}) {
         cluster.decide(1, key);
-        before_last = file_content(path).size();
+        before_last = read_file(path).size();
         REQUIRE(file.write(cluster.at(1).storage()));
       }
     }
-    const std::string expected = cluster.fetch(1), bytes = file_content(path);
+    const std::string expected = cluster.fetch(1), bytes = read_file(path);
     CHECK(bytes.starts_with("paxoscope storage 3\n"));
     cluster.start(1, File::open(path)->storage());
     CHECK(cluster.fetch(1) == expected);

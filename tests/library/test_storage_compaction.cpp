@@ -4,11 +4,11 @@
 #include <filesystem>
 #include <fstream>
 #include <map>
-#include <sstream>
 
 #include "base/rng.h"
 #include "library/encoding.h"
 #include "node/storage_file/storage_file.h"
+#include "tests/files.h"
 #include "tests/library/key_value.h"
 #include "tests/server/process/processes.h"
 
@@ -34,12 +34,6 @@ namespace fs = std::filesystem;
 using Server = omnipaxos::Paxos<KeyValue>;
 using File = native::StorageFile<KeyValue>;
 using Changes = omnipaxos::StorageChanges<KeyValue>;
-
-std::string read_file(const std::string& path) {
-  std::ostringstream bytes;
-  bytes << std::ifstream(path, std::ios::binary).rdbuf();
-  return bytes.str();
-}
 
 template <class Value>
 std::string error_of(const Result<Value>& result) {

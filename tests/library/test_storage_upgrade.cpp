@@ -4,10 +4,10 @@
 
 #include <filesystem>
 #include <fstream>
-#include <sstream>
 
 #include "library/encoding.h"
 #include "node/storage_file/storage_file.h"
+#include "tests/files.h"
 #include "tests/library/key_value.h"
 #include "tests/places.h"
 #include "tests/server/process/processes.h"
@@ -22,12 +22,6 @@ using CharFile = native::StorageFile<char>;
 using test_library::KeyValue;
 
 constexpr const char* kReleases[] = {"9676fd3", "94a3fe2", "6f9e6d80", "a6b796cd"};
-
-std::string read_file(const std::string& path) {
-  std::ostringstream bytes;
-  bytes << std::ifstream(path, std::ios::binary).rdbuf();
-  return bytes.str();
-}
 
 std::string fixture(const std::string& release) {
   return read_file(source_path("tests/compat/" + release + "/storage-reconfigured.bin"));

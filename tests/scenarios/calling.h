@@ -7,12 +7,12 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
-#include <iterator>
 #include <string>
 #include <vector>
 
 #include <nlohmann/json.hpp>
 
+#include "tests/files.h"
 #include "tests/places.h"
 
 namespace paxoscope::test {
@@ -22,28 +22,7 @@ struct Outcome {
   std::string out, err;
 };
 
-/// A folder of its own for this test program, removed at the end.
-class Folder {
- public:
-  Folder() {
-    std::string pattern = (std::filesystem::temp_directory_path() / "paxoscope-XXXXXX").string();
-    path_ = mkdtemp(pattern.data());
-  }
-  ~Folder() { std::filesystem::remove_all(path_); }
-  std::string file(const std::string& name) const { return path_ + "/" + name; }
-  std::string write(const std::string& name, const std::string& content) const {
-    std::ofstream(file(name), std::ios::binary) << content;
-    return file(name);
-  }
-
- private:
-  std::string path_;
-};
-
-inline std::string read(const std::string& path) {
-  std::ifstream file(path, std::ios::binary);
-  return {std::istreambuf_iterator<char>(file), {}};
-}
+using Folder = Scratch;
 
 /// Runs `paxoscope ARGUMENTS` through the shell.
 inline Outcome call(const Folder& folder, const std::string& arguments) {
@@ -51,7 +30,7 @@ inline Outcome call(const Folder& folder, const std::string& arguments) {
   const std::string err = folder.file("err");
   const int status =
       std::system(("'" + command_path() + "' " + arguments + " >'" + out + "' 2>'" + err + "' </dev/null").c_str());
-  return {WIFEXITED(status) ? WEXITSTATUS(status) : -1, read(out), read(err)};
+  return {WIFEXITED(status) ? WEXITSTATUS(status) : -1, read_file(out), read_file(err)};
 }
 
 inline std::vector<std::string> keys(const nlohmann::json& json) {

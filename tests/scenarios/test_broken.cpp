@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
 #include <iterator>
 #include <set>
 #include <string>
@@ -17,6 +16,7 @@
 #include "scenarios/file/writer.h"
 #include "scenarios/run/run.h"
 #include "tests/effort.h"
+#include "tests/files.h"
 #include "tests/places.h"
 
 using namespace paxoscope;
@@ -32,8 +32,7 @@ std::vector<File> broken_scenarios() {
   std::vector<File> files;
   for (const auto& entry : std::filesystem::directory_iterator(source_path("scenarios/broken"))) {
     if (entry.path().extension() != ".toml") continue;
-    std::ifstream file(entry.path(), std::ios::binary);
-    files.push_back({entry.path().stem().string(), {std::istreambuf_iterator<char>(file), {}}});
+    files.push_back({entry.path().stem().string(), read_file(entry.path())});
   }
   std::sort(files.begin(), files.end(), [](const File& a, const File& b) { return a.name < b.name; });
   return files;

@@ -29,7 +29,7 @@ TEST_SUITE("command") {
     for (const auto& entry : std::filesystem::directory_iterator(folder.file(""))) {
       if (entry.path().extension() != ".md") continue;
       CAPTURE(entry.path().filename().string());
-      CHECK(read(entry.path()) == read(source_path("core/rules/" + entry.path().filename().string())));
+      CHECK(read_file(entry.path()) == source_text("core/rules/" + entry.path().filename().string()));
       ++pages;
     }
     const std::filesystem::directory_iterator kept(source_path("core/rules"));

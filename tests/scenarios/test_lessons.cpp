@@ -26,7 +26,7 @@ const std::vector<std::string> kLessons = [] {
   return ids;
 }();
 
-std::string lesson_text(const std::string& id) { return read(source_path("scenarios/" + id + ".toml")); }
+std::string lesson_text(const std::string& id) { return source_text("scenarios/" + id + ".toml"); }
 
 /// The lesson with `from` replaced by `to`, once.
 std::string altered(const std::string& id, const std::string& from, const std::string& to) {
@@ -131,7 +131,7 @@ TEST_SUITE("lessons") {
   }
 
   TEST_CASE("the example in the authoring guide passes the checker") {
-    const std::string readme = read(source_path("web/docs/authoring.md"));
+    const std::string readme = source_text("web/docs/authoring.md");
     const size_t begin = readme.find("```toml\n"), end = readme.find("```", begin + 8);
     REQUIRE(end != std::string::npos);
     CHECK(all_of(check_lesson(load(readme.substr(begin + 8, end - begin - 8)))) == "");

@@ -189,7 +189,7 @@ TEST_SUITE("link") {
     const Outcome outcome = call(folder, "run --link - --json <" + folder.write("links", all) + " >" + folder.file("results") +
                                              "; exit $?; :");
     CHECK(outcome.exit == 2);
-    std::istringstream results(test::read(folder.file("results")));
+    std::istringstream results(read_file(folder.file("results")));
     size_t errors = 0, runs = 0;
     for (std::string line; std::getline(results, line);) {
       const Json json = Json::parse(line);
@@ -244,7 +244,7 @@ TEST_SUITE("link") {
     const std::string file = "'" + source_path("scenarios/chained.toml") + "'";
     CHECK(call(folder, "run " + file + " --trace-format shiviz").exit == 2);
     CHECK(call(folder, "run " + file + " --trace '" + folder.file("log") + "' --trace-format shiviz").exit == 0);
-    const std::string log = read(folder.file("log"));
+    const std::string log = read_file(folder.file("log"));
     CHECK(log.starts_with("(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\nB {\"B\":1}\nsends Prepare"));
     CHECK(lines(log) > 500);
   }

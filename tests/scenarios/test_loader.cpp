@@ -3,12 +3,12 @@
 #include <rapidcheck.h>
 
 #include <filesystem>
-#include <fstream>
 #include <iterator>
 #include <string>
 
 #include "scenarios/file/scenario.h"
 #include "scenarios/file/writer.h"
+#include "tests/files.h"
 #include "tests/places.h"
 
 using namespace paxoscope;
@@ -24,11 +24,6 @@ std::string error_of(const std::string& text) {
 
 /// The error of a file whose first two lines are right.
 std::string error_after_head(const std::string& rest) { return error_of(kHead + rest); }
-
-std::string read(const std::filesystem::path& path) {
-  std::ifstream file(path, std::ios::binary);
-  return {std::istreambuf_iterator<char>(file), {}};
-}
 
 }  // namespace
 
@@ -244,7 +239,7 @@ TEST_SUITE("loader") {
     for (const auto& file : std::filesystem::directory_iterator(source_path("scenarios"))) {
       if (file.path().extension() != ".toml") continue;
       ++count;
-      const auto scenario = load_scenario(read(file.path()), file.path().filename().string());
+      const auto scenario = load_scenario(read_file(file.path()), file.path().filename().string());
       REQUIRE_MESSAGE(scenario, scenario.error().text);
       size_t told = 0;
       for (const ScenarioStep& step : scenario->steps) told += step.title.empty() ? 0 : 1;
@@ -257,7 +252,7 @@ TEST_SUITE("loader") {
   }
 
   TEST_CASE("property: a damaged file is read or refused in one line") {
-    const std::string whole = read(source_path("scenarios/constrained-election.toml"));
+    const std::string whole = source_text("scenarios/constrained-election.toml");
     CHECK(rc::check("never crashes", [&](std::vector<std::pair<uint16_t, uint8_t>> damage) {
       std::string text = whole;
       for (const auto& [place, byte] : damage) text[place % text.size()] = static_cast<char>(byte);

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <cctype>
 #include <filesystem>
-#include <fstream>
 #include <iterator>
 #include <map>
 #include <set>
@@ -13,6 +12,7 @@
 #include "base/words.h"
 #include "scenarios/recording/reported_messages.h"
 #include "scenarios/run/run.h"
+#include "tests/files.h"
 #include "tests/places.h"
 #include "tests/scenarios/busy_scenario.h"
 #include "view/message_text.h"
@@ -66,9 +66,7 @@ std::vector<Scenario> all_scenarios() {
   for (const char* directory : {"scenarios", "scenarios/lines"})
     for (const auto& entry : std::filesystem::directory_iterator(source_path(directory))) {
       if (entry.path().extension() != ".toml") continue;
-      std::ifstream file(entry.path());
-      const std::string toml(std::istreambuf_iterator<char>(file), {});
-      scenarios.push_back(load_scenario(toml, entry.path().filename().string()).value());
+      scenarios.push_back(load_scenario(read_file(entry.path()), entry.path().filename().string()).value());
     }
   return scenarios;
 }

@@ -217,7 +217,7 @@ TEST_SUITE("traces in etcd's words") {
     const std::string scenario = "'" + source_path("scenarios/steady-replication.toml") + "' ";
     const std::string out = " --trace '" + folder.file("trace") + "' --trace-format ";
     CHECK(call(folder, "run " + scenario + "--protocol raft" + out + "etcd").exit == 0);
-    CHECK(lines(read(folder.file("trace"))) > 500);
+    CHECK(lines(read_file(folder.file("trace"))) > 500);
     const Outcome other = call(folder, "run " + scenario + out + "etcd");
     CHECK(other.exit == 2);
     CHECK(other.err.find("requires Raft") != std::string::npos);

@@ -139,8 +139,7 @@ think = "100us"
   TEST_CASE("no scenario in scenarios/broken has a key that its protocol ignores") {
     for (const auto& entry : std::filesystem::directory_iterator(source_path("scenarios/broken"))) {
       if (entry.path().extension() != ".toml") continue;
-      const auto scenario =
-          load_scenario(test::read(entry.path().string()), entry.path().filename().string());
+      const auto scenario = load_scenario(read_file(entry.path().string()), entry.path().filename().string());
       REQUIRE(scenario.has_value());
       for (const std::string& protocol : scenario->protocols)
         for (const std::string& warning : scenario_warnings(*scenario, protocol))

@@ -1,8 +1,6 @@
 // paxoscope check-history --consistency sequential
 #include <doctest/doctest.h>
 
-#include <fstream>
-#include <iterator>
 #include <nlohmann/json.hpp>
 
 #include "tests/scenarios/calling.h"
@@ -27,8 +25,7 @@ TEST_CASE("check-history: a stale read is sequentially consistent, in text, JSON
       text.out.ends_with(": sequentially consistent, but not linearizable (register, 2 operations, 1 key)\n"
                          "  One valid order:\n    1. process 1: read null, lines 3 to 4\n    2. process 0: "
                          "write \"<b>\", lines 1 to 2\n"));
-  std::ifstream file(page);
-  const std::string html(std::istreambuf_iterator<char>(file), {});
+  const std::string html = read_file(page);
   CHECK(html.find("<ol>\n<li>process 1: read null") != std::string::npos);
   CHECK(html.find("<b>") == std::string::npos);
   auto json = nlohmann::json::parse(check_text(folder, kLateRead, "--json").out);

@@ -166,7 +166,7 @@ TEST_CASE("history picture: check-history --html keeps the verdict, and the file
   const std::string out = folder.file("out.html"), to_html = "' --html '" + out + "'";
   const std::string inversion = folder.write("inversion.log", test::kInversionHistory);
   CHECK(test::call(folder, "check-history '" + inversion + to_html).exit == 1);
-  const std::string html = test::read(out);
+  const std::string html = read_file(out);
   for (const char* part : {"Not linearizable", "<li>process 1: read 2, lines 8 to 9</li>",
                            "<g class=\"conflict\">", "nemesis: start", "<polyline"})
     CHECK_MESSAGE(html.find(part) != std::string::npos, std::string(part));
@@ -178,19 +178,19 @@ TEST_CASE("history picture: check-history --html keeps the verdict, and the file
                           R"({"type":"invoke","f":"get","process":)", markup, R"(,"key":)", markup, "}\n",
                           R"({"type":"ok","f":"get","process":)", markup, R"(,"value":)", markup, "}\n"));
   CHECK(test::call(folder, "check-history '" + hostile + to_html).exit == 1);
-  CHECK(test::read(out).find("<img") == std::string::npos);
-  CHECK(test::read(out).find("&lt;img src=x&gt;") != std::string::npos);
+  CHECK(read_file(out).find("<img") == std::string::npos);
+  CHECK(read_file(out).find("&lt;img src=x&gt;") != std::string::npos);
 
   const std::string repeated =
       folder.write("repeated.log", concat("0 :invoke :write 1\n0 :ok :write 1\n", test::kInversionHistory));
   CHECK(test::call(folder, "check-history --steps 1 '" + repeated + to_html).exit == 2);
-  CHECK(test::read(out).find("The search reached its limit of 1 step ") != std::string::npos);
+  CHECK(read_file(out).find("The search reached its limit of 1 step ") != std::string::npos);
 
   for (const std::string& bad :
        {concat(inversion, "' '", repeated, to_html), concat(inversion, "' --html '", inversion, "'"),
         concat(inversion, "' --html '", folder.file("missing/out.html"), "'")})
     CHECK(test::call(folder, "check-history '" + bad).exit == 2);
-  CHECK(test::read(inversion) == test::kInversionHistory);
+  CHECK(read_file(inversion) == test::kInversionHistory);
 }
 
 }  // namespace paxoscope::histories::picture_test

@@ -228,7 +228,7 @@ TEST_CASE("metrics: run --metrics writes the same CSV, and refuses bad options b
   const std::vector<MetricsSeries> series = measure(*run, {1'000'000, 2});
   const std::string expected = metrics_csv(series);
   CHECK(test::lines(expected) == 1 + 2 * 2 * 3);
-  CHECK(test::read(csv) == expected);
+  CHECK(read_file(csv) == expected);
   CHECK(nlohmann::json::parse(outcome.out)["metrics"][1]["summary"]["operations"]["max"] ==
         std::max(series[1].runs[0].total.completed, series[1].runs[1].total.completed));
 
@@ -238,10 +238,10 @@ TEST_CASE("metrics: run --metrics writes the same CSV, and refuses bad options b
     const test::Outcome refused = test::call(folder, command + bad);
     CHECK(refused.exit == 2);
     CHECK(test::lines(refused.err) == 1);
-    CHECK(test::read(csv) == expected);
+    CHECK(read_file(csv) == expected);
   }
   CHECK(test::call(folder, "run '" + scenario + "' --metrics '" + scenario + "'").exit == 2);
-  CHECK(test::read(scenario) == kCrashScenario);
+  CHECK(read_file(scenario) == kCrashScenario);
 }
 
 }  // namespace paxoscope::metrics_test

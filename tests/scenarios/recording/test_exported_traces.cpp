@@ -1,19 +1,16 @@
 // The trace that the Share menu exports, and the kinds of event that only Paxoscope's own tools write.
-#include <fstream>
-#include <iterator>
 #include <map>
 
 #include "base/text.h"
 #include "scenarios/export/trace.h"
 #include "scenarios/recording/live_trace.h"
-#include "tests/places.h"
+#include "tests/files.h"
 #include "tests/scenarios/recording/traces.h"
 
 namespace paxoscope::trace_tests::exported {
 
 std::unique_ptr<Run> run_at(const std::string& protocol, uint64_t event) {
-  std::ifstream file(source_path("scenarios/leader-crash.toml"), std::ios::binary);
-  const auto scenario = load_scenario(std::string(std::istreambuf_iterator<char>(file), {}), "leader-crash");
+  const auto scenario = load_scenario(source_text("scenarios/leader-crash.toml"), "leader-crash");
   REQUIRE(scenario);
   RunOptions options;
   options.protocol = protocol;

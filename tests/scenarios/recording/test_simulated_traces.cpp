@@ -1,7 +1,6 @@
 // Simulated runs, written as traces and read back: the simulator is the reference for the state and for the
 // checks.
 #include <filesystem>
-#include <fstream>
 #include <iterator>
 #include <set>
 #include <sstream>
@@ -14,6 +13,7 @@
 #include "scenarios/recording/live_trace.h"
 #include "swarm/swarm.h"
 #include "tests/effort.h"
+#include "tests/files.h"
 #include "tests/places.h"
 #include "tests/scenarios/recording/traces.h"
 
@@ -29,8 +29,7 @@ std::unique_ptr<Run> run_of(const Scenario& scenario, const std::string& protoco
 }
 
 Scenario scenario_in(const std::string& path) {
-  std::ifstream file(source_path(path), std::ios::binary);
-  auto scenario = load_scenario(std::string(std::istreambuf_iterator<char>(file), {}), path);
+  auto scenario = load_scenario(source_text(path), path);
   REQUIRE(scenario);
   return std::move(*scenario);
 }

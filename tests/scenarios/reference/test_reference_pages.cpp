@@ -5,7 +5,6 @@
 #include <cstdlib>
 #include <fstream>
 #include <set>
-#include <sstream>
 #include <string>
 
 #include "base/text.h"
@@ -13,15 +12,10 @@
 #include "scenarios/export/xml_text.h"
 #include "scenarios/file/glossary.h"
 #include "scenarios/reference/page_html.h"
+#include "tests/files.h"
 #include "tests/scenarios/fixture.h"
 
 namespace paxoscope::reference::pages_test {
-
-std::string read_source(const std::string& path) {
-  std::ostringstream text;
-  text << std::ifstream(source_path(path)).rdbuf();
-  return text.str();
-}
 
 const Section& messages_of(const Page& page) {
   REQUIRE(page.sections.at(2).kind == SectionKind::messages);
@@ -60,7 +54,7 @@ TEST_CASE("reference: a sheet lists exactly its protocol's message types, under 
   for (const auto& source : name_sources) {
     CAPTURE(source.first);
     const Section& messages = messages_of(*find_page(source.first));
-    const std::string code = read_source(source.second);
+    const std::string code = source_text(source.second);
     std::set<std::string> distinct;
     for (const Row& row : messages.rows) {
       distinct.insert(row.name);
@@ -138,7 +132,7 @@ TEST_CASE("reference: the manual's glossary equals the app's") {
   std::string rows;
   for (const GlossaryTerm& term : glossary())
     rows += concat("| **", term.term, "** | ", term.synonyms, " | ", term.sentence, " |\n");
-  std::string manual = read_source(path);
+  std::string manual = source_text(path);
   REQUIRE(manual.find(header) != std::string::npos);
   const size_t begin = manual.find(header) + header.size();
   const size_t length = manual.find("\n## ", begin) - begin;

@@ -20,6 +20,7 @@
 
 #include <doctest/doctest.h>
 
+#include "tests/files.h"
 #include "tests/places.h"
 
 extern char** environ;
@@ -39,20 +40,6 @@ bool eventually(Condition condition) {
     if (std::chrono::steady_clock::now() > end) return false;
   return true;
 }
-
-/// A folder that is gone afterwards.
-class Scratch {
- public:
-  Scratch() {
-    std::string pattern = (std::filesystem::temp_directory_path() / "paxoscope-XXXXXX").string();
-    path_ = mkdtemp(pattern.data());
-  }
-  ~Scratch() { std::filesystem::remove_all(path_); }
-  std::string file(const std::string& name) const { return path_ + "/" + name; }
-
- private:
-  std::string path_;
-};
 
 /// A file system of its own, which can be filled. Only root can make one: for others it is an ordinary folder, and false.
 class SmallDisk {

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
-#include <sstream>
 #include <string>
 
 #include "library/encoding.h"
@@ -18,6 +17,7 @@
 #include "node/io/peers.h"
 #include "node/store/key_values.h"
 #include "server_sim/workload/case_file.h"
+#include "tests/files.h"
 #endif
 
 namespace test_release_formats {
@@ -31,12 +31,6 @@ std::string fixture_path(const std::string& name) {
   SUBCASE("0.1.0") release = "6f9e6d80";
   SUBCASE("0.2.0") release = "a6b796cd";
   return source_path("tests/compat/" + release + "/" + name);
-}
-
-std::string read_file(const std::string& path) {
-  std::ostringstream content;
-  content << std::ifstream(path, std::ios::binary).rdbuf();
-  return content.str();
 }
 
 std::string from_hexadecimal(const std::string& text) {

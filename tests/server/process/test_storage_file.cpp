@@ -10,10 +10,10 @@
 #include <cstdio>
 #include <filesystem>
 #include <fstream>
-#include <iterator>
 
 #include "node/storage_file/storage_file.h"
 #include "omnipaxos/omnipaxos.h"
+#include "tests/files.h"
 
 using namespace paxoscope;
 using File = native::StorageFile<char>;
@@ -94,10 +94,6 @@ struct Alone {
   std::optional<FileServer> server;
 };
 
-std::string bytes_of(const std::string& path) {
-  std::ifstream in(path, std::ios::binary);
-  return {std::istreambuf_iterator<char>(in), {}};
-}
 void write_bytes(const std::string& path, const std::string& bytes) {
   std::ofstream(path, std::ios::binary | std::ios::trunc) << bytes;
 }
@@ -126,17 +122,17 @@ TEST_CASE("a record that is torn at any byte is left out, and the one before it 
   {
     Alone server(scratch.path);
     server.decide(1, "ab");
-    whole = bytes_of(scratch.path).size();
+    whole = read_file(scratch.path).size();
     server.decide(1, "c");
   }
-  const std::string all = bytes_of(scratch.path);
+  const std::string all = read_file(scratch.path);
   REQUIRE(all.size() > whole);
   for (size_t size = whole; size < all.size(); ++size) {
     write_bytes(scratch.path, all.substr(0, size));
     const auto file = File::open(scratch.path);
     REQUIRE(file.has_value());
     CHECK(file->storage().log.length() >= 2);
-    CHECK(bytes_of(scratch.path).size() <= size);
+    CHECK(read_file(scratch.path).size() <= size);
   }
   write_bytes(scratch.path, all.substr(0, whole));
   CHECK(Alone(scratch.path).decided() == "ab");
@@ -148,15 +144,15 @@ TEST_CASE("a damaged last record is truncated; a file of something else is refus
     Alone server(scratch.path);
     server.decide(1, "abc");
   }
-  std::string all = bytes_of(scratch.path);
+  std::string all = read_file(scratch.path);
   all[all.size() - 3] = static_cast<char>(all[all.size() - 3] ^ 1);
   write_bytes(scratch.path, all);
   CHECK(File::open(scratch.path)->storage().state.values().decided <= 3);
-  CHECK(bytes_of(scratch.path).size() < all.size());
+  CHECK(read_file(scratch.path).size() < all.size());
   const std::string other = "this is no storage of a server, whatever it is";
   write_bytes(scratch.path, other);
   CHECK_FALSE(File::open(scratch.path));
-  CHECK(bytes_of(scratch.path) == other);
+  CHECK(read_file(scratch.path) == other);
   CHECK_FALSE(File::open("/no/such/folder/file"));
 }
 
@@ -168,7 +164,7 @@ TEST_CASE("after a failed write every later one is refused, and the file keeps w
     File::StorageType more = server.server->paxos().storage();
     for (char entry : std::string("cdefgh")) more.log.append(entry);
     {
-      const FullDisk full(bytes_of(scratch.path).size() + 9);
+      const FullDisk full(read_file(scratch.path).size() + 9);
       CHECK_FALSE(server.file.write(more));
     }
     const auto later = server.file.write(more);
@@ -192,7 +188,7 @@ namespace {
 struct RecordedFile {
   explicit RecordedFile(const std::string& path) {
     Alone(path).decide(1, "abc");
-    bytes = bytes_of(path);
+    bytes = read_file(path);
     for (size_t at = File::kMark.size(); at < bytes.size();) {
       starts.push_back(at);
       at += sizeof(native::StorageRecordHeader) + native::StorageRecordHeader::read(bytes.substr(at))->payload_bytes;
@@ -207,7 +203,7 @@ struct RecordedFile {
 bool is_refused_as_corrupt(const std::string& path, const std::string& bytes) {
   write_bytes(path, bytes);
   const auto file = File::open(path);
-  return !file && file.error().text.find("is corrupt") != std::string::npos && bytes_of(path) == bytes;
+  return !file && file.error().text.find("is corrupt") != std::string::npos && read_file(path) == bytes;
 }
 
 }  // namespace
@@ -258,7 +254,7 @@ TEST_CASE("storage file: a last record with unwritten sectors is truncated") {
       const auto file = File::open(scratch.path);
       REQUIRE_MESSAGE(file.has_value(), "split at ", split);
       CHECK(file->truncated_bytes() == last.size());
-      CHECK(bytes_of(scratch.path) == before);
+      CHECK(read_file(scratch.path) == before);
     }
 }
 
@@ -271,7 +267,7 @@ TEST_CASE("storage file: a torn record whose entries look like records is trunca
     for (const char entry : recorded.bytes) REQUIRE(server.server->propose_normal(entry));
     REQUIRE(server.file.write(server.server->paxos().storage()));
   }
-  const std::string all = bytes_of(scratch.path);
+  const std::string all = read_file(scratch.path);
   const size_t embedded = all.rfind(recorded.bytes);
   REQUIRE(embedded > 0);
   write_bytes(scratch.path, all.substr(0, embedded + recorded.bytes.size() - 1));

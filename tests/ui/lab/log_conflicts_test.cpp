@@ -2,10 +2,8 @@
 #include "scenarios/run/analysis/log_conflicts.h"
 
 #include <algorithm>
-#include <fstream>
-#include <sstream>
 
-#include "tests/places.h"
+#include "tests/files.h"
 #include "tests/ui/layout/layout_check.h"
 #include "tests/ui/reference/typing.h"
 #include "ui/views/cluster/server_labels.h"
@@ -70,9 +68,8 @@ TEST_CASE("log grid: logs that differ only in length scroll, and the difference 
 }
 
 std::unique_ptr<Run> run_to_violation(const std::string& rule) {
-  std::ostringstream toml;
-  toml << std::ifstream(source_path("scenarios/broken/" + rule + ".toml")).rdbuf();
-  std::unique_ptr<Run> run = std::move(*Run::create(*load_scenario(toml.str(), rule), {}));
+  const std::string toml = source_text("scenarios/broken/" + rule + ".toml");
+  std::unique_ptr<Run> run = std::move(*Run::create(*load_scenario(toml, rule), {}));
   run->run_to_end();
   REQUIRE(run->violated());
   return run;

@@ -1,11 +1,8 @@
 // A run of `paxoscope test` in the lab: its verdict, its story, its prints, and their layout.
 #include <doctest/doctest.h>
 
-#include <fstream>
-#include <iterator>
-
 #include "base/text.h"
-#include "tests/places.h"
+#include "tests/files.h"
 #include "tests/ui/layout/layout_faults_of.h"
 #include "tests/ui/reference/typing.h"
 #include "ui/app/open_files.h"
@@ -18,11 +15,6 @@ using reference_test::click_item;
 constexpr const char* kLateAppend = "tests/fuzz/corpus/trace/tested-run.jsonl";
 constexpr const char* kCrashedRun = "tests/fuzz/corpus/trace/tested-crash.jsonl";
 constexpr const char* kSample = "public/sample-failure.jsonl";
-
-std::string file_text(const char* path) {
-  std::ifstream file(source_path(path));
-  return {std::istreambuf_iterator<char>(file), {}};
-}
 
 std::string replaced(std::string text, std::string_view from, std::string_view to) {
   const size_t at = text.find(from);
@@ -53,7 +45,7 @@ struct ShownTest : Shown {
 };
 
 TEST_CASE("failure: the lab opens at the violation, with the verdict, the removed entry and the message") {
-  ShownTest shown(file_text(kLateAppend));
+  ShownTest shown(source_text(kLateAppend));
   CHECK(shown.recording->event() == shown.story(4));
   CHECK(shown.value("Failed: A late AppendEntries made S1 remove entry 9, which it had acknowledged.") ==
         "raft1, seed 17");
@@ -70,7 +62,7 @@ TEST_CASE("failure: the lab opens at the violation, with the verdict, the remove
 }
 
 TEST_CASE("failure: the story is followed by its cards, its numbers on the timeline, and N and P") {
-  ShownTest shown(file_text(kLateAppend));
+  ShownTest shown(source_text(kLateAppend));
   click_item(shown, "Step 2: S1 acknowledges entries 7–9");
   CHECK(shown.recording->event() == shown.story(2));
   CHECK(shown.value("Success") == "true");
@@ -87,7 +79,7 @@ TEST_CASE("failure: the story is followed by its cards, its numbers on the timel
 }
 
 TEST_CASE("failure: no view calls a server by its letter") {
-  ShownTest shown(file_text(kLateAppend));
+  ShownTest shown(source_text(kLateAppend));
   shown.type('v');
   const auto check_names = [&shown] {
     const LayoutRecorder recorder;
@@ -118,7 +110,7 @@ TEST_CASE("failure: no view calls a server by its letter") {
 }
 
 TEST_CASE("failure: prints are listed verbatim, filtered, and lead to their events") {
-  ShownTest shown(file_text(kLateAppend));
+  ShownTest shown(source_text(kLateAppend));
   const std::string label = concat("Print at event ", shown.story(3));
   CHECK(shown.value(label) == "S0 commitIndex=9 +1");
   click_item(shown, "Your prints");
@@ -155,7 +147,7 @@ TEST_CASE("failure: a run that passed has a tick, and its prints follow the play
 }
 
 TEST_CASE("failure: the buttons copy the command, and open the lesson and the same bug") {
-  ShownTest shown(file_text(kLateAppend));
+  ShownTest shown(source_text(kLateAppend));
   std::string copied;
   shown.app.platform().share = [&](const ShareRequest& request) {
     copied = concat(share_id(request), ": ", request.text);
@@ -182,7 +174,7 @@ TEST_CASE("failure: the buttons copy the command, and open the lesson and the sa
 
 TEST_CASE(
     "failure: every switch that a check can name has a counterexample, and unknown names lead nowhere") {
-  const std::string text = file_text(kLateAppend);
+  const std::string text = source_text(kLateAppend);
   ShownTest shown(replaced(replaced(text, "R3.conflict", "R99.none"), "raft-log-repair", "../lab.toml"));
   CHECK((shown.find("The same bug in our Raft") == nullptr && shown.find("See the lesson") == nullptr));
   for (const char* rule : {"R1.once", "R1.durable", "R2.uptodate", "R3.previous", "R4.durable", "R4.number",
@@ -196,7 +188,7 @@ TEST_CASE(
 }
 
 TEST_CASE("failure: a crash shows its stack, and inferred logs say so") {
-  ShownTest shown(file_text(kCrashedRun));
+  ShownTest shown(source_text(kCrashedRun));
   CHECK(shown.find("Failed") != nullptr);
   CHECK(shown.says("(*Raft).InstallSnapshot;   raft.go:412"));
   CHECK(shown.find("Logs, as last heard") != nullptr);
@@ -204,7 +196,7 @@ TEST_CASE("failure: a crash shows its stack, and inferred logs say so") {
 }
 
 TEST_CASE("failure: on a phone the verdict and the story come first, and an event shows the cluster") {
-  ShownTest shown(file_text(kLateAppend), 390, 844);
+  ShownTest shown(source_text(kLateAppend), 390, 844);
   CHECK(shown.find("Server S0") == nullptr);
   for (const char* label :
        {"See the lesson", "Replay command", "Step 4: S1 gets the old message and removes 9"}) {
@@ -219,11 +211,11 @@ TEST_CASE("failure: on a phone the verdict and the story come first, and an even
 }
 
 TEST_CASE("failure: the home screen leads to the sample, which is a late AppendEntries") {
-  ShownTest shown(file_text(kCrashedRun));
+  ShownTest shown(source_text(kCrashedRun));
   shown.app.show_home();
   shown.settle();
   shown.app.platform().open_scenario = [&shown](const std::string& id) {
-    if (id == kSampleFailureLink) shown.open(file_text(kSample));
+    if (id == kSampleFailureLink) shown.open(source_text(kSample));
     return true;
   };
   click_item(shown, "Open: Debug your own Raft");
@@ -240,7 +232,7 @@ TEST_CASE("layout: a tested run at each event of its story") {
   for (const char* path : {kLateAppend, kCrashedRun, kSample})
     for (const auto& [width, height] :
          {std::pair(1440, 900), {1280, 720}, {800, 1000}, {390, 844}, {844, 390}}) {
-      ShownTest shown(file_text(path), width, height);
+      ShownTest shown(source_text(path), width, height);
       const std::string where = concat(path, " at ", width, ", ");
       const auto check = [&](const std::string& what) {
         const std::string faults = layout_faults_of(shown);

@@ -1,11 +1,9 @@
 // Settings and a progress link in the format of each release still open whole.
 #include <doctest/doctest.h>
 
-#include <fstream>
-#include <sstream>
 #include <string>
 
-#include "tests/places.h"
+#include "tests/files.h"
 #include "ui/app/settings.h"
 #include "ui/screens/common/progress.h"
 
@@ -19,9 +17,7 @@ std::string fixture(const std::string& name) {
   SUBCASE("0.0.2") release = "94a3fe2";
   SUBCASE("0.1.0") release = "6f9e6d80";
   SUBCASE("0.2.0") release = "a6b796cd";
-  std::ostringstream content;
-  content << std::ifstream(source_path("tests/compat/" + release + "/" + name)).rdbuf();
-  return content.str();
+  return source_text("tests/compat/" + release + "/" + name);
 }
 
 const paxoscope::ui::Progress kSaved = {

@@ -9,6 +9,7 @@
 
 #include "base/text.h"
 #include "tests/effort.h"
+#include "tests/files.h"
 #include "tests/server/process/serve_processes.h"
 
 namespace paxoscope::test::live_view_test {
@@ -99,14 +100,8 @@ class ClusterPorts {
   int first_ = 29'301;
 };
 
-std::string file_text(const std::string& path) {
-  std::ostringstream text;
-  text << std::ifstream(path).rdbuf();
-  return text.str();
-}
-
 void await_text(const std::string& path, const std::string& wanted) {
-  REQUIRE_MESSAGE(eventually([&] { return file_text(path).find(wanted) != std::string::npos; }), wanted);
+  REQUIRE_MESSAGE(eventually([&] { return read_file(path).find(wanted) != std::string::npos; }), wanted);
 }
 
 void await_write(int port, std::string_view key, std::string_view value) {
@@ -304,16 +299,16 @@ TEST_CASE("live: check-trace passes on servers whose leader is killed") {
     CHECK(ask(survivor, {"GET", "x"}) == "2");
     await_text(merged, R"("result":"ok","value":"2")");
     CHECK(watch.end(SIGINT) == 0);
-    const std::string of_crash = file_text(files[leader - 1]);
+    const std::string of_crash = read_file(files[leader - 1]);
     servers[leader - 1] = start(leader);
     await_write(ports[2 + leader], "x", "3");
     servers.clear();
     const bool keeps_crash =
-        file_text(files[leader - 1]).starts_with(of_crash.substr(0, of_crash.rfind('\n')));
+        read_file(files[leader - 1]).starts_with(of_crash.substr(0, of_crash.rfind('\n')));
     CHECK(keeps_crash);
 
-    check_order(file_text(merged));
-    CHECK(file_text(merged).find("unreachable") != std::string::npos);
+    check_order(read_file(merged));
+    CHECK(read_file(merged).find("unreachable") != std::string::npos);
     const std::string of_watcher = checked({merged}), of_servers = checked(files);
     CHECK(of_servers.find("holds    Client history is linearizable") != std::string::npos);
     if (protocol == "register") continue;

@@ -4,18 +4,13 @@
 #include <doctest/doctest.h>
 
 #include <fstream>
-#include <iterator>
 
 #include "base/text.h"
 #include "node/live/trace_file.h"
+#include "tests/files.h"
 #include "tests/server/process/processes.h"
 
 namespace paxoscope::native::trace_file_test {
-
-std::string text_in(const std::string& path) {
-  std::ifstream file(path, std::ios::binary);
-  return {std::istreambuf_iterator<char>(file), {}};
-}
 
 const std::string kWholeLines =
     concat(R"({"trace":1,"incarnation":3)", trace_directory_member(77), "}\n{}\n");
@@ -26,7 +21,7 @@ TEST_CASE("trace file: a restart continues the file after its last whole line") 
   CHECK(prepare_trace_file(path, 77, 3, 1000) == 0U);
   std::ofstream(path) << kWholeLines << R"({"k":"se)";
   CHECK(prepare_trace_file(path, 77, 4, 1000) == kWholeLines.size());
-  CHECK(text_in(path) == kWholeLines);
+  CHECK(read_file(path) == kWholeLines);
 }
 
 TEST_CASE("trace file: one that cannot be continued is kept under the next free name") {
@@ -43,7 +38,7 @@ TEST_CASE("trace file: one that cannot be continued is kept under the next free 
     std::ofstream(path) << kWholeLines;
     CHECK(prepare_trace_file(path, start.directory, start.incarnation, start.max_bytes) == 0U);
     CHECK(!std::filesystem::exists(path));
-    CHECK(text_in(concat(path, ".", ++kept)) == kWholeLines);
+    CHECK(read_file(concat(path, ".", ++kept)) == kWholeLines);
   }
 }
 
