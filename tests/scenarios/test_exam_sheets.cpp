@@ -7,15 +7,10 @@
 #include "scenarios/exam/exam.h"
 #include "scenarios/exam/marked_html.h"
 #include "scenarios/exam/sheets.h"
+#include "tests/text.h"
 
 namespace paxoscope::exam {
 namespace {
-
-size_t occurrences_in_sheets(const std::string& html, const std::string& part) {
-  size_t count = 0;
-  for (size_t at = html.find(part); at != std::string::npos; at = html.find(part, at + 1)) ++count;
-  return count;
-}
 
 TEST_SUITE("exam") {
   TEST_CASE("the sheets offered during an exam have none of its questions") {
@@ -26,18 +21,18 @@ TEST_SUITE("exam") {
     Drawer drawer(plan);
     while (drawer.asked().size() < plan.count) drawer.draw();
     for (const Question& question : drawer.asked()) {
-      CHECK(occurrences_in_sheets(own, question.text) == 1);
-      CHECK(occurrences_in_sheets(other, question.text) == 0);
+      CHECK(occurrences(own, question.text) == 1);
+      CHECK(occurrences(other, question.text) == 0);
     }
-    CHECK(occurrences_in_sheets(other, "How many server failures can it tolerate?") == 60);
-    CHECK(occurrences_in_sheets(other.substr(other.find("<h1>Answers")), "<li>") == 60);
-    CHECK(occurrences_in_sheets(other, "exam-") == 0);
+    CHECK(occurrences(other, "How many server failures can it tolerate?") == 60);
+    CHECK(occurrences(other.substr(other.find("<h1>Answers")), "<li>") == 60);
+    CHECK(occurrences(other, "exam-") == 0);
   }
 
   TEST_CASE("a sheet says so if the exam leaves no other question") {
     const std::string html = write_other_sheets({{9}, 1, kMostQuestions, false, Level::easy}, 1);
-    CHECK(occurrences_in_sheets(html, "How many server failures can it tolerate?") == 0);
-    CHECK(occurrences_in_sheets(html, "There are no other questions") == 1);
+    CHECK(occurrences(html, "How many server failures can it tolerate?") == 0);
+    CHECK(occurrences(html, "There are no other questions") == 1);
   }
 
   TEST_CASE("marked text becomes well-formed HTML") {

@@ -15,6 +15,7 @@
 #include "tests/files.h"
 #include "tests/places.h"
 #include "tests/scenarios/busy_scenario.h"
+#include "tests/text.h"
 #include "view/message_text.h"
 #include "world/describe.h"
 
@@ -36,11 +37,6 @@ server = "A"
 at = "400ms"
 do = "snapshot all"
 )";
-
-size_t character_count(const std::string& text) {
-  return static_cast<size_t>(
-      std::count_if(text.begin(), text.end(), [](char c) { return (c & 0xc0) != 0x80; }));
-}
 
 /// Whether every number follows a word, as in "term 4", or counts one, as in "3 entries".
 bool numbers_have_words(const std::string& text) {

@@ -14,6 +14,7 @@
 #include "replica/textbook.h"
 #include "scenarios/debug/listings.h"
 #include "tests/scenarios/fixture.h"
+#include "tests/text.h"
 
 namespace paxoscope::listings_test {
 
@@ -36,12 +37,6 @@ std::vector<SwitchSet> optimization_sets(const ProtocolInfo& protocol) {
       if (other != alone) set.turn_off(static_cast<uint8_t>(other));
   }
   return sets;
-}
-
-size_t columns_of(const CodeLine& line) {
-  const auto starts_character = [](char byte) { return (static_cast<unsigned char>(byte) & 0xC0U) != 0x80; };
-  return line.indent +
-         static_cast<size_t>(std::count_if(line.text.begin(), line.text.end(), starts_character));
 }
 
 /// Returns the names in `text` that prose would not contain, such as "nextIndex", without member names.
@@ -183,7 +178,8 @@ TEST_CASE("listings: every textbook handler fits a slide and defines its names")
         if (optimizations == no_optimizations() && handler.lines.size() > kMaxTextbookLines)
           problems.insert("too many lines: " + handler.title);
         for (const CodeLine& line : handler.lines) {
-          if (columns_of(line) > (line.kind == CodeLineKind::comment ? 52 : kMaxTextbookColumns))
+          if (line.indent + character_count(line.text) >
+              (line.kind == CodeLineKind::comment ? 52 : kMaxTextbookColumns))
             problems.insert("too wide: " + line.text);
           if (line.checkbox && !protocol->has_switch(line.switch_id))
             problems.insert("no such switch: " + line.switch_id);
@@ -193,7 +189,8 @@ TEST_CASE("listings: every textbook handler fits a slide and defines its names")
       }
       for (const CodeHandler& handler : pseudo_code_of(*protocol, "", optimizations).handlers)
         for (const CodeLine& line : handler.lines)
-          if (line.kind != CodeLineKind::comment && columns_of(line) > kMaxCodeColumns)
+          if (line.kind != CodeLineKind::comment &&
+              line.indent + character_count(line.text) > kMaxCodeColumns)
             problems.insert("too wide: " + line.text);
     }
     for (const std::string& problem : problems) FAIL_CHECK(problem);

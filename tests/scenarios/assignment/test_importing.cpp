@@ -4,6 +4,7 @@
 #include "scenarios/assignment/markbook.h"
 #include "tests/scenarios/assignment/solutions.h"
 #include "tests/scenarios/calling.h"
+#include "tests/text.h"
 
 namespace paxoscope::assignment::test_importing {
 
@@ -16,16 +17,10 @@ std::string result_code_of(const std::string& name) {
   return grading::submission_code({{{{9}, 1, 2}, 50}, name, {1, 2}});
 }
 
-std::string replaced(std::string text, std::string_view from, std::string_view to) {
-  for (size_t at = 0; (at = text.find(from, at)) != std::string::npos; at += to.size())
-    text.replace(at, from.size(), to);
-  return text;
-}
-
 /// Replaces $1 to $3 with those students' codes, and $X with a truncated one.
 std::string with_codes(std::string text) {
-  for (int i = 1; i <= 3; ++i) text = replaced(text, concat("$", i), code_of(i));
-  return replaced(text, "$X", code_of(9).substr(0, 30));
+  for (int i = 1; i <= 3; ++i) text = replace_all(text, concat("$", i), code_of(i));
+  return replace_all(text, "$X", code_of(9).substr(0, 30));
 }
 
 /// Returns what the CSV export says about each row: "1 2 Rejected:Kim" has two results, and one problem.
@@ -105,26 +100,27 @@ TEST_CASE("importing: a code is read with its punctuation escaped") {
     REQUIRE(required(gradebook.read_codes(escaped(result))).added == 1);
     CHECK(gradebook.students()[0].name == "Zoë O'Neil-Li");
   }
-  CHECK(account_of(replaced(replaced(hand_in, "-", "\u2011"), ".", "\uff0e")) == "1");
+  CHECK(account_of(replace_all(replace_all(hand_in, "-", "\u2011"), ".", "\uff0e")) == "1");
 }
 
 TEST_CASE("importing: an empty, a truncated and a copied response are reported in every kind of table") {
   const std::string csv = "Name,Response\nAl,\nBo,$1\nCy,$X\nDi,$1\nEd,$2 $3\nFay,none\n";
   const std::string html = "<table><tr><td>" +
-                           replaced(replaced(csv, "\n", "</td></tr><TR><td>"), ",", "</td>\n<td>") +
+                           replace_all(replace_all(csv, "\n", "</td></tr><TR><td>"), ",", "</td>\n<td>") +
                            "</table>";
   const std::string objects =
       R"({"name":"Al","code":""},{"name":"Bo","code":"$1"},{"name":"Cy","code":"$X"},)"
       R"({"name":"Di","code":"$1"},{"name":"Ed","code":"$2","again":"$3"},{"name":"Fay","code":"none"})";
   for (const std::string& text :
-       {csv, replaced(csv, ",", "\t"), replaced(csv, ",", ", "), replaced(csv, "\n", "\r"),
-        "\xef\xbb\xbfsep=;\r\nWeek 3;\r\n\r\n" + replaced(csv, ",", ";") + ";\n",
-        "\"" + replaced(replaced(csv, ",", "\",\""), "\n", "\"\n\"") + "\"",
-        "| " + replaced(replaced(csv, ",", " | "), "\n", " |\n|---|---|\n| "), html, csv + "Name,Response\n",
+       {csv, replace_all(csv, ",", "\t"), replace_all(csv, ",", ", "), replace_all(csv, "\n", "\r"),
+        "\xef\xbb\xbfsep=;\r\nWeek 3;\r\n\r\n" + replace_all(csv, ",", ";") + ";\n",
+        "\"" + replace_all(replace_all(csv, ",", "\",\""), "\n", "\"\n\"") + "\"",
+        "| " + replace_all(replace_all(csv, ",", " | "), "\n", " |\n|---|---|\n| "), html,
+        csv + "Name,Response\n",
         std::string("Response,Name\n,Al\n$1,Bo\n$X,Cy\n$1,Di\n$2 $3,Ed\n,Fay none\n"), csv.substr(14),
-        "[[" + objects + "]]", R"({"title":"Week 3","rows":[)" + replaced(objects, ",", ",\n  ") + "]}",
-        replaced(objects, "},", "}\n"), replaced(replaced(objects, "},", "}\n"), "$X\"}", "$X"),
-        "[[\"" + replaced(replaced(csv, ",", "\",\""), "\n", "\"],[\"") + "\"]]",
+        "[[" + objects + "]]", R"({"title":"Week 3","rows":[)" + replace_all(objects, ",", ",\n  ") + "]}",
+        replace_all(objects, "},", "}\n"), replace_all(replace_all(objects, "},", "}\n"), "$X\"}", "$X"),
+        "[[\"" + replace_all(replace_all(csv, ",", "\",\""), "\n", "\"],[\"") + "\"]]",
         std::string(R"({"Al":"","Bo":"$1","Cy":"$X","Di":"$1","Ed":"$2 $3","Fay":"none"})")}) {
     CAPTURE(text);
     CHECK(account_of(text) == "1 2 3 Rejected:Al Rejected:Cy Duplicate:Di Rejected:Fay none");
@@ -158,7 +154,8 @@ TEST_CASE("importing: no student above the first code is taken for a heading") {
        {"Name,Code,\n", ",Code\n", "Name,Code\n\n", "#Name,Code\n", "Week 3\nName,Code\n",
         "# Week 3, group 1, late, all\nName,Code\n", "Week 3,\n\nName,Code\n", "Week 3,\nName,Code\n"}) {
     for (const char* line_end : {"\n", "\r\r\n"}) {
-      const std::string text = replaced(concat(headings, "Al,\nBo,sorry,ill\nCy,$1\nDi,$2"), "\n", line_end);
+      const std::string text =
+          replace_all(concat(headings, "Al,\nBo,sorry,ill\nCy,$1\nDi,$2"), "\n", line_end);
       CAPTURE(text);
       CHECK(account_of(text) == "1 2 Rejected:Al Rejected:Bo sorry ill");
     }
@@ -176,7 +173,7 @@ TEST_CASE("importing: a form's fields and a table's averages are not students") 
   CHECK(account_of("Al:\t$1\nBo:\tnone") == "1 Rejected:Bo: none");
   CHECK(account_of("Name,Grade,Code\nAl,-,$1\n\"Overall average\",-,") == "1");
   Markbook book(ready_made("raft-elect"));
-  REQUIRE(book.read_codes(with_codes(replaced(form, "Code", "Kod")), {.file = "al.txt", .owner = "al"}));
+  REQUIRE(book.read_codes(with_codes(replace_all(form, "Code", "Kod")), {.file = "al.txt", .owner = "al"}));
   CHECK_FALSE(book.ledger().has_problems());
 }
 
@@ -192,13 +189,13 @@ TEST_CASE("importing: an e-mail may repeat its own code, but not another e-mail'
   const std::string al = "From: al\nHello,\n$1\nThanks\n", bo = "From: bo\nHello,\n$2\nThanks\n";
   CHECK(account_of(al + "> $1\n" + bo) == "1 2");
   CHECK(account_of(al + "Once more: $1\n" + bo) == "1 2");
-  CHECK(account_of(al + replaced(bo, "$2", "$1")) == "1 Duplicate:");
-  CHECK(account_of(al + replaced(bo, "$2", "> $1")) == "1 Duplicate:");
+  CHECK(account_of(al + replace_all(bo, "$2", "$1")) == "1 Duplicate:");
+  CHECK(account_of(al + replace_all(bo, "$2", "> $1")) == "1 Duplicate:");
   CHECK(account_of("Hello,\n$1\nAl\n\nHello,\n$1\nBo") == "1 Duplicate:");
 }
 
 TEST_CASE("importing: a long row's label keeps both ends") {
-  const std::string middle = replaced(std::string(100, 'e'), "e", "ë");
+  const std::string middle = replace_all(std::string(100, 'e'), "e", "ë");
   const std::string account = account_of(concat("17,", middle, ",Al,$1\n18,", middle, ",Bo Li,"));
   CHECK(account.starts_with("1 Rejected:18 ë"));
   CHECK(account.find("ë ... ë") != std::string::npos);

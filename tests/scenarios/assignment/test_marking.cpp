@@ -6,12 +6,9 @@
 #include "scenarios/run/pending.h"
 #include "tests/scenarios/assignment/solutions.h"
 #include "tests/scenarios/calling.h"
+#include "tests/text.h"
 
 namespace paxoscope::assignment::test_marking {
-
-bool says(const std::string& text, std::string_view part) {
-  return text.find(part) != std::string::npos;
-}
 
 MarkedCode mark_one(const Assignment& task, const HandIn& hand_in) {
   Markbook book(task);
@@ -30,7 +27,7 @@ TEST_CASE("marking: a forged code with a correct checksum does not pass") {
   HandIn hand_in = scripted_hand_in(task, {"Student 1", "1"}, script);
   const MarkedCode honest = mark_one(task, hand_in);
   REQUIRE(honest.outcome == Outcome::reached);
-  CHECK(says(honest.detail, "The lost entry is x=1."));
+  CHECK(includes(honest.detail, "The lost entry is x=1."));
 
   SUBCASE("another student's variant") {
     hand_in.student = {"Student 2", "2"};
@@ -63,7 +60,7 @@ TEST_CASE("marking: a forged code with a correct checksum does not pass") {
     for (const Assignment& teachers : harder) {
       Markbook book(teachers);
       REQUIRE(book.read_codes(format_hand_in(hand_in)));
-      CHECK(says(book.ledger().entries().at(0).reason, "is for assignment"));
+      CHECK(includes(book.ledger().entries().at(0).reason, "is for assignment"));
       CHECK(mark_one(teachers, {assignment_id(teachers), hand_in.student, hand_in.moves}).outcome !=
             Outcome::reached);
     }
@@ -97,7 +94,7 @@ TEST_CASE("marking: identical solutions are flagged across variants, but not one
   CHECK(groups == std::vector<uint32_t>{1, 1, 0, 0, 0, 0});
   CHECK(student_label(book.marked()[3]) == "Student 3 (3), attempt 2");
   CHECK(book.marked()[3].moves == 5);
-  CHECK(says(book.csv(), concat("\r\n\"'=1+1\",\"'1\",1,", book.marked()[0].variant, ",Reached,5,1,")));
+  CHECK(includes(book.csv(), concat("\r\n\"'=1+1\",\"'1\",1,", book.marked()[0].variant, ",Reached,5,1,")));
 }
 
 TEST_CASE("marking: codes are found in e-mail, and every damaged one is reported") {
@@ -109,8 +106,8 @@ TEST_CASE("marking: codes are found in e-mail, and every damaged one is reported
   CHECK(report.added == 1);
   CHECK(report.duplicates == 1);
   CHECK(report.rejected_codes == 2);
-  CHECK(says(book.csv(), "Line 2: The hand-in code is incomplete"));
-  CHECK(says(book.ledger().entries().back().reason, "does not recognize"));
+  CHECK(includes(book.csv(), "Line 2: The hand-in code is incomplete"));
+  CHECK(includes(book.ledger().entries().back().reason, "does not recognize"));
   for (size_t i = 0; i < code.size(); ++i) {
     std::string altered = code;
     altered[i] ^= 1;
@@ -129,16 +126,19 @@ TEST_CASE("assignments: an invalid assignment is refused with its reason") {
     return checked ? std::string() : checked.error().text;
   };
   CHECK(error_after([](Assignment&) {}) == "");
-  CHECK(says(error_after([](Assignment& task) { task.servers = 1000; }), "2 to 7 servers"));
-  CHECK(says(error_after([](Assignment& task) { task.servers = 3; }), "name server D"));
-  CHECK(says(error_after([](Assignment& task) { task.protocol = "zab"; }), "no protocol"));
-  CHECK(says(error_after([](Assignment& task) { task.protocol = "2pc"; }), "Initial logs"));
-  CHECK(says(error_after([](Assignment& task) { task.disabled_rules = {"X"}; }), "no rule"));
-  CHECK(says(error_after([](Assignment& task) { task.goal = {"role A follower"}; }), "already holds"));
-  CHECK(says(error_after([](Assignment& task) { task.goal = {"role G leader"}; }), "names server G"));
-  CHECK(says(error_after([](Assignment& task) { task.goal = {"violation typo"}; }), "not a goal"));
-  CHECK(says(error_after([](Assignment& task) { task.opening = {"crash A", "crash A"}; }), "Opening move 2"));
-  CHECK(says(error_after([](Assignment& task) { task.opening = {"client add A"}; }), "cannot use"));
+  CHECK(includes(error_after([](Assignment& task) { task.servers = 1000; }), "2 to 7 servers"));
+  CHECK(includes(error_after([](Assignment& task) { task.servers = 3; }), "name server D"));
+  CHECK(includes(error_after([](Assignment& task) { task.protocol = "zab"; }), "no protocol"));
+  CHECK(includes(error_after([](Assignment& task) { task.protocol = "2pc"; }), "Initial logs"));
+  CHECK(includes(error_after([](Assignment& task) { task.disabled_rules = {"X"}; }), "no rule"));
+  CHECK(includes(error_after([](Assignment& task) { task.goal = {"role A follower"}; }), "already holds"));
+  CHECK(includes(error_after([](Assignment& task) { task.goal = {"role G leader"}; }), "names server G"));
+  CHECK(includes(error_after([](Assignment& task) { task.goal = {"violation typo"}; }), "not a goal"));
+  CHECK(includes(error_after([](Assignment& task) {
+                   task.opening = {"crash A", "crash A"};
+                 }),
+                 "Opening move 2"));
+  CHECK(includes(error_after([](Assignment& task) { task.opening = {"client add A"}; }), "cannot use"));
 }
 
 TEST_CASE("marking: the replay matches the student's run under random moves in every protocol") {
@@ -207,13 +207,13 @@ TEST_CASE("mark: it reads a directory tree and names the files that it cannot ma
       concat("mark --assignment ", format_assignment(ready_made("raft-elect")), " ", folder.file("class"));
   const test::Outcome table = test::call(folder, command);
   CHECK(table.exit == 0);
-  CHECK(says(table.out, "1 of 2 codes reached the goal."));
-  CHECK_FALSE(says(table.out, "\x1b"));
+  CHECK(includes(table.out, "1 of 2 codes reached the goal."));
+  CHECK_FALSE(includes(table.out, "\x1b"));
   folder.write("class/essay.pdf", "%PDF");
   const test::Outcome csv = test::call(folder, command + " --csv");
   CHECK(csv.exit == 1);
   CHECK(test::lines(csv.out) == 4);
-  CHECK(says(csv.err, "essay.pdf: The file has no hand-in code"));
+  CHECK(includes(csv.err, "essay.pdf: The file has no hand-in code"));
   CHECK(test::call(folder, command + "/missing").exit == 2);
   CHECK(test::call(folder, "mark --assignment nonsense -").exit == 2);
 }

@@ -2,22 +2,13 @@
 #include <doctest/doctest.h>
 
 #include "tests/scenarios/calling.h"
+#include "tests/text.h"
 
 namespace paxoscope::test::history_formats {
 
 Outcome check(const std::string& history, const std::string& flags = "") {
   const Folder folder;
   return call(folder, "check-history '" + folder.write("history", history) + "' " + flags);
-}
-
-bool contains(const std::string& text, const std::string& part) {
-  return text.find(part) != std::string::npos;
-}
-
-std::string replaced(std::string text, const std::string& from, const std::string& to) {
-  for (size_t at = 0; (at = text.find(from, at)) != std::string::npos; at += to.size())
-    text.replace(at, from.size(), to);
-  return text;
 }
 
 /// An operation in EDN that completes at once.
@@ -61,25 +52,25 @@ TEST_SUITE("check-history") {
         edn,
         "; a comment\n[" + edn + "]",
         "(; a comment\n" + edn + "#_{:type :ok})\n",
-        replaced(edn, "{", "#jepsen.history.Op{"),
-        replaced(edn, ":type", noise),
+        replace_all(edn, "{", "#jepsen.history.Op{"),
+        replace_all(edn, ":type", noise),
         "{:process :nemesis :type :invoke :f :kill}\n{:process 4 :type :info :f :note}\n" + edn,
         json,
-        "[\n" + replaced(replaced(json, "}\n{", "},{"), ",\"", ",\n  \"") + "]",
-        replaced(json, "\"process\":0", "\"process\":\"c1\""),
-        replaced(text, "@", ""),
-        replaced(replaced(text, "@", "\x1b[32mINFO \x1b[0;1m"), "\n", "\x1b[0m\n"),
-        replaced(replaced(text, "@", "INFO  jepsen.util - "), "\t", "   "),
-        replaced(text, "@", "[2024-01-02 03:04:05,678] {GMT} INFO [jepsen worker 2] jepsen.util: "),
-        replaced(text, "@", "INFO - ") + "INFO - Run complete, writing\n1\t:ok\t:read\t3\n",
+        "[\n" + replace_all(replace_all(json, "}\n{", "},{"), ",\"", ",\n  \"") + "]",
+        replace_all(json, "\"process\":0", "\"process\":\"c1\""),
+        replace_all(text, "@", ""),
+        replace_all(replace_all(text, "@", "\x1b[32mINFO \x1b[0;1m"), "\n", "\x1b[0m\n"),
+        replace_all(replace_all(text, "@", "INFO  jepsen.util - "), "\t", "   "),
+        replace_all(text, "@", "[2024-01-02 03:04:05,678] {GMT} INFO [jepsen worker 2] jepsen.util: "),
+        replace_all(text, "@", "INFO - ") + "INFO - Run complete, writing\n1\t:ok\t:read\t3\n",
     };
     for (const std::string& history : histories) {
       CAPTURE(history);
-      const std::string good = replaced(history, "RESULT", "7");
+      const std::string good = replace_all(history, "RESULT", "7");
       const Outcome outcome = check(good);
-      CHECK_MESSAGE(contains(outcome.out, ": linearizable (register, 2 operations, 1 key)"), outcome.err);
-      CHECK(check(replaced(history, "RESULT", "8")).exit == 1);
-      CHECK(check("\xef\xbb\xbf" + replaced(good, "\n", "\r\n")).exit == 0);
+      CHECK_MESSAGE(includes(outcome.out, ": linearizable (register, 2 operations, 1 key)"), outcome.err);
+      CHECK(check(replace_all(history, "RESULT", "8")).exit == 1);
+      CHECK(check("\xef\xbb\xbf" + replace_all(good, "\n", "\r\n")).exit == 0);
       CHECK(check(utf16(good)).exit == 0);
     }
   }
@@ -100,12 +91,12 @@ TEST_SUITE("check-history") {
   TEST_CASE("[key value] pairs are told apart from the [old new] of a cas") {
     const std::string start = write_op("[1 3]") + op("cas", "[1 [3 4]]", "[1 [3 4]]");
     const Outcome good = check(start + op("read", "[2 nil]", "[2 nil]") + op("read", "[1 nil]", "[1 4]"));
-    CHECK(contains(good.out, ": linearizable (cas-register, 4 operations, 2 keys)"));
+    CHECK(includes(good.out, ": linearizable (cas-register, 4 operations, 2 keys)"));
     const Outcome bad = check(start + op("read", "[2 nil]", "[2 4]"), "--json");
     CHECK(nlohmann::json::parse(bad.out)["cannot_be_ordered"][0]["key"] == 2);
     CHECK(check(op("cas", "[nil 4]", "[nil 4]") + read_op("4")).exit == 0);
     const std::string vectors = write_op("[1 3]") + read_op("[1 3]");
-    CHECK(contains(check(vectors).err, "--independent no"));
+    CHECK(includes(check(vectors).err, "--independent no"));
     CHECK(check(vectors, "--independent no").exit == 0);
   }
 
@@ -113,7 +104,7 @@ TEST_SUITE("check-history") {
     CHECK(check(json_op("get", "null"), "--model kv").exit == 0);
     CHECK(check(json_op("put", "3") + json_op("get", "null")).exit == 1);
     const std::string lost = write_op("1") + read_op("nil");
-    CHECK(contains(check(lost).out, "--null-reads any"));
+    CHECK(includes(check(lost).out, "--null-reads any"));
     CHECK(check(lost, "--null-reads any").exit == 0);
   }
 
@@ -145,7 +136,7 @@ TEST_SUITE("check-history") {
     CHECK(
         check(json_op("write", "99999999999999999999") + json_op("read", R"("99999999999999999999")")).exit ==
         1);
-    CHECK(contains(check(read_op(":k")).out, "pass --initial :k."));
+    CHECK(includes(check(read_op(":k")).out, "pass --initial :k."));
     CHECK(check(read_op(":k"), "--initial :k").exit == 0);
     CHECK(check(read_op(R"(":k")"), "--initial :k").exit == 1);
     CHECK(check(json_op("read", R"(":k")"), "--initial :k").exit == 0);
@@ -157,13 +148,13 @@ TEST_SUITE("check-history") {
 
   TEST_CASE("--initial sets the first value, and is suggested only where it helps") {
     for (const std::string& history : {read_op("0"), op("cas", "[0 1]", "[0 1]")}) {
-      CHECK(contains(check(history).out, "pass --initial 0."));
+      CHECK(includes(check(history).out, "pass --initial 0."));
       CHECK(check(history, "--initial 0").exit == 0);
       CHECK(check(history, "--initial 1").exit == 1);
     }
     CHECK(check(json_op("append", "\"b\"") + json_op("get", "\"ab\""), "--initial a").exit == 0);
-    CHECK(!contains(check(read_op("nil") + read_op("0")).out, "--initial"));
-    CHECK(!contains(check(write_op("1") + read_op("0")).out, "--initial"));
+    CHECK(!includes(check(read_op("nil") + read_op("0")).out, "--initial"));
+    CHECK(!includes(check(write_op("1") + read_op("0")).out, "--initial"));
   }
 
   TEST_CASE("\"unknown\" is an ordinary value once a client writes it") {
@@ -187,7 +178,7 @@ TEST_SUITE("check-history") {
         {write_op("1") + "{:process}", ":3: an EDN map has a key without a value"},
         {write_op("[1}"), ":1: unexpected '}'"},
         {write_op(std::string(100'000, '[')), "nested more than 200 levels"},
-        {write_op(replaced(std::string(100'000, '!'), "!", "#_")), "nested more than 200 levels"},
+        {write_op(replace_all(std::string(100'000, '!'), "!", "#_")), "nested more than 200 levels"},
         {json_op("write", std::string(100'000, '[')), "nested more than 200 levels"},
         {"[" + json_op("write", "1"), ":3: the JSON array is not closed"},
         {"- 0 :invoke :read nil\nRun complete, writing\n- 0 :invoke :read nil\n", ":3: a second test run"},
@@ -198,7 +189,7 @@ TEST_SUITE("check-history") {
     for (const auto& [history, message] : cases) {
       const Outcome outcome = check(history);
       CHECK(outcome.exit == 2);
-      CHECK_MESSAGE(contains(outcome.err, message), outcome.err);
+      CHECK_MESSAGE(includes(outcome.err, message), outcome.err);
     }
   }
 
@@ -206,12 +197,12 @@ TEST_SUITE("check-history") {
     const std::string padding = "{:process :nemesis :value \"" + std::string(1'000'000, 'x') + "\"}\n";
     std::string history = write_op("1");
     for (int i = 0; i < 40; ++i) history += padding;
-    CHECK(contains(check(history + read_op("2")).out, "from line 44 on"));
+    CHECK(includes(check(history + read_op("2")).out, "from line 44 on"));
 
     const Folder folder;
     const std::string sparse = folder.write("sparse", history.substr(0, 100));
     std::filesystem::resize_file(sparse, (uint64_t{2} << 30) + 1);
-    CHECK(contains(call(folder, "check-history " + sparse).err, "exceeds the limit of 2 GiB"));
+    CHECK(includes(call(folder, "check-history " + sparse).err, "exceeds the limit of 2 GiB"));
   }
 
   TEST_CASE("twelve concurrent appends are decided without trying all their orders") {

@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "protocols.h"
 #include "tests/scenarios/fixture.h"
+#include "tests/text.h"
 
 namespace paxoscope::pseudo_code_test {
 
@@ -32,12 +33,6 @@ template <class Visit>
 void for_each_line(const PseudoCode& code, const Visit& visit) {
   for (const CodeHandler& handler : code.handlers)
     for (const CodeLine& line : handler.lines) visit(line);
-}
-
-size_t columns_of(const CodeLine& line) {
-  const auto starts_character = [](char byte) { return (static_cast<unsigned char>(byte) & 0xC0U) != 0x80; };
-  return line.indent +
-         static_cast<size_t>(std::count_if(line.text.begin(), line.text.end(), starts_character));
 }
 
 /// Returns the last execution of a line in the present event, or null.
@@ -113,7 +108,8 @@ TEST_CASE("pseudo-code: every protocol has some, it fits the panel, and every sw
     for (const SwitchInfo& one : info.switches) switches[family_of(id)].insert(one.id);
     for_each_line(code, [&](const CodeLine& line) {
       CAPTURE(line.text);
-      if (line.kind != CodeLineKind::comment) CHECK(columns_of(line) <= kMaxCodeColumns);
+      if (line.kind != CodeLineKind::comment)
+        CHECK(line.indent + character_count(line.text) <= kMaxCodeColumns);
       if (!line.rule.empty()) CHECK(info.has_rule(line.rule));
       if (!line.checkbox) return;
       CHECK(info.has_switch(line.switch_id));

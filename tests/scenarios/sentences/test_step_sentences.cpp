@@ -12,6 +12,7 @@
 #include "scenarios/file/writer.h"
 #include "swarm/swarm.h"
 #include "tests/scenarios/fixture.h"
+#include "tests/text.h"
 #include "world/optimizations.h"
 
 namespace paxoscope::step_sentences_test {
@@ -19,15 +20,6 @@ namespace paxoscope::step_sentences_test {
 // In characters. A long headline takes the first line of the reasons.
 constexpr size_t kHeadlineLine = 70;
 constexpr size_t kReasonsLine = 105;
-
-size_t characters(std::string_view text) {
-  return static_cast<size_t>(
-      std::count_if(text.begin(), text.end(), [](char byte) { return (byte & 0xc0) != 0x80; }));
-}
-
-bool has(std::string_view text, std::string_view part) {
-  return text.find(part) != std::string_view::npos;
-}
 
 /// Reads the sentences of runs, and collects what is wrong with them.
 class Proofreader {
@@ -63,32 +55,34 @@ class Proofreader {
 
     const bool broken =
         std::any_of(lines.begin(), lines.end(), [](const auto& line) { return line.would_change; });
-    require(has(event.reasons, "disabled rule") == broken, "a disabled rule is named exactly if it mattered");
+    require(includes(event.reasons, "disabled rule") == broken,
+            "a disabled rule is named exactly if it mattered");
     if (after.switches().bits() != 0)
-      require(!has(event.reasons, "later leader can") && !has(event.reasons, "future leader"),
+      require(!includes(event.reasons, "later leader can") && !includes(event.reasons, "future leader"),
               "nothing is guaranteed while a rule is disabled");
     const World::Host* was = before.host(after.touched());
     const World::Host* is = after.host(after.touched());
     if (was == nullptr || is == nullptr || !was->server || !is->server) return;
     if (event.kind == EventKind::delivery)
-      require(!has(event.reasons, "calls for no change"), "the protocol explains every message");
+      require(!includes(event.reasons, "calls for no change"), "the protocol explains every message");
     if (was->facts.decided != is->facts.decided || was->facts.length != is->facts.length)
-      require(!has(event.title, " ignores ") && !has(event.title, "nothing new"), "a change is not denied");
+      require(!includes(event.title, " ignores ") && !includes(event.title, "nothing new"),
+              "a change is not denied");
     check_announcements(seen, lines, *was, *is);
   }
 
   void check_form(const EventView& event) {
-    const size_t headline = characters(event.title);
+    const size_t headline = character_count(event.title);
     ++headlines_;
     if (headline > kHeadlineLine) ++long_headlines_;
     require(event.title.ends_with('.') && event.reasons.ends_with('.'), "both are whole sentences");
     require(headline <= 2 * kHeadlineLine, "the headline fits");
-    require(characters(event.reasons.substr(0, event.reasons.find(". "))) <= 2 * kReasonsLine,
+    require(character_count(event.reasons.substr(0, event.reasons.find(". "))) <= 2 * kReasonsLine,
             "the deciding sentence fits");
     const std::string text = concat(" ", event.title, " ", event.reasons);
     for (const char* leftover :
          {"{", "}", " [", "  ", " .", " ,", "..", "…", " –", " null", " -1", " entry 0"})
-      require(!has(text, leftover), concat("no \"", leftover, "\" is left"));
+      require(!includes(text, leftover), concat("no \"", leftover, "\" is left"));
   }
 
   void check_announcements(const Observation& seen, const std::vector<ExecutedLine>& lines,
@@ -104,13 +98,13 @@ class Proofreader {
     const std::string_view word = seen.words.epoch;
     if (changed && epoch && !sealed && (word == "ballot" || word == "term" || word == "view")) {
       ++new_epochs_;
-      require(
-          has(title, concat(word, " ", epoch_label(epoch))) || has(title, "ballot to " + epoch_label(epoch)),
-          "a new ballot, term or view is announced");
+      require(includes(title, concat(word, " ", epoch_label(epoch))) ||
+                  includes(title, "ballot to " + epoch_label(epoch)),
+              "a new ballot, term or view is announced");
     }
     if (ran("seal.seal")) {
       ++stop_signs_;
-      require(has(title, "stop-sign"), "a stop-sign is announced");
+      require(includes(title, "stop-sign"), "a stop-sign is announced");
     }
     const auto is_cancelled_now = [&](const FutureView& future) {
       return future.state == FutureState::cancelled && future.settled_event == seen.event.number;
@@ -120,7 +114,8 @@ class Proofreader {
     ++cancellations_;
     const std::string& command =
         std::find_if(seen.futures.begin(), seen.futures.end(), is_cancelled_now)->command;
-    require(has(title, "cancel") && (cancelled > 1 || has(title, command) || has(title, "reconfiguration")),
+    require(includes(title, "cancel") &&
+                (cancelled > 1 || includes(title, command) || includes(title, "reconfiguration")),
             "a cancelled future is announced");
   }
 

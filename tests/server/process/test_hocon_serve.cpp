@@ -4,14 +4,11 @@
 #include <fstream>
 
 #include "serve_processes.h"
+#include "tests/text.h"
 
 namespace serve_config_test {
 
 using namespace paxoscope::test;
-
-bool has(const std::string& text, const std::string& part) {
-  return text.find(part) != std::string::npos;
-}
 
 TEST_SUITE("serve configuration") {
   TEST_CASE("--config reads TOML and HOCON, and flags override the file") {
@@ -25,14 +22,14 @@ TEST_SUITE("serve configuration") {
                                           << common;
     {
       Process server({"serve", "--config", scratch.file("a.TOML")}, true);
-      REQUIRE(has(server.line(), "127.0.0.1:" + peer + "; redis-cli -p " + clients + "\n"));
+      REQUIRE(includes(server.line(), "127.0.0.1:" + peer + "; redis-cli -p " + clients + "\n"));
       CHECK(ask(ports[1], {"SET", "x", "1"}) == "+OK");
-      CHECK(has(ask(ports[1], {"INFO"}), "protocol:raft\r"));
+      CHECK(includes(ask(ports[1], {"INFO"}), "protocol:raft\r"));
       CHECK(std::filesystem::is_directory(scratch.file("d")));
     }
     Process server({"serve", "--clients", std::to_string(ports[2]), "--config", scratch.file("a.conf")},
                    true);
-    REQUIRE(has(server.line(), "redis-cli -p " + std::to_string(ports[2])));
+    REQUIRE(includes(server.line(), "redis-cli -p " + std::to_string(ports[2])));
     CHECK(ask(ports[2], {"GET", "x"}) == "1");
   }
 
@@ -55,7 +52,7 @@ TEST_SUITE("serve configuration") {
         Process server({"serve", "--config", scratch.file(name)}, true);
         const std::string line = server.line();
         CAPTURE(line);
-        CHECK(has(line, message));
+        CHECK(includes(line, message));
         CHECK(server.wait() == 2);
       }
   }

@@ -7,14 +7,11 @@
 #include <deque>
 
 #include "serve_processes.h"
+#include "tests/text.h"
 
 namespace serve_client_tests {
 
 using namespace paxoscope::test;
-
-bool includes(const std::string& text, const std::string& part) {
-  return text.find(part) != std::string::npos;
-}
 
 /// Sends `bytes`, half-closes the connection, and returns everything that the server sends.
 std::string converse(int port, const std::string& bytes) {

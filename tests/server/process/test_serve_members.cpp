@@ -3,16 +3,11 @@
 
 #include "serve_processes.h"
 #include "tests/effort.h"
+#include "tests/text.h"
 
 using namespace paxoscope::test;
 
 namespace {
-
-size_t count_of(const std::string& text, const std::string& what) {
-  size_t count = 0;
-  for (size_t at = text.find(what); at != std::string::npos; at = text.find(what, at + 1)) ++count;
-  return count;
-}
 
 /// A number of INFO.
 long number_of(int port, const std::string& name) {
@@ -36,7 +31,7 @@ void members_change(const std::string& protocol) {
                                        "--page", "off", "--timeout-ms", kLongTimeout};
   auto fourth = std::make_unique<Process>(joining(later, servers.port_for_servers(2), ports[0]));
   CHECK(fourth->line().find("server 4 is at") == 0);
-  REQUIRE(eventually([&] { return count_of(ask(servers.port(1), {"MEMBERS"}), "id=") == 4; }));
+  REQUIRE(eventually([&] { return occurrences(ask(servers.port(1), {"MEMBERS"}), "id=") == 4; }));
   CHECK(ask(ports[1], {"GET", "x"}) == "1");
   CHECK(ask(ports[1], {"SET", "x", "2"}) == "+OK");
 
@@ -71,7 +66,7 @@ void numbers_run_out(const std::string& protocol) {
     auto newer = std::make_unique<Process>(joining(arguments(next), for_servers[next - 1], for_servers[next]));
     const std::string id = std::to_string(62 + next);
     CHECK(newer->line().find("server " + id + " is at") == 0);
-    REQUIRE(eventually([&] { return count_of(ask(clients[next], {"MEMBERS"}), "id=") == 2; }));
+    REQUIRE(eventually([&] { return occurrences(ask(clients[next], {"MEMBERS"}), "id=") == 2; }));
     CHECK(insist(clients[next], {"MEMBERS", "REMOVE", std::to_string(61 + next)}) == "+" + id);
     CHECK(older->wait() == 0);
     CHECK(ask(clients[next], {"GET", "x"}) == "1");

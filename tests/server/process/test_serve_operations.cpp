@@ -2,15 +2,12 @@
 #ifdef PAXOSCOPE_SERVERS
 
 #include "serve_processes.h"
+#include "tests/text.h"
 
 namespace operations_test {
 
 using namespace paxoscope::test;
 using Words = std::vector<std::string>;
-
-bool has(const std::string& text, const std::string& part) {
-  return text.find(part) != std::string::npos;
-}
 
 Words operator+(Words words, const Words& more) {
   words.insert(words.end(), more.begin(), more.end());
@@ -68,13 +65,13 @@ TEST_SUITE("serve operations") {
     }
     for (const size_t id : {2, 3}) {
       movers.push_back(std::make_unique<Process>(at(id)));
-      REQUIRE(has(movers.back()->line(), "is at 127.0.0.1:" + std::to_string(moved[id - 2])));
+      REQUIRE(includes(movers.back()->line(), "is at 127.0.0.1:" + std::to_string(moved[id - 2])));
     }
     CHECK(ask(servers.port(3), {"SET", "x", "2"}) == "+OK");
     // Servers 2 and 3 can learn each other's address only from server 1.
     for (const size_t id : {2, 3})
       REQUIRE(eventually([&] {
-        return has(ask(servers.port(id), {"MEMBERS"}), std::to_string(moved[3 - id]) + ",connected");
+        return includes(ask(servers.port(id), {"MEMBERS"}), std::to_string(moved[3 - id]) + ",connected");
       }));
     servers.kill(1);
     CHECK(ask(servers.port(2), {"SET", "x", "3"}) == "+OK");
@@ -91,10 +88,10 @@ TEST_SUITE("serve operations") {
     const int voter = servers.port(1);
     CHECK(ask(voter, {"SET", "x", "1"}) == "+OK");
     Joiner learner(servers, 2, {"--learner"});
-    REQUIRE(has(learner.start(), "server 2 is at"));
+    REQUIRE(includes(learner.start(), "server 2 is at"));
     CHECK(ask(learner.port, {"INCR", "x"}) == ":2");
-    CHECK(has(ask(voter, {"MEMBERS"}), ",learner"));
-    CHECK(has(ask(voter, {"LEAD", "2"}), "-ERR server 2 is a learner"));
+    CHECK(includes(ask(voter, {"MEMBERS"}), ",learner"));
+    CHECK(includes(ask(voter, {"LEAD", "2"}), "-ERR server 2 is a learner"));
     CHECK(ask(voter, {"MEMBERS", "PROMOTE", "1"}) == "-ERR server 1 is not a learner");
     CHECK(ask(voter, {"MEMBERS", "PROMOTE", "99"}) == "-ERR server 99 is not a learner");
 
@@ -104,27 +101,27 @@ TEST_SUITE("serve operations") {
     servers.kill(1);
     servers.start(1);
     CHECK(ask(voter, {"INCR", "x"}) == ":3");
-    CHECK(has(ask(voter, {"MEMBERS", "PROMOTE", "2"}), "-TRYAGAIN server 2 is unreachable"));
-    REQUIRE(
-        has(learner.start(), "server 2 is at"));  // The command line is unchanged, and there is no warning.
+    CHECK(includes(ask(voter, {"MEMBERS", "PROMOTE", "2"}), "-TRYAGAIN server 2 is unreachable"));
+    REQUIRE(includes(learner.start(),
+                     "server 2 is at"));  // The command line is unchanged, and there is no warning.
     CHECK(ask(learner.port, {"GET", "x"}) == "3");
-    CHECK(has(ask(learner.port, {"MEMBERS"}), "this,learner"));
+    CHECK(includes(ask(learner.port, {"MEMBERS"}), "this,learner"));
 
     Joiner other(servers, 3, {"--learner"});
-    REQUIRE(has(other.start(), "server 3 is at"));
+    REQUIRE(includes(other.start(), "server 3 is at"));
     CHECK(ask(other.port, {"GET", "x"}) == "3");
     CHECK(insist(learner.port, {"MEMBERS", "PROMOTE", "2"}) == "+1 2");
     CHECK(eventually([&] { return ask(voter, {"LEAD", "2"}) == "+1 2"; }));
     CHECK(metric(servers.page(1), "learners") == 1);
     CHECK(insist(voter, {"MEMBERS", "REMOVE", "3"}) == "+1 2");
     CHECK(other.process->wait() == 0);
-    CHECK_FALSE(has(ask(voter, {"MEMBERS"}), "learner"));
+    CHECK_FALSE(includes(ask(voter, {"MEMBERS"}), "learner"));
   }
 
   TEST_CASE("a protocol without learners refuses one") {
     const Cluster servers(1, {"--protocol", "omnipaxos"});
     Joiner learner(servers, 2, {"--learner"});
-    CHECK(has(learner.start(), "omnipaxos does not support learners"));
+    CHECK(includes(learner.start(), "omnipaxos does not support learners"));
     CHECK(learner.process->wait() == 2);
   }
 

@@ -6,16 +6,13 @@
 #include "node/files/file_storage.h"
 #include "node/files/state_files.h"
 #include "serve_processes.h"
+#include "tests/text.h"
 
 namespace recovery_test {
 
 using namespace paxoscope;
 using namespace paxoscope::test;
 namespace fs = std::filesystem;
-
-bool has(const std::string& text, const std::string& part) {
-  return text.find(part) != std::string::npos;
-}
 
 /// Starts a server with `options`, stops it, and returns its warnings.
 std::string warnings_of(const std::string& data, const std::vector<std::string>& options) {
@@ -55,7 +52,7 @@ TEST_SUITE("serve recovery") {
                       "off", "--timeout-ms", kLongTimeout, "--join",
                       std::to_string(servers.port_for_servers(1)), "--at", std::to_string(ports[0])});
       REQUIRE(fourth.line().starts_with("server 4 is at"));
-      REQUIRE(eventually([&] { return has(ask(ports[1], {"MEMBERS"}), "id=4,"); }));
+      REQUIRE(eventually([&] { return includes(ask(ports[1], {"MEMBERS"}), "id=4,"); }));
       REQUIRE(eventually([&] { return ask(servers.port(1), {"LEAD", "4"}).front() == '+'; }));
       servers.start(3);
       CHECK(ask(servers.port(3), {"GET", "x"}) == "2");
@@ -68,7 +65,7 @@ TEST_SUITE("serve recovery") {
       Cluster servers(3, {"--protocol", protocol});
       const auto third_is_connected = [&] {
         const std::string members = ask(servers.port(1), {"MEMBERS"});
-        return has(members, "id=3,") && has(members.substr(members.find("id=3,")), ",connected");
+        return includes(members, "id=3,") && includes(members.substr(members.find("id=3,")), ",connected");
       };
       servers.kill(2);  // The write then shows that servers 1 and 3 have stored each other's identity.
       CHECK(ask(servers.port(1), {"SET", "x", "1"}) == "+OK");
@@ -76,8 +73,8 @@ TEST_SUITE("serve recovery") {
       servers.kill(3);
       fs::remove_all(servers.folder(3));
       servers.start(3);
-      CHECK(has(servers[1].line_with("refused a connection from server 3"), "original data directory"));
-      CHECK(has(servers[3].line_with("to server 1 was refused"), "original data directory"));
+      CHECK(includes(servers[1].line_with("refused a connection from server 3"), "original data directory"));
+      CHECK(includes(servers[3].line_with("to server 1 was refused"), "original data directory"));
       for (int i = 0; i < 50; ++i, ::usleep(15'000)) REQUIRE_FALSE(third_is_connected());
     }
   }
@@ -89,17 +86,17 @@ TEST_SUITE("serve recovery") {
       return warnings_of(scratch.file(protocol + reads),
                          {"--id", "1", "--peers", "1=" + port, "--protocol", protocol, "--reads", reads});
     };
-    CHECK(has(with_reads("raft", "lease"), "--reads lease is ignored"));
-    CHECK(has(with_reads("multipaxos", "lease"), "--reads lease is ignored"));
-    CHECK(has(with_reads("omnipaxos", "quorum"), "--reads quorum is ignored"));
-    CHECK(has(with_reads("register", "log"), "--reads log is ignored"));
+    CHECK(includes(with_reads("raft", "lease"), "--reads lease is ignored"));
+    CHECK(includes(with_reads("multipaxos", "lease"), "--reads lease is ignored"));
+    CHECK(includes(with_reads("omnipaxos", "quorum"), "--reads quorum is ignored"));
+    CHECK(includes(with_reads("register", "log"), "--reads log is ignored"));
     CHECK(with_reads("raft-both", "lease") == "");
     CHECK(with_reads("multipaxos", "log") == "");
 
     Cluster used(1);
     CHECK(ask(used.port(1), {"SET", "x", "1"}) == "+OK");
     used.kill(1);
-    CHECK(has(warnings_of(used.folder(1), {"--join", port, "--at", port}), "--join is ignored"));
+    CHECK(includes(warnings_of(used.folder(1), {"--join", port, "--at", port}), "--join is ignored"));
   }
 
   TEST_CASE("SNAPSHOT names an intact file") {
@@ -122,7 +119,7 @@ TEST_SUITE("serve recovery") {
     servers.kill(1);
     for (const auto& file : fs::directory_iterator(servers.folder(1))) fs::resize_file(file, 2'048);
     Process server(servers.arguments(1), true);
-    REQUIRE(has(server.line(), "truncated"));
+    REQUIRE(includes(server.line(), "truncated"));
     CHECK(server.wait() == 1);
   }
 

@@ -16,6 +16,7 @@
 #include "node/monitoring/server_log.h"
 #include "protocols.h"
 #include "serve_processes.h"
+#include "tests/text.h"
 #include "trace/events.h"
 
 namespace server_log_tests {
@@ -75,10 +76,6 @@ struct Ends {
   int reader = -1;
   int writer = -1;
 };
-
-bool includes(const std::string& text, const std::string& part) {
-  return text.find(part) != std::string::npos;
-}
 
 /// A server whose standard output and error lead to a full pipe.
 struct MutedServer {

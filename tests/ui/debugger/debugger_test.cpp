@@ -3,6 +3,7 @@
 
 #include "protocols.h"
 #include "scenarios/debug/counterexample.h"
+#include "tests/text.h"
 #include "tests/ui/layout/layout_check.h"
 #include "tests/ui/shown.h"
 
@@ -27,10 +28,6 @@ at = "200ms"
 do = ["heal all", "fire C election"]
 )";
 constexpr TimeUs kVoteUs = 210'000;
-
-bool has_part(const std::string& text, std::string_view part) {
-  return text.find(part) != std::string::npos;
-}
 
 /// Returns the number by which the panel calls the line with this id.
 std::string number_of(Shown& shown, const char* id) {
@@ -155,7 +152,7 @@ TEST_CASE("debugger: a search can be cancelled, and its result leads to the guil
   }
 
   toggle_election_restriction(shown);
-  CHECK(has_part(shown.value("Counterexample"), "nothing goes wrong"));
+  CHECK(includes(shown.value("Counterexample"), "nothing goes wrong"));
   shown.press("Undo the last action");
   shown.press("Undo: restore the previous run");
   CHECK(shown.app.run()->end_us() == 1'000'000);
@@ -168,7 +165,7 @@ TEST_CASE("debugger: a search that finds nothing says that it is inconclusive") 
   use_quick_search(shown, &finish);
   shown.press("Algorithm");
   shown.press("Find counterexample");
-  CHECK(has_part(shown.value("Inconclusive"), "30 states of 3 servers"));
+  CHECK(includes(shown.value("Inconclusive"), "30 states of 3 servers"));
   CHECK(shown.app.run()->end_us() == 1'000'000);
 }
 
@@ -211,7 +208,7 @@ TEST_CASE("debugger: a breakpoint on an invariant is met by that invariant alone
     shown.press("Play");
     REQUIRE(shown.app.run()->violated());
     CHECK(traps == (invariant == "leader-complete" ? 1 : 0));
-    CHECK(has_part(shown.value("Notice"), "Leader Completeness is violated.") == (traps == 1));
+    CHECK(includes(shown.value("Notice"), "Leader Completeness is violated.") == (traps == 1));
   }
 }
 

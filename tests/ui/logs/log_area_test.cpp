@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "scenarios/run/analysis/log_conflicts.h"
+#include "tests/text.h"
 #include "tests/ui/layout/layout_check.h"
 #include "tests/ui/shown.h"
 #include "ui/kit/widgets.h"
@@ -126,10 +127,6 @@ class LogColumn {
   std::vector<LayoutBox> boxes_;
 };
 
-bool says(const std::string& text, const std::string& part) {
-  return text.find(part) != std::string::npos;
-}
-
 void propose_many(LogColumn& logs, int count) {
   for (int i = 0; i < count; ++i) REQUIRE(logs.act(concat("propose A x=", i)));
   logs.wait(300'000);
@@ -163,8 +160,8 @@ uint64_t check_hidden_indexes(const LogColumn& logs) {
   if (logs.find("Show the folded entries") != nullptr) CHECK(before == 0);
   const std::string text = logs.all_text();
   if (before > 0)
-    CHECK_MESSAGE(says(text, concat(" ", before, before == 1 ? " differs|" : " differ|")), text);
-  if (after > 0) CHECK_MESSAGE(says(text, concat(after, after == 1 ? " differs →" : " differ →")), text);
+    CHECK_MESSAGE(includes(text, concat(" ", before, before == 1 ? " differs|" : " differ|")), text);
+  if (after > 0) CHECK_MESSAGE(includes(text, concat(after, after == 1 ? " differs →" : " differ →")), text);
   return before + after;
 }
 
@@ -178,7 +175,7 @@ TEST_CASE("log column: typed logs show their terms, no commands, and every index
     CHECK(logs.value("Indexes in view") == "1 to 5 of 5");
     CHECK(logs.drawn("3") == 3 + 1);  // The heading of index 3 is the fourth.
     CHECK(logs.drawn("2") == 4 + 1);
-    CHECK_FALSE(says(logs.all_text(), "|e1|"));
+    CHECK_FALSE(includes(logs.all_text(), "|e1|"));
     CHECK(logs.find("A's log: 1 term 1, 2 term 1, 3 term 3;") != nullptr);
     CHECK(logs.faults() == "");
   }
@@ -190,18 +187,18 @@ TEST_CASE("log column: nextIndex and matchIndex are marked, with the old value w
   REQUIRE(logs.act("fire C election"));
   logs.step_until([&] { return logs.find("C's progress for B") != nullptr; });
   CHECK(logs.drawn("match 0") == 4);
-  CHECK(says(logs.value("Legend of the logs"), "may be overwritten"));
-  CHECK(says(logs.value("Legend of the logs"), "C's nextIndex"));
-  logs.step_until([&] { return says(logs.value("C's progress for B"), ", was "); });
+  CHECK(includes(logs.value("Legend of the logs"), "may be overwritten"));
+  CHECK(includes(logs.value("Legend of the logs"), "C's nextIndex"));
+  logs.step_until([&] { return includes(logs.value("C's progress for B"), ", was "); });
   CHECK(logs.value("C's progress for B") == "nextIndex 3, was 6; matchIndex 0");
-  CHECK(logs.drawn("next 3") == 1 + (says(logs.value("C's progress for A"), "nextIndex 3") ? 1 : 0));
+  CHECK(logs.drawn("next 3") == 1 + (includes(logs.value("C's progress for A"), "nextIndex 3") ? 1 : 0));
   CHECK(logs.drawn("was 6") == 1);
   CHECK(logs.faults() == "");
   logs.wait(500'000);
   logs.draw();
   CHECK(logs.drawn("match 6") == 4);
   CHECK(logs.drawn("next 7") == 4);
-  CHECK_FALSE(says(logs.value("Legend of the logs"), "may be overwritten"));
+  CHECK_FALSE(includes(logs.value("Legend of the logs"), "may be overwritten"));
 }
 
 TEST_CASE("log column: a committed entry that the leader lacks is in danger, not hatched") {
@@ -214,8 +211,8 @@ TEST_CASE("log column: a committed entry that the leader lacks is in danger, not
   logs.wait(100'000);
   logs.draw();
   REQUIRE(logs.find("C's progress") != nullptr);
-  CHECK(says(logs.value("Legend of the logs"), "committed, but in danger"));
-  CHECK_FALSE(says(logs.value("Legend of the logs"), "may be overwritten"));
+  CHECK(includes(logs.value("Legend of the logs"), "committed, but in danger"));
+  CHECK_FALSE(includes(logs.value("Legend of the logs"), "may be overwritten"));
 }
 
 TEST_CASE("log column: the fold says what it holds, opens on a click, and the end is followed again") {
@@ -224,11 +221,11 @@ TEST_CASE("log column: the fold says what it holds, opens on a click, and the en
   propose_many(logs, 59);
   const std::string at_end = logs.value("Indexes in view");
   CHECK(at_end.ends_with(" to 60 of 60"));
-  CHECK(says(logs.value("Show the folded entries"), "committed and equal in all logs"));
+  CHECK(includes(logs.value("Show the folded entries"), "committed and equal in all logs"));
   logs.size = {390, 220};
   logs.draw();
-  CHECK(says(logs.all_text(), " entries|"));
-  CHECK_FALSE(says(logs.all_text(), "…"));
+  CHECK(includes(logs.all_text(), " entries|"));
+  CHECK_FALSE(includes(logs.all_text(), "…"));
   logs.size = {504, 480};
   for (int page = 0; page < 30 && logs.find("Show the folded entries") != nullptr; ++page)
     logs.press("Show the folded entries");
@@ -254,7 +251,7 @@ TEST_CASE("log column: a scrolling grid follows a change far from the end, and c
   logs.step_until([&] { return logs.seen.servers[2].log_length > 1; });
   const std::string in_view = logs.value("Indexes in view");
   CHECK(std::stoull(in_view) <= logs.seen.servers[2].log_length);
-  CHECK(says(logs.value("Show later entries"), " differ"));
+  CHECK(includes(logs.value("Show later entries"), " differ"));
   CHECK(check_hidden_indexes(logs) > 60);
 }
 
@@ -318,9 +315,9 @@ TEST_CASE("log column: a replacement shows the stop-sign and the migration") {
   logs.wait(1'000'000);
   propose_many(logs, 4);
   REQUIRE(logs.act("reconfigure A,B,D"));
-  logs.step_until([&] { return says(logs.value("Legend of the logs"), "stop-sign"); });
-  logs.step_until([&] { return says(logs.value("Legend of the logs"), "fetched from"); });
-  CHECK(says(logs.value("Legend of the logs"), "D has "));
+  logs.step_until([&] { return includes(logs.value("Legend of the logs"), "stop-sign"); });
+  logs.step_until([&] { return includes(logs.value("Legend of the logs"), "fetched from"); });
+  CHECK(includes(logs.value("Legend of the logs"), "D has "));
   CHECK(logs.value("Indexes in view") == "1 to 5 of 5");
   CHECK(logs.drawn("←A") + logs.drawn("←B") + logs.drawn("←C") > 1);  // The legend has one.
   CHECK(logs.find("config 2 begins after index 5") != nullptr);

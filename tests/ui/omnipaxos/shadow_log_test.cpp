@@ -1,6 +1,7 @@
 // The shadow log, the election and reconfiguration on the screen, driven by clicks from the empty lab.
 #include <string>
 
+#include "tests/text.h"
 #include "tests/ui/layout/layout_check.h"
 #include "tests/ui/shown.h"
 
@@ -54,10 +55,6 @@ say = "Migration"
 view = "configurations"
 )";
 
-bool contains_text(const std::string& text, const char* part) {
-  return text.find(part) != std::string::npos;
-}
-
 void run_until(Shown& shown, const char* what) {
   shown.press("Run until");
   shown.press(what);
@@ -108,22 +105,22 @@ void heal_and_settle(Shown& shown) {
 TEST_CASE("a proposal in the minority reads pending, accepted, overwritten and cancelled") {
   Shown shown(kEmptyOmniPaxos);
   propose_on_both_sides(shown, false);
-  CHECK(contains_text(shown.value("Selected future"), "z=3"));
+  CHECK(includes(shown.value("Selected future"), "z=3"));
   shown.press("B#1 at index 2 on A");
   CHECK(shown.value("Selected future") == "op#2 y=2, shadow entry B#1 · 1·A");
   CHECK(shown.value("B#1 stage 2: Accepted at index 2").starts_with("On A and B only: a majority is 3"));
-  CHECK(contains_text(shown.value("Why not yet?"), "has not learned that this index is decided"));
+  CHECK(includes(shown.value("Why not yet?"), "has not learned that this index is decided"));
   CHECK(shown.find("Retry y=2") == nullptr);
 
   heal_and_settle(shown);
   for (const char* stage : {"1: Pending", "2: Accepted at index 2", "3: Overwritten", "4: Cancelled"})
     CHECK_MESSAGE(shown.find(std::string("B#1 stage ") + stage) != nullptr, std::string(stage));
-  CHECK(contains_text(shown.value("Why is this certain?"), "every later leader must start from that log"));
+  CHECK(includes(shown.value("Why is this certain?"), "every later leader must start from that log"));
   CHECK(shown.value("Cancelled shadow entry B#1 · 1·A") == "y=2, will never be decided");
 
   const std::string figure = exported(shown, "Export the shadow log");
-  CHECK(contains_text(figure, ">Overwritten<"));
-  CHECK(contains_text(figure, ">B#1 · 1·A<"));
+  CHECK(includes(figure, ">Overwritten<"));
+  CHECK(includes(figure, ">B#1 · 1·A<"));
 
   shown.press("B#1 stage 2: Accepted at index 2");
   CHECK(shown.count("B#1 stage ") == 2);
@@ -173,9 +170,9 @@ TEST_CASE("a shadow entry fades once a later decided entry carries the mark past
   for (int proposal = 0; proposal < 2; ++proposal) {
     propose_at(shown, "B");
     run_until(shown, "A future is resolved or cancelled");
-    CHECK(contains_text(shown.value("B#1 at index 1 on B"), "cleaned up") == (proposal == 1));
+    CHECK(includes(shown.value("B#1 at index 1 on B"), "cleaned up") == (proposal == 1));
   }
-  CHECK_FALSE(contains_text(shown.value("B#2 at index 2 on B"), "cleaned up"));
+  CHECK_FALSE(includes(shown.value("B#2 at index 2 on B"), "cleaned up"));
   shown.press("Inspect A");
   CHECK(shown.value("Low-water marks") == "B#2");
 }
@@ -189,10 +186,10 @@ TEST_CASE("the election view says what each server heard and elected") {
   shown.press("Election");
   const std::string minority = shown.value("Election at A");
   CHECK(minority.starts_with("Its replies carry ballot 1·A, not quorum-connected"));
-  CHECK(contains_text(minority, "it heard from B with ballot 1·B"));
-  CHECK_FALSE(contains_text(minority, "C with"));
-  CHECK(contains_text(shown.value("Election at C"), "Sequence Paxos: "));
-  CHECK(contains_text(shown.value("Explanation"), "can neither elect a leader nor be elected"));
+  CHECK(includes(minority, "it heard from B with ballot 1·B"));
+  CHECK_FALSE(includes(minority, "C with"));
+  CHECK(includes(shown.value("Election at C"), "Sequence Paxos: "));
+  CHECK(includes(shown.value("Explanation"), "can neither elect a leader nor be elected"));
 }
 
 TEST_CASE("Raft's lab has no shadow entries, no Election tool and no retry switch") {
@@ -218,13 +215,13 @@ TEST_CASE("a spare is added from the menu, replaces a member, and fills its row 
   for (const char* label : {"Reconfigure", "Change the members…", "Add a spare server", "Member F",
                             "Member E", "Propose {A,B,C,D,F}"})
     shown.press(label);
-  for (int event = 0; event < 200 && !contains_text(shown.beginning("F's log"), "fetched from"); ++event) {
+  for (int event = 0; event < 200 && !includes(shown.beginning("F's log"), "fetched from"); ++event) {
     shown.app.run()->step(StepUnit::change);
     shown.app.run_changed();
     shown.settle();
   }
-  CHECK(contains_text(shown.beginning("F's log"), " fetched from "));
-  CHECK(contains_text(shown.beginning("A's log"), "6 stop"));
+  CHECK(includes(shown.beginning("F's log"), " fetched from "));
+  CHECK(includes(shown.beginning("A's log"), "6 stop"));
 }
 
 TEST_CASE("both tools are laid out without clipped or overlapping text on every screen") {
@@ -254,7 +251,7 @@ TEST_CASE("a lesson's steps choose their views, and an open question hides the v
     shown.start(width, width < 600 ? 844 : 900);
     shown.app.open(Run::create(load_scenario(kFocusedLesson, "views").value(), {}).value());
     shown.settle();
-    CHECK(contains_text(shown.value("Election at B"), "Its replies carry ballot 1·B"));
+    CHECK(includes(shown.value("Election at B"), "Its replies carry ballot 1·B"));
     shown.press("Next");
     CHECK(shown.find("B#1 stage 2: Accepted at 1") != nullptr);
     CHECK(shown.find("No outcome yet") == nullptr);

@@ -5,6 +5,7 @@
 
 #include "base/address.h"
 #include "base/text.h"
+#include "tests/text.h"
 #include "tests/ui/layout/layout_faults_of.h"
 #include "tests/ui/reference/typing.h"
 #include "tests/ui/shown.h"
@@ -70,10 +71,6 @@ struct TraitorLab : Shown {
   }
 };
 
-bool mentions(const std::string& text, std::string_view part) {
-  return text.find(part) != std::string::npos;
-}
-
 }  // namespace
 
 TEST_CASE("traitor: an equivocating primary cannot split the backups, and a view change removes it") {
@@ -97,13 +94,13 @@ TEST_CASE("traitor: an equivocating primary cannot split the backups, and a view
   CHECK(lab.first_entry(2) == std::pair(std::string("x=1"), AgreementPhase::committed));
   CHECK(lab.first_entry(3) == std::pair(std::string("x=1"), AgreementPhase::prepared));
   CHECK(lab.first_entry(4) == std::pair(std::string("y=2"), AgreementPhase::pre_prepared));
-  CHECK(mentions(lab.value("Pre-prepare phase"), "PrePrepare for y=2 from A to D, altered, delivered"));
-  CHECK(mentions(lab.value("Commit phase"), "Commit for x=1 from A to C, withheld"));
+  CHECK(includes(lab.value("Pre-prepare phase"), "PrePrepare for y=2 from A to D, altered, delivered"));
+  CHECK(includes(lab.value("Commit phase"), "Commit for x=1 from A to C, withheld"));
   CHECK(lab.find("View change phase") == nullptr);
 
   lab.press_all({"Run until", "A leader is elected"});
   CHECK(lab.seen().servers[1].role == Role::leader);
-  CHECK(mentions(lab.value("View change phase"), "for view 2"));
+  CHECK(includes(lab.value("View change phase"), "for view 2"));
   CHECK(lab.find("New view phase") != nullptr);
   lab.to(lab.app.run()->now_us() + 200'000);
   const Observation end = lab.seen();
@@ -244,7 +241,7 @@ TEST_CASE("traitor: the phase diagram can be pinned to an index and exported") {
   TimelineView view;
   view.phases = true;
   const std::string svg = timeline_svg(lab.seen(), lab.app.run()->timeline(), "PBFT", view);
-  for (const char* word : {">Pre-prepare<", ">Commit<", ">Clients<"}) CHECK(mentions(svg, word));
+  for (const char* word : {">Pre-prepare<", ">Commit<", ">Clients<"}) CHECK(includes(svg, word));
 }
 
 TEST_CASE("traitor: Setup edits the Byzantine options") {
