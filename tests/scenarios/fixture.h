@@ -3,6 +3,8 @@
 
 #include <doctest/doctest.h>
 
+#include <algorithm>
+#include <filesystem>
 #include <fstream>
 #include <iterator>
 #include <memory>
@@ -28,6 +30,15 @@ inline Scenario load_file(const std::string& id) {
   std::ifstream file(source_path("scenarios/" + id + ".toml"), std::ios::binary);
   REQUIRE_MESSAGE(file, id);
   return load({std::istreambuf_iterator<char>(file), {}}, id + ".toml");
+}
+
+/// Returns the sorted IDs of the scenario files in `directory`, which is empty or ends with a slash.
+inline std::vector<std::string> scenario_ids(const std::string& directory) {
+  std::vector<std::string> ids;
+  for (const auto& entry : std::filesystem::directory_iterator(source_path("scenarios/" + directory)))
+    if (entry.path().extension() == ".toml") ids.push_back(directory + entry.path().stem().string());
+  std::sort(ids.begin(), ids.end());
+  return ids;
 }
 
 inline std::unique_ptr<Run> start(const Scenario& scenario, uint64_t seed = 1,

@@ -18,6 +18,7 @@
 #include "tests/effort.h"
 #include "tests/files.h"
 #include "tests/places.h"
+#include "tests/scenarios/fixture.h"
 
 using namespace paxoscope;
 
@@ -57,13 +58,9 @@ std::vector<File> broken_scenarios(SwitchKind kind) {
 }
 
 std::unique_ptr<Run> played_through(const Scenario& scenario, const std::string& protocol, uint64_t seed = 1) {
-  RunOptions options;
-  options.protocol = protocol;
-  options.seed = seed;
-  auto run = Run::create(scenario, options);
-  REQUIRE(run.has_value());
-  (*run)->run_to_end();
-  return std::move(*run);
+  auto run = test::start(scenario, seed, {}, protocol);
+  run->run_to_end();
+  return run;
 }
 
 /// The expectations that do not hold, one per line.

@@ -1,6 +1,7 @@
 // Raft scenarios of memberships, reads and sessions, over many seeds and all protocols that they name: they hold, and
 // without the rule that they are about most runs go wrong.
 #include "fixture.h"
+#include "tests/scenarios/fixture.h"
 
 #include <algorithm>
 
@@ -13,14 +14,9 @@ const uint64_t kSeedsOff = effort(100, 100, 20);
 
 std::unique_ptr<Run> played(const Scenario& scenario, const std::string& protocol, uint64_t seed,
                             std::vector<std::string> off = {}) {
-  RunOptions options;
-  options.protocol = protocol;
-  options.seed = seed;
-  options.switches_off = std::move(off);
-  auto run = Run::create(scenario, options);
-  REQUIRE_MESSAGE(run, run.error().text);
-  (*run)->run_to_end();
-  return std::move(*run);
+  auto run = test::start(scenario, seed, std::move(off), protocol);
+  run->run_to_end();
+  return run;
 }
 
 void check_holds(const std::string& id) {

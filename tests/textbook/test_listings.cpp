@@ -87,14 +87,6 @@ std::string core_source() {
   return text;
 }
 
-std::vector<std::string> scenario_ids(const std::string& directory) {
-  std::vector<std::string> ids;
-  for (const auto& entry : std::filesystem::directory_iterator(source_path("scenarios/" + directory)))
-    if (entry.path().extension() == ".toml") ids.push_back(directory + entry.path().stem().string());
-  std::sort(ids.begin(), ids.end());
-  return ids;
-}
-
 ExecutedLine reported(const char* id, std::optional<bool> condition = {}) {
   ExecutedLine line;
   line.id = id;
@@ -224,7 +216,7 @@ TEST_CASE("listings: in textbook mode, some scenario executes every textbook lin
         if (line.kind == CodeLineKind::statement && !declares_state(handler))
           unseen[protocol->textbook->pseudo_code].insert(key(handler, line));
   for (const char* directory : {"lines/", "broken/", ""}) {
-    for (const std::string& id : scenario_ids(directory)) {
+    for (const std::string& id : test::scenario_ids(directory)) {
       Scenario scenario = test::load_file(id);
       scenario.switches_off.clear();
       scenario.right.reset();

@@ -12,6 +12,7 @@
 #include "base/text.h"
 #include "scenarios/file/scenario.h"
 #include "scenarios/run/run.h"
+#include "tests/scenarios/fixture.h"
 
 namespace scripted_run {
 
@@ -24,21 +25,15 @@ inline std::string step_at(std::string_view at, std::initializer_list<std::strin
 
 /// Loads `toml`, which needs no title, and fails the test if it is invalid.
 inline paxoscope::Scenario load(const std::string& toml) {
-  auto scenario = paxoscope::load_scenario("title = \"test\"\n" + toml, "test.toml");
-  REQUIRE_MESSAGE(scenario.has_value(), (scenario ? std::string() : scenario.error().text));
-  return std::move(*scenario);
+  return paxoscope::test::load("title = \"test\"\n" + toml);
 }
 
 /// Plays `toml` to its end.
 inline std::unique_ptr<paxoscope::Run> play(const std::string& toml, std::string_view protocol,
                                             uint64_t seed = 1) {
-  paxoscope::RunOptions options;
-  options.protocol = protocol;
-  options.seed = seed;
-  auto run = paxoscope::Run::create(load(toml), options);
-  REQUIRE(run.has_value());
-  (*run)->run_to_end();
-  return std::move(*run);
+  auto run = paxoscope::test::start(load(toml), seed, {}, std::string(protocol));
+  run->run_to_end();
+  return run;
 }
 
 /// The expectations that do not hold at the end of the run, each followed by a semicolon.

@@ -20,15 +20,6 @@ std::string family_of(const std::string& protocol) {
   return protocol.substr(0, protocol.find('-'));
 }
 
-/// Returns the IDs of the scenario files in a directory below scenarios/, such as "broken/R1.once".
-std::vector<std::string> scenario_ids(const std::string& directory) {
-  std::vector<std::string> ids;
-  for (const auto& entry : std::filesystem::directory_iterator(source_path("scenarios/" + directory)))
-    if (entry.path().extension() == ".toml") ids.push_back(directory + entry.path().stem().string());
-  std::sort(ids.begin(), ids.end());
-  return ids;
-}
-
 template <class Visit>
 void for_each_line(const PseudoCode& code, const Visit& visit) {
   for (const CodeHandler& handler : code.handlers)
@@ -129,7 +120,7 @@ TEST_CASE("pseudo-code: every line is executed by some scenario") {
     });
   std::vector<std::string> scenarios;
   for (const char* directory : {"lines/", "broken/", ""})
-    for (const std::string& id : scenario_ids(directory)) scenarios.push_back(id);
+    for (const std::string& id : test::scenario_ids(directory)) scenarios.push_back(id);
   // Tracing replays each event, so the beginnings of all runs are searched before the rest of the long ones.
   constexpr uint64_t kPassStarts[] = {1, 200, 600, 2000, 6000, UINT64_MAX};
   for (size_t pass = 0; pass + 1 < std::size(kPassStarts); ++pass) {
@@ -157,7 +148,7 @@ TEST_CASE("pseudo-code: every line is executed by some scenario") {
 }
 
 TEST_CASE("pseudo-code: in each broken scenario the disabled line would have changed the outcome") {
-  for (const std::string& id : scenario_ids("broken/")) {
+  for (const std::string& id : test::scenario_ids("broken/")) {
     CAPTURE(id);
     Scenario scenario = test::load_file(id);
     const std::string switch_id = scenario.switches_off.at(0);
@@ -206,7 +197,7 @@ TEST_CASE("pseudo-code: a disabled line that has no effect does not claim one") 
 TEST_CASE("pseudo-code: tracing changes no state hash") {
   constexpr int kEvents = 60;
   std::set<std::string> traced_families;
-  for (const std::string& id : scenario_ids("broken/")) {
+  for (const std::string& id : test::scenario_ids("broken/")) {
     CAPTURE(id);
     const auto run = test::start(test::load_file(id));
     run->run_until(run->end_us() / 2);
