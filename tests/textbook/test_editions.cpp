@@ -11,6 +11,7 @@
 #include "scenarios/link/link.h"
 #include "scenarios/link/url_text.h"
 #include "scenarios/run/verdicts.h"
+#include "tests/required.h"
 #include "tests/scenarios/fixture.h"
 
 namespace paxoscope::editions_test {
@@ -24,9 +25,7 @@ std::vector<std::string> revised_ids() {
 }
 
 Link decoded(const std::string& text) {
-  const auto link = decode_link(text);
-  REQUIRE_MESSAGE(link.has_value(), link.error().text);
-  return *link;
+  return required(decode_link(text));
 }
 
 /// Opens a link at its event, and returns the link that sharing that run gives.

@@ -8,6 +8,7 @@
 #include "base/rng.h"
 #include "base/text.h"
 #include "scenarios/run/run.h"
+#include "tests/required.h"
 #include "tests/ui/layout/layout_check.h"
 #include "tests/ui/screen.h"
 #include "ui/kit/widgets.h"
@@ -217,9 +218,7 @@ std::unique_ptr<Run> start_run(const char* protocol, ServerId servers, uint64_t 
                            "[[client]]\nserver = \"B\"\nstart = \"0ms\"\nthink = \"10ms\"\n"),
                     "labels");
   REQUIRE(scenario.has_value());
-  auto run = Run::create(*scenario, {.protocol = protocol, .seed = seed, .switches_off = {}});
-  REQUIRE(run.has_value());
-  return std::move(*run);
+  return required(Run::create(*scenario, {.protocol = protocol, .seed = seed, .switches_off = {}}));
 }
 
 /// Returns whether the run accepted the action; it refuses to crash a server that is down, for example.

@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "tests/required.h"
 #include "tests/ui/fixture/fixture.h"
 #include "tests/ui/screen.h"
 #include "ui/app/app.h"
@@ -28,11 +29,8 @@ struct Shown {
   }
   explicit Shown(const char* toml) {
     start();
-    const auto scenario = load_scenario(toml, "test");
-    REQUIRE(scenario.has_value());
-    auto run = Run::create(*scenario, {});
-    REQUIRE(run.has_value());
-    app.load(std::move(*run));
+    const Scenario scenario = required(load_scenario(toml, "test"));
+    app.load(required(Run::create(scenario, {})));
     settle();
   }
   /// A built-in scenario after this many steps of its lesson.

@@ -10,6 +10,7 @@
 #include "scenarios/assignment/hand_in.h"
 #include "scenarios/assignment/ready_made.h"
 #include "scenarios/assignment/referee.h"
+#include "tests/required.h"
 #include "world/world.h"
 
 namespace paxoscope::assignment {
@@ -51,12 +52,6 @@ inline Assignment ready_made(std::string_view id) {
     if (task.id == id) return task.assignment;
   FAIL("no such task");
   return {};
-}
-
-template <class T>
-T required(Result<T> result) {
-  REQUIRE_MESSAGE(result.has_value(), (result ? std::string() : result.error().text));
-  return std::move(*result);
 }
 
 /// Returns the action of the Deliver button for the newest such message. An empty type matches any.

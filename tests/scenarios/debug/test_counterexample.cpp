@@ -14,6 +14,7 @@
 #include "scenarios/run/played.h"
 #include "scenarios/run/run.h"
 #include "tests/effort.h"
+#include "tests/required.h"
 
 namespace paxoscope::counterexample_test {
 
@@ -29,11 +30,8 @@ server = "A"
 )";
 
 std::unique_ptr<Run> run_of(std::string_view toml, const RunOptions& options = {}) {
-  const auto scenario = load_scenario(toml, "test");
-  REQUIRE_MESSAGE(scenario.has_value(), (scenario ? "" : scenario.error().text));
-  auto run = Run::create(*scenario, options);
-  REQUIRE(run.has_value());
-  return std::move(*run);
+  const Scenario scenario = required(load_scenario(toml, "test"));
+  return required(Run::create(scenario, options));
 }
 
 CounterexampleProgress search(const CounterexampleQuery& query) {

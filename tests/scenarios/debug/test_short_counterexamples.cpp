@@ -14,6 +14,7 @@
 #include "scenarios/debug/counterexample_script.h"
 #include "scenarios/debug/diagnosis.h"
 #include "scenarios/run/run.h"
+#include "tests/required.h"
 
 namespace paxoscope::short_counterexample_test {
 
@@ -65,16 +66,13 @@ Scenario counterexample_for(const CounterexampleQuery& query) {
   CounterexampleSearch search(query);
   CHECK_FALSE(search.advance());  // The first step answers.
   REQUIRE(search.progress().status == SearchStatus::found);
-  auto scenario = load_scenario(search.progress().scenario, "counterexample");
-  REQUIRE_MESSAGE(scenario.has_value(), (scenario ? "" : scenario.error().text));
-  scenario->switches_off.clear();
-  return *scenario;
+  Scenario scenario = required(load_scenario(search.progress().scenario, "counterexample"));
+  scenario.switches_off.clear();
+  return scenario;
 }
 
 std::unique_ptr<Run> run_without(const Scenario& scenario, const std::vector<std::string>& rules) {
-  auto run = Run::create(scenario, {.protocol = "", .seed = 1, .switches_off = rules});
-  REQUIRE(run.has_value());
-  return std::move(*run);
+  return required(Run::create(scenario, {.protocol = "", .seed = 1, .switches_off = rules}));
 }
 
 bool has_plain_network(const Scenario& scenario) {

@@ -9,6 +9,7 @@
 #include "scenarios/file/writer.h"
 #include "scenarios/metrics/experiment.h"
 #include "swarm/swarm.h"
+#include "tests/required.h"
 #include "tests/scenarios/calling.h"
 #include "tests/scenarios/faults/scripted_run.h"
 
@@ -139,11 +140,11 @@ think = "100us"
   TEST_CASE("no scenario in scenarios/broken has a key that its protocol ignores") {
     for (const auto& entry : std::filesystem::directory_iterator(source_path("scenarios/broken"))) {
       if (entry.path().extension() != ".toml") continue;
-      const auto scenario = load_scenario(read_file(entry.path().string()), entry.path().filename().string());
-      REQUIRE(scenario.has_value());
-      for (const std::string& protocol : scenario->protocols)
-        for (const std::string& warning : scenario_warnings(*scenario, protocol))
-          CHECK_MESSAGE(warning.find(" ignores ") == std::string::npos, scenario->id, ": ", warning);
+      const Scenario scenario =
+          required(load_scenario(read_file(entry.path().string()), entry.path().filename().string()));
+      for (const std::string& protocol : scenario.protocols)
+        for (const std::string& warning : scenario_warnings(scenario, protocol))
+          CHECK_MESSAGE(warning.find(" ignores ") == std::string::npos, scenario.id, ": ", warning);
     }
   }
 
@@ -157,11 +158,10 @@ think = "100us"
         drawn.world = without_ignored_settings(drawn.world, info);
         SwarmResult result;
         result.failure = SwarmFailure{"decided-agree", "a failure"};
-        const auto loaded =
-            load_scenario(*write_scenario(scenario_of(drawn, result, info.id, {})), "drawn.toml");
-        REQUIRE_MESSAGE(loaded.has_value(), (loaded ? std::string() : loaded.error().text));
-        CHECK(loaded->world.server_settings.size() == drawn.world.server_settings.size());
-        CHECK(scenario_warnings(*loaded, info.id) == std::vector<std::string>{});
+        const Scenario loaded =
+            required(load_scenario(*write_scenario(scenario_of(drawn, result, info.id, {})), "drawn.toml"));
+        CHECK(loaded.world.server_settings.size() == drawn.world.server_settings.size());
+        CHECK(scenario_warnings(loaded, info.id) == std::vector<std::string>{});
       }
     }
   }

@@ -8,6 +8,7 @@
 #include "scenarios/metrics/experiment.h"
 #include "scenarios/run/analysis/scores.h"
 #include "scenarios/run/run.h"
+#include "tests/required.h"
 #include "tests/scenarios/calling.h"
 
 namespace paxoscope::metrics_test {
@@ -34,11 +35,8 @@ do = "restart A"
 )";
 
 std::unique_ptr<Run> start(const std::string& toml, const RunOptions& options) {
-  const auto scenario = load_scenario(toml, "metrics");
-  REQUIRE_MESSAGE(scenario.has_value(), (scenario ? "" : scenario.error().text));
-  auto run = Run::create(*scenario, options);
-  REQUIRE(run.has_value());
-  return std::move(*run);
+  const Scenario scenario = required(load_scenario(toml, "metrics"));
+  return required(Run::create(scenario, options));
 }
 
 RunOptions playing(const char* protocol, uint64_t seed = 1) {

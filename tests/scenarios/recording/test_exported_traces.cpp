@@ -5,16 +5,17 @@
 #include "scenarios/export/trace.h"
 #include "scenarios/recording/live_trace.h"
 #include "tests/files.h"
+#include "tests/required.h"
 #include "tests/scenarios/recording/traces.h"
 
 namespace paxoscope::trace_tests::exported {
 
 std::unique_ptr<Run> run_at(const std::string& protocol, uint64_t event) {
-  const auto scenario = load_scenario(source_text("scenarios/leader-crash.toml"), "leader-crash");
-  REQUIRE(scenario);
+  const Scenario scenario =
+      required(load_scenario(source_text("scenarios/leader-crash.toml"), "leader-crash"));
   RunOptions options;
   options.protocol = protocol;
-  auto run = Run::create(*scenario, options);
+  auto run = Run::create(scenario, options);
   REQUIRE(run);
   (*run)->seek(event);
   REQUIRE((*run)->event() == event);

@@ -15,6 +15,7 @@
 #include "tests/effort.h"
 #include "tests/files.h"
 #include "tests/places.h"
+#include "tests/required.h"
 #include "tests/scenarios/recording/traces.h"
 
 namespace paxoscope::trace_tests {
@@ -23,15 +24,11 @@ namespace {
 std::unique_ptr<Run> run_of(const Scenario& scenario, const std::string& protocol = {}) {
   RunOptions options;
   options.protocol = protocol;
-  auto run = Run::create(scenario, options);
-  REQUIRE(run);
-  return std::move(*run);
+  return required(Run::create(scenario, options));
 }
 
 Scenario scenario_in(const std::string& path) {
-  auto scenario = load_scenario(source_text(path), path);
-  REQUIRE(scenario);
-  return std::move(*scenario);
+  return required(load_scenario(source_text(path), path));
 }
 
 /// Returns a run under the fuzzer's faults, with all rules enabled.
@@ -43,9 +40,7 @@ std::unique_ptr<Run> randomized_run(const Protocol<Command>& protocol, uint64_t 
   scenario.duration_us = played.simulated_us;  // scenario_of() ends at the failure, and there is none.
   RunOptions options;
   options.seed = seed;
-  auto run = Run::create(scenario, options);
-  REQUIRE(run);
-  return std::move(*run);
+  return required(Run::create(scenario, options));
 }
 
 /// Plays at most `max_events`, and returns their trace. Calls `after_event` at each, including event 0.

@@ -10,6 +10,7 @@
 #include "scenarios/file/warnings.h"
 #include "scenarios/file/writer.h"
 #include "scenarios/link/link.h"
+#include "tests/required.h"
 #include "tests/scenarios/fixture.h"
 #include "world/initial_logs.h"
 
@@ -274,13 +275,12 @@ TEST_CASE("setup: an edited setup survives the writer and a link, and keeps the 
 
   const auto run = start(*edited);
   run->run_until(1'000'000);
-  const auto link = decode_link(encode_link(link_to(*run, builtin_text(original.id))));
-  REQUIRE(link);
-  const auto opened = open_link(*link);
+  const Link link = required(decode_link(encode_link(link_to(*run, builtin_text(original.id)))));
+  const auto opened = open_link(link);
   REQUIRE(opened);
   (*opened)->seek(run->event());
   run->seek(0);
-  run->seek(*link->at);
+  run->seek(*link.at);
   CHECK((*opened)->state_hash() == run->state_hash());
 }
 

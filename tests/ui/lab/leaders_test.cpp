@@ -1,4 +1,5 @@
 // The lab shows a server as leader only once it has won, and colours entries by the leader that created them.
+#include "tests/required.h"
 #include "tests/ui/shown.h"
 
 namespace paxoscope::ui::leaders_test {
@@ -15,9 +16,8 @@ latency = "10ms"
 )";
 
 void act(Run& run, const char* text) {
-  const auto action = parse_action(text);
-  REQUIRE(action.has_value());
-  REQUIRE(run.perform(*action).has_value());
+  const Action action = required(parse_action(text));
+  REQUIRE(run.perform(action).has_value());
 }
 
 void run_past_violations(Run& run, TimeUs until_us) {

@@ -1,4 +1,5 @@
 // Opening and replacing runs: nothing covers the new run, and the user's actions are never lost.
+#include "tests/required.h"
 #include "tests/ui/shown.h"
 
 namespace paxoscope::ui::replace_run_test {
@@ -8,16 +9,13 @@ constexpr std::string_view kRestore = "Undo: restore the previous run";
 std::unique_ptr<Run> builtin(const char* id, const RunOptions& options = {}) {
   App app;
   REQUIRE(app.load_scenario_by_id(id));
-  auto run = Run::create(app.run()->scenario(), options);
-  REQUIRE(run.has_value());
-  return std::move(*run);
+  return required(Run::create(app.run()->scenario(), options));
 }
 
 void act(Shown& shown, TimeUs time_us, const char* text) {
   shown.to(time_us);
-  const auto action = parse_action(text);
-  REQUIRE(action.has_value());
-  REQUIRE(shown.app.run()->perform(*action).has_value());
+  const Action action = required(parse_action(text));
+  REQUIRE(shown.app.run()->perform(action).has_value());
   shown.app.run_changed();
   shown.settle();
 }

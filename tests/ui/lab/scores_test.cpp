@@ -1,6 +1,7 @@
 // The scores of the side-by-side comparison mean the same for every protocol.
 #include "scenarios/run/analysis/scores.h"
 
+#include "tests/required.h"
 #include "tests/ui/shown.h"
 
 namespace paxoscope::ui::scores_test {
@@ -18,9 +19,8 @@ latency = "10ms"
 
 void act(Run& run, TimeUs time_us, const char* text) {
   run.run_until(time_us);
-  const auto action = parse_action(text);
-  REQUIRE(action.has_value());
-  REQUIRE(run.perform(*action).has_value());
+  const Action action = required(parse_action(text));
+  REQUIRE(run.perform(action).has_value());
 }
 
 TEST_CASE("the same client work gives the same score, whether or not reads and no-ops are logged") {

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "base/text.h"
+#include "tests/required.h"
 #include "tests/ui/shown.h"
 #include "ui/kit/layout_recorder.h"
 #include "ui/kit/svg/svg.h"
@@ -70,9 +71,7 @@ TEST_CASE("a lesson's step is exported with or without its title and legend") {
   for (const char* id : {"raft-one-entry", "omni-links-fail", "paxos-one-value"}) {
     INFO(std::string(id));
     REQUIRE(shown.app.load_scenario_by_id(id));
-    auto run = Run::create(shown.app.run()->scenario(), {});
-    REQUIRE(run.has_value());
-    shown.app.open(std::move(*run));
+    shown.app.open(required(Run::create(shown.app.run()->scenario(), {})));
     REQUIRE(shown.app.lesson_screen().go_to(2));
     Figure figure = shown.app.lesson_screen().figure();
     figure.title.insert(0, "Figure 1: ");  // A step's title may also be the name of a message.

@@ -9,6 +9,7 @@
 
 #include "base/text.h"
 #include "scenarios/builtin.h"
+#include "tests/required.h"
 #include "tests/ui/layout/layout_check.h"
 #include "tests/ui/shown.h"
 #include "ui/kit/widgets.h"
@@ -78,11 +79,8 @@ void walk_lesson(Shown& shown, bool lecture, const std::function<void(int)>& che
 }
 
 void open_lesson(Shown& shown, const BuiltinScenario& lesson, bool lecture) {
-  const auto scenario = load_scenario({lesson.toml, lesson.size}, lesson.id);
-  REQUIRE(scenario.has_value());
-  auto run = Run::create(*scenario, {});
-  REQUIRE(run.has_value());
-  shown.app.open(std::move(*run));
+  const Scenario scenario = required(load_scenario({lesson.toml, lesson.size}, lesson.id));
+  shown.app.open(required(Run::create(scenario, {})));
   shown.settle();
   if (lecture && !shown.app.lesson_screen().lecture()) shown.type('q');
 }

@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "scenarios/run/analysis/logical_clocks.h"
+#include "tests/required.h"
 #include "tests/ui/shown.h"
 #include "ui/app/open_files.h"
 #include "ui/app/slides/slide_export.h"
@@ -29,12 +30,6 @@ std::string text_off_slide(const std::string& svg) {
     if (!slide.contains({number_after(" x=\"", at), number_after(" y=\"", at)}))
       return svg.substr(at, svg.find('\n', at) - at);
   return "";
-}
-
-template <class Value>
-Value required(Result<Value> result) {
-  REQUIRE_MESSAGE(result.has_value(), result.error().text);
-  return std::move(*result);
 }
 
 void teach(Shown& shown, const char* id) {

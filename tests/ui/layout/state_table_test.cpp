@@ -7,6 +7,7 @@
 #include <string>
 
 #include "base/text.h"
+#include "tests/required.h"
 #include "tests/ui/layout/layout_check.h"
 #include "tests/ui/shown.h"
 #include "ui/views/print/pictures.h"
@@ -23,9 +24,7 @@ std::unique_ptr<Run> busy_run(const char* protocol, int servers) {
                                              "[[client]]\nserver = \"A\"\nthink = \"10ms\"\n"),
                                       "test");
   REQUIRE_MESSAGE(scenario.has_value(), scenario.error().text);
-  auto run = Run::create(*scenario, {});
-  REQUIRE(run.has_value());
-  return std::move(*run);
+  return required(Run::create(*scenario, {}));
 }
 
 /// Draws the table on its own, and keeps the view's state between frames.

@@ -8,6 +8,7 @@
 
 #include "base/rng.h"
 #include "base/text.h"
+#include "tests/required.h"
 #include "tests/ui/layout/lab_check.h"
 #include "tests/ui/shown.h"
 #include "ui/kit/widgets.h"
@@ -57,9 +58,8 @@ say = "The cluster starts"
   Rng rng(seed);
   for (int i = 0; i < 8; ++i) {
     (*run)->seek_time((*run)->now_us() + 20'000 + static_cast<TimeUs>(rng.below(80'000)));
-    const auto action = parse_action(random_action(rng, servers));
-    REQUIRE(action.has_value());
-    (void)(*run)->perform(*action);  // Some do not apply, such as restarting a server that is up.
+    const Action action = required(parse_action(random_action(rng, servers)));
+    (void)(*run)->perform(action);  // Some do not apply, such as restarting a server that is up.
   }
   for (uint64_t steps = 1 + rng.below(6); steps > 0; --steps) (*run)->step(StepUnit::change);
   return std::move(*run);

@@ -1,6 +1,7 @@
 // The Setup panel, regions in the cluster view, and the first and last seconds of the empty lab.
 #include <algorithm>
 
+#include "tests/required.h"
 #include "tests/ui/layout/layout_check.h"
 #include "tests/ui/reference/typing.h"
 #include "ui/kit/layout_recorder.h"
@@ -162,9 +163,8 @@ TEST_CASE("layout: regions") {
 
 TEST_CASE("empty lab: OmniPaxos has a leader within five seconds of Play") {
   Shown shown("empty-lab", 0, 1440);
-  auto run = Run::create(shown.app.run()->scenario(), {.protocol = "omnipaxos", .switches_off = {}});
-  REQUIRE(run.has_value());
-  shown.app.load(std::move(*run));
+  shown.app.load(
+      required(Run::create(shown.app.run()->scenario(), {.protocol = "omnipaxos", .switches_off = {}})));
   shown.settle();
   shown.app.semantics().activate(shown.find("Play")->id);
   for (int frame = 0; frame < 100; ++frame) shown.app.frame(shown.now += 0.05);

@@ -24,7 +24,7 @@ struct Teacher : Shown {
   assignment::Assignment linked() {
     press("Copy the link for students");
     REQUIRE(shared.kind == ShareKind::task_link);
-    return assignment::required(assignment::parse_assignment(shared.text));
+    return required(assignment::parse_assignment(shared.text));
   }
   /// Pastes the link of the election task, and codes for it. Student 3 gives up, and student 4 cheats.
   void paste_class(int students) {

@@ -7,6 +7,7 @@
 
 #include "base/text.h"
 #include "scenarios/grading/submission.h"
+#include "tests/required.h"
 #include "tests/ui/layout/layout_check.h"
 #include "tests/ui/reference/typing.h"
 #include "tests/ui/shown.h"
@@ -188,9 +189,7 @@ TEST_CASE("teachers: an exam without a pass mark, or in an LMS package, can be e
 TEST_CASE("teachers: a lesson exports its step as a figure, with or without title and legend") {
   Visitor visitor;
   REQUIRE(visitor.app.load_scenario_by_id("raft-one-entry"));
-  auto run = Run::create(visitor.app.run()->scenario(), {});
-  REQUIRE(run);
-  visitor.app.open(std::move(*run));
+  visitor.app.open(required(Run::create(visitor.app.run()->scenario(), {})));
   visitor.settle();
   visitor.type(' ');
   std::vector<size_t> lengths;
