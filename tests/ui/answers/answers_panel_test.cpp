@@ -1,7 +1,7 @@
 // The Answers tool.
 #include "base/text.h"
+#include "tests/ui/input.h"
 #include "tests/ui/layout/layout_check.h"
-#include "tests/ui/reference/typing.h"
 #include "ui/kit/layout_recorder.h"
 
 namespace paxoscope::ui::answers_panel_test {

@@ -4,7 +4,7 @@
 #include <utility>
 #include <vector>
 
-#include "tests/ui/reference/typing.h"
+#include "tests/ui/input.h"
 #include "ui/screens/common/builtins.h"
 
 namespace paxoscope::ui::router_test {

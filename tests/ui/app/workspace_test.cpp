@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "tests/ui/reference/typing.h"
+#include "tests/ui/input.h"
 #include "ui/kit/layout_recorder.h"
 #include "ui/screens/common/builtins.h"
 

@@ -1,7 +1,7 @@
 // The Algorithm panel's two listings and its footer, and Setup's choice of optimizations.
 #include "scenarios/debug/listings.h"
+#include "tests/ui/input.h"
 #include "tests/ui/layout/layout_check.h"
-#include "tests/ui/reference/typing.h"
 #include "tests/ui/shown.h"
 
 namespace paxoscope::ui::textbook_listing_test {

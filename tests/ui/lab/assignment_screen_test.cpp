@@ -3,8 +3,8 @@
 
 #include "base/text.h"
 #include "scenarios/assignment/ready_made.h"
+#include "tests/ui/input.h"
 #include "tests/ui/layout/layout_faults_of.h"
-#include "tests/ui/reference/typing.h"
 
 namespace paxoscope::ui::assignment_screen_test {
 

@@ -4,8 +4,8 @@
 #include <algorithm>
 
 #include "tests/files.h"
+#include "tests/ui/input.h"
 #include "tests/ui/layout/layout_check.h"
-#include "tests/ui/reference/typing.h"
 #include "ui/views/cluster/server_labels.h"
 #include "view/difference.h"
 #include "view/fields.h"

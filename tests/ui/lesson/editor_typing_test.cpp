@@ -3,7 +3,7 @@
 #include <set>
 
 #include "imgui_internal.h"
-#include "tests/ui/reference/typing.h"
+#include "tests/ui/input.h"
 #include "ui/kit/layout_recorder.h"
 #include "ui/screens/author/soft_wrap.h"
 

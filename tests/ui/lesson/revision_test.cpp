@@ -6,8 +6,8 @@
 
 #include "base/text.h"
 #include "scenarios/exam/lesson_practice.h"
+#include "tests/ui/input.h"
 #include "tests/ui/layout/layout_check.h"
-#include "tests/ui/reference/typing.h"
 #include "ui/screens/common/builtins.h"
 
 namespace paxoscope::ui::revision_test {

@@ -3,8 +3,8 @@
 
 #include "base/text.h"
 #include "tests/files.h"
+#include "tests/ui/input.h"
 #include "tests/ui/layout/layout_faults_of.h"
-#include "tests/ui/reference/typing.h"
 #include "ui/app/open_files.h"
 #include "ui/views/recording/verbatim_text.h"
 

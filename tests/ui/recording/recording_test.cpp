@@ -3,8 +3,8 @@
 
 #include "base/text.h"
 #include "scenarios/recording/live_trace.h"
+#include "tests/ui/input.h"
 #include "tests/ui/layout/layout_check.h"
-#include "tests/ui/reference/typing.h"
 #include "ui/app/open_files.h"
 
 namespace paxoscope::ui::recording_test {

@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "tests/ui/reference/typing.h"
+#include "tests/ui/input.h"
 
 namespace paxoscope::ui::reference_test {
 

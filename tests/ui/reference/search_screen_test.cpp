@@ -2,7 +2,7 @@
 #include <string>
 #include <string_view>
 
-#include "tests/ui/reference/typing.h"
+#include "tests/ui/input.h"
 #include "ui/chrome/wrapped_text.h"
 
 namespace paxoscope::ui::reference_test {

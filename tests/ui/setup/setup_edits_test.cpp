@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "base/quantity.h"
-#include "tests/ui/reference/typing.h"
+#include "tests/ui/input.h"
 #include "ui/kit/layout_recorder.h"
 
 namespace paxoscope::ui::setup_edits_test {

@@ -2,8 +2,8 @@
 #include <algorithm>
 
 #include "tests/required.h"
+#include "tests/ui/input.h"
 #include "tests/ui/layout/layout_check.h"
-#include "tests/ui/reference/typing.h"
 #include "ui/kit/layout_recorder.h"
 
 namespace paxoscope::ui::setup_panel_test {

@@ -2,8 +2,8 @@
 #include <set>
 
 #include "tests/scenarios/assignment/solutions.h"
+#include "tests/ui/input.h"
 #include "tests/ui/layout/layout_faults_of.h"
-#include "tests/ui/reference/typing.h"
 
 namespace paxoscope::ui::teachers_assignments_test {
 

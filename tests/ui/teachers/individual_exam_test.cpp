@@ -6,8 +6,8 @@
 
 #include "base/text.h"
 #include "scenarios/grading/gradebook.h"
+#include "tests/ui/input.h"
 #include "tests/ui/layout/layout_faults_of.h"
-#include "tests/ui/reference/typing.h"
 #include "ui/chrome/lms_package.h"
 #include "ui/screens/practice/lesson_link.h"
 

@@ -8,8 +8,8 @@
 #include "base/text.h"
 #include "scenarios/grading/submission.h"
 #include "tests/required.h"
+#include "tests/ui/input.h"
 #include "tests/ui/layout/layout_check.h"
-#include "tests/ui/reference/typing.h"
 #include "tests/ui/shown.h"
 #include "ui/chrome/lms_package.h"
 
