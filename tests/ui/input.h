@@ -1,11 +1,11 @@
-// Keyboard and pointer input for the tests of the search and the reference.
+// Keyboard and pointer input for a Shown app.
 #pragma once
 
 #include <string_view>
 
 #include "tests/ui/shown.h"
 
-namespace paxoscope::ui::reference_test {
+namespace paxoscope::ui {
 
 /// Types one character per frame, without waiting for the screen to settle in between.
 inline void type_text(Shown& shown, std::string_view characters) {
@@ -43,4 +43,4 @@ inline bool in_view(Shown& shown, std::string_view label) {
   return item != nullptr && item->height >= 20;
 }
 
-}  // namespace paxoscope::ui::reference_test
+}  // namespace paxoscope::ui

@@ -1,21 +1,10 @@
 // Reading a run: the chain of causes, a marked moment compared with others, and what one server can know.
+#include "tests/ui/input.h"
 #include "tests/ui/shown.h"
 #include "view/knowledge.h"
 
 namespace paxoscope::ui {
 namespace {
-
-void press_key(Shown& shown, int named) {
-  ImGui::GetIO().KeysDown[named + 1] = true;
-  shown.app.frame(shown.now += 0.02);
-  ImGui::GetIO().KeysDown[named + 1] = false;
-  shown.settle();
-}
-
-void type(Shown& shown, char letter) {
-  ImGui::GetIO().AddInputCharacter(static_cast<unsigned>(letter));
-  shown.settle();
-}
 
 /// Goes to the first event whose chain of causes has so many steps and ends with a client's request.
 uint64_t go_to_chain(Shown& shown, size_t least) {
@@ -61,7 +50,7 @@ TEST_CASE("a marked moment is compared with the present one until Escape") {
   Shown shown("quorum-loss", 0, 1440);
   CHECK(shown.find("Differences") == nullptr);
   shown.to(400'000);
-  type(shown, 'v');
+  shown.type('v');
   REQUIRE(shown.find("Differences") != nullptr);
   CHECK(shown.find("No differences") != nullptr);
   const uint64_t marked = shown.app.run()->event();
@@ -74,7 +63,7 @@ TEST_CASE("a marked moment is compared with the present one until Escape") {
   CHECK(shown.find("No differences") == nullptr);
   shown.press("Stop comparing");
   CHECK(shown.find("Differences") == nullptr);
-  type(shown, 'v');
+  shown.type('v');
   CHECK(shown.find("Differences") != nullptr);
   press_key(shown, ImGuiKey_Escape);
   CHECK(shown.find("Differences") == nullptr);
@@ -116,7 +105,7 @@ TEST_CASE("with the eyes of a server: its beliefs beside the truth, no cut link 
   shown.app.select_server(2);
   shown.app.run_changed();
   shown.settle();
-  type(shown, 'y');
+  shown.type('y');
   REQUIRE(shown.find("B's point of view") != nullptr);
   CHECK(shown.value("B's point of view").find("actually") != std::string::npos);
   const Observation seen = shown.app.run()->observe({1, 4});

@@ -1,4 +1,5 @@
 // Running to what is asked for, pausing there while playing, and branches.
+#include "tests/ui/input.h"
 #include "tests/ui/shown.h"
 
 namespace paxoscope::ui {
@@ -101,11 +102,7 @@ TEST_CASE("a branch's name is typed in") {
     io.AddInputCharacter(static_cast<unsigned>(*word));
     shown.app.frame(shown.now += 0.02);
   }
-  const int enter = io.KeyMap[ImGuiKey_Enter];
-  io.KeysDown[enter] = true;
-  shown.app.frame(shown.now += 0.02);
-  io.KeysDown[enter] = false;
-  shown.settle();
+  press_key(shown, ImGuiKey_Enter);
   CHECK(shown.value("Branches") == "calm");
 }
 

@@ -9,7 +9,7 @@ namespace paxoscope::ui::answers_panel_test {
 void type_logs(Shown& lab, const char* logs) {
   lab.press("Setup");
   lab.press("Initial logs as terms");
-  reference_test::type_text(lab, logs);
+  type_text(lab, logs);
 }
 
 TEST_CASE("answers tool: it opens after logs are typed, and plays each proof as a branch") {
@@ -46,7 +46,7 @@ TEST_CASE("answers tool: it fits every window, and is offered only where it appl
   lab.press("Protocol");
   lab.press("Paxos");
   lab.press("Initial logs as terms");
-  reference_test::type_text(lab, "A: promised 4 accepted 1 x, B: promised 4 accepted 2 y");
+  type_text(lab, "A: promised 4 accepted 1 x, B: promised 4 accepted 2 y");
   lab.press("Apply and rerun");
   CHECK(lab.value("Any new value").starts_with("cannot be chosen"));
   lab.press("Show that value x can be chosen");

@@ -7,8 +7,6 @@
 
 namespace paxoscope::ui::reload_test {
 
-using reference_test::type_text;
-
 /// What the page stores when it is unloaded.
 struct Kept {
   explicit Kept(Shown& shown)

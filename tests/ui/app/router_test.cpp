@@ -9,10 +9,6 @@
 
 namespace paxoscope::ui::router_test {
 
-using reference_test::click_item;
-using reference_test::in_view;
-using reference_test::press_key;
-
 /// An App as it is on a first visit.
 struct Visit : Shown {
   explicit Visit(int width = 1440, int height = 900) : Shown(App::Fixed(), width, height) {

@@ -11,9 +11,6 @@
 
 namespace paxoscope::ui::workspace_test {
 
-using reference_test::in_view;
-using reference_test::press_key;
-
 /// A run that exists only as stored observations, like a recording.
 class StoredRun final : public RunSource {
  public:
@@ -185,7 +182,7 @@ TEST_CASE(
     "workspace: on a phone a tap on a server shows its state, in a sheet that leaves the cluster free") {
   Shown shown("quorum-loss", 2, 390);
   CHECK(shown.find("More tools") == nullptr);
-  reference_test::click_item(shown, "Server D");
+  click_item(shown, "Server D");
   REQUIRE(is_open(shown, "State"));
   CHECK(shown.find("Inspect D")->state == 1);
   CHECK(shown.find_control("State")->y >= shown.find("Server D")->y + shown.find("Server D")->height);

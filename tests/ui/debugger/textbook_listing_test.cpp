@@ -159,7 +159,7 @@ TEST_CASE("textbook setup: typing the first logs selects As in the paper, unless
     REQUIRE(shown.find("As in the paper")->state == 0);
     for (int presses = chosen ? 2 : 0; presses > 0; --presses) shown.press("As in the paper");
     shown.press("Initial logs as terms");
-    reference_test::type_text(shown, "A 1 1");
+    type_text(shown, "A 1 1");
     shown.press("Apply and rerun");
     CHECK(shown.app.run()->scenario().world.textbook != chosen);
   }

@@ -9,7 +9,6 @@
 namespace paxoscope::ui::assignment_screen_test {
 
 using assignment::Permission;
-using reference_test::press_key;
 
 assignment::Assignment election_task() {
   return {.title = "Elect {B}",
@@ -73,7 +72,7 @@ TEST_CASE("assignment screen: a student signs in, hands in too early, and then r
 
   desk.press("Change my name or number");
   press_key(desk, ImGuiKey_Enter);  // Moves on to the student number.
-  reference_test::type_text(desk, "42");
+  type_text(desk, "42");
   desk.press("Continue");
   const auto hand_in = assignment::parse_hand_in(desk.attempt().code());
   REQUIRE(hand_in.has_value());

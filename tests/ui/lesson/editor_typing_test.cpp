@@ -9,9 +9,6 @@
 
 namespace paxoscope::ui::editor_typing_test {
 
-using reference_test::press_key;
-using reference_test::type_text;
-
 struct Editor : Shown {
   Editor() : Shown("empty-lab", 0, 1440) { choose("Create a lesson from this run"); }
   /// Returns the number of lines in the field that has the keyboard.

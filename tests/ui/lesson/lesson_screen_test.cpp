@@ -4,6 +4,7 @@
 #include <string>
 
 #include "scenarios/builtin.h"
+#include "tests/ui/input.h"
 #include "tests/ui/shown.h"
 
 namespace paxoscope::ui {
@@ -25,14 +26,7 @@ struct Pupil : Shown {
     settle();
   }
   void next(int times = 1) {
-    for (int i = 0; i < times; ++i) key(ImGuiKey_PageDown);
-  }
-  void key(int imgui_key) {
-    ImGuiIO& io = ImGui::GetIO();
-    io.KeysDown[imgui_key + 1] = true;
-    app.frame(now += 0.02);
-    io.KeysDown[imgui_key + 1] = false;
-    settle();
+    for (int i = 0; i < times; ++i) press_key(*this, ImGuiKey_PageDown);
   }
   void type(unsigned character, bool shift = false) {
     ImGui::GetIO().KeyShift = shift;
@@ -78,17 +72,17 @@ TEST_SUITE("lesson screen") {
       Pupil pupil;
       int presses = 0;
       while (pupil.find("Next lesson") == nullptr && presses < 20) {
-        remote ? pupil.key(ImGuiKey_PageDown) : pupil.type(' ');
+        remote ? press_key(pupil, ImGuiKey_PageDown) : pupil.type(' ');
         ++presses;
       }
       // Eight steps, the last question, its answer, the beginning once more, the lesson's question, and the end.
       CHECK(presses == 13);
-      pupil.key(ImGuiKey_PageDown);
+      press_key(pupil, ImGuiKey_PageDown);
       CHECK(pupil.find("Next lesson") != nullptr);  // a remote begins no other lesson, Space does
       CHECK(pupil.reads("As soon as a majority of the servers, counting the leader"));
-      for (int i = 0; i < 2; ++i) pupil.key(ImGuiKey_PageUp);
+      for (int i = 0; i < 2; ++i) press_key(pupil, ImGuiKey_PageUp);
       CHECK(pupil.reads("C acknowledged index 1 to both A and B"));
-      for (int i = 0; i < 2; ++i) pupil.key(ImGuiKey_PageUp);
+      for (int i = 0; i < 2; ++i) press_key(pupil, ImGuiKey_PageUp);
       CHECK(pupil.reads("Step 8 of 8"));
     }
   }
@@ -330,7 +324,7 @@ TEST_SUITE("lesson screen") {
     CHECK(pupil.find("17 votes") != nullptr);
     pupil.next();
     CHECK(pupil.find("Answer: Only B's") == nullptr);
-    pupil.key(ImGuiKey_Escape);
+    press_key(pupil, ImGuiKey_Escape);
     CHECK_FALSE(pupil.app.lesson_screen().lecture());
   }
 
@@ -339,7 +333,7 @@ TEST_SUITE("lesson screen") {
     pupil.next(2);
     pupil.type('.');
     CHECK(pupil.find("Next") == nullptr);
-    pupil.key(ImGuiKey_PageDown);
+    press_key(pupil, ImGuiKey_PageDown);
     CHECK(pupil.reads("Step 2 of 8"));
   }
 
@@ -347,7 +341,7 @@ TEST_SUITE("lesson screen") {
     Pupil pupil;
     pupil.next(2);
     pupil.app.set_reduced_motion(false);
-    pupil.key(ImGuiKey_PageDown);  // settles within two seconds of frames at most
+    press_key(pupil, ImGuiKey_PageDown);  // settles within two seconds of frames at most
     ImGui::GetIO().KeysDown[ImGuiKey_PageUp + 1] = false;
     const double began = pupil.now;
     while (!pupil.reads("Step 3 of 8") && pupil.now < began + 10) pupil.app.frame(pupil.now += 0.02);

@@ -108,7 +108,7 @@ TEST_CASE("layout: every revision route") {
       REQUIRE(shown.find(last) != nullptr);
       shown.app.semantics().focus(shown.find(last)->id);
       shown.settle();
-      CHECK(reference_test::in_view(shown, last));
+      CHECK(in_view(shown, last));
       const std::string faults = current_layout_faults(shown);
       CHECK_MESSAGE(faults.empty(), concat(route.protocol, " at ", size.first, "\n", faults));
     }

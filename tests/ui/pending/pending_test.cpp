@@ -1,6 +1,7 @@
 // The Pending tool and the actions that wait for a click on a server.
 #include <algorithm>
 
+#include "tests/ui/input.h"
 #include "tests/ui/shown.h"
 #include "ui/views/pending/pending_list.h"
 
@@ -25,12 +26,6 @@ struct Lab : Shown {
   void act(const char* action, const char* server) {
     press(action);
     press(server);
-  }
-  void key(int imgui_key) {
-    ImGui::GetIO().KeysDown[imgui_key + 1] = true;
-    app.frame(now += 0.02);
-    ImGui::GetIO().KeysDown[imgui_key + 1] = false;
-    settle();
   }
 };
 
@@ -64,7 +59,7 @@ TEST_CASE("controls: a cancelled action does nothing") {
     lab.press("Crash");
   }
   SUBCASE("Escape") {
-    lab.key(ImGuiKey_Escape);
+    press_key(lab, ImGuiKey_Escape);
   }
   lab.press("Server B");
   CHECK(lab.app.run()->journal().empty());
@@ -114,13 +109,13 @@ TEST_CASE("pending: the keyboard chooses, delivers and drops") {
   lab.press("Pending");
   lab.press("Fire: A's election timer");
   const std::vector<MessageView> sent = lab.seen().messages;
-  lab.key(ImGuiKey_Enter);
+  press_key(lab, ImGuiKey_Enter);
   CHECK(lab.app.run()->journal().size() == 1);
-  lab.key(ImGuiKey_DownArrow);
-  lab.key(ImGuiKey_DownArrow);
-  lab.key(ImGuiKey_Delete);
+  press_key(lab, ImGuiKey_DownArrow);
+  press_key(lab, ImGuiKey_DownArrow);
+  press_key(lab, ImGuiKey_Delete);
   CHECK(lab.last_action() == Action{.kind = ActionKind::drop, .message_id = sent[2].id});
-  lab.key(ImGuiKey_Enter);
+  press_key(lab, ImGuiKey_Enter);
   CHECK(lab.last_action() == Action{.kind = ActionKind::deliver, .message_id = sent[1].id});
 }
 

@@ -10,8 +10,6 @@
 
 namespace paxoscope::ui::failure_test {
 
-using reference_test::click_item;
-
 constexpr const char* kLateAppend = "tests/fuzz/corpus/trace/tested-run.jsonl";
 constexpr const char* kCrashedRun = "tests/fuzz/corpus/trace/tested-crash.jsonl";
 constexpr const char* kSample = "public/sample-failure.jsonl";
@@ -122,7 +120,7 @@ TEST_CASE("failure: prints are listed verbatim, filtered, and lead to their even
   click_item(shown, "Prints of S1");
   CHECK(shown.value("Prints listed") == "3 of 7 lines");
   click_item(shown, "Filter the prints");
-  reference_test::type_text(shown, "APPEND");
+  type_text(shown, "APPEND");
   CHECK(shown.value("Prints listed") == "2 of 7 lines");
   CHECK(shown.recording->event() == shown.story(3));
   CHECK(verbatim_lines("one two three", 9) == std::vector<std::string_view>{"one two ", "three"});

@@ -45,10 +45,10 @@ TEST_CASE("recording: the lab shows a trace with its findings, and without the s
   CHECK(shown.find("Volatile") == nullptr);
 
   shown.open_tool("Recording");
-  reference_test::click_item(shown, "Search the events");
-  reference_test::type_text(shown, "appendentries");
+  click_item(shown, "Search the events");
+  type_text(shown, "appendentries");
   CHECK(shown.find("2 events") != nullptr);
-  reference_test::press_key(shown, ImGuiKey_Enter);
+  press_key(shown, ImGuiKey_Enter);
   CHECK(recording.event() == 2);
   shown.press("Event 3: 40 receives AppendEntries from A");
   CHECK(recording.event() == 3);
@@ -60,9 +60,9 @@ TEST_CASE("recording: the lab shows a trace with its findings, and without the s
   CHECK(pickers == 1);
 
   // Extreme times, indexes and ids draw in every panel.
-  reference_test::press_key(shown, ImGuiKey_End);
+  press_key(shown, ImGuiKey_End);
   CHECK(recording.event() == 4);  // It stops at the violation first.
-  reference_test::press_key(shown, ImGuiKey_End);
+  press_key(shown, ImGuiKey_End);
   for (const char key : std::string("123456789")) shown.type(key);
   CHECK(recording.event() == recording.last_event());
 }

@@ -11,7 +11,7 @@ struct Lab : Shown {
   Lab() : Shown("empty-lab", 0, 1440) { press("Setup"); }
   void fill(const char* field, const char* characters) {
     press(field);
-    reference_test::type_text(*this, characters);
+    type_text(*this, characters);
   }
   void crash_a_server() {
     to(100'000);

@@ -8,9 +8,6 @@
 
 namespace paxoscope::ui::setup_panel_test {
 
-using reference_test::press_key;
-using reference_test::type_text;
-
 struct Lab : Shown {
   explicit Lab(const char* id = "empty-lab") : Shown(id, 0, 1440) { press("Setup"); }
   void fill(const char* field, const char* characters) {
@@ -72,11 +69,11 @@ TEST_CASE("setup panel: fields, menus and buttons react to the mouse") {
   lab.start(2400, 1440);  // All of these fields are then in view.
   lab.settle();
   for (const char* control : {"Protocol: Raft", "Multi-Paxos", "Add a server", "Clients"})
-    reference_test::click_item(lab, control);
+    click_item(lab, control);
   type_text(lab, "3");
-  reference_test::click_item(lab, "Initial logs as terms");
+  click_item(lab, "Initial logs as terms");
   type_text(lab, "A 1 1");
-  reference_test::click_item(lab, "Apply and rerun");
+  click_item(lab, "Apply and rerun");
   CHECK(lab.app.run()->options().protocol == "multipaxos");
   CHECK(lab.world().servers.size() == 4);
   CHECK(lab.world().clients.size() == 3);

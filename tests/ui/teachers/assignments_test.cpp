@@ -133,14 +133,14 @@ TEST_CASE("layout: setting and marking an assignment") {
     const auto check_screens = [&](int screens) {
       for (int screen = 0; screen < screens; ++screen) {
         CHECK(layout_faults_of(teacher) == "");
-        reference_test::press_key(teacher, ImGuiKey_PageDown);
+        press_key(teacher, ImGuiKey_PageDown);
       }
     };
     teacher.press("Set an assignment");
     teacher.press(teacher.beginning("Task: Make a committed entry disappear"));
     const SemanticItem* link = teacher.find("Copy the link for students");
     CHECK((link != nullptr && link->height > 0 && link->y + link->height <= size.y));
-    reference_test::press_key(teacher, ImGuiKey_Home);
+    press_key(teacher, ImGuiKey_Home);
     check_screens(3);
     teacher.press("Edit this task");
     teacher.press("Rules: Show the rules that can be disabled");

@@ -105,7 +105,7 @@ TEST_CASE("layout: an individual exam is failed, points to lessons, and is read 
     // A half-typed name is not saved, or a reload would start the exam under it.
     CHECK(shown.app.exam_screen().memo() == "open:" + grading::submission_code(student("", "")));
     enter(shown, "dent");
-    reference_test::press_key(shown, ImGuiKey_Enter);
+    press_key(shown, ImGuiKey_Enter);
     enter(shown, " ");
     shown.press("Start the exam");
     CHECK(shown.find("Enter your student number to start the exam.") != nullptr);
@@ -149,7 +149,7 @@ TEST_CASE("layout: an individual exam is failed, points to lessons, and is read 
     for (int i = 0; i < 100 && shown.find("Marked 0 of 1 student.") != nullptr; ++i) shown.settle();
     CHECK(shown.value("Student") == "student number s12, 1 of 3 correct, 33%, Failed");
     CHECK(shown.value("Question 1") == "1 of 1 correct (100%)");
-    reference_test::press_key(shown, ImGuiKey_PageDown);
+    press_key(shown, ImGuiKey_PageDown);
     CHECK(layout_faults_of(shown) == "");
   }
 }

@@ -151,7 +151,7 @@ TEST_CASE("teachers: an exam needs a name, keeps it when resumed, and withholds 
   CHECK(visitor.find("Question 1 of 2") == nullptr);
   visitor.press("Your name");
   visitor.enter("Ωμέγα");
-  reference_test::press_key(visitor, ImGuiKey_Enter);
+  press_key(visitor, ImGuiKey_Enter);
   visitor.answer(exam::make_question(9, 1), true);
   for (const bool ended : {false, true}) {
     if (ended) visitor.end_early();
@@ -219,7 +219,7 @@ TEST_CASE("layout: the teachers' page, and an exam's first and last screen") {
       for (int screen = 0; screen < 3; ++screen) {
         const std::string faults = visitor.faults();
         CHECK_MESSAGE(faults.empty(), concat(page, "\n", faults));
-        reference_test::press_key(visitor, ImGuiKey_PageDown);
+        press_key(visitor, ImGuiKey_PageDown);
       }
     };
     for (const char* topic : exam::topics()) visitor.press(concat("Topic: ", topic));

@@ -249,7 +249,7 @@ TEST_CASE("traitor: Setup edits the Byzantine options") {
   lab.open_tool("Setup");
   const auto fill = [&](const char* field, const char* characters) {
     lab.press(field);
-    reference_test::type_text(lab, characters);
+    type_text(lab, characters);
   };
   fill("Watermark window", "2");
   CHECK(lab.value("Setup error").starts_with("Cannot apply"));
