@@ -1,7 +1,7 @@
 // The Answers tool.
 #include "base/text.h"
 #include "tests/ui/input.h"
-#include "tests/ui/layout/layout_check.h"
+#include "tests/ui/layout/layout_faults_of.h"
 #include "ui/kit/layout_recorder.h"
 
 namespace paxoscope::ui::answers_panel_test {
@@ -55,9 +55,7 @@ TEST_CASE("answers tool: it fits every window, and is offered only where it appl
     lab.start(static_cast<int>(size.x), static_cast<int>(size.y));
     lab.settle();
     lab.open_tool("Answers");
-    const LayoutRecorder recorder;
-    lab.app.frame(lab.now += 0.02);
-    CHECK(layout_faults(recorder.boxes, lab.app.semantics(), {200, 12}) == "");
+    CHECK(layout_faults_of(lab) == "");
     CHECK(lab.value("Value x").starts_with("can be chosen"));
   }
 }

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "tests/ui/input.h"
+#include "tests/ui/layout/layout_faults_of.h"
 #include "ui/kit/layout_recorder.h"
 #include "ui/screens/common/builtins.h"
 
@@ -241,10 +242,9 @@ TEST_CASE("workspace: the header never cuts the longest built-in title") {
     shown.settle();
     const SemanticItem* picker = shown.find("Scenario");
     const Rect box{{static_cast<float>(picker->x), 0}, {static_cast<float>(picker->x + picker->width), 56}};
-    const LayoutRecorder recorder;
-    shown.app.frame(shown.now += 0.02);
+    const std::vector<LayoutBox> boxes = record_frame(shown);
     std::string drawn;
-    for (const LayoutBox& text : recorder.boxes)
+    for (const LayoutBox& text : boxes)
       if (text.kind == LayoutBox::Kind::text && box.contains(text.rect.middle())) drawn += text.name + " ";
     CHECK_MESSAGE(drawn.find(longest->title) != std::string::npos, drawn);
   }

@@ -4,7 +4,7 @@
 #include "protocols.h"
 #include "scenarios/debug/counterexample.h"
 #include "tests/text.h"
-#include "tests/ui/layout/layout_check.h"
+#include "tests/ui/layout/layout_faults_of.h"
 #include "tests/ui/shown.h"
 
 namespace paxoscope::ui::debugger_test {
@@ -62,12 +62,6 @@ void use_quick_search(Shown& shown, const bool* finish) {
           return true;
         };
   };
-}
-
-std::string faults_of(Shown& shown) {
-  const LayoutRecorder recorder;
-  shown.app.frame(shown.now += 0.02);
-  return layout_faults(recorder.boxes, shown.app.semantics(), {});
 }
 
 TEST_CASE("debugger: the panel shows the executed lines, and follows the run until a handler is chosen") {
@@ -140,7 +134,7 @@ TEST_CASE("debugger: a search can be cancelled, and its result leads to the guil
   CHECK(shown.count("violation ") == 0);
   CHECK(shown.count("Step ") > 2);
   CHECK(shown.app.run()->event() == 0);
-  CHECK(faults_of(shown) == "");
+  CHECK(layout_faults_of(shown, {}) == "");
   shown.press("Go to the offending line");
   CHECK(shown.value("Handler") == "RequestVote handler");
   CHECK(shown.count("Disabled: would have refused here") == 1);
@@ -148,7 +142,7 @@ TEST_CASE("debugger: a search can be cancelled, and its result leads to the guil
     shown.start(size.first, size.second);
     shown.app.wake();
     shown.settle();
-    CHECK_MESSAGE(faults_of(shown) == "", size.first);
+    CHECK_MESSAGE(layout_faults_of(shown, {}) == "", size.first);
   }
 
   toggle_election_restriction(shown);

@@ -1,7 +1,7 @@
 // The Algorithm panel's two listings and its footer, and Setup's choice of optimizations.
 #include "scenarios/debug/listings.h"
 #include "tests/ui/input.h"
-#include "tests/ui/layout/layout_check.h"
+#include "tests/ui/layout/layout_faults_of.h"
 #include "tests/ui/shown.h"
 
 namespace paxoscope::ui::textbook_listing_test {
@@ -40,11 +40,6 @@ struct Vote : Shown {
     const CodeLine* line = app.run()->code().pseudo_code(Listing::textbook).find(hook);
     REQUIRE(line != nullptr);
     return std::to_string(line->number);
-  }
-  std::string layout_problems() {
-    const LayoutRecorder recorder;
-    app.frame(now += 0.02);
-    return layout_faults(recorder.boxes, app.semantics(), {});
   }
 };
 
@@ -99,7 +94,7 @@ TEST_CASE("textbook listing: Break a rule shows the checkboxes, and a disabled l
     shown.start(size.first, size.second);
     shown.app.wake();
     shown.settle();
-    CHECK_MESSAGE(shown.layout_problems() == "", size.first);
+    CHECK_MESSAGE(layout_faults_of(shown, {}) == "", size.first);
   }
 
   shown.press("Break a rule");
@@ -131,7 +126,7 @@ TEST_CASE("textbook setup: the footer leads to Setup, where one optimization can
   CHECK(shown.count("Optimization: ") == 0);
   shown.press("Optimizations");
   CHECK(static_cast<size_t>(shown.count("Optimization: ")) == textbook.optimizations.size());
-  CHECK(shown.layout_problems() == "");
+  CHECK(layout_faults_of(shown, {}) == "");
   shown.press(std::string("Optimization: ") + first.name);
   CHECK(shown.find("As in the paper")->state == 0);
   shown.press("Apply and rerun");

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "base/text.h"
-#include "tests/ui/layout/layout_check.h"
+#include "tests/ui/layout/layout_faults_of.h"
 #include "tests/ui/shown.h"
 
 namespace paxoscope::ui::live_test {
@@ -101,9 +101,7 @@ TEST_CASE("layout: the live view") {
   for (const auto& [width, height] : {std::pair(1440, 900), {1280, 720}, {800, 700}, {390, 844}}) {
     Live live(width, height);
     const auto check = [&live, width = width](const char* moment) {
-      const LayoutRecorder recorder;
-      live.app.frame(live.now += 0.02);
-      const std::string faults = layout_faults(recorder.boxes, live.app.semantics(), {});
+      const std::string faults = layout_faults_of(live, {});
       CHECK_MESSAGE(faults.empty(), concat(moment, " at ", width, "\n", faults));
     };
     live.press("Pause");

@@ -5,7 +5,7 @@
 
 #include "tests/files.h"
 #include "tests/ui/input.h"
-#include "tests/ui/layout/layout_check.h"
+#include "tests/ui/layout/layout_faults_of.h"
 #include "ui/views/cluster/server_labels.h"
 #include "view/difference.h"
 #include "view/fields.h"
@@ -38,9 +38,7 @@ TEST_CASE("log grid: columns shrink so that conflicting entries are not folded")
     shown.settle();
     CHECK(shows_index(shown, 3));
     CHECK(shows_index(shown, 9));
-    const LayoutRecorder recorder;
-    shown.app.frame(shown.now += 0.02);
-    CHECK(layout_faults(recorder.boxes, shown.app.semantics(), {0, 0}) == "");
+    CHECK(layout_faults_of(shown, {0, 0}) == "");
   }
 }
 

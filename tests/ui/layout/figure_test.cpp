@@ -7,6 +7,7 @@
 
 #include "base/text.h"
 #include "tests/required.h"
+#include "tests/ui/layout/layout_faults_of.h"
 #include "tests/ui/shown.h"
 #include "ui/kit/layout_recorder.h"
 #include "ui/kit/svg/svg.h"
@@ -32,11 +33,10 @@ std::string export_figure(Shown& shown, const std::function<Figure(const Frame&)
 TEST_CASE("a figure of the cluster has the labels that the screen shows beside the servers") {
   Shown shown("figure-8", 3, 1920);
   const std::string svg = export_figure(shown, [](const Frame& frame) { return cluster_figure(frame); });
-  const LayoutRecorder recorder;
-  shown.app.frame(shown.now += 0.02);
+  const std::vector<LayoutBox> boxes = record_frame(shown);
   Rect cluster;
   int terms = 0;
-  for (const LayoutBox& box : recorder.boxes) {
+  for (const LayoutBox& box : boxes) {
     if (box.kind == LayoutBox::Kind::cluster) cluster = box.rect;
     if (box.kind != LayoutBox::Kind::text || !inside(box.rect, cluster)) continue;
     CHECK_MESSAGE(has_text(svg, box.name), box.name);
@@ -53,14 +53,13 @@ TEST_CASE("the lab's log cells show their ballot and their command, on screen an
 
   shown.press("View");
   shown.press("Ballot and command");
-  const LayoutRecorder recorder;
-  shown.app.frame(shown.now += 0.02);
+  const std::vector<LayoutBox> boxes = record_frame(shown);
   int cells = 0;
-  for (size_t i = 0; i + 2 < recorder.boxes.size(); ++i) {
-    const LayoutBox& frame = recorder.boxes[i];
+  for (size_t i = 0; i + 2 < boxes.size(); ++i) {
+    const LayoutBox& frame = boxes[i];
     if (frame.kind != LayoutBox::Kind::label || frame.name.find('=') == std::string::npos) continue;
-    CHECK(recorder.boxes[i + 1].name == epoch_label(cell.epoch));
-    CHECK(recorder.boxes[i + 2].name == frame.name);
+    CHECK(boxes[i + 1].name == epoch_label(cell.epoch));
+    CHECK(boxes[i + 2].name == frame.name);
     ++cells;
   }
   CHECK(cells >= 5);

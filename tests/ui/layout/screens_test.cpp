@@ -11,6 +11,7 @@
 #include "scenarios/builtin.h"
 #include "tests/required.h"
 #include "tests/ui/layout/layout_check.h"
+#include "tests/ui/layout/layout_faults_of.h"
 #include "tests/ui/shown.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/cluster/cluster_view.h"
@@ -32,12 +33,6 @@ constexpr Viewport kViewports[] = {{1440, 900, false, {240, 24}, {240, 24}},
 
 constexpr ClusterMinimum kLabCluster{240, 12};
 constexpr ClusterMinimum kPresenterCluster{440, 26};  ///< Six or seven servers have the smallest discs.
-
-std::vector<LayoutBox> record_frame(Shown& shown) {
-  const LayoutRecorder recorder;
-  shown.app.frame(shown.now += 0.02);
-  return recorder.boxes;
-}
 
 StepView first_step_view(Shown& shown) {
   const std::vector<LessonStep> steps = shown.app.run()->lesson();

@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "tests/required.h"
 #include "tests/ui/layout/lab_check.h"
+#include "tests/ui/layout/layout_faults_of.h"
 #include "tests/ui/shown.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lab/step_text.h"
@@ -80,11 +81,7 @@ struct CheckedLab : Shown {
     if (find("Dismiss the notice") != nullptr) activate("Dismiss the notice");
     record();
   }
-  void record() {
-    const LayoutRecorder recorder;
-    app.frame(now += 0.02);
-    boxes = recorder.boxes;
-  }
+  void record() { boxes = record_frame(*this); }
   void activate(std::string_view label) {
     const SemanticItem* item = find_control(label);
     REQUIRE_MESSAGE(item != nullptr, std::string(label));

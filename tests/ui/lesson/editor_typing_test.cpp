@@ -4,6 +4,7 @@
 
 #include "imgui_internal.h"
 #include "tests/ui/input.h"
+#include "tests/ui/layout/layout_faults_of.h"
 #include "ui/kit/layout_recorder.h"
 #include "ui/screens/author/soft_wrap.h"
 
@@ -72,10 +73,9 @@ TEST_CASE("editor: words are counted in any script") {
 
 TEST_CASE("editor: the time axis of a short run has distinct labels") {
   Editor editor;
-  const LayoutRecorder recorder;
-  editor.app.frame(editor.now += 0.02);
+  const std::vector<LayoutBox> boxes = record_frame(editor);
   std::multiset<std::string> labels;
-  for (const LayoutBox& box : recorder.boxes)
+  for (const LayoutBox& box : boxes)
     if (box.kind == LayoutBox::Kind::text && box.size == 11 && box.name.ends_with(" s"))
       labels.insert(box.name);
   REQUIRE(labels.size() > 2);

@@ -7,7 +7,7 @@
 #include "base/text.h"
 #include "scenarios/exam/lesson_practice.h"
 #include "tests/ui/input.h"
-#include "tests/ui/layout/layout_check.h"
+#include "tests/ui/layout/layout_faults_of.h"
 #include "ui/screens/common/builtins.h"
 
 namespace paxoscope::ui::revision_test {
@@ -22,12 +22,6 @@ void skip_to_summary(Shown& shown) {
     shown.type(' ');
   }
   REQUIRE(shown.find("Summary") != nullptr);
-}
-
-std::string current_layout_faults(Shown& shown) {
-  const LayoutRecorder recorder;
-  shown.app.frame(shown.now += 0.02);
-  return layout_faults(recorder.boxes, shown.app.semantics(), {});
 }
 
 TEST_CASE("revision: only the lessons on snapshots, sessions and reconfiguration lack practice questions") {
@@ -82,7 +76,7 @@ TEST_CASE("revision: a route leads from lesson to lesson and ends with practice,
     CHECK(shown.app.lesson_screen().scenario().id == next);
   }
   skip_to_summary(shown);
-  CHECK(current_layout_faults(shown).empty());
+  CHECK(layout_faults_of(shown, {}).empty());
   shown.press("Start practice");
   REQUIRE(shown.app.exam_screen().in_front());
   CHECK(shown.app.exam_screen().plan().kinds == std::vector<uint32_t>{19, 10, 9, 12});
@@ -109,7 +103,7 @@ TEST_CASE("layout: every revision route") {
       shown.app.semantics().focus(shown.find(last)->id);
       shown.settle();
       CHECK(in_view(shown, last));
-      const std::string faults = current_layout_faults(shown);
+      const std::string faults = layout_faults_of(shown, {});
       CHECK_MESSAGE(faults.empty(), concat(route.protocol, " at ", size.first, "\n", faults));
     }
   }

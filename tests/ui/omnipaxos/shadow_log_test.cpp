@@ -2,7 +2,7 @@
 #include <string>
 
 #include "tests/text.h"
-#include "tests/ui/layout/layout_check.h"
+#include "tests/ui/layout/layout_faults_of.h"
 #include "tests/ui/shown.h"
 
 namespace paxoscope::ui::shadow_log_test {
@@ -235,9 +235,7 @@ TEST_CASE("both tools are laid out without clipped or overlapping text on every 
     shown.settle();
     for (const char* tab : {"Election", "Futures"}) {
       shown.type(tab[0] == 'E' ? '9' : '2');
-      const LayoutRecorder recorder;
-      shown.app.frame(shown.now += 0.02);
-      const std::string faults = layout_faults(recorder.boxes, shown.app.semantics(), {});
+      const std::string faults = layout_faults_of(shown, {});
       CHECK_MESSAGE(faults.empty(), std::string(tab), " at width ", size.x, ":\n", faults);
     }
     CHECK(shown.find("Selected future") != nullptr);

@@ -80,10 +80,9 @@ TEST_CASE("failure: no view calls a server by its letter") {
   ShownTest shown(source_text(kLateAppend));
   shown.type('v');
   const auto check_names = [&shown] {
-    const LayoutRecorder recorder;
-    shown.app.frame(shown.now += 0.02);
+    const std::vector<LayoutBox> boxes = record_frame(shown);
     std::string all = " ";
-    for (const LayoutBox& box : recorder.boxes) all += box.name + " ";
+    for (const LayoutBox& box : boxes) all += box.name + " ";
     for (const SemanticItem& item : shown.app.semantics().items())
       all += concat(label_of(shown.app.semantics(), item), " ",
                     shown.app.semantics().text().substr(item.value_at, item.value_length), " ");

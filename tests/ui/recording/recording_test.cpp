@@ -4,7 +4,7 @@
 #include "base/text.h"
 #include "scenarios/recording/live_trace.h"
 #include "tests/ui/input.h"
-#include "tests/ui/layout/layout_check.h"
+#include "tests/ui/layout/layout_faults_of.h"
 #include "ui/app/open_files.h"
 
 namespace paxoscope::ui::recording_test {
@@ -80,9 +80,7 @@ TEST_CASE("layout: a recording's panels") {
     shown.settle();
     for (const char* tab : {"State", "Recording", "Terms", "History", "Differences"}) {
       shown.open_tool(tab);
-      const LayoutRecorder recorder;
-      shown.app.frame(shown.now += 0.02);
-      const std::string faults = layout_faults(recorder.boxes, shown.app.semantics(), {200, 12});
+      const std::string faults = layout_faults_of(shown);
       CHECK_MESSAGE(faults.empty(), concat("at ", width, ", tab ", tab, "\n", faults));
     }
   }

@@ -3,6 +3,7 @@
 
 #include "base/quantity.h"
 #include "tests/ui/input.h"
+#include "tests/ui/layout/layout_faults_of.h"
 #include "ui/kit/layout_recorder.h"
 
 namespace paxoscope::ui::setup_edits_test {
@@ -112,9 +113,8 @@ TEST_CASE("a latency is not labelled where its link is not drawn") {
   for (const LinkView& link : seen.links)
     if (link.slow && link.up) ++(is_down(link.from) || is_down(link.to) ? undrawn : drawn);
   REQUIRE(undrawn > 0);
-  const LayoutRecorder recorder;
-  shown.app.frame(shown.now += 0.02);
-  CHECK(std::count_if(recorder.boxes.begin(), recorder.boxes.end(), [](const LayoutBox& box) {
+  const std::vector<LayoutBox> boxes = record_frame(shown);
+  CHECK(std::count_if(boxes.begin(), boxes.end(), [](const LayoutBox& box) {
           return box.kind == LayoutBox::Kind::label && box.name.ends_with(" ms");
         }) <= drawn);
 }

@@ -3,7 +3,7 @@
 
 #include "tests/required.h"
 #include "tests/ui/input.h"
-#include "tests/ui/layout/layout_check.h"
+#include "tests/ui/layout/layout_faults_of.h"
 #include "ui/kit/layout_recorder.h"
 
 namespace paxoscope::ui::setup_panel_test {
@@ -151,9 +151,7 @@ TEST_CASE("layout: regions") {
     CAPTURE(size.x);
     lab.start(static_cast<int>(size.x), static_cast<int>(size.y));
     lab.settle();
-    const LayoutRecorder recorder;
-    lab.app.frame(lab.now += 0.02);
-    CHECK(layout_faults(recorder.boxes, lab.app.semantics(), {240, 12}) == "");
+    CHECK(layout_faults_of(lab, {240, 12}) == "");
     CHECK(lab.find("Partition Asia") != nullptr);
   }
 }

@@ -9,7 +9,7 @@
 #include "scenarios/grading/submission.h"
 #include "tests/required.h"
 #include "tests/ui/input.h"
-#include "tests/ui/layout/layout_check.h"
+#include "tests/ui/layout/layout_faults_of.h"
 #include "tests/ui/shown.h"
 #include "ui/chrome/lms_package.h"
 
@@ -62,11 +62,6 @@ struct Visitor : Shown {
   void end_early() {
     press(find("End") != nullptr ? "End" : "End exam");
     press("End now and show my score");
-  }
-  std::string faults() {
-    const LayoutRecorder recorder;
-    app.frame(now += 0.02);
-    return layout_faults(recorder.boxes, app.semantics(), {});
   }
 };
 
@@ -217,7 +212,7 @@ TEST_CASE("layout: the teachers' page, and an exam's first and last screen") {
     Visitor visitor(static_cast<int>(size.x), static_cast<int>(size.y));
     const auto check_page = [&](const std::string& page) {
       for (int screen = 0; screen < 3; ++screen) {
-        const std::string faults = visitor.faults();
+        const std::string faults = layout_faults_of(visitor, {});
         CHECK_MESSAGE(faults.empty(), concat(page, "\n", faults));
         press_key(visitor, ImGuiKey_PageDown);
       }
@@ -232,7 +227,7 @@ TEST_CASE("layout: the teachers' page, and an exam's first and last screen") {
     check_page("teaching");
     REQUIRE(visitor.app.open_exam(grading::assignment_id(assignment)));
     visitor.settle();
-    CHECK(visitor.faults() == "");
+    CHECK(layout_faults_of(visitor, {}) == "");
     visitor.enter(long_name);
     visitor.press("Start the exam");
     visitor.end_early();
