@@ -17,8 +17,7 @@ void to_first_chosen(Shown& shown) {
   Run& run = *shown.app.run();
   while (run.observe({1, 1}).chosen_length == 0) REQUIRE(run.step(StepUnit::event));
   for (const ServerView& server : run.observe({1, 1}).servers) REQUIRE(server.decided_index == 0);
-  shown.app.run_changed();
-  shown.settle();
+  shown.refresh();
 }
 
 TEST_CASE("what is chosen is shown on demand, in a row of its own that says when and by whom") {
@@ -38,8 +37,7 @@ TEST_CASE("what is chosen is shown on demand, in a row of its own that says when
   CHECK(shown.value(cell).find("in ballot " + epoch_label(chosen.epoch)) != std::string::npos);
   CHECK(shown.value(cell).find("no server has learned this yet") != std::string::npos);
   shown.app.run()->run_to_end();
-  shown.app.run_changed();
-  shown.settle();
+  shown.refresh();
   type(shown, 'u');
   CHECK(shown.find(kRow) == nullptr);
 }
@@ -67,8 +65,7 @@ TEST_CASE("the quorum that chose an entry is ringed on the stage while the entry
 TEST_CASE("with registers the values on a quorum stand above those of servers") {
   Shown shown("register", 0, 1440);
   shown.app.run()->run_to_end();
-  shown.app.run_changed();
-  shown.settle();
+  shown.refresh();
   type(shown, 'u');
   REQUIRE(shown.find(kRow) != nullptr);
   const std::string cell = shown.beginning("Chosen x=");

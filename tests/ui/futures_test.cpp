@@ -165,8 +165,7 @@ operations = 3
 
   // The entry is decided in this event: the store says what the key was before.
   shown.app.run()->seek(future.settled_event);
-  shown.app.run_changed();
-  shown.settle();
+  shown.refresh();
   shown.press("More tools");
   shown.press("Key-value");
   const std::string key = seen.operations[1].key + " at A";

@@ -14,8 +14,7 @@ uint64_t go_to_chain(Shown& shown, size_t least) {
     const std::vector<CauseStep> steps = causes_of(run.timeline(), event);
     if (steps.size() < least || run.timeline().beginning(steps.back().event).find(" sends ") == std::string::npos) continue;
     run.seek(event);
-    shown.app.run_changed();
-    shown.settle();
+    shown.refresh();
     return event;
   }
   FAIL("no such chain");
@@ -55,8 +54,7 @@ TEST_CASE("a marked moment is compared with the present one until Escape") {
   CHECK(shown.find("No differences") != nullptr);
   const uint64_t marked = shown.app.run()->event();
   shown.app.run()->run_to_end();
-  shown.app.run_changed();
-  shown.settle();
+  shown.refresh();
   CHECK(shown.beginning("Compared: ").find("event " + std::to_string(marked)) != std::string::npos);
   const std::string now = shown.value("A: Promised ballot");
   CHECK(now.find(", now ") != std::string::npos);
@@ -103,8 +101,7 @@ TEST_CASE("with the eyes of a server: its beliefs beside the truth, no cut link 
   }
   REQUIRE(wrong);
   shown.app.select_server(2);
-  shown.app.run_changed();
-  shown.settle();
+  shown.refresh();
   shown.type('y');
   REQUIRE(shown.find("B's point of view") != nullptr);
   CHECK(shown.value("B's point of view").find("actually") != std::string::npos);

@@ -142,8 +142,7 @@ TEST_CASE("a person puts a configuration together, and the world says why it ref
     crash.a = id;
     REQUIRE(shown.app.run()->perform(crash).has_value());
   }
-  shown.app.run_changed();
-  shown.settle();
+  shown.refresh();
   shown.press("Reconfigure");
   shown.press("Change the members\xe2\x80\xa6");
   shown.press("Member C");

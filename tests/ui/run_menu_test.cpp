@@ -75,8 +75,7 @@ TEST_CASE("acting in the past starts a branch: it can be shown, named, undone an
   crash.kind = ActionKind::crash;
   crash.a = 2;
   REQUIRE(shown.app.run()->perform(crash));
-  shown.app.run_changed();
-  shown.settle();
+  shown.refresh();
   CHECK(shown.value("Branches") == "B crashes, 2 branches");
   shown.press("Branches");
   shown.press("main");
@@ -126,8 +125,7 @@ TEST_CASE("a run can start over with another number of servers, and without any 
 TEST_CASE("kinds of messages can be hidden, on the stage and on the timeline") {
   Shown shown("quorum-loss", 0, 1440);
   shown.app.run()->step(Stop(StepUnit::message, "Prepare"));
-  shown.app.run_changed();
-  shown.settle();
+  shown.refresh();
   REQUIRE(shown.count("Prepare ") > 0);
   shown.press("Branches");
   shown.press("Filter messages\xe2\x80\xa6");

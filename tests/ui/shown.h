@@ -47,10 +47,14 @@ struct Shown {
   void settle() {
     for (int i = 0; i < 100 && app.frame(now += 0.02); ++i) continue;
   }
-  void to(TimeUs time_us) {
-    app.run()->seek_time(time_us);
+  /// Shows the run again after the test has changed it directly.
+  void refresh() {
     app.run_changed();
     settle();
+  }
+  void to(TimeUs time_us) {
+    app.run()->seek_time(time_us);
+    refresh();
   }
   const SemanticItem* find(std::string_view label) {
     for (const SemanticItem& item : app.semantics().items())

@@ -116,8 +116,7 @@ TEST_CASE("what a person hid stays hidden with the eyes of a server") {
   shown.app.run()->step(Stop(StepUnit::message, "Prepare"));
   const ServerId sender = shown.app.run()->observe({1, 1}).event.server;
   shown.app.select_server(sender);
-  shown.app.run_changed();
-  shown.settle();
+  shown.refresh();
   ImGui::GetIO().AddInputCharacter('y');
   shown.settle();
   REQUIRE(shown.find(concat(server_label(sender), "'s point of view")) != nullptr);

@@ -17,8 +17,7 @@ do = ["fire C election"]
 void show_refusal(Shown& shown) {
   shown.start(1280, 720);
   REQUIRE(shown.app.run()->step(Stop(StepUnit::line, "vote.log-term.then")));
-  shown.app.run_changed();
-  shown.settle();
+  shown.refresh();
   shown.press("Why?");
 }
 

@@ -23,8 +23,7 @@ struct Visit : Shown {
   }
   void crash_a() {
     REQUIRE(app.run()->perform({.kind = ActionKind::crash, .a = 1}).has_value());
-    app.run_changed();
-    settle();
+    refresh();
   }
 };
 

@@ -168,8 +168,7 @@ TEST_CASE("workspace: the cluster's heading describes the links") {
   const auto after = [&](const char* action) {
     shown.to(shown.app.run()->now_us() + 500'000);
     REQUIRE(shown.app.run()->perform(*parse_action(action)).has_value());
-    shown.app.run_changed();
-    shown.settle();
+    shown.refresh();
     return shown.value("Links");
   };
   CHECK(shown.value("Links") == "All links are up");

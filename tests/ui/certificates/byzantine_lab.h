@@ -18,10 +18,6 @@ struct ByzantineLab : Shown {
                   .c_str()) {}
 
   Observation observe() { return app.run()->observe({1, 32}); }
-  void show() {
-    app.run_changed();
-    settle();
-  }
   void act(const std::string& words) {
     const Result<Action> action = parse_action(words);
     REQUIRE_MESSAGE(action.has_value(), words);
@@ -55,7 +51,7 @@ struct ByzantineLab : Shown {
     for (ServerId to = 2; to < servers; ++to) act(concat("send ", message("PrePrepare", 1, to)));
     act(concat("lie ", message("PrePrepare", 1, servers), " request y=2"));
     wait_ms(60);
-    show();
+    refresh();
   }
 };
 

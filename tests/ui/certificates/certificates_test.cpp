@@ -33,7 +33,7 @@ TEST_CASE("certificates: an equivocating primary splits the votes") {
 
   lab.act(concat("send ", lab.message("Commit", 1, 2)));
   lab.wait_ms(50);
-  lab.show();
+  lab.refresh();
   CHECK_SAYS(lab.value("B's log"), "x=1 is committed at index 1");
   CHECK_SAYS(lab.value("B's log"), "Commit: 3 of 3 for x=1, signed by A, B and C.");
   CHECK_SAYS(lab.value("C's log"), "x=1 is prepared");
@@ -65,7 +65,7 @@ TEST_CASE("certificates: a withheld vote that another server forwards is explain
   lab.wait_ms(30);
   lab.act("fire C resend");
   lab.wait_ms(50);
-  lab.show();
+  lab.refresh();
   CHECK_SAYS(lab.value("C's log"), "signed by A, B and C. Another server forwarded A's signed Commit.");
   CHECK(lab.value("B's log").find("forwarded") == std::string::npos);
 }
@@ -87,7 +87,7 @@ TEST_CASE("certificates: held, withheld and forged messages say so, and a forged
   lab.equivocate();
   lab.act(concat("withhold ", lab.message("Commit", 1, 3)));
   lab.act(concat("lie ", lab.message("Commit", 1, 2), " forge D"));
-  lab.show();
+  lab.refresh();
   std::string notes;
   for (const SemanticItem& item : lab.app.semantics().items())
     if (label_of(lab.app.semantics(), item).starts_with("Commit "))
@@ -95,7 +95,7 @@ TEST_CASE("certificates: held, withheld and forged messages say so, and a forged
   for (const char* note : {"in the tray, your move", "in the tray, withheld", "in flight, bad signature"})
     CHECK_SAYS(notes, note);
   lab.wait_ms(30);
-  lab.show();
+  lab.refresh();
   CHECK_SAYS(lab.value("B's log"), "Commit: 2 of 3");
   CHECK_SAYS(lab.value("B's log"), "Bad signature: D's vote is forged.");
 }
@@ -106,7 +106,7 @@ TEST_CASE("cluster: a silent traitor's withheld messages are drawn once on each 
   lab.act("withhold every PrePrepare A>all");
   for (const char* write : {"propose A x=1", "propose A x=2", "propose A x=3"}) lab.act(write);
   lab.wait_ms(30);
-  lab.show();
+  lab.refresh();
   const Observation seen = lab.observe();
   CHECK(std::count_if(seen.messages.begin(), seen.messages.end(), is_in_tray) == 9);
   CHECK(lab.count("PrePrepare 3 x=3") == 3);
@@ -119,7 +119,7 @@ TEST_CASE("certificates: the view follows the index that changed last, until the
   const auto write = [&](const char* command) {
     lab.act(concat("propose A ", command));
     lab.wait_ms(100);
-    lab.show();
+    lab.refresh();
   };
   write("x=1");
   write("x=2");
@@ -138,13 +138,13 @@ TEST_CASE("certificates: during a view change the rows collect ViewChange messag
   lab.act("crash A");
   lab.act("fire C election");
   lab.act("fire D election");
-  lab.show();
+  lab.refresh();
   CHECK_SAYS(lab.value("C's log"), "ViewChange: 1 of 3 for view 2, signed by C.");
   CHECK(lab.value("In view") == "the ViewChange messages for view 2");
   lab.wait_ms(200);
   lab.act("propose B x=1");
   lab.wait_ms(100);
-  lab.show();
+  lab.refresh();
   CHECK_SAYS(lab.value("C's log"), "x=1 is committed at index 1. Prepare: 2 of 2");
 }
 
@@ -177,7 +177,7 @@ TEST_CASE("twins: clicks put a server and its twin on different sides, and each 
   ByzantineLab lab(3, "raft");
   lab.act("byzantine B");
   lab.act("twin B");
-  lab.show();
+  lab.refresh();
   CHECK(lab.value("Links") == "All links are up");
   CHECK(lab.find("Link B–B′") == nullptr);
   CHECK_SAYS(lab.beginning("B′'s log"), "Byzantine, so the invariants do not cover it");

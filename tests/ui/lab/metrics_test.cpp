@@ -55,8 +55,7 @@ TEST_CASE("metrics panel: it shows the whole run, follows the user's actions, an
   CHECK(std::abs(shown.app.shown_us() - 1'000'000) < 20'000);
 
   REQUIRE(shown.app.run()->perform(*parse_action("crash C")).has_value());
-  shown.app.run_changed();
-  shown.settle();
+  shown.refresh();
   wait_for(shown, "Whole run");
   CHECK(shown.value("Faults").find("Partition, C down") != std::string::npos);
   CHECK(shown.value("Operations, OmniPaxos") != operations);
@@ -69,8 +68,7 @@ TEST_CASE("metrics panel: a comparison has two columns, many seeds can be stoppe
     Shown shown(kPartitionScenario);
     shown.start(width, height);
     REQUIRE(shown.app.run()->stand_beside({"raft"}).has_value());
-    shown.app.run_changed();
-    shown.settle();
+    shown.refresh();
     shown.open_tool("Metrics");
     wait_for(shown, "Commit latency plot");
     CHECK(layout_faults_of(shown) == "");

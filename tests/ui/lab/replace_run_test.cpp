@@ -16,8 +16,7 @@ void act(Shown& shown, TimeUs time_us, const char* text) {
   shown.to(time_us);
   const Action action = required(parse_action(text));
   REQUIRE(shown.app.run()->perform(action).has_value());
-  shown.app.run_changed();
-  shown.settle();
+  shown.refresh();
 }
 
 void choose_protocol(Shown& shown, const char* name) {

@@ -11,7 +11,7 @@ namespace paxoscope::ui::byzantine_layout_test {
 void check_all_sizes(ByzantineLab& lab, const std::string& state) {
   for (const int width : {1280, 390, 1440}) {
     lab.start(width, width == 1280 ? 720 : width == 390 ? 844 : 900);
-    lab.show();
+    lab.refresh();
     const std::string faults = layout_faults_of(lab);
     CHECK_MESSAGE(faults.empty(), concat(state, " at ", width, "\n", faults));
   }

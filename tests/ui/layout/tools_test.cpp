@@ -145,8 +145,7 @@ TEST_CASE("layout: no tool moves the cluster or the logs, cuts off a sentence or
       ImGui::GetIO().AddInputCharacter('v');
       lab.record();
       for (int step = 0; step < 3; ++step) lab.app.run()->step(StepUnit::change);
-      lab.app.run_changed();
-      lab.settle();
+      lab.refresh();
       lab.record();
       const std::string where = concat(servers, " servers at ", static_cast<int>(view.x), ", seed ", seed);
       const StagePlaces before = lab.places();

@@ -200,8 +200,7 @@ TEST_SUITE("lesson screen") {
     CHECK_FALSE(pupil.app.lesson_screen().in_front());
     CHECK(pupil.app.run()->state_hash() == hash);
     REQUIRE(pupil.app.run()->perform(*parse_action("crash B")).has_value());
-    pupil.app.run_changed();
-    pupil.settle();
+    pupil.refresh();
     CHECK(pupil.app.run()->state_hash() != hash);
     pupil.type('j');
     CHECK(pupil.app.lesson_screen().in_front());

@@ -55,8 +55,7 @@ TEST_SUITE("questions on the screen") {
     shown.press("Answer: A");
     REQUIRE(shown.app.run()->perform(*parse_action("heal all")));
     REQUIRE(shown.app.run()->perform(*parse_action("isolate A")));
-    shown.app.run_changed();
-    shown.settle();
+    shown.refresh();
     CHECK(shown.value("Answer: A") != "your answer, correct");
   }
 }

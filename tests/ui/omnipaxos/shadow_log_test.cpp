@@ -217,8 +217,7 @@ TEST_CASE("a spare is added from the menu, replaces a member, and fills its row 
     shown.press(label);
   for (int event = 0; event < 200 && !includes(shown.beginning("F's log"), "fetched from"); ++event) {
     shown.app.run()->step(StepUnit::change);
-    shown.app.run_changed();
-    shown.settle();
+    shown.refresh();
   }
   CHECK(includes(shown.beginning("F's log"), " fetched from "));
   CHECK(includes(shown.beginning("A's log"), "6 stop"));

@@ -137,8 +137,7 @@ TEST_CASE("failure: a run that passed has a tick, and its prints follow the play
   CHECK((!shown.offers_tool("Failure") && shown.find("Replay command") == nullptr));
   CHECK((shown.find("A: line 5000") != nullptr && shown.count("A: line") < 40));
   shown.recording->seek(2500);
-  shown.app.run_changed();
-  shown.settle();
+  shown.refresh();
   CHECK((shown.find("A: line 2500") != nullptr && shown.find("A: line 5000") == nullptr));
   CHECK(layout_faults_of(shown) == "");
 }

@@ -76,8 +76,7 @@ TEST_CASE("layout: a recording's panels") {
     write_live_trace(*shown.app.run(), [&text](const std::string& lines) { text += lines; });
     shown.start(width, height);
     (*open_text(shown, text))->seek(120);
-    shown.app.run_changed();
-    shown.settle();
+    shown.refresh();
     for (const char* tab : {"State", "Recording", "Terms", "History", "Differences"}) {
       shown.open_tool(tab);
       const std::string faults = layout_faults_of(shown);

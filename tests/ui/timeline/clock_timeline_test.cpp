@@ -8,8 +8,7 @@ namespace {
 
 void act_in_lab(Shown& lab, std::initializer_list<const char*> actions) {
   for (const char* action : actions) REQUIRE(lab.app.run()->perform(*parse_action(action)));
-  lab.app.run_changed();
-  lab.settle();
+  lab.refresh();
 }
 
 TEST_CASE("clock timeline: selecting an event tells its past, its future and what is concurrent") {

@@ -89,8 +89,7 @@ TEST_CASE("traitor: an equivocating primary cannot split the backups, and a view
   CHECK(lab.value(folded) == "delivered");
   lab.fall_silent();
   lab.app.run()->run_until(lab.app.run()->now_us() + 25'000);
-  lab.app.run_changed();
-  lab.settle();
+  lab.refresh();
   CHECK(lab.first_entry(2) == std::pair(std::string("x=1"), AgreementPhase::committed));
   CHECK(lab.first_entry(3) == std::pair(std::string("x=1"), AgreementPhase::prepared));
   CHECK(lab.first_entry(4) == std::pair(std::string("y=2"), AgreementPhase::pre_prepared));
