@@ -1,12 +1,7 @@
 // Playing a Byzantine server through the JavaScript API.
 import assert from 'node:assert/strict';
-import path from 'node:path';
 import {test} from 'node:test';
-import {pathToFileURL} from 'node:url';
-import {kSite} from './native.mjs';
-
-const {default: createPaxoscope, decodeLink} = await import(pathToFileURL(path.join(kSite, 'paxoscope.js')).href);
-const {Simulation} = await createPaxoscope();
+import {decodeLink, Simulation} from './engine.mjs';
 
 const kScenario = `title = "Traitor"
 duration = "2s"

@@ -3,12 +3,9 @@ import assert from 'node:assert/strict';
 import {readFileSync} from 'node:fs';
 import path from 'node:path';
 import {test} from 'node:test';
-import {pathToFileURL} from 'node:url';
 import {endingOf} from '../../compat/journals.mjs';
-import {kRoot, kSite} from './native.mjs';
-
-const {default: createPaxoscope, decodeLink, encodeLink} = await import(pathToFileURL(path.join(kSite, 'paxoscope.js')).href);
-const {Simulation} = await createPaxoscope();
+import {decodeLink, encodeLink, Simulation, withRun} from './engine.mjs';
+import {kRoot} from './native.mjs';
 
 const kLesson = 'raft-one-entry';
 /** In this run of 0.1.0 replies keep arriving late, to which servers of later releases respond with longer timeouts (upgrading.md). */
@@ -16,15 +13,6 @@ const kRunWithLateReplies = 'members-replace';
 const kRevised = Simulation.builtin().filter(({released}) => released !== undefined).map(({id}) => id);
 
 const journalsOf = (release) => JSON.parse(readFileSync(path.join(kRoot, 'tests/compat', release, 'journals.json'), 'utf8'));
-
-function withRun(id, options, body) {
-  const run = Simulation.fromBuiltin(id, options);
-  try {
-    return body(run);
-  } finally {
-    run.delete();
-  }
-}
 
 const replay = (id, options) => withRun(id, options, (run) => ({
   edition: run.edition(), warning: run.warnings().find((warning) => warning.includes('edition')), ending: endingOf(run),

@@ -5,11 +5,9 @@ import {execFileSync, spawnSync} from 'node:child_process';
 import {readFileSync, writeFileSync} from 'node:fs';
 import path from 'node:path';
 import {test} from 'node:test';
-import {pathToFileURL} from 'node:url';
-import {effort, kRoot, kSite} from './native.mjs';
+import {decodeLink, kLinkVersion, Simulation} from './engine.mjs';
+import {effort, kRoot} from './native.mjs';
 
-const {default: createPaxoscope, decodeLink, kLinkVersion} = await import(pathToFileURL(path.join(kSite, 'paxoscope.js')).href);
-const {Simulation} = await createPaxoscope();
 const kCommand = path.join(kRoot, 'build/native/paxoscope');
 const kRuns = effort(1000, 200);
 

@@ -1,12 +1,7 @@
 // Simulation.metrics() under Node.
 import assert from 'node:assert/strict';
-import path from 'node:path';
 import {test} from 'node:test';
-import {pathToFileURL} from 'node:url';
-import {kSite} from './native.mjs';
-
-const {default: createPaxoscope} = await import(pathToFileURL(path.join(kSite, 'paxoscope.js')).href);
-const {Simulation} = await createPaxoscope();
+import {Simulation} from './engine.mjs';
 
 const kScenario = `title = "Fixed latency"
 duration = "1s"

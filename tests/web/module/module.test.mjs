@@ -1,23 +1,10 @@
 // The headless module under Node: the public class, its errors, and the same numbers as the native command.
 import assert from 'node:assert/strict';
-import path from 'node:path';
 import {test} from 'node:test';
-import {pathToFileURL} from 'node:url';
-import {effort, kSite, nativeBuilds, replay, runCommand} from './native.mjs';
+import {createPaxoscope, decodeLink, encodeLink, Simulation, withRun} from './engine.mjs';
+import {effort, nativeBuilds, replay, runCommand} from './native.mjs';
 
-const {default: createPaxoscope, decodeLink, encodeLink} =
-  await import(pathToFileURL(path.join(kSite, 'paxoscope.js')).href);
-const {Simulation} = await createPaxoscope();
 const kScenarios = Simulation.builtin().map((scenario) => scenario.id);
-
-function withRun(id, options, body) {
-  const run = Simulation.fromBuiltin(id, options);
-  try {
-    return body(run);
-  } finally {
-    run.delete();
-  }
-}
 
 test('the lessons come first, then the other scenarios', () => {
   assert.deepEqual(kScenarios.slice(0, 3), ['what-is-consensus', 'replicated-state-machines', 'majorities-and-quorums']);
