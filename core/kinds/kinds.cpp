@@ -37,7 +37,7 @@ bool uses_certificates(const ProtocolKind& kind) {
 }
 
 bool leaders_may_lack_entries(const ProtocolKind& kind) {
-  return kind.elects_leaders && !lists_invariant(kind, "leader-complete");
+  return uses_certificates(kind) && !lists_invariant(kind, "leader-complete");
 }
 
 uint32_t servers_per_fault(const ProtocolInfo& protocol) {

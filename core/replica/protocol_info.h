@@ -41,7 +41,7 @@ struct ProtocolTraits {
   bool epochs_are_terms = false;  ///< An epoch is named by its number alone (Epoch::is_term).
   bool rotates_leaders = false;   ///< Members lead in turn, so an epoch's number determines its leader.
   /// It tolerates Byzantine faults: messages are signed, and clients send and receive messages of their own (Protocol::byzantine).
-  /// It implies nothing about cluster sizes, checkpoints, certificates or leaders, which the protocol's kind supplies.
+  /// Cluster sizes, checkpoints and certificates come from the protocol's kind, which is kByzantineLogKind unless it names another.
   bool signs_messages = false;
   bool pre_votes = false;  ///< Servers use PreVote, unless their own ReplicaOptions::pre_vote says otherwise.
   /// A correct server may learn of decisions only by asking its peers once per resend interval, and they answer with what they
