@@ -37,7 +37,7 @@ struct FieldValue {
   std::string text;
   Epoch epoch;                    ///< kind epoch
   std::vector<ServerId> servers;  ///< kind server (one or none), servers
-  int64_t number = 0;             ///< kind index, count, duration (us), boolean (0, 1); servers: N if `text` is "3 of N"
+  int64_t number = 0;             ///< kind index, count, duration (us), boolean (0, 1)
 
   bool operator==(const FieldValue&) const = default;
 };

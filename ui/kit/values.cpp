@@ -28,17 +28,6 @@ float badges(Canvas* list, float x, float middle_y, const std::vector<ServerId>&
   return pitch * (count - 1) + px(20);
 }
 
-/// Badges, and the text behind them when it says more than their letters ("4 of 4").
-float badges_and_count(Canvas* list, float x, float middle_y, const FieldValue& value, float max_width) {
-  const bool counted = value.number != 0;
-  const float words = counted ? px(12) + text_width(Font::mono, 12, value.text) : 0;
-  const float width =
-      badges(list, x, middle_y, value.servers, max_width > 0 ? std::max(max_width - words, px(20)) : 0);
-  if (counted && list != nullptr)
-    text(*list, {x + width + px(12), middle_y}, Align::left, Font::mono, 12, ink.text2, value.text);
-  return width + words;
-}
-
 float boolean_mark(Canvas* list, float x, float middle_y, const FieldValue& value, ImU32 colour,
                    float css_size) {
   const float r = 7 * scale(), indent = px(22);
@@ -58,7 +47,7 @@ float draw_value(Canvas* list, const Context& context, float x, float middle_y, 
       if (value.epoch) return epoch_chip(list, x, middle_y, value.epoch, context.frame.timeline);
       break;
     case FieldKind::servers:
-      if (!value.servers.empty()) return badges_and_count(list, x, middle_y, value, max_width);
+      if (!value.servers.empty()) return badges(list, x, middle_y, value.servers, max_width);
       break;
     case FieldKind::boolean: return boolean_mark(list, x, middle_y, value, colour, css_size);
     default:
