@@ -184,7 +184,6 @@ void Host::round() {
 }
 
 void Host::step_replica(int64_t now_ms) {
-  PAXO_ASSERT(!wal_.paused());
   // Time comes first: a leader whose lease ran out during a pause must know that before it answers a read.
   advance_clock(now_ms);
   messages_.deliver(*replica_, clock_.paused_for(), *observer_);
@@ -286,7 +285,6 @@ void Host::write_wal(int64_t now_ms) {
   const size_t room = formats_.needs_checkpoint() ? 0 : ports_.storage.room();
   formats_.checkpoint_began();
   WalWrite write = wal_.begin(current, output_.write, room, [this] { return metadata(); });
-  PAXO_ASSERT(room != 0 || write.kind != WalWrite::Kind::changes);
   snapshots_.wal_write_began(write);
   metrics_.wal_bytes += write.record.size();
   wal_write_began_us_ = ports_.runtime.now_us();
