@@ -163,8 +163,7 @@ TEST_CASE("few generic files read a trait that only one protocol has") {
   each_source_line([&](const std::string& path, const std::string& line) {
     if (line.find("traits") == std::string::npos || exemption_of(path) != nullptr) return;
     for (const std::string& trait : traits)
-      if (line.find("traits." + trait) != std::string::npos ||
-          line.find("traits()." + trait) != std::string::npos)
+      if (line.find("." + trait) != std::string::npos || line.find("->" + trait) != std::string::npos)
         readers[trait].insert(path);
   });
   CHECK(!readers.empty());
