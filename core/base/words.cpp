@@ -1,7 +1,6 @@
 #include "base/words.h"
 
 #include <algorithm>
-#include <charconv>
 
 namespace paxoscope {
 
@@ -62,10 +61,8 @@ std::string in_quotes(std::string_view text) {
 }
 
 std::optional<uint64_t> read_number(std::string_view text, uint64_t max) {
-  uint64_t value = 0;
-  const char* end = text.data() + text.size();
-  const auto read = std::from_chars(text.data(), end, value);
-  if (text.size() > 20 || read.ec != std::errc() || read.ptr != end || value > max) return std::nullopt;
+  const auto value = parse_integer<uint64_t>(text);
+  if (text.size() > 20 || value > max) return std::nullopt;
   return value;
 }
 

@@ -1,6 +1,7 @@
 // Small helpers for reading the one-line grammars of scenario files.
 #pragma once
 
+#include <charconv>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -51,6 +52,14 @@ Result<void> put(const Result<T>& value, Place& place) {
 /// With the escapes that both TOML and JSON read.
 std::string in_quotes(std::string_view text);
 
+/// Returns the integer that all of `text` spells, or nothing if it is malformed or does not fit into `Integer`.
+template <class Integer>
+std::optional<Integer> parse_integer(std::string_view text, int base = 10) {
+  Integer value = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value, base);
+  if (error != std::errc() || end != text.data() + text.size()) return std::nullopt;
+  return value;
+}
 /// A decimal number without sign, at most `max`.
 std::optional<uint64_t> read_number(std::string_view text, uint64_t max);
 /// Returns the number of single-letter insertions, deletions and substitutions that turn `a` into `b`.

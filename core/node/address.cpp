@@ -3,21 +3,10 @@
 #include <arpa/inet.h>
 #include <strings.h>
 
-#include <charconv>
-
 #include "base/text.h"
+#include "base/words.h"
 
 namespace paxoscope::native {
-
-namespace {
-
-template <class Number>
-bool parse_number(std::string_view text, Number& number) {
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  return error == std::errc() && end == text.data() + text.size() && number != 0;
-}
-
-}  // namespace
 
 Result<ServerAddress> parse_address(std::string_view text) {
   const auto wrong = [whole = text] { return fail(quote(whole) + " is not a valid address; use HOST:PORT or PORT, such as 127.0.0.1:7102 or 7102"); };
@@ -29,7 +18,8 @@ Result<ServerAddress> parse_address(std::string_view text) {
     address.host = host;
     text.remove_prefix(colon + 1);
   }
-  if (!parse_number(text, address.port)) return wrong();
+  address.port = parse_integer<uint16_t>(text).value_or(0);
+  if (address.port == 0) return wrong();
   return address;
 }
 
@@ -39,8 +29,8 @@ Result<std::vector<ServerAddress>> parse_addresses(std::string_view text) {
     const size_t comma = text.find(',');
     const std::string_view each = text.substr(0, comma);
     const size_t equals = each.find('=');
-    ServerId id = 0;
-    if (equals == std::string_view::npos || !parse_number(each.substr(0, equals), id))
+    const ServerId id = parse_integer<ServerId>(each.substr(0, equals)).value_or(0);
+    if (equals == std::string_view::npos || id == 0)
       return fail(quote(each) + " is not of the form ID=HOST:PORT or ID=PORT, such as 2=127.0.0.1:7102 or 2=7102");
     if (id > kMaxServerId) return fail(concat("server IDs must be between 1 and ", kMaxServerId, ", not ", id));
     Result<ServerAddress> address = parse_address(each.substr(equals + 1));

@@ -1,11 +1,11 @@
 #include "trace/json_line.h"
 
-#include <charconv>
 #include <cmath>
 #include <cstdlib>
 
 #include "base/text.h"
 #include "base/utf8.h"
+#include "base/words.h"
 #include "trace/limits.h"
 
 namespace paxoscope::traces {
@@ -15,10 +15,7 @@ constexpr std::string_view kEscapeLetters = "\"\\/bfnrt", kEscapedCharacters = "
 
 /// Reads the four hexadecimal digits at the start of `text`.
 std::optional<uint32_t> code_unit(std::string_view text) {
-  uint32_t unit = 0;
-  if (text.size() < 4 || std::from_chars(text.data(), text.data() + 4, unit, 16).ptr != text.data() + 4)
-    return {};
-  return unit;
+  return text.size() < 4 ? std::nullopt : parse_integer<uint32_t>(text.substr(0, 4), 16);
 }
 
 }  // namespace
@@ -36,11 +33,7 @@ const JsonValue& JsonValue::operator[](std::string_view name) const {
 
 std::optional<uint64_t> JsonValue::whole_number() const {
   if (type != JsonType::number && type != JsonType::string) return {};
-  const std::string_view digits = text.ends_with(".0") ? text.substr(0, text.size() - 2) : text;
-  uint64_t number = 0;
-  const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), number);
-  if (error != std::errc() || end != digits.data() + digits.size()) return {};
-  return number;
+  return parse_integer<uint64_t>(text.ends_with(".0") ? text.substr(0, text.size() - 2) : text);
 }
 
 std::optional<int64_t> JsonValue::scaled(double factor, int64_t limit) const {

@@ -1,12 +1,12 @@
 #include "world/action.h"
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
 #include <utility>
 
 #include "base/address.h"
 #include "base/text.h"
+#include "base/words.h"
 #include "replica/command.h"
 #include "world/action_text.h"
 #include "world/disk.h"
@@ -113,17 +113,10 @@ const Verb* verb_of(ActionKind kind) {
   return nullptr;
 }
 
-std::optional<uint64_t> parse_whole(std::string_view text) {
-  uint64_t value = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  if (text.empty() || error != std::errc() || end != text.data() + text.size()) return std::nullopt;
-  return value;
-}
-
 /// A decimal number times `unit`, exact: "1.5" × 1000 = 1500. Nothing if it is no number, too big, or not whole.
 std::optional<int64_t> parse_scaled(std::string_view text, int64_t unit) {
   const size_t dot = text.find('.');
-  const auto whole = parse_whole(text.substr(0, dot));
+  const auto whole = parse_integer<uint64_t>(text.substr(0, dot));
   if (!whole || *whole > static_cast<uint64_t>(INT64_MAX / 4 / unit)) return std::nullopt;
   int64_t value = static_cast<int64_t>(*whole) * unit;
   if (dot == std::string_view::npos) return value;
@@ -149,7 +142,7 @@ Result<int64_t> parse_signed(std::string_view text, Result<int64_t> (*parse)(std
 
 Result<int64_t> parse_ppm(std::string_view text) {
   if (!text.ends_with("ppm")) return fail(quote(text) + " is not a clock rate such as 500ppm");
-  const auto value = parse_whole(text.substr(0, text.size() - 3));
+  const auto value = parse_integer<uint64_t>(text.substr(0, text.size() - 3));
   if (!value || *value > static_cast<uint64_t>(kMaxRatePpm))
     return fail(quote(text) + " is not a clock rate of at most 500000ppm");
   return static_cast<int64_t>(*value);
@@ -240,7 +233,7 @@ Result<void> parse_timer_id(std::string_view text, Action& action) {
 }
 
 Result<void> parse_message_id(std::string_view text, Action& action) {
-  const auto id = parse_whole(text);
+  const auto id = parse_integer<uint64_t>(text);
   if (!id || *id == 0) return fail(quote(text) + " is not a message number");
   action.message_id = *id;
   return {};
@@ -339,7 +332,7 @@ Result<void> parse_client(std::string_view& rest, Action& action) {
 }
 
 Result<uint32_t> parse_client_number(std::string_view text) {
-  const auto number = text.substr(0, 1) == "k" ? parse_whole(text.substr(1)) : std::nullopt;
+  const auto number = text.substr(0, 1) == "k" ? parse_integer<uint64_t>(text.substr(1)) : std::nullopt;
   if (!number || *number == 0 || *number > kMaxClients || text[1] == '0')
     return fail(quote(text) + " is not a client (k1 to k32)");
   return static_cast<uint32_t>(*number);
@@ -445,7 +438,7 @@ Result<void> parse_amount(Shape shape, std::string_view& rest, Action& action) {
     case Shape::server_text:
       return parse_command(std::exchange(rest, {}), action);
     case Shape::ballot_text: {
-      const auto number = parse_whole(take_word(rest));
+      const auto number = parse_integer<uint64_t>(take_word(rest));
       if (!number || *number == 0 || *number > kMaxBallotNumber || rest.empty())
         return fail(concat("prepare needs a ballot number from 1 to ", kMaxBallotNumber, " and a value, as in: prepare A 5 x=1"));
       action.amount = static_cast<int64_t>(*number);
@@ -480,7 +473,7 @@ Result<void> parse_amount(Shape shape, std::string_view& rest, Action& action) {
     case Shape::server_index: {
       if (rest.empty()) return {};
       const std::string_view word = take_word(rest);
-      const auto index = parse_whole(word);
+      const auto index = parse_integer<uint64_t>(word);
       if (!index || *index == 0 || *index > INT64_MAX) return fail(quote(word) + " is not a log index");
       action.amount = static_cast<int64_t>(*index);
       return {};
@@ -546,7 +539,7 @@ Result<TimeUs> parse_duration(std::string_view text) {
 
 Result<ServerId> parse_server(std::string_view text) {
   if (text.size() == 1 && text[0] >= 'A' && text[0] <= 'P') return static_cast<ServerId>(text[0] - 'A' + 1);
-  const auto number = parse_whole(text);
+  const auto number = parse_integer<uint64_t>(text);
   if (number && *number >= 1 && *number <= kMaxServers && text[0] != '0') return static_cast<ServerId>(*number);
   return fail(quote(text) + " is not a server (A to P)");
 }

@@ -1,12 +1,12 @@
 #include "world/initial_log_tokens.h"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 #include "base/ascii.h"
 #include "base/text.h"
 #include "base/utf8.h"
+#include "base/words.h"
 #include "world/action.h"
 
 namespace paxoscope::log_syntax {
@@ -318,10 +318,7 @@ bool is_among(std::string_view word, std::string_view words) {
 }
 
 std::optional<uint32_t> whole_number(std::string_view text) {
-  uint32_t number = 0;
-  const char* end = text.data() + text.size();
-  const auto [rest, failure] = std::from_chars(text.data(), end, number);
-  return failure == std::errc() && rest == end ? std::optional(number) : std::nullopt;
+  return parse_integer<uint32_t>(text);
 }
 
 bool is_name_character(char c) {

@@ -1,11 +1,11 @@
 #include "node/files/log_files.h"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 #include "base/hash.h"
 #include "base/text.h"
+#include "base/words.h"
 #include "node/files/records.h"
 
 namespace paxoscope::native {
@@ -21,11 +21,6 @@ constexpr size_t kDigits = 16;
 const std::string kJoinAnew =
     "Replace this server: remove it with MEMBERS REMOVE, then start it with --join and an empty data directory. If the protocol has fixed "
     "members, move the data to a new cluster";
-
-bool read_hex(std::string_view text, uint64_t& number) {
-  const auto read = std::from_chars(text.data(), text.data() + text.size(), number, 16);
-  return read.ec == std::errc() && read.ptr == text.data() + text.size();
-}
 
 /// A whole record that stands behind `at`, where there is none; npos: none follows.
 size_t later_record(std::string_view log, size_t at, uint64_t seed) {
@@ -68,11 +63,10 @@ Result<std::vector<NumberedFile>, StorageError> numbered_files(Folder& folder, c
   if (!names) return tl::unexpected<StorageError>(names.error());
   std::vector<NumberedFile> files;
   for (const std::string& name : *names) {
-    NumberedFile file;
-    if (name.size() != 2 * kDigits + 1 + std::string_view(ending).size() || !read_hex(name.substr(0, kDigits), file.number) ||
-        !read_hex(name.substr(kDigits + 1, kDigits), file.seed) || file.name(ending) != name)
-      continue;
-    files.push_back(file);
+    if (name.size() != 2 * kDigits + 1 + std::string_view(ending).size()) continue;
+    const auto hex_at = [&](size_t at) { return parse_integer<uint64_t>(name.substr(at, kDigits), 16).value_or(0); };
+    const NumberedFile file{hex_at(0), hex_at(kDigits + 1)};
+    if (file.name(ending) == name) files.push_back(file);
   }
   std::sort(files.begin(), files.end(), [](const NumberedFile& a, const NumberedFile& b) { return a.number < b.number; });
   return files;

@@ -1,12 +1,12 @@
 #include "node/store/commands.h"
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
 #include <type_traits>
 #include <vector>
 
 #include "base/text.h"
+#include "base/words.h"
 #include "node/store/glob.h"
 
 namespace paxoscope::native {
@@ -35,23 +35,15 @@ std::string syntax_error_near(std::string_view word, std::string_view name, std:
   return concat("ERR syntax error near ", quote(word), "; usage: ", name, " ", usage);
 }
 
-template <class Number>
-std::optional<Number> number_of(std::string_view word) {
-  Number number{};
-  const auto [end, error] = std::from_chars(word.data(), word.data() + word.size(), number);
-  if (error != std::errc() || end != word.data() + word.size()) return std::nullopt;
-  return number;
-}
-
 /// Parses an integer as Redis does: only the canonical spelling counts, so "007" and "-0" are not integers.
 std::optional<int64_t> canonical_integer(std::string_view word) {
   if (word.starts_with("-0") || (word.starts_with('0') && word.size() > 1)) return std::nullopt;
-  return number_of<int64_t>(word);
+  return parse_integer<int64_t>(word);
 }
 
 /// Parses a counter or an increment by the rules of the entry being applied.
 std::optional<int64_t> counter_of(const StoreState& state, std::string_view word) {
-  return state.entry_version == 1 ? number_of<int64_t>(word) : canonical_integer(word);
+  return state.entry_version == 1 ? parse_integer<int64_t>(word) : canonical_integer(word);
 }
 
 void tell(Replies& out, const std::string* value) {
@@ -118,7 +110,7 @@ void list_keys(const StoreState& state, Words words, Replies& out) {
 }
 
 void scan_keys(const StoreState& state, Words words, Replies& out) {
-  const std::optional<uint64_t> cursor = number_of<uint64_t>(words[1]);
+  const std::optional<uint64_t> cursor = parse_integer<uint64_t>(words[1]);
   if (!cursor) return out.error("ERR invalid cursor");
   std::string_view pattern = "*";
   size_t count = kDefaultScanCount;
@@ -246,7 +238,7 @@ void session(StoreState& state, Words, Replies& out) {
 
 /// ONCE session n command…
 void once(StoreState& state, Words words, Replies& out) {
-  const auto id = number_of<uint64_t>(words[1]), number = number_of<uint64_t>(words[2]);
+  const auto id = parse_integer<uint64_t>(words[1]), number = parse_integer<uint64_t>(words[2]);
   const Result<const ClientCommand*> command = find_logged_command(words.subspan(3), state.entry_version);
   if (!id || !number || *number == 0) return out.error("ERR ONCE requires a session ID from SESSION and a sequence number of at least 1");
   if (!command) return out.error(command.error().text);
@@ -430,7 +422,7 @@ size_t expected_reply_bytes(const StoreState& state, const ClientCommand& comman
   if (command.read == list_keys || command.read == scan_keys) {
     size_t count = command.read == list_keys ? SIZE_MAX : kDefaultScanCount;
     for (size_t i = 2; i + 1 < words.size(); i += 2)
-      if (same_word(words[i], "COUNT")) count = number_of<size_t>(words[i + 1]).value_or(0);
+      if (same_word(words[i], "COUNT")) count = parse_integer<size_t>(words[i + 1]).value_or(0);
     return std::min(std::min(count, state.values.size()) * (kMostKeyBytes + kFramingBytes), state.values.bytes());
   }
   const auto size_at = [&](std::string_view key) {
@@ -443,7 +435,7 @@ size_t expected_reply_bytes(const StoreState& state, const ClientCommand& comman
     return bytes;
   }
   if (command.write == once) {
-    const uint64_t id = number_of<uint64_t>(words[1]).value_or(0), number = number_of<uint64_t>(words[2]).value_or(0);
+    const uint64_t id = parse_integer<uint64_t>(words[1]).value_or(0), number = parse_integer<uint64_t>(words[2]).value_or(0);
     if (state.sessions.check(id, number) == SequenceCheck::repeat) return state.sessions.find(id)->size();
     words = words.subspan(3);
   }

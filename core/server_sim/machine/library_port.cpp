@@ -1,25 +1,15 @@
 #include "server_sim/machine/library_port.h"
 
-#include <charconv>
 #include <utility>
 #include <vector>
 
 #include "base/assert.h"
 #include "base/text.h"
+#include "base/words.h"
 #include "node/store/command_entry.h"
 #include "node/store/requests.h"
 
 namespace paxoscope::native::sim {
-
-namespace {
-
-uint64_t number_in_word(std::string_view word) {
-  uint64_t number = 0;
-  std::from_chars(word.data(), word.data() + word.size(), number);
-  return number;
-}
-
-}  // namespace
 
 LibraryPort::LibraryPort(const ProcessContext& process, uint16_t port, NodeCore& node,
                          std::function<uint64_t()> wall_ms)
@@ -44,7 +34,8 @@ void LibraryPort::open_session(SocketId socket) {
 void LibraryPort::propose_once(SocketId socket, resp::Words words) {
   std::string entry;
   encode_command_request(words.subspan(3), 2, wall_ms_(), entry);
-  const CommandId id{number_in_word(words[1]), number_in_word(words[2])};
+  const CommandId id{parse_integer<uint64_t>(words[1]).value_or(0),
+                     parse_integer<uint64_t>(words[2]).value_or(0)};
   node_.propose_once(id, entry, [this, socket](const Ending& ending) {
     if (ending.cause == Ending::Cause::session_expired)
       return reply(socket, resp::error_reply("NOSESSION " + ending.text));

@@ -1,13 +1,13 @@
 #include "server_sim/workload/case_file.h"
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
 #include <vector>
 
 #include "base/text.h"
 #include "base/toml_document.h"
 #include "base/toml_writer.h"
+#include "base/words.h"
 
 namespace paxoscope::native::sim::workload {
 
@@ -127,9 +127,9 @@ class CaseTableReader {
     constexpr const char* kExpected = "a whole number in quotes";
     const TomlNode* node = find(key, TomlType::string, kExpected);
     if (node == nullptr) return;
-    const char* end = node->text.data() + node->text.size();
-    const auto parsed = std::from_chars(node->text.data(), end, value);
-    if (parsed.ec != std::errc() || parsed.ptr != end) refuse(*node, concat(key, " must be ", kExpected));
+    const auto parsed = parse_integer<uint64_t>(node->text);
+    if (!parsed) return refuse(*node, concat(key, " must be ", kExpected));
+    value = *parsed;
   }
   template <class Enum>
   void choice(const char* key, Enum& value, const Names& names) {

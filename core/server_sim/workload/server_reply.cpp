@@ -1,8 +1,7 @@
 #include "server_sim/workload/server_reply.h"
 
-#include <charconv>
-
 #include "base/text.h"
+#include "base/words.h"
 
 namespace paxoscope::native::sim::workload {
 
@@ -40,27 +39,25 @@ ReplyParse parse_reply(std::string_view& bytes, ServerReply& reply) {
   std::string_view rest = bytes.substr(line_end + kLineEnd.size());
 
   reply = {};
-  int64_t number = 0;
-  const auto parsed = std::from_chars(line.data(), line.data() + line.size(), number);
-  const bool has_number = parsed.ec == std::errc() && parsed.ptr == line.data() + line.size();
+  const std::optional<int64_t> number = parse_integer<int64_t>(line);
   if (mark == '+' || mark == '-') {
     reply.type = mark == '+' ? Type::status : Type::error;
     reply.text = line;
-  } else if (mark == ':' && has_number) {
+  } else if (mark == ':' && number) {
     reply.type = Type::integer;
-    reply.number = number;
+    reply.number = *number;
   } else if ((mark == '_' && line.empty()) || ((mark == '$' || mark == '*') && line == "-1")) {
     reply.type = Type::null;
-  } else if (mark == '$' && has_number && number >= 0) {
-    const auto size = static_cast<size_t>(number);
+  } else if (mark == '$' && number >= 0) {
+    const auto size = static_cast<size_t>(*number);
     if (rest.size() < size + kLineEnd.size()) return ReplyParse::incomplete;
     if (rest.substr(size, kLineEnd.size()) != kLineEnd) return ReplyParse::malformed;
     reply.type = Type::string;
     reply.text = rest.substr(0, size);
     rest.remove_prefix(size + kLineEnd.size());
-  } else if ((mark == '*' || mark == '%') && has_number && number >= 0) {
+  } else if ((mark == '*' || mark == '%') && number >= 0) {
     reply.type = Type::array;
-    for (uint64_t left = static_cast<uint64_t>(number) * (mark == '%' ? 2 : 1); left != 0; --left)
+    for (uint64_t left = static_cast<uint64_t>(*number) * (mark == '%' ? 2 : 1); left != 0; --left)
       if (const ReplyParse state = parse_reply(rest, reply.elements.emplace_back());
           state != ReplyParse::complete)
         return state;

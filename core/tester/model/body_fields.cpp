@@ -1,9 +1,9 @@
 #include "tester/model/body_fields.h"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
+#include "base/words.h"
 #include "tester/model/node_entries.h"
 
 namespace paxoscope::testing {
@@ -109,11 +109,9 @@ class EntryReader {
 std::vector<std::pair<int64_t, const Value*>> members_by_index(const Value& record) {
   std::vector<std::pair<int64_t, const Value*>> members;
   for (const Value& member : record.items) {
-    int64_t index = 0;
-    const char* end = member.name.data() + member.name.size();
-    const auto parsed = std::from_chars(member.name.data(), end, index);
-    if (parsed.ec != std::errc() || parsed.ptr != end) return {};
-    members.emplace_back(index, &member);
+    const auto index = parse_integer<int64_t>(member.name);
+    if (!index) return {};
+    members.emplace_back(*index, &member);
   }
   std::sort(members.begin(), members.end());
   return members;

@@ -1,10 +1,10 @@
 #include "tester/play/case_file.h"
 
-#include <charconv>
 #include <span>
 
 #include "base/text.h"
 #include "base/toml_writer.h"
+#include "base/words.h"
 #include "tester/play/schedules.h"
 #include "world/toml_reader.h"
 
@@ -139,10 +139,9 @@ class CaseReader {
   void read_seed(const TomlNode& table, std::string_view key, uint64_t& seed) {
     const auto value = reader_.string(table, key);
     if (!value) return;
-    const char* end = value->text.data() + value->text.size();
-    const auto parsed = std::from_chars(value->text.data(), end, seed);
-    if (parsed.ec != std::errc() || parsed.ptr != end)
-      reader_.report(*value->node, concat("'", key, "' must be a whole number in quotes"));
+    const auto parsed = parse_integer<uint64_t>(value->text);
+    if (!parsed) reader_.report(*value->node, concat("'", key, "' must be a whole number in quotes"));
+    seed = parsed.value_or(seed);
   }
 
   template <class Enum>
