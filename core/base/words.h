@@ -16,10 +16,16 @@ namespace paxoscope {
 std::vector<std::string_view> split_words(std::string_view text);
 /// Returns the text before the first `separator`, or all of it, and removes it and the separator from `text`.
 std::string_view take_until(std::string_view& text, char separator);
+/// Skips leading `separators`, then removes the text before the next one from `text` and returns it.
+std::string_view take_field(std::string_view& text, std::string_view separators);
+/// Removes `prefix` from `text`. Returns false, and changes nothing, if `text` does not begin with it.
+bool take_prefix(std::string_view& text, std::string_view prefix);
 /// Splits at each `separator`. Parts may be empty, but a final separator does not begin another one.
 std::vector<std::string> split_at(std::string_view text, char separator);
 /// Returns `text` without its leading and trailing spaces. Tabs stay.
 std::string_view trim_spaces(std::string_view text);
+/// Returns `text` without its leading and trailing spaces and tabs.
+std::string_view trim_blanks(std::string_view text);
 
 /// A line's words, taken one after the other.
 class WordReader {

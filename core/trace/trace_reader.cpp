@@ -4,6 +4,7 @@
 
 #include "base/plain_line.h"
 #include "base/text.h"
+#include "base/words.h"
 #include "protocols.h"
 #include "trace/event_list.h"
 
@@ -15,9 +16,8 @@ constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
 
 /// Removes the first line from `text`, and returns it without its line end or byte order mark.
 std::string_view take_line(std::string_view& text) {
-  std::string_view line = text.substr(0, text.find('\n'));
-  text.remove_prefix(std::min(line.size() + 1, text.size()));
-  if (line.starts_with(kByteOrderMark)) line.remove_prefix(kByteOrderMark.size());
+  std::string_view line = take_until(text, '\n');
+  take_prefix(line, kByteOrderMark);
   return line;
 }
 

@@ -5,6 +5,7 @@
 
 #include "base/address.h"
 #include "base/text.h"
+#include "base/words.h"
 #include "world/action.h"
 #include "world/disk.h"
 #include "world/lie_text.h"
@@ -13,18 +14,11 @@ namespace paxoscope {
 
 namespace action_text {
 
-std::string_view trimmed(std::string_view text) {
-  while (!text.empty() && (text.front() == ' ' || text.front() == '\t')) text.remove_prefix(1);
-  while (!text.empty() && (text.back() == ' ' || text.back() == '\t')) text.remove_suffix(1);
-  return text;
-}
+std::string_view trimmed(std::string_view text) { return trim_blanks(text); }
 
 std::string_view take_word(std::string_view& rest) {
+  const std::string_view word = take_field(rest, " \t");
   rest = trimmed(rest);
-  size_t end = 0;
-  while (end < rest.size() && rest[end] != ' ' && rest[end] != '\t') ++end;
-  const std::string_view word = rest.substr(0, end);
-  rest = trimmed(rest.substr(end));
   return word;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "base/words.h"
 
 namespace paxoscope {
 
@@ -10,23 +11,13 @@ namespace {
 
 constexpr std::string_view kNames[kOperationKinds] = {"put", "get", "del", "append", "cas"};
 
-/// The next word; spaces and commas separate.
-std::string_view take_item(std::string_view& text) {
-  const size_t from = text.find_first_not_of(" ,\t");
-  if (from == std::string_view::npos) return text = {};
-  const size_t end = std::min(text.find_first_of(" ,\t", from), text.size());
-  const std::string_view word = text.substr(from, end - from);
-  text.remove_prefix(end);
-  return word;
-}
-
 }  // namespace
 
 Result<OperationMix> parse_mix(std::string_view text) {
   OperationMix mix{};
   size_t kind = kOperationKinds;  // whose weight may follow
   bool any = false;
-  for (std::string_view word = take_item(text); !word.empty(); word = take_item(text)) {
+  for (std::string_view word = take_field(text, " ,\t"); !word.empty(); word = take_field(text, " ,\t")) {
     uint64_t weight = 0;
     for (char c : word) weight = c >= '0' && c <= '9' && weight <= kMaxWeight ? weight * 10 + static_cast<uint64_t>(c - '0') : UINT64_MAX / 100;
     if (kind < kOperationKinds && word[0] >= '0' && word[0] <= '9') {

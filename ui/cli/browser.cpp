@@ -1,9 +1,9 @@
 #include "ui/cli/browser.h"
 
 #include <cstdlib>
-#include <sstream>
 #include <vector>
 
+#include "base/words.h"
 #include "tester/process/spawn.h"
 
 namespace paxoscope::command {
@@ -17,8 +17,8 @@ std::vector<BrowserCommand> browser_commands() {
   std::vector<BrowserCommand> commands;
   // By convention, $BROWSER is a list of programs separated by colons.
   const char* chosen = std::getenv("BROWSER");
-  std::istringstream programs(chosen != nullptr ? chosen : "");
-  for (std::string program; std::getline(programs, program, ':');) commands.push_back({program});
+  for (const std::string& program : split_at(chosen != nullptr ? chosen : "", ':'))
+    commands.push_back({program});
 #ifdef __APPLE__
   commands.push_back({"open"});
 #else

@@ -3,6 +3,7 @@
 #include <charconv>
 #include <optional>
 
+#include "base/words.h"
 #include "history/readers/edn_parser.h"
 #include "history/readers/event.h"
 #include "history/readers/workload.h"
@@ -18,13 +19,6 @@ struct LogColumns {
   std::string_view rest;  ///< The value, and possibly an error after it.
 };
 
-std::string_view take_column(std::string_view& text) {
-  text.remove_prefix(std::min(text.find_first_not_of(" \t"), text.size()));
-  const std::string_view column = text.substr(0, text.find_first_of(" \t"));
-  text.remove_prefix(column.size());
-  return column;
-}
-
 bool is_process_column(std::string_view column) {
   return column == ":nemesis" || (!column.empty() && column.size() < 19 &&
                                   column.find_first_not_of("0123456789") == std::string_view::npos);
@@ -32,12 +26,12 @@ bool is_process_column(std::string_view column) {
 
 std::optional<LogColumns> find_columns(std::string_view line) {
   LogColumns columns;
-  for (columns.process = take_column(line); !line.empty(); columns.process = columns.type) {
-    columns.type = take_column(line);
+  for (columns.process = take_field(line, " \t"); !line.empty(); columns.process = columns.type) {
+    columns.type = take_field(line, " \t");
     const std::string_view type = columns.type;
     if (type == ":invoke" || type == ":ok" || type == ":fail" || type == ":info") {
       columns.rest = line;
-      columns.f = take_column(columns.rest);
+      columns.f = take_field(columns.rest, " \t");
       // An event with a damaged process column is not skipped: losing a completion could hide a violation.
       if (columns.f.starts_with(':') &&
           (is_process_column(columns.process) || find_operation_type(columns.f.substr(1)) != nullptr))

@@ -5,6 +5,8 @@
 #include <charconv>
 #include <cmath>
 
+#include "base/words.h"
+
 namespace paxoscope::native {
 
 namespace {
@@ -24,20 +26,15 @@ constexpr std::array<TimeUnit, 7> kTimeUnits = {{
     {std::chrono::days(1), {"d", "day", "days"}},
 }};
 
-std::string_view without_blanks(std::string_view text) {
-  text.remove_prefix(std::min(text.find_first_not_of(" \t"), text.size()));
-  return text.substr(0, text.find_last_not_of(" \t") + 1);
-}
-
 }  // namespace
 
 std::optional<std::chrono::nanoseconds> parse_duration(std::string_view text) {
   constexpr std::chrono::nanoseconds kMaxDuration = std::chrono::years(100);
-  text = without_blanks(text);
+  text = trim_blanks(text);
   double amount = 0;
   const auto parsed = std::from_chars(text.data(), text.data() + text.size(), amount);
   if (parsed.ec != std::errc() || std::isnan(amount) || amount < 0) return std::nullopt;
-  const std::string_view name = without_blanks(text.substr(parsed.ptr - text.data()));
+  const std::string_view name = trim_blanks(text.substr(parsed.ptr - text.data()));
   if (name.empty()) return std::nullopt;
   for (const TimeUnit& unit : kTimeUnits) {
     if (std::find(unit.names.begin(), unit.names.end(), name) == unit.names.end()) continue;

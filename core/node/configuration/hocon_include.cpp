@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "base/hash.h"
+#include "base/words.h"
 
 namespace paxoscope::native {
 
@@ -18,9 +19,7 @@ constexpr std::string_view kIncludeWhitespace = " \t\r\n";
 /// Removes leading whitespace and `token` from `text`. Returns false if `token` does not come next.
 bool consume_token(std::string_view& text, std::string_view token) {
   text.remove_prefix(std::min(text.find_first_not_of(kIncludeWhitespace), text.size()));
-  if (!text.starts_with(token)) return false;
-  text.remove_prefix(token.size());
-  return true;
+  return take_prefix(text, token);
 }
 
 /// Removes a quoted string from `text` and returns its value.

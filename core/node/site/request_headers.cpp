@@ -5,6 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "base/words.h"
+
 namespace paxoscope::native {
 
 namespace {
@@ -16,9 +18,7 @@ std::vector<std::string_view> header_items(std::string_view text, char separator
   std::vector<std::string_view> items;
   for (size_t start = 0; start <= text.size();) {
     const size_t end = std::min(text.find(separator, start), text.size());
-    std::string_view item = text.substr(start, end - start);
-    item.remove_prefix(std::min(item.find_first_not_of(" \t"), item.size()));
-    items.push_back(item.substr(0, item.find_last_not_of(" \t") + 1));
+    items.push_back(trim_blanks(text.substr(start, end - start)));
     start = end + 1;
   }
   return items;

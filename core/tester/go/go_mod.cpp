@@ -4,6 +4,7 @@
 #include <charconv>
 #include <vector>
 
+#include "base/words.h"
 #include "tester/go/go_source.h"
 
 namespace paxoscope::testing {
@@ -20,12 +21,7 @@ std::vector<GoModLine> go_mod_lines(std::string_view go_mod) {
   std::string_view block;
   for (const std::string_view text : text_lines(go_mod)) {
     std::string_view rest = text.substr(0, text.find("//"));
-    const auto next_word = [&] {
-      rest.remove_prefix(std::min(rest.find_first_not_of(" \t\"("), rest.size()));
-      const std::string_view word = rest.substr(0, rest.find_first_of(" \t\"("));
-      rest.remove_prefix(word.size());
-      return word;
-    };
+    const auto next_word = [&] { return take_field(rest, " \t\"("); };
     const bool opens = has_text(rest, "("), closes = has_text(rest, ")");
     const std::string_view directive = block.empty() ? next_word() : block;
     lines.push_back({text, directive, next_word()});

@@ -5,6 +5,8 @@
 #include <fstream>
 #include <sstream>
 
+#include "base/words.h"
+
 namespace paxoscope::testing {
 namespace {
 
@@ -212,9 +214,8 @@ std::optional<std::string> read_source_file(const std::filesystem::path& path) {
 std::vector<std::string_view> text_lines(std::string_view text) {
   std::vector<std::string_view> lines;
   while (!text.empty()) {
-    const size_t end = std::min(text.find('\n'), text.size());
-    lines.push_back(text.substr(0, end > 0 && text[end - 1] == '\r' ? end - 1 : end));
-    text.remove_prefix(std::min(end + 1, text.size()));
+    std::string_view& line = lines.emplace_back(take_until(text, '\n'));
+    if (line.ends_with('\r')) line.remove_suffix(1);
   }
   return lines;
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "base/words.h"
 #include "tester/go/go_source.h"
 
 namespace paxoscope::testing {
@@ -10,17 +11,11 @@ namespace {
 
 constexpr int kMaxStackLines = 12;
 
-bool strip_dump_prefix(std::string_view& text, std::string_view prefix) {
-  if (!text.starts_with(prefix)) return false;
-  text.remove_prefix(prefix.size());
-  return true;
-}
-
 /// `call` is "pkg.Function(0x1, 0x2)" or "created by pkg.Function in goroutine 1"; `place` is
 /// "/path/file.go:12 +0x1d".
 GoFrame parse_go_frame(std::string_view call, std::string_view place) {
   GoFrame frame;
-  frame.creator = strip_dump_prefix(call, "created by ");
+  frame.creator = take_prefix(call, "created by ");
   const size_t end = std::min(frame.creator ? call.find(" in goroutine ") : call.rfind('('), call.size());
   frame.function = call.substr(0, end);
   if (!frame.creator) frame.arguments = call.substr(end);
@@ -53,12 +48,12 @@ std::vector<Goroutine> parse_goroutines(std::string_view dump) {
   std::vector<Goroutine> goroutines;
   std::string_view previous;
   for (std::string_view line : text_lines(dump)) {
-    if (line.ends_with("]:") && strip_dump_prefix(line, "goroutine ")) {
+    if (line.ends_with("]:") && take_prefix(line, "goroutine ")) {
       Goroutine& goroutine = goroutines.emplace_back();
       std::from_chars(line.data(), line.data() + line.size(), goroutine.id);
       line.remove_prefix(line.find('[') + 1);
       goroutine.status = line.substr(0, line.find_first_of(",]"));
-    } else if (!goroutines.empty() && strip_dump_prefix(line, "\t")) {
+    } else if (!goroutines.empty() && take_prefix(line, "\t")) {
       goroutines.back().frames.push_back(parse_go_frame(previous, line));
     }
     previous = line;
@@ -68,8 +63,8 @@ std::vector<Goroutine> parse_goroutines(std::string_view dump) {
 
 std::optional<std::string> go_crash_message(std::string_view dump) {
   for (std::string_view line : text_lines(dump)) {
-    if (!strip_dump_prefix(line, "panic: ") && !strip_dump_prefix(line, "fatal error: ")) continue;
-    strip_dump_prefix(line, "runtime error: ");
+    if (!take_prefix(line, "panic: ") && !take_prefix(line, "fatal error: ")) continue;
+    take_prefix(line, "runtime error: ");
     return std::string(line.substr(0, line.find(" [recovered")));
   }
   return std::nullopt;

@@ -6,6 +6,7 @@
 #include <cstdlib>
 #include <optional>
 
+#include "base/words.h"
 #include "tester/go/go_mod.h"
 #include "tester/go/go_source.h"
 #include "tester/process/subprocess.h"
@@ -18,9 +19,7 @@ constexpr int kFirstGoThatSwitches = 21;
 
 std::optional<std::string> go_on_path() {
   const char* variable = std::getenv("PATH");
-  for (std::string_view rest = variable != nullptr ? variable : ""; !rest.empty();) {
-    const std::string_view directory = rest.substr(0, rest.find(':'));
-    rest.remove_prefix(std::min(directory.size() + 1, rest.size()));
+  for (const std::string& directory : split_at(variable != nullptr ? variable : "", ':')) {
     std::error_code error;
     const std::filesystem::path program =
         std::filesystem::absolute(std::filesystem::path(directory) / "go", error);

@@ -4,6 +4,7 @@
 #include <cctype>
 
 #include "base/text.h"
+#include "base/words.h"
 #include "tester/maelstrom/node_json.h"
 
 namespace paxoscope::testing {
@@ -27,12 +28,6 @@ constexpr std::string_view kBugTypes[] = {
 
 bool mentions(std::string_view text, std::string_view part) {
   return text.find(part) != kNowhere;
-}
-
-bool take_prefix(std::string_view& text, std::string_view prefix) {
-  if (!text.starts_with(prefix)) return false;
-  text.remove_prefix(prefix.size());
-  return true;
 }
 
 bool is_digits(std::string_view text) {

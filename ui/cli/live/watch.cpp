@@ -9,6 +9,7 @@
 // Boost 1.74 needs <utility> first.
 #include <boost/asio/signal_set.hpp>
 
+#include "base/words.h"
 #include "node/http/live_site.h"
 #include "node/http/page.h"
 #include "node/live/trace.h"
@@ -23,9 +24,7 @@ namespace {
 
 Result<native::WatchOptions> watch_options(const WatchArguments& arguments) {
   native::WatchOptions options;
-  for (std::string_view rest = arguments.peers; !rest.empty();) {
-    const std::string_view item = rest.substr(0, rest.find(','));
-    rest.remove_prefix(std::min(item.size() + 1, rest.size()));
+  for (const std::string& item : split_at(arguments.peers, ',')) {
     const Result<ServerAddress> address =
         item.find('=') == std::string_view::npos
             ? native::parse_address(item)

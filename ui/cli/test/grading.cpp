@@ -2,8 +2,8 @@
 
 #include <algorithm>
 #include <chrono>
-#include <sstream>
 
+#include "base/words.h"
 #include "tester/play/election_timeout.h"
 #include "tester/session/case_store.h"
 #include "tester/session/test_session.h"
@@ -99,9 +99,8 @@ class Grader {
   }
 
   void fail_remaining_cases(const Error& error) {
-    std::istringstream lines(error.text);
     std::string report;
-    for (std::string line; std::getline(lines, line);) {
+    for (std::string& line : split_at(error.text, '\n')) {
       std::replace(line.begin(), line.end(), '\t', ' ');
       report += escape_controls(line) + "\n";
     }

@@ -1,6 +1,7 @@
 #include <iomanip>
 #include <sstream>
 
+#include "base/words.h"
 #include "scenarios/export/xml_text.h"
 #include "ui/cli/test/autograder/grade_sheet.h"
 
@@ -9,9 +10,8 @@ namespace {
 
 /// Escapes line by line, because xml_escaped() turns line breaks into spaces.
 std::string xml_lines(const std::string& text) {
-  std::istringstream lines(text);
   std::string escaped;
-  for (std::string line; std::getline(lines, line);) escaped += xml_escaped(line) + "\n";
+  for (const std::string& line : split_at(text, '\n')) escaped += xml_escaped(line) + "\n";
   return escaped;
 }
 
