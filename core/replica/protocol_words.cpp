@@ -2,13 +2,9 @@
 
 #include <utility>
 
+#include "base/ascii.h"
+
 namespace paxoscope {
-
-namespace {
-
-bool is_letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
-
-}  // namespace
 
 std::string ProtocolWords::say(std::string_view sentence) const {
   constexpr ProtocolWords kWritten;
@@ -19,7 +15,7 @@ std::string ProtocolWords::say(std::string_view sentence) const {
       {kWritten.epoch, epoch}, {kWritten.final, final}, {kWritten.decide, decide}, {kWritten.stored, stored}, {kWritten.promise, promise}};
   std::string said;
   for (size_t i = 0; i < sentence.size();) {
-    const bool begins = i == 0 || !is_letter(sentence[i - 1]);
+    const bool begins = i == 0 || !is_ascii_letter(sentence[i - 1]);
     size_t length = 0;
     for (const auto& [written, own] : words) {
       const std::string_view here = sentence.substr(i, written.size());

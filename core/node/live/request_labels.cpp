@@ -1,5 +1,6 @@
 #include "node/live/request_labels.h"
 
+#include "base/ascii.h"
 #include "base/text.h"
 #include "node/live/json_text.h"
 #include "node/store/command_entry.h"
@@ -13,8 +14,7 @@ bool is_plain_set(resp::Words words) {
 
 std::string label_of_command(resp::Words words) {
   if (is_plain_set(words)) return concat(abbreviated(words[1]), "=", abbreviated(words[2]));
-  std::string label = abbreviated(words[0]);
-  for (char& c : label) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  std::string label = ascii_lowercase(abbreviated(words[0]));
   if (words.size() > 1) label += " " + abbreviated(words[1]);
   return words.size() > 2 ? label + " …" : label;
 }

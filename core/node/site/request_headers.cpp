@@ -1,10 +1,10 @@
 #include "node/site/request_headers.h"
 
 #include <algorithm>
-#include <cctype>
 #include <string>
 #include <vector>
 
+#include "base/ascii.h"
 #include "base/words.h"
 
 namespace paxoscope::native {
@@ -41,9 +41,7 @@ int parse_weight(std::string_view parameter) {
 }  // namespace
 
 int encoding_weight(std::string_view header, std::string_view coding) {
-  std::string lower_case(header);
-  for (char& letter : lower_case)
-    letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
+  const std::string lower_case = ascii_lowercase(header);
   int wildcard_weight = 0;
   for (const std::string_view item : header_items(lower_case, ',')) {
     const std::vector<std::string_view> parts = header_items(item, ';');

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <charconv>
 
+#include "base/ascii.h"
+
 namespace paxoscope::resp {
 
 namespace {
@@ -71,8 +73,6 @@ struct CommandReader {
   }
 };
 
-char lower_ascii(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; }
-
 /// Returns the size of a line such as "$12\r\n".
 size_t header_bytes(size_t count) {
   size_t digits = 1;
@@ -137,13 +137,11 @@ void append_command(Words words, std::string& out) {
 
 bool equals_keyword(std::string_view word, std::string_view keyword) {
   return std::equal(word.begin(), word.end(), keyword.begin(), keyword.end(),
-                    [](char a, char b) { return lower_ascii(a) == lower_ascii(b); });
+                    [](char a, char b) { return ascii_lower(a) == ascii_lower(b); });
 }
 
 std::string lower_case(std::string_view word) {
-  std::string lower(word);
-  std::transform(lower.begin(), lower.end(), lower.begin(), lower_ascii);
-  return lower;
+  return ascii_lowercase(word);
 }
 
 std::string error_reply(std::string_view line) {

@@ -1,7 +1,7 @@
 // describe_abort() of endings.h.
 #include <algorithm>
-#include <cctype>
 
+#include "base/ascii.h"
 #include "base/assert.h"
 #include "tester/checks/endings.h"
 #include "tester/checks/failure_builder.h"
@@ -15,8 +15,7 @@ namespace {
 /// Whether `stack` has a call of exactly this function, and not only of "sendAppendEntries".
 bool stack_names(const std::string& stack, const std::string& function) {
   const auto is_letter = [&](size_t at) {
-    return at < stack.size() &&
-           (std::isalnum(static_cast<unsigned char>(stack[at])) != 0 || stack[at] == '_');
+    return at < stack.size() && (is_ascii_alphanumeric(stack[at]) || stack[at] == '_');
   };
   for (size_t at = stack.find(function); at != std::string::npos; at = stack.find(function, at + 1))
     if (!is_letter(at - 1) && !is_letter(at + function.size())) return true;

@@ -1,18 +1,17 @@
 #include "tester/go/go_source.h"
 
 #include <algorithm>
-#include <cctype>
 #include <fstream>
 #include <sstream>
 
+#include "base/ascii.h"
 #include "base/words.h"
 
 namespace paxoscope::testing {
 namespace {
 
 bool is_go_word_character(char character) {
-  const auto byte = static_cast<unsigned char>(character);
-  return std::isalnum(byte) != 0 || byte == '_' || byte >= 0x80;
+  return is_ascii_alphanumeric(character) || character == '_' || static_cast<uint8_t>(character) >= 0x80;
 }
 
 /// Returns the offset after the comment or the token that starts at `start`.

@@ -1,8 +1,8 @@
 #include "tester/maelstrom/traceback_reader.h"
 
 #include <algorithm>
-#include <cctype>
 
+#include "base/ascii.h"
 #include "base/text.h"
 #include "base/words.h"
 #include "tester/maelstrom/node_json.h"
@@ -44,9 +44,7 @@ std::string_view after_last(std::string_view text, char separator) {
 std::string_view exception_type(std::string_view line) {
   const std::string_view name =
       line.substr(0, std::min(line.find(':'), line.find(" [")));  // "Error [CODE]: …"
-  const auto is_name_byte = [](uint8_t byte) {
-    return std::isalnum(byte) != 0 || mentions("._$<>", std::string(1, byte));
-  };
+  const auto is_name_byte = [](char c) { return is_ascii_alphanumeric(c) || mentions("._$<>", {&c, 1}); };
   return std::all_of(name.begin(), name.end(), is_name_byte) ? after_last(name, '.') : "";
 }
 

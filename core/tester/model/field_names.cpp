@@ -2,6 +2,7 @@
 
 #include <initializer_list>
 
+#include "base/ascii.h"
 #include "base/text.h"
 
 namespace paxoscope::testing {
@@ -109,12 +110,8 @@ FieldRole variant_role(std::string name) {
 
 std::string fold_name(std::string_view name) {
   std::string folded;
-  for (const char c : name) {
-    if (c >= 'A' && c <= 'Z')
-      folded += static_cast<char>(c - 'A' + 'a');
-    else if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || static_cast<unsigned char>(c) >= 0x80)
-      folded += c;
-  }
+  for (const char c : name)
+    if (is_ascii_alphanumeric(c) || static_cast<unsigned char>(c) >= 0x80) folded += ascii_lower(c);
   return folded;
 }
 

@@ -20,6 +20,7 @@
 #include "node/io/socket/adopt.h"
 #include "node/io/socket/listen.h"
 #include "node/platform/clock.h"
+#include "node/store/resp.h"
 
 namespace paxoscope::native {
 
@@ -29,10 +30,6 @@ using HttpParser = boost::beast::http::request_parser<boost::beast::http::string
 
 std::string_view from_beast(boost::beast::string_view text) {
   return {text.data(), text.size()};
-}
-
-bool equals_ignoring_case(std::string_view a, std::string_view b) {
-  return boost::beast::iequals({a.data(), a.size()}, {b.data(), b.size()});
 }
 
 /// Returns as much of the request as has been parsed.
@@ -46,7 +43,7 @@ HttpRequest parsed_request(const HttpParser& parser) {
   request.host = header("Host");
   request.path = target.substr(0, target.find('?'));
   request.query = target.substr(request.path.size());
-  if (equals_ignoring_case(request.path.substr(0, kScheme.size()), kScheme)) {
+  if (resp::equals_keyword(request.path.substr(0, kScheme.size()), kScheme)) {
     const size_t slash = std::min(request.path.find('/', kScheme.size()), request.path.size());
     request.host = request.path.substr(kScheme.size(), slash - kScheme.size());
     request.path.remove_prefix(slash);
@@ -244,7 +241,7 @@ class HttpServer::Connection final : public HttpExchange, public std::enable_sha
   /// response.
   bool expects_continue() const {
     return parser_->is_header_done() && !has_sent_continue_ && !request_.is_http_1_0 &&
-           equals_ignoring_case(request_.expect, "100-continue");
+           resp::equals_keyword(request_.expect, "100-continue");
   }
 
   void send_continue() {
