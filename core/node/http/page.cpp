@@ -1,13 +1,13 @@
 #include "node/http/page.h"
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
 #include <utility>
 
 #include "node/http/live_site.h"
 #include "node/http/server/http_server.h"
 #include "node/io/socket/admission.h"
+#include "node/site/request_headers.h"
 
 namespace paxoscope::native {
 
@@ -30,22 +30,6 @@ bool is_monitoring_path(std::string_view path) { return path == "/health" || pat
 bool is_domain_name(std::string_view host) {
   host = host.substr(0, host.find(':'));
   return host.find('.') != std::string_view::npos && host.find_first_not_of("0123456789.") != std::string_view::npos;
-}
-
-/// "a%20b"; nothing: it is not written so.
-std::optional<std::string> unescaped(std::string_view text) {
-  std::string plain;
-  for (size_t i = 0; i < text.size(); ++i) {
-    unsigned value = static_cast<unsigned char>(text[i]);
-    if (text[i] == '%') {
-      if (i + 3 > text.size()) return std::nullopt;
-      const auto [end, error] = std::from_chars(text.data() + i + 1, text.data() + i + 3, value, 16);
-      if (error != std::errc() || end != text.data() + i + 3) return std::nullopt;
-      i += 2;
-    }
-    plain += static_cast<char>(value);
-  }
-  return plain;
 }
 
 HttpResponse typed_response(unsigned status, std::string body, const char* type) {
@@ -119,7 +103,7 @@ struct Page::Parts final : HttpRoutes {
         return wrong_method("GET, HEAD", "GET or HEAD");
       case Route::registers: break;
       case Route::keys: {
-        if (!unescaped(request.path)) return error(request, 400, "invalid percent-encoding in the key; write % as %25");
+        if (!decode_path(request.path)) return error(request, 400, "invalid percent-encoding in the key; write % as %25");
         // A register cannot be deleted. Browsers ask with OPTIONS before another site's page may write: so it may not.
         if (request.is_get_or_head() || request.method == "PUT" || (request.method == "DELETE" && registers == nullptr)) break;
         const std::string methods = registers != nullptr ? "GET, HEAD, PUT" : "GET, HEAD, PUT, DELETE";
@@ -141,7 +125,7 @@ struct Page::Parts final : HttpRoutes {
 
   void ask_store(const std::shared_ptr<HttpExchange>& exchange) const {
     const HttpRequest& request = exchange->request();
-    const std::string key = unescaped(request.path.substr(kKeys.size())).value_or("");
+    const std::string key = decode_path(request.path.substr(kKeys.size())).value_or("");
     std::vector<std::string_view> words = {request.method == "DELETE" ? "DEL" : "GET", key};
     if (request.method == "PUT") words = {"SET", key, request.body};
     const Result<const ClientCommand*> command = find_client_command(words);

@@ -2,6 +2,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include "node/register/json_format.h"
+
 namespace paxoscope::native {
 
 namespace {
@@ -9,7 +11,6 @@ namespace {
 using Json = nlohmann::json;
 
 constexpr std::string_view kJson = "application/json";
-constexpr const char* kKey = "register";
 
 PageAnswer answer_of(unsigned status, const Json& json) { return {status, json.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n"}; }
 PageAnswer refusal(unsigned status, const std::string& reason) { return answer_of(status, Json{{"error", reason}}); }
@@ -24,7 +25,7 @@ Result<RegisterRequest, PageAnswer> read_put(const PageRequest& request) {
   const Json json = Json::parse(request.body, nullptr, /*allow_exceptions=*/false);
   if (!json.is_object() || !json.contains("value") || !json["value"].is_string())
     return bad("the body must be a JSON object with a string value, such as {\"value\": \"text\"}");
-  RegisterRequest asked{true, kKey, json["value"].get<std::string>()};
+  RegisterRequest asked{true, kRegisterKey, json["value"].get<std::string>()};
   if (asked.value.size() > RegisterRequests::kMostBytes) return bad("value is too large: the limit for a register is 64 KiB", 413);
   if (!json.contains("client") && !json.contains("number")) return asked;
   for (const auto& [name, number] : {std::pair("client", &asked.client), std::pair("number", &asked.number)}) {
@@ -72,7 +73,7 @@ void RegisterPage::take(const PageRequest& request, const Answer& answer) const 
   if (request.method != "GET" && request.method != "HEAD" && (!writes || is_status))
     return answer(refusal(405, "method not allowed; use one of " + std::string(allowed_methods(request.path))));
   if (is_status) return answer(status());
-  const auto asked = writes ? read_put(request) : RegisterRequest{false, kKey, ""};
+  const auto asked = writes ? read_put(request) : RegisterRequest{false, kRegisterKey, ""};
   if (!asked) return answer(asked.error());
   registers_.ask(*asked, [writes, answer](const Ending& ending, const RegisterAnswer& told) {
     if (ending.kind != Ending::Kind::done)

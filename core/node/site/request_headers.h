@@ -1,15 +1,20 @@
-// The request headers that choose among the versions of a file: Accept-Encoding and If-None-Match (RFC 9110).
+// The parts of a request that choose a file and its version: the path, Accept-Encoding and If-None-Match.
 #pragma once
 
+#include <optional>
+#include <string>
 #include <string_view>
 
 namespace paxoscope::native {
+
+/// Decodes the escapes in a path such as "a%20b". Returns nothing if one is malformed.
+std::optional<std::string> decode_path(std::string_view path);
 
 /// Returns the weight that an Accept-Encoding header gives `coding`, which is in lower case, in thousandths.
 /// It is 0 if the header refuses the coding, does not cover it, or gives it a malformed weight.
 int encoding_weight(std::string_view header, std::string_view coding);
 
-/// Returns whether an If-None-Match header names `etag`, by weak comparison.
+/// Returns whether an If-None-Match header names `etag`, by weak comparison (RFC 9110).
 bool matches_etag(std::string_view header, std::string_view etag);
 
 }  // namespace paxoscope::native

@@ -1,7 +1,6 @@
 #include "node/site/static_site.h"
 
 #include <algorithm>
-#include <charconv>
 #include <fstream>
 #include <optional>
 
@@ -47,22 +46,10 @@ std::string_view site_media_type(const std::filesystem::path& file) {
 
 /// Returns the file that a request path names, relative to the site. Refuses paths that could leave the site.
 std::optional<std::filesystem::path> site_relative_path(std::string_view path) {
-  path = path.substr(0, path.find('?'));
-  if (!path.starts_with('/')) return std::nullopt;
-  std::string name;
-  for (size_t i = 0; i < path.size(); ++i) {
-    unsigned byte = static_cast<unsigned char>(path[i]);
-    if (path[i] == '%') {
-      if (i + 3 > path.size()) return std::nullopt;
-      const char* end = path.data() + i + 3;
-      if (std::from_chars(path.data() + i + 1, end, byte, 16).ptr != end) return std::nullopt;
-      i += 2;
-    }
-    if (byte == 0) return std::nullopt;
-    name += static_cast<char>(byte);
-  }
-  if (name.ends_with('/')) name += "index.html";
-  std::filesystem::path relative = std::filesystem::path(name).relative_path();
+  std::optional<std::string> name = decode_path(path.substr(0, path.find('?')));
+  if (!path.starts_with('/') || !name || name->find('\0') != std::string::npos) return std::nullopt;
+  if (name->ends_with('/')) *name += "index.html";
+  std::filesystem::path relative = std::filesystem::path(*name).relative_path();
   for (const std::filesystem::path& part : relative)
     if (part == "..") return std::nullopt;
   return relative;
