@@ -16,34 +16,12 @@
 #endif
 
 #include "base/text.h"
+#include "base/words.h"
 
 namespace paxoscope::testing {
 namespace {
 
-constexpr size_t kMaxTreeProcesses = 4096;
-
-#ifdef __linux__
-/// Returns the beginning of a file in /proc, or an empty string if its process has ended.
-std::string read_proc_file(const std::string& path) {
-  const int file = open(path.c_str(), O_RDONLY | O_CLOEXEC);
-  if (file < 0) return "";
-  std::array<char, 4096> text = {};
-  const ssize_t size = read(file, text.data(), text.size());
-  close(file);
-  return {text.data(), static_cast<size_t>(std::max<ssize_t>(size, 0))};
-}
-
-/// Returns the directory in /proc of each of a process's threads.
-std::vector<std::string> thread_directories(pid_t id) {
-  std::vector<std::string> threads;
-  const std::string parent = concat("/proc/", id, "/task/");
-  DIR* directory = opendir(parent.c_str());
-  if (directory == nullptr) return threads;
-  while (const dirent* entry = readdir(directory))
-    if (entry->d_name[0] != '.') threads.push_back(parent + entry->d_name);
-  closedir(directory);
-  return threads;
-}
+constexpr size_t kMaxTreeProcesses = 4096, kMaxChildListBytes = 4096;
 
 std::optional<ThreadUsage> read_thread_usage(const std::string& directory) {
   const std::string text = read_proc_file(directory + "/stat");
@@ -64,12 +42,12 @@ std::optional<ThreadUsage> read_thread_usage(const std::string& directory) {
                      .progress = user + system + ran_ns,
                      .run_queue_delay_us = waited_ns / 1000};
 }
-#endif
 
 void append_children([[maybe_unused]] pid_t parent, [[maybe_unused]] std::vector<pid_t>& ids) {
 #if defined(__linux__)
-  for (const std::string& thread : thread_directories(parent)) {
-    const std::string list = read_proc_file(thread + "/children");
+  for (const pid_t thread : list_threads(parent)) {
+    const std::string path = concat("/proc/", parent, "/task/", thread, "/children");
+    const std::string list = read_proc_file(path).substr(0, kMaxChildListBytes);
     // A space follows each ID, unless the list was cut inside it.
     for (size_t start = 0, end = 0; (end = list.find(' ', start)) != std::string::npos; start = end + 1)
       if (const long id = std::strtol(list.c_str() + start, nullptr, 10); id > 0)
@@ -85,19 +63,36 @@ void append_children([[maybe_unused]] pid_t parent, [[maybe_unused]] std::vector
 
 }  // namespace
 
-std::optional<ProcessUsage> process_usage([[maybe_unused]] pid_t id) {
+std::string read_proc_file(const std::string& path) {
+  const int file = open(path.c_str(), O_RDONLY | O_CLOEXEC);
+  if (file < 0) return "";
+  std::string text;
+  std::array<char, 4096> buffer = {};
+  for (ssize_t size = buffer.size(); size == static_cast<ssize_t>(buffer.size());) {
+    size = read(file, buffer.data(), buffer.size());
+    if (size > 0) text.append(buffer.data(), static_cast<size_t>(size));
+  }
+  close(file);
+  return text;
+}
+
+std::optional<ProcessUsage> process_usage([[maybe_unused]] pid_t id, [[maybe_unused]] bool with_children) {
 #if defined(__linux__)
   const std::string text = read_proc_file(concat("/proc/", id, "/stat"));
   if (text.empty()) return std::nullopt;
-  // After the name in parentheses, which is field 2, fields 14 and 15 are the times, and 24 the resident
+  // After the name in parentheses, which is field 2, fields 14 to 17 are the times, and 24 the resident
   // pages.
   const char* fields = text.c_str() + (text.rfind(')') + 1);
-  long long user = 0, system = 0, pages = 0;
+  long long user = 0, system = 0, children_user = 0, children_system = 0, pages = 0;
   if (std::sscanf(
           fields,
-          "%*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %lld %lld %*s %*s %*s %*s %*s %*s %*s %*s %lld", &user,
-          &system, &pages) != 3)
+          "%*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %lld %lld %lld %lld %*s %*s %*s %*s %*s %*s %lld",
+          &user, &system, &children_user, &children_system, &pages) != 5)
     return std::nullopt;
+  if (with_children) {
+    user += children_user;
+    system += children_system;
+  }
   const long ticks = sysconf(_SC_CLK_TCK);
   return ProcessUsage{user * 1000 / ticks, system * 1000 / ticks,
                       static_cast<uint64_t>(pages * sysconf(_SC_PAGESIZE))};
@@ -122,12 +117,21 @@ std::vector<pid_t> process_tree(pid_t root) {
   return ids;
 }
 
-std::vector<ThreadUsage> thread_usages([[maybe_unused]] pid_t process) {
+std::vector<pid_t> list_threads(pid_t process) {
+  std::vector<pid_t> threads;
+  DIR* directory = opendir(concat("/proc/", process, "/task").c_str());
+  if (directory == nullptr) return threads;
+  while (const dirent* entry = readdir(directory))
+    if (const auto id = parse_integer<pid_t>(entry->d_name)) threads.push_back(*id);
+  closedir(directory);
+  return threads;
+}
+
+std::vector<ThreadUsage> thread_usages(pid_t process) {
   std::vector<ThreadUsage> threads;
-#ifdef __linux__
-  for (const std::string& directory : thread_directories(process))
-    if (const std::optional<ThreadUsage> thread = read_thread_usage(directory)) threads.push_back(*thread);
-#endif
+  for (const pid_t id : list_threads(process))
+    if (const auto thread = read_thread_usage(concat("/proc/", process, "/task/", id)))
+      threads.push_back(*thread);
   return threads;
 }
 
@@ -137,11 +141,7 @@ bool has_ready_thread(pid_t process) {
 }
 
 int64_t own_run_queue_delay_us() {
-#ifdef __linux__
   return read_thread_usage("/proc/thread-self").value_or(ThreadUsage{}).run_queue_delay_us;
-#else
-  return 0;
-#endif
 }
 
 }  // namespace paxoscope::testing

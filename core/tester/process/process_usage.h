@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <vector>
 
 namespace paxoscope::testing {
@@ -14,7 +15,11 @@ struct ProcessUsage {
   uint64_t resident_bytes = 0;
 };
 
-std::optional<ProcessUsage> process_usage(pid_t id);
+/// Returns a file in /proc, or an empty string if its process has ended or the system has no /proc.
+std::string read_proc_file(const std::string& path);
+
+/// With `with_children`, the times on Linux include those of the children that the process has waited for.
+std::optional<ProcessUsage> process_usage(pid_t id, bool with_children = false);
 
 /// Returns `root` and its descendants, parents first.
 std::vector<pid_t> process_tree(pid_t root);
@@ -29,7 +34,8 @@ struct ThreadUsage {
   int64_t run_queue_delay_us = 0;  ///< Its total wait for a processor. A wait counts only once it has ended.
 };
 
-/// Returns the live threads of a process. Only Linux reports them.
+/// These return the live threads of a process. Only Linux reports them.
+std::vector<pid_t> list_threads(pid_t process);
 std::vector<ThreadUsage> thread_usages(pid_t process);
 
 /// Returns whether a process would run if it were given a processor.

@@ -6,7 +6,6 @@
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <vector>
 
 #include "tester/process/process_usage.h"
 
@@ -28,13 +27,8 @@ std::string proc_path(pid_t id, const std::string& name);
 
 SignalStatus read_signal_status(pid_t thread);
 
-/// The times include those of the children that the process has waited for.
-ProcessUsage read_usage(pid_t process);
-
 /// Returns true if the thread is a zombie or no longer exists.
 bool has_exited(pid_t thread);
-
-std::vector<pid_t> list_threads(pid_t process);
 
 /// Returns what fcntl(F_GETFL) would return in the thread.
 std::optional<int> read_descriptor_flags(pid_t thread, int descriptor);

@@ -166,7 +166,8 @@ void VirtualNode::check_limits() {
   StepLimits::Sample sample = {.processes = node_.tasks.processes().size(),
                                .starting = !node_.streams.has_answered()};
   for (const auto& [id, process] : node_.tasks.processes()) {
-    const ProcessUsage usage = read_usage(process.real_id);
+    const ProcessUsage usage =
+        process_usage(process.real_id, /*with_children=*/true).value_or(ProcessUsage{});
     sample.usage.user_ms += usage.user_ms;
     sample.usage.system_ms += usage.system_ms;
     if (limits_.is_idle() && has_ready_thread(process.real_id)) sample.ready = true;
