@@ -6,6 +6,7 @@
 #include "tester/checks/endings.h"
 #include "tester/checks/failure_builder.h"
 #include "tester/model/field_names.h"
+#include "view/observation.h"
 
 namespace paxoscope::testing {
 
@@ -201,8 +202,8 @@ Failure describe_abort(const Transcript& transcript) {
   const std::string context = sudden ? checks::add_last_input(transcript, failure) : "";
   std::string text = abort.text.substr(0, abort.text.find('\n'));
   if (text.ends_with('.')) text.pop_back();
-  failure.verdict(who, what, " at ", checks::instant_text(end.time_us), context, text.empty() ? "" : ": ",
-                  text, abort.location.empty() ? "" : concat(" (", abort.location, ")"), ".");
+  failure.verdict(who, what, " at ", time_label(end.time_us), context, text.empty() ? "" : ": ", text,
+                  abort.location.empty() ? "" : concat(" (", abort.location, ")"), ".");
   failure.step(static_cast<EventIndex>(transcript.events.size() - 1), concat(who, title), text);
   return failure.finish();
 }

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "base/quantity.h"
 #include "tester/checks/failure_builder.h"
+#include "view/observation.h"
 
 namespace paxoscope::testing::checks {
 
@@ -68,7 +70,7 @@ std::string site_lines(const std::vector<WaitSite>& sites, const char* activity)
   std::string lines;
   for (const WaitSite& site : sites)
     lines += concat(site.location.empty() ? "unknown line" : site.location, ": ",
-                    count_text(site.threads, "thread"), " ", activity, "\n");
+                    quantity(site.threads, "thread"), " ", activity, "\n");
   return lines;
 }
 
@@ -84,7 +86,7 @@ Failure describe_deadlock(const Transcript& transcript, ServerId server, const L
   const std::string send =
       sends.empty() ? "" : concat("blocked sending on a channel", site_suffix(sends.front()));
   FailureBuilder failure(transcript, FailureKind::deadlock, server);
-  failure.verdict(name, " has not responded since ", instant_text(transcript.events[since].time_us),
+  failure.verdict(name, " has not responded since ", time_label(transcript.events[since].time_us),
                   ": a thread is ", send, !send.empty() && !lock.empty() ? ", and another is " : "", lock,
                   ".");
   std::string sites = site_lines(sends, "sending on a channel") + site_lines(locks, "waiting for a lock");

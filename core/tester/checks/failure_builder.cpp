@@ -3,13 +3,9 @@
 #include <algorithm>
 
 #include "base/assert.h"
+#include "view/spoken.h"
 
 namespace paxoscope::testing::checks {
-
-std::string instant_text(TimeUs time_us) {
-  const TimeUs ms = time_us / 1000;
-  return concat(ms / 1000, ".", std::to_string(1000 + ms % 1000).substr(1), " s");
-}
 
 std::string span_text(TimeUs duration_us) {
   const TimeUs ms = duration_us / 1000;
@@ -22,18 +18,10 @@ std::string entries_text(int64_t first, int64_t last) {
   return first == last ? concat("entry ", first) : concat("entries ", first, "–", last);
 }
 
-std::string count_text(size_t count, const char* noun) {
-  return concat(count, " ", noun, count == 1 ? "" : "s");
-}
-
 std::string names_text(const Transcript& transcript, ServerSet servers) {
-  std::string text;
-  uint32_t left = count_of(servers);
-  for (const ServerId server : servers_in(servers)) {
-    --left;
-    text += concat(transcript.name(server), left > 1 ? ", " : left == 1 ? " and " : "");
-  }
-  return text;
+  std::vector<std::string> names;
+  for (const ServerId server : servers_in(servers)) names.push_back(transcript.name(server));
+  return list_in_words(names);
 }
 
 std::string command_text(int64_t command) {

@@ -30,14 +30,10 @@ inline constexpr const char* kReads = "raft-read";
 inline constexpr const char* kLinearizability = "history-order";
 }  // namespace lessons
 
-/// "4.310 s"
-std::string instant_text(TimeUs time_us);
 /// "640 ms" or "2.1 s"
 std::string span_text(TimeUs duration_us);
 /// "entry 9" or "entries 7–9"
 std::string entries_text(int64_t first, int64_t last);
-/// "1 time" or "3 times"
-std::string count_text(size_t count, const char* noun);
 /// "S0, S1 and S3"
 std::string names_text(const Transcript& transcript, ServerSet servers);
 /// "command 1000004", or "a no-op" for 0.

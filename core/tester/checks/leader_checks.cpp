@@ -1,5 +1,6 @@
 #include "tester/checks/leader_checks.h"
 
+#include "base/quantity.h"
 #include "tester/checks/failure_builder.h"
 
 namespace paxoscope::testing::checks {
@@ -84,7 +85,7 @@ Failure too_few_votes(const Moment& now, int64_t term, ServerSet voters) {
     return failure.finish();
   }
 
-  failure.verdict(name, " became leader of term ", term, " with ", count_text(count_of(voters), "vote"),
+  failure.verdict(name, " became leader of term ", term, " with ", quantity(count_of(voters), "vote"),
                   " of the ", needed, " that it needs.");
   failure.advice(
       "Count each server's vote once, start from 1 in every election, and require more than half of all "

@@ -2,6 +2,7 @@
 
 #include "tester/checks/failure_builder.h"
 #include "tester/checks/follower_commit.h"
+#include "view/observation.h"
 
 namespace paxoscope::testing::checks {
 
@@ -40,7 +41,7 @@ const Message* add_snapshot_arrival(const Moment& now, FailureBuilder& failure, 
     if (message.to != now.server() || index == 0 || index < at_least || index > at_most) continue;
     failure.step(i, concat(now.name(message.to), " receives a snapshot up to index ", index),
                  concat(now.name(message.from), " sent it at ",
-                        instant_text(now.transcript.events[message.sent].time_us), "."));
+                        time_label(now.transcript.events[message.sent].time_us), "."));
     return &message;
   }
   return nullptr;

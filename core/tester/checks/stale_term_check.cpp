@@ -1,6 +1,7 @@
 #include "tester/checks/stale_term_check.h"
 
 #include "tester/checks/failure_builder.h"
+#include "view/observation.h"
 
 namespace paxoscope::testing::checks {
 
@@ -47,7 +48,7 @@ Failure accepted_stale_request(const Moment& now, const Message& reply, const Te
   failure.step(proof.event, concat(name, " is in term ", proof.term), how);
   failure.step(now.arrival(request), concat(name, " receives a request of term ", term),
                concat("It is ", now.name(request.from), "'s ", rpc_text(request), ", sent at ",
-                      instant_text(now.transcript.events[request.sent].time_us), "."));
+                      time_label(now.transcript.events[request.sent].time_us), "."));
   failure.step(now.index, concat(name, vote ? " grants its vote" : " replies with success"),
                "It had to refuse.");
   failure.blame(request);

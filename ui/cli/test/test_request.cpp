@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "tester/play/schedules.h"
 #include "ui/cli/reports/status_line.h"
+#include "view/spoken.h"
 #include "world/action.h"
 
 namespace paxoscope::command {
@@ -38,6 +39,14 @@ Result<void> check_program_arguments(const TestArguments& arguments) {
   return {};
 }
 
+/// Returns "election, log or store".
+std::string list_parts(const testing::FrontEnd& front_end) {
+  std::vector<std::string> names;
+  for (const testing::Part part : testing::parts_of(front_end))
+    names.emplace_back(testing::kPartNames[static_cast<size_t>(part)]);
+  return list_in_words(names, " or ");
+}
+
 }  // namespace
 
 std::optional<testing::Part> find_part(const std::string& text) {
@@ -49,16 +58,6 @@ std::optional<testing::Part> find_part(const std::string& text) {
   for (size_t i = 0; i < std::size(testing::kPartNames); ++i)
     if (text == testing::kPartNames[i]) return static_cast<testing::Part>(i);
   return std::nullopt;
-}
-
-std::string list_parts(const testing::FrontEnd& front_end) {
-  std::string list;
-  const auto parts = testing::parts_of(front_end);
-  for (const testing::Part part : parts) {
-    if (!list.empty()) list += part == parts.back() ? " or " : ", ";
-    list += testing::kPartNames[static_cast<size_t>(part)];
-  }
-  return list;
 }
 
 Result<testing::TestedProgram> TestRequest::prepare() const {

@@ -29,7 +29,5 @@ Result<TestRequest> read_test_request(TestArguments arguments);
 
 /// Accepts a part's name, or the course's letter for it, with or without the lab's number: "log", "B", "3B".
 std::optional<testing::Part> find_part(const std::string& text);
-/// Returns "election, log or store".
-std::string list_parts(const testing::FrontEnd& front_end);
 
 }  // namespace paxoscope::command

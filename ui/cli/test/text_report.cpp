@@ -1,5 +1,4 @@
 #include <algorithm>
-#include <cctype>
 #include <deque>
 #include <sstream>
 
@@ -7,6 +6,7 @@
 #include "tester/session/case_store.h"
 #include "ui/cli/reports/terminal.h"
 #include "ui/cli/test/test_report.h"
+#include "view/describe_text.h"
 #include "view/observation.h"
 
 namespace paxoscope::command {
@@ -100,9 +100,7 @@ class TextTestReport final : public TestReport {
       say_wrapped("",
                   "The course's tester delays a request by at most 27 ms, so it may never show this. Its "
                   "network contract, like Raft's, allows any delay.");
-    std::string provenance = finding.provenance();
-    provenance[0] = static_cast<char>(std::toupper(provenance[0]));
-    say(provenance, ".");
+    say(capital(finding.provenance()), ".");
     say("");
     if (!finding.trace_path.empty())
       say("See it:        paxoscope open ", testing::shell_argument(finding.trace_path));
