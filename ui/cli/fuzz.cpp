@@ -172,13 +172,8 @@ class Fuzzer {
     if (!text) return std::string();
     std::string name = "swarm-" + std::to_string(seed);
     for (const std::string& id : arguments_.without) name += "-" + id;
-    const std::filesystem::path path = std::filesystem::path(arguments_.out) / (name + ".toml");
-    std::error_code ignored;
-    std::filesystem::create_directories(arguments_.out, ignored);
-    std::ofstream file(path, std::ios::binary | std::ios::trunc);
-    file << *text;
-    if (!file.flush()) return fail("cannot write " + path.string() + "; choose a writable directory with --out");
-    return path.string();
+    const std::string path = (std::filesystem::path(arguments_.out) / (name + ".toml")).string();
+    return write_fuzz_file(path, *text).map([&] { return path; });
   }
 
   void print(const SwarmCase& drawn, const SwarmFailure& failure, const std::string& path, uint64_t servers,
@@ -244,6 +239,14 @@ class Fuzzer {
 };
 
 }  // namespace
+
+Result<void> write_fuzz_file(const std::string& path, const std::string& text) {
+  std::error_code ignored;
+  std::filesystem::create_directories(std::filesystem::path(path).parent_path(), ignored);
+  std::ofstream file(path, std::ios::binary | std::ios::trunc);
+  if (!(file << text).flush()) return fail(concat("cannot write ", path, "; choose a writable directory with --out"));
+  return {};
+}
 
 int fuzz(const FuzzArguments& arguments) {
   if (arguments.target == "server") return fuzz_server(arguments);

@@ -29,10 +29,6 @@ namespace workload = native::sim::workload;
 
 std::atomic<bool> server_fuzz_interrupted = false;
 
-void say_json_line(const Json& json) {
-  say(json_line(json));
-}
-
 bool is_stall(const workload::Failure& failure) {
   return failure.check == workload::Check::progress;
 }
@@ -106,15 +102,6 @@ struct ServerCaseFiles {
   std::string saved_case = {}, trace = {}, log = {};
 };
 
-Result<void> write_case_file(const std::string& path, const std::string& text) {
-  std::error_code ignored;
-  std::filesystem::create_directories(std::filesystem::path(path).parent_path(), ignored);
-  std::ofstream file(path, std::ios::binary | std::ios::trunc);
-  file << text;
-  if (!file.flush()) return fail(concat("cannot write ", path, "; choose a writable directory with --out"));
-  return {};
-}
-
 Result<workload::ServerCase> read_case_file(const std::string& path) {
   std::error_code ignored;
   std::ifstream file(path, std::ios::binary);
@@ -158,7 +145,7 @@ class ServerFuzzer {
       summary["target"] = "server";
       summary["first_seed"] = concat(arguments_.first_seed);
       for (const Protocol<Payload>* protocol : protocols) summary["protocols"].push_back(protocol->info().id);
-      say_json_line(summary);
+      say(json_line(summary));
     } else {
       totals_.print();
     }
@@ -177,7 +164,7 @@ class ServerFuzzer {
       Json json = run_json(*saved, *result);
       json["hash"] = hex16(result->hash);
       add_files(json, *saved, files);
-      say_json_line(json);
+      say(json_line(json));
     } else {
       say(run_text(*saved, *result));
       say("  hash ", hex16(result->hash));
@@ -205,14 +192,14 @@ class ServerFuzzer {
   static Result<workload::CaseResult> record(const workload::ServerCase& played,
                                              const ServerCaseFiles& files) {
     const workload::CaseRecording recording = workload::record_server_case(played, replay_command(files));
-    return write_case_file(files.trace, recording.trace)
-        .and_then([&] { return write_case_file(files.log, recording.log); })
+    return write_fuzz_file(files.trace, recording.trace)
+        .and_then([&] { return write_fuzz_file(files.log, recording.log); })
         .map([&] { return recording.result; });
   }
 
   void report_inconclusive(const workload::ServerCase& drawn, const workload::CaseResult& result) {
     progress_.clear();
-    arguments_.json ? say_json_line(run_json(drawn, result)) : say(run_text(drawn, result));
+    arguments_.json ? say(json_line(run_json(drawn, result))) : say(run_text(drawn, result));
   }
 
   /// Prints a failure. The first one of each check is also minimized and saved.
@@ -228,14 +215,14 @@ class ServerFuzzer {
       progress_.clear();
       const ServerCaseFiles files = files_for(smallest);
       const Result<workload::CaseResult> result =
-          write_case_file(files.saved_case, workload::write_server_case(smallest)).and_then([&] {
+          write_fuzz_file(files.saved_case, workload::write_server_case(smallest)).and_then([&] {
             return record(smallest, files);
           });
       if (!result) return fail(result.error().text);
       add_files(json, smallest, files);
       if (!arguments_.json) print_minimized(smallest, *result, files);
     }
-    if (arguments_.json) say_json_line(json);
+    if (arguments_.json) say(json_line(json));
     return {};
   }
 
