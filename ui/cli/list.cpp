@@ -24,8 +24,7 @@ void print_scenario_table(BuiltinScenarios scenarios) {
   size_t id_width = 0, protocol_width = 0;
   for (const BuiltinScenario& scenario : scenarios) {
     std::string heading = heading_of(scenario);
-    if (std::find(headings.begin(), headings.end(), heading) == headings.end())
-      headings.push_back(std::move(heading));
+    if (std::ranges::find(headings, heading) == headings.end()) headings.push_back(std::move(heading));
     id_width = std::max(id_width, std::strlen(scenario.id));
     protocol_width = std::max(protocol_width, std::strlen(scenario.protocol));
   }

@@ -188,8 +188,7 @@ Result<void> check_steps(const std::vector<CaseStep>& steps, const ProtocolInfo&
     if (!supports(protocol, step.action))
       return fail(concat(protocol.id, " does not support the action ", action));
   }
-  if (std::is_sorted(steps.begin(), steps.end(), [](const auto& a, const auto& b) { return a.at < b.at; }))
-    return {};
+  if (std::ranges::is_sorted(steps, [](const auto& a, const auto& b) { return a.at < b.at; })) return {};
   return fail(concat(list, " must be in order of at_us"));
 }
 

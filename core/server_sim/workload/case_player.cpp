@@ -79,8 +79,7 @@ class CasePlayer {
     membership_.wait_until_settled();
     testbed_.insist("the clients' last requests", [this] {
       const std::vector<ServerEntry*> members = inventory_.members();
-      return clients_.is_finished() &&
-             std::none_of(members.begin(), members.end(), [this](const ServerEntry* server) {
+      return clients_.is_finished() && std::ranges::none_of(members, [this](const ServerEntry* server) {
                return testbed_.connections.awaits_reply_from(server->machine);
              });
     });

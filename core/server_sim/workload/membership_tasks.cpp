@@ -127,8 +127,7 @@ bool MembershipTasks::is_settled() {
         return member.address.id == other->id && member.connected && member.address.port == address.port &&
                member.address.host == address.host;
       };
-      if (other != server && std::none_of(status.members.begin(), status.members.end(), reaches_other))
-        return false;
+      if (other != server && std::ranges::none_of(status.members, reaches_other)) return false;
     }
   }
   return true;

@@ -35,8 +35,7 @@ std::vector<CaseStep> draw_steps(Rng& random, const std::vector<Action>& enabled
     step.server = static_cast<uint32_t>(random.below(kServerChoices));
     step.detail = static_cast<uint32_t>(random.below(kDetails));
   }
-  std::stable_sort(steps.begin(), steps.end(),
-                   [](const CaseStep& a, const CaseStep& b) { return a.at < b.at; });
+  std::ranges::stable_sort(steps, {}, &CaseStep::at);
   return steps;
 }
 

@@ -304,8 +304,7 @@ bool SimulatedClients::read_everything(MachineId machine) {
                     Testbed::kProgressLimit);
   if (testbed_.failure()) return false;
   testbed_.connections.close(route.connection);
-  return std::all_of(reads.begin(), reads.end(),
-                     [this](auto read) { return recorder_.operation(read).ok(); });
+  return std::ranges::all_of(reads, [this](auto read) { return recorder_.operation(read).ok(); });
 }
 
 }  // namespace paxoscope::native::sim::workload

@@ -54,15 +54,13 @@ std::vector<WaitSite> wait_sites(const std::vector<BlockedThread>& blocked, Serv
   std::vector<WaitSite> sites;
   for (const BlockedThread& thread : blocked) {
     if (thread.server != server || thread.reason != reason) continue;
-    const auto site = std::find_if(sites.begin(), sites.end(),
-                                   [&](const WaitSite& one) { return one.location == thread.location; });
+    const auto site = std::ranges::find(sites, thread.location, &WaitSite::location);
     if (site == sites.end())
       sites.push_back({thread.location, 1});
     else
       ++site->threads;
   }
-  std::stable_sort(sites.begin(), sites.end(),
-                   [](const WaitSite& a, const WaitSite& b) { return a.threads < b.threads; });
+  std::ranges::stable_sort(sites, {}, &WaitSite::threads);
   return sites;
 }
 

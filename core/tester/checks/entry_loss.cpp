@@ -96,11 +96,10 @@ class EntryLoss {
         request = &now_.request_of(*request);
       }
       const std::vector<int64_t>& carried = request->raft.commands;
-      const bool suspect = request->raft.type == RaftType::snapshot ||
-                           (request->raft.type == RaftType::append &&
-                            std::count(carried.begin(), carried.end(), command_) == 0);
-      if (request->to == now_.server() && suspect &&
-          std::count(requests_.begin(), requests_.end(), request) == 0)
+      const bool suspect =
+          request->raft.type == RaftType::snapshot ||
+          (request->raft.type == RaftType::append && std::ranges::count(carried, command_) == 0);
+      if (request->to == now_.server() && suspect && std::ranges::count(requests_, request) == 0)
         requests_.push_back(request);
     }
   }
@@ -155,9 +154,8 @@ class EntryLoss {
         "Figure 13).");
     failure_.lesson(lessons::kSnapshots);
     const Event* work = snapshot_work_ ? &now_.transcript.events[*snapshot_work_] : nullptr;
-    const auto request = std::find_if(requests_.begin(), requests_.end(), [](const Message* one) {
-      return one->raft.type == RaftType::snapshot;
-    });
+    const auto request = std::ranges::find_if(
+        requests_, [](const Message* one) { return one->raft.type == RaftType::snapshot; });
     if (request == requests_.end() && work->type == EventType::snapshot_taken) {
       failure_.verdict(name_, " deleted ", what_, " as it took a snapshot that ends at index ", work->index,
                        ".");

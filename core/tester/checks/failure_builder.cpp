@@ -147,8 +147,7 @@ void FailureBuilder::remark(RaftField field, std::string text, bool offending) {
 
 Failure FailureBuilder::finish() {
   std::vector<StoryStep>& story = failure_.story;
-  std::sort(story.begin(), story.end(),
-            [](const StoryStep& a, const StoryStep& b) { return a.event < b.event; });
+  std::ranges::sort(story, {}, &StoryStep::event);
   if (story.size() > kMaxStorySteps) story.erase(story.begin(), story.end() - kMaxStorySteps);
   return std::move(failure_);
 }

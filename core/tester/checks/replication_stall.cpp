@@ -159,8 +159,7 @@ class ReplicationStall {
   [[nodiscard]] std::optional<Failure> never_replicated(ServerId follower) const {
     if (std::optional<Failure> failure = stuck_follower(follower)) return failure;
     const std::vector<const Message*> appends = scene_.requests(RaftType::append, leader_, follower);
-    const bool sent = std::any_of(appends.begin(), appends.end(),
-                                  [&](const Message* one) { return carries_command(*one); });
+    const bool sent = std::ranges::any_of(appends, [&](const Message* one) { return carries_command(*one); });
     // Messages that we cannot read may carry the entries.
     if (sent || !scene_.requests(RaftType::other, leader_, follower).empty() ||
         contains(scene_.evidence.commands().facts(proposal().command).received, follower))
@@ -213,10 +212,8 @@ class ReplicationStall {
   [[nodiscard]] Failure refusals_repeat(const std::vector<const Message*>& refused) const {
     const Message& last = *refused.back();
     const std::string name = scene_.name(last.to);
-    const auto repeats =
-        static_cast<size_t>(std::count_if(refused.begin(), refused.end(), [&](const Message* one) {
-          return one->raft.log_index == last.raft.log_index;
-        }));
+    const auto repeats = static_cast<size_t>(std::ranges::count_if(
+        refused, [&](const Message* one) { return one->raft.log_index == last.raft.log_index; }));
     const bool falls = std::is_sorted(
         refused.rbegin(), refused.rend(),
         [](const Message* a, const Message* b) { return a->raft.log_index < b->raft.log_index; });

@@ -53,8 +53,7 @@ void VoteKinds::add_delivered(const Message& request, const std::optional<TermRa
 
 void VoteKinds::add_reply(const Message& reply, TimeUs now_us) {
   now_us_ = now_us;
-  const auto doubt = std::find_if(doubts_.begin(), doubts_.end(),
-                                  [&](const Doubt& one) { return one.request == reply.reply_to; });
+  const auto doubt = std::ranges::find(doubts_, reply.reply_to, &Doubt::request);
   if (doubt == doubts_.end()) return;
   if (reply.raft.accepted == false)
     doubts_.erase(doubt);
@@ -73,8 +72,7 @@ bool VoteKinds::is_binding(const Message& request) const {
   if (request.raft.type != RaftType::vote_request || !request.raft.term) return false;
   const auto kind = plausible_.find(vote_kind_of(request));
   return kind != plausible_.end() && kind->second &&
-         std::none_of(doubts_.begin(), doubts_.end(),
-                      [&](const Doubt& doubt) { return doubt.kind == kind->first; });
+         std::ranges::none_of(doubts_, [&](const Doubt& doubt) { return doubt.kind == kind->first; });
 }
 
 bool VoteKinds::found_pre_vote() const {

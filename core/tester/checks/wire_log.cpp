@@ -54,8 +54,7 @@ void WireLog::add_entry(const Message& append, int64_t index, const LogEntry& en
   PAXO_ASSERT(index > dummy_index_ && entry.term && entry.term <= append.raft.term);
   if (static_cast<size_t>(index) >= entries_.size()) entries_.resize(index + 1);
   std::vector<WireEntry>& rivals = entries_[index];
-  const auto known = std::find_if(rivals.begin(), rivals.end(),
-                                  [&](const WireEntry& rival) { return rival.term == entry.term; });
+  const auto known = std::ranges::find(rivals, entry.term, &WireEntry::term);
   if (known == rivals.end()) {
     rivals.push_back({index, *entry.term, entry.command, append.id, server_bit(append.from)});
   } else {

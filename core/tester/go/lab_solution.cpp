@@ -19,13 +19,11 @@ bool is_existing_directory(const fs::path& path) {
 }
 
 bool any_go_file_mentions(const std::vector<GoFile>& files, std::string_view identifier) {
-  return std::any_of(files.begin(), files.end(),
-                     [&](const GoFile& file) { return file.mentions(identifier); });
+  return std::ranges::any_of(files, [&](const GoFile& file) { return file.mentions(identifier); });
 }
 
 bool go_package_declares(const std::vector<GoFile>& files, std::string_view name) {
-  return std::any_of(files.begin(), files.end(),
-                     [&](const GoFile& file) { return file.find(name) != nullptr; });
+  return std::ranges::any_of(files, [&](const GoFile& file) { return file.find(name) != nullptr; });
 }
 
 /// The skeleton has each method of the lab, with a body that ignores its parameters.

@@ -128,9 +128,8 @@ std::string reduced_tester_file(const GoFile& file, const std::set<std::string>&
   std::set<std::string> qualifiers;
   for (const GoDeclaration& declaration : file.declarations) {
     const auto is_wanted = [&](const std::string& name) { return names.contains(name); };
-    if (declaration.receiver.empty()
-            ? std::none_of(declaration.names.begin(), declaration.names.end(), is_wanted)
-            : !is_wanted(declaration.receiver))
+    if (declaration.receiver.empty() ? std::ranges::none_of(declaration.names, is_wanted)
+                                     : !is_wanted(declaration.receiver))
       continue;
     std::span<const GoToken> tokens = declaration.tokens;
     if (declaration.keyword == "func" && has_text(declaration.names[0], "Annotat")) {

@@ -77,8 +77,7 @@ std::vector<path> entries_to_link(const std::vector<std::string>& command, const
   std::vector<path> entries = directory_entries(directory, kMaxLinks);
   std::erase_if(entries, [&command](const path& entry) {
     const path name = entry.filename();
-    const bool is_argument =
-        std::count(command.begin(), command.end(), name.native()) != 0 && is_plain_file(entry);
+    const bool is_argument = std::ranges::count(command, name.native()) != 0 && is_plain_file(entry);
     return !is_argument && !is_listed(kConfigurationNames, name) &&
            !is_listed(kConfigurationExtensions, name.extension()) && (name == ".git" || !holds_code(entry));
   });

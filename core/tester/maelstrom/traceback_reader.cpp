@@ -83,8 +83,7 @@ void TracebackReader::add_line(std::string_view line) {
 
 bool TracebackReader::shows_crash() const {
   if (last_.message.empty()) return false;
-  return last_.uncaught ||
-         (!last_.logged && std::count(std::begin(kBugTypes), std::end(kBugTypes), last_.type) != 0);
+  return last_.uncaught || (!last_.logged && std::ranges::count(kBugTypes, last_.type) != 0);
 }
 
 std::optional<Abort> TracebackReader::describe() const {

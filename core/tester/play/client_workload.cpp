@@ -80,8 +80,7 @@ class ClientWorkload final : public Workload {
   }
 
   [[nodiscard]] bool has_result(const std::vector<int64_t>& operations) const {
-    return std::any_of(operations.begin(), operations.end(),
-                       [this](int64_t id) { return testbed_.clients().has_result(id); });
+    return std::ranges::any_of(operations, [this](int64_t id) { return testbed_.clients().has_result(id); });
   }
 
   bool has_lasting_leader() {

@@ -27,8 +27,7 @@ constexpr Starter kStarters[] = {
 }  // namespace
 
 Result<void> write_starter(const std::string& language, const std::string& directory) {
-  const auto* starter = std::find_if(std::begin(kStarters), std::end(kStarters),
-                                     [&language](const Starter& one) { return one.language == language; });
+  const auto* starter = std::ranges::find(kStarters, language, &Starter::language);
   if (starter == std::end(kStarters))
     return fail(concat("--init must be python, go or cpp, not ", quote(language)));
   if (directory.empty())

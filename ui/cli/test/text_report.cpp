@@ -38,17 +38,15 @@ std::string rounded_duration(double seconds) {
 
 /// Returns whether the story has a request that arrived later than the course's network would deliver it.
 bool has_late_request(const testing::Failure& failure, const testing::Transcript& transcript) {
-  return std::any_of(failure.story.begin(), failure.story.end(),
-                     [&transcript](const testing::StoryStep& step) {
-                       const testing::Event& event = transcript.events[step.event];
-                       const testing::MessageId id = event.message;
-                       if (id == 0) return false;
-                       const testing::Message& message = transcript.message(id);
-                       const testing::Message& request =
-                           message.reply_to != 0 ? transcript.message(message.reply_to) : message;
-                       return event.time_us - transcript.events[request.sent].time_us > kCourseLatencyUs &&
-                              (message.reply_to == 0) == (event.type == testing::EventType::delivered);
-                     });
+  return std::ranges::any_of(failure.story, [&transcript](const testing::StoryStep& step) {
+    const testing::Event& event = transcript.events[step.event];
+    const testing::MessageId id = event.message;
+    if (id == 0) return false;
+    const testing::Message& message = transcript.message(id);
+    const testing::Message& request = message.reply_to != 0 ? transcript.message(message.reply_to) : message;
+    return event.time_us - transcript.events[request.sent].time_us > kCourseLatencyUs &&
+           (message.reply_to == 0) == (event.type == testing::EventType::delivered);
+  });
 }
 
 class TextTestReport final : public TestReport {

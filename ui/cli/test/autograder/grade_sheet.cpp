@@ -8,8 +8,7 @@
 namespace paxoscope::command {
 
 size_t GradeSheet::count(GradedCase::Verdict verdict) const {
-  return static_cast<size_t>(std::count_if(
-      cases.begin(), cases.end(), [verdict](const GradedCase& graded) { return graded.verdict == verdict; }));
+  return static_cast<size_t>(std::ranges::count(cases, verdict, &GradedCase::verdict));
 }
 
 double GradeSheet::seconds() const {
