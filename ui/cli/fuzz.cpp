@@ -11,7 +11,6 @@
 #include "base/text.h"
 #include "protocols.h"
 #include "ui/cli/command.h"
-#include "ui/cli/fuzz_server.h"
 #include "fuzzing/ordered_jobs.h"
 #include "tester/json_line.h"
 #include "ui/cli/reports/status_line.h"

@@ -1,4 +1,4 @@
-#include "ui/cli/fuzz_server.h"
+#include "ui/cli/command.h"
 
 #ifdef PAXOSCOPE_SERVERS
 
