@@ -1,7 +1,5 @@
 #include "node/live/trace.h"
 
-#include <chrono>
-
 #include "base/hash.h"
 #include "base/text.h"
 #include "node/platform/clock.h"
@@ -57,11 +55,10 @@ Result<void> Trace::append_header(const std::string& path, traces::TraceHeader h
   else
     file_.open(path, std::ios::binary | std::ios::app);
   if (!file_) return fail("--trace: cannot write to " + path);
-  using namespace std::chrono;
   header.protocol = texts_->intern(protocol_.info().id);
   header.server = own_;
   header.incarnation = incarnation;
-  header.utc_us = duration_cast<microseconds>(system_clock::now().time_since_epoch()).count();
+  header.utc_us = unix_time_us();
   append(traces::header_line(header, *texts_, more));
   return {};
 }

@@ -13,18 +13,13 @@ namespace paxoscope::native {
 
 namespace {
 
-int64_t utc_now_us() {
-  const auto now = std::chrono::system_clock::now().time_since_epoch();
-  return std::chrono::duration_cast<std::chrono::microseconds>(now).count();
-}
-
 /// Returns the header of a trace that begins at `time_us` on this machine's clock.
 std::string watched_header(const WatchWelcome& first, int64_t time_us) {
   traces::TextPool texts;
   traces::TraceHeader header;
   header.protocol = texts.intern(first.protocol);
   add_members(first.summary.members, header, texts);
-  header.utc_us = utc_now_us() - (now_us() - time_us);
+  header.utc_us = unix_time_us() - (now_us() - time_us);
   header.time_us = time_us;
   return traces::header_line(header, texts);
 }
@@ -86,7 +81,7 @@ std::string Watcher::status_line() const {
                  link.summary().disk_write_us);
     servers += "}";
   }
-  return concat(R"({"status":{"utc_us":)", utc_now_us(), R"(,"servers":[)", servers, "]}}\n");
+  return concat(R"({"status":{"utc_us":)", unix_time_us(), R"(,"servers":[)", servers, "]}}\n");
 }
 
 void Watcher::add_link(const ServerAddress& address, bool given) {
