@@ -56,8 +56,10 @@ void Checker::count_servers(const World& world) {
 }
 
 void Checker::check_signed(const World& world) {
+  // A kind that does not list Unforgeability was not written for signatures, so it makes no choice among these checks.
   for (ByzantineChecks::Failure& failure : byzantine_.check(world))
-    if (invariant_applies(failure.check, *protocol_)) report(failure.check, failure.text, std::move(failure.events));
+    if (invariant_applies(failure.check, *protocol_) || !invariant_applies(CheckId::no_forgery, *protocol_))
+      report(failure.check, failure.text, std::move(failure.events));
 }
 
 void Checker::check_added(const World& world) {
@@ -278,7 +280,7 @@ void Checker::check_leader(const World& world, const World::Host& host,
                : concat("servers ", server_label(led->second.server), " and ", server_label(host.id),
                         " both became leader in the same ballot"),
            {led->second.event, world.event()});
-  if (leaders_may_lack_entries(world.kind())) return;
+  if (leaders_may_lack_entries(*protocol_)) return;
   const Durable<Command>& log = host.storage();
   const LogIndex gone = log.facts().gone;
   for (LogIndex index = gone + 1; index <= chosen_.length(); ++index) {

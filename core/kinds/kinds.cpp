@@ -36,8 +36,8 @@ bool uses_certificates(const ProtocolKind& kind) {
   return lists_invariant(kind, "one-certificate");
 }
 
-bool leaders_may_lack_entries(const ProtocolKind& kind) {
-  return uses_certificates(kind) && !lists_invariant(kind, "leader-complete");
+bool leaders_may_lack_entries(const ProtocolInfo& protocol) {
+  return protocol.traits.signs_messages && !lists_invariant(kind_of(protocol), "leader-complete");
 }
 
 uint32_t servers_per_fault(const ProtocolInfo& protocol) {

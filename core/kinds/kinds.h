@@ -26,8 +26,9 @@ const ProtocolKind& kind_of(const Observation& seen);
 bool lists_invariant(const ProtocolKind& kind, std::string_view id);
 /// Returns whether a quorum's certificate, and not a leader's log, settles which request an index holds.
 bool uses_certificates(const ProtocolKind& kind);
-/// Returns whether a new leader may lack committed entries, and fetch them with their certificates later.
-bool leaders_may_lack_entries(const ProtocolKind& kind);
+/// Returns whether a new leader may lack committed entries. The kind of a signing protocol says so by leaving
+/// out Leader Completeness.
+bool leaders_may_lack_entries(const ProtocolInfo& protocol);
 
 /// A cluster that tolerates f crashes has 2f + 1 servers.
 inline constexpr uint32_t kServersPerCrash = 2;

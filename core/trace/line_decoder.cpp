@@ -63,7 +63,7 @@ bool is_server_name(std::string_view name) {
 TraceRules rules_of(const ProtocolInfo* protocol, std::string name, std::optional<bool> terms) {
   if (protocol != nullptr) {
     const bool raft = protocol->traits.leader_per_number && terms.value_or(true);
-    const bool complete_leaders = terms.value_or(raft) && !leaders_may_lack_entries(kind_of(*protocol));
+    const bool complete_leaders = terms.value_or(raft) && !leaders_may_lack_entries(*protocol);
     return {.one_vote = raft, .complete_leaders = complete_leaders, .raft_log = raft};
   }
   for (char& c : name) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;

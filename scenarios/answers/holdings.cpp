@@ -51,7 +51,7 @@ Result<RecoveryRule> recovery_rule(const ProtocolInfo& protocol) {
   if (traits.decides_one_value) return RecoveryRule::single_value;
   if (!traits.has_log || !kind_of(protocol).elects_leaders)
     return fail(concat(protocol.name, " elects no leader and chooses no value"));
-  if (leaders_may_lack_entries(kind_of(protocol)))
+  if (leaders_may_lack_entries(protocol))
     return fail(concat("in ", protocol.name, ", a new primary relies on certificates and not on logs"));
   if (!traits.keeps_disks) return fail(concat("in ", protocol.name, ", a crash erases a server's log"));
   if (traits.leader_per_number) return RecoveryRule::by_votes;

@@ -104,7 +104,7 @@ bool applies_to(const AnswerClaim& claim, const ProtocolInfo& protocol) {
   const ProtocolTraits& traits = protocol.traits;
   if (traits.decides_one_value) return is_about_values(claim.kind) || claim.kind == AnswerKind::logs_possible;
   if (is_about_values(claim.kind) || !traits.has_log || !traits.keeps_disks ||
-      !kind_of(protocol).elects_leaders || leaders_may_lack_entries(kind_of(protocol)))
+      !kind_of(protocol).elects_leaders || leaders_may_lack_entries(protocol))
     return false;
   if (claim.kind == AnswerKind::votes_for || (claim.kind == AnswerKind::can_win && claim.term != 0))
     return traits.leader_per_number;

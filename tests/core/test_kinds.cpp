@@ -136,6 +136,18 @@ TEST_SUITE("protocol kinds") {
     CHECK(cluster.row('C') == "No|Abort");
   }
 
+  TEST_CASE("only a signing protocol's kind can waive Leader Completeness") {
+    const ProtocolKind bare{.elects_leaders = true};
+    ProtocolInfo info = info_of("pbft");
+    CHECK(leaders_may_lack_entries(info));
+    info.kind = &kReplicatedLogKind;
+    CHECK_FALSE(leaders_may_lack_entries(info));
+    info.kind = &bare;
+    CHECK(leaders_may_lack_entries(info));
+    info.traits.signs_messages = false;
+    CHECK_FALSE(leaders_may_lack_entries(info));
+  }
+
   TEST_CASE("a command that reads like an outcome is still a command") {
     Cluster cluster("2pc");
     cluster.act({"propose A abort", "deliver Prepare A>B", "deliver Prepare A>C", "deliver Yes B>A",
