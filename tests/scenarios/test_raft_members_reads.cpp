@@ -1,7 +1,6 @@
 // Raft scenarios of memberships, reads and sessions, over many seeds and all protocols that they name: they hold, and
 // without the rule that they are about most runs go wrong.
 #include "fixture.h"
-#include "tests/scenarios/fixture.h"
 
 #include <algorithm>
 

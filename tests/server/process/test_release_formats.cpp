@@ -12,12 +12,12 @@
 #include "processes.h"
 #include "protocols.h"
 #include "replica/codec.h"
+#include "tests/files.h"
 #include "tests/places.h"
 #ifdef PAXOSCOPE_SERVERS
 #include "node/io/peers.h"
 #include "node/store/key_values.h"
 #include "server_sim/workload/case_file.h"
-#include "tests/files.h"
 #endif
 
 namespace test_release_formats {

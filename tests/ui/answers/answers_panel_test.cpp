@@ -2,7 +2,6 @@
 #include "base/text.h"
 #include "tests/ui/input.h"
 #include "tests/ui/layout/layout_faults_of.h"
-#include "ui/kit/layout_recorder.h"
 
 namespace paxoscope::ui::answers_panel_test {
 

@@ -4,7 +4,6 @@
 #include "tests/required.h"
 #include "tests/ui/input.h"
 #include "tests/ui/layout/layout_faults_of.h"
-#include "ui/kit/layout_recorder.h"
 
 namespace paxoscope::ui::setup_panel_test {
 
