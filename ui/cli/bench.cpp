@@ -11,7 +11,7 @@
 #include "node/storage_file/storage_file.h"
 
 #include "ui/cli/command.h"
-#include "tester/json_line.h"
+#include "tester/json_writer.h"
 
 namespace paxoscope::command {
 

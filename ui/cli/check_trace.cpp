@@ -3,7 +3,7 @@
 #include "base/quantity.h"
 #include "scenarios/recording/opened_files.h"
 #include "scenarios/recording/streamed_check.h"
-#include "tester/json_line.h"
+#include "tester/json_writer.h"
 #include "ui/cli/command.h"
 
 namespace paxoscope::command {

@@ -6,7 +6,7 @@
 #include "scenarios/exam/sheets.h"
 #include "scenarios/grading/gradebook.h"
 #include "scenarios/link/link.h"
-#include "tester/json_line.h"
+#include "tester/json_writer.h"
 
 namespace paxoscope::command {
 

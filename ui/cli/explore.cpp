@@ -6,7 +6,7 @@
 #include "scenarios/debug/counterexample.h"
 #include "scenarios/link/link.h"
 #include "scenarios/run/search.h"
-#include "tester/json_line.h"
+#include "tester/json_writer.h"
 
 namespace paxoscope::command {
 

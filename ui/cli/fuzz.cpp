@@ -12,7 +12,7 @@
 #include "protocols.h"
 #include "ui/cli/command.h"
 #include "fuzzing/ordered_jobs.h"
-#include "tester/json_line.h"
+#include "tester/json_writer.h"
 #include "ui/cli/reports/status_line.h"
 #include "scenarios/file/ignored_settings.h"
 #include "scenarios/file/optimizations_reader.h"

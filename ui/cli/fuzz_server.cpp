@@ -18,7 +18,7 @@
 #include "protocols.h"
 #include "server_sim/workload/case_file.h"
 #include "server_sim/workload/case_shrinker.h"
-#include "tester/json_line.h"
+#include "tester/json_writer.h"
 #include "ui/cli/reports/status_line.h"
 
 namespace paxoscope::command {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "scenarios/builtin.h"
-#include "tester/json_line.h"
+#include "tester/json_writer.h"
 #include "ui/cli/command.h"
 
 namespace paxoscope::command {

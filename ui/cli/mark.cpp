@@ -6,7 +6,7 @@
 
 #include "base/quantity.h"
 #include "scenarios/assignment/markbook.h"
-#include "tester/json_line.h"
+#include "tester/json_writer.h"
 #include "ui/cli/command.h"
 #include "ui/cli/mark_files.h"
 

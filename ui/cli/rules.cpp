@@ -8,7 +8,7 @@
 #include "replica/textbook.h"
 #include "scenarios/reference/paper_sections.h"
 #include "ui/cli/command.h"
-#include "tester/json_line.h"
+#include "tester/json_writer.h"
 
 namespace paxoscope::command {
 

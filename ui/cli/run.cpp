@@ -11,7 +11,7 @@
 #include "scenarios/export/etcd_trace.h"
 #include "scenarios/export/trace.h"
 #include "ui/cli/open_run.h"
-#include "tester/json_line.h"
+#include "tester/json_writer.h"
 #include "ui/cli/reports/run_answers.h"
 #include "ui/cli/reports/run_metrics.h"
 #include "scenarios/file/warnings.h"

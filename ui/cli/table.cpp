@@ -12,7 +12,7 @@
 #include "base/words.h"
 #include "scenarios/link/link.h"
 #include "scenarios/measure/survival.h"
-#include "tester/json_line.h"
+#include "tester/json_writer.h"
 
 namespace paxoscope::command {
 

@@ -5,7 +5,7 @@
 #include <fstream>
 
 #include "tester/embedded/embedded_files.h"
-#include "tester/json_line.h"
+#include "tester/json_writer.h"
 #include "tester/process/subprocess.h"
 
 namespace paxoscope::testing {

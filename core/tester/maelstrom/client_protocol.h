@@ -4,7 +4,7 @@
 #include <cstdint>
 
 #include "base/result.h"
-#include "tester/json_line.h"
+#include "tester/json_writer.h"
 #include "tester/model/transcript.h"
 #include "trace/json_line.h"
 

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <tuple>
 
-#include "tester/json_line.h"
+#include "tester/json_writer.h"
 #include "tester/model/transcript.h"
 #include "trace/json_line.h"
 

@@ -5,7 +5,7 @@
 #include "base/quantity.h"
 #include "history/readers/diagnosis.h"
 #include "history/readers/history_reader.h"
-#include "tester/json_line.h"
+#include "tester/json_writer.h"
 #include "ui/cli/reports/terminal.h"
 
 namespace paxoscope::command {

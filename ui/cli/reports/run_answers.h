@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "scenarios/run/run.h"
-#include "tester/json_line.h"
+#include "tester/json_writer.h"
 
 namespace paxoscope::command {
 

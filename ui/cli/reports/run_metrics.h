@@ -4,7 +4,7 @@
 #include <span>
 
 #include "scenarios/metrics/metrics.h"
-#include "tester/json_line.h"
+#include "tester/json_writer.h"
 
 namespace paxoscope::command {
 

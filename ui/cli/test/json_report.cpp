@@ -1,4 +1,4 @@
-#include "tester/json_line.h"
+#include "tester/json_writer.h"
 #include "ui/cli/reports/terminal.h"
 #include "ui/cli/test/test_report.h"
 
