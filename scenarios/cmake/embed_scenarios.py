@@ -12,6 +12,8 @@ HEADER = """// Written by the build. The scenarios that come with the program, t
 #pragma once
 
 #include <cstddef>
+#include <span>
+#include <string_view>
 
 namespace paxoscope {
 
@@ -31,6 +33,20 @@ struct BuiltinScenario {
 
 /// All of them, in the order in which to show them.
 const BuiltinScenario* builtin_scenarios(size_t* count);
+
+/// Returns the lessons in the order of the course, followed by the experiments.
+inline std::span<const BuiltinScenario> all_builtins() {
+  size_t count = 0;
+  const BuiltinScenario* first = builtin_scenarios(&count);
+  return {first, count};
+}
+
+/// Returns null if no built-in scenario has this id.
+inline const BuiltinScenario* find_builtin(std::string_view id) {
+  for (const BuiltinScenario& entry : all_builtins())
+    if (id == entry.id) return &entry;
+  return nullptr;
+}
 
 }  // namespace paxoscope
 """

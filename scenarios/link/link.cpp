@@ -145,19 +145,13 @@ std::string encode_link(const Link& link) {
 }
 
 std::string_view builtin_text(std::string_view id) {
-  size_t count = 0;
-  const BuiltinScenario* all = builtin_scenarios(&count);
-  for (size_t i = 0; i < count; ++i)
-    if (id == all[i].id) return {all[i].toml, all[i].size};
-  return {};
+  const BuiltinScenario* entry = find_builtin(id);
+  return entry == nullptr ? std::string_view() : std::string_view(entry->toml, entry->size);
 }
 
 std::string_view released_text(std::string_view id) {
-  size_t count = 0;
-  const BuiltinScenario* all = builtin_scenarios(&count);
-  for (size_t i = 0; i < count; ++i)
-    if (id == all[i].id && all[i].released != nullptr) return all[i].released;
-  return {};
+  const BuiltinScenario* entry = find_builtin(id);
+  return entry == nullptr || entry->released == nullptr ? std::string_view() : entry->released;
 }
 
 std::string_view linked_text(const Link& link) {

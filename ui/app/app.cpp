@@ -5,12 +5,12 @@
 
 #include "base/overloaded.h"
 #include "base/text.h"
+#include "scenarios/builtin.h"
 #include "scenarios/exam/question_text.h"
 #include "ui/app/run_memo.h"
 #include "ui/chrome/lab_menu.h"
 #include "ui/chrome/navigation.h"
 #include "ui/kit/widgets.h"
-#include "ui/screens/common/builtins.h"
 
 namespace paxoscope::ui {
 namespace {

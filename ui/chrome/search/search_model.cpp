@@ -6,9 +6,8 @@
 namespace paxoscope::ui {
 
 std::vector<BuiltinScenario> SearchModel::scenarios_with_texts() const {
-  size_t count = 0;
-  const BuiltinScenario* all = builtin_scenarios(&count);
-  std::vector<BuiltinScenario> scenarios(all, all + count);
+  const auto all = all_builtins();
+  std::vector<BuiltinScenario> scenarios(all.begin(), all.end());
   for (size_t i = 0; i < supplied_texts_.size(); ++i) {
     if (supplied_texts_[i].empty()) continue;
     scenarios[i].toml = supplied_texts_[i].c_str();
@@ -24,13 +23,11 @@ bool SearchModel::lacks_scenario_texts() const {
 }
 
 void SearchModel::add_scenario_text(std::string_view id, std::string toml) {
-  size_t count = 0;
-  const BuiltinScenario* all = builtin_scenarios(&count);
-  const auto* found =
-      std::find_if(all, all + count, [&](const BuiltinScenario& entry) { return id == entry.id; });
-  if (found == all + count) return;
-  supplied_texts_.resize(count);
-  supplied_texts_[static_cast<size_t>(found - all)] = std::move(toml);
+  const BuiltinScenario* found = find_builtin(id);
+  if (found == nullptr) return;
+  const auto all = all_builtins();
+  supplied_texts_.resize(all.size());
+  supplied_texts_[static_cast<size_t>(found - all.data())] = std::move(toml);
   index_.reset();
 }
 

@@ -66,15 +66,13 @@ void CourseMap::draw_page(Context& context, const Rect& area) {
 
 std::vector<const BuiltinScenario*> CourseMap::entries(bool lessons, const Progress& progress) const {
   const size_t filter = page_ == CoursePage::lessons ? filter_ : 0;
-  size_t count = 0;
-  const BuiltinScenario* all = builtin_scenarios(&count);
   std::vector<const BuiltinScenario*> found;
-  for (const BuiltinScenario* entry = all; entry != all + count; ++entry) {
-    const std::string_view id = entry->id;
-    if ((entry->minutes != 0) != lessons || id == kEmptyLab || id == kReleasedEmptyLab) continue;
-    const bool passes = filter == kNotCompleted ? lessons && !progress.has(entry->id)
-                                                : filter == 0 || protocol_family(*entry) == kFilters[filter].family;
-    if (passes) found.push_back(entry);
+  for (const BuiltinScenario& entry : all_builtins()) {
+    const std::string_view id = entry.id;
+    if ((entry.minutes != 0) != lessons || id == kEmptyLab || id == kReleasedEmptyLab) continue;
+    const bool passes = filter == kNotCompleted ? lessons && !progress.has(entry.id)
+                                                : filter == 0 || protocol_family(entry) == kFilters[filter].family;
+    if (passes) found.push_back(&entry);
   }
   return found;
 }
@@ -99,11 +97,10 @@ float CourseMap::draw_lessons(Context& context, ImVec2 at, float width, Progress
 }
 
 float CourseMap::draw_header(Context& context, ImVec2 at, float width, const Progress& progress) {
-  size_t count = 0, lessons = 0, completed = 0;
-  const BuiltinScenario* all = builtin_scenarios(&count);
-  for (size_t i = 0; i < count; ++i) {
-    lessons += all[i].minutes != 0 ? 1 : 0;
-    completed += all[i].minutes != 0 && progress.has(all[i].id) ? 1 : 0;
+  size_t lessons = 0, completed = 0;
+  for (const BuiltinScenario& entry : all_builtins()) {
+    lessons += entry.minutes != 0 ? 1 : 0;
+    completed += entry.minutes != 0 && progress.has(entry.id) ? 1 : 0;
   }
   const std::string summary = concat(completed, " of ", lessons, " lessons completed");
   const float middle = at.y + px(16), bottom = at.y + px(32);

@@ -5,9 +5,9 @@
 
 #include "base/quantity.h"
 #include "base/text.h"
+#include "scenarios/builtin.h"
 #include "ui/chrome/marks.h"
 #include "ui/chrome/wrapped_text.h"
-#include "ui/screens/common/builtins.h"
 #include "ui/screens/course/topic_cards.h"
 
 namespace paxoscope::ui {

@@ -56,13 +56,11 @@ std::vector<size_t> balance_columns(const std::vector<float>& heights, size_t co
 }  // namespace
 
 const BuiltinScenario* current_lesson(const Progress& progress) {
-  size_t count = 0;
-  const BuiltinScenario* all = builtin_scenarios(&count);
   const BuiltinScenario* next = nullptr;
-  for (const BuiltinScenario* entry = all; entry != all + count; ++entry) {
-    if (entry->minutes == 0) continue;
-    if (progress.left == entry->id) return entry;
-    if (next == nullptr && !progress.has(entry->id)) next = entry;
+  for (const BuiltinScenario& entry : all_builtins()) {
+    if (entry.minutes == 0) continue;
+    if (progress.left == entry.id) return &entry;
+    if (next == nullptr && !progress.has(entry.id)) next = &entry;
   }
   return next;
 }

@@ -6,9 +6,9 @@
 #include <string>
 
 #include "base/text.h"
+#include "scenarios/builtin.h"
 #include "ui/chrome/navigation.h"
 #include "ui/chrome/wrapped_text.h"
-#include "ui/screens/common/builtins.h"
 #include "ui/screens/course/topic_cards.h"
 #include "ui/screens/home/topic_pictures.h"
 

@@ -5,11 +5,11 @@
 
 #include "base/text.h"
 #include "protocols.h"
+#include "scenarios/builtin.h"
 #include "scenarios/file/setup_edit.h"
 #include "scenarios/file/warnings.h"
 #include "scenarios/file/writer.h"
 #include "ui/kit/view.h"
-#include "ui/screens/common/builtins.h"
 #include "ui/screens/common/simulated_source.h"
 
 namespace paxoscope::ui {

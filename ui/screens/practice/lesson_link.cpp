@@ -1,8 +1,6 @@
 #include "ui/screens/practice/lesson_link.h"
 
-#include <algorithm>
 #include <cmath>
-#include <span>
 
 #include "base/text.h"
 #include "scenarios/builtin.h"
@@ -13,13 +11,7 @@
 namespace paxoscope::ui {
 
 const BuiltinScenario* lesson_for_kind(const exam::Kind& kind) {
-  size_t count = 0;
-  const BuiltinScenario* first = builtin_scenarios(&count);
-  const std::span scenarios(first, count);
-  const auto lesson = std::find_if(scenarios.begin(), scenarios.end(), [&](const BuiltinScenario& one) {
-    return std::string_view(one.id) == kind.lesson;
-  });
-  return lesson == scenarios.end() ? nullptr : &*lesson;
+  return find_builtin(kind.lesson);
 }
 
 float draw_lesson_link(Context& context, ImVec2 top_left, float width, const exam::Kind& kind) {

@@ -1,6 +1,5 @@
 #include "ui/views/recording/tested_frame.h"
 
-#include <algorithm>
 #include <string>
 
 #include "scenarios/builtin.h"
@@ -34,11 +33,8 @@ ServerId faulty_server(const Frame& frame) {
 }
 
 bool has_lesson(const TestedRun& test) {
-  size_t count = 0;
-  const BuiltinScenario* first = builtin_scenarios(&count);
-  return std::any_of(first, first + count, [&](const BuiltinScenario& scenario) {
-    return scenario.minutes != 0 && test.lesson == scenario.id;
-  });
+  const BuiltinScenario* scenario = find_builtin(test.lesson);
+  return scenario != nullptr && scenario->minutes != 0;
 }
 
 bool has_known_bug(const TestedRun& test) {

@@ -4,7 +4,7 @@
 #include <string>
 #include <utility>
 
-#include "ui/screens/common/builtins.h"
+#include "scenarios/builtin.h"
 #include "ui/screens/common/revision.h"
 #include "ui/screens/lesson/host/figure_menu.h"
 #include "ui/views/print/sheet.h"
