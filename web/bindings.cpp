@@ -4,6 +4,7 @@
 #include "scenarios/builtin.h"
 #include "scenarios/run/run.h"
 #include "web/engine.h"
+#include "web/values.h"
 
 namespace paxoscope::web {
 namespace {
@@ -12,25 +13,16 @@ using emscripten::val;
 
 /// [{id, toml, released}] in display order; the page fetches the texts that are empty here (public/library.js).
 val builtin() {
-  size_t count = 0;
-  const BuiltinScenario* scenarios = builtin_scenarios(&count);
-  val result = val::array();
-  for (size_t i = 0; i < count; ++i) {
+  return list(all_builtins(), [](const BuiltinScenario& entry) {
     val scenario = val::object();
-    scenario.set("id", std::string(scenarios[i].id));
-    scenario.set("toml", std::string(scenarios[i].toml, scenarios[i].size));
-    if (scenarios[i].released != nullptr) scenario.set("released", std::string(scenarios[i].released));
-    result.set(static_cast<unsigned>(i), scenario);
-  }
-  return result;
+    scenario.set("id", std::string(entry.id));
+    scenario.set("toml", std::string(entry.toml, entry.size));
+    if (entry.released != nullptr) scenario.set("released", std::string(entry.released));
+    return scenario;
+  });
 }
 
-val protocol_ids() {
-  val result = val::array();
-  unsigned at = 0;
-  for (const std::string& id : known_protocols()) result.set(at++, id);
-  return result;
-}
+val protocol_ids() { return val::array(known_protocols()); }
 
 }  // namespace
 

@@ -150,12 +150,7 @@ val Engine::pseudo_code() { return run() ? to_value(run()->code().pseudo_code())
 val Engine::executed_lines() { return run() ? to_value(run()->code().executed_lines(), run()->code().pseudo_code()) : val::undefined(); }
 val Engine::violations() { return run() ? to_value(run()->violations()) : val::undefined(); }
 val Engine::warnings() {
-  val sentences = val::array();
-  if (!run()) return sentences;
-  unsigned index = 0;
-  for (const std::string& sentence : scenario_warnings(run()->scenario(), run()->options().protocol))
-    sentences.set(index++, sentence);
-  return sentences;
+  return run() ? val::array(scenario_warnings(run()->scenario(), run()->options().protocol)) : val::array();
 }
 val Engine::lesson() { return run() ? to_value(run()->lesson()) : val::undefined(); }
 val Engine::summary() { return run() ? to_value(summarize(*run())) : val::undefined(); }

@@ -13,14 +13,6 @@ namespace {
 
 using emscripten::val;
 
-template <class Item, class Convert>
-val array_of(const std::vector<Item>& items, Convert convert) {
-  val array = val::array();
-  unsigned index = 0;
-  for (const Item& item : items) array.set(index++, convert(item));
-  return array;
-}
-
 val interval_value(TimeUs from_us, TimeUs to_us) {
   val object = val::object();
   object.set("from_us", static_cast<double>(from_us));
@@ -55,8 +47,8 @@ val run_value(const RunMetrics& run) {
     const MetricSpread spread = spread_of(metric, {&run, 1});
     object.set(metric.key, spread.runs == 0 ? val::null() : val(static_cast<double>(spread.median)));
   }
-  object.set("windows", array_of(run.windows, window_value));
-  object.set("faults", array_of(run.faults, fault_value));
+  object.set("windows", list(run.windows, window_value));
+  object.set("faults", list(run.faults, fault_value));
   return object;
 }
 
@@ -77,7 +69,7 @@ val series_value(const MetricsSeries& series) {
   object.set("protocol", series.protocol);
   object.set("variant", series.variant);
   object.set("summary", summary);
-  object.set("runs", array_of(series.runs, run_value));
+  object.set("runs", list(series.runs, run_value));
   return object;
 }
 
@@ -97,7 +89,7 @@ val Engine::metrics(double window_us, double seeds) {
   Experiment experiment(*run(), options);
   experiment.finish();
   val result = val::object();
-  result.set("series", array_of(experiment.series(), series_value));
+  result.set("series", list(experiment.series(), series_value));
   result.set("csv", metrics_csv(experiment.series()));
   return result;
 }

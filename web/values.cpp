@@ -28,14 +28,6 @@ class Object {
   val value_ = val::object();
 };
 
-template <class Range, class Convert>
-val list(const Range& range, Convert convert) {
-  val result = val::array();
-  unsigned at = 0;
-  for (const auto& item : range) result.set(at++, convert(item));
-  return result;
-}
-
 const char* name_of(Role role) {
   switch (role) {
     case Role::follower: return "follower";

@@ -12,6 +12,15 @@
 
 namespace paxoscope::web {
 
+/// Returns an array with `convert(item)` for each item.
+template <class Range, class Convert>
+emscripten::val list(const Range& range, Convert convert) {
+  emscripten::val result = emscripten::val::array();
+  unsigned at = 0;
+  for (const auto& item : range) result.set(at++, convert(item));
+  return result;
+}
+
 emscripten::val to_value(const Observation& observation);
 emscripten::val to_value(const std::vector<PendingItem>& pending);
 emscripten::val to_value(const std::vector<Violation>& violations);

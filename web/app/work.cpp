@@ -10,6 +10,7 @@
 #include "scenarios/run/run_inputs.h"
 #include "scenarios/run/search.h"
 #include "ui/chrome/lms_package.h"
+#include "web/values.h"
 
 namespace paxoscope::web {
 namespace {
@@ -104,19 +105,17 @@ std::shared_ptr<val> start_search_worker(const val& order) {
 }  // namespace
 
 ui::CounterexamplePoll find_counterexample_in_worker(const CounterexampleQuery& query) {
-  val order = val::object(), rules = val::array();
-  for (unsigned i = 0; i < query.switches_off.size(); ++i) rules.set(i, query.switches_off[i]);
+  const auto choice_value = [](const OptimizationChoice& choice) {
+    val object = val::object();
+    object.set("id", choice.id);
+    object.set("enabled", choice.enabled);
+    return object;
+  };
+  val order = val::object();
   order.set("protocol", query.protocol);
-  order.set("rules", rules);
-  val choices = val::array();
-  for (unsigned i = 0; i < query.mode.optimizations.size(); ++i) {
-    val choice = val::object();
-    choice.set("id", query.mode.optimizations[i].id);
-    choice.set("enabled", query.mode.optimizations[i].enabled);
-    choices.set(i, choice);
-  }
+  order.set("rules", val::array(query.switches_off));
   order.set("textbook", query.mode.textbook);
-  order.set("optimizations", choices);
+  order.set("optimizations", list(query.mode.optimizations, choice_value));
   return [search = start_search_worker(order)](CounterexampleProgress& progress) {
     const val report = (*search)["report"];
     if (report.isUndefined() || report.isNull()) return report.isUndefined();
