@@ -6,6 +6,7 @@
 #include "replica/byzantine_support.h"
 #include "scenarios/exam/kinds.h"
 #include "scenarios/exam/pbft_draft.h"
+#include "view/difference.h"
 
 namespace paxoscope::exam {
 namespace {
@@ -120,9 +121,8 @@ bool draw_new_view(Rng& rng, Level level, Question& question) {
   };
   if (!was_sent("NewView", 0)) return false;
   const ServerView log = view_of_server(after, primary);
-  const auto cell = std::find_if(log.cells.begin(), log.cells.end(),
-                                 [&](const LogCell& one) { return one.index == index; });
-  const bool is_free = cell == log.cells.end() || was_sent("PrePrepare", index);
+  const LogCell* cell = cell_at(log, index);
+  const bool is_free = cell == nullptr || was_sent("PrePrepare", index);
   const std::string right = is_free                               ? kFreeOption
                             : cell->content == CellContent::no_op ? kNullOption
                                                                   : cell->label;

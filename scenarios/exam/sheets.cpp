@@ -12,6 +12,7 @@
 #include "scenarios/exam/timeline_questions.h"
 #include "scenarios/export/xml_text.h"
 #include "scenarios/run/run_inputs.h"
+#include "view/difference.h"
 
 namespace paxoscope::exam {
 
@@ -36,8 +37,8 @@ std::string logs(const Observation& seen, ServerId hidden) {
   for (const ServerView& server : seen.servers) {
     html += concat("</tr><tr><th>", server_label(server.id), server.id == hidden ? " (hidden)" : server.status == ServerStatus::up ? "" : " (down)", "</th>");
     for (LogIndex index = 1; index <= longest; ++index) {
-      const auto cell = std::find_if(server.cells.begin(), server.cells.end(), [&](const LogCell& one) { return one.index == index; });
-      html += cell == server.cells.end()
+      const LogCell* cell = cell_at(server, index);
+      html += cell == nullptr
                   ? "<td class=\"none\"></td>"
                   : concat("<td", index <= server.decided_index ? " class=\"final\"" : "", ">", epoch_label(cell->epoch), "<small>", xml_escaped(cell->label), "</small></td>");
     }

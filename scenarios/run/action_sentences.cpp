@@ -1,6 +1,5 @@
 #include "scenarios/run/action_sentences.h"
 
-#include <algorithm>
 #include <cstdlib>
 #include <utility>
 #include <vector>
@@ -9,6 +8,7 @@
 #include "base/quantity.h"
 #include "base/text.h"
 #include "view/describe_text.h"
+#include "view/lookup.h"
 #include "view/spoken.h"
 #include "world/action_text.h"
 
@@ -70,8 +70,8 @@ std::string running_sentence(const Observation& seen) {
 }
 
 bool has_lost_state(const Observation& seen, ServerId id) {
-  return std::any_of(seen.servers.begin(), seen.servers.end(),
-                     [&](const ServerView& server) { return server.id == id && server.state_lost; });
+  const ServerView* server = server_of(seen, id);
+  return server != nullptr && server->state_lost;
 }
 
 StepSentences message_action_sentences(const Action& action, const MessageView& message) {

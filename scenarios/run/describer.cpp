@@ -64,9 +64,8 @@ uint64_t cause_of_timer(const Simulation& simulation, const EventParts& parts, s
 /// restarted this one, from the server's leader or from the candidate that it voted for.
 uint64_t cause_of_restarted_timer(const Timeline& timeline, const EventParts& parts,
                                   const Observation& before, std::string* text) {
-  const auto server = std::find_if(before.servers.begin(), before.servers.end(),
-                                   [&](const ServerView& view) { return view.id == parts.info.server; });
-  if (parts.info.kind != EventKind::timer || server == before.servers.end()) return 0;
+  const ServerView* server = server_of(before, parts.info.server);
+  if (parts.info.kind != EventKind::timer || server == nullptr) return 0;
   const ServerId heard = server->epoch.owner;
   for (const TimerView& timer : server->timers) {
     if (timer.id != parts.info.timer || heard == 0 || heard == server->id) continue;

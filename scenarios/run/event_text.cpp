@@ -7,6 +7,7 @@
 #include "scenarios/run/action_sentences.h"
 #include "scenarios/run/byzantine_sentences.h"
 #include "view/describe_text.h"
+#include "view/lookup.h"
 #include "view/spoken.h"
 #include "world/describe.h"
 #include "world/step_facts.h"
@@ -70,14 +71,8 @@ std::string disabled_rule_sentence(const PseudoCode& code, std::span<const Execu
   return {};
 }
 
-const ServerView* server_in(const Observation& seen, ServerId id) {
-  const auto found = std::find_if(seen.servers.begin(), seen.servers.end(),
-                                  [&](const ServerView& server) { return server.id == id; });
-  return found == seen.servers.end() ? nullptr : &*found;
-}
-
 bool has_status(const Observation& seen, ServerId id, ServerStatus status) {
-  const ServerView* server = server_in(seen, id);
+  const ServerView* server = server_of(seen, id);
   return server != nullptr && server->status == status;
 }
 
