@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "check/log_feasibility.h"
 #include "scenarios/answers/campaigns.h"
+#include "view/describe_text.h"
 #include "view/spoken.h"
 #include "world/initial_logs.h"
 
@@ -36,11 +37,6 @@ class SheetWriter {
   [[nodiscard]] std::string names(ServerSet servers) const {
     std::vector<std::string> all;
     for (const ServerId id : servers_in(servers)) all.push_back(name(id));
-    return list_in_words(all);
-  }
-  static std::string letters(ServerSet servers) {
-    std::vector<std::string> all;
-    for (const ServerId id : servers_in(servers)) all.push_back(server_label(id));
     return list_in_words(all);
   }
 
@@ -94,14 +90,14 @@ class SheetWriter {
     if (contains(absent, candidacy.server))
       row.verdict += ", once it is back";
     else if (count_of(earliest.supporters() & ~absent) < holdings_.quorums.read)
-      row.verdict += concat(", but not without ", letters(absent),
+      row.verdict += concat(", but not without ", listed_servers(absent),
                             count_of(absent) == 1 ? ", which is" : ", which are", " not running");
     return row;
   }
 
   static std::string votes_of(ServerSet voters) {
     return count_of(voters) == 1 ? "only its own vote"
-                                 : concat(count_of(voters), " votes: ", letters(voters));
+                                 : concat(count_of(voters), " votes: ", listed_servers(voters));
   }
 
   void add_votes(AnswerRow& row, const Candidacy& candidacy, const Election& election) const {
@@ -158,12 +154,12 @@ class SheetWriter {
     AnswerRow row{concat("Log of ", name(candidacy.server)), "cannot be adopted", AnswerTone::no,
                   concat("Every quorum has a more recent log, from ",
                          count_of(holdings_.voters & ~lower) == 1 ? "" : "one of ",
-                         letters(holdings_.voters & ~lower), ".")};
+                         listed_servers(holdings_.voters & ~lower), ".")};
     add_votes(row, candidacy, candidacy.next);
     if (!candidacy.can_win()) return row;
     row.verdict = "can be adopted";
     row.tone = AnswerTone::yes;
-    row.reason = concat("No log is more recent among ", letters(lower), ".");
+    row.reason = concat("No log is more recent among ", listed_servers(lower), ".");
     row.proofs = {{concat(letter, "'s log can be adopted"), "Adopt it"}};
     return row;
   }
@@ -211,7 +207,7 @@ class SheetWriter {
     const std::string first = prelude(takeover), holder = server_label(takeover.holder);
     if (by_votes()) return concat(first, holder, " can win ", relation, ".");
     return concat(first, first.empty() ? "A " : "a ", words_.leader, " that hears from ",
-                  letters(takeover.quorum), " starts ", relation, ".");
+                  listed_servers(takeover.quorum), " starts ", relation, ".");
   }
 
   static std::string id_of(const EntryFate& fate) { return concat(fate.index, ".", fate.entry.term); }
@@ -245,8 +241,8 @@ class SheetWriter {
       return row;
     }
     const bool is_widespread = count_of(first.holders) >= holdings_.quorums.write;
-    row.reason =
-        concat("Stored on ", letters(first.holders), is_widespread ? ", but a quorum is not enough. " : ". ");
+    row.reason = concat("Stored on ", listed_servers(first.holders),
+                        is_widespread ? ", but a quorum is not enough. " : ". ");
     if (!first.kept_by) {
       row.verdict = concat("cannot be ", words_.final);
       row.tone = AnswerTone::no;
@@ -297,9 +293,9 @@ class SheetWriter {
     AnswerRow row{concat("Value ", value), "can be chosen",
                   fate.is_safe() ? AnswerTone::yes : AnswerTone::maybe};
     const std::string first = prelude(*fate.kept_by);
-    row.reason =
-        concat(first, first.empty() ? "A" : "a", " proposer that hears from ", letters(fate.kept_by->quorum),
-               " must adopt it from ", server_label(fate.kept_by->holder), ".");
+    row.reason = concat(first, first.empty() ? "A" : "a", " proposer that hears from ",
+                        listed_servers(fate.kept_by->quorum), " must adopt it from ",
+                        server_label(fate.kept_by->holder), ".");
     if (answers_.chosen_value() != nullptr) {
       row.verdict = "would violate Agreement";
       row.tone = AnswerTone::no;
@@ -322,8 +318,8 @@ class SheetWriter {
     if (const std::optional<Takeover>& free = answers_.free_choice) {
       const std::string first = prelude(*free);
       fresh = {fresh.subject, "can be chosen", AnswerTone::maybe,
-               concat(first, first.empty() ? "A" : "a", " proposer that hears from ", letters(free->quorum),
-                      " finds nothing accepted, and proposes its own value.")};
+               concat(first, first.empty() ? "A" : "a", " proposer that hears from ",
+                      listed_servers(free->quorum), " finds nothing accepted, and proposes its own value.")};
       fresh.proofs = {{"any value can be chosen", "Choose one"}};
       possible.emplace_back(possible.empty() ? "Any value" : "any new value");
     }
@@ -364,9 +360,9 @@ class SheetWriter {
 
   [[nodiscard]] std::vector<std::string> assumptions() const {
     std::vector<std::string> all;
-    all.push_back(concat(
-        stopped() == 0 ? "Any server can crash and restart" : concat(letters(stopped()), " can restart"),
-        ", and any link can fail or heal. No disk is lost, and the members stay the same."));
+    all.push_back(concat(stopped() == 0 ? "Any server can crash and restart"
+                                        : concat(listed_servers(stopped()), " can restart"),
+                         ", and any link can fail or heal. No disk is lost, and the members stay the same."));
     if (world_.flight_count() == 0)
       all.emplace_back("No message is in flight.");
     else if (holdings_.ranks_slots())
@@ -379,7 +375,7 @@ class SheetWriter {
     if (answers_.winners_by_single_entries != 0)
       all.push_back(
           concat("An AppendEntries carries all the entries that a follower lacks. If it carried only one, a ",
-                 "half-repaired follower could vote for ", letters(answers_.winners_by_single_entries),
+                 "half-repaired follower could vote for ", listed_servers(answers_.winners_by_single_entries),
                  ", and more could be lost. Set message_entries = 1 in the scenario to see that."));
     return all;
   }
