@@ -270,6 +270,11 @@ std::string step_name(const Scenario& scenario, size_t told) {
   return concat("step ", told + 1, " (", scenario.steps[told_steps(scenario)[told]].title, ")");
 }
 
+std::string without_marks(std::string text) {
+  std::erase_if(text, [](char c) { return c == '*' || c == '`'; });
+  return text;
+}
+
 std::string phrase_in(const std::string& text, const std::vector<std::string>& phrases) {
   const std::string all = ascii_lowercase(text);
   for (const std::string& phrase : phrases)

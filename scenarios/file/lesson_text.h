@@ -18,6 +18,8 @@ std::vector<std::string> check_wording(const Scenario& scenario);
 /// As above, but narrated step i may also mention the names, values and numbers in `on_screen[i]` without claiming them.
 std::vector<std::string> check_wording(const Scenario& scenario, const std::vector<std::set<std::string>>& on_screen);
 
+/// Returns `text` without the characters that mark **bold** and `code`.
+std::string without_marks(std::string text);
 /// "step 4 (Done)": a told step, counted from 0.
 std::string step_name(const Scenario& scenario, size_t told);
 /// The told steps, as positions in the scenario's.

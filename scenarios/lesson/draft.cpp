@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "protocols.h"
+#include "scenarios/file/lesson_text.h"
 #include "scenarios/file/word_count.h"
 #include "base/words.h"
 #include "scenarios/file/writer.h"
@@ -16,11 +17,6 @@ namespace {
 constexpr LogWindow kWindow{1, 24};
 constexpr size_t kMostValues = 2;  ///< of which answers speak: the newest
 constexpr char kTrack[] = "Custom lessons";
-
-std::string without_marks(std::string text) {
-  std::erase_if(text, [](char c) { return c == '*' || c == '`'; });
-  return text;
-}
 
 bool is_log(const Observation& seen) { return seen.has_log && !seen.decides_one_value; }
 

@@ -1,9 +1,11 @@
 #include "scenarios/reference/search_documents.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "base/text.h"
 #include "base/words.h"
+#include "scenarios/file/lesson_text.h"
 #include "scenarios/file/scenario.h"
 #include "scenarios/reference/search_topics.h"
 
@@ -17,9 +19,8 @@ SearchDocument make_document(ResultGroup group, const std::string& title, std::s
 
 /// Adds `marked` without its bold and code markers.
 void add_passage(SearchDocument& document, std::string_view marked, size_t step_number = 0) {
-  std::string text;
-  for (const char c : marked)
-    if (c != '*' && c != '`') text += c == '\n' ? ' ' : c;
+  std::string text = without_marks(std::string(marked));
+  std::replace(text.begin(), text.end(), '\n', ' ');
   NormalizedText normalized(text);
   document.passages.push_back({std::move(text), std::move(normalized), step_number});
 }

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "base/ascii.h"
+#include "scenarios/file/lesson_text.h"
 #include "ui/kit/glyphs/line_breaks.h"
 #include "ui/screens/lesson/look.h"
 
@@ -178,9 +179,7 @@ SentenceStyle fitted(SentenceStyle style, float width, float max_height, std::st
 }
 
 std::string spoken(std::string_view words) {
-  std::string bare(words);
-  std::erase_if(bare, [](char c) { return c == '*' || c == '`'; });
-  return bare;
+  return without_marks(std::string(words));
 }
 
 }  // namespace paxoscope::ui

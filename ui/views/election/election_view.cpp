@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "base/text.h"
+#include "scenarios/file/lesson_text.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/election/election_text.h"
@@ -82,8 +83,7 @@ class ElectionTable {
     if (explained_ == nullptr) return;
     y += size(30);
     const float height = explanation(&context, y);
-    std::string spoken = election_explanation(*explained_);
-    std::erase_if(spoken, [](char letter) { return letter == '*' || letter == '`'; });
+    const std::string spoken = without_marks(election_explanation(*explained_));
     context.semantics.add("election explanation", SemanticRole::text, "Explanation", spoken,
                           Rect{{left_, y}, {right_, y + height}});
   }

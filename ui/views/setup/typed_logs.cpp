@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "base/words.h"
 #include "check/log_feasibility.h"
+#include "scenarios/file/lesson_text.h"
 #include "view/describe_text.h"
 
 namespace paxoscope::ui {
@@ -147,9 +148,7 @@ void TypedLogs::draw_preview(const Rect& area) const {
 
 std::string TypedLogs::shown_verdict() const {
   // paragraph() reads these characters as markup, and an error may quote the user's text.
-  std::string message = message_;
-  std::erase_if(message, [](char character) { return character == '*' || character == '`'; });
-  return message;
+  return without_marks(message_);
 }
 
 float TypedLogs::verdict_height(float width) const {
