@@ -4,6 +4,7 @@
 #include <cmath>
 #include <cstdio>
 
+#include "base/text.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/widgets.h"
 
@@ -57,6 +58,12 @@ float draw_value(Canvas* list, const Context& context, float x, float middle_y, 
       value.text.empty() ? std::string_view("\xe2\x80\x93") : std::string_view(value.text);
   if (list == nullptr) return text_width(Font::mono, css_size, words);
   return text(*list, {x, middle_y}, Align::left, Font::mono, css_size, colour, words, max_width);
+}
+
+std::string format_decimal(int64_t value, int64_t scale) {
+  std::string fraction = std::to_string(scale + value % scale).substr(1);
+  while (!fraction.empty() && fraction.back() == '0') fraction.pop_back();
+  return concat(value / scale, fraction.empty() ? "" : ".", fraction);
 }
 
 std::string seconds(TimeUs time_us) {

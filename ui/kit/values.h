@@ -15,6 +15,8 @@ float draw_value(Canvas* list, const Context& context, float x, float middle_y, 
                  ImU32 colour, float css_size, float max_width = 0);
 /// "0.32 s"
 std::string seconds(TimeUs time_us);
+/// Returns "12.5" for 12500 at a scale of 1000.
+std::string format_decimal(int64_t value, int64_t scale);
 /// The arrow between an old and a new value; returns its width.
 float draw_arrow(Canvas& list, float x, float middle_y);
 /// The ground of a row that the last event changed.

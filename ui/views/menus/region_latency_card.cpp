@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "scenarios/file/setup_edit.h"
 #include "scenarios/file/setup_reader.h"
+#include "ui/kit/values.h"
 #include "ui/views/menus/menus.h"
 #include "ui/views/regions/region_view.h"
 #include "ui/views/setup/fields.h"

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "base/text.h"
+#include "ui/kit/values.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/timeline/timeline.h"
 
@@ -13,21 +14,13 @@ namespace {
 
 constexpr float kPlotTitleHeight = 34, kValueAxisWidth = 52;
 
-/// Writes thousandths without trailing zeros: 17500 becomes "17.5".
-std::string thousandths(int64_t value) {
-  std::string digits = concat(value / 1000, ".", concat(1000 + value % 1000).substr(1));
-  digits.erase(digits.find_last_not_of('0') + 1);
-  if (digits.back() == '.') digits.pop_back();
-  return digits;
-}
-
 std::string in_seconds(TimeUs time_us) {
-  return thousandths((time_us + 500) / 1000);
+  return format_decimal((time_us + 500) / 1000, 1000);
 }
 
 /// A low rate keeps two decimals, so that it is never rounded to an outage.
 std::string format_rate(double per_second) {
-  return per_second < 10 ? thousandths(std::llround(per_second * 100) * 10)
+  return per_second < 10 ? format_decimal(std::llround(per_second * 100), 100)
                          : concat(std::llround(per_second));
 }
 
@@ -159,7 +152,8 @@ class MetricsPlot {
       last_y = y;
       hairline(canvas(), {field_.min.x, y}, {field_.max.x, y},
                tick == scale_.ticks.front() ? ink.line2 : ink.line);
-      text(canvas(), {field_.min.x - px(8), y}, Align::right, Font::mono, 11, ink.text2, thousandths(tick));
+      text(canvas(), {field_.min.x - px(8), y}, Align::right, Font::mono, 11, ink.text2,
+           format_decimal(tick, 1000));
     }
   }
 
@@ -205,7 +199,7 @@ class MetricsPlot {
     if (!options_.has_time_axis) return;
 
     const float middle = field_.max.y + px(13);
-    const std::string now = thousandths(shown_us / 100'000 * 100) + " s";
+    const std::string now = format_decimal(shown_us / 100'000, 10) + " s";
     const float half = text_width(Font::mono, 11, now) / 2 + px(6);
     const float centre =
         std::clamp(x, field_.min.x + half, std::max(field_.min.x + half, area_.max.x - half));

@@ -8,6 +8,7 @@
 #include "base/words.h"
 #include "ui/kit/field_window.h"
 #include "ui/kit/fonts.h"
+#include "ui/kit/values.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -20,12 +21,6 @@ float field_height() {
 }
 
 }  // namespace
-
-std::string format_decimal(int64_t value, int64_t scale) {
-  std::string fraction = std::to_string(scale + value % scale).substr(1);
-  while (!fraction.empty() && fraction.back() == '0') fraction.pop_back();
-  return concat(value / scale, fraction.empty() ? "" : ".", fraction);
-}
 
 Result<int64_t> parse_decimal(std::string_view typed, const NumberFormat& format) {
   const size_t first = typed.find_first_not_of(' ');

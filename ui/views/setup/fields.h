@@ -23,8 +23,6 @@ struct NumberFormat {
 };
 inline constexpr int64_t kUnsetNumber = -1;
 
-/// Returns "12.5" for 12500 at a scale of 1000.
-std::string format_decimal(int64_t value, int64_t scale);
 /// Returns the stored value, or a message that begins with "must".
 Result<int64_t> parse_decimal(std::string_view typed, const NumberFormat& format);
 

@@ -10,6 +10,7 @@
 #include "scenarios/file/setup_edit.h"
 #include "scenarios/file/setup_reader.h"
 #include "scenarios/run/run.h"
+#include "ui/kit/values.h"
 #include "ui/views/setup/byzantine_fields.h"
 #include "ui/views/setup/paper_fields.h"
 #include "ui/views/setup/presets.h"
