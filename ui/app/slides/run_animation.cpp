@@ -5,22 +5,12 @@
 #include "base/text.h"
 #include "ui/app/slides/animation.h"
 #include "ui/app/slides/cluster_slide.h"
+#include "ui/views/log_view/entry_focus.h"
 
 namespace paxoscope::ui {
 namespace {
 
 constexpr double kAnimatedPerSecondUs = 12'500, kMaxMovingSeconds = 1.5, kRestingSeconds = 2;
-
-/// Observes the run with the newest entries of its longest log.
-Observation observe_log_end(const Run& run) {
-  constexpr uint32_t kEntries = 24;
-  Observation seen = run.observe({1, kEntries});
-  LogIndex longest = 0;
-  for (const ServerView& server : seen.servers) longest = std::max(longest, server.log_length);
-  if (longest > kEntries) seen = run.observe({longest - kEntries + 1, kEntries});
-  show_registers(seen);
-  return seen;
-}
 
 /// Moves the run to `progress` of the way between two events, and returns the time there.
 TimeUs seek_between(Run& run, const EventView& from, const EventView& to, double progress) {

@@ -11,7 +11,6 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr LogWindow kWindow{1, 24};
 constexpr double kPlayedPerSecondUs = 12'500;  ///< a message that flies 10 ms takes 0.8 s
 constexpr double kLeastSeconds = 0.6, kMostSeconds = 4;
 
@@ -110,17 +109,10 @@ std::string LessonScreen::news() const {
 }
 
 void LessonScreen::look() {
-  const auto read = [](const Run& run, Observation& seen) {
-    seen = run.observe(kWindow);
-    LogIndex longest = 0;
-    for (const ServerView& server : seen.servers) longest = std::max(longest, server.log_length);
-    if (longest > kWindow.count) seen = run.observe({longest - kWindow.count + 1, kWindow.count});  // of a longer log its end
-    show_registers(seen);
-  };
-  read(play_->run(), seen_);
+  seen_ = observe_log_end(play_->run());
   if (play_->place() != LessonPlace::task) show_as_scripted(seen_);
   beside_.reset();
-  if (const Run* right = play_->run().beside()) read(*right, beside_.emplace());
+  if (const Run* right = play_->run().beside()) beside_ = observe_log_end(*right);
 }
 
 void LessonScreen::move_here() {

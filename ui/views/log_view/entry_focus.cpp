@@ -95,4 +95,14 @@ bool logs_differ(const Observation& seen) {
   return false;
 }
 
+Observation observe_log_end(const Run& run) {
+  constexpr uint32_t kEntries = 24;
+  Observation seen = run.observe({1, kEntries});
+  LogIndex longest = 0;
+  for (const ServerView& server : seen.servers) longest = std::max(longest, server.log_length);
+  if (longest > kEntries) seen = run.observe({longest - kEntries + 1, kEntries});
+  show_registers(seen);
+  return seen;
+}
+
 }  // namespace paxoscope::ui

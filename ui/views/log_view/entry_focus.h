@@ -3,6 +3,7 @@
 
 #include <string_view>
 
+#include "scenarios/run/run.h"
 #include "view/observation.h"
 
 namespace paxoscope::ui {
@@ -27,5 +28,7 @@ bool logs_differ(const Observation& seen);
 bool one_value(const Observation& seen);
 /// Copies each server's registers into its log cells, so that views can show them like entries.
 void show_registers(Observation& seen);
+/// Observes the run with the newest entries of its longest log, and with registers shown like entries.
+Observation observe_log_end(const Run& run);
 
 }  // namespace paxoscope::ui
