@@ -14,15 +14,11 @@ Result<Stop> parse_stop(std::string_view text) {
       {"settled", StepUnit::settled}, {"violation", StepUnit::violation}};
   for (const auto& [name, unit] : kUnits)
     if (name == text) return unit;
-  constexpr std::string_view kMessage = "message ";
-  if (text.starts_with(kMessage) && text.size() > kMessage.size())
-    return Stop(StepUnit::message, std::string(text.substr(kMessage.size())));
-  constexpr std::string_view kLine = "line ";
-  if (text.starts_with(kLine) && text.size() > kLine.size())
-    return Stop(StepUnit::line, std::string(text.substr(kLine.size())));
-  constexpr std::string_view kInvariant = "invariant ";
-  if (text.starts_with(kInvariant) && text.size() > kInvariant.size())
-    return Stop(StepUnit::violation, std::string(text.substr(kInvariant.size())));
+  static constexpr std::pair<std::string_view, StepUnit> kPrefixes[] = {
+      {"message ", StepUnit::message}, {"line ", StepUnit::line}, {"invariant ", StepUnit::violation}};
+  for (const auto& [prefix, unit] : kPrefixes)
+    if (text.starts_with(prefix) && text.size() > prefix.size())
+      return Stop(unit, std::string(text.substr(prefix.size())));
   return fail(concat("unknown step unit ", quote(text),
                      "; expected event, delivery, change, decided, leader, narration, settled, violation, "
                      "message NAME, line ID or invariant ID"));

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "base/words.h"
 #include "protocols.h"
 #include "scenarios/reference/pages.h"
 #include "scenarios/run/run.h"
@@ -50,21 +51,16 @@ bool is_name_character(char character) {
 
 /// Returns the `index`th line of `values`, or an empty string.
 std::string_view values_of_row(std::string_view values, size_t index) {
-  for (; index > 0; --index) {
-    const size_t end = values.find('\n');
-    if (end == std::string_view::npos) return {};
-    values.remove_prefix(end + 1);
-  }
-  return values.substr(0, values.find('\n'));
+  for (; index > 0; --index) take_until(values, '\n');
+  return take_until(values, '\n');
 }
 
 /// Joins the values of a statement's rows.
 std::string on_one_line(std::string_view values) {
   std::string joined;
-  const auto rows = static_cast<size_t>(std::count(values.begin(), values.end(), '\n')) + 1;
-  for (size_t row = 0; row < rows; ++row)
-    if (const std::string_view part = values_of_row(values, row); !part.empty())
-      joined += concat(joined.empty() ? "" : "; ", part);
+  while (!values.empty())
+    if (const std::string_view part = take_until(values, '\n'); !part.empty())
+      append_item(joined, "; ", part);
   return joined;
 }
 

@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/widgets.h"
+#include "view/describe_text.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -45,7 +46,7 @@ float buttons_height(const Question& question, float width) {
 std::string as_sentence(std::string text) {
   const size_t word_end = text.find_first_not_of("abcdefghijklmnopqrstuvwxyz");
   // A command such as x=1 keeps its case.
-  if (word_end > 0 && word_end != std::string::npos && text[word_end] == ' ') text[0] = static_cast<char>(text[0] - 'a' + 'A');
+  if (word_end > 0 && word_end != std::string::npos && text[word_end] == ' ') text = capital(text);
   if (text.back() != '.' && text.back() != '?' && text.back() != '!') text += '.';
   return text;
 }
