@@ -282,8 +282,6 @@ std::string phrase_in(const std::string& text, const std::vector<std::string>& p
   return {};
 }
 
-std::vector<std::string> check_wording(const Scenario& scenario) { return check_wording(scenario, {}); }
-
 std::vector<std::string> check_wording(const Scenario& scenario, const std::vector<std::set<std::string>>& on_screen) {
   return Wording(scenario, on_screen).check();
 }

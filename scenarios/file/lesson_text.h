@@ -13,9 +13,8 @@ namespace paxoscope {
 /// The most words that a step's text, a title and a question may have.
 inline constexpr size_t kMaxLessonTextWords = 55, kMaxLessonTitleWords = 8, kMaxLessonQuestionWords = 30;
 
-/// A sentence for each thing that is wrong.
-std::vector<std::string> check_wording(const Scenario& scenario);
-/// As above, but narrated step i may also mention the names, values and numbers in `on_screen[i]` without claiming them.
+/// Returns a sentence for each thing that is wrong.
+/// Narrated step i may also mention the names, values and numbers in `on_screen[i]` without claiming them.
 std::vector<std::string> check_wording(const Scenario& scenario, const std::vector<std::set<std::string>>& on_screen);
 
 /// Returns `text` without the characters that mark **bold** and `code`.

@@ -90,12 +90,11 @@ void dashed_circle(Canvas& list, ImVec2 centre, float radius, ImU32 colour, floa
   dash_path(list, points, colour, thickness, on * fit, off * fit);
 }
 
-void arc(Canvas& list, ImVec2 centre, float radius, float from_turn, float to_turn, ImU32 colour,
-         float thickness) {
-  if (to_turn - from_turn < 0.002f) return;
-  const float from = (from_turn - 0.25f) * 2 * kPi, to = (to_turn - 0.25f) * 2 * kPi;
+void arc(Canvas& list, ImVec2 centre, float radius, float turns, ImU32 colour, float thickness) {
+  if (turns < 0.002f) return;
+  const float from = -0.25f * 2 * kPi, to = (turns - 0.25f) * 2 * kPi;
   const int count = std::max(6, static_cast<int>(std::ceil((to - from) * std::sqrt(radius) * 1.6f)));
-  if (to_turn - from_turn > 0.998f) {
+  if (turns > 0.998f) {
     list.AddCircle(centre, radius, colour, count, thickness);
     return;
   }

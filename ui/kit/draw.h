@@ -33,8 +33,8 @@ inline void dashed_rect(Canvas& list, const Rect& rect, float radius, ImU32 colo
   dashed_rect(list, rect.min, rect.max, radius, colour, thickness, on, off);
 }
 void dashed_circle(Canvas& list, ImVec2 centre, float radius, ImU32 colour, float thickness, float on, float off);
-/// Part of a ring, clockwise from twelve o'clock; from and to are turns in [0, 1].
-void arc(Canvas& list, ImVec2 centre, float radius, float from_turn, float to_turn, ImU32 colour, float thickness);
+/// Part of a ring, clockwise from twelve o'clock; `turns` is in [0, 1].
+void arc(Canvas& list, ImVec2 centre, float radius, float turns, ImU32 colour, float thickness);
 void rounded_rect(Canvas& list, ImVec2 min, ImVec2 max, float radius, ImU32 fill, ImU32 stroke, float thickness);
 inline void rounded_rect(Canvas& list, const Rect& rect, float radius, ImU32 fill, ImU32 stroke, float thickness) {
   rounded_rect(list, rect.min, rect.max, radius, fill, stroke, thickness);

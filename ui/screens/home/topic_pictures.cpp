@@ -117,7 +117,7 @@ void draw_futures_picture(ImVec2 centre, float progress) {
     sketch.arrow({-46, y}, {-20, y}, ink.link);
     const ImVec2 mark = sketch.at(-4, y);
     if (!settled)
-      arc(canvas(), mark, px(6), 0, 0.1f + 0.6f * progress, ink.text2, line_width(2));
+      arc(canvas(), mark, px(6), 0.1f + 0.6f * progress, ink.text2, line_width(2));
     else if (row == 0)
       tick(canvas(), mark, ink.ok);
     else

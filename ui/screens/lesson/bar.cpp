@@ -31,7 +31,7 @@ void draw_name(Context& context, const Rect& rect, const std::string& track) {
 
 }  // namespace
 
-BarPress draw_lesson_bar(Context& context, const Rect& area, const LessonLook&, const std::string& track, TopBarView& view) {
+BarPress draw_lesson_bar(Context& context, const Rect& area, const std::string& track, TopBarView& view) {
   if (phone()) {
     NavigationBar bar(context, area, view, area.width());
     const bool lab = button(context, "lesson lab", bar.take(44), ButtonStyle::plain, "Open the lab", "", icon::flask);

@@ -331,7 +331,7 @@ LessonScreen::Wish LessonScreen::draw_bare_comparison(Context& context, const Re
   const BarePress press = ui::draw_bare_comparison(context, view, shown, terms_);
   if (press.option) choose(*press.option);
   Wish wish = take_press(press.foot);
-  if (form == LessonForm::phone && draw_lesson_bar(context, press.bar, left, play_->lesson().track, bar) == BarPress::lab) wish = Wish::lab;
+  if (form == LessonForm::phone && draw_lesson_bar(context, press.bar, play_->lesson().track, bar) == BarPress::lab) wish = Wish::lab;
   return wish;
 }
 
@@ -412,7 +412,7 @@ LessonScreen::Wish LessonScreen::draw(Context& outer, const Rect& view, TopBarVi
   if (shows_bare_sides(form)) return draw_bare_comparison(context, view, bar, next_title);
   LessonLook look = look_of(seen_, play_->run().timeline(), form, sizes_of(form, seen_.servers.size()));
 
-  const float head = draw_head(context, head_of(form, view, true), look);
+  const float head = draw_head(context, head_of(form, view), look);
   const bool disks = told_.place == LessonPlace::task && form == LessonForm::wide && seen_.has_log && play_->scenario().world.disk.max_us > 0;
   const size_t rows = seen_.servers.size() * (disks ? 2 : 1);
   const float side = side_height(look, view);
@@ -473,7 +473,7 @@ LessonScreen::Wish LessonScreen::draw(Context& outer, const Rect& view, TopBarVi
   if (const Wish asked = take_press(draw_foot(context, layout.foot, look, foot(next_title))); asked != Wish::none) wish = asked;
   draw_terms(context, view, look, terms_);
   if (!lecture) {
-    const BarPress pressed = draw_lesson_bar(context, layout.bar, look, play_->lesson().track, bar);
+    const BarPress pressed = draw_lesson_bar(context, layout.bar, play_->lesson().track, bar);
     if (pressed == BarPress::lecture) set_lecture(true);
     if (pressed == BarPress::lab) wish = Wish::lab;
     return wish;

@@ -56,10 +56,10 @@ LessonForm form_of(float css_width, float css_height, bool lecture) {
 
 float lecture_scale(float width, float height) { return std::clamp(std::min(width / 1280, height / 720) / kLecture, 0.5f, 4.0f); }
 
-Rect head_of(LessonForm form, const Rect& view, bool with_text) {
+Rect head_of(LessonForm form, const Rect& view) {
   const bool phone = form == LessonForm::phone, lecture = form == LessonForm::lecture, small = form == LessonForm::small;
   const float bar = px(lecture ? 0 : phone ? 56 : 48);
-  const float above = phone ? 16 : small ? 10 : lecture ? of(with_text ? 20 : 37) : with_text ? 20 : 30;
+  const float above = phone ? 16 : small ? 10 : lecture ? of(20) : 20;
   const float margin = px(phone ? 16 : lecture ? of(40) : 48);
   const float width = std::min(view.width() - 2 * margin, px(lecture ? of(1200) : 1160));
   const float left = std::round((view.min.x + view.max.x - width) / 2);

@@ -47,7 +47,7 @@ struct LessonLayout {
 /// `head`: where title and text end. `rows`: servers. `side`: height of what stands beside the picture, 0: nothing does.
 LessonLayout lay_out_lesson(LessonForm form, const Rect& view, float head, size_t rows, float side);
 /// Where the title begins, and the width of title and text.
-Rect head_of(LessonForm form, const Rect& view, bool with_text);
+Rect head_of(LessonForm form, const Rect& view);
 
 /// One frame of a lesson, as plain values.
 struct LessonLook {

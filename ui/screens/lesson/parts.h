@@ -123,6 +123,6 @@ void draw_lesson_summary(Context& context, const Rect& area, const LessonLook& l
 
 /// Name and track of the lesson; what leads to the lecture and to the lab; theme and help.
 enum class BarPress : uint8_t { none, lecture, lab };
-BarPress draw_lesson_bar(Context& context, const Rect& area, const LessonLook& look, const std::string& track, TopBarView& bar);
+BarPress draw_lesson_bar(Context& context, const Rect& area, const std::string& track, TopBarView& bar);
 
 }  // namespace paxoscope::ui

@@ -56,7 +56,7 @@ Answer answer_of(const OperationView& operation, const LessonLook& look) {
 /// Three quarters of a ring.
 void waiting_mark(ImVec2 centre, float radius) {
   canvas().AddCircle(centre, radius, ink.line2, 32, line_width(2.5f));
-  arc(canvas(), centre, radius, 0, 0.7f, ink.text, line_width(2.5f));
+  arc(canvas(), centre, radius, 0.7f, ink.text, line_width(2.5f));
 }
 
 /// The name of the side, and what its client was told: that is what differs first.

@@ -362,7 +362,7 @@ void ExamScreen::draw_question(Context& context, const Rect& view, LessonForm fo
   look.rests = movement_.length_s <= 0;
   look.hides = open;
   look.clients = !open && (!seen_.has_log || question.kind == kReads);
-  const float y = draw_head(context, head_of(form, view, true), wide ? LessonForm::wide : form);
+  const float y = draw_head(context, head_of(form, view), wide ? LessonForm::wide : form);
 
   // Left what happens, right what servers hold and what can be answered; on a narrow screen below each other.
   const bool about_sets = is_about_sets(question), history = question.kind == kHistories || question.kind == exam::kConsistencyModelsKind, rows = question.several;

@@ -67,7 +67,7 @@ void draw_timer(const Context& context, const ServerView& server, ImVec2 centre,
   if (round == nullptr && (timer == nullptr || server.status != ServerStatus::up)) return;
   list.AddCircle(centre, ring, ink.line, 0, shown == ClusterStyle::Timers::all ? line_width(1) : thick);
   if (round != nullptr) {
-    arc(list, centre, ring, 0, round_share(*round), colours_of(round->stamp, context.frame.timeline).stroke, thick);
+    arc(list, centre, ring, round_share(*round), colours_of(round->stamp, context.frame.timeline).stroke, thick);
     return;
   }
   const TimeUs passed = std::max<TimeUs>(context.frame.shown_us - context.frame.observation.time_us, 0);
@@ -78,7 +78,7 @@ void draw_timer(const Context& context, const ServerView& server, ImVec2 centre,
       timer->kind == TimerKind::heartbeat ? colours_of(server.epoch, context.frame.timeline).stroke : ink.text2;
   // The last tenth lights up.
   if (share < 0.1f && context.frame.playing && !context.frame.reduced_motion) colour = ink.text;
-  arc(list, centre, ring, 0, share, colour, thick);
+  arc(list, centre, ring, share, colour, thick);
 }
 
 const Field* changed_epoch(const ServerView& server) {

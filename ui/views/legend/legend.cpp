@@ -80,7 +80,7 @@ void draw_symbol(Symbol symbol, const Context& context, const Rect& rect, const 
       return cross(list, middle, radius * 0.8f, ink.danger, line_width(2));
     case Symbol::timer:
       list.AddCircle(middle, radius * 0.85f, ink.line, 0, line_width(3));
-      return arc(list, middle, radius * 0.85f, 0, 0.7f, ink.text2, line_width(3));
+      return arc(list, middle, radius * 0.85f, 0.7f, ink.text2, line_width(3));
     case Symbol::working_link:
       return list.AddLine(left, right, ink.body, rect.height() * 0.22f);
     case Symbol::cut_link:

@@ -41,7 +41,7 @@ void draw_future_mark(ImVec2 c, float radius, FutureState state, ImU32 ground, I
       return;
     default:
       list.AddCircle(c, radius - thick / 2, ink.line2, 0, thick);
-      return arc(list, c, radius - thick / 2, 0, 0.4f, ink.text, thick);
+      return arc(list, c, radius - thick / 2, 0.4f, ink.text, thick);
   }
 }
 

@@ -31,9 +31,8 @@ Choice page_row(std::string label, Page next, std::string hint = {}, const char*
 
 void separate(Choices& choices) { choices.back().entry.separator_above = true; }
 
-bool has_cut_link(const Observation& observation, ServerId id) {
-  return std::any_of(observation.links.begin(), observation.links.end(),
-                     [&](const LinkView& link) { return !link.up && (id == 0 || link.from == id || link.to == id); });
+bool has_cut_link(const Observation& observation) {
+  return std::any_of(observation.links.begin(), observation.links.end(), [](const LinkView& link) { return !link.up; });
 }
 
 Choice play_row(ServerId id) {
@@ -187,7 +186,7 @@ Choices fault_choices(const Observation& observation) {
   choices.push_back(page_row("Latency, loss and duplication…", Page::network, "L"));
   choices.push_back(row("Heal all links", make(ActionKind::heal_all), icon::check));
   separate(choices);
-  choices.back().entry.enabled = has_cut_link(observation, 0);
+  choices.back().entry.enabled = has_cut_link(observation);
   return choices;
 }
 

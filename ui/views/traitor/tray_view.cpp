@@ -61,7 +61,7 @@ std::string tray_hint(const Observation& seen, const TrayStyle& style) {
     return "A twin is a second copy of your server. It signs with the same key, but may say something else.";
   // After the first round, most messages only interrupt the user.
   constexpr size_t kFirstRoundGroups = 3;
-  if (style.other_lies && byzantine.standing_lies.empty() && group_tray(byzantine).size() > kFirstRoundGroups)
+  if (byzantine.standing_lies.empty() && group_tray(byzantine).size() > kFirstRoundGroups)
     return "To watch the others cope without you, choose Other lies and then Fall silent. Play no longer "
            "pauses.";
   return concat("Clients sign the requests. You can sign as ", listed_servers(byzantine.played),
@@ -170,8 +170,8 @@ class TrayView {
     Rect row = take(tray_button_height(), true);
     const float gap = px(6);
     const auto is_too_wide = [&] {
-      return (style_.other_lies ? bar_button_width(lies) + gap : 0) +
-                 (style_.twins ? bar_button_width(split) + gap : 0) + bar_button_width(rest) >
+      return bar_button_width(lies) + gap + (style_.twins ? bar_button_width(split) + gap : 0) +
+                 bar_button_width(rest) >
              row.width();
     };
     if (is_too_wide()) split.word = "Split";
@@ -186,7 +186,7 @@ class TrayView {
       return bar_button(context_, key, rect, look);
     };
     const ImVec2 corner = row.min;
-    if (style_.other_lies && press(kLieMenu, lies)) page = page ? std::nullopt : std::optional(LiePage{});
+    if (press(kLieMenu, lies)) page = page ? std::nullopt : std::optional(LiePage{});
     if (style_.twins && press("split into twins", split))
       actions_.push_back({.kind = ActionKind::add_twin, .a = single});
     if (seen_.byzantine.played != 0 && press("send the rest", rest))

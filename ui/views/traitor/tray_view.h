@@ -10,7 +10,6 @@ namespace paxoscope::ui {
 
 struct TrayStyle {
   bool heading = true;  ///< Says whom the user plays, and explains the tray where there is room.
-  bool other_lies = true;
   bool twins = true;
   bool stop_playing = true;  ///< The user may also choose which servers to play.
   /// A sent message can be changed. The view then asks for cmd::SeekEvent before it returns the action.
