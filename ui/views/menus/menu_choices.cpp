@@ -117,20 +117,20 @@ Choices disk_choices(ServerId id) {
   return choices;
 }
 
+Choice one_way_row(bool up, ServerId from, ServerId to) {
+  return row(concat(up ? "Cut " : "Heal ", server_label(from), " to ", server_label(to)),
+             make(up ? ActionKind::cut : ActionKind::heal, from, to, true), up ? icon::times : icon::check, up);
+}
+
 Choices link_choices(const LinkPair& pair) {
   Choices choices;
   const std::string a = server_label(pair.a), b = server_label(pair.b);
   if (!pair.cut())
     choices.push_back(row("Cut both directions", make(ActionKind::cut, pair.a, pair.b), icon::times, true));
   if (pair.cut() || pair.one_way()) choices.push_back(row("Heal both directions", make(ActionKind::heal, pair.a, pair.b), icon::check));
-  const auto one_way = [&](bool up, ServerId from, ServerId to) {
-    const std::string way = concat(server_label(from), " to ", server_label(to));
-    choices.push_back(up ? row("Cut " + way, make(ActionKind::cut, from, to, true), icon::times, true)
-                         : row("Heal " + way, make(ActionKind::heal, from, to, true), icon::check));
-  };
-  one_way(pair.up_ab, pair.a, pair.b);
+  choices.push_back(one_way_row(pair.up_ab, pair.a, pair.b));
   separate(choices);
-  one_way(pair.up_ba, pair.b, pair.a);
+  choices.push_back(one_way_row(pair.up_ba, pair.b, pair.a));
   choices.push_back(page_row("Network\xe2\x80\xa6", Page::network, concat(pair.latency_us / 1000, " ms"), icon::clock));
   separate(choices);
   return choices;
@@ -294,12 +294,8 @@ Choices pick_server(const Observation& observation, const char* prefix, Page nex
 
 Choices one_way_choices(const Observation& observation, ServerId from) {
   Choices choices;
-  for (const LinkView& link : observation.links) {
-    if (link.from != from) continue;
-    choices.push_back(row(concat(link.up ? "Cut " : "Heal ", server_label(from), " to ", server_label(link.to)),
-                          make(link.up ? ActionKind::cut : ActionKind::heal, from, link.to, true),
-                          link.up ? icon::times : icon::check, link.up));
-  }
+  for (const LinkView& link : observation.links)
+    if (link.from == from) choices.push_back(one_way_row(link.up, from, link.to));
   return choices;
 }
 

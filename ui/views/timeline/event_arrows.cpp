@@ -191,6 +191,13 @@ void draw_arrow_label(const Rect& rect, const ArrowLabel& label, const ArrowReco
   if (!label.value.empty()) text({x, middle}, Font::regular, kArrowLabelSize, colour, label.value);
 }
 
+Rect arrow_label_rect(const EventPlane& plane, ImVec2 centre, float width) {
+  const float left =
+      std::round(std::max(plane.lanes.min.x, std::min(centre.x - width / 2, plane.lanes.max.x - width)));
+  const float middle = std::round(centre.y);
+  return {{left, middle - px(kArrowLabelHalf)}, {left + width, middle + px(kArrowLabelHalf)}};
+}
+
 /// Tries places on the part of a held message's arrow that waits, from its end back.
 bool find_waiting_label_place(const EventPlane& plane, const PlacedArrow& placed, float width,
                               LabelRoom& room, Rect& rect) {
@@ -200,10 +207,7 @@ bool find_waiting_label_place(const EventPlane& plane, const PlacedArrow& placed
                     std::min(placed.wait_to.y, plane.lanes.max.y)};
   for (const float share : {0.75f, 0.5f, 0.25f}) {
     const ImVec2 centre = lerp(first, last, share);
-    const float left =
-        std::round(std::max(plane.lanes.min.x, std::min(centre.x - width / 2, plane.lanes.max.x - width)));
-    rect = {{left, std::round(centre.y) - px(kArrowLabelHalf)},
-            {left + width, std::round(centre.y) + px(kArrowLabelHalf)}};
+    rect = arrow_label_rect(plane, centre, width);
     if (room.take(rect)) return true;
   }
   return false;
@@ -226,10 +230,7 @@ bool find_label_place(const EventPlane& plane, const PlacedArrow& placed, float 
         centre.y += shift * px(40);
       else
         centre.x += shift * width;
-      const float left =
-          std::round(std::max(plane.lanes.min.x, std::min(centre.x - width / 2, plane.lanes.max.x - width)));
-      rect = {{left, std::round(centre.y) - px(kArrowLabelHalf)},
-              {left + width, std::round(centre.y) + px(kArrowLabelHalf)}};
+      rect = arrow_label_rect(plane, centre, width);
       if (centre.x >= plane.lanes.min.x && centre.x <= plane.lanes.max.x && room.take(rect)) return true;
     }
   }
