@@ -46,7 +46,7 @@ Result<Stop> parse_breakpoint(std::string_view text, const Run& run) {
   const std::vector<std::string> names = breakpoint_names(stop->unit, run);
   if (std::find(names.begin(), names.end(), stop->message) != names.end()) return stop;
   std::string choices;
-  for (const std::string& name : names) choices += concat(choices.empty() ? "" : ", ", name);
+  for (const std::string& name : names) append_item(choices, ", ", name);
   return fail(concat(find_protocol(run.options().protocol)->info().name, " has no ",
                      text.substr(0, text.find(' ')), " named ", quote(stop->message),
                      "; expected one of: ", choices));

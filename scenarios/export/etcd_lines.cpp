@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <string_view>
 
+#include "base/text.h"
+
 namespace paxoscope::etcd {
 
 namespace {
@@ -137,7 +139,7 @@ void Lines::write(const std::string& name, ServerId server, const TracedState& s
 std::string change_prop(const raft::Membership& from, const raft::Membership& to) {
   std::string changes;
   const auto add = [&](ServerId id, const char* action) {
-    changes += std::string(changes.empty() ? "" : ",") + "{\"nid\":" + quoted(id) + ",\"action\":\"" + action + "\"}";
+    append_item(changes, ",", "{\"nid\":", quoted(id), ",\"action\":\"", action, "\"}");
   };
   for (ServerId id : to.voters)
     if (!from.voters.contains(id)) add(id, "AddNewServer");

@@ -25,7 +25,7 @@ void StepReader::check_server(ServerId id, const TomlNode& node) {
   id = identity_of(id);
   if (id == 0 || exists(id)) return;
   std::string names;
-  for (ServerId server : scenario_.world.servers) names += (names.empty() ? "" : ", ") + name(server);
+  for (ServerId server : scenario_.world.servers) append_item(names, ", ", name(server));
   reader_.report(node, concat("there is no server ", name(id), " in this scenario (its servers are ", names, ")"));
 }
 

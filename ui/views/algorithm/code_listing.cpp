@@ -35,8 +35,7 @@ void show_variable_value(const Context& context, std::string_view variable) {
   for (const std::vector<Field>* fields : {&server->fields, &server->details})
     for (const Field& field : *fields)
       if (field.variable == variable && !field.value.text.empty())
-        values += concat(values.empty() ? "" : ", ", field.peer == 0 ? "" : server_label(field.peer) + ": ",
-                         field.value.text);
+        append_item(values, ", ", field.peer == 0 ? "" : server_label(field.peer) + ": ", field.value.text);
   if (!values.empty()) tooltip(concat(server_label(server->id), "'s ", variable, " is ", values));
 }
 
@@ -181,7 +180,7 @@ class ListingView {
       margin.values = values_of_row(statement.execution->values, row);
       if (const std::optional<bool> holds = statement.execution->condition; holds && row == 0) {
         if (textbook_)
-          margin.values += concat(margin.values.empty() ? "" : ": ", *holds ? "yes" : "no");
+          append_item(margin.values, ": ", *holds ? "yes" : "no");
         else
           margin.result = *holds ? "true" : "false";
       }
@@ -283,7 +282,7 @@ class ListingView {
   /// Registers the statement for screen readers.
   void mirror(const Statement& statement, const Rect& area) {
     std::string code;
-    for (const CodeLine& row : statement.rows) code += concat(code.empty() ? "" : " ", row.text);
+    for (const CodeLine& row : statement.rows) append_item(code, " ", row.text);
     std::string state = declares_state_      ? ""
                         : statement.disabled ? "disabled"
                         : !statement.ran()   ? "not executed"
