@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "scenarios/file/lesson_text.h"
 #include "base/words.h"
+#include "world/disk.h"
 
 namespace paxoscope {
 

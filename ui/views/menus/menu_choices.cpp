@@ -13,6 +13,7 @@
 #include "ui/views/menus/cluster_sizes.h"
 #include "view/describe_text.h"
 #include "view/lookup.h"
+#include "world/disk.h"
 
 namespace paxoscope::ui {
 namespace {
