@@ -24,9 +24,8 @@ std::string line_value_text(const LineValue& value) {
       return static_cast<const char*>(value.pointer);
     case LineValue::Kind::server:
       return value.number == 0 ? "null" : server_label(static_cast<ServerId>(value.number));
-    case LineValue::Kind::servers: {
+    case LineValue::Kind::servers:
       return concat("{", labels_of(static_cast<ServerSet>(value.number)), "}");
-    }
     case LineValue::Kind::ballot: {
       const Ballot& ballot = *static_cast<const Ballot*>(value.pointer);
       return ballot ? epoch_value(epoch_of(ballot)).text : "none";

@@ -2,7 +2,6 @@
 
 #include "base/plain_line.h"
 #include "base/words.h"
-#include "scenarios/assignment/packed_text.h"
 
 namespace paxoscope::assignment {
 

@@ -1,7 +1,6 @@
 #include "scenarios/assignment/ready_made.h"
 
 #include "base/words.h"
-#include "scenarios/assignment/packed_text.h"
 
 namespace paxoscope::assignment {
 namespace {

@@ -1,9 +1,9 @@
 // What the page keeps across a reload besides a run's link: its branches and the editor's draft.
+#include "scenarios/builtin.h"
 #include "scenarios/run/journal_text.h"
 #include "scenarios/run/run_inputs.h"
 #include "tests/ui/input.h"
 #include "ui/app/run_memo.h"
-#include "ui/screens/common/builtins.h"
 
 namespace paxoscope::ui::reload_test {
 

@@ -4,8 +4,8 @@
 #include <utility>
 #include <vector>
 
+#include "scenarios/builtin.h"
 #include "tests/ui/input.h"
-#include "ui/screens/common/builtins.h"
 
 namespace paxoscope::ui::router_test {
 

@@ -5,10 +5,10 @@
 #include <utility>
 #include <vector>
 
+#include "scenarios/builtin.h"
 #include "tests/ui/input.h"
 #include "tests/ui/layout/layout_faults_of.h"
 #include "ui/kit/layout_recorder.h"
-#include "ui/screens/common/builtins.h"
 
 namespace paxoscope::ui::workspace_test {
 

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "base/text.h"
+#include "scenarios/builtin.h"
 #include "scenarios/run/analysis/logical_clocks.h"
 #include "tests/required.h"
 #include "tests/ui/shown.h"
@@ -11,7 +12,6 @@
 #include "ui/app/slides/slide_export.h"
 #include "ui/chrome/lms_package.h"
 #include "ui/kit/svg/svg.h"
-#include "ui/screens/common/builtins.h"
 
 namespace paxoscope::ui::slides_test {
 

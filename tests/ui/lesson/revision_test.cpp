@@ -5,10 +5,10 @@
 #include <string>
 
 #include "base/text.h"
+#include "scenarios/builtin.h"
 #include "scenarios/exam/lesson_practice.h"
 #include "tests/ui/input.h"
 #include "tests/ui/layout/layout_faults_of.h"
-#include "ui/screens/common/builtins.h"
 
 namespace paxoscope::ui::revision_test {
 

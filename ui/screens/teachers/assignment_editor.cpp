@@ -7,7 +7,6 @@
 #include "protocols.h"
 #include "scenarios/assignment/goal.h"
 #include "scenarios/assignment/log_lines.h"
-#include "scenarios/assignment/packed_text.h"
 #include "scenarios/assignment/ready_made.h"
 #include "scenarios/debug/counterexample_script.h"
 
