@@ -10,16 +10,16 @@
 #include "view/describe_text.h"
 #include "view/difference.h"
 #include "view/lookup.h"
+#include "view/spoken.h"
 
 namespace paxoscope::ui {
 namespace {
 
 /// Returns "B", "B and C" or "B, C and D", with `suffix` after each name.
 std::string listed_servers(const std::vector<ServerId>& servers, const char* suffix = "") {
-  std::string words;
-  for (size_t i = 0; i < servers.size(); ++i)
-    words += concat(i == 0 ? "" : i + 1 == servers.size() ? " and " : ", ", server_label(servers[i]), suffix);
-  return words;
+  std::vector<std::string> names(servers.size());
+  for (size_t i = 0; i < servers.size(); ++i) names[i] = server_label(servers[i]) + suffix;
+  return list_in_words(names);
 }
 
 void add_once(std::vector<ServerId>& servers, ServerId id) {

@@ -12,6 +12,7 @@
 #include "ui/kit/widgets.h"
 #include "ui/views/algorithm/counterexample_view.h"
 #include "ui/views/script/predict.h"
+#include "view/spoken.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -53,10 +54,9 @@ std::string off_script(const Frame& frame) {
   const std::vector<std::string>& own = frame.scenario.protocols;
   const std::string& running = frame.observation.protocol;
   if (frame.lesson.empty() || own.empty() || running.empty() || std::find(own.begin(), own.end(), running) != own.end()) return {};
-  std::string names;
-  for (size_t i = 0; i < own.size(); ++i)
-    names += concat(i == 0 ? "" : i + 1 == own.size() ? " and " : ", ", protocol_name(own[i]));
-  return concat("**Off script.** This scenario was written for ", names, ". With ", protocol_name(running),
+  std::vector<std::string> names;
+  for (const std::string& id : own) names.push_back(protocol_name(id));
+  return concat("**Off script.** This scenario was written for ", list_in_words(names), ". With ", protocol_name(running),
                 ", some steps may never be reached.");
 }
 
