@@ -16,8 +16,8 @@ namespace {
 /// protocol.
 MessageClass class_of(const ArrowRecord& arrow, const ProtocolInfo* own) {
   const std::string_view type = type_of(arrow);
-  const bool is_own =
-      own != nullptr && std::ranges::find(own->message_names, type) != own->message_names.end();
+  const bool is_own = own != nullptr && std::find(own->message_names.begin(), own->message_names.end(),
+                                                  type) != own->message_names.end();
   for (const Protocol<Command>* protocol : protocols())
     if (!is_own || &protocol->info() == own)
       for (const MessageClass& one : protocol->info().message_classes)
