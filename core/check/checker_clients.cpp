@@ -1,6 +1,6 @@
 // Checker: what servers tell of futures, what their state machines hold, what clients see.
-#include "check/atomic_commit.h"
 #include "check/checker.h"
+#include "kinds/kinds.h"
 
 namespace paxoscope {
 
@@ -36,7 +36,7 @@ void Checker::check_told(const World& world) {
 void Checker::check_chosen(const World& world, const World::Host& host,
                                      LogIndex index, const Command& command) {
   const auto what = [&] { return concat(entry_words(command), " at index ", index); };
-  if (protocol_->traits.decides_once && (!is_signed_ || invariant_applies(CheckId::decided_once, *protocol_))) {
+  if (protocol_->traits.decides_once && (!is_signed_ || lists_invariant(signing_kind_of(*protocol_), "decided-once"))) {
     if (const uint64_t* before = decided_.find(command.identity()))
       report(CheckId::decided_once, concat(what(), " was already decided at index ", *before),
              {chosen_.at(*before).event, world.event()});

@@ -56,10 +56,8 @@ void Checker::count_servers(const World& world) {
 }
 
 void Checker::check_signed(const World& world) {
-  // A kind that does not list Unforgeability was not written for signatures, so it makes no choice among these checks.
   for (ByzantineChecks::Failure& failure : byzantine_.check(world))
-    if (invariant_applies(failure.check, *protocol_) || !invariant_applies(CheckId::no_forgery, *protocol_))
-      report(failure.check, failure.text, std::move(failure.events));
+    if (lists_invariant(signing_kind_of(*protocol_), check_info(failure.check).id)) report(failure.check, failure.text, std::move(failure.events));
 }
 
 void Checker::check_added(const World& world) {

@@ -41,7 +41,7 @@ void ChosenLog::look_at(const World& world, size_t position) {
     servers_[position].accepted = {};
     return;
   }
-  if (world.traits().signs_messages && uses_certificates(world.kind()))
+  if (world.traits().signs_messages && uses_certificates(signing_kind_of(world.protocol().info())))
     look_at_certificates(world, position);
   else if (world.traits().has_gaps)
     look_at_slots(world, position);

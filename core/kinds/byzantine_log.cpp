@@ -7,9 +7,9 @@ namespace {
 // A new primary need not hold the committed entries, and a faulty one may order a request twice. So neither
 // leader-complete nor decided-once is listed.
 constexpr const char* kByzantineInvariants[] = {
-    "decided-agree", "decided-grow",    "decided-proposed", "decided-durable", "one-leader",
-    "promises-grow", "facts-hold",      "snapshots-agree",  "applied-once",    "stores-agree",
-    "linearizable",  "one-certificate", "reply-correct",    "no-forgery"};
+    "no-forgery",       "one-certificate", "reply-correct", "decided-agree", "decided-grow",
+    "decided-proposed", "decided-durable", "one-leader",    "promises-grow", "facts-hold",
+    "snapshots-agree",  "applied-once",    "stores-agree",  "linearizable"};
 
 constexpr InvariantWording kByzantineWordings[] = {
     {"decided-agree", "Agreement", "correct servers execute the same requests",

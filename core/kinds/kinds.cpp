@@ -32,12 +32,16 @@ bool lists_invariant(const ProtocolKind& kind, std::string_view id) {
   return std::find(listed.begin(), listed.end(), id) != listed.end();
 }
 
+const ProtocolKind& signing_kind_of(const ProtocolInfo& protocol) {
+  return lists_invariant(kind_of(protocol), "no-forgery") ? kind_of(protocol) : kByzantineLogKind;
+}
+
 bool uses_certificates(const ProtocolKind& kind) {
   return lists_invariant(kind, "one-certificate");
 }
 
 bool leaders_may_lack_entries(const ProtocolInfo& protocol) {
-  return protocol.traits.signs_messages && !lists_invariant(kind_of(protocol), "leader-complete");
+  return protocol.traits.signs_messages && !lists_invariant(signing_kind_of(protocol), "leader-complete");
 }
 
 uint32_t servers_per_fault(const ProtocolInfo& protocol) {

@@ -24,10 +24,12 @@ const ProtocolKind& kind_of(const Observation& seen);
 
 /// Returns whether the built-in invariant with this ID is meaningful for the kind.
 bool lists_invariant(const ProtocolKind& kind, std::string_view id);
+/// Returns the kind that selects a signing protocol's checks. A kind that does not list Unforgeability was
+/// not written for signatures, so kByzantineLogKind takes its place.
+const ProtocolKind& signing_kind_of(const ProtocolInfo& protocol);
 /// Returns whether a quorum's certificate, and not a leader's log, settles which request an index holds.
 bool uses_certificates(const ProtocolKind& kind);
-/// Returns whether a new leader may lack committed entries. The kind of a signing protocol says so by leaving
-/// out Leader Completeness.
+/// Returns whether a new leader may lack committed entries, so that Leader Completeness does not apply.
 bool leaders_may_lack_entries(const ProtocolInfo& protocol);
 
 /// A cluster that tolerates f crashes has 2f + 1 servers.

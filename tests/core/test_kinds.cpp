@@ -136,15 +136,14 @@ TEST_SUITE("protocol kinds") {
     CHECK(cluster.row('C') == "No|Abort");
   }
 
-  TEST_CASE("only a signing protocol's kind can waive Leader Completeness") {
-    const ProtocolKind bare{.elects_leaders = true};
+  TEST_CASE("a signing protocol keeps PBFT's checks unless its kind was written for signatures") {
     ProtocolInfo info = info_of("pbft");
-    CHECK(leaders_may_lack_entries(info));
     info.kind = &kReplicatedLogKind;
-    CHECK_FALSE(leaders_may_lack_entries(info));
-    info.kind = &bare;
+    CHECK(&signing_kind_of(info) == &kByzantineLogKind);
     CHECK(leaders_may_lack_entries(info));
-    info.traits.signs_messages = false;
+    const std::array listed = {"no-forgery", "leader-complete"};
+    const ProtocolKind own{.built_in_invariants = listed};
+    info.kind = &own;
     CHECK_FALSE(leaders_may_lack_entries(info));
   }
 
