@@ -471,13 +471,11 @@ TEST_SUITE("exam") {
   }
 
   TEST_CASE("every kind has a listed topic and names a built-in lesson") {
-    size_t count = 0;
-    const BuiltinScenario* builtins = builtin_scenarios(&count);
     std::set<std::string> used;
     for (const Kind& kind : kinds()) {
       CAPTURE(kind.number);
       used.insert(kind.topic);
-      CHECK(std::any_of(builtins, builtins + count,
+      CHECK(std::any_of(all_builtins().begin(), all_builtins().end(),
                         [&](const BuiltinScenario& one) { return one.minutes != 0 && std::string_view(one.id) == kind.lesson; }));
     }
     CHECK(used == std::set<std::string>(topics().begin(), topics().end()));

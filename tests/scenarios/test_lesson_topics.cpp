@@ -91,10 +91,8 @@ TEST_SUITE("lesson topics") {
   }
 
   TEST_CASE("every built-in lesson states its topics") {
-    size_t count = 0;
-    const BuiltinScenario* all = builtin_scenarios(&count);
-    for (size_t i = 0; i < count; ++i) {
-      const Scenario scenario = load_scenario({all[i].toml, all[i].size}, all[i].id).value();
+    for (const BuiltinScenario& builtin : all_builtins()) {
+      const Scenario scenario = load_scenario({builtin.toml, builtin.size}, builtin.id).value();
       CHECK_MESSAGE(scenario.states_topics == scenario.lesson.has_value(), scenario.id);
     }
   }

@@ -19,10 +19,8 @@ namespace {
 /// In the order in which they are taught.
 const std::vector<std::string> kLessons = [] {
   std::vector<std::string> ids;
-  size_t count = 0;
-  const BuiltinScenario* all = builtin_scenarios(&count);
-  for (size_t i = 0; i < count; ++i)
-    if (all[i].minutes != 0) ids.emplace_back(all[i].id);
+  for (const BuiltinScenario& builtin : all_builtins())
+    if (builtin.minutes != 0) ids.emplace_back(builtin.id);
   return ids;
 }();
 

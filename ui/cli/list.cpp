@@ -53,9 +53,7 @@ void print_scenario_lines(BuiltinScenarios scenarios) {
 }  // namespace
 
 int list_scenarios(const ListArguments& arguments) {
-  size_t count = 0;
-  const BuiltinScenario* first = builtin_scenarios(&count);
-  const BuiltinScenarios scenarios(first, count);
+  const BuiltinScenarios scenarios = all_builtins();
   arguments.json ? print_scenario_lines(scenarios) : print_scenario_table(scenarios);
   return kHeld;
 }

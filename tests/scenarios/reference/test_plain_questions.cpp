@@ -11,9 +11,7 @@
 namespace paxoscope::reference::plain_questions_test {
 
 std::vector<BuiltinScenario> builtins(bool with_texts) {
-  size_t count = 0;
-  const BuiltinScenario* all = builtin_scenarios(&count);
-  std::vector<BuiltinScenario> scenarios(all, all + count);
+  std::vector<BuiltinScenario> scenarios(all_builtins().begin(), all_builtins().end());
   if (!with_texts)
     for (BuiltinScenario& entry : scenarios) entry.size = 0;
   return scenarios;

@@ -13,9 +13,7 @@
 namespace paxoscope::reference::search_test {
 
 std::vector<BuiltinScenario> all_scenarios() {
-  size_t count = 0;
-  const BuiltinScenario* all = builtin_scenarios(&count);
-  return {all, all + count};
+  return {all_builtins().begin(), all_builtins().end()};
 }
 
 const SearchIndex& full_index() {

@@ -285,10 +285,8 @@ TEST_CASE("setup: an edited setup survives the writer and a link, and keeps the 
 }
 
 TEST_CASE("setup: every built-in scenario can be edited") {
-  size_t count = 0;
-  const BuiltinScenario* all = builtin_scenarios(&count);
-  for (size_t i = 0; i < count; ++i) {
-    const Scenario scenario = load_file(all[i].id);
+  for (const BuiltinScenario& builtin : all_builtins()) {
+    const Scenario scenario = load_file(builtin.id);
     const auto source = rewrite_setup(scenario, scenario.world, scenario.protocols.front());
     CHECK_MESSAGE(source, scenario.id, ": ", source.error().text);
   }

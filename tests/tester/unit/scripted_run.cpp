@@ -14,9 +14,7 @@ namespace paxoscope::testing {
 namespace {
 
 bool is_builtin_lesson(const std::string& id) {
-  size_t count = 0;
-  const BuiltinScenario* scenarios = builtin_scenarios(&count);
-  return std::any_of(scenarios, scenarios + count,
+  return std::any_of(all_builtins().begin(), all_builtins().end(),
                      [&](const BuiltinScenario& one) { return one.id == id && one.minutes != 0; });
 }
 

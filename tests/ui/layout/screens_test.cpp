@@ -90,13 +90,11 @@ void for_each_viewport(const std::function<void(const Viewport&)>& check) {
 }
 
 TEST_CASE("layout: every screen of every lesson") {
-  size_t count = 0;
-  const BuiltinScenario* all = builtin_scenarios(&count);
   for_each_viewport([&](const Viewport& view) {
     Shown shown(App::Fixed(), view.width, view.height);
-    for (size_t i = 0; i < count; ++i) {
-      if (all[i].minutes == 0) continue;
-      open_lesson(shown, all[i], view.lecture);
+    for (const BuiltinScenario& builtin : all_builtins()) {
+      if (builtin.minutes == 0) continue;
+      open_lesson(shown, builtin, view.lecture);
       const StepView first_view = first_step_view(shown);
       size_t clusters = 0;
       walk_lesson(shown, view.lecture, [&](int screen) {
@@ -106,12 +104,12 @@ TEST_CASE("layout: every screen of every lesson") {
             count_clusters(boxes) > 1 ? view.compared_cluster : view.lesson_cluster;
         const std::string faults = layout_faults(boxes, shown.app.semantics(), minimum);
         CHECK_MESSAGE(faults.empty(),
-                      concat(all[i].id, " at ", view.width, ", screen ", screen, "\n", faults));
+                      concat(builtin.id, " at ", view.width, ", screen ", screen, "\n", faults));
       });
       // In a lecture and on a phone, a view that is shown from the first step may take the cluster's
       // place.
       const bool may_replace_cluster = (view.lecture || view.width < 600) && first_view != StepView::logs;
-      CHECK_MESSAGE((clusters > 0 || may_replace_cluster), concat(all[i].id, " at ", view.width));
+      CHECK_MESSAGE((clusters > 0 || may_replace_cluster), concat(builtin.id, " at ", view.width));
     }
   });
 }

@@ -29,11 +29,9 @@ TEST_CASE("the course map has all lessons by track, and marks those that are don
 TEST_CASE("the course map shows every lesson's question under its title") {
   Shown shown("quorum-loss", 0, 1440);
   shown.open_course();
-  size_t count = 0;
-  const BuiltinScenario* all = builtin_scenarios(&count);
-  for (size_t i = 0; i < count; ++i) {
-    if (all[i].minutes == 0) continue;
-    const std::string title = all[i].title, question = all[i].question;
+  for (const BuiltinScenario& builtin : all_builtins()) {
+    if (builtin.minutes == 0) continue;
+    const std::string title = builtin.title, question = builtin.question;
     CAPTURE(title);
     CHECK(question.find('?') != std::string::npos);
     CHECK(shown.value(title).starts_with(question));
@@ -77,10 +75,8 @@ TEST_CASE("the course map goes on where a lesson was left") {
   Shown shown("quorum-loss", 0, 1440);
   shown.app.use(after_two_lessons());
   shown.app.platform().open_scenario = [&](const std::string& id) {
-    size_t count = 0;
-    const BuiltinScenario* all = builtin_scenarios(&count);
-    for (size_t i = 0; i < count; ++i)
-      if (id == all[i].id) shown.app.open(std::move(*Run::create(*load_scenario({all[i].toml, all[i].size}, id), {})));
+    for (const BuiltinScenario& builtin : all_builtins())
+      if (id == builtin.id) shown.app.open(std::move(*Run::create(*load_scenario({builtin.toml, builtin.size}, id), {})));
     return true;
   };
   shown.open_course();

@@ -14,10 +14,8 @@ namespace {
 struct Pupil : Shown {
   explicit Pupil(std::string_view id = "raft-one-entry", int width = 1440, int height = 900)
       : Shown(App::Fixed(), width, height) {
-    size_t count = 0;
-    const BuiltinScenario* all = builtin_scenarios(&count);
-    const auto* found = std::find_if(all, all + count, [&](const BuiltinScenario& each) { return id == each.id; });
-    REQUIRE(found != all + count);
+    const auto* found = find_builtin(id);
+    REQUIRE(found != nullptr);
     const auto scenario = load_scenario({found->toml, found->size}, found->id);
     REQUIRE(scenario.has_value());
     auto run = Run::create(*scenario, {});

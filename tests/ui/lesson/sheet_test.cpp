@@ -14,10 +14,8 @@ size_t times(const std::string& text, const std::string& part) {
 }
 
 Scenario builtin(const char* id) {
-  size_t count = 0;
-  const BuiltinScenario* all = builtin_scenarios(&count);
-  for (size_t i = 0; i < count; ++i)
-    if (std::string_view(all[i].id) == id) return *load_scenario({all[i].toml, all[i].size}, id);
+  for (const BuiltinScenario& builtin : all_builtins())
+    if (std::string_view(builtin.id) == id) return *load_scenario({builtin.toml, builtin.size}, id);
   FAIL("no such scenario");
   return {};
 }
