@@ -2,7 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "node/register/json_format.h"
+#include "node/store/register_requests.h"
 
 namespace paxoscope::native {
 

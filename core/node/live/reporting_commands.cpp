@@ -2,7 +2,7 @@
 
 #include "base/text.h"
 #include "node/live/json_text.h"
-#include "node/register/json_format.h"
+#include "node/store/register_requests.h"
 #include "trace/events.h"
 
 namespace paxoscope::native {

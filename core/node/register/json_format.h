@@ -7,12 +7,10 @@
 #include <vector>
 
 #include "base/result.h"
+#include "node/store/register_requests.h"
 #include "quorum_register/messages.h"
 
 namespace paxoscope::native {
-
-/// The key under which today's servers keep that register.
-inline constexpr const char* kRegisterKey = "register";
 
 using KeyedRegisterMessage = quorum_register::Message<std::string, std::string>;
 using KeyedRegisterValues = quorum_register::RegisterValues<std::string, std::string>;

@@ -8,6 +8,9 @@
 
 namespace paxoscope::native {
 
+/// The key of the one register that the JSON routes read and write.
+inline constexpr const char* kRegisterKey = "register";
+
 class RegisterRequests final : public Commands {
  public:
   static constexpr size_t kMostBytes = 64u << 10;  ///< of a value: each write keeps all registers anew
