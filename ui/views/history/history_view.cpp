@@ -10,7 +10,6 @@
 #include "ui/views/history/sequential_check.h"
 #include "ui/views/log_view/proposals.h"
 #include "ui/views/menus/menus.h"
-#include "world/mix.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -46,7 +45,7 @@ std::string describe_effect(const OperationView& operation) {
 }
 
 /// Returns "50% writes, 50% reads".
-std::string mix_in_percent(const OperationMix& mix) {
+std::string mix_in_percent(const std::array<uint16_t, kOperationKinds>& mix) {
   static constexpr const char* kPlurals[kOperationKinds] = {"writes", "reads", "deletes", "appends", "CAS"};
   uint32_t total = 0;
   for (const uint32_t weight : mix) total += weight;

@@ -13,7 +13,6 @@
 #include "ui/views/menus/cluster_sizes.h"
 #include "view/describe_text.h"
 #include "view/lookup.h"
-#include "world/disk.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -112,9 +111,9 @@ Choices snapshot_choices(const Observation& observation) {
 
 Choices disk_choices(ServerId id) {
   Choices choices;
-  constexpr std::pair<DiskState, const char*> kStates[] = {
-      {DiskState::ok, "Disk is healthy"}, {DiskState::full, "Disk is full"}, {DiskState::lies, "Disk ignores fsync"}};
-  for (const auto& [state, words] : kStates) choices.push_back(row(words, disk_action(id, state), nullptr, !choices.empty()));
+  constexpr const char* kStates[][2] = {{"ok", "Disk is healthy"}, {"full", "Disk is full"}, {"lies", "Disk ignores fsync"}};
+  for (const auto& [state, words] : kStates)
+    choices.push_back(row(words, {.kind = ActionKind::set_disk, .a = id, .text = state}, nullptr, !choices.empty()));
   return choices;
 }
 
