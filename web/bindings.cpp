@@ -22,7 +22,7 @@ val builtin() {
   });
 }
 
-val protocol_ids() { return val::array(known_protocols()); }
+val protocol_ids() { return list(known_protocols()); }
 
 }  // namespace
 

@@ -150,7 +150,7 @@ val Engine::pseudo_code() { return run() ? to_value(run()->code().pseudo_code())
 val Engine::executed_lines() { return run() ? to_value(run()->code().executed_lines(), run()->code().pseudo_code()) : val::undefined(); }
 val Engine::violations() { return run() ? to_value(run()->violations()) : val::undefined(); }
 val Engine::warnings() {
-  return run() ? val::array(scenario_warnings(run()->scenario(), run()->options().protocol)) : val::array();
+  return run() ? list(scenario_warnings(run()->scenario(), run()->options().protocol)) : val::array();
 }
 val Engine::lesson() { return run() ? to_value(run()->lesson()) : val::undefined(); }
 val Engine::summary() { return run() ? to_value(summarize(*run())) : val::undefined(); }

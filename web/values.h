@@ -21,6 +21,11 @@ emscripten::val list(const Range& range, Convert convert) {
   return result;
 }
 
+/// Use this instead of val::array(strings), whose thread-local storage Emscripten 3.1.6 cannot link.
+inline emscripten::val list(const std::vector<std::string>& strings) {
+  return list(strings, [](const std::string& one) { return one; });
+}
+
 emscripten::val to_value(const Observation& observation);
 emscripten::val to_value(const std::vector<PendingItem>& pending);
 emscripten::val to_value(const std::vector<Violation>& violations);

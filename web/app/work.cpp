@@ -113,7 +113,7 @@ ui::CounterexamplePoll find_counterexample_in_worker(const CounterexampleQuery& 
   };
   val order = val::object();
   order.set("protocol", query.protocol);
-  order.set("rules", val::array(query.switches_off));
+  order.set("rules", list(query.switches_off));
   order.set("textbook", query.mode.textbook);
   order.set("optimizations", list(query.mode.optimizations, choice_value));
   return [search = start_search_worker(order)](CounterexampleProgress& progress) {
