@@ -6,10 +6,11 @@
 
 namespace paxoscope {
 
-/// `Storage` has the field `members`.
-template <class Own, class Storage>
-struct LoglessDurable : CodedDurable<Command, Own, Storage> {
-  using CodedDurable<Command, Own, Storage>::CodedDurable;
+/// `Storage` has the field `members` and the function `describe(ServerView&)`.
+template <class Storage>
+struct LoglessDurable final : CodedDurable<Command, LoglessDurable<Storage>, Storage> {
+  using CodedDurable<Command, LoglessDurable, Storage>::CodedDurable;
+  void describe(const LogWindow&, ServerView& view) const override { this->storage().describe(view); }
   ServerSet members() const { return this->storage().members; }
   DiskFacts facts() const override { return {{}, {}, 0, 0, 0, 1, 1, members(), 0, UINT32_MAX}; }
   const Command* at(LogIndex) const override { return nullptr; }

@@ -37,6 +37,8 @@ struct Message {
 struct Board {
   ServerSet members = 0;
   std::vector<Notice> notices = {};
+
+  static void describe(ServerView& view) { view.role_text = view.activity = "Server"; }
 };
 
 template <class A>
@@ -57,12 +59,7 @@ inline const Notice& notice_in(const Envelope& envelope) {
                     envelope.letter.as<Message>().body);
 }
 
-struct BoardDurable final : LoglessDurable<BoardDurable, Board> {
-  using LoglessDurable::LoglessDurable;
-  void describe(const LogWindow&, ServerView& view) const override {
-    view.role_text = view.activity = "Server";
-  }
-};
+using BoardDurable = LoglessDurable<Board>;
 
 inline std::optional<std::string> check_authentic(std::span<const CheckedServer> servers, InvariantMemory&) {
   for (const CheckedServer& server : servers)

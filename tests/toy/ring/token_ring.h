@@ -29,6 +29,13 @@ struct Ring {
   uint64_t token = 0;    ///< The number of the token that this server received last.
   bool holds = false;    ///< It has not passed that token on.
   bool passing = false;  ///< Its successor has not acknowledged token + 1.
+
+  void describe(ServerView& view) const {
+    view.epoch = mutual_exclusion::token_epoch(token);
+    view.role_text = view.activity = "Server";
+    add_field(view, {mutual_exclusion::kTokenField, "Token"}, epoch_value(view.epoch), true);
+    add_field(view, {mutual_exclusion::kHoldsField, "Holds it"}, boolean_value(holds), true);
+  }
 };
 
 template <class A>
@@ -53,15 +60,7 @@ inline constexpr RuleInfo kRules[] = {
 inline constexpr SwitchInfo kSwitches[] = {
     {"M1.duplicate", SwitchKind::safety, "A server accepts a token that it has received before."}};
 
-struct RingDurable final : LoglessDurable<RingDurable, Ring> {
-  using LoglessDurable::LoglessDurable;
-  void describe(const LogWindow&, ServerView& view) const override {
-    view.epoch = mutual_exclusion::token_epoch(storage().token);
-    view.role_text = view.activity = "Server";
-    add_field(view, {mutual_exclusion::kTokenField, "Token"}, epoch_value(view.epoch), true);
-    add_field(view, {mutual_exclusion::kHoldsField, "Holds it"}, boolean_value(storage().holds), true);
-  }
-};
+using RingDurable = LoglessDurable<Ring>;
 
 class RingReplica final : public Replica<Command> {
  public:
