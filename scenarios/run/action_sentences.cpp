@@ -11,6 +11,7 @@
 #include "view/lookup.h"
 #include "view/spoken.h"
 #include "world/action_text.h"
+#include "world/disk.h"
 
 namespace paxoscope {
 
