@@ -75,8 +75,8 @@ TEST_CASE("the course map goes on where a lesson was left") {
   Shown shown("quorum-loss", 0, 1440);
   shown.app.use(after_two_lessons());
   shown.app.platform().open_scenario = [&](const std::string& id) {
-    for (const BuiltinScenario& builtin : all_builtins())
-      if (id == builtin.id) shown.app.open(std::move(*Run::create(*load_scenario({builtin.toml, builtin.size}, id), {})));
+    if (const BuiltinScenario* builtin = find_builtin(id))
+      shown.app.open(std::move(*Run::create(*load_scenario({builtin->toml, builtin->size}, id), {})));
     return true;
   };
   shown.open_course();

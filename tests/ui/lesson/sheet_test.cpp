@@ -14,10 +14,9 @@ size_t times(const std::string& text, const std::string& part) {
 }
 
 Scenario builtin(const char* id) {
-  for (const BuiltinScenario& builtin : all_builtins())
-    if (std::string_view(builtin.id) == id) return *load_scenario({builtin.toml, builtin.size}, id);
-  FAIL("no such scenario");
-  return {};
+  const BuiltinScenario* found = find_builtin(id);
+  REQUIRE(found);
+  return *load_scenario({found->toml, found->size}, id);
 }
 
 TEST_CASE("a lesson's sheet has its pictures, its questions, and apart from them the answers") {
