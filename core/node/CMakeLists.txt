@@ -24,24 +24,41 @@ else()
 endif()
 target_link_libraries(paxoscope_native PUBLIC paxoscope_core)
 
-# Real servers of any protocol.
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
+list(FILTER sources EXCLUDE REGEX "/core/node/configuration/")
+
+# The web server of `paxoscope open`, which needs no OpenSSL. Its objects are also part of paxoscope_node, whose headers offer them.
 find_package(Threads QUIET)
+if(TARGET header_boost AND Threads_FOUND)
+  set(site_pattern "/core/node/(site/.*|http/server/.*|http/site_server|address|store/client_memory)\\.cpp$")
+  set(site_sources ${sources})
+  list(FILTER site_sources INCLUDE REGEX "${site_pattern}")
+  list(FILTER sources EXCLUDE REGEX "${site_pattern}")
+  paxoscope_join(site_sources node_site "/core/node/")
+  add_library(paxoscope_site OBJECT ${site_sources})
+  target_compile_options(paxoscope_site PRIVATE ${PAXOSCOPE_WARNINGS})
+  target_link_libraries(paxoscope_site PUBLIC paxoscope_core Threads::Threads header_boost)
+  if(PAXOSCOPE_SANITIZE STREQUAL thread AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
+    # Asio has fences, which ThreadSanitizer ignores. That is harmless, because its queues also take a mutex.
+    target_compile_options(header_boost INTERFACE -Wno-tsan)
+  endif()
+endif()
+
+# Real servers of any protocol.
 find_package(OpenSSL QUIET)
 paxoscope_find_headers(header_xxhash xxhash.h xxHash xxHash::xxhash)
-if(TARGET header_boost AND TARGET header_xxhash AND TARGET header_json AND Threads_FOUND AND OPENSSL_FOUND)
-  file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
-  list(FILTER sources EXCLUDE REGEX "/core/node/configuration/")
+if(TARGET paxoscope_site AND TARGET header_xxhash AND TARGET header_json AND OPENSSL_FOUND)
   # The deterministic part includes no Asio, so its units do without the precompiled header.
   foreach(directory host links store files)
     paxoscope_join(sources node_${directory} "/core/node/${directory}/")
     set_source_files_properties(${PROJECT_BINARY_DIR}/joined/node_${directory}.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
   endforeach()
   # Files that instantiate the same parts of Beast or Asio share a unit.
-  paxoscope_join(sources node_http "/core/node/((http|site)/.*|register/json_peer)\\.cpp$")
+  paxoscope_join(sources node_http "/core/node/(http/.*|register/json_peer)\\.cpp$")
   paxoscope_join(sources node_loop "/core/node/io/(loop|client)[^/]*\\.cpp$")
   paxoscope_join(sources node_peers "/core/node/((io|watcher)/.*|live/(event_feed|record_stream))\\.cpp$")
   paxoscope_join(sources node_others "/core/node/")
-  paxoscope_library(paxoscope_node ${sources})
+  paxoscope_library(paxoscope_node ${sources} $<TARGET_OBJECTS:paxoscope_site>)
   paxoscope_precompile(paxoscope_node filesystem boost/asio/io_context.hpp boost/asio/ip/tcp.hpp boost/asio/ssl.hpp
                        boost/asio/steady_timer.hpp nlohmann/json.hpp)
   target_link_libraries(paxoscope_node PUBLIC paxoscope_core Threads::Threads OpenSSL::SSL $<BUILD_INTERFACE:header_boost>
@@ -49,17 +66,13 @@ if(TARGET header_boost AND TARGET header_xxhash AND TARGET header_json AND Threa
   # core comes first, because both directories have a raft/marks.h.
   target_include_directories(paxoscope_node PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/core>
                              $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/core/compat>)
-  if(PAXOSCOPE_SANITIZE STREQUAL thread AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
-    # Asio has fences, which ThreadSanitizer ignores. That is harmless, because its queues also take a mutex.
-    target_compile_options(paxoscope_node PUBLIC $<BUILD_INTERFACE:-Wno-tsan>)
-  endif()
 
   # The HTTP register server of release 9676fd3.
   file(GLOB http_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/core/compat/native/http/*.cpp)
   paxoscope_library(paxoscope_http ${http_sources})
   target_link_libraries(paxoscope_http PUBLIC paxoscope_node)
 else()
-  message(STATUS "serve and open are left out: Boost's headers, xxHash, nlohmann-json or OpenSSL was not found "
+  message(STATUS "The servers are left out: Boost's headers, xxHash, nlohmann-json or OpenSSL was not found "
                  "(apt: libboost-dev libxxhash-dev nlohmann-json3-dev libssl-dev; "
                  "conda-forge: libboost-headers xxhash nlohmann_json openssl)")
 endif()

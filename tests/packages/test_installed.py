@@ -39,6 +39,12 @@ class FindPackageTest(ScratchTest):
         self.configure("COMPONENTS core", "node")
 
 
+class SiteServerTest(ScratchTest):
+    def test_it_listens_without_openssl(self):
+        self.output(BUILD / "site-alone")
+        self.assertNotIn(b"libssl", (BUILD / "site-alone").read_bytes())
+
+
 class ManPageTest(ScratchTest):
     def test_every_subcommand_has_a_section_with_its_flags(self):
         program = BUILD / "paxoscope"

@@ -2,7 +2,7 @@
 
 #include "ui/cli/command.h"
 
-#ifdef PAXOSCOPE_SERVERS
+#ifdef PAXOSCOPE_SITE_SERVER
 
 #include <algorithm>
 #include <filesystem>
@@ -137,7 +137,9 @@ int open_visualizer(const OpenArguments& arguments) {
 #else
 
 int paxoscope::command::open_visualizer(const OpenArguments&) {
-  return bad_input("this program was built without Boost, xxHash or OpenSSL, so it cannot serve the site");
+  return bad_input(
+      "this build cannot serve the site, because Boost's headers were not found; every package of a release "
+      "can");
 }
 
 #endif

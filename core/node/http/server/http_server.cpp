@@ -15,12 +15,12 @@
 #include <boost/beast/http/parser.hpp>
 #include <boost/beast/http/string_body.hpp>
 
+#include "base/ascii.h"
 #include "base/assert.h"
 #include "node/io/socket/admission.h"
 #include "node/io/socket/adopt.h"
 #include "node/io/socket/listen.h"
 #include "node/platform/clock.h"
-#include "node/store/resp.h"
 
 namespace paxoscope::native {
 
@@ -43,7 +43,7 @@ HttpRequest parsed_request(const HttpParser& parser) {
   request.host = header("Host");
   request.path = target.substr(0, target.find('?'));
   request.query = target.substr(request.path.size());
-  if (resp::equals_keyword(request.path.substr(0, kScheme.size()), kScheme)) {
+  if (ascii_lowercase(request.path.substr(0, kScheme.size())) == kScheme) {
     const size_t slash = std::min(request.path.find('/', kScheme.size()), request.path.size());
     request.host = request.path.substr(kScheme.size(), slash - kScheme.size());
     request.path.remove_prefix(slash);
@@ -241,7 +241,7 @@ class HttpServer::Connection final : public HttpExchange, public std::enable_sha
   /// response.
   bool expects_continue() const {
     return parser_->is_header_done() && !has_sent_continue_ && !request_.is_http_1_0 &&
-           resp::equals_keyword(request_.expect, "100-continue");
+           ascii_lowercase(request_.expect) == "100-continue";
   }
 
   void send_continue() {
