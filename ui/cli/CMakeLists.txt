@@ -2,6 +2,9 @@
 paxoscope_find_headers(header_cli11 CLI CLI11 CLI11::CLI11)
 paxoscope_require_headers(header_cli11 CLI11 libcli11-dev cli11)
 file(GLOB command_sources CONFIGURE_DEPENDS *.cpp */*.cpp test/autograder/*.cpp)
+if(NOT TARGET paxoscope_node)
+  list(FILTER command_sources EXCLUDE REGEX "/ui/cli/(serve|live/|fuzz_server)")
+endif()
 # CLI11 takes half of the time to compile, so the files that declare the options are a unit of their own.
 paxoscope_join(command_sources ui_cli_options "/ui/cli/(main|.*/[a-z]+_(options|config))\\.cpp$")
 paxoscope_join(command_sources ui_cli_test "/ui/cli/test/")

@@ -4,6 +4,7 @@
 #include <cstdio>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "base/result.h"
@@ -164,5 +165,7 @@ int certificates(const CertificatesArguments& arguments);
 Result<std::string> read_scenario_file(const std::string& path);
 /// Prints one line on standard error, with control characters escaped. Returns kBadInput.
 int bad_input(const std::string& text);
+/// Says that this build lacks the subcommand `what`, and where to get it. Returns kBadInput.
+int refuse_without_servers(std::string_view what);
 
 }  // namespace paxoscope::command

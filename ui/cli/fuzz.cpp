@@ -248,7 +248,11 @@ Result<void> write_fuzz_file(const std::string& path, const std::string& text) {
 }
 
 int fuzz(const FuzzArguments& arguments) {
+#ifdef PAXOSCOPE_SERVERS
   if (arguments.target == "server") return fuzz_server(arguments);
+#else
+  if (arguments.target == "server") return refuse_without_servers("fuzz --target server");
+#endif
   const Protocol<Command>* protocol = find_protocol(arguments.protocol);
   if (protocol == nullptr)
     return bad_input("unknown protocol " + quote(arguments.protocol) + "; known: " + protocol_list());

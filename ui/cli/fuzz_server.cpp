@@ -1,7 +1,3 @@
-#include "ui/cli/command.h"
-
-#ifdef PAXOSCOPE_SERVERS
-
 #include <algorithm>
 #include <atomic>
 #include <chrono>
@@ -19,6 +15,7 @@
 #include "server_sim/workload/case_file.h"
 #include "server_sim/workload/case_shrinker.h"
 #include "tester/json_writer.h"
+#include "ui/cli/command.h"
 #include "ui/cli/reports/status_line.h"
 
 namespace paxoscope::command {
@@ -290,17 +287,3 @@ int fuzz_server(const FuzzArguments& arguments) {
 }
 
 }  // namespace paxoscope::command
-
-#else
-
-namespace paxoscope::command {
-
-int fuzz_server(const FuzzArguments& /*arguments*/) {
-  return bad_input(
-      "--target server: this build does not include servers, because Boost.Asio, xxHash or OpenSSL was not "
-      "found");
-}
-
-}  // namespace paxoscope::command
-
-#endif

@@ -23,6 +23,11 @@ int bad_input(const std::string& text) {
   return kBadInput;
 }
 
+int refuse_without_servers(std::string_view what) {
+  return bad_input(concat("'", what, "' is not in this build, which has no servers. Use a package for Linux on x86-64, or build from "
+                          "source with OpenSSL; the page 'Installing' of the manual, which 'paxoscope open' serves, explains both"));
+}
+
 namespace {
 
 constexpr const char* kScenarioFileHelp = "Scenario file (TOML), or the ID of a built-in scenario (see 'paxoscope list').";
@@ -216,14 +221,6 @@ void describe_check_history(CLI::App& command, CheckHistoryArguments& to) {
   command.footer("Exit code: 0 if every history has the property, 1 if one does not, 2 for invalid input or an inconclusive search.");
 }
 
-void describe_certificates(CLI::App& command, CertificatesArguments& to) {
-  command.add_option("FOLDER", to.folder, "Directory of the certificate authority. Created if it does not exist.")->required();
-  command.add_option("HOST", to.hosts,
-                     "A server's host name or IP address, or several separated by commas. Each HOST gets a directory for --tls.");
-  command.add_option("--client", to.clients, "Also create a client certificate with this name; it cannot act as a server. May be repeated.")
-      ->allow_extra_args(false);
-}
-
 /// A subcommand: what `describe` lets a person say of its arguments, `run` is called with; `code` becomes what it returns.
 template <class Arguments>
 void add(CLI::App& app, int& code, const char* name, const char* what, int (*run)(const Arguments&),
@@ -233,6 +230,38 @@ void add(CLI::App& app, int& code, const char* name, const char* what, int (*run
   describe(*command, *arguments);
   command->callback([=, &code] { code = run(*arguments); });
 }
+
+#ifdef PAXOSCOPE_SERVERS
+
+void describe_certificates(CLI::App& command, CertificatesArguments& to) {
+  command.add_option("FOLDER", to.folder, "Directory of the certificate authority. Created if it does not exist.")->required();
+  command.add_option("HOST", to.hosts,
+                     "A server's host name or IP address, or several separated by commas. Each HOST gets a directory for --tls.");
+  command.add_option("--client", to.clients, "Also create a client certificate with this name; it cannot act as a server. May be repeated.")
+      ->allow_extra_args(false);
+}
+
+void add_server_subcommands(CLI::App& app, int& code) {
+  add(app, code, "serve", "Run one server of a replicated key-value store that speaks the Redis protocol", serve, describe_serve);
+  add(app, code, "serve-register", "Run one server of a leaderless quorum register (serve --protocol register)",
+      serve, describe_serve_register);
+  add(app, code, "cluster", "Run three local servers in a temporary directory, with a live view", run_cluster, describe_cluster);
+  add(app, code, "watch", "Show a running cluster in the live view, or save its trace", watch_cluster, describe_watch);
+  add(app, code, "certificates", "Create TLS certificates for servers and clients", certificates, describe_certificates);
+}
+
+#else
+
+/// Each subcommand accepts any arguments, so that the user learns that it is missing rather than what it requires.
+void add_server_subcommands(CLI::App& app, int& code) {
+  for (const char* name : {"serve", "serve-register", "cluster", "watch", "certificates"}) {
+    CLI::App* command = app.add_subcommand(name, "Not in this build; run it to see where to get it");
+    command->prefix_command()->set_help_flag();
+    command->callback([name, &code] { code = refuse_without_servers(name); });
+  }
+}
+
+#endif
 
 int dispatch(int argc, char** argv) {
   CLI::App app{"Paxoscope: visualize, simulate, test and run consensus protocols.", "paxoscope"};
@@ -256,12 +285,7 @@ int dispatch(int argc, char** argv) {
   add(app, code, "bench", "Benchmark the library and the simulator on this machine", bench, describe_bench);
   add(app, code, "check-history", "Check whether a recorded client history is linearizable", check_history, describe_check_history);
   add(app, code, "check-trace", "Check the invariants that a recorded trace can prove or refute", check_trace, describe_check_trace);
-  add(app, code, "serve", "Run one server of a replicated key-value store that speaks the Redis protocol", serve, describe_serve);
-  add(app, code, "serve-register", "Run one server of a leaderless quorum register (serve --protocol register)",
-      serve, describe_serve_register);
-  add(app, code, "cluster", "Run three local servers in a temporary directory, with a live view", run_cluster, describe_cluster);
-  add(app, code, "watch", "Show a running cluster in the live view, or save its trace", watch_cluster, describe_watch);
-  add(app, code, "certificates", "Create TLS certificates for servers and clients", certificates, describe_certificates);
+  add_server_subcommands(app, code);
   app.footer("Run 'paxoscope SUBCOMMAND --help' for a subcommand's options.");
   try {
     app.parse(argc, argv);

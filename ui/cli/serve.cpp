@@ -1,8 +1,6 @@
 // paxoscope serve
 #include "ui/cli/command.h"
 
-#ifdef PAXOSCOPE_SERVERS
-
 #include <cstdio>
 
 #include "node/tls/certificates.h"
@@ -328,22 +326,3 @@ int certificates(const CertificatesArguments& arguments) {
 }
 
 }  // namespace paxoscope::command
-
-#else
-
-namespace paxoscope::command {
-
-namespace {
-
-int left_out() {
-  return bad_input("this build does not include servers, because Boost.Asio, xxHash or OpenSSL was not found (apt-get install libboost-dev libxxhash-dev libssl-dev)");
-}
-
-}  // namespace
-
-int serve(const ServeArguments&) { return left_out(); }
-int certificates(const CertificatesArguments&) { return left_out(); }
-
-}  // namespace paxoscope::command
-
-#endif

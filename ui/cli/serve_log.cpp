@@ -1,5 +1,3 @@
-#ifdef PAXOSCOPE_SERVERS
-
 #include "ui/cli/serve_log.h"
 
 #include <unistd.h>
@@ -75,5 +73,3 @@ void ServeLog::flush_briefly() {
 }
 
 }  // namespace paxoscope::command
-
-#endif

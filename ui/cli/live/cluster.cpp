@@ -1,6 +1,4 @@
 // paxoscope cluster
-#ifdef PAXOSCOPE_SERVERS
-
 #include <fcntl.h>
 #include <poll.h>
 #include <sys/wait.h>
@@ -213,5 +211,3 @@ int run_cluster(const ClusterArguments& arguments) {
 }
 
 }  // namespace paxoscope::command
-
-#endif

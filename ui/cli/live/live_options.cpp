@@ -1,6 +1,5 @@
 #include <CLI/CLI.hpp>
 
-#include "ui/cli/command.h"
 #include "ui/cli/serve/live_commands.h"
 
 namespace paxoscope::command {
@@ -36,18 +35,5 @@ void describe_watch(CLI::App& command, WatchArguments& to) {
       "Exit code: 0 after Ctrl-C, 1 if the trace cannot be written, 2 for invalid input or if no server "
       "answers.");
 }
-
-#ifndef PAXOSCOPE_SERVERS
-
-// `serve` says what this build lacks.
-int run_cluster(const ClusterArguments& /*arguments*/) {
-  return serve({});
-}
-
-int watch_cluster(const WatchArguments& /*arguments*/) {
-  return serve({});
-}
-
-#endif
 
 }  // namespace paxoscope::command

@@ -1,6 +1,4 @@
 // paxoscope watch
-#ifdef PAXOSCOPE_SERVERS
-
 #include <algorithm>
 #include <csignal>
 #include <fstream>
@@ -141,5 +139,3 @@ int watch_cluster(const WatchArguments& arguments) {
 }
 
 }  // namespace paxoscope::command
-
-#endif

@@ -1,7 +1,5 @@
 #include "ui/cli/serve/serve_config.h"
 
-#ifdef PAXOSCOPE_SERVERS
-
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <filesystem>
@@ -124,15 +122,3 @@ Result<void> apply_config_file(CLI::App& command, const std::string& path) {
 }
 
 }  // namespace paxoscope::command
-
-#else
-
-namespace paxoscope::command {
-
-Result<void> apply_config_file(CLI::App&, const std::string&) {
-  return fail("--config: this build does not include servers");
-}
-
-}  // namespace paxoscope::command
-
-#endif
