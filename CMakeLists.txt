@@ -1,5 +1,5 @@
 # One build for both worlds: native (headless command, desktop window, tests) and the web page. Each room builds itself; its
-# sources are found per folder, so a new .cpp needs no edit here. Presets: native, release, asan, tsan, fuzz, web.
+# sources are found per folder, so a new .cpp needs no edit here. The presets are in CMakePresets.json.
 cmake_minimum_required(VERSION 3.25)
 
 # package.json is the one place that holds the version number.
@@ -16,9 +16,9 @@ if(PROJECT_IS_TOP_LEVEL)
   enable_language(C)
   enable_testing()
 endif()
-set(PAXOSCOPE_PARTS ${default_parts} CACHE STRING "all, programs (everything but the tests) or library")
-if(NOT PAXOSCOPE_PARTS MATCHES "^(all|programs|library)$")
-  message(FATAL_ERROR "PAXOSCOPE_PARTS is '${PAXOSCOPE_PARTS}', but must be all, programs or library.")
+set(PAXOSCOPE_PARTS ${default_parts} CACHE STRING "all, programs (everything but the tests), command (no desktop app either) or library")
+if(NOT PAXOSCOPE_PARTS MATCHES "^(all|programs|command|library)$")
+  message(FATAL_ERROR "PAXOSCOPE_PARTS is '${PAXOSCOPE_PARTS}', but must be all, programs, command or library.")
 endif()
 option(PAXOSCOPE_INSTALL "Generate install rules" ${PROJECT_IS_TOP_LEVEL})
 

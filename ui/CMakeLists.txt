@@ -2,6 +2,9 @@
 if(NOT EMSCRIPTEN)
   add_subdirectory(cli)
 endif()
+if(PAXOSCOPE_PARTS STREQUAL "command")
+  return()
+endif()
 
 include(ImGui)  # compiled from source
 include(Fonts)

@@ -15,7 +15,7 @@ function(paxoscope_find_headers target entry)
       target_link_libraries(${target} INTERFACE $<BUILD_INTERFACE:${ARGV3}>)
       return()
     endif()
-    # Headers are the same for every target platform, so Emscripten may use the host's.
+    # Headers are the same for every target platform, so a cross compiler may use the host's.
     find_package(${ARGV2} CONFIG QUIET NO_CMAKE_FIND_ROOT_PATH)
     if(TARGET ${ARGV3})
       get_target_property(directories ${ARGV3} INTERFACE_INCLUDE_DIRECTORIES)
@@ -29,7 +29,7 @@ function(paxoscope_find_headers target entry)
   endif()
 
   add_library(${target} INTERFACE)
-  if(EMSCRIPTEN)
+  if(CMAKE_CROSSCOMPILING)
     # A cross compiler must not see the host's other headers, so it gets a directory of links.
     set(directory ${PROJECT_BINARY_DIR}/headers)
     file(MAKE_DIRECTORY ${directory})

@@ -15,17 +15,11 @@ inline constexpr char kSiteFromProgram[] = "@site_from_program@";
 }  // namespace paxoscope::build_info
 ]])
 
+include(ProgramNotices)
 if(NOT PAXOSCOPE_INSTALL)
   return()
 endif()
 
-paxoscope_add_notice(CLI11 "BSD 3-Clause License" "${header_cli11_dir}" libcli11-dev)
-if(TARGET paxoscope_node)
-  # The copyright file of Debian's libboost-dev covers only its packaging. Boost's licence requires no text beside object code.
-  paxoscope_add_notice("Boost (Asio and Beast)" "Boost Software License 1.0" "" "")
-  paxoscope_add_notice(xxHash "BSD 2-Clause License" "${header_xxhash_dir}" libxxhash-dev)
-endif()
-paxoscope_write_notices(${PROJECT_BINARY_DIR}/notices.txt)
 configure_file(${CMAKE_CURRENT_LIST_DIR}/install-site.cmake.in install-site.cmake @ONLY)
 set(packaging ${CMAKE_CURRENT_LIST_DIR}/packaging)
 

@@ -9,6 +9,7 @@ option(PAXOSCOPE_JOIN "Compile the files of a folder as one; OFF suits tools tha
 # web/run.sh and tests/run.sh share one build of the site. Its warnings are errors with the version of Emscripten that CI uses.
 string(COMPARE EQUAL "${PROJECT_IS_TOP_LEVEL} ${EMSCRIPTEN_VERSION}" "ON 3.1.6" tested_emscripten)
 option(PAXOSCOPE_WERROR "Treat compiler warnings as errors, as tests/run.sh does" ${tested_emscripten})
+option(PAXOSCOPE_STATIC "Link glibc, OpenSSL and zlib into the command, which then runs on any Linux" OFF)
 option(PAXOSCOPE_FUZZ "Build the libFuzzer targets (clang only)" OFF)
 
 # The build type, the compiler cache and the linker are a parent project's to choose.
@@ -39,8 +40,13 @@ endif()
 
 # LLVM's linker takes a fraction of the time of GNU's.
 find_program(PAXOSCOPE_LLD ld.lld)
-if(PROJECT_IS_TOP_LEVEL AND PAXOSCOPE_LLD AND CMAKE_SYSTEM_NAME STREQUAL "Linux")
+if(PROJECT_IS_TOP_LEVEL AND PAXOSCOPE_LLD AND CMAKE_SYSTEM_NAME STREQUAL "Linux" AND NOT CMAKE_CROSSCOMPILING)
   add_link_options(-fuse-ld=lld)
+endif()
+
+if(PAXOSCOPE_STATIC)
+  set(OPENSSL_USE_STATIC_LIBS ON)
+  set(ZLIB_USE_STATIC_LIBS ON)
 endif()
 
 # The same numbers with every compiler: no fused multiply-add behind our back.
