@@ -66,8 +66,9 @@ Conflict find_conflict(const RecordedHistory& history, const LinearizabilityResu
     prefix.push_back(operation);
     origins.push_back(index);
   }
-  std::sort(candidates.begin(), candidates.end(),
-            [&](size_t a, size_t b) { return prefix[a].returned < prefix[b].returned; });
+  std::sort(candidates.begin(), candidates.end(), [&](size_t a, size_t b) {
+    return std::pair(prefix[a].returned, a) < std::pair(prefix[b].returned, b);
+  });
 
   Conflict conflict{{result.failing_operation}, result.prefix_is_shortest, 0};
   conflict.earlier_operations =

@@ -147,7 +147,7 @@ void FailureBuilder::remark(RaftField field, std::string text, bool offending) {
 
 Failure FailureBuilder::finish() {
   std::vector<StoryStep>& story = failure_.story;
-  std::ranges::sort(story, {}, &StoryStep::event);
+  std::ranges::stable_sort(story, {}, &StoryStep::event);
   if (story.size() > kMaxStorySteps) story.erase(story.begin(), story.end() - kMaxStorySteps);
   return std::move(failure_);
 }
