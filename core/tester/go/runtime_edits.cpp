@@ -109,7 +109,8 @@ std::string unknown_go_runtime(const GoToolchain& go) {
 
 Result<GoOverlay> edited_go_runtime(const GoToolchain& go) {
   if (go.number.minor < kOldestEditableGo)
-    return fail("Exact replay needs Go 1.22 or later, and this is " + go.version + ".");
+    return fail("Exact replay needs Go 1.22 or later, and this is " + go.version + ". " +
+                go_installation_advice());
   if (!go.gomodcache.empty() && go.goroot.starts_with(go.gomodcache + "/"))
     return fail("This " + go.version +
                 " was downloaded into Go's module cache, whose files a build cannot replace. For exact "

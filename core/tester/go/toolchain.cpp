@@ -6,9 +6,11 @@
 #include <cstdlib>
 #include <optional>
 
+#include "base/text.h"
 #include "base/words.h"
 #include "tester/go/go_mod.h"
 #include "tester/go/go_source.h"
+#include "tester/process/architecture.h"
 #include "tester/process/subprocess.h"
 
 namespace paxoscope::testing {
@@ -57,17 +59,29 @@ Result<GoToolchain> ask_go_toolchain(const std::string& program, const std::file
 
 }  // namespace
 
+std::string go_installation_advice() {
+#ifdef __APPLE__
+  return concat("Install Go 1.22 or later with `brew install go`, or with the file that ends in darwin-",
+                kArchitecture,
+                ".pkg at https://go.dev/dl/. Then open a new terminal, and check `go version`.");
+#else
+  const bool in_wsl = std::getenv("WSL_DISTRO_NAME") != nullptr;
+  return concat(
+      "Install Go 1.22 or later", in_wsl ? " inside WSL, where Go for Windows does not work" : "",
+      ": unpack the file that ends in linux-", kArchitecture,
+      ".tar.gz from https://go.dev/dl/, put its go/bin first on the PATH, and check `go version`. Your "
+      "distribution's package may be too old.");
+#endif
+}
+
 Result<GoToolchain> find_go_toolchain(const std::filesystem::path& directory,
                                       std::string_view required_version) {
   const std::optional<std::string> program = go_on_path();
-  if (!program)
-    return fail(
-        "Go was not found on the PATH. Install Go 1.22 or later from https://go.dev/dl/, and check that `go "
-        "version` works.");
+  if (!program) return fail("Go was not found on the PATH. " + go_installation_advice());
   Result<GoToolchain> go = ask_go_toolchain(*program, "/", false);
   if (!go) return go;
   if (go->number.minor < kOldestGo)
-    return fail(*program + " is older than Go 1.17. Install Go 1.22 or later from https://go.dev/dl/.");
+    return fail(*program + " is older than Go 1.17. " + go_installation_advice());
   if (go->number.minor >= kFirstGoThatSwitches && go->number < parse_go_version(required_version))
     return ask_go_toolchain(*program, directory, true);
   return go;

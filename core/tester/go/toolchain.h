@@ -22,6 +22,9 @@ struct GoToolchain {
 Result<GoToolchain> find_go_toolchain(const std::filesystem::path& directory,
                                       std::string_view required_version);
 
+/// Returns the sentences that say how to install a suitable Go on this system.
+std::string go_installation_advice();
+
 /// Keeps `go` from starting a telemetry process, which would leave the process group and outlive the command.
 inline constexpr const char* kNoGoTelemetryProcess = "GO_TELEMETRY_CHILD=2";
 /// Replaces the user's GOFLAGS, in which -race or -trimpath would break the test. An empty value would not.

@@ -39,8 +39,8 @@ GradedCaseReport::GradedCaseReport(GradedCase& graded, std::unique_ptr<TestRepor
     : graded_(graded),
       terminal_(std::move(terminal)),
       arguments_(std::move(arguments)),
-      recorder_(
-          make_text_report([this](const std::string& line) { text_ += escape_controls(line) + "\n"; })) {}
+      recorder_(make_recorded_text_report(
+          [this](const std::string& line) { text_ += escape_controls(line) + "\n"; })) {}
 
 void GradedCaseReport::begin(const testing::TestSetting& setting) {
   terminal_->begin(setting);

@@ -80,7 +80,8 @@ class Grader {
         rubric_[position].name;
     const std::string program =
         arguments.command.empty() ? testing::shell_argument(arguments.directory) : setting.program.arguments;
-    GradedCaseReport report(sheet_.cases[position], arguments.json ? make_json_report() : make_text_report(),
+    GradedCaseReport report(sheet_.cases[position],
+                            arguments.json ? make_json_report() : make_text_report(position == 0),
                             concat(flags_for(rubric_[position], arguments), " ", program));
     report.begin(setting);
     Result<void> played = testing::TestSession(arguments, setting, subject, report, interrupted_)

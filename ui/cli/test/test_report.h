@@ -28,9 +28,10 @@ class TestReport : public testing::SessionObserver {
 /// Receives one line of a report, with its control characters not yet escaped.
 using LineWriter = std::function<void(const std::string& line)>;
 
-/// Returns a report that prints to standard output.
-std::unique_ptr<TestReport> make_text_report();
-std::unique_ptr<TestReport> make_text_report(LineWriter write_line);
+/// Returns a report that prints to standard output. Only a command's first report explains why runs may not
+/// repeat.
+std::unique_ptr<TestReport> make_text_report(bool is_first = true);
+std::unique_ptr<TestReport> make_recorded_text_report(LineWriter write_line);
 std::unique_ptr<TestReport> make_json_report();
 
 }  // namespace paxoscope::command

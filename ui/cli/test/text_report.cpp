@@ -51,7 +51,8 @@ bool has_late_request(const testing::Failure& failure, const testing::Transcript
 
 class TextTestReport final : public TestReport {
  public:
-  explicit TextTestReport(LineWriter write_line) : write_line_(std::move(write_line)) {}
+  TextTestReport(LineWriter write_line, bool explains_inexact_runs)
+      : write_line_(std::move(write_line)), explains_inexact_runs_(explains_inexact_runs) {}
 
   void begin(const testing::TestSetting& setting) override {
     const testing::TestPlan& plan = setting.plan;
@@ -71,7 +72,12 @@ class TextTestReport final : public TestReport {
                   "No RequestVote or AppendEntries was recognized, so the faults are random and Raft's rules "
                   "are not checked. "
                   "If this is a Raft that sends them, name their fields with --field.");
-    if (!setting.program.exact) say_wrapped("", "Runs may not repeat. " + setting.program.inexact_reason);
+    if (!setting.program.exact && explains_inexact_runs_) {
+      say_wrapped("", "Runs may not repeat. " + setting.program.inexact_reason);
+      say_wrapped("",
+                  "A saved case has the faults but not the timing, so its replay can pass although the bug "
+                  "remains. The trace of a failure always shows it.");
+    }
   }
 
   void finding(const testing::Finding& finding) override {
@@ -245,16 +251,17 @@ class TextTestReport final : public TestReport {
   }
 
   const LineWriter write_line_;
+  const bool explains_inexact_runs_;
 };
 
 }  // namespace
 
-std::unique_ptr<TestReport> make_text_report() {
-  return make_text_report([](const std::string& line) { say(line); });
+std::unique_ptr<TestReport> make_text_report(bool is_first) {
+  return std::make_unique<TextTestReport>([](const std::string& line) { say(line); }, is_first);
 }
 
-std::unique_ptr<TestReport> make_text_report(LineWriter write_line) {
-  return std::make_unique<TextTestReport>(std::move(write_line));
+std::unique_ptr<TestReport> make_recorded_text_report(LineWriter write_line) {
+  return std::make_unique<TextTestReport>(std::move(write_line), true);
 }
 
 }  // namespace paxoscope::command

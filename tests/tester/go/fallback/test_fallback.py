@@ -17,6 +17,7 @@ class FallbackTest(CommandTest):
         self.assertEqual(outcome.code, 0, outcome.output + outcome.errors)
         report = " ".join(outcome.output.split())
         self.assertIn("Runs may not repeat. Exact replay needs Go 1.22 or later", report)
+        self.assertRegex(" ".join(report.split()), "Install Go 1.22 or later.* its replay can pass although the bug remains")
         self.assertIn("loop variables behave differently", report)
 
     def test_the_layouts_without_a_module_or_without_kill_pass(self):
