@@ -204,6 +204,7 @@ Result<GoProgram> build_go_program(const std::string& directory) {
   return GoProgram{
       .directory = raft_directory->string(),
       .go_version = go->version,
+      .architecture = go->host_arch,
       .exact = exact,
       .inexact_reason = std::move(inexact_reason),
       .replicates = solution->replicates,

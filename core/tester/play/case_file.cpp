@@ -11,8 +11,9 @@
 namespace paxoscope::testing {
 namespace {
 
-constexpr int64_t kLabCaseFormat = 1;
-constexpr int64_t kNodeCaseFormat = 2;
+// Format 2 added the keys for nodes, and format 3 added `architecture` and `go_version`.
+constexpr int64_t kCaseFormat = 3;
+constexpr size_t kMaxVersionBytes = 200;
 constexpr size_t kMaxCommandWords = 1'000;
 constexpr int64_t kMaxCaseTimeUs = 600'000'000;
 constexpr size_t kMaxCaseOptions = 64;
@@ -27,6 +28,8 @@ class CaseReader {
                         "command",
                         "restarts",
                         "real_time",
+                        "architecture",
+                        "go_version",
                         "found_by_seed",
                         "check",
                         "skip",
@@ -56,6 +59,8 @@ class CaseReader {
       saved.command.emplace_back(word.text);
     reader_.boolean(root, "restarts", saved.restarts);
     reader_.boolean(root, "real_time", saved.real_time);
+    reader_.text(root, "architecture", saved.architecture, kMaxVersionBytes);
+    reader_.text(root, "go_version", saved.go_version, kMaxVersionBytes);
     read_seed(root, "found_by_seed", saved.found_by_seed);
     reader_.text(root, "check", saved.check, 64);
     for (const TomlString& id : reader_.strings(root, "skip", kMaxCaseOptions))
@@ -169,11 +174,13 @@ std::string write_case_file(const SavedCase& saved) {
   const TestCase& c = saved.test_case;
   TomlWriter out;
   out.line("# A failing case. Run it again with: paxoscope test --replay THIS-FILE");
-  out.key("test_case_format", saved.command.empty() ? kLabCaseFormat : kNodeCaseFormat);
+  out.key("test_case_format", kCaseFormat);
   out.text("program", saved.program);
   if (!saved.command.empty()) out.texts("command", saved.command);
   if (saved.restarts) out.flag("restarts", true);
   if (saved.real_time) out.flag("real_time", true);
+  if (!saved.architecture.empty()) out.text("architecture", saved.architecture);
+  if (!saved.go_version.empty()) out.text("go_version", saved.go_version);
   out.text("found_by_seed", concat(saved.found_by_seed));
   out.text("check", saved.check);
   if (!saved.skipped_checks.empty()) out.texts("skip", saved.skipped_checks);
@@ -224,10 +231,9 @@ Result<SavedCase> read_case_file(std::string_view text, std::string_view name) {
   const TomlNode* format = document.root().get("test_case_format");
   if (format == nullptr || !format->is(TomlType::integer))
     return fail(concat(name, " is not a case that 'paxoscope test' saved: it has no test_case_format"));
-  if (format->number != kLabCaseFormat && format->number != kNodeCaseFormat)
+  if (format->number < 1 || format->number > kCaseFormat)
     return fail(concat(name, " has format ", format->number,
-                       ", but this version of Paxoscope reads only formats ", kLabCaseFormat, " and ",
-                       kNodeCaseFormat));
+                       ", but this version of Paxoscope reads only formats 1 to ", kCaseFormat));
   CaseReader reader;
   SavedCase saved = reader.read(document.root());
   if (reader.error()) return located(*reader.error());

@@ -22,10 +22,11 @@ struct SavedCase {
   std::vector<std::string> command = {};  ///< A node's command line. It is empty for a lab solution.
   bool restarts = false;                  ///< As given with --restarts.
   bool real_time = false;                 ///< The node failed in real time.
+  std::string architecture = {};          ///< Such as "arm64". It is empty in formats 1 and 2.
+  std::string go_version = {};            ///< Such as "go1.26.3". It is also empty for a node.
   bool operator==(const SavedCase&) const = default;
 };
 
-/// Writes format 1 for a lab solution, which earlier releases can read, and format 2 for a node.
 std::string write_case_file(const SavedCase& saved);
 /// `name` appears in errors: "seed-17.toml:4:1: …".
 Result<SavedCase> read_case_file(std::string_view text, std::string_view name);

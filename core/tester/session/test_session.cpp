@@ -136,7 +136,9 @@ void TestSession::investigate(FailingCase failing) {
                                                             .test_case = finding.test_case,
                                                             .command = setting_.program.command,
                                                             .restarts = options_.restarts,
-                                                            .real_time = !subject_.front_end.exact}));
+                                                            .real_time = !subject_.front_end.exact,
+                                                            .architecture = setting_.program.architecture,
+                                                            .go_version = setting_.program.go_version}));
   save_trace(finding, stem + ".jsonl");
   observer_.finding(finding);
 }

@@ -22,7 +22,8 @@ struct TestSetting {
   bool part_was_detected = false;
   std::string replayed_check = {};  ///< In a replay: the check that the case failed when it was saved.
   bool is_replay = false;
-  std::string graded_case = {};  ///< For an autograder: the name of the case that is being played.
+  std::string replay_warning = {};  ///< Why the replay may differ from the saved run, or empty.
+  std::string graded_case = {};     ///< For an autograder: the name of the case that is being played.
 };
 
 /// Receives a session's results and progress, on the thread that runs the session.

@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "tester/go/go_program.h"
 #include "tester/maelstrom/node_program.h"
+#include "tester/process/architecture.h"
 #include "tester/session/case_store.h"
 
 namespace paxoscope::testing {
@@ -24,6 +25,7 @@ Result<TestedProgram> prepare_lab_solution(const SessionOptions& options) {
                        .arguments = shell_argument(built->directory),
                        .directory = built->directory,
                        .go_version = built->go_version,
+                       .architecture = built->architecture,
                        .make_cluster = go_cluster_factory(*built),
                        .exact = built->exact,
                        .inexact_reason = built->inexact_reason,
@@ -45,6 +47,7 @@ Result<TestedProgram> prepare_node(const SessionOptions& options) {
                        .arguments = "-- " + command,
                        .directory = node->directory,
                        .command = node->command,
+                       .architecture = kArchitecture,
                        .front_end = node_front_end(node->restarts, node->exact),
                        .make_cluster = node_cluster_factory(*node),
                        .exact = node->exact,
@@ -59,6 +62,17 @@ Result<TestedProgram> prepare_node(const SessionOptions& options) {
 
 Result<TestedProgram> prepare_program(const SessionOptions& options) {
   return options.command.empty() ? prepare_lab_solution(options) : prepare_node(options);
+}
+
+std::string replay_warning(const SavedCase& saved, const TestedProgram& program) {
+  if (saved.architecture.empty() || saved.real_time) return "";
+  if (saved.architecture == program.architecture && saved.go_version == program.go_version) return "";
+  const auto describe = [](const auto& where) {
+    return concat(where.go_version.empty() ? "" : concat("with ", where.go_version, " "), "on ",
+                  where.architecture);
+  };
+  return concat("This case was saved ", describe(saved), ", but runs here ", describe(program),
+                ". The run can differ, so it may pass although the bug remains.");
 }
 
 FrontEnd front_end_of(const SessionOptions& options) {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "tester/model/cluster.h"
+#include "tester/play/case_file.h"
 #include "tester/play/test_case.h"
 #include "tester/session/session_options.h"
 
@@ -19,6 +20,7 @@ struct TestedProgram {
   std::string directory = {};    ///< The solution's directory, or the one in which `command` was given.
   std::vector<std::string> command = {};  ///< Empty for a lab solution.
   std::string go_version = {};            ///< Empty for a node.
+  std::string architecture = {};          ///< Such as "arm64".
 
   FrontEnd front_end = {};
   ClusterFactory make_cluster = {};
@@ -35,6 +37,10 @@ struct TestedProgram {
 /// Builds the lab solution, or checks the node's command. A command's relative paths start at
 /// `options.directory`, or else at the current directory.
 Result<TestedProgram> prepare_program(const SessionOptions& options);
+
+/// Returns a warning if the case was saved with another architecture or version of Go, with which the same
+/// seed can give another run. Otherwise returns an empty string.
+std::string replay_warning(const SavedCase& saved, const TestedProgram& program);
 
 /// Returns the front end that the options select, without running anything.
 FrontEnd front_end_of(const SessionOptions& options);

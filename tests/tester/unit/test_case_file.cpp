@@ -26,7 +26,9 @@ TEST_CASE("every drawn case survives being saved") {
                     .check = "ack-kept",
                     .skipped_checks = {"stall", "one-vote"},
                     .field_names = {"prevlogindex=Before"},
-                    .test_case = seed % 5 == 0 ? draw_small_case(seed, plan) : draw_case(seed, plan)};
+                    .test_case = seed % 5 == 0 ? draw_small_case(seed, plan) : draw_case(seed, plan),
+                    .architecture = "arm64",
+                    .go_version = "go1.26.3"};
     saved.test_case.message_faults = {{1, 3, 17, 0}, {3, 2, 1, 640'000}};
     const Result<SavedCase> read = read_case_file(write_case_file(saved), "case.toml");
     REQUIRE_MESSAGE(read.has_value(), read.error().text);
@@ -35,9 +37,9 @@ TEST_CASE("every drawn case survives being saved") {
 }
 
 TEST_CASE("a damaged case is refused with the place and the remedy") {
-  CHECK(error_after_replacing("test_case_format = 1", "test_case_format = 3") ==
-        "case.toml has format 3, but this version of Paxoscope reads only formats 1 and 2");
-  CHECK(error_after_replacing("test_case_format = 1", "title = \"x\"").find("is not a case") !=
+  CHECK(error_after_replacing("test_case_format = 3", "test_case_format = 4") ==
+        "case.toml has format 4, but this version of Paxoscope reads only formats 1 to 3");
+  CHECK(error_after_replacing("test_case_format = 3", "title = \"x\"").find("is not a case") !=
         std::string::npos);
   CHECK(error_after_replacing("part = \"snapshot\"", "part = \"E\"") ==
         "case.toml:8:8: 'part' must be one of election, log, persist, snapshot, store");

@@ -228,7 +228,7 @@ TEST_CASE("simulated nodes: the shrinker can play several candidates at once") {
   CHECK(widest <= 12);
 }
 
-TEST_CASE("simulated nodes: a case keeps the command line, and a lab solution's case keeps format 1") {
+TEST_CASE("simulated nodes: a case keeps the command line") {
   for (uint64_t seed = 1; seed <= 40; ++seed) {
     SavedCase saved{.program = "/home/a b",
                     .test_case = draw_case(seed, plan_for()),
@@ -236,12 +236,8 @@ TEST_CASE("simulated nodes: a case keeps the command line, and a lab solution's 
                     .restarts = seed % 2 == 0,
                     .real_time = seed % 3 == 0};
     saved.test_case.message_faults = {{1, 3, 17, 1'000, true}};
-    const std::string text = write_case_file(saved);
-    CHECK(text.find("test_case_format = 2\n") != std::string::npos);
-    CHECK(read_case_file(text, "case.toml").value() == saved);
+    CHECK(read_case_file(write_case_file(saved), "case.toml").value() == saved);
   }
-  const std::string lab = write_case_file({.test_case = draw_case(1, {})});
-  CHECK(lab.find("test_case_format = 1\n") != std::string::npos);
   CHECK(read_case_file(write_case_file({.test_case = draw_case(1, plan_for())}), "case.toml")
             .error()
             .text.find("'part' can be store only") != std::string::npos);

@@ -48,6 +48,7 @@ class JsonTestReport final : public TestReport {
               {"part", testing::kPartNames[static_cast<size_t>(setting.plan.part)]},
               {"election_timeout_us", setting.plan.election_timeout_us},
               {"go_version", setting.program.go_version},
+              {"architecture", setting.program.architecture},
               {"exact", setting.program.exact},
               {"inexact_reason", setting.program.inexact_reason},
               {"fingerprint", hex16(totals.fingerprint.value())},
@@ -61,6 +62,7 @@ class JsonTestReport final : public TestReport {
     for (const testing::SkippedCheck& check : totals.coverage.skipped())
       json["skipped"].push_back({{"check", check.id}, {"reason", check.reason}});
     if (!setting.graded_case.empty()) json["graded_case"] = setting.graded_case;
+    if (!setting.replay_warning.empty()) json["replay_warning"] = setting.replay_warning;
     if (!passed_trace.empty()) json["trace"] = passed_trace;
     print(json);
   }

@@ -70,6 +70,7 @@ Result<testing::TestSetting> prepare_test(const TestRequest& request,
                     .front_end = setting.program.front_end};
     setting.replayed_check = saved->check;
     setting.is_replay = true;
+    setting.replay_warning = testing::replay_warning(*saved, setting.program);
     return setting;
   }
   setting.part_was_detected = !request.part;

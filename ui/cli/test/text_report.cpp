@@ -72,6 +72,7 @@ class TextTestReport final : public TestReport {
                   "No RequestVote or AppendEntries was recognized, so the faults are random and Raft's rules "
                   "are not checked. "
                   "If this is a Raft that sends them, name their fields with --field.");
+    if (!setting.replay_warning.empty()) say_wrapped("Warning: ", setting.replay_warning);
     if (!setting.program.exact && explains_inexact_runs_) {
       say_wrapped("", "Runs may not repeat. " + setting.program.inexact_reason);
       say_wrapped("",
