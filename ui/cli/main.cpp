@@ -8,6 +8,7 @@
 
 #include "ui/cli/command.h"
 #include "ui/cli/installation.h"
+#include "ui/cli/lifeline.h"
 #include "ui/cli/list.h"
 #include "ui/cli/mark.h"
 #include "ui/cli/serve/live_commands.h"
@@ -306,4 +307,7 @@ int dispatch(int argc, char** argv) {
 
 }  // namespace paxoscope::command
 
-int main(int argc, char** argv) { return paxoscope::command::dispatch(argc, argv); }
+int main(int argc, char** argv) {
+  paxoscope::command::stop_when_launcher_ends();
+  return paxoscope::command::dispatch(argc, argv);
+}
