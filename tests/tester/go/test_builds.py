@@ -1,6 +1,7 @@
 """Solutions of every shape are built without touching their trees, and the others get a clear error."""
 
 import subprocess
+import sys
 import zipfile
 
 from command import CommandTest, load_tests, tree_state  # noqa: F401
@@ -138,7 +139,9 @@ class BuildTest(CommandTest):
         self.assertIn("No Raft was found in", self.refusal(self.new_directory()))
         self.assertIn("Cannot open", self.refusal(self.scratch / "nowhere"))
         files = lab_files(2023)
-        self.assertIn("Go was not found", self.refusal(self.new_lab(files), PATH=str(self.new_directory())))
+        without_go = self.refusal(self.new_lab(files), PATH=str(self.new_directory()), WSL_DISTRO_NAME="Ubuntu")
+        advice = "brew install go" if sys.platform == "darwin" else r"inside WSL.*linux-a\w+64\.tar\.gz"
+        self.assertRegex(without_go, f"Go was not found.*{advice}")
         without_labrpc = {path: text for path, text in files.items() if not path.startswith("labrpc/")}
         self.assertIn('"6.5840/labrpc", which was not found', self.refusal(self.new_lab(without_labrpc)))
         twice = files | {f"old/{path}": text for path, text in files.items()}

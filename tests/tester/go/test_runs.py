@@ -1,5 +1,7 @@
 """Runs repeat exactly, report the program's prints, and tolerate the habits of real solutions."""
 
+from pathlib import Path
+
 from command import CommandTest, load_tests  # noqa: F401
 from layouts import LAB
 
@@ -24,6 +26,19 @@ class RunTest(CommandTest):
             return outcome.summary["fingerprint"]
 
         self.assertEqual(fingerprint(jobs=1), fingerprint(jobs=4, SHARES_BUILD=""))
+
+    def test_a_replay_warns_if_the_case_is_from_another_go_or_architecture(self):
+        found = self.run_json(LAB, "--seeds", 1, bug="panics-in-timer")
+        case = Path(found.failures[0]["case"])
+        go, architecture = found.summary["go_version"], found.summary["architecture"]
+        saved = case.read_text()
+        self.assertNotIn("replay_warning", self.run_json(LAB, "--replay", case).summary)
+        case.write_text(saved.replace(go, "go1.22.0"))
+        warning = self.run_json(LAB, "--replay", case).summary["replay_warning"]
+        self.assertIn(f"saved with go1.22.0 on {architecture}, but runs here with {go} on {architecture}.", warning)
+        case.write_text(saved.replace(f'"{architecture}"', '"riscv64"'))
+        report = self.run_plain(LAB, "--replay", case).output
+        self.assertIn(f"Warning: This case was saved with {go} on riscv64", report)
 
     def test_more_prints_do_not_change_a_run(self):
         quiet = self.messages(bug="depends-on-chance")

@@ -43,6 +43,12 @@ class AutograderTest(NodeTest):
             self.assertEqual(test["status"] == "passed", not cases[test["name"]].findall("*[@type]"))
         return cases, {test["name"]: test for test in tests}
 
+    def test_real_time_is_explained_once_and_in_each_cases_own_report(self):
+        flags = ("--real-time", "--part", "log", "--seeds", 1, "--points", "election=1", "--points", "log=1")
+        outcome = self.run_plain(RAFT, *self.reports, *flags)
+        self.assertEqual(outcome.output.count("its replay can pass"), 1, outcome.output)
+        self.assertEqual([test["output"].count("its replay can pass") for test in self.read_reports()[1].values()], [1, 1])
+
     def test_each_case_earns_its_points(self):
         points = ("--points", "election=2.5", "--points", "late-append=10", "--points", "log=0")
         flags = ("--part", "log", "--seeds", 2, "--visibility", "hidden")
