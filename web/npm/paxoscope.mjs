@@ -1,5 +1,6 @@
 #!/usr/bin/env node
-// `npx paxoscope`: serves the visualizer on loopback and opens it in a browser, like the native `paxoscope open`.
+// The npm package's command. It serves the visualizer on loopback and opens it in a browser, like the native `paxoscope open`,
+// and hands the other subcommands to the native program.
 import {spawn} from 'node:child_process';
 import {closeSync, createReadStream, existsSync, openSync, readFileSync, readSync, statSync} from 'node:fs';
 import path from 'node:path';
@@ -9,6 +10,7 @@ import {parseArgs} from 'node:util';
 
 import {kMaxSourceBytes} from '../link.js';
 import {serve} from '../serve.mjs';
+import {findNativeProgram, kManifest, kNativeSubcommands, runNativeProgram} from './native.mjs';
 
 const kSite = new URL('../../build/npm/', import.meta.url);
 const kDefaultPort = 8080;
@@ -24,7 +26,7 @@ a history, or the traces of one cluster.
   --no-browser   Print the URL without starting a browser.
   --version      Print the version number and exit.
 
-The other subcommands, such as run, fuzz and serve, belong to the native program (.deb or .tar.gz).`;
+The other subcommands, such as test, run and fuzz, run the native program.`;
 
 /**
  * Prints a line with its control characters escaped, because it may quote a user's file.
@@ -61,7 +63,7 @@ function holdsRecordedData(target) {
 function openedFilesHandler(files) {
   for (const file of files) {
     if (!existsSync(file) || !statSync(file).isFile()) {
-      throw new Error(`there is no file named '${file}'; the npm package only opens the visualizer (see paxoscope --help)`);
+      throw new Error(`there is no file named '${file}' (see paxoscope --help)`);
     }
     closeSync(openSync(file, 'r'));
   }
@@ -142,6 +144,12 @@ async function launchBrowser(url) {
 }
 
 async function main() {
+  const words = process.argv.slice(2);
+  const {program, problem} = findNativeProgram();
+  const isNative = kNativeSubcommands.includes(words[0]);
+  if (program && (isNative || words[0] === '--help' || words[0] === '-h')) return runNativeProgram(program, words, fileURLToPath(kSite));
+  if (isNative) throw new Error(`'${words[0]}' needs the native program. ${problem}`);
+
   const {values, positionals} = parseArgs({
     allowPositionals: true,
     options: {
@@ -151,11 +159,8 @@ async function main() {
       'help': {type: 'boolean', short: 'h'},
     },
   });
-  if (values.help) return console.log(kUsage);
-  if (values.version) {
-    const {version} = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8'));
-    return console.log(`paxoscope ${version}`);
-  }
+  if (values.help) return console.log(problem ? `${kUsage}\n${problem}` : kUsage);
+  if (values.version) return console.log(`paxoscope ${kManifest.version}`);
   const targets = positionals[0] === 'open' ? positionals.slice(1) : positionals;
   const port = values.port ?? String(kDefaultPort);
   if (!/^\d+$/.test(port) || Number(port) > 65535) throw new Error('--port must be a number from 0 to 65535');

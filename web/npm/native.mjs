@@ -1,0 +1,68 @@
+// Finds and runs the native program, which npm installs as an optional package for each system.
+import {spawn} from 'node:child_process';
+import {once} from 'node:events';
+import {readFileSync} from 'node:fs';
+import {createRequire} from 'node:module';
+import {constants} from 'node:os';
+import path from 'node:path';
+
+/** Every subcommand but `open`, which this package serves itself so that it works on any system. */
+export const kNativeSubcommands = [
+  'list', 'run', 'fuzz', 'test', 'explore', 'exam', 'mark', 'table', 'rules', 'lesson', 'bench', 'check-history', 'check-trace',
+  'serve', 'serve-register', 'cluster', 'watch', 'certificates',
+];
+/** @type {NodeJS.Signals[]} */
+const kForwardedSignals = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT', 'SIGUSR1'];
+
+/** @type {{version: string, optionalDependencies?: Record<string, string>}} */
+export const kManifest = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8'));
+
+/**
+ * Returns the native program's path, or else sentences that say why it is missing and how to get it.
+ * @returns {{program: string, problem?: undefined} | {program?: undefined, problem: string}}
+ */
+export function findNativeProgram() {
+  const name = `paxoscope-${process.platform}-${process.arch}`;
+  if (process.platform === 'win32') {
+    return {problem: 'There is none for Windows itself. Run \'wsl --install\', and install Paxoscope inside WSL.'};
+  }
+  const otherRoute = 'the install script of a release (see \'Installing\' in the manual, which \'paxoscope open\' serves)';
+  if (!kManifest.optionalDependencies) {
+    return {problem: `A package that was built from the repository has none. Use ${otherRoute}.`};
+  }
+  if (!(name in kManifest.optionalDependencies)) {
+    return {problem: `This release has none for ${process.platform} on ${process.arch}. You can build one from source.`};
+  }
+  const remedy = `Install ${name}@${kManifest.version} beside paxoscope, or use ${otherRoute}.`;
+  let manifest;
+  try {
+    manifest = createRequire(import.meta.url).resolve(`${name}/package.json`);
+  } catch {
+    return {problem: `Its package is missing, as after --omit=optional or with another system's lock file. ${remedy}`};
+  }
+  const {version} = JSON.parse(readFileSync(manifest, 'utf8'));
+  if (version !== kManifest.version) return {problem: `Its package has version ${version}. ${remedy}`};
+  return {program: path.join(path.dirname(manifest), 'bin', 'paxoscope')};
+}
+
+/**
+ * Runs the program with this process's streams and signals, and then ends this process in the same way as the program ended.
+ * @param {string} program
+ * @param {string[]} words
+ * @param {string} site The directory that `paxoscope test --open` serves.
+ */
+export async function runNativeProgram(program, words, site) {
+  /** @param {NodeJS.Signals} signal */
+  const forward = (signal) => child.kill(signal);
+  for (const signal of kForwardedSignals) process.on(signal, forward);
+  // SIGKILL cannot be forwarded, so the program stops when its descriptor 3 closes (ui/cli/lifeline.h).
+  const child = spawn(program, words, {
+    stdio: ['inherit', 'inherit', 'inherit', 'pipe'],
+    env: {...process.env, PAXOSCOPE_SITE: process.env.PAXOSCOPE_SITE || site, PAXOSCOPE_LIFELINE_FD: '3'},
+  });
+  const [code, signal] = /** @type {[number, NodeJS.Signals | null]} */ (await once(child, 'exit'));
+  for (const forwarded of kForwardedSignals) process.off(forwarded, forward);
+  if (signal) process.kill(process.pid, signal);
+  // Node ignores some signals, such as SIGPIPE. The shell's number for them then stands in.
+  process.exit(signal ? 128 + constants.signals[signal] : code);
+}
