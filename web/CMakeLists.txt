@@ -138,12 +138,13 @@ add_custom_command(
 
 # --- the manual. It is not among site_files, so the service worker does not cache it and SCORM packages leave it out.
 set(manual ${PROJECT_BINARY_DIR}/docs)
+set(PAXOSCOPE_RELEASE_URL "" CACHE STRING "The address of the release's files, for the install command in the manual")
 file(GLOB manual_sources CONFIGURE_DEPENDS docs/* ${PROJECT_SOURCE_DIR}/core/rules/*.md ${PROJECT_SOURCE_DIR}/ui/pictures/*)
 file(CONFIGURE OUTPUT manual-sources.txt CONTENT "@manual_sources@" @ONLY)  # changes when a page is deleted
 add_custom_command(
   OUTPUT ${manual}/index.html
   COMMAND ${CMAKE_COMMAND} -E rm -rf ${manual}
-  COMMAND ${PAXOSCOPE_PYTHON} ${CMAKE_CURRENT_LIST_DIR}/cmake/write_manual.py ${manual}
+  COMMAND ${PAXOSCOPE_PYTHON} ${CMAKE_CURRENT_LIST_DIR}/cmake/write_manual.py ${manual} ${PAXOSCOPE_RELEASE_URL}
   DEPENDS ${manual_sources} ${CMAKE_CURRENT_BINARY_DIR}/manual-sources.txt ${CMAKE_CURRENT_LIST_DIR}/cmake/write_manual.py
   COMMENT "Writing the manual" VERBATIM)
 

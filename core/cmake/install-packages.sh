@@ -112,13 +112,21 @@ create_conda_environment() {
 }
 
 # The environments are shared by all checkouts, including the temporary one that npm makes for a git URL.
+environments=${PAXOSCOPE_CONDA_DIR:-${XDG_CACHE_HOME:-${HOME:-}/.cache}/paxoscope/conda}
+
 use_conda_environment() {
-  environments=${PAXOSCOPE_CONDA_DIR:-${XDG_CACHE_HOME:-$HOME/.cache}/paxoscope/conda}
   create_conda_environment "$environments/build" environment.yml || return
   create_conda_environment "$environments/binaryen" core/cmake/binaryen.yml || return
   export PATH="$environments/build/bin:$PATH"
   export CMAKE_PREFIX_PATH="$environments/build${CMAKE_PREFIX_PATH:+:$CMAKE_PREFIX_PATH}"
   [ -n "${EMSDK:-}" ] || export EM_BINARYEN_ROOT="$environments/binaryen"
+}
+
+# provide_zig CONDA_PLATFORM: exports what core/cmake/ZigToolchain.cmake needs to build for that platform.
+provide_zig() {
+  export PAXOSCOPE_ZIG="$environments/zig/bin/zig" PAXOSCOPE_ZLIB="$environments/zlib-$1"
+  create_conda_environment "$environments/zig" core/cmake/packaging/zig.yml &&
+    (export CONDA_SUBDIR="$1" CONDA_OVERRIDE_OSX=12.0 && create_conda_environment "$PAXOSCOPE_ZLIB" core/cmake/packaging/zlib.yml)
 }
 
 # --- any system

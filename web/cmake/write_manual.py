@@ -1,6 +1,6 @@
 """Converts the manual from Markdown to the static HTML pages that are published with the site.
 
-Usage: write_manual.py OUTPUT_DIRECTORY
+Usage: write_manual.py OUTPUT_DIRECTORY [RELEASE_URL]
 
 The navigation follows the sections and links of web/docs/index.md. The pages use no scripts and no inline styles, so
 they work under the site's content security policy.
@@ -162,7 +162,8 @@ def navigation(sections: list[Section], current: str) -> str:
     return "\n".join(lines)
 
 
-def write_manual(output: Path) -> None:
+def write_manual(output: Path, release_url: str = "RELEASE_URL") -> None:
+    """Writes every page. `release_url` replaces the placeholder in the install command."""
     output.mkdir(parents=True, exist_ok=True)
     shutil.copyfile(STYLESHEET, output / STYLESHEET.name)
     sections = read_contents()
@@ -184,13 +185,14 @@ def write_manual(output: Path) -> None:
             main=ElementTree.tostring(main, encoding="unicode", method="html"),
             navigation=navigation(sections, name),
         )
+        page = re.sub(r"\bRELEASE_URL/", f"{html.escape(release_url.rstrip('/'))}/", page)
         (output / name).write_text(page, encoding="utf-8")
 
 
 if __name__ == "__main__":
-    if len(sys.argv) != 2:
+    if len(sys.argv) not in (2, 3):
         sys.exit(__doc__)
     try:
-        write_manual(Path(sys.argv[1]))
+        write_manual(Path(sys.argv[1]), *sys.argv[2:])
     except (OSError, ValueError) as failure:
         sys.exit(f"write_manual.py: {failure}")

@@ -1,0 +1,32 @@
+#!/bin/sh
+# Usage: web/packaging/write-index.sh PACKAGES
+#
+# Writes everything that lists the programs in the directory PACKAGES: install.sh, SHA256SUMS, and the npm package's
+# optionalDependencies. The release workflow runs it again once it knows which programs have passed their checks.
+# PAXOSCOPE_RELEASE_URL is the address at which the files will be published.
+set -eu
+here=$(cd "$(dirname "$0")" && pwd)
+version=$(cd "$here/../.." && node -p 'require("./package.json").version')
+url=${PAXOSCOPE_RELEASE_URL:-}
+case $url in
+  *[!A-Za-z0-9:/._~%+@-]*) echo "PAXOSCOPE_RELEASE_URL may contain only letters, digits and :/._~%+@-" >&2 && exit 2 ;;
+esac
+stage=$(mktemp -d)
+trap 'rm -rf "$stage"' EXIT
+cd "$1"
+
+# The repository's own package.json lists no program, because a checkout's version need not have been published.
+tar -xzf "paxoscope-$version.tgz" -C "$stage"
+(cd "$stage/package" && npm pkg delete optionalDependencies)
+: >"$stage/checksums"
+for archive in "paxoscope-cli-$version"-*.tar.gz; do
+  [ -f "$archive" ] || continue
+  system=${archive#"paxoscope-cli-$version-"}
+  (cd "$stage/package" && npm pkg set "optionalDependencies.paxoscope-${system%.tar.gz}=$version")
+  sha256sum "$archive" >>"$stage/checksums"
+done
+tar -C "$stage" --sort=name --owner=0 --group=0 --numeric-owner -czf "paxoscope-$version.tgz" package
+
+checksums=$(sed 's/$/\\n/' "$stage/checksums" | tr -d '\n')
+sed "s|@VERSION@|$version|; s|@RELEASE_URL@|$url|; s|@CHECKSUMS@|$checksums|" "$here/install-template.sh" >install.sh
+sha256sum install.sh paxoscope* >SHA256SUMS
