@@ -45,3 +45,10 @@ make_repository() {
     git -C "$1" add --all &&
     git -C "$1" -c user.name=test -c user.email=test@example.invalid -c commit.gpgsign=false commit --quiet --message=Snapshot
 }
+
+# in_root ROOT COMMAND…: the mounts exist only in a private namespace, so they end with the command.
+in_root() {
+  # shellcheck disable=SC2016
+  unshare --mount sh -ec 'mount -t proc proc "$1/proc"; mount --rbind /dev "$1/dev"; exec chroot "$@"' sh "$1" \
+    env -i -C /src HOME=/root LANG=C.UTF-8 PATH=/usr/sbin:/usr/bin:/sbin:/bin ${http_proxy:+"http_proxy=$http_proxy"} "${@:2}"
+}

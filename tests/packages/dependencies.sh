@@ -44,7 +44,7 @@ provide_go() {
   if [ -z "${PAXOSCOPE_GO_BIN:-}" ] && [ "$(go_minor_version go)" -ge 22 ]; then
     PAXOSCOPE_GO_BIN=$(dirname "$(command -v go)")
   elif [ -z "${PAXOSCOPE_GO_BIN:-}" ]; then
-    go_environment=${PAXOSCOPE_CONDA_DIR:-${XDG_CACHE_HOME:-$HOME/.cache}/paxoscope/conda}/go
+    go_environment=$environments/go
     PAXOSCOPE_GO_BIN=$go_environment/bin
     if [ "$package_source" != none ] && conda_program >/dev/null; then
       create_conda_environment "$go_environment" tests/tester/go/go.yml || return

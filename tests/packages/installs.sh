@@ -1,16 +1,20 @@
 #!/bin/bash
 # Installs each package in an empty directory outside the checkout, runs a scenario, and opens the visualizer in Chromium.
-#   tests/packages/installs.sh [deb] [tar] [npm] [git] [cmake]      default: all
+#   tests/packages/installs.sh [deb] [tar] [npm] [git] [cmake] [script] [registry] [arm] [mac]      default: all
 # The packages are built by web/package.sh, unless PAXOSCOPE_BUILT_PACKAGES names a directory that holds them.
 set -u
 cd "$(dirname "$0")/../.." || exit
 . tests/packages/checks.sh
+# shellcheck source=/dev/null
+. core/cmake/install-packages.sh
 make_scratch
 source=$PWD
 packages=${PAXOSCOPE_BUILT_PACKAGES:-$source/build/packages}
 version=$(node -p 'require("./package.json").version')
 kinds=("$@")
-[ $# != 0 ] || kinds=(deb tar npm git cmake)
+[ $# != 0 ] || kinds=(deb tar npm git cmake script registry arm mac)
+PATH=${PAXOSCOPE_GO_BIN:+$PAXOSCOPE_GO_BIN:}$PATH
+. tests/packages/ports.sh
 
 prints() {
   [ "$("${@:2}")" = "$1" ]
@@ -35,10 +39,10 @@ check_prefix() {
   check "$1: has the third-party licences" grep -q CLI11 "$2/share/doc/paxoscope/notices.txt"
 }
 
-# check_npm KIND WHAT_TO_INSTALL
+# check_npm KIND NPM_ARGUMENT…
 check_npm() {
   echo '{"type": "module"}' >package.json
-  check "$1: installs" npm install --no-audit --no-fund --loglevel=error "$2" || return
+  check "$1: installs" npm install --no-audit --no-fund --loglevel=error "${@:2}" || return
   cat >use.js <<'END'
 import createPaxoscope from 'paxoscope';
 const {Simulation} = await createPaxoscope();
@@ -71,11 +75,11 @@ install_deb() {
 }
 
 install_tar() {
-  check "tar: unpacks" tar -xzf "$packages"/paxoscope-*.tar.gz && check_prefix tar "$PWD"/paxoscope-*
+  check "tar: unpacks" tar -xzf "$packages/paxoscope-$version"-linux-*.tar.gz && check_prefix tar "$PWD"/paxoscope-*
 }
 
 install_npm() {
-  check_npm npm "$packages/paxoscope-$version.tgz"
+  check_npm npm --offline --omit=optional "$packages/paxoscope-$version.tgz"
 }
 
 install_git() {

@@ -9,13 +9,6 @@ make_scratch
 systems=("$@")
 [ $# != 0 ] || systems=(bookworm trixie conda)
 
-# in_root ROOT COMMAND…: the mounts exist only in a private namespace, so they end with the command.
-in_root() {
-  # shellcheck disable=SC2016
-  unshare --mount sh -ec 'mount -t proc proc "$1/proc"; mount --rbind /dev "$1/dev"; exec chroot "$@"' sh "$1" \
-    env -i -C /src HOME=/root LANG=C.UTF-8 PATH=/usr/sbin:/usr/bin:/sbin:/bin ${http_proxy:+"http_proxy=$http_proxy"} "${@:2}"
-}
-
 build_in_root() {
   local root=$scratch/$1
   [ -d "$root/src" ] || [ -x "$root/usr/bin/apt-get" ] || debootstrap --variant=minbase "$1" "$root" >/dev/null || return

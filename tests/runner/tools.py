@@ -44,7 +44,8 @@ TOOLS = {
         "clang-format-14 clang-tidy-22 shellcheck mypy", commands="clang-format-14 clang-tidy-22 shellcheck mypy"
     ),
     "packaging": Tool(
-        "git dpkg-dev file lintian desktop-file-utils", commands="git dpkg-deb lintian desktop-file-validate"
+        "git dpkg-dev file lintian desktop-file-utils qemu-user",
+        commands="git dpkg-deb lintian desktop-file-validate qemu-aarch64",
     ),
     "debootstrap": Tool("git debootstrap", commands="git debootstrap"),
     "conda": Tool(commands="{MAMBA_EXE}|micromamba|mamba|{CONDA_EXE}|conda"),
