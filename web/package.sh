@@ -64,7 +64,7 @@ rm -rf "$packages/_CPack_Packages"
 for system in $systems; do
   [ "$system" = linux-x64 ] || provide_zig "$(conda_platform "$system")"
   cmake --preset "$system"
-  cmake --build "build/$system" --target paxoscope -j "$jobs"
+  cmake --build --preset "$system" -j "$jobs"
   web/packaging/pack-command.sh "$system" "build/$system" build/npm "$packages"
 done
 web/packaging/write-index.sh "$packages"

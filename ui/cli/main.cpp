@@ -26,7 +26,7 @@ int bad_input(const std::string& text) {
 
 int refuse_without_servers(std::string_view what) {
   return bad_input(concat("'", what, "' is not in this build, which has no servers. Use a package for Linux on x86-64, or build from "
-                          "source with OpenSSL; the page 'Installing' of the manual, which 'paxoscope open' serves, explains both"));
+                          "source with Boost, xxHash and OpenSSL (see 'Installing' in the manual)"));
 }
 
 namespace {
