@@ -18,6 +18,8 @@ Result<std::string> read_scenario_file(const std::string& path) {
   std::error_code ignored;
   const bool is_file = std::filesystem::exists(path, ignored) && !std::filesystem::is_directory(path, ignored);
   if (!is_file && !builtin_text(path).empty()) return std::string(builtin_text(path));
+  // libc++ would read a directory as an empty file.
+  if (std::filesystem::is_directory(path, ignored)) return fail(concat("cannot read ", path, ": ", std::strerror(EISDIR)));
   std::ifstream file(path, std::ios::binary);
   if (!file && errno == ENOENT && path.find_first_of("./") == std::string::npos)
     return fail(concat("there is no file or built-in scenario named ", quote(path), " (see paxoscope list)"));

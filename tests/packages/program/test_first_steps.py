@@ -45,6 +45,7 @@ class FirstStepsTest(unittest.TestCase):
         self.assertIn("check-history", self.output(0, "--help"))
         self.assertIn("--replay", self.output(0, "test", "--help"))
         self.assertIn("--no-such-flag", self.output(2, "run", "--no-such-flag"))
+        self.assertIn("directory", self.output(2, "run", "."))
 
     def test_a_planted_bug_is_named_and_its_trace_is_served(self):
         report = self.output(1, "test", LAB, "--no-shrink")
