@@ -138,8 +138,8 @@ int open_visualizer(const OpenArguments& arguments) {
 
 int paxoscope::command::open_visualizer(const OpenArguments&) {
   return bad_input(
-      "this build cannot serve the site, because Boost's headers were not found; every package of a release "
-      "can");
+      "this build cannot serve the site, because Boost's headers were not found; install libboost-dev and "
+      "build again");
 }
 
 #endif

@@ -156,6 +156,8 @@ class SolutionBuilder {
     }
     if (count > kMaxCompilerLines)
       text += "\n  (" + std::to_string(count - kMaxCompilerLines) + " more lines)";
+    if (go_.number.minor < kRecommendedGo)
+      text += "\nThis Go may be too old for it. " + go_installation_advice();
     return text;
   }
 

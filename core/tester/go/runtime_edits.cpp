@@ -5,8 +5,6 @@
 namespace paxoscope::testing {
 namespace {
 
-constexpr int kOldestEditableGo = 22;
-
 /// `anchor` must occur exactly once in `file`. No edit adds a line, so that stack traces match the real
 /// source.
 struct RuntimeEdit {
@@ -108,7 +106,7 @@ std::string unknown_go_runtime(const GoToolchain& go) {
 }
 
 Result<GoOverlay> edited_go_runtime(const GoToolchain& go) {
-  if (go.number.minor < kOldestEditableGo)
+  if (go.number.minor < kRecommendedGo)
     return fail("Exact replay needs Go 1.22 or later, and this is " + go.version + ". " +
                 go_installation_advice());
   if (!go.gomodcache.empty() && go.goroot.starts_with(go.gomodcache + "/"))

@@ -45,7 +45,7 @@ Result<GoToolchain> ask_go_toolchain(const std::string& program, const std::file
   const std::vector<std::string_view> lines = text_lines(output->text);
   if (!output->succeeded || lines.size() < answers.size()) {
     std::string text = may_switch ? "The solution's go.mod requires a newer Go than " + program +
-                                        ", which could not get one."
+                                        ", which could not get one. " + go_installation_advice()
                                   : "Go does not work: `" + program + " env` failed.";
     for (const std::string_view line : lines) text.append("\n  ").append(line);
     return fail(text);

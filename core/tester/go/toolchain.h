@@ -22,6 +22,9 @@ struct GoToolchain {
 Result<GoToolchain> find_go_toolchain(const std::filesystem::path& directory,
                                       std::string_view required_version);
 
+/// The first version, 1.22, that can replay exactly. The course also asks for it.
+inline constexpr int kRecommendedGo = 22;
+
 /// Returns the sentences that say how to install a suitable Go on this system.
 std::string go_installation_advice();
 

@@ -65,7 +65,7 @@ Result<TestedProgram> prepare_program(const SessionOptions& options) {
 }
 
 std::string replay_warning(const SavedCase& saved, const TestedProgram& program) {
-  if (saved.architecture.empty() || saved.real_time) return "";
+  if (saved.architecture.empty()) return "";
   if (saved.architecture == program.architecture && saved.go_version == program.go_version) return "";
   const auto describe = [](const auto& where) {
     return concat(where.go_version.empty() ? "" : concat("with ", where.go_version, " "), "on ",

@@ -77,7 +77,7 @@ class TextTestReport final : public TestReport {
       say_wrapped("", "Runs may not repeat. " + setting.program.inexact_reason);
       say_wrapped("",
                   "A saved case has the faults but not the timing, so its replay can pass although the bug "
-                  "remains. The trace of a failure always shows it.");
+                  "remains. The saved trace always shows the failure.");
     }
   }
 

@@ -17,7 +17,7 @@ class FallbackTest(CommandTest):
         self.assertEqual(outcome.code, 0, outcome.output + outcome.errors)
         report = " ".join(outcome.output.split())
         self.assertIn("Runs may not repeat. Exact replay needs Go 1.22 or later", report)
-        self.assertRegex(" ".join(report.split()), "Install Go 1.22 or later.* its replay can pass although the bug remains")
+        self.assertRegex(report, "Install Go 1.22 or later.* its replay can pass although the bug remains")
         self.assertIn("loop variables behave differently", report)
 
     def test_the_layouts_without_a_module_or_without_kill_pass(self):
@@ -28,6 +28,10 @@ class FallbackTest(CommandTest):
             self.assertEqual(tree_state(lab), before)
 
         self.for_each([2018, 2020, 2026], check)
+
+    def test_a_solution_that_does_not_compile_gets_the_advice_to_upgrade(self):
+        lab = self.new_lab(lab_files(2026) | {"raft1/newer.go": "package raft\n\nvar _ = max(1, 2)\n"})
+        self.assertRegex(self.refusal(lab), r"(?s)undefined: max.*may be too old for it\. Install Go 1\.22")
 
     def test_a_violation_is_found(self):
         failure = self.first_failure(LAB, "--schedule", "late-append", "--seeds", 50, bug="truncates-always")
