@@ -75,9 +75,10 @@ jobs:
           cd /
           paxoscope run quorum-loss
           paxoscope-desktop --help
-      - name: Record the results that every system must give, and compare those of ARM Linux
+      - name: Install by the script, record the results that every system must give, and compare ARM Linux
         run: |
-          python3 tests/packages/program/results.py build/linux-x64/paxoscope >build/packages/expected
+          PAXOSCOPE_RELEASE_URL=file://$PWD/build/packages sh build/packages/install.sh
+          python3 tests/packages/program/results.py "$HOME/.local/bin/paxoscope" >build/packages/expected
           python3 tests/packages/program/results.py qemu-aarch64 build/linux-arm64/paxoscope | diff build/packages/expected -
       - uses: actions/upload-pages-artifact@v5
         with:
@@ -175,9 +176,16 @@ jobs:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
         run: |
-          gh release view "$GITHUB_REF_NAME" >/dev/null 2>&1 || gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes \
-            --notes "Install or upgrade with \`curl -fsSL $PAXOSCOPE_RELEASE_URL/install.sh | sh\`. Do not download a Mac archive in a browser: macOS blocks it."
-          gh release upload "$GITHUB_REF_NAME" packages/* --clobber
+          notes="Install or upgrade with \`curl -fsSL $PAXOSCOPE_RELEASE_URL/install.sh | sh\`. Do not download a Mac archive in a browser: macOS blocks it."
+          for system in darwin-arm64 darwin-x64; do
+            grep -q "$system" packages/SHA256SUMS && continue
+            echo "::warning::The program for $system failed its checks, and is not published."
+            notes="$notes There is no program for $system, because it failed its checks."
+          done
+          case $GITHUB_REF_NAME in *-*) prerelease=true ;; *) prerelease=false ;; esac
+          gh release view "$GITHUB_REF_NAME" >/dev/null 2>&1 ||
+            gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes --notes "$notes" --prerelease=$prerelease
+          gh release upload "$GITHUB_REF_NAME" packages/install.sh packages/SHA256SUMS packages/paxoscope* --clobber
       - name: Publish to npm, with the programs before the package that lists them
         env:
           NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
@@ -185,4 +193,7 @@ jobs:
           [ -n "$NPM_TOKEN" ] || exit 0
           npm config set "$(npm config get registry | sed 's/^https://'):_authToken" "$NPM_TOKEN"
           case $GITHUB_REF_NAME in *-*) tag=next ;; *) tag=latest ;; esac
-          for package in packages/paxoscope-[a-z]*.tgz packages/paxoscope-[0-9]*.tgz; do npm publish --tag "$tag" "./$package"; done
+          for package in packages/paxoscope-[a-z]*.tgz packages/registry/*.tgz; do
+            name=$(basename "$package" "-${GITHUB_REF_NAME#v}.tgz")
+            [ -n "$(npm view "$name@${GITHUB_REF_NAME#v}" version 2>/dev/null)" ] || npm publish --tag "$tag" "./$package"
+          done

@@ -7,6 +7,7 @@ cd "$(dirname "$0")/../.." || exit
 . tests/packages/checks.sh
 # shellcheck source=/dev/null
 . core/cmake/install-packages.sh
+. tests/packages/dependencies.sh
 make_scratch
 source=$PWD
 packages=${PAXOSCOPE_BUILT_PACKAGES:-$source/build/packages}
@@ -39,10 +40,10 @@ check_prefix() {
   check "$1: has the third-party licences" grep -q CLI11 "$2/share/doc/paxoscope/notices.txt"
 }
 
-# check_npm KIND NPM_ARGUMENT…
+# check_npm KIND WHAT_TO_INSTALL
 check_npm() {
   echo '{"type": "module"}' >package.json
-  check "$1: installs" npm install --no-audit --no-fund --loglevel=error "${@:2}" || return
+  check "$1: installs" npm install --no-audit --no-fund --loglevel=error "$2" || return
   cat >use.js <<'END'
 import createPaxoscope from 'paxoscope';
 const {Simulation} = await createPaxoscope();
@@ -79,7 +80,8 @@ install_tar() {
 }
 
 install_npm() {
-  check_npm npm --offline --omit=optional "$packages/paxoscope-$version.tgz"
+  check_npm npm "$packages/paxoscope-$version.tgz"
+  check "npm: installs again from the lock file" npm ci --no-audit --no-fund --loglevel=error
 }
 
 install_git() {
@@ -97,6 +99,10 @@ install_cmake() {
 
 [ -n "${PAXOSCOPE_BUILT_PACKAGES:-}" ] || check "web/package.sh" web/package.sh || { finish; exit; }
 for kind in "${kinds[@]}"; do
+  if [ $# = 0 ] && ! can_check "$kind"; then
+    echo "# | Skipped $kind, which needs x86-64, Go 1.22, conda, debootstrap and qemu-user."
+    continue
+  fi
   mkdir -p "$scratch/$kind"
   cd "$scratch/$kind" && "install_$kind"
 done

@@ -3,6 +3,14 @@
 # shellcheck disable=SC2154
 checks=$source/tests/packages/program
 
+# can_check KIND: fails if this machine lacks what a kind of this file needs.
+can_check() {
+  [[ " script registry arm mac " != *" $1 "* ]] || {
+    [ -f "$packages/paxoscope-cli-$version-linux-x64.tar.gz" ] && [ "$(go_minor_version go)" -ge 22 ] &&
+      conda_program >/dev/null && has_command debootstrap && has_command qemu-aarch64
+  }
+}
+
 # Prints the path of what the static program gives, which every other program must give too.
 expected_results() {
   [ -s "$scratch/expected" ] || python3 "$checks/results.py" "$(unpacked linux-x64)" >"$scratch/expected" || rm "$scratch/expected"
@@ -19,6 +27,11 @@ unpacked() {
 # with_server COMMAND…: serves the packages on loopback, at $PAXOSCOPE_RELEASE_URL, while the command runs.
 with_server() {
   python3 "$source/tests/packages/with_server.py" "$packages" "$@"
+}
+
+# first_steps PROGRAM
+first_steps() {
+  PAXOSCOPE_PROGRAM=$1 python3 -B -m unittest discover -s "$checks"
 }
 
 # Debian 11 has an older glibc than the build, and than Ubuntu 22.04. Go and Python come from conda-forge.
@@ -54,7 +67,7 @@ install_registry() {
   check "registry: the program works" "$checks/check.sh" "$PWD/a prefix/bin/paxoscope" "$(expected_results)"
   check "registry: the packed files install without it" npm install --global --ignore-scripts --offline --loglevel=error --cache empty \
     --prefix files "$packages/paxoscope-$version.tgz" "$packages/paxoscope-linux-x64-$version.tgz" &&
-    check "registry: the packed files work" files/bin/paxoscope run quorum-loss
+    check "registry: the packed files work" first_steps "$PWD/files/bin/paxoscope"
 }
 
 same_results_on_arm() {
@@ -64,7 +77,7 @@ same_results_on_arm() {
 install_arm() {
   printf '#!/bin/sh\nexec qemu-aarch64 "%s" "$@"\n' "$(unpacked linux-arm64)" >paxoscope && chmod +x paxoscope
   check "arm: the same state hashes and fingerprint" same_results_on_arm
-  check "arm: the first steps" env "PAXOSCOPE_PROGRAM=$PWD/paxoscope" python3 -B -m unittest discover -s "$checks"
+  check "arm: the first steps" first_steps "$PWD/paxoscope"
   check "arm: has the licences" grep -q '^musl$' "$scratch/paxoscope-cli-$version-linux-arm64/share/doc/paxoscope/notices.txt"
 }
 

@@ -138,8 +138,20 @@ class InstallScriptTest(ScratchTest):
     def test_another_program_of_that_name_is_kept_or_pointed_out(self):
         write_script(self.program, "echo other")
         self.assertIn("was not installed by this script", self.install("old", succeeds=False))
+        unpacked = self.home / ".local/lib/paxoscope/0.2.0/bin/paxoscope"
+        unpacked.parent.mkdir(parents=True)
+        self.program.rename(unpacked)
+        self.program.symlink_to(unpacked)
+        self.assertIn("was not installed by this script", self.install("old", succeeds=False))
         self.program.rename(self.directory / "bin/paxoscope")
         self.assertIn(f"{self.directory}/bin/paxoscope, comes first on your PATH", self.install("old"))
+
+    def test_wget_and_shasum_will_do(self):
+        for tool in "awk chmod cut gzip ln mkdir mktemp mv readlink rm sed sh shasum tar wget".split():
+            (self.directory / "bin" / tool).symlink_to(shutil.which(tool))
+        self.environment["PATH"] = str(self.directory / "bin")
+        self.install("old")
+        self.assert_installed("old")
 
     def test_a_shell_under_rosetta_gets_the_program_for_apple_silicon(self):
         self.pretend("Darwin x86_64", apple_silicon=1)
@@ -163,7 +175,8 @@ class InstallScriptTest(ScratchTest):
         for file in release.glob("*darwin*"):
             file.unlink()
         self.output(PACKAGING / "write-index.sh", release)
-        with tarfile.open(release / f"paxoscope-{VERSION}.tgz") as package:
+        with tarfile.open(release / f"registry/paxoscope-{VERSION}.tgz") as package:
+            self.assertTrue(all(member.isfile() for member in package))
             manifest = json.load(package.extractfile("package/package.json"))
         self.assertEqual(manifest["optionalDependencies"], {"paxoscope-linux-x64": VERSION})
         self.assertNotIn(f"{VERSION}-darwin", (release / "install.sh").read_text())

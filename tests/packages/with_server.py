@@ -16,12 +16,12 @@ from pathlib import Path
 
 class Handler(SimpleHTTPRequestHandler):
     def do_GET(self):
-        tarball = next(Path(self.directory).glob(f"{Path(self.path).name}-[0-9]*.tgz"), None)
+        tarball = max(Path(self.directory).rglob(f"{Path(self.path).name}-[0-9]*.tgz"), default=None)  # registry/ wins.
         if tarball is None:
             return super().do_GET()
         with tarfile.open(tarball) as package:
             manifest = json.load(package.extractfile("package/package.json"))
-        manifest["dist"] = {"tarball": f"{url}/{tarball.name}"}
+        manifest["dist"] = {"tarball": f"{url}/{tarball.relative_to(self.directory)}"}
         version = manifest["version"]
         listing = {"name": manifest["name"], "dist-tags": {"latest": version}, "versions": {version: manifest}}
         self.send_response(200)

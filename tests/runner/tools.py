@@ -29,6 +29,7 @@ TOOLS = {
     "npm": Tool(recipes="provide_node provide_node_modules", commands="npm"),
     "redis": Tool("redis-tools python3-redis", commands="redis-cli"),
     "curl": Tool("curl openssl", commands="curl openssl"),
+    "wget": Tool("wget perl", commands="wget shasum"),
     "ffmpeg": Tool("ffmpeg", commands="ffmpeg ffprobe"),
     "xvfb": Tool("xvfb xauth libgl1-mesa-dri", commands="xvfb-run"),
     "chromium": Tool(
@@ -44,9 +45,9 @@ TOOLS = {
         "clang-format-14 clang-tidy-22 shellcheck mypy", commands="clang-format-14 clang-tidy-22 shellcheck mypy"
     ),
     "packaging": Tool(
-        "git dpkg-dev file lintian desktop-file-utils qemu-user",
-        commands="git dpkg-deb lintian desktop-file-validate qemu-aarch64",
+        "git dpkg-dev file lintian desktop-file-utils", commands="git dpkg-deb lintian desktop-file-validate"
     ),
+    "qemu": Tool("qemu-user", commands="qemu-aarch64"),
     "debootstrap": Tool("git debootstrap", commands="git debootstrap"),
     "conda": Tool(commands="{MAMBA_EXE}|micromamba|mamba|{CONDA_EXE}|conda"),
 }

@@ -11,7 +11,11 @@ export const kNativeSubcommands = [
   'list', 'run', 'fuzz', 'test', 'explore', 'exam', 'mark', 'table', 'rules', 'lesson', 'bench', 'check-history', 'check-trace',
   'serve', 'serve-register', 'cluster', 'watch', 'certificates',
 ];
-/** @type {NodeJS.Signals[]} */
+const kSystems = ['linux-x64', 'linux-arm64', 'darwin-arm64', 'darwin-x64'];
+/**
+ * A terminal sends Ctrl-C to both processes, so the program's handlers must tolerate a repeat.
+ * @type {NodeJS.Signals[]}
+ */
 const kForwardedSignals = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT', 'SIGUSR1'];
 
 /** @type {{version: string, optionalDependencies?: Record<string, string>}} */
@@ -22,23 +26,22 @@ export const kManifest = JSON.parse(readFileSync(new URL('../../package.json', i
  * @returns {{program: string, problem?: undefined} | {program?: undefined, problem: string}}
  */
 export function findNativeProgram() {
-  const name = `paxoscope-${process.platform}-${process.arch}`;
+  const system = `${process.platform}-${process.arch}`;
+  const name = `paxoscope-${system}`;
   if (process.platform === 'win32') {
     return {problem: 'There is none for Windows itself. Run \'wsl --install\', and install Paxoscope inside WSL.'};
   }
-  const otherRoute = 'the install script of a release (see \'Installing\' in the manual, which \'paxoscope open\' serves)';
-  if (!kManifest.optionalDependencies) {
-    return {problem: `A package that was built from the repository has none. Use ${otherRoute}.`};
-  }
-  if (!(name in kManifest.optionalDependencies)) {
-    return {problem: `This release has none for ${process.platform} on ${process.arch}. You can build one from source.`};
-  }
-  const remedy = `Install ${name}@${kManifest.version} beside paxoscope, or use ${otherRoute}.`;
+  if (!kSystems.includes(system)) return {problem: `There is none for ${system}. You can build one from source.`};
+  const remedy = `Install ${name}@${kManifest.version} beside paxoscope, from npm or from the release's files, or use the release's ` +
+    'install script. \'paxoscope open\' serves the manual, whose page \'Installing\' explains both.';
   let manifest;
   try {
     manifest = createRequire(import.meta.url).resolve(`${name}/package.json`);
   } catch {
-    return {problem: `Its package is missing, as after --omit=optional or with another system's lock file. ${remedy}`};
+    if (kManifest.optionalDependencies && !(name in kManifest.optionalDependencies)) {
+      return {problem: `This release has none for ${system}. You can build one from source.`};
+    }
+    return {problem: `Its package is missing, as after --omit=optional or an installation from a file or git. ${remedy}`};
   }
   const {version} = JSON.parse(readFileSync(manifest, 'utf8'));
   if (version !== kManifest.version) return {problem: `Its package has version ${version}. ${remedy}`};
@@ -60,7 +63,9 @@ export async function runNativeProgram(program, words, site) {
     stdio: ['inherit', 'inherit', 'inherit', 'pipe'],
     env: {...process.env, PAXOSCOPE_SITE: process.env.PAXOSCOPE_SITE || site, PAXOSCOPE_LIFELINE_FD: '3'},
   });
-  const [code, signal] = /** @type {[number, NodeJS.Signals | null]} */ (await once(child, 'exit'));
+  const [code, signal] = /** @type {[number, NodeJS.Signals | null]} */ (await once(child, 'exit').catch((error) => {
+    throw new Error(`cannot start ${program} (${error.code}); install the package again`);
+  }));
   for (const forwarded of kForwardedSignals) process.off(forwarded, forward);
   if (signal) process.kill(process.pid, signal);
   // Node ignores some signals, such as SIGPIPE. The shell's number for them then stands in.

@@ -63,7 +63,7 @@ function holdsRecordedData(target) {
 function openedFilesHandler(files) {
   for (const file of files) {
     if (!existsSync(file) || !statSync(file).isFile()) {
-      throw new Error(`there is no file named '${file}' (see paxoscope --help)`);
+      throw new Error(`there is no file named '${file}' (see paxoscope open --help)`);
     }
     closeSync(openSync(file, 'r'));
   }
@@ -109,7 +109,7 @@ async function fragmentOf(target) {
     return engine.encodeLink({source, protocol: Simulation.fromScenario(source, {name: target}).position().protocol});
   }
   if (!Simulation.builtin().some(({id}) => id === target)) {
-    throw new Error(`there is no file or built-in scenario named '${target}' (see paxoscope --help)`);
+    throw new Error(`there is no file or built-in scenario named '${target}' (see paxoscope open --help)`);
   }
   return engine.encodeLink({scenario: target, protocol: Simulation.fromBuiltin(target).position().protocol});
 }

@@ -8,10 +8,13 @@
 
 # The last line calls main, so a script that was cut short does nothing.
 set -eu
+umask 022
 
 version='@VERSION@'
 release_url=${PAXOSCOPE_RELEASE_URL:-'@RELEASE_URL@'}
 checksums='@CHECKSUMS@'
+# An upgrade deletes only a directory with this file.
+marker=installed-by-script
 
 fail() {
   printf 'install.sh: %s\n' "$*" >&2
@@ -50,13 +53,13 @@ choose_system() {
 
 # download URL FILE
 download() {
-  if has_command curl; then
-    curl --fail --silent --show-error --location --output "$2" "$1"
-  elif has_command wget; then
-    wget -q -O "$2" "$1"
-  else
-    fail 'neither curl nor wget was found. Install one of them.'
-  fi
+  case $(command -v curl) in
+    # Ubuntu's snap of curl may not write to a hidden directory.
+    '' | /snap/*)
+      has_command wget || fail 'it needs wget, or a curl that is not a snap. Install one of them.'
+      wget -q -O "$2" "$1" ;;
+    *) curl --fail --silent --show-error --location --output "$2" "$1" ;;
+  esac
 }
 
 sha256_of() {
@@ -66,7 +69,8 @@ sha256_of() {
 # Says what, if anything, keeps the name `paxoscope` from starting the new program.
 explain_path() {
   found=$(command -v paxoscope || true)
-  if [ -n "$found" ] && cmp -s "$found" "$link"; then
+  # shellcheck disable=SC3013  # Every shell has -ef.
+  if [ "$found" -ef "$link" ]; then
     echo 'Try it with: paxoscope open'
     return
   fi
@@ -99,15 +103,15 @@ main() {
 
   prefix=${PAXOSCOPE_PREFIX:-${HOME:+$HOME/.local}}
   case $prefix in /*) ;; *) fail 'set HOME or PAXOSCOPE_PREFIX to an absolute path.' ;; esac
+  prefix=${prefix%/}
   link=$prefix/bin/paxoscope
   versions=$prefix/lib/paxoscope
   earlier=$(readlink "$link" 2>/dev/null || true)
-  case $earlier in
-    "$versions"/*/bin/paxoscope) ;;
-    *)
-      earlier=''
-      if [ -e "$link" ]; then fail "$link was not installed by this script. Remove it, or set PAXOSCOPE_PREFIX to another directory."; fi ;;
-  esac
+  earlier=${earlier%/bin/paxoscope}
+  if [ ! -f "$earlier/$marker" ] || [ "${earlier%/*}" != "$versions" ]; then
+    [ ! -e "$link" ] || fail "$link was not installed by this script. Remove it, or set PAXOSCOPE_PREFIX to another directory."
+    earlier=''
+  fi
 
   # Each installation has its own directory, and replacing the link is the one step that makes it current.
   { mkdir -p "$prefix/bin" "$versions" && new=$(mktemp -d "$versions/$version.XXXXXX"); } ||
@@ -121,11 +125,12 @@ main() {
     fail 'the download is damaged or incomplete (its SHA-256 is wrong), and nothing was changed. Try again.'
   tar -xzf "$new/download" -C "$new" --strip-components=1 || fail "cannot unpack into $new, and nothing was changed. Is the disk full?"
   rm "$new/download"
+  : >"$new/$marker"
   chmod 755 "$new"
   "$new/bin/paxoscope" --version >/dev/null </dev/null || fail 'the program does not start on this machine, and nothing was changed.'
   ln -s "$new/bin/paxoscope" "$new/link"
   mv -f "$new/link" "$link"
-  [ -z "$earlier" ] || rm -rf "${earlier%/bin/paxoscope}"
+  [ -z "$earlier" ] || rm -rf "$earlier"
 
   printf 'Installed Paxoscope %s as %s.\n' "$version" "$link"
   printf 'To uninstall it: rm -r %s %s\n\n' "$(quoted "$link")" "$(quoted "$versions")"

@@ -1,8 +1,8 @@
 #!/bin/sh
 # Usage: web/packaging/write-index.sh PACKAGES
 #
-# Writes everything that lists the programs in the directory PACKAGES: install.sh, SHA256SUMS, and the npm package's
-# optionalDependencies. The release workflow runs it again once it knows which programs have passed their checks.
+# Writes everything that lists the programs in the directory PACKAGES: install.sh, SHA256SUMS, and in registry/ the npm package
+# with its optionalDependencies. The release workflow runs it again once it knows which programs have passed their checks.
 # PAXOSCOPE_RELEASE_URL is the address at which the files will be published.
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
@@ -15,9 +15,8 @@ stage=$(mktemp -d)
 trap 'rm -rf "$stage"' EXIT
 cd "$1"
 
-# The repository's own package.json lists no program, because a checkout's version need not have been published.
+# Only the registry's copy lists the programs, because `npm ci` fails if an optional dependency has not been published.
 tar -xzf "paxoscope-$version.tgz" -C "$stage"
-(cd "$stage/package" && npm pkg delete optionalDependencies)
 : >"$stage/checksums"
 for archive in "paxoscope-cli-$version"-*.tar.gz; do
   [ -f "$archive" ] || continue
@@ -25,7 +24,9 @@ for archive in "paxoscope-cli-$version"-*.tar.gz; do
   (cd "$stage/package" && npm pkg set "optionalDependencies.paxoscope-${system%.tar.gz}=$version")
   sha256sum "$archive" >>"$stage/checksums"
 done
-tar -C "$stage" --sort=name --owner=0 --group=0 --numeric-owner -czf "paxoscope-$version.tgz" package
+mkdir -p registry
+# The registry refuses an archive with entries for directories.
+(cd "$stage" && find package -type f | LC_ALL=C sort | tar --owner=0 --group=0 --numeric-owner -czf - -T -) >"registry/paxoscope-$version.tgz"
 
 checksums=$(sed 's/$/\\n/' "$stage/checksums" | tr -d '\n')
 sed "s|@VERSION@|$version|; s|@RELEASE_URL@|$url|; s|@CHECKSUMS@|$checksums|" "$here/install-template.sh" >install.sh

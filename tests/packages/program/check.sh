@@ -12,5 +12,4 @@ cd "$tests/tester/go"
 python3 -m unittest test_bugs.BugTest.test_a_program_that_ends_or_runs_away_is_located \
   test_interrupts.InterruptTest.test_an_endless_loop_does_not_outlive_the_command
 cd "$tests/tester/maelstrom"
-python3 -m unittest test_bugs.RealTimeTest.test_the_correct_raft_passes_and_each_broken_rule_is_named \
-  test_hygiene.HygieneTest.test_a_signal_ends_a_looping_node_and_its_children
+python3 -m unittest test_hygiene.HygieneTest.test_a_signal_ends_a_looping_node_and_its_children

@@ -20,4 +20,5 @@ for scenario in sorted(SOURCE.glob("scenarios/*.toml")):
     print(scenario.stem, last_json_line("run", scenario.stem, "--json")["state_hash"])
 with tempfile.TemporaryDirectory() as out:
     summary = last_json_line("test", SOURCE / "tests/tester/go/lab", "--seeds", "6", "--json", "--out", out)
-print("Go lab", summary["failures"], summary["exact"], summary["fingerprint"])
+assert summary["exact"] and summary["failures"] == 0, summary
+print("Go lab", summary["fingerprint"])

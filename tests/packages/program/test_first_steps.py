@@ -4,6 +4,7 @@ import json
 import os
 import re
 import subprocess
+import sys
 import tempfile
 import unittest
 import urllib.request
@@ -54,6 +55,13 @@ class FirstStepsTest(unittest.TestCase):
         self.output(1, "check-trace", trace)
         self.assert_serves(trace, "open", trace, "--port", "0", "--no-browser")
         self.assert_serves(trace, "test", "--replay", trace.with_suffix(".toml"), "--open")
+
+    def test_a_node_runs_in_real_time_with_restarts(self):
+        del self.environment["RAFT_BUG"]
+        node = (sys.executable, "-B", SOURCE / "tests/tester/maelstrom/programs/raft.py")
+        flags = ("--real-time", "--restarts", "--seeds", "2", "--servers", "3", "--json")
+        summary = json.loads(self.output(0, "test", *flags, "--", *node))
+        self.assertLess(summary["inconclusive"], summary["seeds"])
 
     def test_the_checkers_run(self):
         self.assertEqual(json.loads(self.output(0, "fuzz", "--seeds", "20", "--json"))["violations"], 0)

@@ -37,7 +37,7 @@ const run = (launcher, words, input) => spawnSync(process.execPath, [launcher, .
 test('the launcher knows every subcommand', () => {
   const help = execFileSync(kProgram, ['--help'], {encoding: 'utf8'});
   assert.deepEqual(help.slice(help.indexOf('Subcommands:')).match(/(?<=^ {2})[a-z-]+/gm), ['open', ...kNativeSubcommands]);
-  assert.equal(run(install(), ['--help']).stdout, help);
+  assert.equal(run(install({listed: null}), ['--help']).stdout, help);
 });
 
 test('the launcher passes on the arguments, the streams, the site and the exit code', () => {
@@ -67,20 +67,22 @@ test('the program does not outlive a launcher that is killed', {timeout: 120_000
   const fifo = path.join(scratch, 'fifo');
   execFileSync('mkfifo', [fifo]);
   const launcher = spawn(process.execPath, [install({script: `echo $$; exec '${kProgram}' "$@" <>'${fifo}'`}), 'check-history', '-']);
+  let errors = '';
+  launcher.stderr.on('data', (text) => errors += text);
   const id = Number(await once(launcher.stdout, 'data'));
   context.signal.onabort = () => spawnSync('kill', ['-9', String(id)]);
   launcher.kill('SIGKILL');
-  await once(launcher.stdout, 'close');  // The program has the other end.
+  await once(launcher, 'close');  // The streams stay open for as long as the program runs.
   context.signal.onabort = null;
-  assert.equal(launcher.stderr.read(), null);
+  assert.equal(errors, '');
 });
 
 test('a missing program is explained, and the rest still works', () => {
   for (const [options, advice] of [
     [{version: null}, new RegExp(`missing, as after --omit=optional.*Install ${kOptional}@\\d.*install script`)],
     [{version: '0.0.1'}, /has version 0\.0\.1\. Install /],
-    [{listed: {}}, /This release has none for /],
-    [{listed: null}, /built from the repository has none.*install script/],
+    [{version: null, listed: {}}, /This release has none for /],
+    [{version: null, listed: null}, /from a file or git.*install script/],
   ]) {
     const launcher = install(options);
     const {status, stderr} = run(launcher, ['test', '--seeds', '1']);
