@@ -47,7 +47,8 @@ class AutograderTest(NodeTest):
         flags = ("--real-time", "--part", "log", "--seeds", 1, "--points", "election=1", "--points", "log=1")
         outcome = self.run_plain(RAFT, *self.reports, *flags)
         self.assertEqual(outcome.output.count("its replay can pass"), 1, outcome.output)
-        self.assertEqual([test["output"].count("its replay can pass") for test in self.read_reports()[1].values()], [1, 1])
+        _, tests = self.read_reports()
+        self.assertEqual([test["output"].count("its replay can pass") for test in tests.values()], [1, 1])
 
     def test_each_case_earns_its_points(self):
         points = ("--points", "election=2.5", "--points", "late-append=10", "--points", "log=0")
