@@ -1,5 +1,6 @@
 #include "ui/cli/open.h"
 
+#include "tester/session/case_store.h"
 #include "ui/cli/command.h"
 
 #ifdef PAXOSCOPE_SITE_SERVER
@@ -36,6 +37,10 @@ Result<std::string> fragment_of_link(std::string_view link) {
 
 /// Checks a scenario and returns a fragment that names it if it is built in, and contains it otherwise.
 Result<std::string> fragment_of_scenario(const std::string& id_or_file) {
+  if (id_or_file.ends_with(".toml") && testing::load_case(id_or_file))
+    return fail(
+        concat(id_or_file,
+               " is a saved test case; open the .jsonl file beside it, or use 'paxoscope test --replay'"));
   AskedRun asked;
   asked.file = id_or_file;
   asked.seed = "1";

@@ -45,7 +45,7 @@ Result<GoToolchain> ask_go_toolchain(const std::string& program, const std::file
   const std::vector<std::string_view> lines = text_lines(output->text);
   if (!output->succeeded || lines.size() < answers.size()) {
     std::string text = may_switch ? "The solution's go.mod requires a newer Go than " + program +
-                                        ", which could not get one. " + go_installation_advice()
+                                        ", which could not get one."
                                   : "Go does not work: `" + program + " env` failed.";
     for (const std::string_view line : lines) text.append("\n  ").append(line);
     return fail(text);
@@ -59,15 +59,15 @@ Result<GoToolchain> ask_go_toolchain(const std::string& program, const std::file
 
 }  // namespace
 
-std::string go_installation_advice() {
+std::string go_installation_advice(std::string_view version) {
 #ifdef __APPLE__
-  return concat("Install Go 1.22 or later with `brew install go`, or with the file that ends in darwin-",
-                kArchitecture,
+  return concat("Install Go ", version,
+                " or later with `brew install go`, or with the file that ends in darwin-", kArchitecture,
                 ".pkg at https://go.dev/dl/. Then open a new terminal, and check `go version`.");
 #else
   const bool in_wsl = std::getenv("WSL_DISTRO_NAME") != nullptr;
   return concat(
-      "Install Go 1.22 or later", in_wsl ? " inside WSL, where Go for Windows does not work" : "",
+      "Install Go ", version, " or later", in_wsl ? " inside WSL, where Go for Windows does not work" : "",
       ": unpack the file that ends in linux-", kArchitecture,
       ".tar.gz from https://go.dev/dl/, put its go/bin first on the PATH, and check `go version`. Your "
       "distribution's package may be too old.");
@@ -82,8 +82,10 @@ Result<GoToolchain> find_go_toolchain(const std::filesystem::path& directory,
   if (!go) return go;
   if (go->number.minor < kOldestGo)
     return fail(*program + " is older than Go 1.17. " + go_installation_advice());
-  if (go->number.minor >= kFirstGoThatSwitches && go->number < parse_go_version(required_version))
-    return ask_go_toolchain(*program, directory, true);
+  if (go->number.minor < kFirstGoThatSwitches || !(go->number < parse_go_version(required_version)))
+    return go;
+  go = ask_go_toolchain(*program, directory, true);
+  if (!go) return fail(go.error().text + "\n" + go_installation_advice(required_version));
   return go;
 }
 

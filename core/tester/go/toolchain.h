@@ -25,8 +25,8 @@ Result<GoToolchain> find_go_toolchain(const std::filesystem::path& directory,
 /// The first version, 1.22, that can replay exactly. The course also asks for it.
 inline constexpr int kRecommendedGo = 22;
 
-/// Returns the sentences that say how to install a suitable Go on this system.
-std::string go_installation_advice();
+/// Returns the sentences that say how to install Go `version` or later on this system.
+std::string go_installation_advice(std::string_view version = "1.22");
 
 /// Keeps `go` from starting a telemetry process, which would leave the process group and outlive the command.
 inline constexpr const char* kNoGoTelemetryProcess = "GO_TELEMETRY_CHILD=2";

@@ -72,7 +72,7 @@ std::string replay_warning(const SavedCase& saved, const TestedProgram& program)
                   where.architecture);
   };
   return concat("This case was saved ", describe(saved), ", but runs here ", describe(program),
-                ". The run can differ, so it may pass although the bug remains.");
+                ". The same case can then give another run.");
 }
 
 FrontEnd front_end_of(const SessionOptions& options) {

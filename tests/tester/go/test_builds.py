@@ -135,6 +135,10 @@ class BuildTest(CommandTest):
         substitute(files, r"func \(rf \*Raft\) Kill\(\) \{(.*)\}", r"func (rf *Raft) Kill() {\1")
         self.assertRegex(self.refusal(self.new_lab(files)), r"raft\.go:\d+:\d+: syntax error")
 
+    def test_a_go_mod_that_needs_a_newer_go_gets_that_version_as_advice(self):
+        lab = self.new_lab(lab_files(2025) | {"go.mod": "module 6.5840\n\ngo 1.99.0\n"})
+        self.assertIn("Install Go 1.99.0 or later", self.refusal(lab, GOTOOLCHAIN="auto"))
+
     def test_what_is_missing_is_named(self):
         self.assertIn("No Raft was found in", self.refusal(self.new_directory()))
         self.assertIn("Cannot open", self.refusal(self.scratch / "nowhere"))

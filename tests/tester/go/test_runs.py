@@ -1,8 +1,9 @@
 """Runs repeat exactly, report the program's prints, and tolerate the habits of real solutions."""
 
+import subprocess
 from pathlib import Path
 
-from command import CommandTest, load_tests  # noqa: F401
+from command import PROGRAM, CommandTest, load_tests  # noqa: F401
 from layouts import LAB
 
 
@@ -32,6 +33,8 @@ class RunTest(CommandTest):
         case = Path(found.failures[0]["case"])
         go, architecture = found.summary["go_version"], found.summary["architecture"]
         saved = case.read_text()
+        opened = subprocess.run([PROGRAM, "open", case], capture_output=True, text=True)
+        self.assertIn("is a saved test case; open the .jsonl", opened.stderr)
         self.assertNotIn("replay_warning", self.run_json(LAB, "--replay", case).summary)
         case.write_text(saved.replace(go, "go1.22.0"))
         warning = self.run_json(LAB, "--replay", case).summary["replay_warning"]
@@ -39,6 +42,7 @@ class RunTest(CommandTest):
         case.write_text(saved.replace(f'"{architecture}"', '"riscv64"'))
         report = self.run_plain(LAB, "--replay", case).output
         self.assertIn(f"Warning: This case was saved with {go} on riscv64", report)
+        self.assertIn("PASSED here, which proves nothing", report)
 
     def test_more_prints_do_not_change_a_run(self):
         quiet = self.messages(bug="depends-on-chance")

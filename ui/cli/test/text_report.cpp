@@ -124,7 +124,9 @@ class TextTestReport final : public TestReport {
     if (totals.interrupted) {
       say("Interrupted after ", quantity(totals.seeds, "seed"), ", of which ", totals.failures, " failed.");
     } else if (setting.is_replay && totals.failures == 0) {
-      say(setting.plan.front_end.exact
+      say(!setting.replay_warning.empty()
+              ? "PASSED here, which proves nothing (see the warning above). Test again with:"
+          : setting.plan.front_end.exact
               ? "PASSED: this case no longer fails. A change to the code can also change the run, so confirm "
                 "the fix with:"
               : "PASSED: this case did not fail this time. Runs in real time differ, so confirm a fix with:");
