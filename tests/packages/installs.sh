@@ -99,8 +99,8 @@ install_cmake() {
 
 [ -n "${PAXOSCOPE_BUILT_PACKAGES:-}" ] || check "web/package.sh" web/package.sh || { finish; exit; }
 for kind in "${kinds[@]}"; do
-  if [ $# = 0 ] && ! can_check "$kind"; then
-    echo "# | Skipped $kind, which needs x86-64, Go 1.22, conda, debootstrap and qemu-user."
+  if [ $# = 0 ] && [ -n "$(lacking "$kind")" ]; then
+    echo "# | Skipped $kind, which needs $(lacking "$kind" | head -n 1)."
     continue
   fi
   mkdir -p "$scratch/$kind"

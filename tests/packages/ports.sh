@@ -3,12 +3,18 @@
 # shellcheck disable=SC2154
 checks=$source/tests/packages/program
 
-# can_check KIND: fails if this machine lacks what a kind of this file needs.
-can_check() {
-  [[ " script registry arm mac " != *" $1 "* ]] || {
-    [ -f "$packages/paxoscope-cli-$version-linux-x64.tar.gz" ] && [ "$(go_minor_version go)" -ge 22 ] &&
-      conda_program >/dev/null && has_command debootstrap && has_command qemu-aarch64
-  }
+# lacking KIND: prints what this machine lacks to check that kind, if anything.
+lacking() {
+  local system=linux-x64
+  case $1 in
+    script) [ "$(id -u)" != 0 ] || { has_command debootstrap && conda_program >/dev/null; } || echo 'debootstrap and conda' ;;
+    registry) ;;
+    arm) system=linux-arm64 && { has_command qemu-aarch64 || echo qemu-user; } ;;
+    mac) system=darwin-arm64 ;;
+    *) return 0 ;;
+  esac
+  for system in linux-x64 "$system"; do [ -f "$packages/paxoscope-cli-$version-$system.tar.gz" ] || echo "the $system archive"; done
+  [ "$(go_minor_version go)" -ge 22 ] || echo 'Go 1.22'
 }
 
 # Prints the path of what the static program gives, which every other program must give too.

@@ -8,6 +8,7 @@ import subprocess
 import tarfile
 import tempfile
 import threading
+import unittest
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
@@ -146,6 +147,7 @@ class InstallScriptTest(ScratchTest):
         self.program.rename(self.directory / "bin/paxoscope")
         self.assertIn(f"{self.directory}/bin/paxoscope, comes first on your PATH", self.install("old"))
 
+    @unittest.skipUnless(shutil.which("wget") and shutil.which("shasum"), "needs wget and shasum")
     def test_wget_and_shasum_will_do(self):
         for tool in "awk chmod cut gzip ln mkdir mktemp mv readlink rm sed sh shasum tar wget".split():
             (self.directory / "bin" / tool).symlink_to(shutil.which(tool))
@@ -179,5 +181,6 @@ class InstallScriptTest(ScratchTest):
             self.assertTrue(all(member.isfile() for member in package))
             manifest = json.load(package.extractfile("package/package.json"))
         self.assertEqual(manifest["optionalDependencies"], {"paxoscope-linux-x64": VERSION})
+        self.assertNotIn("scripts", manifest)
         self.assertNotIn(f"{VERSION}-darwin", (release / "install.sh").read_text())
         self.output("sha256sum", "--check", "SHA256SUMS", cwd=release)

@@ -32,8 +32,10 @@ export function findNativeProgram() {
     return {problem: 'There is none for Windows itself. Run \'wsl --install\', and install Paxoscope inside WSL.'};
   }
   if (!kSystems.includes(system)) return {problem: `There is none for ${system}. You can build one from source.`};
-  const remedy = `Install ${name}@${kManifest.version} beside paxoscope, from npm or from the release's files, or use the release's ` +
-    'install script. \'paxoscope open\' serves the manual, whose page \'Installing\' explains both.';
+  // Only the registry's copy of this package lists the programs, so only its user can count on the registry.
+  const source = kManifest.optionalDependencies ? `${name}@${kManifest.version}` : `a release's file ${name}-${kManifest.version}.tgz`;
+  const remedy = `Install ${source} with npm, beside paxoscope, or use a release's install script. ` +
+    '\'paxoscope open\' serves the manual, whose page \'Installing\' explains both.';
   let manifest;
   try {
     manifest = createRequire(import.meta.url).resolve(`${name}/package.json`);

@@ -56,7 +56,7 @@ download() {
   case $(command -v curl) in
     # Ubuntu's snap of curl may not write to a hidden directory.
     '' | /snap/*)
-      has_command wget || fail 'it needs wget, or a curl that is not a snap. Install one of them.'
+      has_command wget || fail 'the download needs wget, or a curl that is not a snap. Install one of them.'
       wget -q -O "$2" "$1" ;;
     *) curl --fail --silent --show-error --location --output "$2" "$1" ;;
   esac
@@ -120,7 +120,7 @@ main() {
   trap 'exit 1' HUP INT TERM
   url=${release_url%/}/$name.tar.gz
   printf 'Downloading %s\n' "$url"
-  download "$url" "$new/download" || fail 'the download failed, and nothing was changed. Check the network, and try again.'
+  download "$url" "$new/download" || fail 'the download failed, and nothing was changed. Check the address and the network.'
   [ "$(sha256_of "$new/download")" = "$expected" ] ||
     fail 'the download is damaged or incomplete (its SHA-256 is wrong), and nothing was changed. Try again.'
   tar -xzf "$new/download" -C "$new" --strip-components=1 || fail "cannot unpack into $new, and nothing was changed. Is the disk full?"
@@ -133,6 +133,7 @@ main() {
   [ -z "$earlier" ] || rm -rf "$earlier"
 
   printf 'Installed Paxoscope %s as %s.\n' "$version" "$link"
+  [ -z "$earlier" ] || echo 'If "paxoscope open" is running, restart it: the old files are gone.'
   printf 'To uninstall it: rm -r %s %s\n\n' "$(quoted "$link")" "$(quoted "$versions")"
   explain_path
 }

@@ -15,8 +15,17 @@ stage=$(mktemp -d)
 trap 'rm -rf "$stage"' EXIT
 cd "$1"
 
-# Only the registry's copy lists the programs, because `npm ci` fails if an optional dependency has not been published.
+# The registry refuses an archive with entries for directories.
+repack() {
+  (cd "$stage" && find package -type f | LC_ALL=C sort | tar --owner=0 --group=0 --numeric-owner -czf - -T -)
+}
+
+# The scripts are for a checkout, and npm would warn that it has not run them.
 tar -xzf "paxoscope-$version.tgz" -C "$stage"
+(cd "$stage/package" && npm pkg delete scripts)
+repack >"paxoscope-$version.tgz"
+
+# Only the registry's copy lists the programs, because `npm ci` fails if an optional dependency has not been published.
 : >"$stage/checksums"
 for archive in "paxoscope-cli-$version"-*.tar.gz; do
   [ -f "$archive" ] || continue
@@ -25,8 +34,7 @@ for archive in "paxoscope-cli-$version"-*.tar.gz; do
   sha256sum "$archive" >>"$stage/checksums"
 done
 mkdir -p registry
-# The registry refuses an archive with entries for directories.
-(cd "$stage" && find package -type f | LC_ALL=C sort | tar --owner=0 --group=0 --numeric-owner -czf - -T -) >"registry/paxoscope-$version.tgz"
+repack >"registry/paxoscope-$version.tgz"
 
 checksums=$(sed 's/$/\\n/' "$stage/checksums" | tr -d '\n')
 sed "s|@VERSION@|$version|; s|@RELEASE_URL@|$url|; s|@CHECKSUMS@|$checksums|" "$here/install-template.sh" >install.sh

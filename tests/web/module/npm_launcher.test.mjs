@@ -82,7 +82,7 @@ test('a missing program is explained, and the rest still works', () => {
     [{version: null}, new RegExp(`missing, as after --omit=optional.*Install ${kOptional}@\\d.*install script`)],
     [{version: '0.0.1'}, /has version 0\.0\.1\. Install /],
     [{version: null, listed: {}}, /This release has none for /],
-    [{version: null, listed: null}, /from a file or git.*install script/],
+    [{version: null, listed: null}, /from a file or git\. Install a release's file .*\.tgz.*install script/],
   ]) {
     const launcher = install(options);
     const {status, stderr} = run(launcher, ['test', '--seeds', '1']);
