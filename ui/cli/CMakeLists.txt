@@ -27,7 +27,7 @@ if(PAXOSCOPE_STATIC)
   if(NOT TARGET paxoscope_node)
     message(FATAL_ERROR "The static command must have the servers. Install libboost-dev, libxxhash-dev and libssl-dev.")
   endif()
-  target_sources(paxoscope PRIVATE ${PROJECT_SOURCE_DIR}/core/cmake/packaging/static_name_lookup.cpp)
+  target_sources(paxoscope PRIVATE ${PROJECT_SOURCE_DIR}/ui/cmake/static_name_lookup.cpp)
   target_link_options(paxoscope PRIVATE -static -s -Wl,--gc-sections)
 endif()
 if(TARGET paxoscope_http)  # so that `cmake --install` works after building only the program
