@@ -32,7 +32,10 @@ function install({version = kManifest.version, listed = {[kOptional]: kManifest.
   return path.join(main, 'web/npm/paxoscope.mjs');
 }
 
-const run = (launcher, words, input) => spawnSync(process.execPath, [launcher, ...words], {input, encoding: 'utf8'});
+/** The test runner names a site of its own, which the launcher would prefer. */
+function run(launcher, words, input) {
+  return spawnSync(process.execPath, [launcher, ...words], {input, encoding: 'utf8', env: {...process.env, PAXOSCOPE_SITE: ''}});
+}
 
 test('the launcher knows every subcommand', () => {
   const help = execFileSync(kProgram, ['--help'], {encoding: 'utf8'});
