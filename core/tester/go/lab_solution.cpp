@@ -159,6 +159,11 @@ void read_imported_packages(LabSolution& solution) {
       }
   }
 
+  for (const auto& [directory, files] : packages)
+    if (!solution.go_mod && directory != solution.root && read_source_file(directory / "go.mod"))
+      solution.inner_go_mods.push_back(directory / "go.mod");
+  solution.has_persister = !persister_is_imported || !solution.persister_import.empty();
+
   std::vector<GoFile> own_files;
   for (const fs::path& directory : solution.own_directories)
     std::copy_if(
@@ -168,7 +173,8 @@ void read_imported_packages(LabSolution& solution) {
     return any_go_file_mentions(own_files, identifier);
   };
   solution.replicates = implements_method(solution.raft, "Start", 1);
-  solution.persists = mentions("Save") || mentions("SaveRaftState") || mentions("SaveStateAndSnapshot");
+  solution.persists = solution.has_persister &&
+                      (mentions("Save") || mentions("SaveRaftState") || mentions("SaveStateAndSnapshot"));
   // Before 2021, ApplyMsg had no such field, and each student designed their own snapshots.
   solution.has_snapshots = implements_method(solution.raft, "Snapshot", 2) && mentions("SnapshotValid");
 }
@@ -190,8 +196,13 @@ Result<fs::path> find_raft_directory(const std::string& path) {
   std::vector<fs::path> found = raft_directories_below(top);
   if (found.empty())
     return fail("No Raft was found in " + path +
-                ". Name the lab's directory, such as src/raft1 or src/raft, whose Go files have the function "
-                "Make(peers, me, persister, applyCh).");
+                ". Name a directory such as src/raft1 or src/kvraft1, in the layout of MIT's 6.824/6.5840 or "
+                "a course that copies it: "
+                "Go files with the function Make(peers, me, persister, applyCh) or Make(peers, me, applyCh), "
+                "over labrpc.\n"
+                "Other interfaces, such as TinyKV's or CMU 15-440's, are not supported. A Raft in any "
+                "language can be tested as a "
+                "Maelstrom node instead: paxoscope test -- COMMAND");
   // A repository may also hold an untouched skeleton.
   const auto is_skeleton = [](const fs::path& directory) {
     return !implements_method(read_raft_package(directory), "Start", 1);

@@ -27,6 +27,9 @@ struct LabSolution {
   std::string labrpc_import = {};
   std::string persister_import = {};  ///< Empty if the Raft package has the Persister.
   bool has_make_persister = false;
+  bool has_persister = true;  ///< False: Make takes none.
+  /// The go.mod files of packages below `root`, which the build hides if `root` has none of its own.
+  std::vector<std::filesystem::path> inner_go_mods = {};
   /// The course's tester, which needs Porcupine, the real network or several processes.
   std::vector<GoFile> tester = {};
   /// The packages that the Raft consists of, without the course's.

@@ -104,7 +104,7 @@ Result<void> connect_labrpc(const LabSolution& solution, GoOverlay& overlay) {
 std::string raft_glue(const LabSolution& solution) {
   const bool imported = !solution.persister_import.empty();
   const std::string qualifier = imported ? "paxoscopeTester." : "";
-  const std::string persister = qualifier + "Persister";
+  const std::string persister = solution.has_persister ? qualifier + "Persister" : "struct{}";
   const auto with_make = std::find_if(solution.raft.begin(), solution.raft.end(),
                                       [](const GoFile& file) { return file.find("Make") != nullptr; });
   return filled_glue(
@@ -164,6 +164,7 @@ Result<GoOverlay> solution_overlay(const LabSolution& solution, const std::set<s
   overlay[solution.directory / kGoMainDirectory / "main.go"] =
       filled_glue(kMainGlue, {solution.raft_import()});
   for (const GoFile& file : solution.tester) overlay[file.path] = reduced_tester_file(file, tester_names);
+  for (const std::filesystem::path& go_mod : solution.inner_go_mods) overlay[go_mod] = "";
   return overlay;
 }
 
@@ -174,7 +175,7 @@ Result<std::filesystem::path> write_go_overlay(const GoOverlay& overlay,
   for (const auto& [path, text] : overlay) {
     const std::filesystem::path copy = directory / (std::to_string(++count) + "-" + path.filename().string());
     if (auto written = write_build_file(copy, text); !written) return tl::unexpected(written.error());
-    replacements[path.string()] = copy.string();
+    replacements[path.string()] = text.empty() ? "" : copy.string();
   }
   std::filesystem::path list = directory / "overlay.json";
   const std::string json = json_indented({{"Replace", replacements}}, 1);

@@ -11,7 +11,7 @@
 
 namespace paxoscope::testing {
 
-/// The text of each file, by its absolute path.
+/// The text of each file, by its absolute path. An empty text hides the file.
 using GoOverlay = std::map<std::filesystem::path, std::string>;
 
 /// The main package, below the Raft directory. The names of all added files and directories start with

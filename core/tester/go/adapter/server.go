@@ -5,9 +5,8 @@ import (
 	"time"
 )
 
-// raft is what Make returns in every year.
+// raft is what Make returns in every year. Start is called by reflection, because its parameter may have a named type.
 type raft interface {
-	Start(command interface{}) (index, term int, isLeader bool)
 	GetState() (term int, isLeader bool)
 }
 
@@ -52,24 +51,53 @@ func (s *server) make() {
 	become(s.owner)
 	function := reflect.ValueOf(solution.Make)
 	signature := function.Type()
-	if signature.NumIn() != 4 || signature.NumOut() != 1 || signature.In(0).Kind() != reflect.Slice ||
-		signature.In(3).Kind() != reflect.Chan || signature.In(3).Elem().Kind() != reflect.Struct ||
-		!s.persister.Type().AssignableTo(signature.In(2)) {
-		giveUp("Make must have the lab's four parameters (peers, me, persister, applyCh), but it is " +
+	count := signature.NumIn()
+	hasPersister := count == 4 && s.persister.Type().AssignableTo(signature.In(2))
+	if count != 3 && !hasPersister || signature.NumOut() != 1 || signature.In(0).Kind() != reflect.Slice ||
+		signature.In(count-1).Kind() != reflect.Chan {
+		giveUp("Make must have the parameters (peers, me, persister, applyCh) or (peers, me, applyCh), but it is " +
 			signature.String())
 	}
-	peers := reflect.MakeSlice(signature.In(0), 0, len(servers)-1)
+	applyType := signature.In(count - 1).Elem()
+	if commandIndexField(applyType) == "" {
+		giveUp("applyCh must carry a struct with the fields Command and either CommandIndex or Index, but it carries " +
+			applyType.String())
+	}
+	applyCh := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, applyType), 0)
+	arguments := []reflect.Value{s.peers(signature.In(0)), reflect.ValueOf(s.id - 1).Convert(signature.In(1))}
+	if hasPersister {
+		arguments = append(arguments, s.persister)
+	}
+	startService(s, applyCh)
+
+	made, ok := function.Call(append(arguments, applyCh))[0].Interface().(raft)
+	if !ok || !hasStart(made) {
+		giveUp("Make must return a Raft with the lab's methods Start and GetState")
+	}
+	s.setRaft(made)
+}
+
+// peers returns a slice of this type with an end for each server.
+func (s *server) peers(slice reflect.Type) reflect.Value {
+	peers := reflect.MakeSlice(slice, 0, len(servers)-1)
 	for to := 1; to < len(servers); to++ {
 		peers = reflect.Append(peers, reflect.ValueOf(solution.NewEnd(&End{from: s, to: to})))
 	}
-	applyCh := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, signature.In(3).Elem()), 0)
-	startService(s, applyCh)
+	return peers
+}
 
-	me := reflect.ValueOf(s.id - 1).Convert(signature.In(1))
-	made, ok := function.Call([]reflect.Value{peers, me, s.persister, applyCh})[0].Interface().(raft)
-	if !ok {
-		giveUp("Make must return a Raft with the lab's methods Start and GetState")
+func hasStart(made raft) bool {
+	method := reflect.ValueOf(made).MethodByName("Start")
+	if !method.IsValid() {
+		return false
 	}
+	t := method.Type()
+	return t.NumIn() == 1 && t.In(0).Kind() == reflect.Interface && t.In(0).NumMethod() == 0 &&
+		t.NumOut() == 3 && isInteger(t.Out(0)) && isInteger(t.Out(1)) && t.Out(2).Kind() == reflect.Bool
+}
+
+// setRaft lets requests and observations reach the server.
+func (s *server) setRaft(made raft) {
 	s.raft = made
 	if value := reflect.ValueOf(made); value.Kind() == reflect.Ptr && !s.owner.Dead {
 		beginRecord(recordMade, s.id)
@@ -99,15 +127,17 @@ func (s *server) propose(command int) {
 	go func() {
 		become(s.owner)
 		<-s.made
-		index, term, accepted := s.raft.Start(command)
+		results := reflect.ValueOf(s.raft).MethodByName("Start").Call([]reflect.Value{reflect.ValueOf(command)})
+		index, _ := integerOf(results[0])
+		term, _ := integerOf(results[1])
 		if s.owner.Dead {
 			return
 		}
 		beginRecord(recordProposed, s.id)
 		putInt(int64(command))
-		putBool(accepted)
-		putInt(int64(index))
-		putInt(int64(term))
+		putBool(results[2].Bool())
+		putInt(index)
+		putInt(term)
 		endRecord()
 		noteActivity(s.owner)
 	}()

@@ -44,23 +44,10 @@ func startService(s *server, applyCh reflect.Value) {
 }
 
 func (v *service) handle(message reflect.Value) {
-	isSet := func(name string) bool {
-		flag := message.FieldByName(name)
-		return flag.Kind() == reflect.Bool && flag.Bool()
-	}
-	number := func(name string) int {
-		value, _ := integerOf(message.FieldByName(name))
-		return int(value)
-	}
-	switch {
-	case header.snapshotEvery > 0 && isSet("SnapshotValid"):
-		var snapshot []byte
-		if field := message.FieldByName("Snapshot"); field.IsValid() && isBytes(field.Type()) {
-			snapshot = field.Bytes()
-		}
-		v.offerSnapshot(snapshot, number("SnapshotIndex"), number("SnapshotTerm"))
-	case isSet("CommandValid"):
-		v.apply(number("CommandIndex"), commandIn(message.FieldByName("Command")))
+	if read := readApplyMessage(message, header.snapshotEvery > 0); read.isSnapshot {
+		v.offerSnapshot(read.snapshot, read.index, read.snapshotTerm)
+	} else if read.isCommand {
+		v.apply(read.index, commandIn(read.command))
 	}
 	noteActivity(v.server.owner)
 }
