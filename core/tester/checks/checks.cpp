@@ -12,6 +12,7 @@
 #include "tester/checks/one_vote_check.h"
 #include "tester/checks/service_checks.h"
 #include "tester/checks/stale_term_check.h"
+#include "tester/checks/store_checks.h"
 
 namespace paxoscope::testing {
 
@@ -41,6 +42,7 @@ struct Checks::Parts {
 
   [[nodiscard]] bool proves_nothing(const checks::Moment& now) const;
   std::optional<Failure> run(RaftCheck check, const checks::Moment& now);
+  std::optional<Failure> run_for_store(RaftCheck check, const checks::Moment& now);
   void add_coverage(const checks::Moment& now);
   void add_reply_coverage(const checks::Moment& now, const Message& reply);
 
@@ -52,6 +54,7 @@ struct Checks::Parts {
   checks::LogMatchingCheck log_matching;
   checks::CompletenessCheck completeness;
   checks::AgreementCheck agreement;
+  checks::DeliveryCheck deliveries;
   bool snapshots;
   bool store;
   std::vector<RaftCheck> enabled;
@@ -94,6 +97,15 @@ std::optional<Failure> Checks::Parts::run(RaftCheck check, const checks::Moment&
   return std::nullopt;
 }
 
+/// In the key/value lab, the service is the student's, and what it receives has no command of ours.
+std::optional<Failure> Checks::Parts::run_for_store(RaftCheck check, const checks::Moment& now) {
+  if (check == RaftCheck::decided_agree) return deliveries.check_agreement(now);
+  if (check == RaftCheck::apply_order) return deliveries.check_order(now);
+  if (check == RaftCheck::snapshots_agree) return checks::check_store_snapshot(now);
+  if (check == RaftCheck::linearizable) return checks::check_clerk_history(now);
+  return now.event.type == EventType::applied ? std::nullopt : run(check, now);
+}
+
 bool Checks::Parts::proves_nothing(const checks::Moment& now) const {
   switch (now.event.type) {
     case EventType::print:
@@ -115,7 +127,13 @@ void Checks::Parts::add_coverage(const checks::Moment& now) {
   if (evidence.claimed_term()) coverage.add_evidence(RaftCheck::one_leader);
   if (now.transcript.front_end.clients) coverage.set_nodes(store);
   if (evidence.newly_committed() != 0) coverage.add_evidence(RaftCheck::leader_complete);
-  if (event.type == EventType::proposed || event.type == EventType::invoked) {
+  if (now.transcript.front_end.has_clerks()) {
+    coverage.set_clerks();
+    if (event.type == EventType::operation_returned) coverage.add_evidence(RaftCheck::linearizable);
+    if (event.type == EventType::snapshot_taken) coverage.add_evidence(RaftCheck::snapshots_agree);
+  }
+  if (event.type == EventType::proposed || event.type == EventType::invoked ||
+      event.type == EventType::operation_began) {
     coverage.add_commands();
   } else if (event.type == EventType::answered) {
     if (event.answer->kind == Answer::Kind::ok) coverage.add_evidence(RaftCheck::linearizable);
@@ -174,9 +192,12 @@ std::optional<Failure> Checks::observe(const Transcript& transcript, EventIndex 
   if (parts_->proves_nothing(now)) return std::nullopt;
   parts_->evidence.add(transcript, event);
   parts_->add_coverage(now);
+  const bool has_clerks = transcript.front_end.has_clerks();
   for (const RaftCheck check : parts_->enabled)
-    if (std::optional<Failure> failure = parts_->run(check, now)) return failure;
+    if (auto failure = has_clerks ? parts_->run_for_store(check, now) : parts_->run(check, now))
+      return failure;
   parts_->services.add(now);
+  if (has_clerks) parts_->deliveries.add(now);
   return std::nullopt;
 }
 

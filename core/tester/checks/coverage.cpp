@@ -94,6 +94,7 @@ void Coverage::merge(const Coverage& other) {
   raft_messages_ |= other.raft_messages_;
   nodes_ |= other.nodes_;
   store_ |= other.store_;
+  clerks_ |= other.clerks_;
 }
 
 const char* Coverage::reason_for_nodes(RaftCheck check) const {
@@ -112,11 +113,18 @@ const char* Coverage::reason_for_nodes(RaftCheck check) const {
 std::vector<SkippedCheck> Coverage::skipped() const {
   std::vector<SkippedCheck> checks;
   for (size_t i = 0; i < kRaftCheckCount; ++i) {
-    if (evidence_[i] && !disabled_[i]) continue;
     const auto check = static_cast<RaftCheck>(i);
+    const bool needs_our_commands = clerks_ && check == RaftCheck::leader_complete;
+    if (evidence_[i] && !disabled_[i] && !needs_our_commands) continue;
     const char* reason = missing_evidence(check);
     if (disabled_[i])
       reason = "turned off with --skip";
+    else if (needs_our_commands)
+      reason = "it runs only when you test the Raft directory";
+    else if (clerks_ && (check == RaftCheck::decided_agree || check == RaftCheck::apply_order))
+      reason = "applyCh was not observed, which needs exact replay and the lab's ApplyMsg";
+    else if (clerks_ && check == RaftCheck::linearizable)
+      reason = "no operation returned";
     else if (nodes_)
       reason = reason_for_nodes(check) != nullptr ? reason_for_nodes(check) : reason;
     else if (check == RaftCheck::snapshots_agree && !snapshots_)

@@ -64,6 +64,8 @@ class Coverage {
     nodes_ = true;
     store_ = store;
   }
+  /// Records that the program is a key/value lab.
+  void set_clerks() { clerks_ = true; }
   [[nodiscard]] bool of_nodes() const { return nodes_; }
 
   void merge(const Coverage& other);
@@ -85,6 +87,7 @@ class Coverage {
   bool raft_messages_ = false;
   bool nodes_ = false;
   bool store_ = false;
+  bool clerks_ = false;
 };
 
 }  // namespace paxoscope::testing

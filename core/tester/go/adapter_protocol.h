@@ -26,8 +26,20 @@ struct Header {
 /// The byte with which the adapter hands the memory back.
 enum class Response : uint8_t { done, more };
 
-/// An input is its kind, a server or a message, and a command or a delay.
-enum class Input : uint8_t { start, crash, deliver, lose, propose, list_goroutines, delay_service };
+/// An input is its kind, a server, message, Clerk or call, and a number such as a command. `invoke` continues
+/// with its operation.
+enum class Input : uint8_t {
+  start,
+  crash,
+  deliver,
+  lose,
+  propose,
+  list_goroutines,
+  delay_service,
+  invoke,
+  deliver_call,
+  end_call
+};
 
 /// A record is its kind, the time, a server, and then the kind's own fields.
 enum class Record : uint8_t {
@@ -41,7 +53,13 @@ enum class Record : uint8_t {
   aborted,
   made,
   goroutines,
-  unusable
+  unusable,
+  call_sent,
+  call_answered,
+  returned,
+  received,
+  sizes,
+  service_snapshot
 };
 
 /// The first number of a value in a message body.
@@ -51,6 +69,11 @@ inline void append_number(std::string& bytes, int64_t number) {
   uint64_t bits = static_cast<uint64_t>(number) << 1 ^ static_cast<uint64_t>(number >> 63);
   for (; bits >= 0x80; bits >>= 7) bytes += static_cast<char>(bits | 0x80);
   bytes += static_cast<char>(bits);
+}
+
+inline void append_text(std::string& bytes, std::string_view text) {
+  append_number(bytes, static_cast<int64_t>(text.size()));
+  bytes += text;
 }
 
 /// Reads records. After a read beyond the end, it returns zeros and is `damaged`.

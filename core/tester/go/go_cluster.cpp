@@ -45,6 +45,21 @@ class GoCluster final : public Cluster {
   }
   void lose(MessageId message) override { inputs_.push_back({adapter::Input::lose, message}); }
   void propose(ServerId server, int64_t command) override { queue(adapter::Input::propose, server, command); }
+  void invoke(size_t position, const ClerkOperation& operation) override {
+    std::string details;
+    adapter::append_number(details, static_cast<int64_t>(operation.action));
+    adapter::append_number(details, operation.version);
+    adapter::append_text(details, operation.key);
+    adapter::append_text(details, operation.value);
+    inputs_.push_back(
+        {adapter::Input::invoke, operation.clerk, static_cast<int64_t>(position), std::move(details)});
+  }
+  void deliver_call(size_t call) override {
+    inputs_.push_back({adapter::Input::deliver_call, static_cast<uint32_t>(call)});
+  }
+  void end_call(size_t call, bool with_reply) override {
+    inputs_.push_back({adapter::Input::end_call, static_cast<uint32_t>(call), with_reply ? 1 : 0});
+  }
 
   Result<TimeUs> run_until(TimeUs deadline_us, Transcript& transcript) override {
     if (ended_) return fail("The run cannot continue, because the solution's process has ended.");
@@ -89,8 +104,14 @@ class GoCluster final : public Cluster {
                               : binary_->exact             ? 0
                                                            : server_by_address(goroutine);
       if (!contains(up_, server)) continue;
-      if (const auto reason = binary_->sources.blocking_reason(goroutine))
-        threads.push_back({server, *reason, binary_->sources.location(goroutine)});
+      const int64_t job = listed != list.servers.end() ? list.jobs.at(goroutine.id) : 0;
+      const auto reason = binary_->sources.blocking_reason(goroutine);
+      if (reason || job >= 2)
+        threads.push_back({.server = server,
+                           .reason = reason.value_or(BlockedThread::Reason::condition),
+                           .location = binary_->sources.location(goroutine),
+                           .reads_applies = job == 1,
+                           .call = job >= 2 ? std::optional(static_cast<size_t>(job - 2)) : std::nullopt});
     }
     return threads;
   }
@@ -100,6 +121,7 @@ class GoCluster final : public Cluster {
     adapter::Input kind = adapter::Input::start;
     uint32_t subject = 0;  ///< A server or a message.
     int64_t command = 0;
+    std::string details = {};
   };
 
   void queue(adapter::Input kind, ServerId server, int64_t command = 0) {
@@ -111,6 +133,7 @@ class GoCluster final : public Cluster {
 
   /// Returns the server that reacts to an input.
   static ServerId recipient(const QueuedInput& input, const Transcript& transcript) {
+    if (input.kind >= adapter::Input::invoke) return 0;
     if (input.kind != adapter::Input::deliver && input.kind != adapter::Input::lose) return input.subject;
     PAXO_ASSERT(input.subject >= 1 && input.subject <= transcript.messages.size());
     const Message& message = transcript.message(input.subject);
@@ -130,6 +153,7 @@ class GoCluster final : public Cluster {
       adapter::append_number(bytes, static_cast<int64_t>(inputs_[i].kind));
       adapter::append_number(bytes, inputs_[i].subject);
       adapter::append_number(bytes, inputs_[i].command);
+      bytes += inputs_[i].details;
     }
     inputs_.clear();
     return bytes;

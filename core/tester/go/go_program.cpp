@@ -171,28 +171,34 @@ class SolutionBuilder {
 
 /// Returns the solution as the build sees it. A GOPATH tree must be in a directory named src, so one that is
 /// not is reached through a link in `temporary`.
-Result<LabSolution> solution_to_build(const std::filesystem::path& raft_directory,
+Result<LabSolution> solution_to_build(const std::filesystem::path& lab_directory,
                                       const std::filesystem::path& temporary) {
-  Result<LabSolution> solution = read_lab_solution(raft_directory);
+  Result<LabSolution> solution = read_lab_solution(lab_directory);
   if (!solution || solution->imports != LabSolution::Imports::gopath || solution->root.filename() == "src")
     return solution;
   std::error_code error;
   std::filesystem::create_directory_symlink(solution->root, temporary / "src", error);
   if (error) return fail("Cannot create a link in " + temporary.string() + ": " + error.message() + ".");
-  return read_lab_solution(temporary / "src" / raft_directory.lexically_relative(solution->root));
+  return read_lab_solution(temporary / "src" / lab_directory.lexically_relative(solution->root));
 }
 
 }  // namespace
 
+FrontEnd lab_front_end(const std::string& directory) {
+  const Result<LabSolution> solution = find_lab_directory(directory).and_then(read_lab_solution);
+  if (!solution) return {};
+  return {.restarts = solution->has_persister, .clerks = solution->clerks};
+}
+
 Result<GoProgram> build_go_program(const std::string& directory) {
-  const Result<std::filesystem::path> raft_directory = find_raft_directory(directory);
-  if (!raft_directory) return tl::unexpected(raft_directory.error());
+  const Result<std::filesystem::path> lab_directory = find_lab_directory(directory);
+  if (!lab_directory) return tl::unexpected(lab_directory.error());
   Result<TemporaryDirectory> temporary = TemporaryDirectory::create();
   if (!temporary) return tl::unexpected(temporary.error());
-  const Result<LabSolution> solution = solution_to_build(*raft_directory, temporary->path());
+  const Result<LabSolution> solution = solution_to_build(*lab_directory, temporary->path());
   if (!solution) return tl::unexpected(solution.error());
   const std::string required_version = go_mod_value(solution->go_mod.value_or(""), "go");
-  const Result<GoToolchain> go = find_go_toolchain(*raft_directory, required_version);
+  const Result<GoToolchain> go = find_go_toolchain(*lab_directory, required_version);
   if (!go) return tl::unexpected(go.error());
 
   SolutionBuilder builder(*solution, *go, temporary->path());
@@ -204,7 +210,7 @@ Result<GoProgram> build_go_program(const std::string& directory) {
     inexact_reason += " The solution's go.mod asks for Go " + required_version +
                       ", whose loop variables behave differently, so confirm any failure with that version.";
   return GoProgram{
-      .directory = raft_directory->string(),
+      .directory = lab_directory->string(),
       .go_version = go->version,
       .architecture = go->host_arch,
       .exact = exact,

@@ -41,23 +41,44 @@ bool implements_method(const std::vector<GoFile>& files, std::string_view name, 
 
 /// Goes by content, because a student may have a config.go or server.go of their own.
 bool is_tester_file(const GoFile& file) {
-  if (file.find("Make") != nullptr) return false;
+  for (const char* own : {"Make", "StartKVServer", "MakeClerk", "MakeRSM"})
+    if (file.find(own) != nullptr) return false;
   const std::string name = file.path.filename().string();
   const bool course_name = name == "config.go" || name == "test.go";
   return (course_name && file.import_ending_in("testing") != nullptr) ||
          file.find("make_config") != nullptr || file.find("rfsrv") != nullptr ||
-         file.find("Rfproxy") != nullptr;
+         file.find("Rfproxy") != nullptr || file.find("rsmSrv") != nullptr ||
+         file.find("RSMproxy") != nullptr;
+}
+
+bool declares_raft(const std::vector<GoFile>& files) {
+  return std::ranges::any_of(files, [](const GoFile& file) {
+    const GoDeclaration* make = file.find("Make");
+    return make != nullptr && has_go_token(make->tokens, "ClientEnd");
+  });
+}
+
+/// Returns which operations the package's Clerk has, if it is a key/value service.
+ClerkInterface clerk_interface_of(const std::vector<GoFile>& files) {
+  if (!go_package_declares(files, "StartKVServer") || !go_package_declares(files, "MakeClerk"))
+    return ClerkInterface::none;
+  for (const GoFile& file : files)
+    for (const GoDeclaration& method : file.declarations)
+      if (!method.receiver.empty() && method.declares("Put") && method.parameters().size() == 3)
+        return ClerkInterface::versions;
+  return ClerkInterface::appends;
+}
+
+bool is_sharded_lab(const std::vector<GoFile>& files) {
+  const auto names_shards = [](const GoFile& file) { return has_text(file.package, "shard"); };
+  return std::ranges::any_of(files, names_shards) && !declares_raft(files);
 }
 
 /// Returns the student's files if `directory` holds a Raft, and none otherwise.
 std::vector<GoFile> read_raft_package(const fs::path& directory) {
   std::vector<GoFile> files = read_go_package(directory);
   std::erase_if(files, is_tester_file);
-  const bool is_raft = std::any_of(files.begin(), files.end(), [](const GoFile& file) {
-    const GoDeclaration* make = file.find("Make");
-    return make != nullptr && has_go_token(make->tokens, "ClientEnd");
-  });
-  return is_raft ? files : std::vector<GoFile>();
+  return declares_raft(files) ? files : std::vector<GoFile>();
 }
 
 /// Searches breadth first, so that the limit on directories cuts off the deepest.
@@ -130,11 +151,11 @@ bool detect_import_style(LabSolution& solution) {
 
 /// Reads the packages of the solution's tree that the Raft imports, directly or not.
 void read_imported_packages(LabSolution& solution) {
-  std::map<fs::path, std::vector<GoFile>> packages = {{solution.directory, solution.raft}};
+  std::map<fs::path, std::vector<GoFile>> packages = {{solution.directory, solution.files}};
   std::vector<fs::path> queue = {solution.directory};
   solution.own_directories = queue;
-  solution.has_make_persister = go_package_declares(solution.raft, "MakePersister");
-  const bool persister_is_imported = !go_package_declares(solution.raft, "Persister");
+  solution.has_make_persister = go_package_declares(solution.files, "MakePersister");
+  const bool persister_is_imported = !go_package_declares(solution.files, "Persister");
   for (size_t next = 0; next < queue.size(); ++next) {
     const fs::path importer = queue[next];
     for (const GoFile& file : packages[importer])
@@ -147,13 +168,17 @@ void read_imported_packages(LabSolution& solution) {
           solution.persister_import = import.path;
           solution.has_make_persister = go_package_declares(files, "MakePersister");
         }
-        if (!files.empty() && files[0].package == "tester") {
-          const auto is_tester = [](const GoFile& member) { return member.find("Persister") == nullptr; };
-          std::copy_if(files.begin(), files.end(), std::back_inserter(solution.tester), is_tester);
-          std::erase_if(files, is_tester);
-        } else if (import.last_element() != "labrpc" && import.last_element() != "labgob") {
+        const bool is_course =
+            !files.empty() && (files[0].package == "tester" || files[0].package == "kvtest");
+        const bool is_lab = declares_raft(files) || go_package_declares(files, "MakeRSM");
+        const auto is_tester = [&](const GoFile& member) {
+          return is_course ? member.find("Persister") == nullptr : is_lab && is_tester_file(member);
+        };
+        std::copy_if(files.begin(), files.end(), std::back_inserter(solution.tester), is_tester);
+        std::erase_if(files, is_tester);
+        if (!is_course && import.last_element() != "labrpc" && import.last_element() != "labgob")
           solution.own_directories.push_back(*directory);
-        }
+        if (solution.raft.empty() && declares_raft(files)) solution.raft = files;
         packages[*directory] = std::move(files);
         queue.push_back(*directory);
       }
@@ -172,27 +197,48 @@ void read_imported_packages(LabSolution& solution) {
   const auto mentions = [&](std::string_view identifier) {
     return any_go_file_mentions(own_files, identifier);
   };
-  solution.replicates = implements_method(solution.raft, "Start", 1);
+  solution.replicates = implements_method(solution.files, "Start", 1);
   solution.persists = solution.has_persister &&
                       (mentions("Save") || mentions("SaveRaftState") || mentions("SaveStateAndSnapshot"));
   // Before 2021, ApplyMsg had no such field, and each student designed their own snapshots.
-  solution.has_snapshots = implements_method(solution.raft, "Snapshot", 2) && mentions("SnapshotValid");
+  solution.has_snapshots = implements_method(solution.files, "Snapshot", 2) && mentions("SnapshotValid");
+  if (solution.clerks == ClerkInterface::none) return;
+  solution.replicates = solution.imports_crypto_rand = true;  // A library of UUIDs may use it.
+  // A service takes snapshots if it watches the size of Raft's state.
+  const auto is_service = [&](const GoFile& file) {
+    return solution.raft.empty() || file.path.parent_path() != solution.raft[0].path.parent_path();
+  };
+  solution.has_snapshots = std::ranges::any_of(own_files, [&](const GoFile& file) {
+    return is_service(file) && std::ranges::any_of(file.declarations, [](const GoDeclaration& declaration) {
+             const auto names_size = [](const GoToken& token) {
+               return token.text == "PersistBytes" || has_text(token.text, "StateSize");
+             };
+             return std::ranges::any_of(declaration.tokens, names_size) ||
+                    has_go_token(declaration.tokens, "ReadSnapshot");
+           });
+  });
 }
 
 }  // namespace
 
-std::string LabSolution::raft_import() const {
+std::string LabSolution::own_import() const {
   if (imports == Imports::relative) return "..";
   std::string path = directory.lexically_relative(root).string();
   if (imports == Imports::gopath) return path;
   return path == "." ? module : module + "/" + path;
 }
 
-Result<fs::path> find_raft_directory(const std::string& path) {
+Result<fs::path> find_lab_directory(const std::string& path) {
   std::error_code error;
   fs::path top = fs::canonical(path, error);
   if (error) return fail("Cannot open " + path + ": " + error.message() + ".");
   if (top.extension() == ".go" && !is_existing_directory(top)) top = top.parent_path();
+  const std::vector<GoFile> package = read_go_package(top);
+  if (is_sharded_lab(package))
+    return fail(path +
+                " is the sharded key/value lab, which is not supported. You can test the Raft and the "
+                "key/value service that it builds on.");
+  if (clerk_interface_of(package) != ClerkInterface::none) return top;
   std::vector<fs::path> found = raft_directories_below(top);
   if (found.empty())
     return fail("No Raft was found in " + path +
@@ -215,27 +261,32 @@ Result<fs::path> find_raft_directory(const std::string& path) {
   return fail(text);
 }
 
-Result<LabSolution> read_lab_solution(const fs::path& raft_directory) {
-  LabSolution solution{.directory = raft_directory};
-  for (GoFile& file : read_go_package(raft_directory)) {
+Result<LabSolution> read_lab_solution(const fs::path& lab_directory) {
+  LabSolution solution{.directory = lab_directory};
+  for (GoFile& file : read_go_package(lab_directory)) {
     if (is_tester_file(file)) {
       solution.tester.push_back(std::move(file));
       continue;
     }
     if (const GoImport* import = file.import_ending_in("labrpc")) solution.labrpc_import = import->path;
-    solution.raft.push_back(std::move(file));
+    solution.files.push_back(std::move(file));
   }
+  solution.clerks = clerk_interface_of(solution.files);
   if (solution.labrpc_import.empty())
-    return fail("The Raft in " + raft_directory.string() +
+    return fail("The solution in " + lab_directory.string() +
                 " does not import the lab's labrpc package, through which its servers are connected.");
   if (!detect_import_style(solution))
-    return fail("The Raft in " + raft_directory.string() + " imports \"" + solution.labrpc_import +
+    return fail("The solution in " + lab_directory.string() + " imports \"" + solution.labrpc_import +
                 "\", which was not found. Keep the lab's labrpc and labgob directories beside it.");
   solution.labrpc =
-      read_go_package(imported_directory(solution, raft_directory, solution.labrpc_import).value_or(""));
+      read_go_package(imported_directory(solution, lab_directory, solution.labrpc_import).value_or(""));
   solution.asks_before_restoring =
       solution.tester.empty() || any_go_file_mentions(solution.tester, "CondInstallSnapshot");
   read_imported_packages(solution);
+  if (solution.clerks != ClerkInterface::none && solution.raft.empty())
+    return fail("The key/value service in " + lab_directory.string() +
+                " imports no Raft from its own tree. The lab with a single server is not supported; name "
+                "src/kvraft1 or src/kvraft.");
   return solution;
 }
 

@@ -1,5 +1,5 @@
-// Finds a solution to the Raft lab and reads its layout. Students mix years and rename modules, so each
-// feature is detected by itself.
+// Finds a solution to the Raft lab or the key/value lab, and reads its layout. Students mix years and rename
+// modules, so each feature is detected by itself.
 #pragma once
 
 #include <filesystem>
@@ -9,6 +9,7 @@
 
 #include "base/result.h"
 #include "tester/go/go_source.h"
+#include "tester/model/clerks.h"
 
 namespace paxoscope::testing {
 
@@ -16,13 +17,16 @@ struct LabSolution {
   /// How the solution imports labrpc: "6.5840/labrpc", "labrpc" or "../labrpc".
   enum class Imports : uint8_t { module, gopath, relative };
 
-  std::filesystem::path directory = {};  ///< Of its Raft. Like all paths here, it is absolute.
+  std::filesystem::path directory =
+      {};  ///< Of its Raft, or of its key/value service. Like all paths here, it is absolute.
   Imports imports = Imports::module;
   std::filesystem::path root = {};         ///< The directory that import paths start from.
   std::string module = {};                 ///< The import path of `root`, for Imports::module.
   std::optional<std::string> go_mod = {};  ///< The text of root/go.mod, if it declares that module.
 
-  std::vector<GoFile> raft = {};  ///< The student's files in `directory`.
+  std::vector<GoFile> files = {};                ///< The student's files in `directory`.
+  ClerkInterface clerks = ClerkInterface::none;  ///< Of a key/value service.
+  std::vector<GoFile> raft = {};                 ///< The files of the Raft that such a service imports.
   std::vector<GoFile> labrpc = {};
   std::string labrpc_import = {};
   std::string persister_import = {};  ///< Empty if the Raft package has the Persister.
@@ -39,13 +43,14 @@ struct LabSolution {
   bool asks_before_restoring = false;  ///< Its tester calls CondInstallSnapshot.
   bool imports_crypto_rand = false;
 
-  /// Returns the path by which a package in a subdirectory of `directory` imports the Raft.
-  [[nodiscard]] std::string raft_import() const;
+  /// Returns the path by which a package in a subdirectory of `directory` imports it.
+  [[nodiscard]] std::string own_import() const;
 };
 
-/// Returns the Raft directory in or below `path`, which may also be one of its files.
-Result<std::filesystem::path> find_raft_directory(const std::string& path);
+/// Returns `path` if it holds a key/value service, and otherwise the Raft directory in or below it. It may
+/// also name a file there.
+Result<std::filesystem::path> find_lab_directory(const std::string& path);
 
-Result<LabSolution> read_lab_solution(const std::filesystem::path& raft_directory);
+Result<LabSolution> read_lab_solution(const std::filesystem::path& directory);
 
 }  // namespace paxoscope::testing

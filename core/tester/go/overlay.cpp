@@ -25,15 +25,15 @@ func (e *ClientEnd) Call(method string, args interface{}, reply interface{}) boo
 	return e.paxoscope.(*paxoscopeAdapter.End).Call(method, args, reply)
 }
 
-func PaxoscopeRun(makeRaft, makePersister interface{}, asksBeforeRestoring bool) {
-	paxoscopeAdapter.Run(paxoscopeAdapter.Solution{
-		Make:                makeRaft,
-		MakePersister:       makePersister,
-		NewEncoder:          func(w paxoscopeIO.Writer) paxoscopeAdapter.Encoder { return paxoscopeGob.NewEncoder(w) },
-		NewDecoder:          func(r paxoscopeIO.Reader) paxoscopeAdapter.Decoder { return paxoscopeGob.NewDecoder(r) },
-		NewEnd:              func(end *paxoscopeAdapter.End) interface{} { return &ClientEnd{paxoscope: end} },
-		AsksBeforeRestoring: asksBeforeRestoring,
-	})
+type PaxoscopeSolution = paxoscopeAdapter.Solution
+
+var PaxoscopeWatchApplies, PaxoscopeNoteSnapshot = paxoscopeAdapter.WatchApplies, paxoscopeAdapter.NoteSnapshot
+
+func PaxoscopeRun(s PaxoscopeSolution) {
+	s.NewEncoder = func(w paxoscopeIO.Writer) paxoscopeAdapter.Encoder { return paxoscopeGob.NewEncoder(w) }
+	s.NewDecoder = func(r paxoscopeIO.Reader) paxoscopeAdapter.Decoder { return paxoscopeGob.NewDecoder(r) }
+	s.NewEnd = func(end *paxoscopeAdapter.End) interface{} { return &ClientEnd{paxoscope: end} }
+	paxoscopeAdapter.Run(s)
 }
 )";
 
@@ -42,7 +42,37 @@ constexpr std::string_view kRaftGlue = R"(package $1
 import paxoscopeLabrpc "$2"
 $3
 
-func PaxoscopeMain() { paxoscopeLabrpc.PaxoscopeRun(Make, $4, $5) }
+func PaxoscopeMain() {
+	paxoscopeLabrpc.PaxoscopeRun(paxoscopeLabrpc.PaxoscopeSolution{Make: Make, MakePersister: $4, AsksBeforeRestoring: $5})
+}
+)";
+
+constexpr std::string_view kStoreGlue = R"(package $1
+
+import paxoscopeLabrpc "$2"
+
+func PaxoscopeMain() {
+	paxoscopeLabrpc.PaxoscopeRun(paxoscopeLabrpc.PaxoscopeSolution{StartKVServer: StartKVServer, MakeClerk: MakeClerk})
+}
+)";
+
+constexpr std::string_view kWatchedRaftGlue = R"(package $1
+
+import paxoscopeLabrpc "$2"
+
+var paxoscopeWatchApplies, paxoscopeNoteSnapshot = paxoscopeLabrpc.PaxoscopeWatchApplies, paxoscopeLabrpc.PaxoscopeNoteSnapshot
+)";
+
+// These take the place of the course's types, which need its network.
+constexpr std::string_view kTesterGlue = R"(package tester
+
+type Clnt struct {
+	Paxoscope func(server, method string, args, reply interface{}) bool
+}
+
+func (c *Clnt) Call(server, method string, args, reply interface{}) bool { return c.Paxoscope(server, method, args, reply) }
+
+type TesterClnt struct{}
 )";
 
 constexpr std::string_view kMainGlue = R"(package main
@@ -92,10 +122,9 @@ Result<void> connect_labrpc(const LabSolution& solution, GoOverlay& overlay) {
                 "\" is not the lab's labrpc: it has no struct ClientEnd with a method Call.");
 
   const std::filesystem::path directory = solution.labrpc[0].path.parent_path();
-  const std::string own_import =
+  const std::string labrpc =
       solution.imports == LabSolution::Imports::relative ? "." : solution.labrpc_import;
-  overlay[directory / "paxoscope.go"] =
-      filled_glue(kLabrpcGlue, {solution.labrpc[0].package, gob, own_import});
+  overlay[directory / "paxoscope.go"] = filled_glue(kLabrpcGlue, {solution.labrpc[0].package, gob, labrpc});
   for (const EmbeddedFile& file : embedded_files())
     if (file.directory == "adapter") overlay[directory / "paxoscope" / file.name] = file.text;
   return {};
@@ -105,14 +134,44 @@ std::string raft_glue(const LabSolution& solution) {
   const bool imported = !solution.persister_import.empty();
   const std::string qualifier = imported ? "paxoscopeTester." : "";
   const std::string persister = solution.has_persister ? qualifier + "Persister" : "struct{}";
-  const auto with_make = std::find_if(solution.raft.begin(), solution.raft.end(),
+  const auto with_make = std::find_if(solution.files.begin(), solution.files.end(),
                                       [](const GoFile& file) { return file.find("Make") != nullptr; });
   return filled_glue(
-      kRaftGlue, {with_make == solution.raft.end() ? "raft" : with_make->package, solution.labrpc_import,
+      kRaftGlue, {with_make == solution.files.end() ? "raft" : with_make->package, solution.labrpc_import,
                   imported ? "import paxoscopeTester \"" + solution.persister_import + "\"" : "",
                   solution.has_make_persister ? qualifier + "MakePersister"
                                               : "func() *" + persister + " { return new(" + persister + ") }",
                   solution.asks_before_restoring ? "true" : "false"});
+}
+
+/// Returns the call that tells the adapter of the function's arguments, if it is Raft's Make or Snapshot.
+std::string watching_call(const GoDeclaration& function) {
+  if (function.keyword != "func" || function.body().empty()) return "";
+  const std::vector<std::string> parameters = function.parameters();
+  if (std::ranges::count(parameters, "_") != 0) return "";
+  if (function.receiver.empty() && function.declares("Make") && parameters.size() >= 4)
+    return "paxoscopeWatchApplies(" + parameters[3] + ");";
+  if (function.receiver == "Raft" && function.declares("Snapshot") && parameters.size() == 2)
+    return "paxoscopeNoteSnapshot(" + parameters[0] + ", " + parameters[1] + ");";
+  return "";
+}
+
+/// Starts the key/value service, and lets the adapter watch what passes between it and its Raft.
+void connect_store(const LabSolution& solution, GoOverlay& overlay) {
+  overlay[solution.directory / "paxoscope_glue.go"] =
+      filled_glue(kStoreGlue, {solution.files[0].package, solution.labrpc_import});
+  for (const GoFile& file : solution.raft) {
+    std::string text = file.text;
+    for (auto function = file.declarations.rbegin(); function != file.declarations.rend(); ++function)
+      if (const std::string call = watching_call(*function); !call.empty())
+        text.insert(function->body()[0].offset + 1, call);
+    if (text != file.text) overlay[file.path] = text;
+    if (const GoImport* labrpc = file.import_ending_in("labrpc"))
+      overlay[file.path.parent_path() / "paxoscope_glue.go"] =
+          filled_glue(kWatchedRaftGlue, {file.package, labrpc->path});
+  }
+  for (const GoFile& file : solution.tester)
+    if (file.package == "tester") overlay[file.path.parent_path() / "paxoscope_glue.go"] = kTesterGlue;
 }
 
 std::string source_of_tokens(const GoFile& file, std::span<const GoToken> tokens) {
@@ -147,7 +206,7 @@ std::string reduced_tester_file(const GoFile& file, const std::set<std::string>&
   std::string text = "package " + file.package + "\n";
   for (const GoImport& import : file.imports) {
     std::string name(import.last_element());
-    if (name == "tester1") name = "tester";
+    if (name == "tester1" || name == "kvtest1" || name == "raft1") name.pop_back();
     if (qualifiers.contains(import.alias.empty() ? name : import.alias))
       text += "import " + import.alias + " \"" + import.path + "\"\n";
   }
@@ -160,9 +219,12 @@ Result<GoOverlay> solution_overlay(const LabSolution& solution, const std::set<s
   GoOverlay overlay;
   if (auto connected = connect_labrpc(solution, overlay); !connected)
     return tl::unexpected(connected.error());
-  overlay[solution.directory / "paxoscope_glue.go"] = raft_glue(solution);
+  if (solution.clerks == ClerkInterface::none)
+    overlay[solution.directory / "paxoscope_glue.go"] = raft_glue(solution);
+  else
+    connect_store(solution, overlay);
   overlay[solution.directory / kGoMainDirectory / "main.go"] =
-      filled_glue(kMainGlue, {solution.raft_import()});
+      filled_glue(kMainGlue, {solution.own_import()});
   for (const GoFile& file : solution.tester) overlay[file.path] = reduced_tester_file(file, tester_names);
   for (const std::filesystem::path& go_mod : solution.inner_go_mods) overlay[go_mod] = "";
   return overlay;

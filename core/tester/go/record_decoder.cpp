@@ -26,7 +26,7 @@ Result<void> RecordDecoder::decode(std::string_view records, Transcript& transcr
   using adapter::Record;
   adapter::Reader reader(records);
   while (!reader.at_end()) {
-    const auto kind = static_cast<Record>(reader.up_to(static_cast<size_t>(Record::unusable)));
+    const auto kind = static_cast<Record>(reader.up_to(static_cast<size_t>(Record::service_snapshot)));
     Event event;
     event.time_us = reader.number();
     event.server = static_cast<ServerId>(reader.up_to(states_.size() - 1));
@@ -77,17 +77,64 @@ Result<void> RecordDecoder::decode(std::string_view records, Transcript& transcr
         continue;
       case Record::goroutines:
         goroutines_ = {.dump = std::string(reader.text())};
-        while (const int64_t id = reader.number())
+        while (const int64_t id = reader.number()) {
           goroutines_.servers[id] = static_cast<ServerId>(reader.up_to(states_.size() - 1));
+          goroutines_.jobs[id] = reader.number();
+        }
         continue;
       case Record::unusable:
         return fail("The solution cannot be tested: " + as_valid_utf8(reader.text()) + ".");
+      default:
+        read_store_record(kind, reader, event, transcript);
     }
     if (!reader.damaged()) transcript.events.push_back(std::move(event));
   }
   if (reader.damaged())
     return fail("The solution's process sent a damaged report, which suggests that it overwrites memory.");
   return {};
+}
+
+void RecordDecoder::read_store_record(adapter::Record kind, adapter::Reader& reader, Event& event,
+                                      Transcript& transcript) {
+  using adapter::Record;
+  std::vector<ClerkOperation>& operations = transcript.clerk_operations;
+  std::vector<ClerkCall>& calls = transcript.clerk_calls;
+  const auto read_position = [&](size_t count) {
+    if (count == 0) reader.mark_damaged();
+    event.index = static_cast<int64_t>(reader.up_to(count - 1));
+    return static_cast<size_t>(event.index);
+  };
+  if (kind == Record::call_sent) {
+    const size_t operation = read_position(operations.size());
+    event.type = EventType::call_sent;
+    event.index = std::ssize(calls);
+    calls.push_back({.operation = operation, .server = event.server, .name = as_valid_utf8(reader.text())});
+  } else if (kind == Record::call_answered) {
+    event.type = EventType::call_answered;
+    if (const size_t call = read_position(calls.size()); !reader.damaged())
+      read_value(reader, calls[call].reply, 0);
+  } else if (kind == Record::returned) {
+    event.type = EventType::operation_returned;
+    const size_t operation = read_position(operations.size());
+    if (reader.damaged()) return;
+    operations[operation].result = {.value = as_valid_utf8(reader.text()),
+                                    .version = reader.number(),
+                                    .error = as_valid_utf8(reader.text())};
+  } else if (kind == Record::received) {
+    event.type = reader.flag() ? EventType::snapshot_restored : EventType::applied;
+    if (event.type == EventType::snapshot_restored) event.snapshot = std::make_shared<SnapshotContents>();
+    event.index = reader.number();
+    event.accepted = reader.flag();
+    event.text = reader.text();
+  } else if (kind == Record::sizes) {
+    event.type = EventType::sizes;
+    event.index = reader.number();
+    event.term = reader.number();
+  } else {
+    event.type = EventType::snapshot_taken;
+    event.index = reader.number();
+    event.text = reader.text();
+  }
 }
 
 void RecordDecoder::read_message(adapter::Reader& reader, Event& event, Transcript& transcript) {

@@ -28,6 +28,9 @@ class RecordDecoder {
     std::string dump = {};
     std::map<int64_t, ServerId> servers =
         {};  ///< By goroutine, for servers that are up. Needs the edited runtime.
+    /// By goroutine: 1 if it reads applyCh in the key/value lab, or 2 plus the position of the Clerk's call
+    /// that it handles.
+    std::map<int64_t, int64_t> jobs = {};
   };
 
   explicit RecordDecoder(uint32_t servers) : states_(servers + 1), addresses_(servers + 1) {}
@@ -45,6 +48,7 @@ class RecordDecoder {
 
  private:
   void read_message(adapter::Reader& reader, Event& event, Transcript& transcript);
+  void read_store_record(adapter::Record kind, adapter::Reader& reader, Event& event, Transcript& transcript);
   void read_value(adapter::Reader& reader, Value& value, int depth);
   void read_record_value(adapter::Reader& reader, Value& value, int depth);
   std::shared_ptr<const ServerState> read_state(adapter::Reader& reader, ServerId server);

@@ -70,6 +70,12 @@ constexpr RuntimeEdit kRuntimeEdits[] = {
      kAppend, "PaxoscopePoll();"},
     {"runtime/select.go", "nsends, nrecvs int, block bool) (int, bool) {", kAppend, "PaxoscopePoll();"},
 
+    // What a service receives from applyCh.
+    {"runtime/chan.go", "\nfunc chanrecv(c *hchan, ep unsafe.Pointer, block bool)", kReplace,
+     "\nfunc paxoscopeChanrecv(c *hchan, ep unsafe.Pointer, block bool)"},
+    {"runtime/select.go", "return casi, recvOK", kReplace,
+     "if recvOK { paxoscopeReceived(scases[casi].c, scases[casi].elem) }; return casi, recvOK"},
+
     // Output and exits. What goes to a log file is both reported and written.
     {"os/file.go", "\nfunc (f *File) Write(b []byte) (n int, err error) {", kAppend,
      "if report := paxoscope.PaxoscopePrint; report != nil && f != nil { report(b);"

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -27,7 +28,10 @@ struct BlockedThread {
   enum class Reason : uint8_t { lock, channel_send, channel_receive, condition };
   ServerId server = 0;
   Reason reason = Reason::lock;
-  std::string location = {};  ///< The innermost line of the program's own code, such as "raft.go:188".
+  std::string location = {};   ///< The innermost line of the program's own code, such as "raft.go:188".
+  bool reads_applies = false;  ///< It is the service's thread that receives from applyCh.
+  std::optional<size_t> call =
+      {};  ///< The Clerk's call that it handles. Such a thread is listed whatever it waits for.
 };
 
 /// The servers of one run. They are all down at first.
@@ -66,6 +70,14 @@ class Cluster {
   /// reply that any server addresses to that client and request becomes an `answered` event. The caller
   /// decides when the client gives up.
   virtual void request(const Operation& /*operation*/) {}
+  /// With FrontEnd::clerks, replaces propose(): calls a method of an idle Clerk. `position` is the
+  /// operation's in the transcript.
+  virtual void invoke(size_t /*position*/, const ClerkOperation& /*operation*/) {}
+  /// Delivers a Clerk's request to its server, which is up. That happens at most once, and may follow
+  /// end_call().
+  virtual void deliver_call(size_t /*call*/) {}
+  /// Lets a Clerk's call return, once: with the server's reply, or as failed.
+  virtual void end_call(size_t /*call*/, bool /*with_reply*/) {}
 
   /// Runs the program and appends what it does to `transcript`, numbering new messages consecutively. Returns
   /// the new current time: `deadline_us`, or the earlier instant at which the program sent a message,

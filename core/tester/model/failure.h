@@ -27,6 +27,10 @@ struct FieldRemark {
   bool offending = false;
 };
 
+/// Which part of a key/value solution is at fault. It is `none` for other programs.
+enum class Layer : uint8_t { none, unknown, clerk, service, raft };
+inline constexpr std::string_view kLayerNames[] = {"", "unknown", "clerk", "service", "raft"};
+
 inline constexpr size_t kMaxStorySteps = 6;
 
 struct Failure {
@@ -46,6 +50,10 @@ struct Failure {
   std::string lesson = {};    ///< The ID of the lesson on the rule. May be empty.
   std::string switch_id =
       {};  ///< The switch with the same bug in our Raft, if the evidence excludes the others.
+  Layer layer = Layer::none;
+  std::string bug =
+      {};  ///< In the key/value lab, the ID of the kind of bug, such as "applied-twice". May be empty.
+  std::string bug_name = {};  ///< "a retried write is applied twice"
 };
 
 }  // namespace paxoscope::testing

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "tester/model/trace_clerks.h"
 #include "tester/model/trace_clients.h"
 #include "tester/model/trace_messages.h"
 #include "tester/model/trace_states.h"
@@ -282,7 +283,16 @@ class TraceExporter {
         lines.back().peer = event.peer;
         lines.back().up = event.type == EventType::link_healed;
         return;
+      case EventType::operation_began:
+      case EventType::operation_returned:
+      case EventType::call_sent:
+      case EventType::call_delivered:
+      case EventType::call_answered:
+      case EventType::call_ended:
+        if (auto line = traced_clerk_event(transcript_, event, texts_)) lines.push_back(std::move(*line));
+        return;
       case EventType::state:
+      case EventType::sizes:
         return;
     }
   }

@@ -79,15 +79,15 @@ std::string traced_summary(const Message& message, const Transcript& transcript,
                     : entry_range_text(static_cast<LogIndex>(index) + 1, about.entries.size());
 }
 
-void add_traced_entries(const RaftMessage& append, const LogPlacer& placer, traces::TextPool& texts,
-                        traces::MessageReport& report) {
+void add_traced_entries(const RaftMessage& append, const Transcript& transcript, const LogPlacer& placer,
+                        traces::TextPool& texts, traces::MessageReport& report) {
   if (append.type != RaftType::append || !append.log_index || placer.from_wire(*append.log_index) < 0) return;
   // Of a long tail, the end is kept, because that is where the log stops matching.
   const size_t skipped = append.entries.size() - std::min(append.entries.size(), traces::kMaxMessageParts);
   report.first = static_cast<LogIndex>(placer.from_wire(*append.log_index)) + 1 + skipped;
   report.previous = traced_term(skipped == 0 ? append.log_term : append.entries[skipped - 1].term);
   for (size_t i = skipped; i < append.entries.size(); ++i)
-    report.entries.push_back(traced_entry(append.entries[i], texts));
+    report.entries.push_back(traced_entry(append.entries[i], transcript, texts));
 }
 
 }  // namespace
@@ -126,7 +126,7 @@ traces::TraceLine traced_send(const Message& message, bool in_story, const Trans
   }
   if (in_story) {
     report.method = texts.intern(message.name);
-    add_traced_entries(message.raft, placer, texts, report);
+    add_traced_entries(message.raft, transcript, placer, texts, report);
   }
   return line;
 }

@@ -11,7 +11,14 @@ Epoch traced_term(std::optional<int64_t> term) {
   return {.number = static_cast<uint64_t>(*term), .is_term = true};
 }
 
-traces::ReportedEntry traced_entry(const LogEntry& entry, traces::TextPool& texts) {
+traces::ReportedEntry traced_entry(const LogEntry& entry, const Transcript& transcript,
+                                   traces::TextPool& texts) {
+  if (entry.command != 0 && transcript.front_end.has_clerks()) {
+    const std::string& label = transcript.entry_labels[entry.command - kFirstCommand];
+    return {.kind = traces::ReportedEntry::Kind::entry,
+            .label = texts.intern(label.empty() ? "entry" : label),
+            .epoch = traced_term(entry.term)};
+  }
   return {.kind = traces::ReportedEntry::Kind::entry,
           .label = texts.intern(entry.command != 0      ? std::to_string(entry.command)
                                 : entry.unnumbered_read ? "read"
@@ -156,7 +163,7 @@ void StateReporter::report_log(const PlacedLog* before, const PlacedLog& after, 
   if (first <= after.length()) report.first = static_cast<LogIndex>(first);
   for (; first <= after.length(); ++first) {
     const std::optional<LogEntry>& entry = *after.at(first);
-    report.entries.push_back(entry ? traced_entry(*entry, texts_)
+    report.entries.push_back(entry ? traced_entry(*entry, transcript_, texts_)
                                    : traces::ReportedEntry{.kind = traces::ReportedEntry::Kind::entry});
   }
 }

@@ -14,7 +14,8 @@ namespace paxoscope::testing {
 /// Returns a term as a trace writes it. Term 0, and a term that is unknown, are none.
 Epoch traced_term(std::optional<int64_t> term);
 /// Returns an entry as a trace writes it: its command is its label.
-traces::ReportedEntry traced_entry(const LogEntry& entry, traces::TextPool& texts);
+traces::ReportedEntry traced_entry(const LogEntry& entry, const Transcript& transcript,
+                                   traces::TextPool& texts);
 
 class StateReporter {
  public:

@@ -60,6 +60,9 @@ class StepGrouper {
       case EventType::aborted:
       case EventType::invoked:
       case EventType::gave_up:
+      case EventType::operation_began:
+      case EventType::operation_returned:
+      case EventType::call_delivered:
         return kNone;
       case EventType::started:
         return latest_[event.server] == 0 ? 0 : kNone;

@@ -10,14 +10,13 @@
 #include <vector>
 
 #include "base/types.h"
+#include "tester/model/clerks.h"
 #include "tester/model/value.h"
 
 namespace paxoscope::testing {
 
 /// Counts the messages of a run from 1, in the order in which they were sent.
 using MessageId = uint32_t;
-/// A position in Transcript::events.
-using EventIndex = uint32_t;
 
 /// Client commands are consecutive integers from here, so that they cannot be mistaken for terms or indexes.
 inline constexpr int64_t kFirstCommand = 1'000'001;
@@ -36,6 +35,11 @@ struct FrontEnd {
   bool clients = false;
   bool restarts = true;  ///< Servers may be crashed and restarted.
   bool exact = true;     ///< Time is virtual. False: a run takes its full length, and does not repeat.
+  /// Not `none`: the program is a service on top of its Raft, and the test calls its Clerks. `clients` is
+  /// then false.
+  ClerkInterface clerks = ClerkInterface::none;
+
+  [[nodiscard]] bool has_clerks() const { return clerks != ClerkInterface::none; }
   bool operator==(const FrontEnd&) const = default;
 };
 
@@ -197,6 +201,15 @@ enum class EventType : uint8_t {
   gave_up,   ///< The client stops waiting, so the outcome is unknown.
   /// The network copies `message`, which is therefore delivered or lost twice.
   duplicated,
+  // The key/value lab. There, `applied` has the values in the student's command as `text`, and is `accepted`
+  // if every server's copy must have the same. `snapshot_taken` has the snapshot as `text`.
+  operation_began,  ///< `index` is a position in Transcript::clerk_operations, and `server` is 0.
+  operation_returned,
+  call_sent,  ///< `index` is a position in Transcript::clerk_calls, and `server` is the call's.
+  call_delivered,
+  call_answered,
+  call_ended,
+  sizes,  ///< The persister holds `index` bytes of Raft's state, and a snapshot of `term` bytes.
 };
 
 /// The contents of a snapshot that the service restores.
@@ -232,6 +245,11 @@ struct Transcript {
   std::vector<Message> messages = {};
   FrontEnd front_end = {};
   std::vector<Operation> operations = {};  ///< In the order of their IDs, which begin at kFirstCommand.
+  std::vector<ClerkOperation> clerk_operations = {};
+  std::vector<ClerkCall> clerk_calls = {};
+  /// In the key/value lab, what each entry holds, such as "x v7.". EntryNumbers gives entries their commands,
+  /// from kFirstCommand.
+  std::vector<std::string> entry_labels = {};
 
   [[nodiscard]] const Operation& operation(int64_t id) const {
     return operations[static_cast<size_t>(id - kFirstCommand)];

@@ -29,8 +29,9 @@ class Player {
         schedule_(test_case, testbed_),
         checks_(test_case.servers, subject.skipped_checks, test_case.snapshot_every != 0,
                 test_case.part == Part::store),
-        workload_(subject.front_end.clients ? make_client_workload(test_case, testbed_)
-                                            : make_service_workload(test_case, testbed_)),
+        workload_(subject.front_end.has_clerks() ? make_clerk_workload(testbed_)
+                  : subject.front_end.clients    ? make_client_workload(test_case, testbed_)
+                                                 : make_service_workload(test_case, testbed_)),
         client_rng_(hash_of(test_case.seed, "client")) {
     for (const Fault& fault : case_.faults) testbed_.after(fault.at_us, [this, &fault] { inject(fault); });
     testbed_.after(case_.faults_until_us, [this] { stop_faults(); });
@@ -50,11 +51,13 @@ class Player {
     }
     // The rest of the failing instant belongs to the trace too, with its messages recognized.
     testbed_.finish();
+    if (failure_ && subject_.front_end.has_clerks() && failure_->layer == Layer::none)
+      failure_->layer = failure_->kind == FailureKind::violation ? Layer::raft : Layer::unknown;
     return Outcome{.failure = std::move(failure_),
                    .transcript = testbed_.take_transcript(),
                    .coverage = checks_.coverage(),
                    .simulated_us = testbed_.now_us(),
-                   .faults = faults_ + schedule_.faults() +
+                   .faults = faults_ + schedule_.faults() + testbed_.clerks().faults() +
                              static_cast<uint32_t>(testbed_.network().injected().size()) +
                              (case_.init_delay_us != 0 ? 1 : 0),
                    .message_faults = testbed_.network().injected(),
@@ -74,6 +77,8 @@ class Player {
     const Message* sent =
         type == EventType::sent ? &transcript.message(transcript.events[index].message) : nullptr;
     if (sent != nullptr && sent->id > kMaxMessages) return report_flood(*sent);
+    if (type == EventType::call_sent && transcript.clerk_calls.size() > kMaxMessages)
+      return report_call_flood(index);
     if (!schedule_.observe(sent) && sent != nullptr) testbed_.transmit(sent->id);
     stop_faults_early();
     if (calm_since_us_ && workload_->has_recovered()) ended_ = true;
@@ -120,9 +125,10 @@ class Player {
     for (uint32_t i = 0; i < burst; ++i) commands_ += workload_->submit(client_rng_);
   }
 
-  /// Nodes are slow to run, so their faults end as soon as the case has nothing more to do.
+  /// Nodes and services are slow to run, so their faults end as soon as the case has nothing more to do.
   void stop_faults_early() {
-    if (calm_since_us_ || stopping_ || !subject_.front_end.clients) return;
+    if (calm_since_us_ || stopping_ || !(subject_.front_end.clients || subject_.front_end.has_clerks()))
+      return;
     const auto has_ended = [this](const Fault& fault) {
       return fault.at_us + fault.lasts_us <= testbed_.now_us();
     };
@@ -188,6 +194,18 @@ class Player {
         .message = last.id};
   }
 
+  void report_call_flood(EventIndex last) {
+    failure_ =
+        Failure{.kind = FailureKind::limit,
+                .check = "limit",
+                .check_name = "message limit",
+                .verdict = concat("The Clerks made more than ", kMaxMessages, " calls in ",
+                                  time_label(testbed_.now_us()), ", which is the limit for one seed."),
+                .advice = "Look for a loop that starts new calls without waiting for the earlier ones.",
+                .story = {{last, "A Clerk makes one call too many"}},
+                .layer = Layer::clerk};
+  }
+
   const TestCase& case_;
   const Subject& subject_;
   Cluster& cluster_;
@@ -231,6 +249,8 @@ uint64_t fingerprint(const Transcript& transcript) {
                event.command);
   for (const Event& event : transcript.events)
     if (event.answer != nullptr) hasher.add(event.answer->kind, event.answer->value.value_or(0));
+  for (const ClerkOperation& operation : transcript.clerk_operations)
+    hasher.add(operation.result.value, operation.result.error);
   for (const Message& message : transcript.messages) {
     hasher.add(message.to, message.reply_to, message.name);
     hash_value(hasher, message.body);

@@ -1,5 +1,6 @@
 #include "tester/play/schedules.h"
 
+#include "tester/play/clerk_schedules.h"
 #include "tester/play/node_schedules.h"
 #include "tester/play/schedule_steps.h"
 
@@ -316,6 +317,26 @@ constexpr ScheduleInfo kSchedules[] = {
      minority_down, true},
     {"stale-heartbeat", Part::election,
      "a deposed leader's heartbeats keep arriving while there is no leader", stale_heartbeat, true},
+    {"late-request", Part::log, "a Clerk's request arrives after its next one", late_request, false, true},
+    {"replaced-entry", Part::log, "a new leader's entry takes the index at which a request waits",
+     replaced_entry, false, true},
+    {"isolated-get", Part::log, "a Get reaches a deposed leader after its successor's write", isolated_get,
+     false, true},
+    {"hidden-commit", Part::log, "a write commits although its leader is deposed before it can reply",
+     hidden_commit, false, true},
+    {"slow-commit", Part::log, "an entry commits 3 s late, after its handler may have given up", slow_commit,
+     false, true},
+    {"leader-down", Part::log, "the leader that the Clerks know stays unreachable", leader_down, false, true},
+    {"long-retry", Part::log, "a Clerk reaches no server for 25 s", long_retry, false, true},
+    {"submit-during-replay", Part::persist, "many Clerks submit while restarted servers replay their logs",
+     submit_during_replay, false, true},
+    {"retry-after-snapshot", Part::snapshot,
+     "a write is retried after every server has restarted from a snapshot", retry_after_snapshot, false,
+     true},
+    {"stale-snapshot", Part::snapshot, "a follower gets an old snapshot late, and is then elected",
+     stale_snapshot, false, true},
+    {"long-log", Part::snapshot, "one Clerk writes one key 250 times, for the limits on sizes", long_log,
+     false, true},
 };
 
 }  // namespace
@@ -331,6 +352,7 @@ const ScheduleInfo* find_schedule(std::string_view name) {
 }
 
 bool can_play(const ScheduleInfo& schedule, const TestPlan& plan) {
+  if (schedule.needs_clerks != plan.front_end.has_clerks()) return false;
   if (schedule.nodes_only && !plan.front_end.clients) return false;
   if (plan.front_end.clients && schedule.part == Part::snapshot) return false;
   if (plan.front_end.clients && schedule.part == Part::persist)

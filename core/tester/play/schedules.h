@@ -18,6 +18,7 @@ struct ScheduleInfo {
   /// Returns the steps of one strike. Some schedules have variants, of which `strike.rng` chooses one.
   std::vector<ScheduleStep> (*steps)(Strike& strike);
   bool nodes_only = false;
+  bool needs_clerks = false;  ///< It is for the key/value lab, which plays no other schedule.
 };
 
 std::span<const ScheduleInfo> schedules();

@@ -235,7 +235,7 @@ FailingCase shrink_in_rounds(FailingCase best, const ShrinkOptions& options) {
 }  // namespace
 
 bool is_same_failure(const Failure& first, const Failure& second) {
-  return first.check == second.check &&
+  return first.check == second.check && first.bug == second.bug &&
          (first.kind == FailureKind::violation || first.location == second.location);
 }
 

@@ -36,6 +36,8 @@ void Strike::end() {
   separate(0);
   drop({});
   release_all();
+  clerks().set_rule({});
+  clerks().release_held();
   for (const ServerId server : servers_in(slowed_)) testbed_.delay_service(server, 0);
 }
 

@@ -57,6 +57,9 @@ class Strike {
   [[nodiscard]] const ClusterStatus& status() const { return testbed_.status(); }
   [[nodiscard]] const Transcript& transcript() const { return testbed_.transcript(); }
   [[nodiscard]] const ClientPool& clients() const { return testbed_.clients(); }
+  /// end() also ends their rule, and releases their held requests.
+  [[nodiscard]] ClerkPool& clerks() { return testbed_.clerks(); }
+  [[nodiscard]] TimeUs election_timeout_us() const { return election_timeout_us_; }
   [[nodiscard]] ServerSet outsiders() const { return outsiders_; }
   [[nodiscard]] std::optional<Testbed::CutId> cut() const { return cut_; }
   [[nodiscard]] const std::vector<MessageId>& held() const { return held_; }

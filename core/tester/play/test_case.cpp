@@ -12,7 +12,7 @@ namespace paxoscope::testing {
 namespace {
 
 constexpr uint32_t kSnapshotInterval = 10;  // as in the course's tester
-constexpr uint32_t kMaxNodeRequests = 80;
+constexpr uint32_t kMaxNodeRequests = 80, kMaxClerkOperations = 100;
 constexpr uint64_t kNodeSeedsPerRandomOne = 3;  // the others have a schedule
 
 template <class Choice>
@@ -111,20 +111,59 @@ TestCase draw_node_case(uint64_t seed, const TestPlan& plan) {
   return drawn;
 }
 
+/// Gives a key/value case its schedule's length, and only as much other traffic as the schedule can bear.
+void fit_clerk_schedule(TestCase& drawn, uint32_t strikes) {
+  constexpr TimeUs kLongestScheduleUs = 120'000'000;
+  drawn.strikes = drawn.schedule == "long-log" ? 1 : strikes;
+  // The faults end with the last strike.
+  drawn.faults_until_us = kLongestScheduleUs;
+  drawn.max_commands = drawn.schedule == "long-log" ? 0 : kMaxClerkOperations / 8;
+}
+
+/// The schedules take turns, so that the first few seeds try them all.
+TestCase draw_clerk_case(uint64_t seed, const TestPlan& plan) {
+  Rng rng(hash_of(seed, "clerk case"));
+  TestCase drawn = draw_setting(rng, seed, plan);
+  const TimeUs timeout_us = plan.election_timeout_us;
+  if (!plan.schedule.empty() || seed % kNodeSeedsPerRandomOne != 0) {
+    const std::vector<const ScheduleInfo*> usable = usable_schedules(plan);
+    const uint64_t turn = seed - seed / kNodeSeedsPerRandomOne - 1;
+    TestPlan aimed = plan;
+    if (aimed.schedule.empty()) aimed.schedule = usable[turn % usable.size()]->name;
+    draw_schedule(rng, drawn, aimed);
+    fit_clerk_schedule(drawn, 2);
+    return drawn;
+  }
+  drawn.max_commands = kMaxClerkOperations;
+  drawn.faults_until_us = timeout_us * rng.between(16, 30);
+  drawn.command_interval_us = timeout_us / one_of(rng, {2, 4, 8});
+  draw_faults(rng, drawn, plan, timeout_us * one_of(rng, {2, 3, 5}) / 2, 40);
+  drawn.loss_permille = one_of(rng, {0U, 30U, 100U, 200U});
+  drawn.late_permille = one_of(rng, {0U, 0U, 30U, 100U});
+  return drawn;
+}
+
 }  // namespace
 
 std::span<const Part> parts_of(const FrontEnd& front_end) {
   static constexpr Part kLabParts[] = {Part::election, Part::log, Part::persist, Part::snapshot};
   static constexpr Part kNodeParts[] = {Part::election, Part::log, Part::store};
   if (front_end.clients) return kNodeParts;
-  return kLabParts;
+  return std::span(kLabParts).first(front_end.restarts ? 4 : 2).subspan(front_end.has_clerks() ? 1 : 0);
 }
 
 Result<void> check_plan(const TestPlan& plan) {
   const auto name_of = [](Part part) { return kPartNames[static_cast<size_t>(part)]; };
   const std::span<const Part> parts = parts_of(plan.front_end);
   const bool nodes = plan.front_end.clients;
-  if (std::find(parts.begin(), parts.end(), plan.part) == parts.end())
+  const bool has_part = std::find(parts.begin(), parts.end(), plan.part) != parts.end();
+  if (!has_part && plan.front_end.has_clerks())
+    return fail(
+        concat("--part must be log, persist or snapshot for the key/value lab, not ", name_of(plan.part)));
+  if (!has_part && !nodes && !plan.front_end.restarts)
+    return fail(
+        concat("--part must be election or log for a Raft without a persister, not ", name_of(plan.part)));
+  if (!has_part)
     return fail(concat("--part must be ",
                        nodes ? "election, log or store for a Maelstrom node"
                              : "election, log, persist or snapshot for a lab solution",
@@ -133,6 +172,8 @@ Result<void> check_plan(const TestPlan& plan) {
   const ScheduleInfo* schedule = find_schedule(plan.schedule);
   if (schedule == nullptr || can_play(*schedule, plan)) return {};
   const std::string subject = concat("the schedule ", plan.schedule);
+  if (schedule->needs_clerks != plan.front_end.has_clerks())
+    return fail(subject + (schedule->needs_clerks ? " is only" : " is not") + " for the key/value lab");
   if (nodes && schedule->part == Part::snapshot)
     return fail(subject + " needs a service that takes snapshots, which only a lab solution has");
   if (!nodes && schedule->nodes_only) return fail(subject + " is only for Maelstrom nodes");
@@ -145,6 +186,7 @@ Result<void> check_plan(const TestPlan& plan) {
 
 TestCase draw_case(uint64_t seed, const TestPlan& plan) {
   if (plan.front_end.clients) return draw_node_case(seed, plan);
+  if (plan.front_end.has_clerks()) return draw_clerk_case(seed, plan);
   Rng rng(hash_of(seed, "case"));
   TestCase drawn = draw_setting(rng, seed, plan);
   const TimeUs timeout_us = plan.election_timeout_us;
@@ -171,6 +213,7 @@ TestCase draw_small_case(uint64_t seed, const TestPlan& plan) {
     draw_schedule(rng, drawn, plan);
     drawn.strikes = 1;
     drawn.faults_until_us = 24 * plan.election_timeout_us;
+    if (plan.front_end.has_clerks()) fit_clerk_schedule(drawn, 1);
   } else {
     drawn.faults_until_us = 12 * plan.election_timeout_us;
     draw_faults(rng, drawn, plan, plan.election_timeout_us * 3 / 2, static_cast<size_t>(rng.between(1, 3)));

@@ -17,7 +17,8 @@ namespace paxoscope::testing {
 enum class Part : uint8_t { election, log, persist, snapshot, store };
 inline constexpr std::string_view kPartNames[] = {"election", "log", "persist", "snapshot", "store"};
 
-/// Returns election, log, persist and snapshot for a lab solution, and election, log and store for nodes.
+/// Returns election, log, persist and snapshot for a Raft lab, the last three for a key/value lab, and
+/// election, log and store for nodes. A lab without a persister has only the first two.
 std::span<const Part> parts_of(const FrontEnd& front_end);
 
 inline constexpr uint32_t kMinTestServers = 3;

@@ -21,7 +21,12 @@ void shorten_lists(Value& value) {
 
 Testbed::Testbed(const TestCase& test_case, Cluster& cluster, Recognizer recognizer,
                  const FrontEnd& front_end)
-    : cluster_(cluster), recognizer_(std::move(recognizer)), network_(test_case), status_(test_case.servers) {
+    : cluster_(cluster),
+      recognizer_(std::move(recognizer)),
+      network_(test_case),
+      status_(test_case.servers),
+      clerks_(test_case, cluster, transcript_, status_, now_us_,
+              [this](TimeUs delay_us, std::function<void()> task) { after(delay_us, std::move(task)); }) {
   transcript_.servers = test_case.servers;
   transcript_.front_end = front_end;
   if (front_end.clients) transcript_.name_prefix = "n";
@@ -48,11 +53,13 @@ std::optional<EventIndex> Testbed::next_event() {
     Message& message = transcript_.messages[event.message - 1];
     message.sent = index;
     recognizer_.recognize(message, transcript_);
+    if (transcript_.front_end.has_clerks()) entry_numbers_.assign(message, transcript_);
     shorten_lists(message.body);
     unanswered_.erase(message.reply_to);
   }
   status_.observe(transcript_, index);
   clients_.observe(transcript_, transcript_.events[index]);
+  if (transcript_.front_end.has_clerks()) clerks_.observe(index);
   return index;
 }
 
@@ -217,6 +224,7 @@ void Testbed::propose(ServerId server) {
 
 void Testbed::stop_faults(std::optional<CutId> lasting) {
   faulty_ = false;
+  clerks_.stop_faults();
   for (CutId cut = 0; cut < cuts_.size(); ++cut)
     if (cut != lasting) heal(cut);
   for (const ServerId server : servers_in(status_.all())) after(0, [this, server] { start(server); });

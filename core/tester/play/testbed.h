@@ -9,7 +9,9 @@
 #include <vector>
 
 #include "tester/model/cluster.h"
+#include "tester/model/entry_numbers.h"
 #include "tester/model/recognizer.h"
+#include "tester/play/clerk_pool.h"
 #include "tester/play/client_pool.h"
 #include "tester/play/cluster_status.h"
 #include "tester/play/network.h"
@@ -67,6 +69,7 @@ class Testbed {
   [[nodiscard]] int64_t next_command() const { return next_command_; }
   [[nodiscard]] const ClusterStatus& status() const { return status_; }
   [[nodiscard]] const ClientPool& clients() const { return clients_; }
+  [[nodiscard]] ClerkPool& clerks() { return clerks_; }
   [[nodiscard]] const Network& network() const { return network_; }
   [[nodiscard]] const Transcript& transcript() const { return transcript_; }
   Transcript take_transcript() { return std::move(transcript_); }
@@ -102,6 +105,8 @@ class Testbed {
   int64_t next_command_ = kFirstCommand;
   bool faulty_ = true;
   bool due_ = false;
+  ClerkPool clerks_;
+  EntryNumbers entry_numbers_;
 };
 
 }  // namespace paxoscope::testing

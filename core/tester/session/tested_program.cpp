@@ -26,6 +26,7 @@ Result<TestedProgram> prepare_lab_solution(const SessionOptions& options) {
                        .directory = built->directory,
                        .go_version = built->go_version,
                        .architecture = built->architecture,
+                       .front_end = lab_front_end(built->directory),
                        .make_cluster = go_cluster_factory(*built),
                        .exact = built->exact,
                        .inexact_reason = built->inexact_reason,
@@ -76,7 +77,7 @@ std::string replay_warning(const SavedCase& saved, const TestedProgram& program)
 }
 
 FrontEnd front_end_of(const SessionOptions& options) {
-  if (options.command.empty()) return {};
+  if (options.command.empty()) return lab_front_end(options.directory);
   return node_front_end(options.restarts, !options.real_time);
 }
 

@@ -130,6 +130,7 @@ def lab_files(year: int) -> dict[str, str]:
     """Returns the files below src/, by their paths."""
     source = LAB / "src"
     files = {path.relative_to(source).as_posix(): path.read_text() for path in source.rglob("*") if path.is_file()}
+    files = {path: text for path, text in files.items() if not path.startswith(("kvraft", "tester1/clients.go"))}
     if year >= 2025:
         files |= NEW_TESTER | {"go.mod": f"{files['go.mod']}\nrequire {PORCUPINE} v1.0.0\n"}
         if year >= 2026:

@@ -21,6 +21,9 @@ class JsonTestReport final : public TestReport {
       json["story"].push_back({{"time_us", transcript.events[step.event].time_us},
                                {"title", step.title},
                                {"detail", step.detail}});
+    if (failure.layer != testing::Layer::none)
+      json["layer"] = testing::kLayerNames[static_cast<size_t>(failure.layer)];
+    if (!failure.bug.empty()) json["bug"] = failure.bug;
     json["stack"] = failure.stack;
     json["lesson"] = failure.lesson;
     json["switch"] = failure.switch_id;

@@ -13,7 +13,10 @@ namespace {
 std::string schedule_help() {
   std::string text = "Play this aimed schedule in every seed:";
   for (const testing::ScheduleInfo& schedule : testing::schedules())
-    text += concat("\n  ", schedule.name, ": ", schedule.text, schedule.nodes_only ? " (nodes only)" : "");
+    text += concat("\n  ", schedule.name, ": ", schedule.text,
+                   schedule.nodes_only     ? " (nodes only)"
+                   : schedule.needs_clerks ? " (key/value lab)"
+                                           : "");
   return text;
 }
 

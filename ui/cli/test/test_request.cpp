@@ -91,7 +91,8 @@ Result<TestRequest> read_test_request(TestArguments arguments) {
   TestRequest request;
   if (!arguments.part.empty()) {
     request.part = find_part(arguments.part);
-    if (!request.part)
+    // The lab's letters differ from year to year, and none means what it means for Raft.
+    if (!request.part || (front_end.has_clerks() && arguments.part.size() <= 2))
       return fail(concat("--part must be ", list_parts(front_end), ", not ", quote(arguments.part)));
   }
   if (!arguments.schedule.empty() && testing::find_schedule(arguments.schedule) == nullptr)

@@ -24,6 +24,14 @@ constexpr const char* kPartContents[] = {
     "elections", "elections and the log", "elections, the log and persistence",
     "elections, the log, persistence and snapshots", "elections, the log and the store"};
 
+constexpr const char* kStorePartContents[] = {"", "the key/value service, without restarts",
+                                              "the key/value service, with restarts",
+                                              "the key/value service, with restarts and snapshots"};
+constexpr const char* kLayerSentences[] = {
+    "", "The events do not show whether the Clerk, the service or Raft is at fault.",
+    "The Clerk is at fault.", "The service is at fault.",
+    "Raft is at fault. Test its directory first, which explains more."};
+
 std::string time_column(TimeUs time_us) {
   const std::string label = time_label(time_us);
   return std::string(11 - std::min<size_t>(label.size(), 11), ' ') + label + "  ";
@@ -40,6 +48,9 @@ std::string rounded_duration(double seconds) {
 bool has_late_request(const testing::Failure& failure, const testing::Transcript& transcript) {
   return std::ranges::any_of(failure.story, [&transcript](const testing::StoryStep& step) {
     const testing::Event& event = transcript.events[step.event];
+    if (event.type == testing::EventType::call_delivered)
+      return event.time_us - transcript.events[transcript.clerk_calls[event.index].sent].time_us >
+             kCourseLatencyUs + 1;
     const testing::MessageId id = event.message;
     if (id == 0) return false;
     const testing::Message& message = transcript.message(id);
@@ -59,7 +70,10 @@ class TextTestReport final : public TestReport {
     const auto part = static_cast<size_t>(plan.part);
     if (!setting.graded_case.empty()) say("Case: ", setting.graded_case);
     say("Testing ", setting.program.description, ": ",
-        plan.speaks_raft || plan.part != testing::Part::store ? kPartContents[part] : "the store", ".");
+        plan.front_end.has_clerks()                             ? kStorePartContents[part]
+        : plan.speaks_raft || plan.part != testing::Part::store ? kPartContents[part]
+                                                                : "the store",
+        ".");
     if (setting.part_was_detected && plan.part != testing::parts_of(plan.front_end).back())
       say("Part '", testing::kPartNames[part + 1], "' does not seem to be implemented. If it is, add --part ",
           testing::kPartNames[part + 1], ".");
@@ -89,6 +103,10 @@ class TextTestReport final : public TestReport {
     say("FAILED: seed ", finding.seed, ", ",
         is_violation ? concat(failure.check_name, " (", failure.check, ")") : failure.check);
     say_wrapped("", failure.verdict);
+    if (failure.layer != testing::Layer::none)
+      say_wrapped(failure.bug.empty() ? "" : "The bug: ",
+                  concat(failure.bug.empty() ? "" : concat(failure.bug_name, " (", failure.bug, "). "),
+                         kLayerSentences[static_cast<size_t>(failure.layer)]));
     if (!failure.rule.empty()) say_wrapped("The rule: ", failure.rule);
     if (!failure.story.empty()) {
       say("");

@@ -37,6 +37,9 @@ const (
 	inputPropose
 	inputListGoroutines
 	inputDelayService
+	inputInvoke
+	inputDeliverCall
+	inputEndCall
 )
 
 const (
@@ -51,6 +54,12 @@ const (
 	recordMade
 	recordGoroutines
 	recordUnusable
+	recordCallSent
+	recordCallAnswered
+	recordReturned
+	recordReceived
+	recordSizes
+	recordServiceSnapshot
 )
 
 // The values of Abort::Kind.

@@ -30,6 +30,8 @@ type Solution struct {
 	NewEnd func(end *End) interface{}
 	// The solution's own tester asks CondInstallSnapshot before it restores a snapshot.
 	AsksBeforeRestoring bool
+	// The key/value lab has these two instead of Make and MakePersister.
+	StartKVServer, MakeClerk interface{}
 }
 
 const (
@@ -62,6 +64,9 @@ func init() {
 func Run(s Solution) {
 	solution = s
 	servers = make([]*server, header.servers+1)
+	if isStore() {
+		header.commandCount = 0 // No number in a message is a command of ours.
+	}
 	settle()
 	for {
 		sentSinceRequest = false
@@ -84,6 +89,12 @@ func applyInputs() {
 		inputs = inputs[size:]
 		return int(number)
 	}
+	nextText := func() string {
+		size := next()
+		text := string(inputs[:size])
+		inputs = inputs[size:]
+		return text
+	}
 	for len(inputs) > 0 {
 		kind := next()
 		subject := next()
@@ -103,6 +114,13 @@ func applyInputs() {
 			reportGoroutines()
 		case inputDelayService:
 			servers[subject].serviceDelay = time.Duration(command) * time.Microsecond
+		case inputInvoke:
+			request := operation{number: command, action: next(), version: next(), key: nextText(), value: nextText()}
+			clerkWithID(subject).invoke(request)
+		case inputDeliverCall:
+			go clerkCalls[subject].serve()
+		case inputEndCall:
+			clerkCalls[subject].returnToClerk(command != 0)
 		}
 		settle()
 	}
@@ -132,6 +150,7 @@ func reportGoroutines() {
 		if !o.Dead {
 			putInt(int64(id))
 			putInt(int64(o.Server))
+			putInt(int64(goroutineJobs[id]))
 		}
 	})
 	putInt(0)

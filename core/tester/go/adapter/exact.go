@@ -6,9 +6,11 @@ package adapter
 // This file drives the edited runtime, in which a seed determines the whole run.
 
 import (
+	"reflect"
 	"runtime"
 	"strconv"
 	"time"
+	"unsafe"
 )
 
 type owner = runtime.PaxoscopeOwner
@@ -47,6 +49,14 @@ func currentOwner() *owner { return runtime.PaxoscopeCurrent() }
 func become(o *owner) { runtime.PaxoscopeBecome(o) }
 
 func eachGoroutine(visit func(id uint64, o *owner)) { runtime.PaxoscopeEachGoroutine(visit) }
+
+func goroutineID() uint64 { return runtime.PaxoscopeGoroutineID() }
+
+// watchReceives makes the runtime pass a copy of each value that the owner receives from the channel to report.
+func watchReceives(o *owner, channel reflect.Value, report func(reflect.Value)) {
+	o.Watched = channel.UnsafePointer()
+	o.Received = func(value unsafe.Pointer) { report(reflect.NewAt(channel.Type().Elem(), value).Elem()) }
+}
 
 // stop has nothing to do, because the runtime never wakes the goroutines of a dead owner.
 func stop(*server) {}

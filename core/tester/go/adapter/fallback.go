@@ -9,6 +9,7 @@ package adapter
 import (
 	"log"
 	"math/rand"
+	"reflect"
 	"runtime"
 	"strings"
 	"sync"
@@ -75,13 +76,24 @@ func become(o *owner) {
 
 func eachGoroutine(func(id uint64, o *owner)) {}
 
+func goroutineID() uint64 { return 0 }
+
+// watchReceives does nothing, because a goroutine in between would add a place to the channel's buffer.
+func watchReceives(*owner, reflect.Value, func(reflect.Value)) {}
+
 // stop calls Kill, as the course's tester does. Whatever keeps running is cut off from the rest.
 func stop(s *server) {
-	if raft, ok := s.raft.(interface{ Kill() }); ok {
-		go func() {
-			become(s.owner)
-			raft.Kill()
-		}()
+	parts := s.store.services
+	if !isStore() {
+		parts = []interface{}{s.raft}
+	}
+	for _, part := range parts {
+		if killable, ok := part.(interface{ Kill() }); ok {
+			go func() {
+				become(s.owner)
+				killable.Kill()
+			}()
+		}
 	}
 }
 

@@ -56,6 +56,9 @@ func (s *server) probe() {
 	term, leads := s.raft.GetState()
 	if !o.late && !o.owner.Dead {
 		o.report(s, summary{term: term, leads: leads})
+		if isStore() {
+			s.reportSizes()
+		}
 	}
 	o.probing = false
 }

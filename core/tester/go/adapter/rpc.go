@@ -8,8 +8,9 @@ import (
 
 // End is the connection from one incarnation of a server to another server.
 type End struct {
-	from *server
-	to   int
+	from  *server
+	clerk *clerk // Instead of from, for the end of a Clerk.
+	to    int
 }
 
 // call is one RPC. Its request and its reply are two messages.
@@ -33,7 +34,7 @@ var (
 
 // Call sends a request, and waits until the parent has delivered the reply or lost either message.
 func (e *End) Call(method string, args interface{}, reply interface{}) bool {
-	if e.from.owner.Dead {
+	if e.from != nil && e.from.owner.Dead {
 		select {}
 	}
 	if args == nil {
@@ -42,7 +43,11 @@ func (e *End) Call(method string, args interface{}, reply interface{}) bool {
 	c := &call{end: e, method: method, result: make(chan bool, 1)}
 	c.args = newValueOf(reflect.TypeOf(args))
 	transfer(args, c.args.Interface(), "the arguments of ", method)
-	c.send(e.from, e.to, c.args)
+	if e.clerk != nil {
+		e.clerk.send(c)
+	} else {
+		c.send(e.from, e.to, c.args)
+	}
 	delivered := <-c.result
 	if delivered {
 		// As in the course, gob leaves a field of the caller's reply unchanged if the handler left it zero.
@@ -54,11 +59,14 @@ func (e *End) Call(method string, args interface{}, reply interface{}) bool {
 
 // send reports the call's request or, the second time, its reply.
 func (c *call) send(from *server, to int, body reflect.Value) {
+	snapshotIndex := 0
+	if isStore() {
+		snapshotIndex = from.store.snapshotIndexIn(body)
+	}
 	beginRecord(recordSent, from.id)
 	putInt(int64(to))
 	putInt(int64(c.request))
 	putString(c.method)
-	snapshotIndex := 0
 	describe(body, &snapshotIndex)
 	putInt(int64(snapshotIndex))
 	if c.request == 0 {
@@ -96,6 +104,13 @@ func (c *call) finish(delivered bool) {
 }
 
 func (c *call) handle(s *server) {
+	if c.runHandler(s) {
+		c.send(s, c.end.from.id, c.reply)
+	}
+}
+
+// runHandler returns false if the server has crashed meanwhile.
+func (c *call) runHandler(s *server) bool {
 	become(s.owner)
 	<-s.made
 	handler := s.handler(c.method)
@@ -112,11 +127,11 @@ func (c *call) handle(s *server) {
 	reply := reflect.New(handler.Type().In(1).Elem())
 	handler.Call([]reflect.Value{args, reply})
 	if s.owner.Dead {
-		return
+		return false
 	}
 	c.reply = newValueOf(reply.Type())
 	transfer(reply.Interface(), c.reply.Interface(), "the reply to ", c.method)
-	c.send(s, c.end.from.id, c.reply)
+	return true
 }
 
 // handler returns the method that a name such as "Raft.AppendEntries" stands for.
@@ -124,7 +139,7 @@ func (s *server) handler(name string) reflect.Value {
 	tableLock.Lock()
 	method, known := s.handlers[name]
 	if !known {
-		method = reflect.ValueOf(s.raft).MethodByName(name[strings.LastIndex(name, ".")+1:])
+		method = s.receiver(name).MethodByName(name[strings.LastIndex(name, ".")+1:])
 		s.handlers[name] = method
 	}
 	tableLock.Unlock()

@@ -22,6 +22,7 @@ type server struct {
 	made        chan struct{} // Closed when Make has returned.
 	handlers    map[string]reflect.Value
 	observer    observer
+	store       store // Only in the key/value lab.
 }
 
 // servers holds the latest incarnation of each server, by ID.
@@ -32,6 +33,8 @@ func startServer(id int) {
 	s := &server{id: id, made: make(chan struct{}), handlers: map[string]reflect.Value{}}
 	if previous := servers[id]; previous != nil {
 		s.incarnation, s.persister = previous.incarnation+1, previous.persister
+	} else if isStore() {
+		s.persister = newStorePersister()
 	} else {
 		s.persister = reflect.ValueOf(solution.MakePersister).Call(nil)[0]
 	}
@@ -39,7 +42,11 @@ func startServer(id int) {
 	s.observer.owner = newOwner(id, s.seed(1))
 	s.observer.owner.Silent = true
 	servers[id] = s
-	go s.make()
+	if isStore() {
+		go s.startStore()
+	} else {
+		go s.make()
+	}
 }
 
 // seed returns the seed of one of the incarnation's random streams.

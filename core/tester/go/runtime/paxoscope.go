@@ -14,6 +14,10 @@ type PaxoscopeOwner struct {
 	Ran    bool   // Set whenever one of its goroutines runs.
 	Silent bool   // Its prints are dropped.
 
+	// Received gets a copy of each value that one of its goroutines receives from the channel Watched.
+	Watched  unsafe.Pointer
+	Received func(value unsafe.Pointer)
+
 	userStream, selectStream uint64
 	instantSeed              uint64 // See paxoscopeInstantRand.
 
@@ -98,6 +102,27 @@ func PaxoscopeEachGoroutine(visit func(id uint64, o *PaxoscopeOwner)) {
 			visit(gp.goid, (*PaxoscopeOwner)(gp.labels))
 		}
 	})
+}
+
+// PaxoscopeGoroutineID returns the ID that the running goroutine has in a stack dump.
+func PaxoscopeGoroutineID() uint64 { return getg().goid }
+
+// chanrecv takes the place of the runtime's own, which is renamed.
+func chanrecv(c *hchan, ep unsafe.Pointer, block bool) (selected, received bool) {
+	selected, received = paxoscopeChanrecv(c, ep, block)
+	if received {
+		paxoscopeReceived(c, ep)
+	}
+	return
+}
+
+// paxoscopeReceived copies the value to the heap, because the stack may move while the adapter reads it.
+func paxoscopeReceived(c *hchan, ep unsafe.Pointer) {
+	if o := PaxoscopeCurrent(); o.Watched == unsafe.Pointer(c) && ep != nil {
+		value := newobject(c.elemtype)
+		typedmemmove(c.elemtype, value, ep)
+		o.Received(value)
+	}
 }
 
 // paxoscopeSwitch is called before gp runs.

@@ -32,6 +32,9 @@ const (
 	keepsFirstSnapshot     = "keeps-first-snapshot"     // snapshots-agree
 )
 
+// deliversStaleSnapshots does harm only to a service that installs them.
+const deliversStaleSnapshots = "delivers-stale-snapshots"
+
 // Bugs that stop the program or its progress. misbehaveAsLeader has more.
 const (
 	readsBeyondLog   = "reads-beyond-log"

@@ -57,6 +57,8 @@ type Raft struct {
 	snapshotDue bool       // The service has not yet received the snapshot that the leader sent.
 	applierWork *sync.Cond // Signalled when commitIndex grows or snapshotDue is set.
 
+	staleSnapshot *InstallSnapshotArgs // Only a planted bug sets it.
+
 	nextIndex  []int
 	matchIndex []int
 }
@@ -114,7 +116,7 @@ func (rf *Raft) applier(applyCh chan raftapi.ApplyMsg) {
 	rf.mu.Lock()
 	defer rf.mu.Unlock()
 	for {
-		for !rf.snapshotDue && rf.lastApplied >= rf.commitIndex {
+		for !rf.snapshotDue && rf.staleSnapshot == nil && rf.lastApplied >= rf.commitIndex {
 			rf.applierWork.Wait()
 		}
 		for _, message := range rf.takeApplyMessages() {
@@ -130,6 +132,10 @@ func (rf *Raft) applier(applyCh chan raftapi.ApplyMsg) {
 }
 
 func (rf *Raft) takeApplyMessages() []raftapi.ApplyMsg {
+	if stale := rf.staleSnapshot; stale != nil {
+		rf.staleSnapshot = nil
+		return []raftapi.ApplyMsg{{SnapshotValid: true, Snapshot: stale.Data, SnapshotIndex: stale.LastIncludedIndex}}
+	}
 	if rf.snapshotDue {
 		rf.snapshotDue, rf.lastApplied = false, rf.snapshotIndex
 		return []raftapi.ApplyMsg{{

@@ -47,6 +47,10 @@ func (rf *Raft) InstallSnapshot(args *InstallSnapshotArgs, reply *InstallSnapsho
 	isCurrent := rf.followLeader(args.Term)
 	reply.Term = rf.currentTerm
 	index := args.LastIncludedIndex
+	if bug == deliversStaleSnapshots && index < rf.lastApplied {
+		rf.staleSnapshot = args
+		rf.applierWork.Signal()
+	}
 	if !isCurrent || index <= rf.commitIndex {
 		return
 	}

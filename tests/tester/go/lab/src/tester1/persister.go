@@ -21,6 +21,10 @@ func (p *Persister) ReadRaftState() []byte { return []byte(p.Copy().state) }
 
 func (p *Persister) ReadSnapshot() []byte { return []byte(p.Copy().snapshot) }
 
+func (p *Persister) RaftStateSize() int { return len(p.Copy().state) }
+
+func (p *Persister) SnapshotSize() int { return len(p.Copy().snapshot) }
+
 // Copy returns a disk that later calls of Save do not change.
 func (p *Persister) Copy() *Persister {
 	p.lock.Lock()

@@ -1,0 +1,12 @@
+// Names the cause of a history of Clerks that is not linearizable.
+#pragma once
+
+#include "tester/checks/evidence.h"
+#include "tester/model/failure.h"
+
+namespace paxoscope::testing::checks {
+
+/// `last` is the operation whose result, in the current event, has left no order.
+Failure diagnose_clerk_history(const Moment& now, const ClerkOperation& last);
+
+}  // namespace paxoscope::testing::checks

@@ -1,0 +1,284 @@
+#include "tester/play/clerk_schedules.h"
+
+#include <memory>
+#include <utility>
+
+namespace paxoscope::testing::steps {
+namespace {
+
+using Fate = ClerkPool::Fate;
+constexpr uint32_t kVictim = 4, kWitness = 5, kFirstBurstClerk = 6;
+constexpr const char* kKey = kClerkKeys[0];
+constexpr const char* kOtherKey = kClerkKeys[1];
+/// Enough to exceed maxraftstate, however briefly a solution encodes its entries.
+constexpr uint32_t kWritesPerSnapshot = 40;
+
+Condition is_idle(uint32_t clerk) {
+  return [clerk](Strike& s, const Message*) { return s.clerks().is_idle(clerk); };
+}
+
+/// Lets a Clerk perform an operation, and waits until it has returned.
+ScheduleStep perform(uint32_t clerk, ClerkAction action, const char* key = kKey) {
+  return {[=](Strike& s) {
+            s.pauses_client = true;
+            s.clerks().enqueue(clerk, action, key);
+          },
+          is_idle(clerk)};
+}
+
+Steps perform_many(uint32_t count, uint32_t clerk, ClerkAction action, const char* key) {
+  return Steps(count, perform(clerk, action, key));
+}
+
+/// Lets both Clerks find the leader, and the key's version.
+Steps warm_up() {
+  return {perform(kVictim, ClerkAction::append), perform(kWitness, ClerkAction::get)};
+}
+
+/// Sets a rule for the victim's calls alone.
+void rule_victim(Strike& s, std::function<Fate(const ClerkCall&, bool is_reply)> rule) {
+  s.clerks().set_rule(
+      [rule = std::move(rule)](const ClerkCall& call, const ClerkOperation& operation, bool is_reply) {
+        return operation.clerk == kVictim ? rule(call, is_reply) : Fate::pass;
+      });
+}
+
+/// The victim reaches only the old leader, and the other Clerks only the other servers.
+void pin_victim_to_leader(Strike& s) {
+  s.clerks().set_rule([&s](const ClerkCall& call, const ClerkOperation& operation, bool) {
+    return (operation.clerk == kVictim) == (call.server == s.leader) ? Fate::pass : Fate::drop;
+  });
+}
+
+/// The victim's next request to the leader arrives, but it then hears nothing and reaches nobody.
+void silence_victim_after_one_request(Strike& s) {
+  rule_victim(s, [&s, sent = std::make_shared<bool>()](const ClerkCall& call, bool is_reply) {
+    return !is_reply && call.server == s.leader && !std::exchange(*sent, true) ? Fate::pass : Fate::drop;
+  });
+}
+
+/// Ends every rule and cut, waits for the victim, and reads the key.
+Steps heal_and_read() {
+  return {{[](Strike& s) { s.end(); }, is_idle(kVictim)},
+          {do_nothing, quarters_of_a_timeout(2)},
+          perform(kWitness, ClerkAction::get)};
+}
+
+ScheduleStep depose_leader() {
+  return {[](Strike& s) {
+            s.separate(server_bit(s.leader));
+            pin_victim_to_leader(s);
+          },
+          rival_elected};
+}
+
+/// Performs an operation whose first request to the leader is held back.
+ScheduleStep perform_with_held_request(ClerkAction action) {
+  return {[=](Strike& s) {
+            rule_victim(s, [&s, held = std::make_shared<bool>()](const ClerkCall& call, bool) {
+              return call.server == s.leader && !std::exchange(*held, true) ? Fate::hold : Fate::pass;
+            });
+            s.clerks().enqueue(kVictim, action, kKey);
+          },
+          is_idle(kVictim)};
+}
+
+MessageFilter replies_to_leader(Strike& s) {
+  return [&s](const Message& sent) { return sent.to == s.leader && sent.reply_to != 0; };
+}
+
+ScheduleStep restart_everyone() {
+  return {[](Strike& s) {
+            for (const ServerId server : servers_in(s.status().all())) s.restart(server);
+          },
+          quarters_of_a_timeout(1)};
+}
+
+/// Waits in several steps, because one step may last only a few election timeouts.
+Steps wait_for(const Strike& strike, TimeUs time_us) {
+  return Steps(static_cast<size_t>(time_us / strike.election_timeout_us()) + 1,
+               {do_nothing, quarters_of_a_timeout(4)});
+}
+
+Steps chain(std::initializer_list<Steps> parts) {
+  Steps all;
+  for (const Steps& part : parts) all = joined(std::move(all), part);
+  return all;
+}
+
+}  // namespace
+
+Steps late_request(Strike& strike) {
+  if (strike.rng.chance_permille(500))
+    return chain({warm_up(),
+                  {perform_with_held_request(ClerkAction::append), perform(kVictim, ClerkAction::append)},
+                  heal_and_read()});
+  // The late request is a read, and arrives while the Clerk's next read waits for its entry.
+  return chain({warm_up(),
+                {perform_with_held_request(ClerkAction::get),
+                 perform(kWitness, ClerkAction::append),
+                 {[](Strike& s) {
+                    s.hold(replies_to_leader(s));
+                    s.clerks().enqueue(kVictim, ClerkAction::get, kKey);
+                  },
+                  quarters_of_a_timeout(1)},
+                 {[](Strike& s) { s.clerks().release_held(); }, quarters_of_a_timeout(1)}},
+                heal_and_read()});
+}
+
+Steps long_retry(Strike& strike) {
+  const bool arrives = strike.rng.chance_permille(500);
+  return chain({warm_up(),
+                {{[arrives](Strike& s) {
+                    if (arrives)
+                      silence_victim_after_one_request(s);
+                    else
+                      rule_victim(s, [](const ClerkCall&, bool) { return Fate::drop; });
+                    s.clerks().enqueue(kVictim, ClerkAction::append, kKey);
+                  },
+                  quarters_of_a_timeout(0)}},
+                wait_for(strike, kLongOutageUs),
+                {perform(kWitness, ClerkAction::put, kOtherKey)},
+                heal_and_read()});
+}
+
+Steps replaced_entry(Strike& strike) {
+  const ClerkAction action = strike.rng.chance_permille(700) ? ClerkAction::append : ClerkAction::get;
+  const ScheduleStep submit = {[action](Strike& s) { s.clerks().enqueue(kVictim, action, kKey); },
+                               quarters_of_a_timeout(1)};
+  if (strike.rng.chance_permille(600))
+    return chain({warm_up(),
+                  {depose_leader(), perform(kWitness, ClerkAction::put, kOtherKey),
+                   perform(kWitness, ClerkAction::get, kOtherKey), submit},
+                  heal_and_read()});
+  // The entries that replace the victim's are its own earlier ones.
+  return chain({warm_up(),
+                {depose_leader(),
+                 {[](Strike& s) {
+                    rule_victim(s, [&s](const ClerkCall& call, bool) {
+                      return call.server == s.leader ? Fate::drop : Fate::pass;
+                    });
+                  },
+                  quarters_of_a_timeout(0)},
+                 perform(kVictim, ClerkAction::get),
+                 perform(kVictim, ClerkAction::append),
+                 {pin_victim_to_leader, quarters_of_a_timeout(0)},
+                 submit},
+                heal_and_read()});
+}
+
+Steps isolated_get(Strike& /*strike*/) {
+  return chain(
+      {warm_up(),
+       {depose_leader(),
+        perform(kWitness, ClerkAction::append),
+        {[](Strike& s) { s.clerks().enqueue(kVictim, ClerkAction::get, kKey); }, quarters_of_a_timeout(4)}},
+       heal_and_read()});
+}
+
+Steps slow_commit(Strike& strike) {
+  constexpr TimeUs kHandlerPatienceUs = 3'000'000;
+  return chain({warm_up(),
+                {{[](Strike& s) {
+                    s.drop(replies_to_leader(s));
+                    silence_victim_after_one_request(s);
+                    s.clerks().enqueue(kVictim, ClerkAction::append, kKey);
+                  },
+                  quarters_of_a_timeout(0)}},
+                wait_for(strike, kHandlerPatienceUs),
+                {{[](Strike& s) { s.drop({}); }, quarters_of_a_timeout(2)}},
+                heal_and_read()});
+}
+
+Steps hidden_commit(Strike& /*strike*/) {
+  return chain({warm_up(),
+                {{[](Strike& s) {
+                    s.drop(replies_to_leader(s));
+                    s.clerks().enqueue(kVictim, ClerkAction::append, kKey);
+                  },
+                  quarters_of_a_timeout(1)},
+                 depose_leader(),
+                 // The old leader learns of the new term, but not yet that its entry is committed.
+                 {[](Strike& s) { s.end(); }, is_idle(kVictim)}},
+                heal_and_read()});
+}
+
+Steps leader_down(Strike& /*strike*/) {
+  return chain({warm_up(),
+                {{[](Strike& s) {
+                    s.separate(server_bit(s.leader));
+                    s.clerks().set_rule([&s](const ClerkCall& call, const ClerkOperation&, bool) {
+                      return call.server == s.leader ? Fate::drop : Fate::pass;
+                    });
+                    s.clerks().enqueue(kVictim, ClerkAction::append, kKey);
+                  },
+                  quarters_of_a_timeout(1)},
+                 {[](Strike& s) {
+                    s.clerks().fail_calls_at(s.leader);
+                    s.leave_out(server_bit(s.leader));
+                  },
+                  quarters_of_a_timeout(0)}}});
+}
+
+Steps submit_during_replay(Strike& /*strike*/) {
+  const ScheduleStep burst = {
+      [](Strike& s) {
+        for (uint32_t clerk = kFirstBurstClerk; clerk < kFirstProbingClerk; ++clerk)
+          for (const ClerkAction action : {ClerkAction::append, ClerkAction::get, ClerkAction::append})
+            s.clerks().enqueue(clerk, action, kClerkKeys[clerk % 2]);
+      },
+      is_idle(kFirstProbingClerk - 1)};
+  return chain({warm_up(), {burst, burst, restart_everyone(), burst}, heal_and_read()});
+}
+
+Steps retry_after_snapshot(Strike& /*strike*/) {
+  return chain({warm_up(),
+                {{[](Strike& s) {
+                    silence_victim_after_one_request(s);
+                    s.clerks().enqueue(kVictim, ClerkAction::append, kKey);
+                  },
+                  quarters_of_a_timeout(1)}},
+                perform_many(kWritesPerSnapshot, kWitness, ClerkAction::put, kOtherKey),
+                {{do_nothing, quarters_of_a_timeout(2)}, restart_everyone()},
+                heal_and_read()});
+}
+
+Steps stale_snapshot(Strike& /*strike*/) {
+  const auto holds_snapshot = [](Strike& s, const Message* sent) {
+    if (sent == nullptr || sent->to != s.follower ||
+        (sent->snapshot_index == 0 && sent->raft.type != RaftType::snapshot))
+      return false;
+    s.hold_one(*sent);
+    return true;
+  };
+  const auto has_caught_up = [](Strike& s, const Message*) {
+    return s.status()[s.follower].applied >= s.status()[s.leader].applied;
+  };
+  return chain({warm_up(),
+                {{[](Strike& s) {
+                    s.separate(server_bit(s.follower));
+                    s.favor(s.leader);
+                  },
+                  quarters_of_a_timeout(0)}},
+                perform_many(kWritesPerSnapshot, kWitness, ClerkAction::put, kOtherKey),
+                {{[](Strike& s) { s.separate(0); }, holds_snapshot},
+                 perform(kWitness, ClerkAction::get),
+                 {do_nothing, has_caught_up},
+                 perform(kWitness, ClerkAction::append),
+                 {do_nothing, has_caught_up},
+                 {[](Strike& s) { s.release_all(); }, quarters_of_a_timeout(1)},
+                 {[](Strike& s) {
+                    s.term = s.status()[s.follower].term;
+                    s.favor(s.follower);
+                    s.separate(server_bit(s.status().latest_leader()));
+                  },
+                  elected(&Strike::follower)}},
+                heal_and_read()});
+}
+
+Steps long_log(Strike& /*strike*/) {
+  constexpr uint32_t kWrites = 250;
+  return perform_many(kWrites, kVictim, ClerkAction::put, kKey);
+}
+
+}  // namespace paxoscope::testing::steps
