@@ -112,7 +112,8 @@ bool run_to_exec(Tracee& tracee, LaunchProgress& progress) {
   } catch (const StepAborted&) {
     // The caller reports the stage at which this happened.
   }
-  if (stop.kind != Stop::Kind::gone) kill(tracee.id(), SIGKILL);
+  if (stop.kind == Stop::Kind::gone) return false;
+  kill(tracee.id(), SIGKILL);
   reap_thread(tracee.id());
   return false;
 }

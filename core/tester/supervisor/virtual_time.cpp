@@ -3,6 +3,9 @@
 #include "tester/supervisor/platform.h"
 
 #if PAXOSCOPE_HAS_SUPERVISOR
+#include "base/text.h"
+#include "tester/supervisor/fatal_calls.h"
+#include "tester/supervisor/step_aborted.h"
 #include "tester/supervisor/virtual_runner.h"
 #endif
 
@@ -18,6 +21,9 @@ Result<std::unique_ptr<NodeRunner>> make_virtual_runner(uint32_t servers, uint64
 
 std::string check_virtual_time() {
   constexpr TimeUs kDeadlineUs = 1'000'000;
+  if (const std::optional<std::string_view> call = supervisor::find_fatal_call())
+    return supervisor::unavailable(concat("this system forbids ", *call, " (it kills a process that tries)"))
+        .text;
   const auto runner = make_virtual_runner(1, 0);
   if (!runner) return runner.error().text;
   // The subshell tests that children are traced too.

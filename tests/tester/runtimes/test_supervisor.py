@@ -11,7 +11,8 @@ from pathlib import Path
 
 from runs import PATIENCE_S, PYTHON_NODE, RuntimeTest
 
-PTRACE, PRCTL, SECCOMP = 101, 157, 317
+PTRACE, PRCTL, PROCESS_VM_READV, SECCOMP = 101, 157, 310, 317
+FAIL, KILL = 0x50000 | errno.EPERM, 0x80000000  # What a seccomp filter does with a call.
 ANSWER_INIT = """
 import json, os, sys, time
 init = json.loads(input())
@@ -20,11 +21,11 @@ print(json.dumps({"src": init["dest"], "dest": init["src"], "body": body}), flus
 """
 
 
-def forbidding(*calls):
-    """Returns a function that makes these system calls fail in the process that runs it, as a container may."""
+def forbidding(*calls, action=FAIL):
+    """Returns a function that forbids these system calls in the process that runs it, as a container may."""
     instructions = [(0x20, 0, 0, 0)]  # Load the call's number.
     for call in calls:
-        instructions += [(0x15, 0, 1, call), (0x06, 0, 0, 0x50000 | errno.EPERM)]  # If it is equal, fail.
+        instructions += [(0x15, 0, 1, call), (0x06, 0, 0, action)]  # If it is equal, act.
     instructions.append((0x06, 0, 0, 0x7FFF0000))  # Allow the call.
     code = ctypes.create_string_buffer(b"".join(struct.pack("HBBI", *each) for each in instructions))
     libc, long = ctypes.CDLL(None), ctypes.c_long
@@ -67,6 +68,18 @@ class Supervisor(RuntimeTest):
             with self.subTest(name):
                 reason = f"Virtual time cannot work here, because this system forbids {name} (Operation not permitted)."
                 self.assertEqual(run.summary["inexact_reason"], reason)
+                self.assert_works_in_real_time(run)
+
+    def test_falls_back_if_a_forbidden_call_kills(self):
+        environment = self.environment | {"ASAN_OPTIONS": "detect_leaks=0"}
+        cases = {"ptrace": PTRACE, "process_vm_readv": PROCESS_VM_READV}
+        processes = [
+            self.start(PYTHON_NODE, "--seed", 1, env=environment, preexec_fn=forbidding(call, action=KILL))
+            for call in cases.values()
+        ]
+        for name, run in zip(cases, [self.finish(process) for process in processes], strict=True):
+            with self.subTest(name):
+                self.assertIn(f"forbids {name} (it kills a process that tries).", run.summary["inexact_reason"])
                 self.assert_works_in_real_time(run)
 
     def test_no_process_survives_when_paxoscope_is_killed(self):
