@@ -145,6 +145,7 @@ Result<std::optional<NodeCluster::Ending>> NodeCluster::step(TimeUs deadline_us,
   for (const NodeOutput& output : outputs) {
     const ServerId server = output.server;
     output_bytes_ += output.standard_output.size() + output.standard_error.size();
+    const uint64_t traceback_line = errors_.tracebacks(server).last_traceback_line();
     std::optional<Abort> abort = errors_.add(server, now_us_, output.standard_error, transcript.events);
     if (!abort) abort = read_messages(output, transcript, has_sent);
     if (!abort && output_bytes_ > kMaxRunOutputBytes)
@@ -156,6 +157,9 @@ Result<std::optional<NodeCluster::Ending>> NodeCluster::step(TimeUs deadline_us,
         return std::optional(Ending{server, std::move(end)});
       });
     }
+    if (Process& process = nodes_[server].process;
+        errors_.tracebacks(server).last_traceback_line() != traceback_line)
+      process.read_bytes_at_traceback = process.written_bytes - runner_->backlog(server);
     if (errors_.tracebacks(server).shows_crash()) {
       const Abort first = *errors_.tracebacks(server).describe();
       if (auto rest = read_rest_of_traceback(server, transcript); !rest) return tl::unexpected(rest.error());
@@ -240,7 +244,12 @@ std::optional<NodeCluster::Ending> NodeCluster::find_unresponsive_node() {
           "has not read its standard input for 10 s. The thread that reads messages may have ended, or may "
           "be "
           "waiting for a lock or for a reply";
-    if (problem != nullptr) return Ending{server, {Abort::Kind::protocol_error, problem}};
+    if (problem == nullptr) continue;
+    // A main thread that has read nothing since its traceback did not survive the exception.
+    if (std::optional<Abort> crash = errors_.tracebacks(server).describe_main_thread_error();
+        crash && read_bytes == process.read_bytes_at_traceback)
+      return Ending{server, std::move(*crash)};
+    return Ending{server, {Abort::Kind::protocol_error, problem}};
   }
   return std::nullopt;
 }

@@ -48,6 +48,7 @@ class NodeCluster final : public Cluster {
     std::optional<std::string> held_input = "";
     LineBuffer output = {};
     uint64_t written_bytes = 0, read_bytes = 0;
+    uint64_t read_bytes_at_traceback = 0;  ///< How much it had read when it last printed a traceback.
     /// In fair time: when it was sent `init`, and when it was last seen reading or without input.
     TimeUs init_sent_us = 0, reading_us = 0;
   };

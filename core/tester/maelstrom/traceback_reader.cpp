@@ -15,6 +15,7 @@ constexpr size_t kMaxKeptFrames = 100, kMaxShownFrames = 12;
 /// How many other lines may interrupt a traceback, or follow it before the process ends.
 constexpr uint64_t kMaxTracebackGap = 12;
 constexpr size_t kNowhere = std::string_view::npos;
+constexpr std::string_view kPythonHeading = "Traceback (most recent call last):";
 
 constexpr std::string_view kBugTypes[] = {
     // Python, Ruby and JavaScript
@@ -63,9 +64,29 @@ bool is_go_library(std::string_view function, std::string_view file) {
          mentions(file, concat("/src/", package, "/"));
 }
 
+/// Whether `text` ends as a message does. A logger's prefix ends in a space, a separator or a color code.
+bool ends_like_message(std::string_view text) {
+  const size_t escape = text.find_last_not_of("[0123456789;m");
+  if (escape != kNowhere && text[escape] == '\x1b') return false;
+  return is_ascii_alphanumeric(text.back()) || mentions(".!?})", text.substr(text.size() - 1));
+}
+
+/// Removes a print that lacks its line break from before the first line of a traceback.
+std::string_view without_unterminated_print(std::string_view line) {
+  constexpr std::string_view kHeadings[] = {kPythonHeading, "Exception in thread ",
+                                            "panic: ", "fatal error: ", "thread '"};
+  for (const std::string_view heading : kHeadings)
+    if (const size_t at = line.find(heading);
+        at != kNowhere && at != 0 && ends_like_message(line.substr(0, at)))
+      return line.substr(at);
+  return line;
+}
+
 }  // namespace
 
 void TracebackReader::add_line(std::string_view line) {
+  // Python's tracebacks quote source lines and messages, which may contain anything.
+  if (!is_open(Format::python) || last_.frames.empty()) line = without_unterminated_print(line);
   line = line.substr(0, kMaxTracebackLineBytes);
   ++line_;
   if (read_thread_heading(line) || read_python(line) || read_at_line(line) || read_ruby(line) ||
@@ -89,6 +110,17 @@ bool TracebackReader::shows_crash() const {
 std::optional<Abort> TracebackReader::describe() const {
   const bool recent = last_.format == Format::go || line_ - traceback_line_ <= kMaxTracebackGap;
   if (last_.message.empty() || (!recent && !shows_crash())) return std::nullopt;
+  return describe_last();
+}
+
+std::optional<Abort> TracebackReader::describe_main_thread_error() const {
+  if (last_.format != Format::python || last_.message.empty() || last_.frames.empty() ||
+      (last_.frames.back().function != "<module>" && last_.frames.back().function != "_run_module_as_main"))
+    return std::nullopt;
+  return describe_last();
+}
+
+Abort TracebackReader::describe_last() const {
   Abort abort{Abort::Kind::panic, line_excerpt(last_.message, kMaxCrashTextBytes)};
   size_t shown = 0;
   for (const Frame& frame : last_.frames) {
@@ -140,7 +172,6 @@ bool TracebackReader::read_thread_heading(std::string_view line) {
 }
 
 bool TracebackReader::read_python(std::string_view line) {
-  constexpr std::string_view kHeading = "Traceback (most recent call last):";
   // The tracebacks in an exception group are indented behind a bar.
   if (const size_t bar = line.find_first_not_of(' ');
       bar != 0 && bar != kNowhere && line.substr(bar, 2) == "| ")
@@ -153,8 +184,8 @@ bool TracebackReader::read_python(std::string_view line) {
     last_ = {.format = Format::python, .logged = last_.logged};
     return true;
   }
-  if (line.ends_with(kHeading)) {
-    const bool logged = line != kHeading || (is_open(Format::python) && last_.logged);
+  if (line.ends_with(kPythonHeading)) {
+    const bool logged = line != kPythonHeading || (is_open(Format::python) && last_.logged);
     if (begin(Format::python)) last_.logged = logged;
     return true;
   }

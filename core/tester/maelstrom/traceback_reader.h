@@ -21,6 +21,11 @@ class TracebackReader {
   [[nodiscard]] bool shows_crash() const;
   /// Describes the crash, or else a traceback among the last lines, which explains an exit.
   [[nodiscard]] std::optional<Abort> describe() const;
+  /// Describes the last traceback if its exception reached the top level of a Python program. Python prints
+  /// the same whether or not it was caught there, and other threads keep the process alive.
+  [[nodiscard]] std::optional<Abort> describe_main_thread_error() const;
+  /// Returns the number of the last line that belonged to a traceback, or 0.
+  [[nodiscard]] uint64_t last_traceback_line() const { return traceback_line_; }
 
  private:
   enum class Format : uint8_t { none, python, ruby, at_lines, go, rust };
@@ -46,6 +51,7 @@ class TracebackReader {
   bool read_go(std::string_view line);
   bool read_rust(std::string_view line);
 
+  [[nodiscard]] Abort describe_last() const;
   /// Starts a traceback, unless the previous one shows a crash.
   bool begin(Format format, std::string_view message = "", std::string_view type = "");
   [[nodiscard]] bool is_open(Format format) const { return last_.format == format && !last_.ended; }

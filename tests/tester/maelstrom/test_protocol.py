@@ -1,6 +1,7 @@
 """What a node writes: messages, replies to clients, prints, state lines and tracebacks."""
 
 import json
+import sys
 
 from command import EXITS, MISFIT, PRINTER, REAL_TIME, TIMES, NodeTest
 
@@ -80,8 +81,19 @@ HANDLED = [
     "raft.rb:41:in `call': no reply (Timeout::Error)\n\tfrom raft.rb:50:in `run'\n",
     "java.util.concurrent.TimeoutException\n" + JAVA_FRAMES,
     "Error: no reply\n    at Raft.call (/home/ada/raft.js:41:9)\n",
+    "ERROR:root:" + PYTHON_TRACEBACK + "KeyError: 7\n",
+    "\x1b[31m" + PYTHON_TRACEBACK + "KeyError: 7\n",
     "panic: just a word\nIndexError: another\n",
 ]
+DYING_MAIN_THREAD = """import json, sys, threading, time
+init = json.loads(input())
+body = {"type": "init_ok", "in_reply_to": init["body"]["msg_id"]}
+print(json.dumps({"src": init["dest"], "dest": init["src"], "body": body}), flush=True)
+threading.Thread(target=time.sleep, args=[3600]).start()
+input()
+sys.stderr.write("received: ")
+raise ValueError("no such type")
+"""
 
 
 class ProtocolTest(NodeTest):
@@ -161,6 +173,21 @@ class ProtocolTest(NodeTest):
             self.assertTrue(failure["text"].endswith(f": {description}."), failure["text"])
 
         self.for_each(CRASHES, check)
+
+    def test_a_traceback_may_follow_a_print_without_a_line_break(self):
+        def check(case):
+            text, ends, description = case
+            failure = self.failure([*PRINTER, 2, "received ping" + text, *([3] if ends else [])], *QUICKEST)
+            self.assertTrue(failure["text"].endswith(f": {description}."), failure["text"])
+
+        headings = ("Traceback", "Exception in thread", "panic", "thread")
+        self.for_each([case for case in CRASHES if case[0].startswith(headings)], check)
+
+    def test_a_main_thread_that_reads_nothing_after_its_traceback_has_crashed(self):
+        script = self.new_script(DYING_MAIN_THREAD, "node.py")
+        failure = self.failure([sys.executable, "-S", script], *QUICKEST)
+        self.assertEqual(failure["kind"], "crash", failure["text"])
+        self.assertTrue(failure["text"].endswith(": ValueError: no such type (node.py:8)."), failure["text"])
 
     def test_an_exception_that_the_node_has_handled_is_no_crash(self):
         self.assertEqual(self.play([*MISFIT, "request", "says", "".join(HANDLED)], *REAL_TIME).failures, [])
