@@ -37,6 +37,7 @@ class NodeCluster final : public Cluster {
   [[nodiscard]] TimeUs lag_us() const override { return runner_->lag_us(); }
 
   [[nodiscard]] bool has_answered_init(ServerId server) const { return nodes_[server].process.initialized; }
+  [[nodiscard]] std::string inexact_reason() const { return runner_->inexact_reason(); }
 
  private:
   /// One start of a node.

@@ -29,7 +29,8 @@ constexpr uint32_t kMaxRealTimeJobs = 32, kMaxRealTimeJobsPerCore = 8;
 struct Probe {
   std::optional<Abort> abort = {};
   TimeUs end_us = 0;
-  bool started = true;  ///< False: the abort concerns a node that had not answered `init`.
+  bool started = true;              ///< False: the abort concerns a node that had not answered `init`.
+  std::string inexact_reason = {};  ///< As NodeRunner::inexact_reason().
 
   [[nodiscard]] bool hangs() const { return abort && abort->kind == Abort::Kind::endless_loop; }
 };
@@ -73,7 +74,9 @@ Result<Probe> probe_virtual_time(const NodeCommand& command) {
   if (std::string reason = check_virtual_time(); !reason.empty()) return fail(std::move(reason));
   const auto cluster = make_virtual_cluster(command, {.servers = kProbeServers});
   if (!cluster) return tl::unexpected(cluster.error());
-  return run_probe(**cluster, kVirtualProbeUs);
+  Result<Probe> probe = run_probe(**cluster, kVirtualProbeUs);
+  if (probe) probe->inexact_reason = (*cluster)->inexact_reason();
+  return probe;
 }
 
 /// Returns how many runs of five servers fit into half of the processors and a quarter of the memory.
@@ -137,19 +140,19 @@ Result<void> choose_time(NodeProgram& program, bool real_time) {
       real_time ? fail("--real-time was given.") : probe_virtual_time(*program.prepared);
   if (auto running = check_not_stopped(); !running) return running;
   const bool hangs = in_virtual_time && in_virtual_time->hangs();
-  program.exact = in_virtual_time && !hangs && !cannot_start(*in_virtual_time);
-  if (!program.exact) {
+  program.virtual_time = in_virtual_time && !hangs && !cannot_start(*in_virtual_time);
+  if (!program.virtual_time) {
     const Result<Probe> in_real_time =
         probe_real_time(*program.prepared, hangs ? in_virtual_time->end_us + kRealHangProbeUs : kRealProbeUs,
                         program.suggested_jobs);
     if (!in_real_time) return tl::unexpected(in_real_time.error());
     if (cannot_start(*in_real_time)) return fail(describe_failed_start(program, *in_real_time->abort));
-    program.exact = hangs && in_real_time->hangs();
+    program.virtual_time = hangs && in_real_time->hangs();
   }
-  if (program.exact)
-    program.suggested_jobs = available_cores();
-  else
-    program.inexact_reason = fallback_reason(in_virtual_time);
+  if (program.virtual_time) program.suggested_jobs = available_cores();
+  program.inexact_reason =
+      program.virtual_time ? in_virtual_time->inexact_reason : fallback_reason(in_virtual_time);
+  program.exact = program.inexact_reason.empty();
   return {};
 }
 
@@ -174,9 +177,9 @@ Result<NodeProgram> prepare_node_program(const NodeProgramOptions& options) {
 }
 
 ClusterFactory node_cluster_factory(const NodeProgram& program) {
-  return [command = program.prepared,
-          exact = program.exact](const ClusterOptions& options) -> Result<std::unique_ptr<Cluster>> {
-    if (exact) return make_virtual_cluster(*command, options);
+  return [command = program.prepared, virtual_time = program.virtual_time](
+             const ClusterOptions& options) -> Result<std::unique_ptr<Cluster>> {
+    if (virtual_time) return make_virtual_cluster(*command, options);
     return NodeCluster::create(*command, options, std::make_unique<RealTimeRunner>(options.servers));
   };
 }

@@ -25,8 +25,9 @@ struct NodeProgram {
   std::vector<std::string> command = {};  ///< As the user typed it.
   std::string directory = {};             ///< The absolute path at which its relative paths start.
   std::string name = {};                  ///< The script or executable, such as "raft.py".
-  bool exact = false;                     ///< It runs in virtual time, so a seed always gives the same run.
-  std::string inexact_reason = {};        ///< If not `exact`: a sentence that says why.
+  bool virtual_time = false;
+  bool exact = false;               ///< A seed always gives the same run. This needs virtual time.
+  std::string inexact_reason = {};  ///< If not `exact`: a sentence that says why.
   bool restarts = false;
   uint32_t suggested_jobs = 0;  ///< How many seeds to run at once. In real time they mostly sleep.
   std::shared_ptr<const NodeCommand> prepared = {};

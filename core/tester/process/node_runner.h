@@ -67,6 +67,10 @@ class NodeRunner {
   [[nodiscard]] virtual TimeUs lag_us() const { return 0; }
   /// Brings lag_us() up to date, for a wait that is shorter than the runner's usual sampling interval.
   virtual void measure_lag() {}
+
+  /// Returns a sentence that says why the run so far may not repeat even in virtual time, or an empty
+  /// string.
+  [[nodiscard]] virtual std::string inexact_reason() const { return ""; }
 };
 
 }  // namespace paxoscope::testing

@@ -93,6 +93,7 @@ int64_t execute_program(NodeState& node, Thread& thread) {
   thread.exit_futex = 0;
   process.file_kinds.clear();
   process.input_in_epoll = false;
+  node.started_by_go |= node.program_starts.contains("go");
   process.random = program_random(node, linked_file_name(process.real_id, "exe"));
   node.timers.remove_all(process.id, TimerKey::Kind::posix);
   node.timers.remove_all(process.id, TimerKey::Kind::descriptor);

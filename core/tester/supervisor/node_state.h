@@ -37,6 +37,8 @@ struct NodeState {
   TimerTable timers;
   std::map<std::string, uint64_t> program_starts;  ///< How often each executable has been started, by name.
   std::vector<TaskId> killed;                      ///< Processes to which the node has sent SIGKILL.
+  /// The go command has run before another program. It reads the clock a varying number of times.
+  bool started_by_go = false;
 };
 
 }  // namespace paxoscope::testing::supervisor

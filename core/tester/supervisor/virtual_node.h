@@ -27,6 +27,8 @@ class VirtualNode {
     return node_.streams.backlog() + node_.streams.bytes_in_input_pipe();
   }
 
+  [[nodiscard]] bool started_by_go() const { return node_.started_by_go; }
+
   /// Returns when the node has something to do next. That may be in the past, or kNever.
   [[nodiscard]] Nanos next_step() const { return next_step_; }
   /// Runs the node until it waits, ends, or has filled an output buffer. Moves what it did to `output`.

@@ -58,6 +58,12 @@ size_t VirtualRunner::backlog(ServerId server) const {
   return node ? node->backlog() : 0;
 }
 
+std::string VirtualRunner::inexact_reason() const {
+  if (!started_by_go_) return "";
+  return "The node starts through the go command, whose timing varies from run to run. Build the program "
+         "first with 'go build', and test the executable.";
+}
+
 Nanos VirtualRunner::next_step() const {
   Nanos next = kNever;
   for (const Slot& place : slots_)
@@ -82,6 +88,7 @@ Result<TimeUs> VirtualRunner::run_until(TimeUs deadline_us, std::vector<NodeOutp
       if (!node || node->next_step() > now) continue;
       NodeOutput output = {.server = server};
       const Result<void> ran = node->run(now, output);
+      started_by_go_ |= node->started_by_go();
       if (!ran || output.end) node.reset();
       if (!ran) return tl::unexpected(ran.error());
       if (output.end || !output.standard_output.empty() || !output.standard_error.empty())

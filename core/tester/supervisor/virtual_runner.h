@@ -24,6 +24,7 @@ class VirtualRunner final : public NodeRunner {
   void write(ServerId server, std::string_view bytes) override;
   [[nodiscard]] size_t backlog(ServerId server) const override;
   Result<TimeUs> run_until(TimeUs deadline_us, std::vector<NodeOutput>& outputs) override;
+  [[nodiscard]] std::string inexact_reason() const override;
 
  private:
   struct Slot {
@@ -39,6 +40,7 @@ class VirtualRunner final : public NodeRunner {
   TickTimer ticks_;
   std::vector<Slot> slots_;
   TimeUs now_us_ = 0;
+  bool started_by_go_ = false;  ///< For any node so far.
 };
 
 }  // namespace paxoscope::testing::supervisor
