@@ -43,13 +43,14 @@ Result<TestedProgram> prepare_node(const SessionOptions& options) {
                                                          .restarts = options.restarts});
   if (!node) return tl::unexpected<Error>(node.error());
   const std::string command = shell_command(node->command);
+  const char* kind_of_time = node->virtual_time ? " in virtual time" : " in real time";
   return TestedProgram{.name = node->name,
-                       .description = concat(command, node->exact ? " in virtual time" : " in real time"),
+                       .description = concat(command, kind_of_time),
                        .arguments = "-- " + command,
                        .directory = node->directory,
                        .command = node->command,
                        .architecture = kArchitecture,
-                       .front_end = node_front_end(node->restarts, node->exact),
+                       .front_end = node_front_end(node->restarts, node->virtual_time),
                        .make_cluster = node_cluster_factory(*node),
                        .exact = node->exact,
                        .inexact_reason = node->inexact_reason,

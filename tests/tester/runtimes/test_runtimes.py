@@ -86,9 +86,16 @@ class Wrappers(RuntimeTest):
         # It may not repeat: the go command reads the clock a varying number of times before the node starts.
         self.build("go", "run", ".", directory=PROGRAMS / "go")  # This fills the build cache.
         run = self.finish(self.start(["go", "run", "."], "--seed", 1, directory=PROGRAMS / "go"))
-        self.assertTrue(run.summary["exact"], run.summary["inexact_reason"])
+        self.assertFalse(run.summary["exact"])
+        self.assertIn("starts through the go command", run.summary["inexact_reason"])
         self.assertEqual(run.failures, [])
         self.assertGreaterEqual(run.answered, 10)
+
+    def test_a_wrapper_that_calls_go_is_not_said_to_repeat(self):
+        node = ["/bin/sh", "-c", 'go version >&2; exec "$@"', "sh", *PYTHON_NODE]
+        run = self.finish(self.start(node, "--seed", 1))
+        self.assertFalse(run.summary["exact"])
+        self.assertIn("starts through the go command", run.summary["inexact_reason"])
 
     @deep
     def test_npm_start(self):
