@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "tester/checks/stall_scene.h"
+#include "tester/checks/unrecognized_requests.h"
 
 namespace paxoscope::testing::checks {
 
@@ -41,10 +42,11 @@ Failure nobody_campaigns(const StallScene& scene) {
       scene.transcript.messages.empty() || scene.transcript.messages.back().sent < scene.settled;
   FailureBuilder failure = scene.begin(
       0, silent ? "there is no leader, and no server starts an election" : "no server becomes leader");
-  failure.advice(
-      "Every follower and candidate needs an election timer that keeps running, also after the server has "
-      "stepped down "
-      "or lost an election.");
+  const std::string unrecognized = silent ? "" : unrecognized_votes_advice(scene.transcript, 0);
+  failure.advice(!unrecognized.empty() ? unrecognized
+                                       : "Every follower and candidate needs an election timer that keeps "
+                                         "running, also after the server has "
+                                         "stepped down or lost an election.");
   failure.lesson(lessons::kElection);
   for (const EventIndex state : scene.states) {
     if (state == kNever) continue;

@@ -2,6 +2,7 @@
 
 #include "base/quantity.h"
 #include "tester/checks/failure_builder.h"
+#include "tester/checks/unrecognized_requests.h"
 
 namespace paxoscope::testing::checks {
 
@@ -125,14 +126,21 @@ std::optional<Failure> check_one_leader(const Moment& now) {
   failure.verdict(now.name(first.server), " and ", now.name(second), " both acted as leader of term ", *term,
                   ".");
   failure.rule("At most one leader can be elected in a term (Raft paper, Figure 3 and §5.2).");
-  failure.advice(
-      campaign.request == nullptr
-          ? concat(now.name(second), " held no election for this term. ", kDeposedSenderAdvice)
-          : "Either a server voted twice in this term, or a candidate counted a reply that was no vote for "
-            "this term. Check where votedFor is reset and persisted, and how votes are counted.");
+  const std::string unrecognized = unrecognized_votes_advice(now.transcript, second);
+  if (!unrecognized.empty())
+    failure.advice(
+        concat("A server may have voted twice, a candidate may have miscounted its votes, or a former "
+               "leader may have kept sending with the new term. ",
+               unrecognized));
+  else if (campaign.request == nullptr)
+    failure.advice(concat(now.name(second), " held no election for this term. ", kDeposedSenderAdvice));
+  else
+    failure.advice(
+        "Either a server voted twice in this term, or a candidate counted a reply that was no vote for "
+        "this term. Check where votedFor is reset and persisted, and how votes are counted.");
   failure.lesson(lessons::kVotingTwice);
   failure.leadership_step(first.event, first.server, *term);
-  add_campaign_start(now, failure, campaign, second, *term);
+  if (unrecognized.empty()) add_campaign_start(now, failure, campaign, second, *term);
   failure.leadership_step(now.index, second, *term);
   if (now.event.type == EventType::sent) {
     failure.blame(now.transcript.message(now.event.message));
@@ -142,13 +150,19 @@ std::optional<Failure> check_one_leader(const Moment& now) {
 }
 
 std::optional<Failure> LeaderMajorityCheck::observe(const Moment& now) {
-  if (const Message* reply = now.sent(RaftType::vote_reply); reply != nullptr && !votes_recognized_)
-    votes_recognized_ =
-        reply->raft.accepted == true && now.evidence.vote_kinds().is_binding(now.request_of(*reply));
+  if (const Message* reply = now.sent(RaftType::vote_reply);
+      reply != nullptr && !votes_recognized_ && reply->raft.accepted == true) {
+    granted_request_ = reply->reply_to;
+    votes_recognized_ = now.evidence.vote_kinds().is_binding(now.request_of(*reply));
+  }
   if (now.event.type == EventType::delivered) add_delivered(now, now.transcript.message(now.event.message));
 
   const std::optional<int64_t> term = now.evidence.claimed_term();
-  if (!term || !votes_recognized_ || now.evidence.leader_of(*term)->event != now.index) return std::nullopt;
+  if (!term || now.evidence.leader_of(*term)->event != now.index) return std::nullopt;
+  // This election may be the one that shows which requests are real.
+  if (!votes_recognized_ && granted_request_ != 0)
+    votes_recognized_ = now.evidence.vote_kinds().is_binding(now.transcript.message(granted_request_));
+  if (!votes_recognized_) return std::nullopt;
   const ServerSet voters = voters_[{*term, now.server()}] | server_bit(now.server());
   if (now.evidence.is_majority(voters)) return std::nullopt;
   return too_few_votes(now, *term, voters);

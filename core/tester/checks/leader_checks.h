@@ -23,6 +23,7 @@ class LeaderMajorityCheck {
 
   /// By term and candidate: the servers whose answers may have been votes.
   std::map<std::pair<int64_t, ServerId>, ServerSet> voters_;
+  MessageId granted_request_ = 0;  ///< The latest one, until votes are recognized.
   bool votes_recognized_ = false;
 };
 

@@ -54,8 +54,7 @@ class NodeStall {
     const Message& last = run_.messages.back();
     FailureBuilder failure = scene_.begin(0, "no message was recognized as one of Raft's");
     failure.advice(
-        "Call the messages request_vote and append_entries, and give them the fields of Figure 2, or name "
-        "the "
+        "Give the vote requests and AppendEntries the fields of Figure 2, or name their "
         "fields with --field. Test a node that is not Raft with --part store.");
     failure.lesson(lessons::kElection);
     failure.step(last.sent, concat(scene_.name(last.from), " sends a message to ", scene_.name(last.to)),

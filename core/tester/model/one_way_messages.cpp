@@ -21,6 +21,18 @@ bool names_other_leader(const Message& message, const BodyFields& fields, const 
          leader->text != transcript.name(message.from);
 }
 
+/// Returns whether the message has an AppendEntries' fields, but no entries, as an encoder that omits empty
+/// lists writes a heartbeat. A follower's refusal may echo the position, so it must speak as the leader.
+bool is_append_without_entries(const BodyFields& fields) {
+  const Value* commit = fields.find(FieldRole::leader_commit);
+  const Value* leader = fields.find(FieldRole::leader_id);
+  return commit != nullptr && fields.has(FieldRole::term) && fields.has(FieldRole::prev_index) &&
+         fields.has(FieldRole::prev_term) && !fields.has(FieldRole::last_index) &&
+         !fields.has(FieldRole::last_term) &&
+         ((leader != nullptr && leader->kind == Value::Kind::text) ||
+          fold_name(commit->name).starts_with("leader"));
+}
+
 /// Returns the message that `event` delivers in the direction opposite to `reply`, or null.
 const Message* delivered_to_sender(const Event& event, const Message& reply, const Transcript& transcript) {
   if (event.type != EventType::delivered || event.server != reply.from) return nullptr;
@@ -54,7 +66,8 @@ RaftType one_way_request_type(const Message& message, RaftType type, const BodyF
   const bool bare_heartbeat =
       type == RaftType::other && message.reply_to == 0 && fields.has(FieldRole::term) &&
       !fields.has(FieldRole::result_code) && !fields.has(FieldRole::match_index) &&
-      name.is_one_of({"appendentries", "appendentry", "appendentriesreq", "appendentriesrequest"});
+      (name.is_one_of({"appendentries", "appendentry", "appendentriesreq", "appendentriesrequest"}) ||
+       is_append_without_entries(fields));
   return bare_heartbeat ? RaftType::append : type;
 }
 

@@ -40,6 +40,21 @@ TEST_CASE("one-leader") {
   }
 }
 
+TEST_CASE("one-leader: a vote request that was not recognized is not said to be missing") {
+  ScriptedRun run;
+  for (const ServerId candidate : {1, 2}) {
+    run.reply(run.send(candidate, 3, "Raft.RequestVote", body({number("CTerm", 1)})),
+              body({number("Term", 1), flag("VoteGranted", true)}));
+    run.deliver(run.send(3, 2, "Raft.Ping", body({number("Term", 1)})));
+    run.append(candidate, 3, 1, 0, 0, {});
+  }
+  REQUIRE(run.alarm() == "one-leader");
+  CHECK(run.failure().advice.find("held no election") == std::string::npos);
+  CHECK(run.failure().advice.find("If RequestVote asks for votes, name its fields with --field") !=
+        std::string::npos);
+  CHECK(run.failure().story.size() == 2);
+}
+
 TEST_CASE("one-vote") {
   ScriptedRun run(5);
   run.answer(run.ask_vote(1, 3, 1), true);

@@ -194,6 +194,44 @@ TEST_CASE("node checks: a granted vote needs no in_reply_to, unless the node has
   }
 }
 
+MessageId ask_as(ScriptedRun& run, const char* type, ServerId from, ServerId to, int64_t term) {
+  return run.send(from, to, type,
+                  body({number("term", term), number("lastLogIndex", 0), number("lastLogTerm", 0)}));
+}
+
+TEST_CASE("node checks: a vote request counts whatever its type is called") {
+  ScriptedRun run = ScriptedRun::of_nodes();
+  const MessageId vote = run.answer(ask_as(run, "campaign", 1, 2, 1), true);
+  SUBCASE("the first leader counts a stale vote") {
+    ask_as(run, "campaign", 1, 2, 2);
+    run.deliver(vote);
+    run.append(1, 2, 2, 0, 0, {});
+    CHECK(run.alarm() == "leader-majority");
+  }
+  SUBCASE("a server votes twice") {
+    run.deliver(vote);
+    run.append(1, 2, 1, 0, 0, {});
+    for (const ServerId candidate : {1U, 3U}) run.answer(ask_as(run, "campaign", candidate, 2, 2), true);
+    CHECK(run.alarm() == "one-vote");
+  }
+}
+
+TEST_CASE("node checks: an unmarked PreVote is no vote, however the real request looks") {
+  for (const int real : {0, 1, 2}) {
+    CAPTURE(real);
+    ScriptedRun run = ScriptedRun::of_nodes();
+    for (const int64_t term : {1, 2}) {
+      for (const ServerId candidate : {3U, 1U})
+        run.deliver(run.answer(ask_as(run, "poll", candidate, 2, term), true));
+      const MessageId request = real == 2 ? run.send(1, 2, "campaign", body({number("round", term)}))
+                                          : ask_as(run, real == 0 ? "campaign" : "poll", 1, 2, term);
+      run.deliver(run.answer(request, true));
+      run.append(1, 2, term, 0, 0, {});
+    }
+    CHECK(run.alarm() == "none");
+  }
+}
+
 TEST_CASE("node messages: an unpaired acknowledgement is guessed, but binds nobody") {
   ScriptedRun run = ScriptedRun::of_nodes();
   run.elect(1, 1, {2});
@@ -229,6 +267,10 @@ TEST_CASE("node messages: only a leader's request is taken for one") {
   CHECK(type_of("heartbeat", {text("leader", "n2")}) == RaftType::other);
   CHECK(type_of("append_entries_rejected", {number("prev_log_index", 3)}) == RaftType::other);
   CHECK(type_of("append_entries", {number("match_index", 3)}) == RaftType::other);
+  const Value index = number("prev_log_index", 3), term = number("prev_log_term", 1);
+  CHECK(type_of("sync", {index, term, number("leader_commit", 2)}) == RaftType::append);
+  CHECK(type_of("sync", {index, term, number("commit", 2), text("leader", "n0")}) == RaftType::append);
+  CHECK(type_of("retry", {index, term, number("commit", 2)}) == RaftType::other);
   CHECK(type_of("request_vote", {}) == RaftType::vote_request);
   CHECK(type_of("vote", {}) == RaftType::other);
 }
