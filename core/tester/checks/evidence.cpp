@@ -59,6 +59,7 @@ void Evidence::add_sent(const Transcript& transcript, const Message& message, Ev
   messages_.emplace_back();
   PAXO_ASSERT(message.id == messages_.size() && message.likely_request() < message.id);
   commands_.add_sent(message);
+  vote_kinds_.add_sent(message);
   const bool carries_entries = !raft.commands.empty() || !raft.entries.empty();
   other_transfers_ |= carries_entries && (raft.type != RaftType::append || raft.entries.empty());
 
