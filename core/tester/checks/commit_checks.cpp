@@ -1,7 +1,9 @@
 #include "tester/checks/commit_checks.h"
 
+#include "tester/checks/entry_names.h"
 #include "tester/checks/failure_builder.h"
 #include "tester/checks/follower_commit.h"
+#include "tester/checks/misread_reply.h"
 
 namespace paxoscope::testing::checks {
 
@@ -28,21 +30,19 @@ const Message* commit_announcement(const Moment& now) {
   return append->raft.leader_commit > wire.dummy_index() ? append : nullptr;
 }
 
-void add_proposal_step(const Moment& now, FailureBuilder& failure, int64_t command) {
+void add_origin_step(const Moment& now, FailureBuilder& failure, int64_t command) {
   const EventIndex proposed = now.evidence.commands().facts(command).proposed;
   if (proposed == kNever) return failure.invocation_step(now.evidence.operation(command).invoked);
-  const Event& event = now.transcript.events[proposed];
-  failure.step(proposed,
-               concat(now.name(event.server), " appends entry ", event.index, " in term ", event.term),
-               concat("It has ", command_text(command), "."));
+  EntryNames(now.transcript, now.evidence).add_proposal_step(failure, proposed);
 }
 
 /// Adds the step in which the entry is applied or announced.
-void add_commit_step(const Moment& now, FailureBuilder& failure, int64_t index, std::string detail) {
+void add_commit_step(const Moment& now, FailureBuilder& failure, const std::string& entry,
+                     std::string detail) {
   const bool applies = now.event.type == EventType::applied;
   failure.step(now.index,
-               applies ? concat(now.name(now.server()), " applies entry ", now.event.index)
-                       : concat(now.name(now.server()), " announces entry ", index, " as committed"),
+               applies ? concat(now.name(now.server()), " applies ", entry)
+                       : concat(now.name(now.server()), " announces ", entry, " as committed"),
                std::move(detail));
 }
 
@@ -57,48 +57,31 @@ const Message* last_append_reply(const Moment& now) {
   return nullptr;
 }
 
-/// Adds the reply that the leader may have misread, if it came from a server without the entry, or else that
-/// there was none.
-void add_misread_reply(const Moment& now, FailureBuilder& failure, int64_t index, ServerSet holders) {
-  const Message* reply = last_append_reply(now);
-  const int64_t term = now.evidence.server(now.server()).led_term;
-  if (term == 0) return;
-  if (const EventIndex elected = now.evidence.leader_of(term)->event;
-      reply == nullptr || now.arrival(*reply) < elected) {
-    if (elected != now.index)
-      failure.leadership_step(elected, now.server(), term, "No follower replies to it after this.");
-    return;
-  }
-  if (contains(holders, reply->from)) return;
-  if (reply->reply_to == 0) return;
-  const Message& request = now.request_of(*reply);
-  const std::string leader = now.name(now.server());
-  const std::string follower = now.name(reply->from);
-  const bool old_term = request.raft.term && request.raft.term < term;
-  failure.step(request.sent, concat(leader, " sends ", payload_text(request), " to ", follower),
-               old_term ? concat("This is in term ", *request.raft.term, ".")
-                        : concat("The request does not carry entry ", index, "."));
-  failure.step(now.arrival(*reply), concat(leader, " receives ", follower, "'s reply"),
-               old_term ? "It answers a request of an earlier term."
-                        : concat("It does not acknowledge entry ", index, "."));
+void explain_miscount(const Moment& now, FailureBuilder& failure, const EarlyCommit& commit) {
+  const Message* request = add_misread_reply(now, failure, commit);
+  if (request != nullptr && request->raft.type == RaftType::snapshot)
+    failure.advice(
+        "After InstallSnapshot, set matchIndex to the last included index of the snapshot that was sent, not "
+        "from the log's current length or a newer snapshot. Ignore replies to requests of earlier terms.");
 }
 
-Failure committed_without_majority(const Moment& now, int64_t index, int64_t command, ServerSet holders) {
+Failure committed_without_majority(const Moment& now, const EarlyCommit& commit) {
+  const ServerSet holders = commit.holders;
   const bool applies = now.event.type == EventType::applied;
   const std::string name = now.name(now.server());
   const std::string who = concat("only ", names_text(now.transcript, holders));
   FailureBuilder failure(now.transcript, RaftCheck::commit_majority, now.server());
-  failure.verdict(name, applies ? " applied entry " : " announced entry ", index,
-                  applies ? "" : " as committed", " when it had reached only ", count_of(holders), " of the ",
-                  now.evidence.server_count(), " servers.");
+  failure.verdict(name, applies ? " applied " : " announced ", commit.name, applies ? "" : " as committed",
+                  " when it had reached only ", count_of(holders), " of the ", now.evidence.server_count(),
+                  " servers.");
   failure.rule(kMajorityRule);
   failure.advice(kCountingAdvice);
   failure.lesson(lessons::kReplication);
-  add_proposal_step(now, failure, command);
+  add_origin_step(now, failure, commit.command);
   if (!applies || now.evidence.acts_as_leader(now.server()) ||
       !explain_follower_commit(now, now.event, failure))
-    add_misread_reply(now, failure, index, holders);
-  add_commit_step(now, failure, index, concat("It has reached ", who, ", which is not a majority."));
+    explain_miscount(now, failure, commit);
+  add_commit_step(now, failure, commit.name, concat("It has reached ", who, ", which is not a majority."));
   if (!applies) {
     failure.blame(now.transcript.message(now.event.message));
     failure.remark(RaftField::leader_commit, concat("has reached ", who), true);
@@ -132,7 +115,8 @@ Failure confirmed_without_majority(const Moment& now, const Operation& operation
     failure.step(append.sent, concat(now.name(append.from), " sends ", payload_text(append)),
                  concat("The request is entry ", entry->index, " of term ", entry->term, "."));
     if (reelected) failure.leadership_step(elected, now.server(), led_term);
-    if (!reelected && contains(holders, now.server())) add_misread_reply(now, failure, entry->index, holders);
+    if (!reelected && contains(holders, now.server()))
+      explain_miscount(now, failure, {concat("entry ", entry->index), entry->index, operation.id, holders});
   }
   failure.step(now.index, concat(name, " confirms c", operation.client, "'s ", kind_text(operation.kind)),
                holders == 0 ? "No follower has it."
@@ -164,15 +148,16 @@ Failure committed_old_entry(const Moment& now, const WireEntry& entry, int64_t l
   failure.advice("Advance commitIndex to N only if log[N].term equals currentTerm.");
   failure.lesson(lessons::kFigure8);
   if (now.evidence.is_majority(receivers)) failure.same_bug_as("R5.term");
-  add_proposal_step(now, failure, entry.command);
+  add_origin_step(now, failure, entry.command);
   if (const Leadership* leader = now.evidence.leader_of(leader_term);
       leader != nullptr && leader->event != now.index)
     failure.leadership_step(leader->event, leader->server, leader_term,
                             concat("Its log has entry ", entry.index, " of term ", entry.term, "."));
-  if (const Message* reply = last_append_reply(now); reply != nullptr && reply->raft.accepted == true)
+  if (const Message* reply = last_append_reply(now);
+      reply != nullptr && reply->raft.accepted == true && contains(receivers, reply->from))
     failure.step(now.arrival(*reply), concat(name, " receives ", now.name(reply->from), "'s acknowledgement"),
                  concat("Entry ", entry.index, " has reached ", names_text(now.transcript, receivers), "."));
-  add_commit_step(now, failure, entry.index,
+  add_commit_step(now, failure, concat("entry ", entry.index),
                   "A server with a later last term could still be elected and overwrite it.");
   if (now.event.type == EventType::sent) {
     failure.blame(now.transcript.message(now.event.message));
@@ -189,7 +174,12 @@ std::optional<Failure> check_commit_majority(const Moment& now) {
   if (is_first_application(now) && evidence.commands().visible_in_messages()) {
     const ServerSet holders = evidence.commands().holders(now.event.command);
     if (evidence.is_majority(holders)) return std::nullopt;
-    return committed_without_majority(now, now.event.index, now.event.command, holders);
+    const int64_t command = now.event.command;
+    const WireEntry* sent = evidence.wire().reliable() ? evidence.wire().entry_of(command) : nullptr;
+    const EntryNames names(now.transcript, evidence);
+    EarlyCommit commit{.name = names.entry(command, now.event.index), .command = command, .holders = holders};
+    if (sent != nullptr || !names.differ()) commit.index = sent != nullptr ? sent->index : now.event.index;
+    return committed_without_majority(now, commit);
   }
   const Message* append = commit_announcement(now);
   if (append == nullptr) return std::nullopt;
@@ -201,7 +191,8 @@ std::optional<Failure> check_commit_majority(const Moment& now) {
     holders = entry->command != 0 ? evidence.commands().holders(entry->command) : evidence.receivers(*entry);
   holders |= server_bit(append->from);
   if (evidence.is_majority(holders)) return std::nullopt;
-  return committed_without_majority(now, index, entry != nullptr ? entry->command : 0, holders);
+  return committed_without_majority(
+      now, {concat("entry ", index), index, entry != nullptr ? entry->command : 0, holders});
 }
 
 std::optional<Failure> check_commit_term(const Moment& now) {

@@ -1,5 +1,6 @@
 #include "tester/checks/completeness_check.h"
 
+#include "tester/checks/entry_names.h"
 #include "tester/checks/failure_builder.h"
 
 namespace paxoscope::testing::checks {
@@ -30,9 +31,10 @@ FailureBuilder incomplete_leader(const Moment& now, int64_t term, int64_t comman
   const Event& commit = now.transcript.events[facts.applied];
   const std::string applier = now.name(commit.server);
   const bool answered = commit.type == EventType::answered, announced = commit.type == EventType::sent;
+  const std::string entry = EntryNames(now.transcript, now.evidence).entry(command, facts.applied_index);
   FailureBuilder failure(now.transcript, RaftCheck::leader_complete, now.server());
-  failure.verdict(name, " leads term ", term, " without entry ", facts.applied_index, " (",
-                  command_text(command), "), which ", applier, " had already ",
+  failure.verdict(name, " leads term ", term, " without ", entry, " (", command_text(command), "), which ",
+                  applier, " had already ",
                   answered    ? "confirmed to a client."
                   : announced ? "announced as committed."
                               : "applied.");
@@ -50,7 +52,7 @@ FailureBuilder incomplete_leader(const Moment& now, int64_t term, int64_t comman
                       answered    ? " confirms"
                       : announced ? " commits"
                                   : " applies",
-                      " entry ", facts.applied_index),
+                      " ", entry),
                concat("It has ", command_text(command), ", and is committed."));
   if (contains(facts.had, now.server()) && now.evidence.server(now.server()).restarted_since(facts.applied))
     failure.restart_steps(now.evidence, now.server(), "It reads its persisted state.");

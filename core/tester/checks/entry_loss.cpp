@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "tester/checks/entry_names.h"
 #include "tester/checks/failure_builder.h"
 
 namespace paxoscope::testing::checks {
@@ -14,6 +15,7 @@ class EntryLoss {
       : now_(now),
         server_(now.evidence.server(now.server())),
         name_(now.name(now.server())),
+        names_(now.transcript, now.evidence),
         command_(*std::min_element(lost.begin(), lost.end())),
         ack_(server_.acknowledged.at(command_)),
         several_(lost.size() > 1),
@@ -77,7 +79,8 @@ class EntryLoss {
                          ", may now count on that."));
     if (applied() == kNever) return;
     const Event& event = now_.transcript.events[applied()];
-    failure_.step(applied(), concat(now_.name(event.server), " applies entry ", event.index),
+    failure_.step(applied(),
+                  concat(now_.name(event.server), " applies ", names_.entry(command_, event.index)),
                   concat("It is committed, with ", command_text(command_), "."));
   }
 
@@ -157,11 +160,12 @@ class EntryLoss {
     const auto request = std::ranges::find_if(
         requests_, [](const Message* one) { return one->raft.type == RaftType::snapshot; });
     if (request == requests_.end() && work->type == EventType::snapshot_taken) {
-      failure_.verdict(name_, " deleted ", what_, " as it took a snapshot that ends at index ", work->index,
-                       ".");
+      failure_.verdict(name_, " deleted ", what_, " as it took a snapshot that ends at ",
+                       names_.snapshot_end(work->index), ".");
       failure_.advice(
           "Check the index arithmetic that trims the log: every entry after the snapshot's index must stay.");
-      failure_.step(*snapshot_work_, concat(name_, " takes a snapshot up to index ", work->index));
+      failure_.step(*snapshot_work_,
+                    concat(name_, " takes a snapshot up to ", names_.snapshot_end(work->index)));
     } else {
       failure_.verdict("A snapshot made ", name_, " delete ", what_and_why(), ".");
       failure_.advice(
@@ -169,7 +173,8 @@ class EntryLoss {
           "keep the "
           "entries that follow it.");
       if (work != nullptr)
-        failure_.step(*snapshot_work_, concat(name_, " installs a snapshot up to index ", work->index));
+        failure_.step(*snapshot_work_,
+                      concat(name_, " installs a snapshot up to ", names_.snapshot_end(work->index)));
     }
     if (request != requests_.end()) {
       const Message& snapshot = **request;
@@ -193,6 +198,7 @@ class EntryLoss {
   const Moment& now_;
   const ServerFacts& server_;
   std::string name_;
+  EntryNames names_;
   int64_t command_;  ///< The first lost command.
   const Acknowledgement& ack_;
   MessageId last_reply_ = 0;  ///< The acknowledgement of the last lost command.

@@ -1,5 +1,7 @@
 #include "tester/checks/follower_commit.h"
 
+#include "tester/checks/entry_names.h"
+
 namespace paxoscope::testing::checks {
 
 bool explain_follower_commit(const Moment& now, const Event& applied, FailureBuilder& failure) {
@@ -30,8 +32,11 @@ bool explain_follower_commit(const Moment& now, const Event& applied, FailureBui
 
   const std::string name = now.name(applied.server);
   const bool stops_short = cause->raft.log_index && last_index_of(*cause) < index;
+  // The story may number entries as the service does, so an index from a message would mislead.
+  const bool numbered = !EntryNames(now.transcript, evidence).differ();
   failure.step(now.arrival(*cause),
-               concat(name, " hears that index ", *cause->raft.leader_commit, " is committed"),
+               numbered ? concat(name, " hears that index ", *cause->raft.leader_commit, " is committed")
+                        : concat(name, " hears the leader's commit index"),
                concat("That refers to ", now.name(cause->from), "'s log, not to ", name, "'s entry of term ",
                       term, "."));
   failure.advice(
@@ -42,10 +47,15 @@ bool explain_follower_commit(const Moment& now, const Event& applied, FailureBui
   failure.blame(*cause);
   if (stops_short) {
     failure.remark(RaftField::log_index,
-                   concat("the request vouches only up to index ", last_index_of(*cause)));
+                   numbered ? concat("the request vouches only up to index ", last_index_of(*cause))
+                            : concat("the request ends before ", command_text(applied.command)));
     failure.same_bug_as("R6.last_new");
   }
-  failure.remark(RaftField::leader_commit, concat(name, "'s entry ", index, " is not the leader's"), true);
+  failure.remark(
+      RaftField::leader_commit,
+      concat(name, "'s entry ", numbered ? concat(index) : concat("with ", command_text(applied.command)),
+             " is not the leader's"),
+      true);
   return true;
 }
 

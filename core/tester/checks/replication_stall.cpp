@@ -1,6 +1,7 @@
 // diagnose_replication() and diagnose_follower() of stall_scene.h.
 #include <algorithm>
 
+#include "tester/checks/entry_names.h"
 #include "tester/checks/stall_scene.h"
 
 namespace paxoscope::testing::checks {
@@ -16,6 +17,7 @@ class ReplicationStall {
  public:
   explicit ReplicationStall(const StallScene& scene)
       : scene_(scene),
+        names_(scene.transcript, scene.evidence),
         term_(scene.leaders.rbegin()->first),
         leader_(scene.leaders.rbegin()->second.server),
         leader_name_(scene.name(leader_)) {}
@@ -63,13 +65,12 @@ class ReplicationStall {
     return entry != nullptr ? entry->index : proposal().index;
   }
 
+  [[nodiscard]] std::string entry_name() const { return names_.entry(proposal().command, proposal().index); }
+
   [[nodiscard]] FailureBuilder begin(ServerId culprit, const std::string& diagnosis) const {
     FailureBuilder failure = scene_.begin(culprit, diagnosis);
     failure.lesson(lessons::kReplication);
-    failure.step(scene_.first_accepted,
-                 concat(scene_.name(proposal().server), " appends entry ", proposal().index, " in term ",
-                        proposal().term),
-                 concat("It has ", command_text(proposal().command), "."));
+    names_.add_proposal_step(failure, scene_.first_accepted);
     return failure;
   }
 
@@ -122,14 +123,14 @@ class ReplicationStall {
         "leader. Skip over entries of earlier terms instead of stopping at them.");
     for (const ServerId follower : servers_in(acknowledged & ~server_bit(leader_)))
       if (const Message* reply = acknowledgement(follower))
-        failure.step(reply->sent, concat(scene_.name(follower), " acknowledges entry ", wire_index()));
+        failure.step(reply->sent, concat(scene_.name(follower), " acknowledges ", entry_name()));
     const Message& last = *scene_.requests(RaftType::append).back();
     if (last.raft.leader_commit) {
       failure.step(last.sent,
                    concat(scene_.name(last.from), "'s commit index is still ", *last.raft.leader_commit),
                    "Its latest request says so.");
       failure.blame(last);
-      failure.remark(RaftField::leader_commit, concat("entry ", wire_index(), " is on a majority"), true);
+      failure.remark(RaftField::leader_commit, concat(entry_name(), " is on a majority"), true);
     }
     return failure.finish();
   }
@@ -148,11 +149,10 @@ class ReplicationStall {
         "Advance commitIndex on heartbeats too, and wake the thread that applies entries whenever it "
         "changes. After a "
         "snapshot or a restart, check lastApplied and any flag that pauses that thread.");
-    failure.step(told->sent,
-                 concat(scene_.name(told->from), " announces entry ", wire_index(), " as committed"),
+    failure.step(told->sent, concat(scene_.name(told->from), " announces ", entry_name(), " as committed"),
                  concat(name, " has that entry, but never applies it."));
     failure.blame(*told);
-    failure.remark(RaftField::leader_commit, concat("includes entry ", wire_index()));
+    failure.remark(RaftField::leader_commit, concat("includes ", entry_name()));
     return failure.finish();
   }
 
@@ -176,9 +176,9 @@ class ReplicationStall {
     if (!appends.empty()) {
       const Message& last = *appends.back();
       failure.step(last.sent, concat(leader_name_, " sends ", payload_text(last), " to ", name),
-                   concat("Entry ", wire_index(), " is still missing."));
+                   concat("It still lacks ", entry_name(), "."));
       failure.blame(last);
-      failure.remark(RaftField::entries, concat("without entry ", wire_index()), true);
+      failure.remark(RaftField::entries, concat("without ", entry_name()), true);
     }
     return failure.finish();
   }
@@ -242,6 +242,7 @@ class ReplicationStall {
   }
 
   const StallScene& scene_;
+  EntryNames names_;
   int64_t term_;
   ServerId leader_;
   std::string leader_name_;

@@ -216,6 +216,94 @@ TEST_CASE("commit-majority") {
   }
 }
 
+/// Returns the titles of the story's steps, each followed by a full stop.
+std::string story_titles(const ScriptedRun& run) {
+  std::string titles;
+  for (const StoryStep& step : run.failure().story) titles += (titles.empty() ? "" : " ") + step.title + ".";
+  return titles;
+}
+
+TEST_CASE("commit-majority: the story cites only the reply that was miscounted") {
+  ScriptedRun run(3, true);
+  run.elect(1, 1, {2});
+  run.propose(1, kFirst, 1, 1);
+  run.answer(run.append(1, 2, 1, 0, 0, {kOne}), true);
+  run.apply(1, 1, kFirst);
+  run.propose(1, kSecond, 2, 1);
+  run.state(1, 1, true, Log{kOne, kTwo});
+  run.deliver(run.answer(run.append(1, 3, 1, 1, 1, {kTwo}, 1), false));
+  const auto install = [&] {
+    run.deliver(run.reply(run.send_snapshot(1, 3, 1, 1, 1), body({number("Term", 1)})));
+  };
+  SUBCASE("the reply to a snapshot follows a refusal") {
+    install();
+    run.apply(1, 2, kSecond);
+    CHECK(story_titles(run) ==
+          "S0 appends entry 2 in term 1. S0 sends a snapshot to S2. S0 receives S2's reply. S0 applies entry "
+          "2.");
+    CHECK(run.failure().advice.starts_with("After InstallSnapshot"));
+  }
+  SUBCASE("another refusal arrives before the commit shows") {
+    const MessageId refusal = run.answer(run.append(1, 3, 1, 1, 1, {kTwo}, 1), false);
+    install();
+    run.deliver(refusal);
+    run.append(1, 2, 1, 2, 1, {}, 2);
+    CHECK(run.failure().story.at(1).title == "S0 sends a snapshot to S2");
+  }
+  SUBCASE("the refusal itself was counted") {
+    run.apply(1, 2, kSecond);
+    CHECK(run.failure().story.at(1).detail == "The request carries entry 2.");
+    CHECK(run.failure().story.at(2).title == "S0 receives S2's refusal");
+  }
+  SUBCASE("either of two replies may have been counted") {
+    const MessageId heartbeat = run.answer(run.append(1, 2, 1, 1, 1, {}, 1), true);
+    install();
+    run.deliver(heartbeat);
+    run.wait(10'000);
+    run.apply(1, 2, kSecond);
+    CHECK(story_titles(run) == "S0 appends entry 2 in term 1. S0 applies entry 2.");
+  }
+}
+
+TEST_CASE("a story has one number for an entry, although the service does not see no-ops") {
+  ScriptedRun run(3, true);
+  run.elect(1, 1, {2});
+  run.propose(1, kFirst, 1, 1);
+  run.answer(run.append(1, 2, 1, 0, 0, {{1, 0}, kOne}), true);
+  run.apply(1, 1, kFirst);
+  run.propose(1, kSecond, 2, 1);
+  SUBCASE("commit-majority") {
+    run.append(1, 2, 1, 2, 1, {kTwo});
+    run.deliver(run.answer(run.append(1, 3, 1, 0, 0, {{1, 0}, kOne}), true));
+    run.apply(1, 2, kSecond);
+    CHECK(story_titles(run) ==
+          "S0 appends entry 3 in term 1. S0 sends entries 1–2 to S2. S0 receives S2's reply. S0 applies "
+          "entry 3.");
+  }
+  SUBCASE("an entry that was never sent has no number in the messages") {
+    run.apply(1, 2, kSecond);
+    CHECK(run.failure().verdict.starts_with("S0 applied command 1000002 when"));
+  }
+  SUBCASE("commit-term") {
+    run.elect(1, 3, {2}, 3, 1);
+    run.answer(run.append(1, 2, 3, 2, 1, {kTwo}), true);
+    run.apply(1, 2, kSecond);
+    CHECK(story_titles(run) ==
+          "S0 appends entry 3 in term 1. S0 acts as leader of term 3. S0 applies entry 3.");
+  }
+  SUBCASE("ack-kept") {
+    run.answer(run.append(1, 2, 1, 2, 1, {kTwo}), true);
+    run.apply(1, 2, kSecond);
+    run.apply(2, 1, kFirst);
+    run.state(2, 1, false, Log{kOne, kTwo});
+    run.take_snapshot(2, 1);
+    run.state(2, 1, false, Log{});
+    CHECK(story_titles(run) ==
+          "S1 acknowledges entry 3. S0 applies entry 3. S1 takes a snapshot up to index 2. S1 deletes entry "
+          "3.");
+  }
+}
+
 TEST_CASE("commit-majority: encodings that hide the evidence") {
   ScriptedRun run;
   run.elect(1, 1, {2});
