@@ -17,7 +17,7 @@ constexpr const char* kOddityRemarks[kOddityCount] = {
     "steps "
     "down.",
     "Your messages number entries differently from applyCh, as a log that starts at 0 or hides no-ops "
-    "does. That is no bug. Steps about messages use the numbers in the messages.",
+    "does. That is no bug. A story that cites messages uses the numbers in the messages.",
     "Some vote requests did not make either server enter a new term. They were taken for PreVotes, "
     "and "
     "requests like them did not count as votes.",
