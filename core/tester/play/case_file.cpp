@@ -226,6 +226,10 @@ Result<SavedCase> read_case_file(std::string_view text, std::string_view name) {
   const auto located = [name](const TomlError& error) {
     return fail(concat(name, ":", error.place.line, ":", error.place.column, ": ", error.text));
   };
+  // A caller may have read only the start of the file, so the text's size says nothing about the file's.
+  if (text.size() > kMaxCaseFileBytes)
+    return fail(concat(name, " is larger than ", kMaxCaseFileBytes / 1024,
+                       " KiB, the limit for a saved case; --replay takes a file such as seed-17.toml"));
   TomlDocument document;
   if (const std::optional<TomlError> error = document.parse(text, kMaxCaseFileBytes)) return located(*error);
   const TomlNode* format = document.root().get("test_case_format");

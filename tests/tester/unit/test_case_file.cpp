@@ -48,7 +48,15 @@ TEST_CASE("a damaged case is refused with the place and the remedy") {
         std::string::npos);
   CHECK(error_after_replacing("\nseed = \"", "\nseed = \"-").find("whole number") != std::string::npos);
   CHECK(error_after_replacing("max_commands", "commands").find("commands") != std::string::npos);
-  CHECK(!read_case_file(std::string(kMaxCaseFileBytes + 1, '\n'), "case.toml").has_value());
+}
+
+TEST_CASE("an oversized case is refused with the limit, and no claim about its size") {
+  std::string text = write_case_file({.program = "/raft", .test_case = draw_case(2, {})});
+  text.resize(kMaxCaseFileBytes, '\n');
+  CHECK(read_case_file(text, "case.toml").has_value());
+  const Result<SavedCase> read = read_case_file(text + "\n", "case.toml");
+  REQUIRE(!read.has_value());
+  CHECK(read.error().text.starts_with("case.toml is larger than 256 KiB, the limit for a saved case;"));
 }
 
 }  // namespace case_file_tests
