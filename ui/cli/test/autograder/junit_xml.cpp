@@ -19,8 +19,7 @@ void write_junit_totals(std::ostream& xml, const GradeSheet& sheet) {
   using enum GradedCase::Verdict;
   // An unfinished case is an error, because a skipped one would let a timeout pass.
   xml << " tests=\"" << sheet.cases.size() << "\" failures=\"" << sheet.count(failed) << "\" errors=\""
-      << sheet.count(error) + sheet.count(unfinished) << "\" skipped=\"0\" time=\"" << sheet.seconds()
-      << "\">\n";
+      << sheet.count(error) + sheet.count(unfinished) << "\" time=\"" << sheet.seconds() << "\"";
 }
 
 void write_junit_case(std::ostream& xml, const GradedCase& graded) {
@@ -44,8 +43,9 @@ std::string junit_xml(const GradeSheet& sheet) {
   xml << std::fixed << std::setprecision(3) << "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
       << "<testsuites name=\"paxoscope test\"";
   write_junit_totals(xml, sheet);
-  xml << "  <testsuite name=\"" << xml_escaped(sheet.program) << "\"";
+  xml << ">\n  <testsuite name=\"" << xml_escaped(sheet.program) << "\"";
   write_junit_totals(xml, sheet);
+  xml << " skipped=\"0\">\n";  // Jenkins's schema, junit-10.xsd, allows this count only here.
   for (const GradedCase& graded : sheet.cases) write_junit_case(xml, graded);
   xml << "  </testsuite>\n</testsuites>\n";
   return xml.str();
