@@ -34,20 +34,25 @@ class Shrinker {
   Shrinker(FailingCase original, const Subject& subject, const ShrinkOptions& options)
       : best_(std::move(original)), subject_(subject), options_(options) {}
 
-  FailingCase run() {
+  ShrunkCase run() {
     const TestCase original = best_.test_case;
     remove_groups();
     if (best_.outcome.faults <= 4 * kReadableFaults) remove_single_faults();
     if (best_.outcome.faults > few_faults()) search_afresh(original);
-    remove_single_faults();
+    if (!remove_single_faults() && end_ == ShrunkCase::End::finished) end_ = ShrunkCase::End::run_limit;
     shorten_workload();
     drop_what_follows();
-    return std::move(best_);
+    return {std::move(best_), end_};
   }
 
  private:
-  [[nodiscard]] bool exhausted() const {
-    return runs_ >= options_.max_runs || (options_.cancelled && options_.cancelled());
+  /// Is asked only when there is more to try, so it also records why the search ends.
+  bool exhausted() {
+    if (options_.cancelled && options_.cancelled())
+      end_ = ShrunkCase::End::cancelled;
+    else if (runs_ >= options_.max_runs)
+      end_ = ShrunkCase::End::run_limit;
+    return end_ != ShrunkCase::End::finished;
   }
 
   /// Nodes are slow to run, so a case that is readable is small enough.
@@ -61,6 +66,7 @@ class Shrinker {
     for (uint32_t attempt = 0; attempt < options_.attempts && !exhausted(); ++attempt) {
       ++runs_;
       Result<Outcome> outcome = play_case(candidate, subject_);
+      if (!outcome && exhausted()) return false;
       if (!outcome || !outcome->failure || !is_same_failure(*outcome->failure, *best_.outcome.failure))
         continue;
       if (size_of(*outcome) > size_of(best_.outcome)) return false;
@@ -99,22 +105,28 @@ class Shrinker {
     });
   }
 
-  /// Removes halves of the list, then quarters, and so on down to single elements. Stops after `max_runs`
-  /// runs.
+  /// Removes halves of the list, then quarters, and so on down to single elements. Returns false if
+  /// `max_runs` runs were too few.
   template <class Element>
-  void remove_from(std::vector<Element> TestCase::*list, uint32_t max_runs) {
+  bool remove_from(std::vector<Element> TestCase::*list, uint32_t max_runs) {
     const uint32_t last_run = runs_ + max_runs;
+    bool complete = true;
     const ChunkOrder order{.first_size = ((best_.test_case.*list).size() + 1) / 2, .rounds_up = true};
     minimize_list(
         best_.test_case, list, order,
         [this](const TestCase& candidate, size_t /*chunk_size*/) { return try_case(candidate); },
-        [&] { return runs_ < last_run && !exhausted(); });
+        [&] {
+          complete = !exhausted() && runs_ < last_run;
+          return complete;
+        });
+    return complete;
   }
 
-  void remove_single_faults() {
+  /// Returns whether it has tried to remove every fault.
+  bool remove_single_faults() {
     drop_what_follows();
-    remove_from(&TestCase::faults, options_.max_runs / 10);
-    remove_from(&TestCase::message_faults, options_.max_runs / 10);
+    const bool complete = remove_from(&TestCase::faults, options_.max_runs / 10);
+    return remove_from(&TestCase::message_faults, options_.max_runs / 10) && complete;
   }
 
   void search_afresh(const TestCase& original) {
@@ -170,6 +182,7 @@ class Shrinker {
   const Subject& subject_;
   const ShrinkOptions& options_;
   uint32_t runs_ = 0;
+  ShrunkCase::End end_ = ShrunkCase::End::finished;
 };
 
 /// Returns simpler variants of a case, the boldest first. They list no single messages, because in real time
@@ -207,9 +220,9 @@ std::vector<TestCase> simpler_cases(const TestCase& original, bool keeps_servers
 
 /// In real time there is time for only a few runs one after another, so each round plays several candidates
 /// at once and adopts the smallest that fails.
-FailingCase shrink_in_rounds(FailingCase best, const ShrinkOptions& options) {
+ShrunkCase shrink_in_rounds(FailingCase best, const ShrinkOptions& options) {
   std::vector<TestCase> tried;
-  for (size_t runs = 0; runs < options.max_runs && !(options.cancelled && options.cancelled());) {
+  for (size_t runs = 0; !(options.cancelled && options.cancelled());) {
     // A candidate that passes would otherwise run to its end, long after the instant of the failure.
     TestCase shortened = best.test_case;
     cut_after_failure(shortened, best.outcome);
@@ -220,7 +233,8 @@ FailingCase shrink_in_rounds(FailingCase best, const ShrinkOptions& options) {
       tried.push_back(candidate);
       round.insert(round.end(), options.attempts, candidate);
     }
-    if (round.empty()) break;
+    if (round.empty()) return {std::move(best), ShrunkCase::End::finished};
+    if (runs >= options.max_runs) return {std::move(best), ShrunkCase::End::run_limit};
     runs += round.size();
     std::vector<Result<Outcome>> outcomes = options.play_together(round);
     for (size_t i = 0; i < outcomes.size(); ++i)
@@ -229,7 +243,7 @@ FailingCase shrink_in_rounds(FailingCase best, const ShrinkOptions& options) {
                                                   size_of(*outcome) <= size_of(best.outcome))
         best = {round[i], std::move(*outcome)};
   }
-  return best;
+  return {std::move(best), ShrunkCase::End::cancelled};
 }
 
 }  // namespace
@@ -239,7 +253,7 @@ bool is_same_failure(const Failure& first, const Failure& second) {
          (first.kind == FailureKind::violation || first.location == second.location);
 }
 
-FailingCase shrink(FailingCase original, const Subject& subject, const ShrinkOptions& options) {
+ShrunkCase shrink(FailingCase original, const Subject& subject, const ShrinkOptions& options) {
   PAXO_ASSERT(original.outcome.failure.has_value());
   if (options.play_together) return shrink_in_rounds(std::move(original), options);
   return Shrinker(std::move(original), subject, options).run();

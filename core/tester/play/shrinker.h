@@ -13,6 +13,12 @@ struct FailingCase {
   Outcome outcome;  ///< It has a failure.
 };
 
+struct ShrunkCase : FailingCase {
+  /// Why the search ended. Unless it has finished, candidates were left untried.
+  enum class End : uint8_t { finished, run_limit, cancelled };
+  End end = End::finished;
+};
+
 struct ShrinkOptions {
   uint32_t max_runs = 600;
   uint32_t attempts =
@@ -31,6 +37,6 @@ bool is_same_failure(const Failure& first, const Failure& second);
 
 /// Returns the smallest case that it finds, which may have another seed. Removing faults alone achieves
 /// little, because each removal changes the later elections, so it also searches afresh among small cases.
-FailingCase shrink(FailingCase original, const Subject& subject, const ShrinkOptions& options);
+ShrunkCase shrink(FailingCase original, const Subject& subject, const ShrinkOptions& options);
 
 }  // namespace paxoscope::testing

@@ -162,13 +162,16 @@ TEST_CASE("a failure among many random faults shrinks to a few, and its case rep
     if (outcome.failure && outcome.faults > 15) found = {draw_case(seed, kPlan), std::move(outcome)};
   }
   REQUIRE(found.has_value());
-  const FailingCase small = shrink(*found, subject, {});
+  const ShrunkCase small = shrink(*found, subject, {});
+  CHECK(small.end == ShrunkCase::End::finished);
   CHECK(small.outcome.faults <= 3);
   CHECK(small.outcome.failure->check == found->outcome.failure->check);
   const Outcome replayed = *play_case(small.test_case, subject);
   CHECK(fingerprint(replayed.transcript) == fingerprint(small.outcome.transcript));
 
-  const FailingCase untouched = shrink(*found, subject, {.cancelled = [] { return true; }});
+  CHECK(shrink(*found, subject, {.max_runs = 2}).end == ShrunkCase::End::run_limit);
+  const ShrunkCase untouched = shrink(*found, subject, {.cancelled = [] { return true; }});
+  CHECK(untouched.end == ShrunkCase::End::cancelled);
   CHECK(untouched.outcome.faults == found->outcome.faults);
   CHECK(fingerprint(play_case(untouched.test_case, subject)->transcript) ==
         fingerprint(found->outcome.transcript));

@@ -221,11 +221,17 @@ TEST_CASE("simulated nodes: the shrinker can play several candidates at once") {
     for (const TestCase& one : cases) outcomes.push_back(play_case(one, subject));
     return outcomes;
   };
-  const FailingCase shrunk = shrink(*failing, subject, {.attempts = 3, .play_together = play_together});
+  const ShrunkCase shrunk = shrink(*failing, subject, {.attempts = 3, .play_together = play_together});
+  CHECK(shrunk.end == ShrunkCase::End::finished);
   CHECK(is_same_failure(*shrunk.outcome.failure, *failing->outcome.failure));
   CHECK(shrunk.outcome.faults < failing->outcome.faults);
   CHECK(widest > 3);
   CHECK(widest <= 12);
+
+  ShrinkOptions limited{.max_runs = 0, .play_together = play_together};
+  CHECK(shrink(*failing, subject, limited).end == ShrunkCase::End::run_limit);
+  limited.cancelled = [] { return true; };
+  CHECK(shrink(*failing, subject, limited).end == ShrunkCase::End::cancelled);
 }
 
 TEST_CASE("simulated nodes: a case keeps the command line") {
