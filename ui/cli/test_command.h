@@ -32,7 +32,8 @@ std::vector<std::string> take_node_command(int& argc, char** argv);
 
 /// `to.command` must already hold what take_node_command() has returned.
 void describe_test(CLI::App& command, TestArguments& to);
-/// Returns kNotHeld if a seed fails, and kBadInput if the program cannot be built or started.
+/// Returns kNotHeld if a seed fails, and kBadInput if the program cannot be built or started, or if no seed
+/// fits into the time budget.
 int test_program(const TestArguments& arguments);
 
 }  // namespace paxoscope::command

@@ -14,6 +14,8 @@ inline constexpr uint64_t kDefaultNodeSeeds = 100;
 /// An autograder has several cases and little time. A node needs 36 seeds to meet each schedule with three
 /// and with five servers.
 inline constexpr uint64_t kGradedTestSeeds = 100, kGradedNodeSeeds = 36;
+/// After a failure, the survey counts the kinds of failure in a multiple of this many seeds.
+inline constexpr uint64_t kSurveyTestSeeds = 40, kSurveyNodeSeeds = 12;
 
 struct SessionOptions {
   std::string directory;
@@ -29,6 +31,7 @@ struct SessionOptions {
   bool restarts = false;
   bool keep_going = false;
   bool no_shrink = false;
+  bool no_survey = false;
   bool open = false;
   std::string out;    ///< Empty: see default_output_directory().
   uint32_t jobs = 0;  ///< 0: the program's default.

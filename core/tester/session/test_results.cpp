@@ -4,11 +4,32 @@
 #include "tester/session/case_store.h"
 
 namespace paxoscope::testing {
+namespace {
+
+std::string shrinking_remark(Shrinking shrinking) {
+  switch (shrinking) {
+    case Shrinking::run_limit:
+      return "; shrinking stopped at its limit of runs";
+    case Shrinking::time_limit:
+      return concat("; shrinking stopped at its limit of ", kShrinkTime.count(), " s");
+    case Shrinking::time_budget:
+      return "; the time budget cut shrinking short";
+    case Shrinking::interrupted:
+      return "; shrinking was interrupted";
+    case Shrinking::skipped:
+    case Shrinking::finished:
+      break;
+  }
+  return "";
+}
+
+}  // namespace
 
 std::string Finding::provenance() const {
   std::string text = original_faults > outcome.faults
                          ? concat("shrunk from ", quantity(original_faults, "fault"), " to ", outcome.faults)
                          : (outcome.faults == 0 ? "no faults" : quantity(outcome.faults, "fault"));
+  text += shrinking_remark(shrinking);
   if (repeats) text += *repeats ? "; repeats exactly" : "; may not repeat";
   return text;
 }

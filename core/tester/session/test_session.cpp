@@ -1,6 +1,7 @@
 #include "tester/session/test_session.h"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 #include "base/text.h"
@@ -11,20 +12,16 @@
 namespace paxoscope::testing {
 namespace {
 
-constexpr auto kShrinkTime = std::chrono::seconds(25);
 constexpr uint32_t kInexactAttempts = 3;
-
-struct PlayedSeed {
-  TestCase test_case;
-  Outcome outcome;
-  uint64_t fingerprint = 0;
-};
+/// A survey ends once this many seeds have run into a limit, because each of them takes seconds.
+constexpr uint64_t kMaxSlowSurveyFailures = 3;
+/// This applies only to runs in real time. In virtual time, the counts must not depend on the machine.
+constexpr auto kSurveyTime = std::chrono::seconds(20);
 
 /// Returns whether a smaller case would help. It does not if the failure is a line of output, or if each run
 /// takes seconds of real time because it ends only at a limit.
 bool is_worth_reproducing(const Failure& failure) {
-  using enum FailureKind;
-  return failure.kind != hang && failure.kind != limit && failure.kind != output;
+  return !ends_at_limit(failure) && failure.kind != FailureKind::output;
 }
 
 std::vector<Result<Outcome>> play_together(const std::vector<TestCase>& cases, const Subject& subject) {
@@ -47,83 +44,121 @@ TestSession::TestSession(const SessionOptions& options, const TestSetting& setti
       directory_(options.out.empty() ? setting.program.output_directory : std::filesystem::path(options.out)),
       jobs_(options.jobs != 0 ? options.jobs : setting.program.default_jobs) {}
 
-Result<void> TestSession::play_seeds(TimeUs budget_us) {
-  const bool unlimited = budget_us != 0 && !options_.seeds;
-  const uint64_t first_seed = options_.seed.value_or(options_.first_seed);
+Result<void> TestSession::play_seeds(Deadline deadline) {
+  deadline_ = deadline;
+  const bool unlimited = deadline != kNoDeadline && !options_.seeds;
   const uint64_t count = options_.seed ? 1
                          : unlimited   ? UINT64_MAX
                                        : options_.seeds.value_or(setting_.program.default_seeds);
   std::optional<FailingCase> last_failure;
-  {
-    // A seed in real time takes its full length, so those that nobody will look at are cancelled.
-    std::atomic<bool> enough = false;
-    Subject subject = subject_;
-    subject.cancelled = [&enough] { return enough.load(); };
-    OrderedJobs<Result<PlayedSeed>> runs(count, jobs_, [&](uint64_t i) -> Result<PlayedSeed> {
-      TestCase test_case = draw_case(first_seed + i, setting_.plan);
-      Result<Outcome> outcome = play_case(test_case, subject);
-      if (!outcome) return tl::unexpected<Error>(outcome.error());
-      const uint64_t run_fingerprint = fingerprint(outcome->transcript);
-      if (!outcome->failure && !options_.seed) outcome->transcript = {};
-      return PlayedSeed{std::move(test_case), std::move(*outcome), run_fingerprint};
-    });
-    while (totals_.seeds < count && !last_failure) {
-      Result<PlayedSeed> played = runs.next();
-      if (interrupted_) break;
-      if (!played) {
-        enough = true;
-        observer_.clear_progress();
-        return tl::unexpected<Error>(played.error());
-      }
-      totals_.add(played->test_case, played->outcome, played->fingerprint);
-      const uint64_t seed = played->test_case.seed;
-      const std::optional<Failure>& failure = played->outcome.failure;
-      if (!failure) {
-        if (options_.seed) save_passed_trace(seed, played->outcome, directory_ / concat("seed-", seed));
-      } else if (!is_new(*failure)) {
-        observer_.clear_progress();
-        observer_.repeated_failure(seed, *failure);
-      } else if (options_.keep_going) {
-        investigate({std::move(played->test_case), std::move(played->outcome)});
-      } else {
-        last_failure = {std::move(played->test_case), std::move(played->outcome)};
-      }
-      if (budget_us != 0 && elapsed_s() * 1e6 >= static_cast<double>(budget_us)) break;
-      observer_.show_seeds(totals_, unlimited ? 0 : count, elapsed_s());
+  Result<void> ended = play_range(0, count, deadline, [&](PlayedSeed played) {
+    totals_.add(played.test_case, played.outcome, played.fingerprint);
+    const uint64_t seed = played.test_case.seed;
+    const bool is_new = totals_.survey.add(seed, played.outcome);
+    if (!played.outcome.failure) {
+      if (options_.seed) save_passed_trace(seed, played.outcome, directory_ / concat("seed-", seed));
+    } else if (!is_new) {
+      observer_.clear_progress();
+      observer_.repeated_failure(seed, *played.outcome.failure);
+    } else if (options_.keep_going) {
+      investigate({std::move(played.test_case), std::move(played.outcome)});
+    } else {
+      last_failure = {std::move(played.test_case), std::move(played.outcome)};
     }
-    enough = true;
+    observer_.show_seeds(totals_, unlimited ? 0 : count, elapsed_s());
+    return !last_failure;
+  });
+  if (!ended) {
+    observer_.clear_progress();
+    return ended;
   }
   // The workers have stopped, so that the shrinker does not compete with seeds that nobody will look at.
-  if (last_failure) investigate(std::move(*last_failure));
+  if (last_failure) {
+    investigate(std::move(*last_failure));
+    if (!options_.no_survey) survey(count);
+  } else if (!unlimited && !interrupted_) {
+    totals_.unplayed = count - totals_.seeds;
+  }
   finish();
   return {};
 }
 
-bool TestSession::is_new(const Failure& failure) {
-  const auto same = [&failure](const Failure& earlier) { return is_same_failure(earlier, failure); };
-  if (std::any_of(distinct_.begin(), distinct_.end(), same)) return false;
-  distinct_.push_back(failure);
-  return true;
+Result<void> TestSession::play_range(uint64_t first, uint64_t end, Deadline deadline,
+                                     const std::function<bool(PlayedSeed)>& take) {
+  const uint64_t first_seed = options_.seed.value_or(options_.first_seed);
+  // A seed in real time takes its full length, so those that nobody will look at are cancelled.
+  std::atomic<bool> enough = false;
+  OrderedJobs<Result<PlayedSeed>> runs(end - first, jobs_, [&](uint64_t i) -> Result<PlayedSeed> {
+    const uint64_t position = first + i;
+    Subject subject = subject_;
+    subject.cancelled = [&] { return enough || (position != 0 && has_passed(deadline)); };
+    if (subject.cancelled()) return fail("the run was cancelled");
+    TestCase test_case = draw_case(first_seed + position, setting_.plan);
+    Result<Outcome> outcome = play_case(test_case, subject);
+    if (!outcome) return tl::unexpected<Error>(outcome.error());
+    const uint64_t run_fingerprint = fingerprint(outcome->transcript);
+    if (!outcome->failure && !options_.seed) outcome->transcript = {};
+    return PlayedSeed{std::move(test_case), std::move(*outcome), run_fingerprint};
+  });
+  Result<void> ended;
+  for (uint64_t position = first; position < end && !enough; ++position) {
+    Result<PlayedSeed> played = runs.next();
+    if (interrupted_) break;
+    if (!played && (position == 0 || !has_passed(deadline))) ended = tl::unexpected<Error>(played.error());
+    enough = !played || !take(std::move(*played));
+  }
+  enough = true;
+  return ended;
+}
+
+void TestSession::survey(uint64_t max_seeds) {
+  FailureSurvey& counts = totals_.survey;
+  const uint64_t block = setting_.program.command.empty() ? kSurveyTestSeeds : kSurveyNodeSeeds;
+  const uint64_t length = std::min(max_seeds, survey_length(counts.seeds, block));
+  if (interrupted_ || length == counts.seeds) return;
+  const Deadline deadline =
+      subject_.front_end.exact ? deadline_ : std::min(deadline_, Clock::now() + kSurveyTime);
+  observer_.show_survey(counts.seeds, length);
+  // The verdict is already known, so an error only makes the survey shorter.
+  std::ignore = play_range(counts.seeds, length, deadline, [&](const PlayedSeed& played) {
+    counts.add(played.test_case.seed, played.outcome);
+    observer_.show_survey(counts.seeds, length);
+    return counts.slow_failures < kMaxSlowSurveyFailures;
+  });
+}
+
+Subject TestSession::subject_until(Deadline deadline) const {
+  Subject subject = subject_;
+  subject.cancelled = [this, deadline] { return interrupted_ || has_passed(deadline); };
+  return subject;
+}
+
+void TestSession::shrink_finding(Finding& finding) {
+  const Deadline time_limit = Clock::now() + kShrinkTime;
+  const Subject subject = subject_until(std::min(time_limit, deadline_));
+  observer_.show_shrinking(finding.seed, kShrinkTime);
+  ShrinkOptions shrinking{.attempts = setting_.program.exact ? 1 : kInexactAttempts,
+                          .keeps_servers = options_.servers != 0,
+                          .cancelled = subject.cancelled};
+  if (!subject.front_end.exact) {
+    shrinking.play_together = [&subject](const auto& cases) { return play_together(cases, subject); };
+    shrinking.max_together = std::max(jobs_, kInexactAttempts);
+  }
+  ShrunkCase shrunk = shrink({std::move(finding.test_case), std::move(finding.outcome)}, subject, shrinking);
+  finding.test_case = std::move(shrunk.test_case);
+  finding.outcome = std::move(shrunk.outcome);
+  finding.shrinking = shrunk.end == ShrunkCase::End::finished    ? Shrinking::finished
+                      : shrunk.end == ShrunkCase::End::run_limit ? Shrinking::run_limit
+                      : interrupted_                             ? Shrinking::interrupted
+                      : deadline_ < time_limit                   ? Shrinking::time_budget
+                                                                 : Shrinking::time_limit;
 }
 
 void TestSession::investigate(FailingCase failing) {
   Finding finding{.seed = failing.test_case.seed, .original_faults = failing.outcome.faults};
-  if (!options_.no_shrink && is_worth_reproducing(*failing.outcome.failure)) {
-    observer_.show_shrinking(finding.seed, kShrinkTime);
-    const Clock::time_point deadline = Clock::now() + kShrinkTime;
-    Subject subject = subject_;
-    subject.cancelled = [&] { return interrupted_ || Clock::now() >= deadline; };
-    ShrinkOptions shrinking{.attempts = setting_.program.exact ? 1 : kInexactAttempts,
-                            .keeps_servers = options_.servers != 0,
-                            .cancelled = subject.cancelled};
-    if (!subject.front_end.exact) {
-      shrinking.play_together = [&subject](const auto& cases) { return play_together(cases, subject); };
-      shrinking.max_together = std::max(jobs_, kInexactAttempts);
-    }
-    failing = shrink(std::move(failing), subject, shrinking);
-  }
   finding.test_case = std::move(failing.test_case);
   finding.outcome = std::move(failing.outcome);
+  if (!options_.no_shrink && is_worth_reproducing(*finding.outcome.failure)) shrink_finding(finding);
   finding.repeats = repeats(finding);
   observer_.clear_progress();
 
@@ -146,7 +181,7 @@ void TestSession::investigate(FailingCase failing) {
 std::optional<bool> TestSession::repeats(const Finding& finding) const {
   if (!setting_.program.exact) return false;
   if (interrupted_ || !is_worth_reproducing(*finding.outcome.failure)) return std::nullopt;
-  const Result<Outcome> again = play_case(finding.test_case, subject_);
+  const Result<Outcome> again = play_case(finding.test_case, subject_until(deadline_));
   if (!again) return std::nullopt;
   return fingerprint(again->transcript) == fingerprint(finding.outcome.transcript);
 }
@@ -164,6 +199,7 @@ Result<void> TestSession::replay(const SavedCase& saved) {
   if (!outcome && !interrupted_) return tl::unexpected<Error>(outcome.error());
   if (!interrupted_) {
     totals_.add(saved.test_case, *outcome, fingerprint(outcome->transcript));
+    totals_.survey.add(saved.found_by_seed, *outcome);
     const std::filesystem::path case_path = options_.replay;
     const std::filesystem::path stem =
         (options_.out.empty() ? case_path.parent_path() : directory_) / case_path.stem();

@@ -4,6 +4,7 @@
 #include <atomic>
 #include <chrono>
 #include <filesystem>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -12,6 +13,7 @@
 #include "tester/play/shrinker.h"
 #include "tester/session/test_results.h"
 #include "tester/session/tested_program.h"
+#include "tester/session/time_budget.h"
 
 namespace paxoscope::testing {
 
@@ -43,6 +45,7 @@ class SessionObserver {
   /// Follows a seed. `planned` is 0 if the time budget decides the number of seeds.
   virtual void show_seeds(const TestTotals& totals, uint64_t planned, double elapsed_s) = 0;
   virtual void show_shrinking(uint64_t seed, std::chrono::seconds limit) = 0;
+  virtual void show_survey(uint64_t played, uint64_t planned) = 0;
   /// The progress is out of date, because a result or an error follows.
   virtual void clear_progress() = 0;
   /// A case or a trace could not be written. The session continues without it.
@@ -55,8 +58,9 @@ class TestSession {
   TestSession(const SessionOptions& options, const TestSetting& setting, const Subject& subject,
               SessionObserver& observer, const std::atomic<bool>& interrupted);
 
-  /// `budget_us` limits the real time; 0 means no limit. An error means that the test itself could not run.
-  Result<void> play_seeds(TimeUs budget_us);
+  /// Cancels every run at `deadline`, except that of the first seed, without which there would be no result.
+  /// An error means that the test itself could not run.
+  Result<void> play_seeds(Deadline deadline);
   Result<void> replay(const SavedCase& saved);
 
   [[nodiscard]] const TestTotals& totals() const { return totals_; }
@@ -66,9 +70,23 @@ class TestSession {
  private:
   using Clock = std::chrono::steady_clock;
 
-  /// Returns whether no earlier seed has failed in the same way.
-  bool is_new(const Failure& failure);
+  struct PlayedSeed {
+    TestCase test_case;
+    Outcome outcome;
+    uint64_t fingerprint = 0;
+  };
+
+  /// Plays the test's seeds at the positions from `first` to before `end`, and passes them to `take` in order
+  /// until it returns false. It ends without an error at an interrupt or at `deadline`.
+  Result<void> play_range(uint64_t first, uint64_t end, Deadline deadline,
+                          const std::function<bool(PlayedSeed)>& take);
+  /// Plays further seeds after a failure, up to `max_seeds` in all, only to count their kinds of failure.
+  void survey(uint64_t max_seeds);
   void investigate(FailingCase failing);
+  /// Replaces the finding's case by a smaller one.
+  void shrink_finding(Finding& finding);
+  /// Returns the subject, with runs that are cancelled at an interrupt or at `deadline`.
+  [[nodiscard]] Subject subject_until(Deadline deadline) const;
   [[nodiscard]] std::optional<bool> repeats(const Finding& finding) const;
   /// Returns the path, or an empty string after it has reported the error.
   std::string save(const std::filesystem::path& path, const std::string& contents);
@@ -89,8 +107,8 @@ class TestSession {
   const std::filesystem::path directory_;
   const uint32_t jobs_;
   const Clock::time_point began_ = Clock::now();
+  Deadline deadline_ = kNoDeadline;
   TestTotals totals_;
-  std::vector<Failure> distinct_;
   std::string first_trace_;
 };
 

@@ -1,6 +1,7 @@
 """Runs repeat exactly, report the program's prints, and tolerate the habits of real solutions."""
 
 import subprocess
+from collections import Counter
 from pathlib import Path
 
 from command import PROGRAM, CommandTest, load_tests  # noqa: F401
@@ -43,6 +44,32 @@ class RunTest(CommandTest):
         report = self.run_plain(LAB, "--replay", case).output
         self.assertIn(f"Warning: This case was saved with {go} on riscv64", report)
         self.assertIn("PASSED here, which proves nothing", report)
+
+    def test_a_report_counts_each_kind_of_failure(self):
+        flags, bug = ("--no-shrink", "--seeds", 16), "votes-for-any-log"
+        every = self.run_json(LAB, *flags[1:], "--keep-going", bug=bug)
+        counts = Counter(failure["check"] for failure in every.failures)
+        outcome = self.run_plain(LAB, *flags, "--json", "--jobs", 2, bug=bug)
+        (first,) = outcome.failures
+        summary, survey = outcome.summary, outcome.summary["survey"]
+        self.assertEqual((outcome.code, summary["seeds"], summary["failures"]), (1, int(first["seed"]), 1))
+        self.assertEqual({kind["check"]: kind["seeds"] for kind in survey["kinds"]}, counts)
+        self.assertEqual(survey, every.summary["survey"])
+
+        report = self.run_plain(LAB, *flags, bug=bug).output
+        self.assertEqual(report.count("FAILED"), 1)
+        self.assertIn(f"{counts.total()} of 16 seeds failed", report)
+        for kind in survey["kinds"]:
+            self.assertRegex(report, rf"\({kind['check']}\): {kind['seeds']} seeds? \(.*seed {kind['seed']}\)")
+        self.assertEqual("--keep-going" in report, len(counts) > 1)
+
+    def test_a_survey_is_bounded(self):
+        def surveyed(bug, *flags):
+            return self.run_plain(LAB, "--json", "--no-shrink", "--jobs", 1, *flags, bug=bug).summary["survey"]["seeds"]
+
+        self.assertEqual(surveyed("exits"), 40)
+        self.assertEqual(surveyed("exits", "--no-survey"), 1)
+        self.assertEqual(surveyed("floods-messages"), 3)
 
     def test_more_prints_do_not_change_a_run(self):
         quiet = self.messages(bug="depends-on-chance")

@@ -76,8 +76,10 @@ class VirtualTimeTest(BugTest):
         self.assertEqual(self.first_failure("never-backs-up")["kind"], "stall")
 
     def test_a_shrunk_failure_repeats_until_the_bug_is_fixed(self):
-        found = self.run_plain(RAFT, "--json", "--jobs", 1, RAFT_BUG="commits-without-majority").failures[0]
+        outcome = self.run_plain(RAFT, "--json", "--jobs", 1, RAFT_BUG="commits-without-majority")
+        (found,) = outcome.failures
         self.assertEqual((found["check"], found["repeats"]), ("commit-majority", True))
+        self.assertEqual(outcome.summary["survey"]["seeds"], 12)
         again = self.run_json([], "--replay", found["case"], RAFT_BUG="commits-without-majority")
         self.assertEqual(again.failures[0]["text"], found["text"])
         self.passes([], "--replay", found["case"])

@@ -1,7 +1,6 @@
 #include "ui/cli/test/grading.h"
 
 #include <algorithm>
-#include <chrono>
 
 #include "base/words.h"
 #include "tester/play/election_timeout.h"
@@ -28,10 +27,12 @@ std::string flags_for(const RubricItem& item, const TestArguments& arguments) {
 
 class Grader {
  public:
-  Grader(const TestRequest& request, std::vector<RubricItem> rubric, const std::atomic<bool>& interrupted)
+  Grader(const TestRequest& request, std::vector<RubricItem> rubric, const testing::TimeBudget& budget,
+         const std::atomic<bool>& interrupted)
       : request_(request),
         arguments_(request.arguments),
         rubric_(std::move(rubric)),
+        budget_(budget),
         interrupted_(interrupted) {
     sheet_.program =
         arguments_.command.empty() ? arguments_.directory : testing::shell_command(arguments_.command);
@@ -42,17 +43,21 @@ class Grader {
   Result<int> grade() {
     if (const Result<void> saved = save_reports(); !saved) return tl::unexpected<Error>(saved.error());
     const Result<void> played = play_cases();
-    if (!played && !interrupted_) fail_remaining_cases(played.error());
+    const bool out_of_time = !played && budget_.is_spent();
+    if (out_of_time)
+      explain_unfinished_cases();
+    else if (!played && !interrupted_)
+      fail_remaining_cases(played.error());
     if (const Result<void> saved = save_reports(); !saved) return tl::unexpected<Error>(saved.error());
-    if (!played) return tl::unexpected<Error>(played.error());
-    if (!arguments_.json) say(sheet_.summary());
     using enum GradedCase::Verdict;
-    return sheet_.count(failed) + sheet_.count(error) != 0 ? kNotHeld : interrupted_ ? kInterrupted : kHeld;
+    const bool has_failed = sheet_.count(failed) + sheet_.count(error) != 0;
+    if (!played && !(out_of_time && has_failed))
+      return tl::unexpected<Error>(budget_.explain(played.error()));
+    if (!arguments_.json) say(sheet_.summary());
+    return has_failed ? kNotHeld : interrupted_ ? kInterrupted : kHeld;
   }
 
  private:
-  using Clock = std::chrono::steady_clock;
-
   Result<void> play_cases() {
     const Result<testing::TestedProgram> program = request_.prepare();
     if (!program) return tl::unexpected<Error>(program.error());
@@ -85,18 +90,15 @@ class Grader {
                             concat(flags_for(rubric_[position], arguments), " ", program));
     report.begin(setting);
     Result<void> played = testing::TestSession(arguments, setting, subject, report, interrupted_)
-                              .play_seeds(budget_us_for(position));
+                              .play_seeds(budget_.first_share(rubric_.size() - position));
     if (!arguments.json) say("");
     return played;
   }
 
-  /// Divides what is left of the time budget evenly among the cases that have not been played.
-  [[nodiscard]] TimeUs budget_us_for(size_t position) const {
-    if (request_.budget_us == 0) return 0;
-    const TimeUs used_us =
-        std::chrono::duration_cast<std::chrono::microseconds>(Clock::now() - began_).count();
-    return std::max<TimeUs>((request_.budget_us - used_us) / static_cast<TimeUs>(rubric_.size() - position),
-                            1);
+  void explain_unfinished_cases() {
+    for (GradedCase& graded : sheet_.cases)
+      if (graded.verdict == GradedCase::Verdict::unfinished)
+        graded.message = "The time budget ran out before the first seed of this case had ended.";
   }
 
   void fail_remaining_cases(const Error& error) {
@@ -125,17 +127,18 @@ class Grader {
   const TestRequest& request_;
   const TestArguments& arguments_;
   const std::vector<RubricItem> rubric_;
+  const testing::TimeBudget& budget_;
   const std::atomic<bool>& interrupted_;
-  const Clock::time_point began_ = Clock::now();
   GradeSheet sheet_;
 };
 
 }  // namespace
 
-Result<int> grade_program(const TestRequest& request, const std::atomic<bool>& interrupted) {
+Result<int> grade_program(const TestRequest& request, const testing::TimeBudget& budget,
+                          const std::atomic<bool>& interrupted) {
   Result<std::vector<RubricItem>> rubric = read_rubric(request);
   if (!rubric) return tl::unexpected<Error>(rubric.error());
-  return Grader(request, std::move(*rubric), interrupted).grade();
+  return Grader(request, std::move(*rubric), budget, interrupted).grade();
 }
 
 }  // namespace paxoscope::command

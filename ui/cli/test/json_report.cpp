@@ -31,6 +31,7 @@ class JsonTestReport final : public TestReport {
     json["schedule"] = finding.test_case.schedule;
     json["original_faults"] = finding.original_faults;
     json["faults"] = finding.outcome.faults;
+    json["shrinking"] = testing::kShrinkingNames[static_cast<size_t>(finding.shrinking)];
     json["repeats"] = finding.repeats ? Json(*finding.repeats) : Json();
     json["case"] = finding.case_path;
     json["trace"] = finding.trace_path;
@@ -59,7 +60,9 @@ class JsonTestReport final : public TestReport {
               {"skipped", Json::array()},
               {"remarks", totals.coverage.remarks()},
               {"interrupted", totals.interrupted},
-              {"inconclusive", totals.inconclusive}};
+              {"inconclusive", totals.inconclusive},
+              {"unplayed", totals.unplayed},
+              {"survey", describe(totals.survey)}};
     for (const auto& [name, count] : totals.schedules)
       json["schedules"][name] = {{"played", count.played}, {"completed", count.completed}};
     for (const testing::SkippedCheck& check : totals.coverage.skipped())
@@ -77,6 +80,15 @@ class JsonTestReport final : public TestReport {
             {"check", failure.check},
             {"text", failure.verdict},
             {"location", failure.location}};
+  }
+
+  static Json describe(const testing::FailureSurvey& survey) {
+    Json kinds = Json::array();
+    for (const testing::FailureSurvey::Kind& kind : survey.kinds) {
+      kinds.push_back(describe(kind.first_seed, kind.first));
+      kinds.back()["seeds"] = kind.seeds;
+    }
+    return {{"seeds", survey.seeds}, {"failures", survey.failures}, {"kinds", std::move(kinds)}};
   }
 
   static void print(const Json& json) { say(json_line(json)); }

@@ -104,7 +104,9 @@ void describe_test(CLI::App& command, TestArguments& to) {
       ->check(CLI::NonNegativeNumber)
       ->capture_default_str()
       ->excludes(replay, seed);
-  command.add_option("--time-budget", to.time_budget, "Stop after this much real time, such as 60s or 5min.")
+  command
+      .add_option("--time-budget", to.time_budget,
+                  "End within this much real time, such as 60s or 5min, including the build and shrinking.")
       ->excludes(replay, seed);
   command
       .add_option("--part", to.part,
@@ -128,6 +130,9 @@ void describe_test(CLI::App& command, TestArguments& to) {
                    "Continue after a failure, and report each different failure once.");
   command.add_flag("--no-shrink", to.no_shrink,
                    "Report a failure as it was found, without searching for a smaller case.");
+  command.add_flag(
+      "--no-survey", to.no_survey,
+      "Stop at the first failure, without playing a few more seeds to count each kind of failure.");
   command.add_flag("--open", to.open, "Show the first failure in the lab.");
   command.add_option("--out", to.out,
                      "Directory for saved cases and traces. Default: the current one, unless it is in your "

@@ -17,6 +17,10 @@ void TestReport::show_shrinking(uint64_t seed, std::chrono::seconds limit) {
       concat("Seed ", seed, " fails. Searching for a smaller case, for up to ", limit.count(), " s…"));
 }
 
+void TestReport::show_survey(uint64_t played, uint64_t planned) {
+  status_.show(concat("Counting the kinds of failure: ", played, " of ", planned, " seeds…"));
+}
+
 void TestReport::cannot_save(const Error& error) {
   bad_input(error.text);
 }

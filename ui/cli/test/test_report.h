@@ -18,6 +18,7 @@ class TestReport : public testing::SessionObserver {
   // Every format writes its progress and errors to standard error.
   void show_seeds(const testing::TestTotals& totals, uint64_t planned, double elapsed_s) final;
   void show_shrinking(uint64_t seed, std::chrono::seconds limit) final;
+  void show_survey(uint64_t played, uint64_t planned) final;
   void clear_progress() final { status_.clear(); }
   void cannot_save(const Error& error) final;
 

@@ -44,6 +44,12 @@ std::string rounded_duration(double seconds) {
   return whole < 3600 ? concat(whole / 60, " min") : concat(whole / 3600, " h ", whole / 60 % 60, " min");
 }
 
+/// Returns "acknowledged entries stay (ack-kept)" or "stall".
+std::string failure_title(const testing::Failure& failure) {
+  if (failure.kind != testing::FailureKind::violation) return failure.check;
+  return concat(failure.check_name, " (", failure.check, ")");
+}
+
 /// Returns whether the story has a request that arrived later than the course's network would deliver it.
 bool has_late_request(const testing::Failure& failure, const testing::Transcript& transcript) {
   return std::ranges::any_of(failure.story, [&transcript](const testing::StoryStep& step) {
@@ -100,8 +106,7 @@ class TextTestReport final : public TestReport {
     const testing::Transcript& transcript = finding.outcome.transcript;
     const bool is_violation = failure.kind == testing::FailureKind::violation;
     say("");
-    say("FAILED: seed ", finding.seed, ", ",
-        is_violation ? concat(failure.check_name, " (", failure.check, ")") : failure.check);
+    say("FAILED: seed ", finding.seed, ", ", failure_title(failure));
     say_wrapped("", failure.verdict);
     if (failure.layer != testing::Layer::none)
       say_wrapped(failure.bug.empty() ? "" : "The bug: ",
@@ -124,6 +129,8 @@ class TextTestReport final : public TestReport {
                   "The course's tester delays a request by at most 27 ms, so it may never show this. Its "
                   "network contract, like Raft's, allows any delay.");
     say(capital(finding.provenance()), ".");
+    if (finding.shrinking == testing::Shrinking::time_budget)
+      say("To shrink it further, replace --time-budget with --seed ", finding.seed, ".");
     say("");
     if (!finding.trace_path.empty())
       say("See it:        paxoscope open ", testing::shell_argument(finding.trace_path));
@@ -136,11 +143,13 @@ class TextTestReport final : public TestReport {
 
   void end(const testing::TestSetting& setting, const testing::TestTotals& totals,
            const std::string& passed_trace) override {
-    const std::string times = concat("(", rounded_duration(static_cast<double>(totals.simulated_us) / 1e6),
+    const testing::FailureSurvey& survey = totals.survey;
+    const std::string times = concat("(", rounded_duration(static_cast<double>(survey.simulated_us) / 1e6),
                                      setting.plan.front_end.exact ? " of virtual time in " : " of runs in ",
                                      rounded_duration(totals.real_s), ")");
     if (totals.interrupted) {
-      say("Interrupted after ", quantity(totals.seeds, "seed"), ", of which ", totals.failures, " failed.");
+      say("Interrupted after ", quantity(survey.seeds, "seed"), ", of which ", survey.failures, " failed.");
+      if (survey.failures > 1) say_kinds(totals);
     } else if (setting.is_replay && totals.failures == 0) {
       say(!setting.replay_warning.empty()
               ? "PASSED here, which proves nothing (see the warning above). Test again with:"
@@ -157,14 +166,13 @@ class TextTestReport final : public TestReport {
     } else if (totals.failures == 0) {
       say("PASSED: ", quantity(totals.seeds, "seed"), " ", times, ".");
       say_coverage(totals);
-    } else if (totals.seeds > 1) {
-      std::string counts;
-      for (const auto& [check, count] : totals.failures_by_check)
-        counts += concat(counts.empty() ? "" : ", ", check, " ", count);
+    } else if (survey.seeds > 1) {
       say("");
-      say_wrapped("", concat(totals.failures, " of ", quantity(totals.seeds, "seed"), " failed ", times,
-                             totals.failures > 1 ? ": " + counts : "", "."));
+      say(survey.failures, " of ", survey.seeds, " seeds failed ", times, ":");
+      say_kinds(totals);
     }
+    if (totals.unplayed != 0)
+      say("The time budget ran out after ", totals.seeds, " of ", totals.seeds + totals.unplayed, " seeds.");
     if (totals.inconclusive != 0)
       say_wrapped(
           "Inconclusive: ",
@@ -255,6 +263,22 @@ class TextTestReport final : public TestReport {
     say("The last faults before it:");
     for (size_t i = lines.size() - std::min(lines.size(), kShownFaults); i < lines.size(); ++i)
       say_wrapped(time_column(lines[i].first), lines[i].second);
+  }
+
+  /// Lists how many seeds have failed in each way.
+  void say_kinds(const testing::TestTotals& totals) {
+    const std::vector<testing::FailureSurvey::Kind>& kinds = totals.survey.kinds;
+    for (const testing::FailureSurvey::Kind& kind : kinds)
+      say("  - ", failure_title(kind.first),
+          kind.first.kind == testing::FailureKind::violation || kind.first.location.empty()
+              ? ""
+              : " at " + kind.first.location,
+          ": ", quantity(kind.seeds, "seed"), kind.seeds == 1 ? " (seed " : " (first: seed ", kind.first_seed,
+          ")");
+    // Only the survey's own seeds can have failed in a way that has no report.
+    if (kinds.size() > 1 && totals.survey.seeds > totals.seeds)
+      say("To get another kind's report, play its seed, as in --seed ", kinds[1].first_seed,
+          ". --keep-going reports them all.");
   }
 
   void say_coverage(const testing::TestTotals& totals) {
