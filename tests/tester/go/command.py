@@ -117,7 +117,7 @@ class CommandTest(TesterTest):
         return Outcome(process.returncode, output, errors)
 
     def run_json(self, directory, *flags, **variables):
-        return self.run_plain(directory, "--json", "--no-shrink", "--jobs", 1, *flags, **variables)
+        return self.run_plain(directory, "--json", "--no-shrink", "--no-survey", "--jobs", 1, *flags, **variables)
 
     def first_failure(self, directory, *flags, **variables):
         outcome = self.run_json(directory, *flags, **variables)

@@ -93,7 +93,7 @@ class NodeTest(TesterTest):
         return self.finish(*self.start(command, *flags, **variables))
 
     def run_json(self, command, *flags, **variables):
-        outcome = self.run_plain(command, "--json", "--no-shrink", *flags, **variables)
+        outcome = self.run_plain(command, "--json", "--no-shrink", "--no-survey", *flags, **variables)
         self.assertIn(outcome.code, (0, 1), outcome.errors)
         self.assertEqual(outcome.summary["exact"], HAS_VIRTUAL_TIME and "--real-time" not in flags, outcome.output)
         return outcome
