@@ -70,7 +70,7 @@ FUNCTIONAL = [
           tools="go? old-go? make", reads="tests/tester/*.py tests/tester/maelstrom web/docs/teaching.md",
           real_time=True),
     Suite("own-code", "`paxoscope test` with a Go Raft", unittest("tests/tester/go"), PROGRAM,
-          tools="go", reads="tests/tester/*.py tests/tester/go", real_time=True),
+          tools="go", reads="tests/tester/*.py tests/tester/go web/docs/teaching.md", real_time=True),
     Suite("own-code-fallback", "The same with a Go that is too old for virtual time",
           unittest("tests/tester/go/fallback"), PROGRAM,
           tools="old-go", reads="tests/tester/*.py tests/tester/go", real_time=True),

@@ -1,9 +1,11 @@
 """A lab solution is graded part by part."""
 
 import json
+import shutil
 from xml.etree import ElementTree
 
 from command import CommandTest, load_tests  # noqa: F401
+from gradescope import grade_as_in_guide, pack_program, write_program
 from layouts import LAB, lab_files
 
 
@@ -29,3 +31,20 @@ class AutograderTest(CommandTest):
         outcome, problems, tests = self.grade(lab, "--part", "log")
         self.assertEqual((outcome.code, problems), (2, [["build"], ["build"]]))
         self.assertIn("undefinedName", tests[1]["output"])
+
+    def test_a_time_budget_ends_a_build(self):
+        go = write_program(self.scratch / "slow-go", "#!/bin/sh\nsleep 20\n")
+        outcome, problems, tests = self.grade(LAB, "--part", "log", "--time-budget", "1s", REAL_GO=str(go))
+        self.assertEqual((outcome.code, problems), (2, [["unfinished"], ["unfinished"]]))
+        self.assertIn("The time budget ran out", tests[0]["output"])
+
+    def test_the_gradescope_example(self):
+        for directory in ("source/skeleton", "submission"):
+            shutil.copytree(LAB, self.scratch / "autograder" / directory)
+        # The download is the tests' own Go, which keeps its cache.
+        environment = self.environment() | {"SHARES_BUILD": "1"}
+        cache = f"export GOCACHE='{environment['GOCACHE']}'" if "GOCACHE" in environment else "unset GOCACHE"
+        go = shutil.which("go", path=environment["PATH"])
+        pack_program(self.scratch / "go.tar.gz", "go/bin/go", f'#!/bin/sh\n{cache}\nexec "{go}" "$@"\n')
+        write_program(self.scratch / "bin/curl", f'#!/bin/sh\ncat "{self.scratch}/go.tar.gz"\n')
+        self.assertEqual(grade_as_in_guide("For a lab solution", self.scratch, environment), [20, 30, 25, 25])

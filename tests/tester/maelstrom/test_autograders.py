@@ -10,9 +10,9 @@ import sys
 import textwrap
 from xml.etree import ElementTree
 
-from command import PROGRAM, PROGRAMS, PYTHON, RAFT, NodeTest
+from command import MISFIT, PROGRAMS, PYTHON, RAFT, REAL_TIME, NodeTest
+from gradescope import GUIDE, PAXOSCOPE, grade_as_in_guide
 
-GUIDE = (PROGRAMS.parents[3] / "web/docs/teaching.md").read_text()
 MARKUP = "<script>alert(1)</script> ]]> &amp; **bold**"
 # It prints markup, a terminal's escape sequence and a byte that is not UTF-8, and then raises the markup.
 UNRULY = f"""
@@ -35,6 +35,9 @@ class AutograderTest(NodeTest):
         for totals in (root, root.find("testsuite")):
             for count, tag in (("tests", "testcase"), ("failures", "failure"), ("errors", "error")):
                 self.assertEqual(int(totals.get(count)), len(list(root.iter(tag))))
+        # Jenkins's schema, junit-10.xsd, allows no other attributes at the root.
+        self.assertEqual(set(root.keys()), {"name", "tests", "failures", "errors", "time"})
+        self.assertEqual(root.find("testsuite").get("skipped"), "0")
         tests = json.loads(self.results.read_text())["tests"]
         self.assertEqual({test["output_format"] for test in tests}, {"text"})
         cases = {case.get("name"): case for case in root.iter("testcase")}
@@ -106,6 +109,27 @@ class AutograderTest(NodeTest):
         process.communicate()
         self.assertEqual(self.read_reports()[1]["election"]["score"], 1)
 
+    def test_a_time_budget_ends_a_program_that_is_still_starting(self):
+        sentence = self.refusal([*MISFIT, "start", "sleeps"], *self.reports, *REAL_TIME, "--time-budget", "1s")
+        self.assertIn("raise --time-budget", sentence)
+        cases, tests = self.read_reports()
+        self.assertEqual({case.find("error").get("type") for case in cases.values()}, {"unfinished"})
+        self.assertIn("The time budget ran out", tests["store"]["output"])
+
+    def test_a_time_budget_ends_a_seed_in_real_time(self):
+        # The trial runs take ten seconds, because the node is no Raft. Its first seed would stall after 20 more.
+        silent = [*MISFIT, "request", "answers", '{"type": "error", "code": 11}']
+        flags = (*self.reports, *REAL_TIME, "--part", "election", "--time-budget", "15s")
+        self.assertIn("raise --time-budget", self.refusal(silent, *flags))
+
+    def test_a_time_budget_is_shared_among_the_cases(self):
+        outcome = self.run_plain(RAFT, *self.reports, "--seeds", 1_000_000, "--jobs", 1, "--time-budget", "8s")
+        if outcome.code == 2 and "raise --time-budget" in outcome.errors:
+            self.skipTest("the machine was too busy for one seed in each case")
+        self.assertEqual(outcome.code, 0, outcome.output + outcome.errors)
+        for test in self.read_reports()[1].values():
+            self.assertRegex(test["output"], r"The time budget ran out after \d+ of 1000000 seeds")
+
     def test_bad_flags_are_refused_before_anything_is_written(self):
         for flags, words in {
             ("--points", "log"): "a case and a number",
@@ -125,7 +149,7 @@ class AutograderTest(NodeTest):
     def run_example(self, script, submission):
         """Runs a script of the guide on our Raft, with one seed for each case."""
         shutil.copytree(PROGRAMS, submission)
-        programs = self.new_script(f'#!/bin/sh\nshift\nexec "{PROGRAM}" test --seeds 1 "$@"\n', "paxoscope").parent
+        programs = self.new_script(PAXOSCOPE, "paxoscope").parent
         (programs / "python3").symlink_to(sys.executable)
         path = f"{programs}{os.pathsep}{os.environ['PATH']}"
         subprocess.run(["bash", "-e", "-c", script], cwd=submission, env=os.environ | {"PATH": path}, check=True,
@@ -138,7 +162,7 @@ class AutograderTest(NodeTest):
         self.assertEqual([root.get(count) for count in ("tests", "failures", "errors")], ["3", "0", "0"])
 
     def test_the_gradescope_example(self):
-        (script,) = re.findall(r"`run_autograder`:.*?```sh\n(.*?)```", GUIDE, re.S)
-        self.run_example(script.replace("/autograder", str(self.scratch)), self.scratch / "submission")
-        tests = json.loads((self.scratch / "results/results.json").read_text())["tests"]
-        self.assertEqual([test["score"] for test in tests], [30, 40, 30])
+        shutil.copytree(PROGRAMS, self.scratch / "autograder/submission")
+        (self.scratch / "bin").mkdir()
+        (self.scratch / "bin/python3").symlink_to(sys.executable)
+        self.assertEqual(grade_as_in_guide("For a Maelstrom node", self.scratch, os.environ), [30, 40, 30])
