@@ -13,10 +13,10 @@ from pathlib import Path
 sys.path.append(str(Path(__file__).resolve().parents[1]))
 
 from common import DEEP, PROGRAM, Outcome, TesterTest, place_of  # noqa: E402, F401
-from layouts import LAB, write_files  # noqa: E402
+from layouts import KV_APPENDS, KV_VERSIONS, LAB, write_files  # noqa: E402
 
 # A wrapper for Go. The compiler and the linker use less processor time on one thread and without garbage collection.
-# Linking takes longer than most runs, and RAFT_BUG is read at run time, so all runs of LAB share one executable.
+# Linking takes longer than most runs, and the bugs are chosen at run time, so the runs of a fixture share one executable.
 GO_WRAPPER = """#!/bin/sh
 export GOMAXPROCS=1 GOGC=off GOMEMLIMIT=500MiB
 [ "$1" = build ] && [ -n "$SHARES_BUILD" ] || exec "$REAL_GO" "$@"
@@ -24,8 +24,8 @@ for word; do
   [ "$previous" != -o ] || output=$word
   previous=$word
 done
-[ ! -f "$0.built" ] || exec install "$0.built" "$output"
-"$REAL_GO" "$@" && cat <"$output" >"$0.$$" && mv "$0.$$" "$0.built"
+[ ! -f "$0.$SHARES_BUILD" ] || exec install "$0.$SHARES_BUILD" "$output"
+"$REAL_GO" "$@" && cat <"$output" >"$0.$$" && mv "$0.$$" "$0.$SHARES_BUILD"
 """
 
 
@@ -104,7 +104,7 @@ class CommandTest(TesterTest):
         """Returns the process, and the directory in which it keeps its temporary files."""
         temporary = self.new_directory()
         environment = self.environment() | {"TMPDIR": str(temporary), "RAFT_BUG": bug}
-        environment["SHARES_BUILD"] = "1" if directory == LAB else ""
+        environment["SHARES_BUILD"] = directory.name if directory in (LAB, KV_APPENDS, KV_VERSIONS) else ""
         command = [PROGRAM, "test", directory, "--out", self.new_directory(), *map(str, flags)]
         pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE, "text": True}
         return subprocess.Popen(command, cwd=self.scratch, env=environment | variables, **pipes), temporary

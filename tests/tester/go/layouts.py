@@ -8,6 +8,7 @@ import sys
 from pathlib import Path
 
 LAB = Path(__file__).resolve().parent / "lab"
+KV_APPENDS, KV_VERSIONS = LAB / "src/kvraft", LAB / "src/kvraft1"
 YEARS = (2018, 2020, 2021, 2023, 2025, 2026)
 
 # Stand-ins for the course's tester. They cannot be compiled, so a build succeeds only if it leaves them out.
@@ -48,6 +49,12 @@ func GetAnnotateTimestamp() int64 {{ return int64(len(annotations)) }}
 """,
 }
 PROXY = 'package raft\n\nimport "6.5840/tester1"\n\ntype Rfproxy struct{ client *tester.DaemonClnt }\n'
+STORE_TESTER = {
+    "kvraft1/test.go": 'package kvraft\n\nimport "testing"\n\nconst Gid = 0\n\nvar _ = realNetwork(testing.T{})\n',
+    "kvraft1/rsm/server.go": "package rsm\n\ntype rsmSrv struct{ realNetwork }\n",
+    "kvtest1/kvtest.go": f'package kvtest\n\nimport "{PORCUPINE}"\n\ntype IKVClerk any\n\nvar _ porcupine.Model\n',
+    "tester1/group.go": "package tester\n\ntype Tgid int\n\nvar MaxRaftState int\n\ntype Clnt struct{ realNetwork }\n",
+}
 COND_INSTALL_SNAPSHOT = """
 func (rf *Raft) CondInstallSnapshot(term int, index int, snapshot []byte) bool { return %s }
 """
@@ -153,6 +160,16 @@ def lab_files(year: int) -> dict[str, str]:
     del files["go.mod"]
     substitute(files, r'"6\.5840/', '"../' if year >= 2020 else '"')
     substitute(files, "SnapshotValid", "UseSnapshot")  # Snapshots were each student's own design.
+    return files
+
+
+def course_store_files() -> dict[str, str]:
+    """Returns the lab of 2026 with the key/value service, which uses some declarations of the course's tester."""
+    files = lab_files(2026) | STORE_TESTER
+    files |= {f"kvraft1/{name}": (KV_VERSIONS / name).read_text() for name in ("kvraft.go", "rsm/rsm.go")}
+    substitute(files, r"(MakeClerk\(.*\)) \*Clerk", r"\1 kvtest.IKVClerk")
+    substitute(files, r'"6\.5840/kvraft1/rsm"', r'\g<0>; "6.5840/kvtest1"')
+    files["kvraft1/kvraft.go"] += "\nfunc NewServer(*tester.TesterClnt) int { return Gid + tester.MaxRaftState }\n"
     return files
 
 

@@ -135,12 +135,36 @@ class BuildTest(CommandTest):
         substitute(files, r"func \(rf \*Raft\) Kill\(\) \{(.*)\}", r"func (rf *Raft) Kill() {\1")
         self.assertRegex(self.refusal(self.new_lab(files)), r"raft\.go:\d+:\d+: syntax error")
 
+    def test_the_layouts_of_other_courses_pass(self):
+        older, named, forgetful, divided = (lab_files(year) for year in (2018, 2025, 2018, 2025))
+        substitute(older, r"CommandValid(: true)?, ", "")
+        substitute(older, "CommandIndex", "Index")
+        substitute(named, r"Start\(command interface\{\}\) \(index", "Start(command Command) (index")
+        substitute(named, r"Start\(command interface\{\}\)", "Start(command raftapi.Command)")
+        named["raftapi/raftapi.go"] += "\ntype Command interface{}\n"
+        substitute(forgetful, r"persister \*Persister, (applyCh.*\n)", r"\1persister := new(Disk)\n")
+        substitute(forgetful, r"(Make)?Persister", r"\1Disk")
+        del divided["go.mod"]
+        divided |= {f"{name}/go.mod": f"module 6.5840/{name}\n" for name in ("labgob", "labrpc", "raftapi", "raft1")}
+        labs = {"older": older, "named": named, "forgetful": forgetful, "divided": divided}
+
+        def check(name):
+            summary = self.passes(self.new_lab(labs[name]), "--seeds", 2).summary
+            self.assertEqual(summary["part"], {"older": "persist", "forgetful": "log"}.get(name, "snapshot"))
+
+        self.for_each(labs, check)
+
+    def test_an_unknown_apply_message_is_no_verdict(self):
+        files = lab_files(2025)
+        substitute(files, "CommandIndex", "Position")
+        self.assertIn("either CommandIndex or Index", self.refusal(self.new_lab(files)))
+
     def test_a_go_mod_that_needs_a_newer_go_gets_that_version_as_advice(self):
         lab = self.new_lab(lab_files(2025) | {"go.mod": "module 6.5840\n\ngo 1.99.0\n"})
         self.assertIn("Install Go 1.99.0 or later", self.refusal(lab, GOTOOLCHAIN="auto"))
 
     def test_what_is_missing_is_named(self):
-        self.assertIn("No Raft was found in", self.refusal(self.new_directory()))
+        self.assertRegex(self.refusal(self.new_directory()), r"(?s)No Raft was found in.*Maelstrom node")
         self.assertIn("Cannot open", self.refusal(self.scratch / "nowhere"))
         files = lab_files(2023)
         without_go = self.refusal(self.new_lab(files), PATH=str(self.new_directory()), WSL_DISTRO_NAME="Ubuntu")

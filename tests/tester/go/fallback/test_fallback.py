@@ -6,7 +6,7 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 
 from command import CommandTest, planted_line, tree_state  # noqa: E402
-from layouts import LAB, lab_files  # noqa: E402
+from layouts import KV_APPENDS, LAB, lab_files  # noqa: E402
 
 
 class FallbackTest(CommandTest):
@@ -32,6 +32,10 @@ class FallbackTest(CommandTest):
     def test_a_solution_that_does_not_compile_gets_the_advice_to_upgrade(self):
         lab = self.new_lab(lab_files(2026) | {"raft1/newer.go": "package raft\n\nvar _ = max(1, 2)\n"})
         self.assertRegex(self.refusal(lab), r"(?s)undefined: max.*may be too old for it\. Install Go 1\.22")
+
+    def test_a_key_value_bug_is_found_but_its_layer_is_unknown(self):
+        failure = self.first_failure(KV_APPENDS, "--schedule", "isolated-get", KV_BUG="reads-locally")
+        self.assertEqual((failure["check"], failure["layer"]), ("linearizable", "unknown"))
 
     def test_a_violation_is_found(self):
         failure = self.first_failure(LAB, "--schedule", "late-append", "--seeds", 50, bug="truncates-always")

@@ -1,0 +1,89 @@
+"""The key/value lab: both correct services pass, and each planted bug is named with the part that is at fault."""
+
+import json
+import subprocess
+
+from command import DEEP, PROGRAM, CommandTest, load_tests, place_of  # noqa: F401
+from layouts import KV_APPENDS, KV_VERSIONS, LAB, course_store_files, lab_files
+
+# For each planted bug: the service, the first seed that shows it, and what the report must say.
+BUGS = {
+    "compares-for-equality": (KV_APPENDS, 17, "applied-twice", "service"),
+    "expires-table": (KV_APPENDS, 10, "applied-twice", "service"),
+    "saves-no-table": (KV_APPENDS, 9, "table-not-in-snapshot", "service"),
+    "matches-by-index": (KV_APPENDS, 2, "wrong-reply", "service"),
+    "returns-cached": (KV_APPENDS, 1, "cached-result", "service"),
+    "reads-locally": (KV_VERSIONS, 4, "local-read", "service"),
+    "blocks-applier": (KV_VERSIONS, 5, "blocked-applier", "service"),
+    "waits-for-ever": (KV_VERSIONS, 2, "handler-waits", "service"),
+    "stays-with-one-server": (KV_APPENDS, 8, "clerk-stays", "clerk"),
+    "omits-maybe": (KV_VERSIONS, 5, "omits-maybe", "clerk"),
+    "snapshots-later": (KV_APPENDS, 3, "snapshot-ahead", "service"),
+    "installs-stale-snapshots": (KV_APPENDS, 14, "stale-snapshot", "service"),
+    "gives-up": (KV_APPENDS, 26, "gives-up", "clerk"),
+    "takes-no-snapshots": (KV_APPENDS, 11, "state-size", "service"),
+    "keeps-history": (KV_APPENDS, 16, "snapshot-size", "service"),
+}
+
+
+class KeyValueTest(CommandTest):
+    def test_both_correct_services_pass_and_finish_every_schedule(self):
+        def check(service):
+            seeds = 2000 if DEEP else 17
+            summary = self.run_plain(service, "--json", "--seeds", seeds).summary
+            self.assertEqual((summary["seeds"], summary["failures"], summary["part"]), (seeds, 0, "snapshot"))
+            self.assertEqual([skipped["check"] for skipped in summary["skipped"]], ["leader-complete"])
+            self.assertEqual([count["completed"] > 0 for count in summary["schedules"].values()], [True] * 11)
+
+        self.for_each([KV_APPENDS, KV_VERSIONS], check)
+
+    def test_each_bug_is_named(self):
+        def check(bug):
+            service, seed, name, layer = BUGS[bug]
+            raft_bug = "delivers-stale-snapshots" if name == "stale-snapshot" else ""
+            failure = self.first_failure(service, "--first-seed", 1 if DEEP else seed, bug=raft_bug, KV_BUG=bug)
+            self.assertEqual((failure.get("bug"), failure["layer"], failure["repeats"]), (name, layer, True), failure)
+            if name in ("blocked-applier", "handler-waits"):
+                self.assertEqual(failure["location"], "rsm/" + place_of(f" // {bug}", service.glob("rsm/*.go")))
+
+        self.for_each(BUGS, check)
+
+    def test_a_bug_in_raft_is_blamed_on_raft(self):
+        for bug in ("commits-without-majority", "applies-wrong-command", "applies-only-newest"):
+            failure = self.first_failure(KV_APPENDS, bug=bug)
+            self.assertEqual(failure["layer"], "raft", failure)
+
+    def test_a_failure_is_shrunk_replayed_and_traced(self):
+        found = self.run_plain(KV_APPENDS, "--json", "--no-survey", "--seed", 9, KV_BUG="saves-no-table")
+        (failure,) = found.failures
+        self.assertLess(failure["faults"], failure["original_faults"])
+        replayed = self.run_plain(KV_APPENDS, "--replay", failure["case"], KV_BUG="saves-no-table")
+        report = " ".join(replayed.output.split())
+        self.assertIn("The bug: the snapshot lacks the duplicate table (table-not-in-snapshot). The service is", report)
+        self.assertLessEqual({"ask", "answer", "state", "print", "story"}, {line.get("k") for line in found.trace})
+        checked = subprocess.run([PROGRAM, "check-trace", "--json", failure["trace"]], capture_output=True, text=True)
+        self.assertEqual(checked.returncode, 1, checked.stderr)
+        self.assertIn("linearizable", json.dumps(json.loads(checked.stdout)["violations"]))
+
+    def test_the_courses_tester_is_left_out_and_snapshots_are_optional(self):
+        files = course_store_files()
+        files["kvraft1/rsm/rsm.go"] = (
+            files["kvraft1/rsm/rsm.go"]
+            .replace("r.persister.RaftStateSize() < r.maxRaftState", "true")
+            .replace("persister.ReadSnapshot()", "[]byte{}")
+        )
+        lab = self.new_lab(files) / "src/kvraft1"
+        self.assertEqual(self.passes(lab, "--seeds", 3).summary["part"], "persist")
+
+    def test_an_autograder_gets_a_case_for_each_part(self):
+        results = self.scratch / "results.json"
+        self.run_plain(KV_APPENDS, "--gradescope", results, "--seeds", 9, "--no-shrink", KV_BUG="saves-no-table")
+        scores = [(test["name"], test["score"]) for test in json.loads(results.read_text())["tests"]]
+        self.assertEqual(scores, [("log", 1), ("persist", 1), ("snapshot", 0)])
+
+    def test_what_is_not_supported_is_named(self):
+        lab = self.new_lab(lab_files(2025) | {"shardkv1/client.go": "package shardkv\n"})
+        self.assertIn("sharded key/value lab, which is not supported", self.refusal(lab / "src/shardkv1"))
+        self.assertIn("log, persist or snapshot", self.run_plain(KV_APPENDS, "--part", "B").errors)
+        self.assertIn("is not for the key/value lab", self.run_plain(KV_APPENDS, "--schedule", "figure-8").errors)
+        self.assertIn("is only for the key/value lab", self.run_plain(LAB, "--schedule", "long-log").errors)
