@@ -276,7 +276,7 @@ int dispatch(int argc, char** argv) {
   add(app, code, "fuzz", "Test a protocol under randomized faults", fuzz, describe_fuzz);
   TestArguments test;
   test.command = take_node_command(argc, argv);
-  add(app, code, "test", "Find the bug in your own Raft (MIT 6.5840, or a Maelstrom node)", test_program, describe_test, std::move(test));
+  add(app, code, "test", "Find the bug in your own Raft or key/value lab (MIT 6.5840), or in a Maelstrom node", test_program, describe_test, std::move(test));
   add(app, code, "explore", "Model-check a scenario: find a shortest run that reaches a goal", explore, describe_explore);
   add(app, code, "exam", "Generate exam questions and answers from simulated runs", exam, describe_exam);
   add(app, code, "mark", "Mark an assignment by replaying the students' hand-in codes", mark_codes, describe_mark);
