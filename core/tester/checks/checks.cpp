@@ -103,7 +103,10 @@ std::optional<Failure> Checks::Parts::run_for_store(RaftCheck check, const check
   if (check == RaftCheck::apply_order) return deliveries.check_order(now);
   if (check == RaftCheck::snapshots_agree) return checks::check_store_snapshot(now);
   if (check == RaftCheck::linearizable) return checks::check_clerk_history(now);
-  return now.event.type == EventType::applied ? std::nullopt : run(check, now);
+  if (now.event.type == EventType::applied ||
+      (check >= RaftCheck::vote_restriction && !evidence.wire_is_complete()))
+    return std::nullopt;
+  return run(check, now);
 }
 
 bool Checks::Parts::proves_nothing(const checks::Moment& now) const {

@@ -27,9 +27,9 @@ enum class NodeGoal : uint8_t { leader, replication, answers };
 Failure describe_node_stall(const Transcript& transcript, TimeUs calm_since_us, TimeUs waited_us,
                             NodeGoal goal, ServerSet connected);
 
-/// Explains why a Clerk's operation has not returned or, if all have, that Raft's state at `oversized` is too
-/// large.
+/// Explains why a Clerk's operation has not returned or, if all have, that the service at `lagging` is behind
+/// or that Raft's state at `oversized` is too large.
 Failure describe_clerk_stall(const Transcript& transcript, TimeUs calm_since_us, TimeUs waited_us,
-                             const std::vector<BlockedThread>& blocked, ServerId oversized);
+                             const std::vector<BlockedThread>& blocked, ServerId oversized, ServerId lagging);
 
 }  // namespace paxoscope::testing

@@ -115,7 +115,15 @@ std::optional<Failure> DeliveryCheck::check_agreement(const Moment& now) const {
   const auto known = first_deliveries_.find(second.index);
   if (second.type != EventType::applied || known == first_deliveries_.end()) return std::nullopt;
   const Event& first = now.transcript.events[known->second];
-  if (!first.accepted || !second.accepted || first.text == second.text) return std::nullopt;
+  if (first.text == second.text) return std::nullopt;
+  // The leader's service may have changed a command that it shares with its log, but not into another write.
+  const auto has_own_write = [&](const Event& event, const Event& other) {
+    const ClerkOperation* write = write_in(now.transcript, event.text);
+    return write != nullptr && other.text.find(write->value) == std::string::npos;
+  };
+  if ((!first.accepted || !second.accepted) &&
+      !(has_own_write(first, second) && has_own_write(second, first)))
+    return std::nullopt;
   FailureBuilder failure(now.transcript, RaftCheck::decided_agree, second.server);
   const auto describe = [&](const Event& event) {
     const ClerkOperation* write = write_in(now.transcript, event.text);

@@ -14,6 +14,11 @@ size_t count_occurrences(const std::string& text, const std::string& part) {
   return count;
 }
 
+bool holds_text(const Value& value, const std::string& part) {
+  return value.text.find(part) != std::string::npos ||
+         std::ranges::any_of(value.items, [&](const Value& item) { return holds_text(item, part); });
+}
+
 /// The violation is already proven. This looks for the simplest symptom, and then for evidence of its cause.
 class StoreDiagnosis {
  public:
@@ -43,7 +48,11 @@ class StoreDiagnosis {
     if (!bug && !has_symptom_) bug = explain_missing_write();
     if (!has_symptom_) bug = explain_foreign_result();
     steps_.returned(last_);
-    if (bug) return finish_as(failure_, *bug);
+    if (bug) {
+      Failure named = finish_as(failure_, *bug);
+      if (layer_is_open_) named.layer = Layer::unknown;
+      return named;
+    }
     failure_.advice(
         "Apply each committed entry exactly once and in order, answer with the result of applying the "
         "request's own entry, and return that result from the Clerk.");
@@ -173,7 +182,11 @@ class StoreDiagnosis {
       if (call->delivered && *call->delivered < second_delivery &&
           (resent == nullptr || call->delivered > resent->delivered))
         resent = call;
-    if (resent != nullptr) steps_.delivered(*resent, "It is a copy of the same request.");
+    // A Clerk that renumbers its retries leaves the service no way to recognize them.
+    layer_is_open_ = resent == nullptr || resent->arguments != calls_of(write).front()->arguments;
+    if (resent != nullptr)
+      steps_.delivered(*resent, layer_is_open_ ? "It differs from the Clerk's first request for this write."
+                                               : "It is a copy of the same request.");
     entry_step(second_delivery, "It holds that write again.");
     return add_restoration_between(first, second) ? StoreBug::table_not_in_snapshot : StoreBug::applied_twice;
   }
@@ -244,6 +257,12 @@ class StoreDiagnosis {
       steps_.began(*operation, "No server serves any of its requests before it returns.");
       return StoreBug::gives_up;
     }
+    if (answer_ != nullptr && !last_.writes() && last_.result.value.find(write.value) == std::string::npos &&
+        holds_text(answer_->reply, write.value)) {
+      failure_.step(answer_->answered.value_or(kNever), concat(name_, " answers that Get"),
+                    concat("The reply contains ", write.value));
+      return StoreBug::misreports;
+    }
     if (!shows_values_) return std::nullopt;
     for (const ClerkOperation* operation : {&write, &last_}) {
       const ClerkCall* answer = last_call(*operation);
@@ -259,7 +278,7 @@ class StoreDiagnosis {
     if (base != nullptr && entries_of(*base).size() > 1 &&
         entries_of(*base).rbegin()->first > entries.begin()->first)
       return cause_of_repetition(*base);
-    if (const std::optional<StoreBug> cause = cause_of_stale_state()) return cause;
+    if (const std::optional<StoreBug> cause = cause_of_stale_state(entries.begin()->first)) return cause;
     entry_step(entries.begin()->second, concat("It holds ", steps_.text(write), "."));
     return StoreBug::lost_write;
   }
@@ -280,10 +299,11 @@ class StoreDiagnosis {
     return other ? std::optional(StoreBug::wrong_reply) : std::nullopt;
   }
 
-  /// Looks for reasons why the last answer came from an old state.
-  std::optional<StoreBug> cause_of_stale_state() {
+  /// Looks for reasons why the last answer came from an old state, which lacks the entry at `missing_index`
+  /// if that is known.
+  std::optional<StoreBug> cause_of_stale_state(int64_t missing_index = 0) {
     if (answer_ == nullptr || !shows_values_) return std::nullopt;
-    if (add_stale_snapshot()) return StoreBug::stale_snapshot;
+    if (add_stale_snapshot(missing_index)) return StoreBug::stale_snapshot;
     if (last_.writes()) return std::nullopt;
     for (const ClerkCall& late : transcript_.clerk_calls) {
       const ClerkOperation& earlier = transcript_.clerk_operations[late.operation];
@@ -298,7 +318,7 @@ class StoreDiagnosis {
     const std::optional<EventIndex> entry = entry_during(*answer_);
     if (entry && !was_deposed_during(*answer_)) return std::nullopt;
     steps_.delivered(*answer_, entry ? "" : "It answers before its service has received another entry.");
-    if (entry) entry_step(*entry, "A later leader has put it there.");
+    if (entry) entry_step(*entry, concat(name_, " is no longer the leader, and answers after it."));
     return entry ? StoreBug::wrong_reply : StoreBug::local_read;
   }
 
@@ -310,14 +330,14 @@ class StoreDiagnosis {
     return false;
   }
 
-  bool add_stale_snapshot() {
+  bool add_stale_snapshot(int64_t missing_index) {
     EventIndex newest = kNever;
     for (EventIndex i = now_.evidence.server(server_).started; i < now_.index; ++i) {
       const Event& event = transcript_.events[i];
       if (event.server != server_) continue;
       if (event.type == EventType::applied) newest = i;
-      if (event.type != EventType::snapshot_restored || newest == kNever ||
-          event.index >= transcript_.events[newest].index)
+      if (event.type != EventType::snapshot_restored || newest == kNever || event.index >= missing_index ||
+          missing_index > transcript_.events[newest].index)
         continue;
       entry_step(newest, "");
       failure_.step(i, concat(name_, "'s service gets a snapshot up to index ", event.index),
@@ -355,6 +375,7 @@ class StoreDiagnosis {
   bool shows_values_ =
       false;  ///< The entries that the services receive can be seen, with the values in them.
   bool has_symptom_ = false;
+  bool layer_is_open_ = false;  ///< Another part than the usual one may have caused the bug.
 };
 
 }  // namespace

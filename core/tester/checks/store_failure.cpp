@@ -19,7 +19,7 @@ constexpr StoreBugInfo kStoreBugs[] = {
     {"table-not-in-snapshot", "the snapshot lacks the duplicate table", Layer::service,
      "Save the duplicate table in the snapshot with the data, in exported fields, and restore both "
      "together."},
-    {"replayed-entry", "one entry is applied twice", Layer::service,
+    {"replayed-entry", "one entry is applied twice", Layer::unknown,
      "Ignore an entry at or below the last index that you have applied, and set that index whenever you "
      "restore a snapshot, also at startup."},
     {"wrong-reply", "a request gets another operation's reply", Layer::service,
@@ -36,12 +36,14 @@ constexpr StoreBugInfo kStoreBugs[] = {
      "with ErrWrongLeader may still commit, so it counts too."},
     {"gives-up", "the Clerk gives up", Layer::clerk,
      "Retry until a server has served the request, however long that takes."},
+    {"misreports", "the Clerk returns something else than the reply", Layer::clerk,
+     "Use a new reply struct for each call, and return the value of the reply that succeeded."},
     {"stale-snapshot", "an old snapshot is installed", Layer::service,
      "Ignore a snapshot whose index is at or below the last index that you have applied. Raft should not "
      "deliver one either."},
-    {"lost-write", "an applied write is lost", Layer::service,
-     "Check that the duplicate table drops only true duplicates, that every Clerk has its own ID, and that a "
-     "snapshot is restored completely, also at startup."},
+    {"lost-write", "an applied write is lost", Layer::unknown,
+     "Check that each Clerk has its own ID and numbers its operations, that the service drops only true "
+     "duplicates, and that Raft saves the snapshot every time and the service restores it."},
     {"snapshot-ahead", "a snapshot is newer than its index", Layer::service,
      "Encode the state before you apply the next entry, and pass Snapshot the index of the last entry in "
      "that state."},

@@ -17,6 +17,7 @@ enum class StoreBug : uint8_t {
   local_read,
   omits_maybe,
   gives_up,
+  misreports,
   stale_snapshot,
   lost_write,
   snapshot_ahead,

@@ -19,7 +19,7 @@ class ClerkStall {
              const std::vector<BlockedThread>& blocked)
       : transcript_(transcript), calm_since_us_(calm_since_us), waited_us_(waited_us), blocked_(blocked) {}
 
-  [[nodiscard]] Failure describe(ServerId oversized) const {
+  [[nodiscard]] Failure describe(ServerId oversized, ServerId lagging) const {
     const auto open = std::ranges::find_if(
         transcript_.clerk_operations,
         [this](const ClerkOperation& operation) { return !operation.returned && is_old(operation.invoked); });
@@ -27,7 +27,9 @@ class ClerkStall {
     if (auto failure = find_deadlock(transcript_, blocked_, calm_since_us_ + waited_us_))
       return std::move(*failure);
     if (open == transcript_.clerk_operations.end())
-      return oversized != 0 ? oversized_state(oversized) : unexplained(nullptr);
+      return lagging != 0     ? lagging_service(lagging)
+             : oversized != 0 ? oversized_state(oversized)
+                              : unexplained(nullptr);
     if (auto failure = single_server(*open)) return std::move(*failure);
     if (auto failure = waiting_handler(*open)) return std::move(*failure);
     return unexplained(&*open);
@@ -43,6 +45,11 @@ class ClerkStall {
       if (transcript_.events[i].type == type && (server == 0 || transcript_.events[i].server == server))
         return i;
     return kNever;
+  }
+
+  [[nodiscard]] bool receives_entries(ServerId server) const {
+    const EventIndex last = last_event(EventType::applied, server);
+    return last != kNever && !is_old(last);
   }
 
   [[nodiscard]] bool others_finish() const {
@@ -88,7 +95,8 @@ class ClerkStall {
     const auto is_futile = [&](const ClerkCall* call) {
       return call->server == calls[0]->server && (!call->ended || call->failed || call->was_refused());
     };
-    if (calls.size() < kEnoughCalls || !std::ranges::all_of(calls, is_futile)) return std::nullopt;
+    if (calls.size() < kEnoughCalls || !others_finish() || !std::ranges::all_of(calls, is_futile))
+      return std::nullopt;
     const std::string name = transcript_.name(calls[0]->server);
     FailureBuilder failure(transcript_, FailureKind::stall, 0);
     failure.verdict(stuck_text(operation), ": the Clerk sent all of its ", calls.size(), " requests to ",
@@ -121,9 +129,26 @@ class ClerkStall {
                      "The handler goes on waiting.");
         break;
       }
-      return finish_as(failure, StoreBug::handler_waits);
+      Failure finished = finish_as(failure, StoreBug::handler_waits);
+      if (!receives_entries(call.server)) finished.layer = Layer::unknown;
+      return finished;
     }
     return std::nullopt;
+  }
+
+  [[nodiscard]] Failure lagging_service(ServerId server) const {
+    const std::string name = transcript_.name(server);
+    FailureBuilder failure(transcript_, FailureKind::stall, server);
+    failure.verdict(name, "'s service did not catch up with the others in the ", span_text(waited_us_),
+                    " after the last fault.");
+    failure.advice(
+        "Test the Raft directory first. If it passes, check that the service keeps reading applyCh, on "
+        "followers too.");
+    if (const EventIndex last = last_event(EventType::applied, server); last != kNever)
+      failure.step(last, concat(name, "'s service receives entry ", transcript_.events[last].index),
+                   "It is the last one.");
+    failure.step(static_cast<EventIndex>(transcript_.events.size() - 1), "The test stops waiting");
+    return failure.finish();
   }
 
   [[nodiscard]] Failure oversized_state(ServerId server) const {
@@ -146,8 +171,7 @@ class ClerkStall {
   }
 
   [[nodiscard]] Failure unexplained(const ClerkOperation* operation) const {
-    const EventIndex applied = last_event(EventType::applied);
-    const bool applies = applied != kNever && !is_old(applied);
+    const bool applies = receives_entries(0);
     FailureBuilder failure(transcript_, FailureKind::stall, 0);
     failure.verdict(operation != nullptr ? stuck_text(*operation)
                                          : concat("The Clerks did not finish three operations in the ",
@@ -174,8 +198,9 @@ class ClerkStall {
 }  // namespace checks
 
 Failure describe_clerk_stall(const Transcript& transcript, TimeUs calm_since_us, TimeUs waited_us,
-                             const std::vector<BlockedThread>& blocked, ServerId oversized) {
-  return checks::ClerkStall(transcript, calm_since_us, waited_us, blocked).describe(oversized);
+                             const std::vector<BlockedThread>& blocked, ServerId oversized,
+                             ServerId lagging) {
+  return checks::ClerkStall(transcript, calm_since_us, waited_us, blocked).describe(oversized, lagging);
 }
 
 }  // namespace paxoscope::testing

@@ -62,6 +62,10 @@ enum class Record : uint8_t {
   service_snapshot
 };
 
+/// What a goroutine of the key/value lab does: it reads applyCh, or handles the Clerk's call at
+/// kFirstHandlerJob plus its position.
+inline constexpr int64_t kApplierJob = 1, kFirstHandlerJob = 2;
+
 /// The first number of a value in a message body.
 enum class ValueTag : uint8_t { null, boolean, number, text, bytes, list, record, map };
 

@@ -106,12 +106,14 @@ class GoCluster final : public Cluster {
       if (!contains(up_, server)) continue;
       const int64_t job = listed != list.servers.end() ? list.jobs.at(goroutine.id) : 0;
       const auto reason = binary_->sources.blocking_reason(goroutine);
-      if (reason || job >= 2)
+      if (reason || job >= adapter::kFirstHandlerJob)
         threads.push_back({.server = server,
                            .reason = reason.value_or(BlockedThread::Reason::condition),
                            .location = binary_->sources.location(goroutine),
-                           .reads_applies = job == 1,
-                           .call = job >= 2 ? std::optional(static_cast<size_t>(job - 2)) : std::nullopt});
+                           .reads_applies = job == adapter::kApplierJob && !goroutine.calls("(*Raft)."),
+                           .call = job >= adapter::kFirstHandlerJob
+                                       ? std::optional(static_cast<size_t>(job - adapter::kFirstHandlerJob))
+                                       : std::nullopt});
     }
     return threads;
   }

@@ -182,12 +182,15 @@ Result<LabSolution> solution_to_build(const std::filesystem::path& lab_directory
   return read_lab_solution(temporary / "src" / lab_directory.lexically_relative(solution->root));
 }
 
+FrontEnd front_end_for(const LabSolution& solution) {
+  return {.restarts = solution.has_persister, .clerks = solution.clerks};
+}
+
 }  // namespace
 
 FrontEnd lab_front_end(const std::string& directory) {
   const Result<LabSolution> solution = find_lab_directory(directory).and_then(read_lab_solution);
-  if (!solution) return {};
-  return {.restarts = solution->has_persister, .clerks = solution->clerks};
+  return solution ? front_end_for(*solution) : FrontEnd{};
 }
 
 Result<GoProgram> build_go_program(const std::string& directory) {
@@ -213,6 +216,7 @@ Result<GoProgram> build_go_program(const std::string& directory) {
       .directory = lab_directory->string(),
       .go_version = go->version,
       .architecture = go->host_arch,
+      .front_end = front_end_for(*solution),
       .exact = exact,
       .inexact_reason = std::move(inexact_reason),
       .replicates = solution->replicates,

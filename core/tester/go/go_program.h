@@ -17,7 +17,8 @@ struct GoProgram {
   std::string directory = {};     ///< The absolute path of the directory with the solution's Raft or service.
   std::string go_version = {};    ///< Such as "go1.26.3".
   std::string architecture = {};  ///< Go's, which under Rosetta is not the machine's.
-  bool exact = false;             ///< A seed always gives the same run.
+  FrontEnd front_end = {};
+  bool exact = false;               ///< A seed always gives the same run.
   std::string inexact_reason = {};  ///< If not `exact`: a sentence that says why, and what would help.
   /// What the source implements, beyond the skeleton's empty functions and comments.
   bool replicates = false, persists = false, has_snapshots = false;

@@ -26,6 +26,19 @@ bool go_package_declares(const std::vector<GoFile>& files, std::string_view name
   return std::ranges::any_of(files, [&](const GoFile& file) { return file.find(name) != nullptr; });
 }
 
+/// Returns whether `matches(name, owner)` holds for any `owner.name` in the body of a function.
+template <class Predicate>
+bool any_body_has(const std::vector<GoFile>& files, Predicate matches) {
+  for (const GoFile& file : files)
+    for (const GoDeclaration& function : file.declarations) {
+      const std::span<const GoToken> body =
+          function.keyword == "func" ? function.body() : std::span<const GoToken>();
+      for (size_t i = 2; i < body.size(); ++i)
+        if (body[i - 1].text == "." && matches(body[i].text, body[i - 2].text)) return true;
+    }
+  return false;
+}
+
 /// The skeleton has each method of the lab, with a body that ignores its parameters.
 bool implements_method(const std::vector<GoFile>& files, std::string_view name, size_t parameter_count) {
   for (const GoFile& file : files)
@@ -64,7 +77,7 @@ ClerkInterface clerk_interface_of(const std::vector<GoFile>& files) {
     return ClerkInterface::none;
   for (const GoFile& file : files)
     for (const GoDeclaration& method : file.declarations)
-      if (!method.receiver.empty() && method.declares("Put") && method.parameters().size() == 3)
+      if (method.receiver == "Clerk" && method.declares("Put") && method.parameters().size() == 3)
         return ClerkInterface::versions;
   return ClerkInterface::appends;
 }
@@ -187,7 +200,14 @@ void read_imported_packages(LabSolution& solution) {
   for (const auto& [directory, files] : packages)
     if (!solution.go_mod && directory != solution.root && read_source_file(directory / "go.mod"))
       solution.inner_go_mods.push_back(directory / "go.mod");
-  solution.has_persister = !persister_is_imported || !solution.persister_import.empty();
+  solution.has_persister = std::ranges::none_of(solution.files, [](const GoFile& file) {
+    const GoDeclaration* make = file.find("Make");
+    return make != nullptr && make->parameters().size() == 3;
+  });
+  if (!solution.has_persister) {
+    solution.persister_import.clear();
+    solution.has_make_persister = false;
+  }
 
   std::vector<GoFile> own_files;
   for (const fs::path& directory : solution.own_directories)
@@ -198,24 +218,22 @@ void read_imported_packages(LabSolution& solution) {
     return any_go_file_mentions(own_files, identifier);
   };
   solution.replicates = implements_method(solution.files, "Start", 1);
-  solution.persists = solution.has_persister &&
-                      (mentions("Save") || mentions("SaveRaftState") || mentions("SaveStateAndSnapshot"));
+  const auto saves = [](const std::string& name, const std::string& owner) {
+    return owner == "persister" && has_text(name, "Save");
+  };
+  solution.persists =
+      solution.has_persister && (any_body_has(own_files, saves) || mentions("Save") ||
+                                 mentions("SaveRaftState") || mentions("SaveStateAndSnapshot"));
   // Before 2021, ApplyMsg had no such field, and each student designed their own snapshots.
   solution.has_snapshots = implements_method(solution.files, "Snapshot", 2) && mentions("SnapshotValid");
   if (solution.clerks == ClerkInterface::none) return;
   solution.replicates = solution.imports_crypto_rand = true;  // A library of UUIDs may use it.
-  // A service takes snapshots if it watches the size of Raft's state.
-  const auto is_service = [&](const GoFile& file) {
-    return solution.raft.empty() || file.path.parent_path() != solution.raft[0].path.parent_path();
-  };
-  solution.has_snapshots = std::ranges::any_of(own_files, [&](const GoFile& file) {
-    return is_service(file) && std::ranges::any_of(file.declarations, [](const GoDeclaration& declaration) {
-             const auto names_size = [](const GoToken& token) {
-               return token.text == "PersistBytes" || has_text(token.text, "StateSize");
-             };
-             return std::ranges::any_of(declaration.tokens, names_size) ||
-                    has_go_token(declaration.tokens, "ReadSnapshot");
-           });
+  // A service takes snapshots if it watches the size of Raft's state, or reads one.
+  std::erase_if(own_files, [&](const GoFile& file) {
+    return !solution.raft.empty() && file.path.parent_path() == solution.raft[0].path.parent_path();
+  });
+  solution.has_snapshots = any_body_has(own_files, [](const std::string& name, const std::string& /*owner*/) {
+    return name == "PersistBytes" || name == "ReadSnapshot" || has_text(name, "StateSize");
   });
 }
 

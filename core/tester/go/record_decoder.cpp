@@ -108,7 +108,8 @@ void RecordDecoder::read_store_record(adapter::Record kind, adapter::Reader& rea
     const size_t operation = read_position(operations.size());
     event.type = EventType::call_sent;
     event.index = std::ssize(calls);
-    calls.push_back({.operation = operation, .server = event.server, .name = as_valid_utf8(reader.text())});
+    calls.push_back(
+        {.operation = operation, .server = event.server, .arguments = std::string(reader.text())});
   } else if (kind == Record::call_answered) {
     event.type = EventType::call_answered;
     if (const size_t call = read_position(calls.size()); !reader.damaged())

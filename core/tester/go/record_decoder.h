@@ -28,9 +28,7 @@ class RecordDecoder {
     std::string dump = {};
     std::map<int64_t, ServerId> servers =
         {};  ///< By goroutine, for servers that are up. Needs the edited runtime.
-    /// By goroutine: 1 if it reads applyCh in the key/value lab, or 2 plus the position of the Clerk's call
-    /// that it handles.
-    std::map<int64_t, int64_t> jobs = {};
+    std::map<int64_t, int64_t> jobs = {};  ///< By goroutine; see kApplierJob.
   };
 
   explicit RecordDecoder(uint32_t servers) : states_(servers + 1), addresses_(servers + 1) {}

@@ -60,7 +60,7 @@ struct ClerkOperation {
 struct ClerkCall {
   size_t operation = 0;  ///< Its position in Transcript::clerk_operations.
   ServerId server = 0;
-  std::string name = {};
+  std::string arguments = {};  ///< The values in the request.
   Value reply = {};
   EventIndex sent = 0;
   std::optional<EventIndex> delivered = {}, answered = {};

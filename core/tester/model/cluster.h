@@ -28,8 +28,9 @@ struct BlockedThread {
   enum class Reason : uint8_t { lock, channel_send, channel_receive, condition };
   ServerId server = 0;
   Reason reason = Reason::lock;
-  std::string location = {};   ///< The innermost line of the program's own code, such as "raft.go:188".
-  bool reads_applies = false;  ///< It is the service's thread that receives from applyCh.
+  std::string location = {};  ///< The innermost line of the program's own code, such as "raft.go:188".
+  bool reads_applies =
+      false;  ///< It is the service's thread that receives from applyCh, outside Raft's code.
   std::optional<size_t> call =
       {};  ///< The Clerk's call that it handles. Such a thread is listed whatever it waits for.
 };

@@ -1,5 +1,7 @@
 #include "tester/model/entry_numbers.h"
 
+#include <algorithm>
+
 namespace paxoscope::testing {
 namespace {
 
@@ -19,6 +21,14 @@ void EntryNumbers::assign(Message& message, Transcript& transcript) {
   RaftMessage& raft = message.raft;
   raft.commands.clear();
   for (LogEntry& entry : raft.entries) entry.command = 0;
+  // A blank entry tells the checks that entries may travel in a way that they cannot follow.
+  const auto lists_records = [](const Value& field) {
+    return field.kind == Value::Kind::list && !field.items.empty() &&
+           field.items[0].kind == Value::Kind::record;
+  };
+  if (raft.entries.empty() && std::ranges::any_of(message.body.items, lists_records) &&
+      raft.type == RaftType::other)
+    raft.entries.emplace_back();
   if (raft.type != RaftType::append || !raft.log_index || *raft.log_index > kMaxCommands) return;
   const uint8_t position = raft.positions[static_cast<size_t>(RaftField::entries)];
   const Value* list = position != 0 ? &message.body.items[position - 1] : nullptr;

@@ -5,6 +5,7 @@
 
 #include "base/assert.h"
 #include "base/hash.h"
+#include "base/rng.h"
 
 namespace paxoscope::testing {
 namespace {
@@ -84,8 +85,9 @@ void ClerkPool::invoke(uint32_t id) {
                            .invoked = static_cast<EventIndex>(transcript_.events.size())};
   if (operation.writes()) operation.value = clerk_value(position + 1);
   if (operation.action == ClerkAction::append) {
-    if (planned.repeats && !clerk.last_appended.empty()) operation.value = clerk.last_appended;
-    clerk.last_appended = operation.value;
+    std::string& last = clerk.last_appended[operation.key];
+    if (planned.repeats && !last.empty()) operation.value = last;
+    last = operation.value;
   }
   // A late Put with a version from the future could rightly succeed, so only versions that were seen are
   // sent.

@@ -7,7 +7,6 @@
 #include <set>
 #include <vector>
 
-#include "base/rng.h"
 #include "tester/model/cluster.h"
 #include "tester/play/cluster_status.h"
 #include "tester/play/test_case.h"
@@ -35,7 +34,7 @@ class ClerkPool {
   void observe(EventIndex index);
 
   /// Lets a Clerk perform an operation after its earlier ones. Without Append in the lab, it performs a Put
-  /// instead. With `repeats`, an Append has the value of the Clerk's last one.
+  /// instead. With `repeats`, an Append has the value of the Clerk's last one to that key.
   void enqueue(uint32_t clerk, ClerkAction action, std::string key, bool repeats = false);
   [[nodiscard]] bool is_idle(uint32_t clerk) const;
   /// Returns the oldest operation that has not returned, or null.
@@ -62,7 +61,7 @@ class ClerkPool {
   struct Clerk {
     std::deque<Planned> planned;  ///< The first is in progress.
     uint32_t messages = 0;
-    std::string last_appended;
+    std::map<std::string, std::string> last_appended;  ///< By key.
   };
   struct Version {
     int64_t number = 0;

@@ -94,6 +94,18 @@ ScheduleStep restart_everyone() {
           quarters_of_a_timeout(1)};
 }
 
+Steps first_request_after_restart(ClerkAction action) {
+  return {{[](Strike& s) {
+             s.clerks().set_rule([](const ClerkCall&, const ClerkOperation&, bool) { return Fate::drop; });
+             s.favor(s.leader);
+           },
+           quarters_of_a_timeout(0)},
+          restart_everyone(),
+          {do_nothing, elected(&Strike::leader)},
+          {pin_victim_to_leader, quarters_of_a_timeout(0)},
+          perform(kVictim, action)};
+}
+
 /// Waits in several steps, because one step may last only a few election timeouts.
 Steps wait_for(const Strike& strike, TimeUs time_us) {
   return Steps(static_cast<size_t>(time_us / strike.election_timeout_us()) + 1,
@@ -220,7 +232,11 @@ Steps leader_down(Strike& /*strike*/) {
                   quarters_of_a_timeout(0)}}});
 }
 
-Steps submit_during_replay(Strike& /*strike*/) {
+Steps submit_during_replay(Strike& strike) {
+  // The leader restarts twice, and each time a request is its first, so a counter would give both one ID.
+  if (strike.rng.chance_permille(600))
+    return chain({warm_up(), first_request_after_restart(ClerkAction::append),
+                  first_request_after_restart(ClerkAction::get), heal_and_read()});
   const ScheduleStep burst = {
       [](Strike& s) {
         for (uint32_t clerk = kFirstBurstClerk; clerk < kFirstProbingClerk; ++clerk)

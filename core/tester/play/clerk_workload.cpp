@@ -30,6 +30,8 @@ class ClerkWorkload final : public Workload {
 
   void begin_calm(ServerSet connected) override {
     connected_ = connected;
+    for (const ServerId server : servers_in(connected))
+      calm_index_ = std::max(calm_index_, testbed_.status()[server].applied);
     calm_event_ = static_cast<EventIndex>(testbed_.transcript().events.size());
   }
 
@@ -51,12 +53,12 @@ class ClerkWorkload final : public Workload {
     const bool has_probed = std::ranges::any_of(operations, [](const ClerkOperation& operation) {
       return operation.clerk >= kFirstProbingClerk && operation.writes() && operation.returned;
     });
-    return has_probed && oversized_server() == 0;
+    return has_probed && oversized_server() == 0 && lagging_server() == 0;
   }
 
   Failure describe_stall(TimeUs calm_since_us, Cluster& cluster) override {
     return describe_clerk_stall(testbed_.transcript(), calm_since_us, testbed_.now_us() - calm_since_us,
-                                cluster.blocked_threads(), oversized_server());
+                                cluster.blocked_threads(), oversized_server(), lagging_server());
   }
 
  private:
@@ -66,10 +68,20 @@ class ClerkWorkload final : public Workload {
     return 0;
   }
 
+  /// A service that has stopped reading applyCh may go unnoticed by the Clerks, until it becomes the leader.
+  [[nodiscard]] ServerId lagging_server() const {
+    const ClusterStatus& status = testbed_.status();
+    for (const ServerId server : servers_in(connected_))
+      if (calm_index_ != 0 && status[server].applied <= calm_index_) return server;
+    return 0;
+  }
+
   Testbed& testbed_;
   ClerkPool& clerks_;
   ServerSet connected_ = 0;
   EventIndex calm_event_ = 0;
+  int64_t calm_index_ =
+      0;  ///< The highest that a service had received by then. It stays 0 if applyCh is not observed.
 };
 
 }  // namespace

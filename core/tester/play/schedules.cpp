@@ -328,7 +328,7 @@ constexpr ScheduleInfo kSchedules[] = {
      false, true},
     {"leader-down", Part::log, "the leader that the Clerks know stays unreachable", leader_down, false, true},
     {"long-retry", Part::log, "a Clerk reaches no server for 25 s", long_retry, false, true},
-    {"submit-during-replay", Part::persist, "many Clerks submit while restarted servers replay their logs",
+    {"submit-during-replay", Part::persist, "Clerks submit while restarted servers replay their logs",
      submit_during_replay, false, true},
     {"retry-after-snapshot", Part::snapshot,
      "a write is retried after every server has restarted from a snapshot", retry_after_snapshot, false,

@@ -33,8 +33,8 @@ std::unique_ptr<Workload> make_service_workload(const TestCase& test_case, Testb
 /// Progress is, by part, a leader that lasts, a new entry that every follower acknowledges, or a successful
 /// read of every key and a successful write, at any node.
 std::unique_ptr<Workload> make_client_workload(const TestCase& test_case, Testbed& testbed);
-/// Progress is the return of every open operation, a new read of every key, and a Raft state within the lab's
-/// limit.
+/// Progress is the return of every open operation, a new read of every key, a new entry at every service, and
+/// a Raft state within the lab's limit.
 std::unique_ptr<Workload> make_clerk_workload(Testbed& testbed);
 
 }  // namespace paxoscope::testing

@@ -26,7 +26,7 @@ Result<TestedProgram> prepare_lab_solution(const SessionOptions& options) {
                        .directory = built->directory,
                        .go_version = built->go_version,
                        .architecture = built->architecture,
-                       .front_end = lab_front_end(built->directory),
+                       .front_end = built->front_end,
                        .make_cluster = go_cluster_factory(*built),
                        .exact = built->exact,
                        .inexact_reason = built->inexact_reason,

@@ -169,6 +169,7 @@ def course_store_files() -> dict[str, str]:
     files |= {f"kvraft1/{name}": (KV_VERSIONS / name).read_text() for name in ("kvraft.go", "rsm/rsm.go")}
     substitute(files, r"(MakeClerk\(.*\)) \*Clerk", r"\1 kvtest.IKVClerk")
     substitute(files, r'"6\.5840/kvraft1/rsm"', r'\g<0>; "6.5840/kvtest1"')
+    files["raftapi/raftapi.go"] += "\ntype Sized interface{ PersistBytes() int }\n"
     files["kvraft1/kvraft.go"] += "\nfunc NewServer(*tester.TesterClnt) int { return Gid + tester.MaxRaftState }\n"
     return files
 

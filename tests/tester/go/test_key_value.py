@@ -75,6 +75,10 @@ class KeyValueTest(CommandTest):
         lab = self.new_lab(files) / "src/kvraft1"
         self.assertEqual(self.passes(lab, "--seeds", 3).summary["part"], "persist")
 
+    def test_a_case_of_one_lab_is_refused_for_the_other(self):
+        failure = self.first_failure(KV_APPENDS, "--schedule", "isolated-get", KV_BUG="reads-locally")
+        self.assertIn("does not fit the program", self.run_plain(LAB, "--replay", failure["case"]).errors)
+
     def test_an_autograder_gets_a_case_for_each_part(self):
         results = self.scratch / "results.json"
         self.run_plain(KV_APPENDS, "--gradescope", results, "--seeds", 9, "--no-shrink", KV_BUG="saves-no-table")

@@ -21,9 +21,6 @@ class JsonTestReport final : public TestReport {
       json["story"].push_back({{"time_us", transcript.events[step.event].time_us},
                                {"title", step.title},
                                {"detail", step.detail}});
-    if (failure.layer != testing::Layer::none)
-      json["layer"] = testing::kLayerNames[static_cast<size_t>(failure.layer)];
-    if (!failure.bug.empty()) json["bug"] = failure.bug;
     json["stack"] = failure.stack;
     json["lesson"] = failure.lesson;
     json["switch"] = failure.switch_id;
@@ -75,11 +72,15 @@ class JsonTestReport final : public TestReport {
 
  private:
   static Json describe(uint64_t seed, const testing::Failure& failure) {
-    return {{"seed", std::to_string(seed)},
-            {"kind", testing::kFailureKindNames[static_cast<size_t>(failure.kind)]},
-            {"check", failure.check},
-            {"text", failure.verdict},
-            {"location", failure.location}};
+    Json json{{"seed", std::to_string(seed)},
+              {"kind", testing::kFailureKindNames[static_cast<size_t>(failure.kind)]},
+              {"check", failure.check},
+              {"text", failure.verdict},
+              {"location", failure.location}};
+    if (failure.layer != testing::Layer::none)
+      json["layer"] = testing::kLayerNames[static_cast<size_t>(failure.layer)];
+    if (!failure.bug.empty()) json["bug"] = failure.bug;
+    return json;
   }
 
   static Json describe(const testing::FailureSurvey& survey) {

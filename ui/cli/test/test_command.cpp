@@ -67,7 +67,10 @@ Result<testing::TestSetting> prepare_test(const TestRequest& request,
   if (saved) {
     setting.plan = {.part = saved->test_case.part,
                     .election_timeout_us = saved->test_case.election_timeout_us,
+                    .schedule = saved->test_case.schedule,
                     .front_end = setting.program.front_end};
+    if (const Result<void> playable = testing::check_plan(setting.plan); !playable)
+      return fail("this case does not fit the program: " + playable.error().text);
     setting.replayed_check = saved->check;
     setting.is_replay = true;
     setting.replay_warning = testing::replay_warning(*saved, setting.program);

@@ -86,6 +86,7 @@ std::vector<std::string> take_node_command(int& argc, char** argv) {
 void describe_test(CLI::App& command, TestArguments& to) {
   command.add_option("DIR", to.directory,
                      "Your solution to MIT's 6.824/6.5840 Raft lab: src/raft, src/raft1 or the repository.\n"
+                     "For the key/value lab: src/kvraft or src/kvraft1.\n"
                      "For a Maelstrom node, leave it out, and give the node's command last: paxoscope test "
                      "-- python3 raft.py");
   CLI::Option* replay = command.add_option(
@@ -111,7 +112,8 @@ void describe_test(CLI::App& command, TestArguments& to) {
   command
       .add_option("--part", to.part,
                   "election, log, persist or snapshot (the lab's parts A to D). Default: the last one that "
-                  "you have implemented.\nFor a node: election, log or store. Default: store.")
+                  "you have implemented.\nFor the key/value lab: log, persist or snapshot.\nFor a node: "
+                  "election, log or store. Default: store.")
       ->excludes(replay);
   command.add_option("--servers,--node-count", to.servers, "Number of servers. Default: 3 or 5, by seed.")
       ->check(CLI::Range(testing::kMinTestServers, testing::kMaxTestServers))

@@ -269,7 +269,7 @@ class TextTestReport final : public TestReport {
   void say_kinds(const testing::TestTotals& totals) {
     const std::vector<testing::FailureSurvey::Kind>& kinds = totals.survey.kinds;
     for (const testing::FailureSurvey::Kind& kind : kinds)
-      say("  - ", failure_title(kind.first),
+      say("  - ", failure_title(kind.first), kind.first.bug.empty() ? "" : ", " + kind.first.bug,
           kind.first.kind == testing::FailureKind::violation || kind.first.location.empty()
               ? ""
               : " at " + kind.first.location,

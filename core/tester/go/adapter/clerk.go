@@ -128,9 +128,11 @@ func (k *clerk) invoke(o operation) {
 }
 
 func (k *clerk) send(c *call) {
+	var arguments commandText
+	arguments.add(c.args, 0)
 	beginRecord(recordCallSent, c.end.to)
 	putInt(int64(k.operation))
-	putString(c.method)
+	putBytes(arguments.bytes)
 	clerkCalls = append(clerkCalls, &clerkCall{call: c, number: len(clerkCalls)})
 	endRecord()
 	wakeParent(k.owner)

@@ -93,8 +93,15 @@ func (s *server) peers(slice reflect.Type) reflect.Value {
 	return peers
 }
 
+// startMethod holds the lock, so that the runtime does not count reflection's own locks as the server's polling.
+func startMethod(made raft) reflect.Value {
+	tableLock.Lock()
+	defer tableLock.Unlock()
+	return reflect.ValueOf(made).MethodByName("Start")
+}
+
 func hasStart(made raft) bool {
-	method := reflect.ValueOf(made).MethodByName("Start")
+	method := startMethod(made)
 	if !method.IsValid() {
 		return false
 	}
@@ -134,7 +141,7 @@ func (s *server) propose(command int) {
 	go func() {
 		become(s.owner)
 		<-s.made
-		results := reflect.ValueOf(s.raft).MethodByName("Start").Call([]reflect.Value{reflect.ValueOf(command)})
+		results := startMethod(s.raft).Call([]reflect.Value{reflect.ValueOf(command)})
 		index, _ := integerOf(results[0])
 		term, _ := integerOf(results[1])
 		if s.owner.Dead {

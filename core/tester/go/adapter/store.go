@@ -154,7 +154,7 @@ func (s *server) reportReceived(message reflect.Value) {
 	}
 	read := readApplyMessage(message, true)
 	setGoroutineJob(applierJob)
-	if !read.isCommand && !read.isSnapshot {
+	if !read.isSnapshot && (!read.isCommand || read.index <= 0 || mayCarrySnapshot(message)) {
 		return
 	}
 	if read.index > s.store.applied {
@@ -168,6 +168,18 @@ func (s *server) reportReceived(message reflect.Value) {
 	putBool(!text.isShared)
 	putBytes(text.bytes)
 	endRecord()
+}
+
+// mayCarrySnapshot recognizes the snapshots from before 2021, for which each solution added its own fields.
+func mayCarrySnapshot(message reflect.Value) bool {
+	for i := 0; i < message.NumField(); i++ {
+		field, name := message.Field(i), message.Type().Field(i).Name
+		if isBytes(field.Type()) && field.Len() > 0 ||
+			field.Kind() == reflect.Bool && field.Bool() && strings.Contains(plainName(name), "snap") {
+			return true
+		}
+	}
+	return false
 }
 
 // commandText lists the values in a command that gob transfers, so that every server's copy has the same text.
