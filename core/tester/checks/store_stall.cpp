@@ -154,7 +154,7 @@ class ClerkStall {
   [[nodiscard]] Failure oversized_state(ServerId server) const {
     const EventIndex last = last_event(EventType::sizes, server);
     const std::string name = transcript_.name(server);
-    FailureBuilder failure(transcript_, FailureKind::limit, server);
+    FailureBuilder failure(transcript_, FailureKind::stall, server);
     failure.verdict(name, "'s Raft state still had ", transcript_.events[last].index, " bytes ",
                     span_text(waited_us_), " after the last fault.");
     failure.rule(concat("With a maxraftstate of 1000, the lab allows ", kMaxRaftStateBytes, " bytes."));

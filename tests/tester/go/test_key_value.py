@@ -63,7 +63,7 @@ class KeyValueTest(CommandTest):
         self.assertLessEqual({"ask", "answer", "state", "print", "story"}, {line.get("k") for line in found.trace})
         checked = subprocess.run([PROGRAM, "check-trace", "--json", failure["trace"]], capture_output=True, text=True)
         self.assertEqual(checked.returncode, 1, checked.stderr)
-        self.assertIn("linearizable", json.dumps(json.loads(checked.stdout)["violations"]))
+        self.assertEqual(json.loads(checked.stdout)["warnings"], [])
 
     def test_the_courses_tester_is_left_out_and_snapshots_are_optional(self):
         files = course_store_files()

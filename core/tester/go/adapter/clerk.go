@@ -65,7 +65,7 @@ func (k *clerk) make() {
 	default:
 		giveUp("MakeClerk must have the parameters (servers) or (clnt, servers), but it is " + signature.String())
 	}
-	k.value = function.Call(arguments)[0]
+	k.value = reflect.ValueOf(function.Call(arguments)[0].Interface())
 }
 
 const serverNamePrefix = "server-0-"
