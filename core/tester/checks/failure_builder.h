@@ -64,6 +64,7 @@ class FailureBuilder {
   void verdict(const Pieces&... pieces) {
     failure_.verdict = concat(pieces...);
   }
+  void culprit(ServerId server) { failure_.server = server; }
   void rule(std::string text) { failure_.rule = std::move(text); }
   void advice(std::string text) { failure_.advice = std::move(text); }
   void lesson(const char* id) { failure_.lesson = id; }

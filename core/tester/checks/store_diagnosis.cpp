@@ -292,6 +292,7 @@ class StoreDiagnosis {
   }
 
   std::optional<StoreBug> explain_reply_without_entry(const ClerkCall& answer) {
+    failure_.culprit(answer.server);
     const std::optional<EventIndex> other = entry_during(answer);
     if (other) entry_step(*other, "It holds another operation.");
     failure_.step(answer.answered.value_or(kNever), concat(now_.name(answer.server), " answers that request"),

@@ -193,6 +193,10 @@ class TraceExporter {
       const EventIndex last = static_cast<EventIndex>(transcript_.events.size()) - 1;
       const MessageId message = message_of(*step.story);
       ServerId server = transcript_.events[std::min(step.story->event, last)].server;
+      if (const auto ask =
+              std::ranges::find_if(lines, [](const auto& line) { return line.operation != nullptr; });
+          server == 0 && ask != lines.end())
+        server = ask->server;
       if (step.server == 0 && message != 0) server = transcript_.message(message).from;
       lines.push_back(line_of(traces::LineKind::story, server, step.story->detail, message));
       lines.back().title = texts_.intern(step.story->title);
