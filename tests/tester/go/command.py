@@ -16,7 +16,7 @@ from common import DEEP, PROGRAM, Outcome, TesterTest, place_of  # noqa: E402, F
 from layouts import KV_APPENDS, KV_VERSIONS, LAB, write_files  # noqa: E402
 
 # A wrapper for Go. The compiler and the linker use less processor time on one thread and without garbage collection.
-# Linking takes longer than most runs, and the bugs are chosen at run time, so the runs of a fixture share one executable.
+# Linking takes longer than most runs, and the bugs are chosen at run time, so a fixture is linked only once.
 GO_WRAPPER = """#!/bin/sh
 export GOMAXPROCS=1 GOGC=off GOMEMLIMIT=500MiB
 [ "$1" = build ] && [ -n "$SHARES_BUILD" ] || exec "$REAL_GO" "$@"
