@@ -7,6 +7,9 @@
 
 namespace paxoscope::testing::checks {
 
+/// The ID of each Layer.
+inline constexpr std::string_view kLayerNames[] = {"", "unknown", "clerk", "service", "raft"};
+
 /// In the order of the table in store_failure.cpp.
 enum class StoreBug : uint8_t {
   applied_twice,

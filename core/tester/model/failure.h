@@ -29,7 +29,6 @@ struct FieldRemark {
 
 /// Which part of a key/value solution is at fault. It is `none` for other programs.
 enum class Layer : uint8_t { none, unknown, clerk, service, raft };
-inline constexpr std::string_view kLayerNames[] = {"", "unknown", "clerk", "service", "raft"};
 
 inline constexpr size_t kMaxStorySteps = 6;
 

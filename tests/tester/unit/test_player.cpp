@@ -132,7 +132,8 @@ TEST_CASE("each part uses only what the earlier parts of the lab implement") {
 
 TEST_CASE("every schedule reaches its last step in some of eight seeds") {
   for (const ScheduleInfo& schedule : schedules()) {
-    if (schedule.nodes_only) continue;  // test_simulated_nodes.cpp plays these.
+    if (schedule.nodes_only) continue;    // test_simulated_nodes.cpp plays these.
+    if (schedule.needs_clerks) continue;  // test_key_value.py plays these.
     TestPlan plan = kPlan;
     plan.schedule = schedule.name;
     bool completed = false;

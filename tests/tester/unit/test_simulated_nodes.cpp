@@ -122,7 +122,7 @@ TEST_CASE("simulated nodes: a disabled rule is found and named") {
 TEST_CASE("simulated nodes: every schedule reaches its last step in some of 24 seeds") {
   for (const ScheduleInfo& schedule : schedules()) {
     const TestPlan plan = plan_for(Part::store, true, schedule.name);
-    CHECK(check_plan(plan).has_value() == (schedule.part != Part::snapshot));
+    CHECK(check_plan(plan).has_value() == (schedule.part != Part::snapshot && !schedule.needs_clerks));
     if (!can_play(schedule, plan)) continue;
     bool completed = false;
     for (uint64_t seed = 1; seed <= 24 && !completed; ++seed)

@@ -1,3 +1,4 @@
+#include "tester/checks/store_failure.h"
 #include "tester/json_writer.h"
 #include "ui/cli/reports/terminal.h"
 #include "ui/cli/test/test_report.h"
@@ -78,7 +79,7 @@ class JsonTestReport final : public TestReport {
               {"text", failure.verdict},
               {"location", failure.location}};
     if (failure.layer != testing::Layer::none)
-      json["layer"] = testing::kLayerNames[static_cast<size_t>(failure.layer)];
+      json["layer"] = testing::checks::kLayerNames[static_cast<size_t>(failure.layer)];
     if (!failure.bug.empty()) json["bug"] = failure.bug;
     return json;
   }
