@@ -72,7 +72,10 @@ constexpr RuntimeEdit kRuntimeEdits[] = {
 
     // What a service receives from applyCh.
     {"runtime/chan.go", "\nfunc chanrecv(c *hchan, ep unsafe.Pointer, block bool)", kReplace,
-     "\nfunc paxoscopeChanrecv(c *hchan, ep unsafe.Pointer, block bool)"},
+     "\nfunc chanrecv(c *hchan, ep unsafe.Pointer, block bool) (selected, received bool) {"
+     " selected, received = paxoscopeChanrecv(c, ep, block); if received { paxoscopeReceived(c, ep) }; "
+     "return };"
+     " func paxoscopeChanrecv(c *hchan, ep unsafe.Pointer, block bool)"},
     {"runtime/select.go", "return casi, recvOK", kReplace,
      "if recvOK { paxoscopeReceived(scases[casi].c, scases[casi].elem) }; return casi, recvOK"},
 

@@ -107,15 +107,6 @@ func PaxoscopeEachGoroutine(visit func(id uint64, o *PaxoscopeOwner)) {
 // PaxoscopeGoroutineID returns the ID that the running goroutine has in a stack dump.
 func PaxoscopeGoroutineID() uint64 { return getg().goid }
 
-// chanrecv takes the place of the runtime's own, which is renamed.
-func chanrecv(c *hchan, ep unsafe.Pointer, block bool) (selected, received bool) {
-	selected, received = paxoscopeChanrecv(c, ep, block)
-	if received {
-		paxoscopeReceived(c, ep)
-	}
-	return
-}
-
 // paxoscopeReceived copies the value to the heap, because the stack may move while the adapter reads it.
 func paxoscopeReceived(c *hchan, ep unsafe.Pointer) {
 	if o := PaxoscopeCurrent(); o.Watched == unsafe.Pointer(c) && ep != nil {
