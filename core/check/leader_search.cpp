@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "base/assert.h"
 
 namespace paxoscope::leader_search {
 
