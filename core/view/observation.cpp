@@ -40,6 +40,15 @@ std::string duration_label(TimeUs duration_us) {
   return negative ? std::string("-") + buffer : buffer;
 }
 
+std::string epoch_with_owner(const Epoch& epoch, const std::string& owner) {
+  if (!epoch) return kNone;
+  std::string text;
+  if (epoch.configuration > 1) text = concat("c", epoch.configuration, " ");
+  text += std::to_string(epoch.number);
+  if (epoch.owner != 0 && !epoch.is_term) text += "·" + owner;
+  return text;
+}
+
 }  // namespace
 
 std::string server_label(ServerId id) {
@@ -50,19 +59,19 @@ std::string server_label(ServerId id) {
   return std::to_string(id);
 }
 
-std::string epoch_label(const Epoch& epoch) {
-  if (!epoch) return kNone;
-  std::string text;
-  if (epoch.configuration > 1) text = concat("c", epoch.configuration, " ");
-  text += std::to_string(epoch.number);
-  if (epoch.owner != 0 && !epoch.is_term) text += "·" + server_label(epoch.owner);
-  return text;
+std::string epoch_label(const Epoch& epoch) { return epoch_with_owner(epoch, server_label(epoch.owner)); }
+
+std::string epoch_name(const Observation& seen, const Epoch& epoch) { return epoch_with_owner(epoch, server_name(seen, epoch.owner)); }
+
+std::string server_name(const std::vector<std::string>& names, ServerId id) {
+  if (is_twin(id)) return server_name(names, identity_of(id)) + "′";
+  return id >= 1 && id <= names.size() && !names[id - 1].empty() ? names[id - 1] : server_label(id);
 }
 
 std::string server_name(const Observation& seen, ServerId id) {
   for (const ServerView& server : seen.servers)
     if (server.id == id && !server.name.empty()) return server.name;
-  return server_label(id);
+  return server_name(seen.names, id);
 }
 
 std::string time_label(TimeUs time_us) {

@@ -23,9 +23,13 @@ namespace paxoscope {
 std::string epoch_label(const Epoch& epoch);
 /// "A" for 1, "B" for 2…; "–" for 0; "A′" for a twin and "k1" for a client (base/address.h).
 std::string server_label(ServerId id);
+/// Returns the server's name from `names`, which are those of A, B, C…, or else its label.
+std::string server_name(const std::vector<std::string>& names, ServerId id);
 struct Observation;
-/// Returns the name that a recorded program gives the server, or else its letter.
+/// Returns the name that the scenario or a recorded program gives the server, or else its letter.
 std::string server_name(const Observation& seen, ServerId id);
+/// Returns `epoch_label`, with the owner under its name: "5·S1".
+std::string epoch_name(const Observation& seen, const Epoch& epoch);
 /// "2.340 s"
 std::string time_label(TimeUs time_us);
 
@@ -430,6 +434,7 @@ struct Observation {
   std::vector<FutureLife> lives = {};  ///< Of the open futures and the latest settled ones, oldest first.
   const ProtocolKind* kind = nullptr;  ///< Null if the protocol names none; read it with kind_of() (kinds/kinds.h).
   ByzantineView byzantine = {};
+  std::vector<std::string> names = {};  ///< What the scenario calls A, B, C…; read it with server_name().
 };
 
 /// "sealed", "running", "joint, not committed": how a configuration stands.

@@ -153,6 +153,7 @@ Observation describe(const World& world, const LogWindow& window) {
   seen.protocol = protocol.id;
   seen.words = protocol.words;
   seen.kind = &world.kind();
+  seen.names = world.config().names;
   seen.has_log = protocol.traits.has_log;
   seen.decides_one_value = protocol.traits.decides_one_value;
   seen.has_shadow_log = protocol.traits.has_shadow_log;

@@ -130,6 +130,8 @@ struct WorldConfig {
   bool textbook = false;  ///< Turns off every optimization that `optimizations` does not turn on.
   std::vector<OptimizationChoice> optimizations = {};  ///< At most one for each ID.
   ByzantineOptions byzantine = {};
+  /// What A, B, C… are called in drawings and sentences, such as "S1". It never affects a run.
+  std::vector<std::string> names = {};
 
   /// Returns whether any server has a disk latency.
   bool writes_take_time() const;
