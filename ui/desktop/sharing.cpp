@@ -155,6 +155,7 @@ void Sharing::share(const ShareRequest& request) {
     case ShareKind::task_package:
     case ShareKind::lms_package: return app_.show_error("LMS packages can only be exported from the web version. Start it with web/run.sh.");
     case ShareKind::exam_sheets: return app_.show_error("To print exam sheets, run: paxoscope exam --sheet exam.html --copies 30");
+    case ShareKind::embed_code: return app_.show_error("Embed code is only available in the web version. Start it with web/run.sh.");
     case ShareKind::qr_code: return app_.show_error("QR codes are only available in the web version. Start it with web/run.sh --host and this machine's IP address.");
     case ShareKind::text_view: return app_.show_error("The text-only view is only available in the web version. Start it with web/run.sh.");
     case ShareKind::book: return app_.show_error(concat("The book is part of the web version, at book/", text, ".html. Start it with web/run.sh."));

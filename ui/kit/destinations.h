@@ -47,6 +47,7 @@ enum class ShareKind : uint8_t {
   hand_in_file,        ///< Text: a student's hand-in code.
   book,                ///< Open the book. Text: the name of a page, such as "index" or a lesson's id.
   question_link,       ///< Copy a link to a typed exam question. Text: the URL fragment.
+  embed_code,          ///< Copy HTML that embeds the current moment in another page.
 };
 
 }  // namespace paxoscope::ui

@@ -15,6 +15,8 @@ std::string share_id(const ShareRequest& request) {
       return "progress";
     case ShareKind::question_link:
       return "question";
+    case ShareKind::embed_code:
+      return "embed";
     case ShareKind::bug_report:
       return "report";
     case ShareKind::screenshot:
