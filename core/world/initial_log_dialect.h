@@ -10,7 +10,8 @@ struct LogDialect {
   /// entry with a command, and the acceptors need no names.
   bool single_value = false;
   /// The text is being typed, and no saved file depends on its meaning. The remark in "S1 (down): 1" then
-  /// counts, and there are warnings for ignored commands and renumbered ballots.
+  /// counts, a heading that skips an index moves the entries, and there are warnings for ignored commands and
+  /// renumbered ballots.
   bool is_new_text = false;
 };
 
