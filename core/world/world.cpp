@@ -28,7 +28,8 @@ World::World(const Protocol<Command>& protocol, const WorldConfig& config, const
   std::fill(std::begin(positions_), std::end(positions_), static_cast<int8_t>(-1));
   const size_t members = config_.members.empty() ? config_.servers.size() : config_.members.size();
   PAXO_ASSERT(config_.read_quorum <= members && config_.write_quorum <= members);
-  PAXO_ASSERT(config_.roles.fit(set_of(config_.servers)));
+  const Roles& roles = config_.roles;  // A proposer learns the outcome of its own ballots, so no learner is needed.
+  PAXO_ASSERT((Roles{roles.proposers, roles.acceptors, roles.learners | roles.proposers}.fit(set_of(config_.servers))));
   hosts_.reserve(config_.servers.size());
   auto link = links_.begin();
   for (ServerId from : config_.servers)

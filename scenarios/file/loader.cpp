@@ -91,8 +91,13 @@ class Loader : private StepReader {
     read_members(*table);
     read_role(*table, "proposers", world().roles.proposers);
     read_role(*table, "acceptors", world().roles.acceptors);
-    read_role(*table, "learners", world().roles.learners);
-    if (!world().roles.fit(set_of(world().servers)))
+    const TomlNode* learners = table->get("learners");
+    if (learners != nullptr && learners->is(TomlType::array) && learners->size() == 0)
+      world().roles.learners = 0;
+    else
+      read_role(*table, "learners", world().roles.learners);
+    const Roles& roles = world().roles;  // A proposer learns the outcome of its own ballots, so no learner is needed.
+    if (!Roles{roles.proposers, roles.acceptors, roles.learners | roles.proposers}.fit(set_of(world().servers)))
       reader_.report(*table, "every server must be in at least one of 'proposers', 'acceptors' and 'learners'");
     if (auto server = read_server(*table, "first_leader")) {
       world().first_leader = *server;

@@ -83,7 +83,7 @@ class Writer : TomlWriter {
   static std::string names(const std::vector<ServerId>& servers) {
     std::string text;
     for (ServerId id : servers) text += (text.empty() ? "[\"" : ", \"") + server_label(id) + "\"";
-    return text + "]";
+    return text.empty() ? "[]" : text + "]";
   }
 
   void role(const char* name, ServerSet role) {
