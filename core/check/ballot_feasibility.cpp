@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "view/spoken.h"
+#include "world/describe_names.h"
 #include "world/initial_logs.h"
 
 namespace paxoscope::ballots {
@@ -293,7 +294,7 @@ void fill_quorum(ServerSet& quorum, ServerSet from, uint32_t size) {
 
 std::string typed_names(const WorldConfig& config, ServerSet servers) {
   std::vector<std::string> names;
-  for (const ServerId id : servers_in(servers)) names.push_back(typed_name(config.initial_logs, id));
+  for (const ServerId id : servers_in(servers)) names.push_back(display_name(config, id));
   return list_in_words(names);
 }
 

@@ -9,6 +9,7 @@
 #include "check/acceptor_feasibility.h"
 #include "check/leader_search.h"
 #include "check/slot_feasibility.h"
+#include "view/observation.h"
 #include "view/spoken.h"
 #include "world/initial_logs.h"
 #include "world/placement.h"
@@ -82,6 +83,7 @@ class InitialLogJudge {
     return position;
   }
   [[nodiscard]] std::string name(ServerId id) const {
+    if (!config_.names.empty()) return server_name(config_.names, id);
     const std::string in_series = name_in_series(config_.initial_logs, id);
     const auto is_typed = [&](const InitialLog& log) { return log.server == id; };
     return in_series.empty() || std::any_of(logs_.begin(), logs_.end(), is_typed)

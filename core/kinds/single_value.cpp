@@ -4,6 +4,7 @@
 #include "kinds/kinds.h"
 #include "view/describe_text.h"
 #include "view/fields.h"
+#include "view/server_names.h"
 #include "view/state_table.h"
 
 namespace paxoscope {
@@ -90,8 +91,8 @@ StateTable single_value_table(const Observation& seen) {
   if (!seen.chosen.empty()) {
     const ChosenView& chosen = seen.chosen.front();
     table.global_view = concat(chosen.cell.label.empty() ? "A value" : chosen.cell.label,
-                               " is chosen: ", labels_of(chosen.by), " accepted it in ballot ",
-                               epoch_label(chosen.epoch), ".");
+                               " is chosen: ", with_server_names(labels_of(chosen.by), seen.names),
+                               " accepted it in ballot ", epoch_name(seen, chosen.epoch), ".");
   }
   return table;
 }

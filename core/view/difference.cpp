@@ -24,7 +24,7 @@ std::string status_of(const ServerView& server) {
   return server.status == ServerStatus::up ? "up" : server.status == ServerStatus::paused ? "paused" : "down";
 }
 
-void compare_servers(const ServerView& then, const ServerView& now, std::vector<Difference>& found) {
+void compare_servers(const Observation& seen, const ServerView& then, const ServerView& now, std::vector<Difference>& found) {
   const Pairs pairs{now.id, found};
   pairs.add("Status", status_of(then), status_of(now));
   if (find_field(now.fields, field_id::kRole) == nullptr) pairs.add("Role", then.role_text, now.role_text);
@@ -32,7 +32,7 @@ void compare_servers(const ServerView& then, const ServerView& now, std::vector<
   for (const Field& field : then.fields)
     if (find_field(now, field) == nullptr) pairs.add(field.name, field.value.text, kNothing);
   pairs.add("Log length", std::to_string(then.log_length), std::to_string(now.log_length));
-  const auto register_text = [](const RegisterCell& cell) { return concat(cell.value, " ", epoch_label(cell.stamp)); };
+  const auto register_text = [&](const RegisterCell& cell) { return concat(cell.value, " ", epoch_name(seen, cell.stamp)); };
   for (const RegisterCell& cell : now.registers) {
     std::string old = kNothing;
     for (const RegisterCell& was : then.registers)
@@ -53,7 +53,7 @@ std::string configuration_text(const Observation& seen, ConfigurationId id) {
   for (const ConfigurationView& one : seen.configurations) {
     if (one.id != id) continue;
     std::string text;
-    for (ServerId member : one.members) text += server_label(member) + " ";
+    for (ServerId member : one.members) text += server_name(seen, member) + " ";
     return text + configuration_words(seen, one);
   }
   return kNothing;
@@ -64,7 +64,7 @@ std::string configuration_text(const Observation& seen, ConfigurationId id) {
 std::vector<Difference> differences(const Observation& then, const Observation& now) {
   std::vector<Difference> found;
   for (const ServerView& server : now.servers)
-    if (const ServerView* old = server_of(then, server.id)) compare_servers(*old, server, found);
+    if (const ServerView* old = server_of(then, server.id)) compare_servers(now, *old, server, found);
   const Pairs pairs{0, found};
   for (const LinkView& link : now.links)
     for (const LinkView& old : then.links)

@@ -8,8 +8,8 @@
 namespace paxoscope {
 namespace {
 
-std::string leader_words(const Epoch& epoch) {
-  return epoch.owner == 0 ? "none" : concat(server_label(epoch.owner), " (", epoch_label(epoch), ")");
+std::string leader_words(const Observation& seen, const Epoch& epoch) {
+  return epoch.owner == 0 ? "none" : concat(server_name(seen, epoch.owner), " (", epoch_name(seen, epoch), ")");
 }
 
 /// The one who leads with the highest ballot.
@@ -96,7 +96,7 @@ std::vector<Belief> beliefs_of(const Observation& seen, const Timeline& timeline
     compare_registers(seen, *self, beliefs);
     return beliefs;
   }
-  beliefs.push_back({"leader", leader_words(believed_leader(timeline, server, seen.time_us)), leader_words(true_leader(seen))});
+  beliefs.push_back({"leader", leader_words(seen, believed_leader(timeline, server, seen.time_us)), leader_words(seen, true_leader(seen))});
   LogIndex most = 0;
   for (const ServerView& other : seen.servers)
     if (!contains(seen.byzantine.marked, other.id)) most = std::max(most, other.decided_index);

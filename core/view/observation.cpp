@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "view/describe_text.h"
 #include "view/roles.h"
+#include "view/server_names.h"
 
 namespace paxoscope {
 
@@ -65,7 +66,9 @@ std::string epoch_name(const Observation& seen, const Epoch& epoch) { return epo
 
 std::string server_name(const std::vector<std::string>& names, ServerId id) {
   if (is_twin(id)) return server_name(names, identity_of(id)) + "′";
-  return id >= 1 && id <= names.size() && !names[id - 1].empty() ? names[id - 1] : server_label(id);
+  if (names.empty() || id == 0 || id > kMaxServers) return server_label(id);
+  const std::string name = id <= names.size() ? names[id - 1] : name_continuing(names, id - 1);  // It may join later.
+  return name.empty() || name.size() > kMaxServerNameLength ? server_label(id) : name;
 }
 
 std::string server_name(const Observation& seen, ServerId id) {

@@ -10,17 +10,6 @@
 namespace paxoscope {
 namespace {
 
-/// Returns the name of server `index` (from 0) if `names` count up as S1, S2 or n0, n1 do, and otherwise "".
-std::string name_continuing(const std::vector<std::string>& names, size_t index) {
-  const std::string_view first = names.front();
-  const std::string_view prefix = first.substr(0, first.find_first_of("0123456789"));
-  const auto start = read_number(first.substr(prefix.size()), 999);
-  if (!start) return {};
-  for (size_t i = 0; i < names.size(); ++i)
-    if (names[i] != concat(prefix, *start + i)) return {};
-  return concat(prefix, *start + index);
-}
-
 /// `list` begins and ends with a space.
 bool is_word_in(std::string_view word, std::string_view list) {
   return list.find(concat(" ", word, " ")) != std::string_view::npos;
@@ -47,7 +36,8 @@ bool continues_word(char lead) {
 bool is_server_letter(std::string_view before, char letter, std::string_view after, bool may_be_value) {
   if (!after.empty() && continues_word(after[0])) return false;
   if (before.ends_with("·") || (before.ends_with("**") && after.starts_with("**"))) return true;
-  if (may_be_value) return false;
+  const bool is_owner = after.starts_with("'s") || after.starts_with('#') || before.ends_with("erver ");
+  if (may_be_value && !is_owner) return false;
   size_t last = before.size();
   while (last > 0 && (static_cast<unsigned char>(before[--last]) & 0xc0) == 0x80) continue;
   if (!before.empty() && continues_word(before[last])) return false;
@@ -62,6 +52,17 @@ bool is_server_letter(std::string_view before, char letter, std::string_view aft
 }
 
 }  // namespace
+
+std::string name_continuing(const std::vector<std::string>& names, size_t index) {
+  if (names.empty()) return {};
+  const std::string_view first = names.front();
+  const std::string_view prefix = first.substr(0, first.find_first_of("0123456789"));
+  const auto start = read_number(first.substr(prefix.size()), 999);
+  if (!start) return {};
+  for (size_t i = 0; i < names.size(); ++i)
+    if (names[i] != concat(prefix, *start + i)) return {};
+  return concat(prefix, *start + index);
+}
 
 Result<std::vector<std::string>> parse_server_names(std::string_view typed, size_t servers) {
   std::vector<std::string> names;
@@ -127,7 +128,7 @@ bool is_article_before(std::string_view rest) {
   if (word.size() < 2 ||
       is_word_in(
           word,
-          " and or to in at as by on for from with of then now still also alone again already never no "
+          " and or to in at as by on for from with of then now still also alone again already never no not "
           "only first itself just finally down up can cannot could may might must will would should did "
           "had got sent won led kept took began became knew saw told held went gave wrote chose heard "))
     return false;
@@ -157,10 +158,13 @@ std::string with_server_names(std::string_view text, const std::vector<std::stri
                            is_server_letter(text.substr(0, i), c, text.substr(i + 1),
                                             contains(values, static_cast<ServerId>(index + 1)) ||
                                                 (in_code && text[i - 1] != '['));
-    if (is_server)
-      named += names[index];
-    else
+    if (!is_server) {
       named += c;
+      continue;
+    }
+    named += names[index];
+    const std::string repeated = concat(" (", names[index], ")");  // "A (S1)" becomes "S1".
+    if (text.substr(i + 1).starts_with(repeated)) i += repeated.size();
   }
   return named;
 }

@@ -22,14 +22,16 @@ std::string format_server_names(const std::vector<std::string>& names);
 /// Fails unless the names are distinct, have one to three letters or digits, and cannot be mistaken for a
 /// client or for another server's letter or number.
 Result<void> check_server_names(const std::vector<std::string>& names);
+/// Returns the name of server `index` (from 0) if `names` count up as S1, S2 or n0, n1 do, and otherwise "".
+std::string name_continuing(const std::vector<std::string>& names, size_t index);
 /// Returns valid names for a cluster that now has `servers`. A series continues; other new servers keep their
 /// letters. No names stay none.
 std::vector<std::string> resize_server_names(std::vector<std::string> names, size_t servers);
 
 /// Returns `text` with each server's letter replaced by its name. The article "A", values as in x=B, and
 /// `code` other than a ballot or an array index stay as they are. The letters in `values` are also in use as
-/// keys or values, so they are replaced only where they must be servers: in a ballot, or in **bold**.
-/// Renaming twice changes nothing more.
+/// keys or values, so they are replaced only where they must be servers: as in "5·B", "server B", "B's" and
+/// **B**. Renaming twice changes nothing more.
 std::string with_server_names(std::string_view text, const std::vector<std::string>& names,
                               ServerSet values = 0);
 /// Returns whether an "A" that begins a sentence is the article, given the text after the space that follows

@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "view/observation.h"
+#include "view/server_names.h"
 #include "world/placement.h"
 
 namespace paxoscope {
@@ -125,11 +126,11 @@ Result<void> check_initial_state(const WorldConfig& config, const ProtocolInfo& 
     const auto hole = std::find(log.terms.begin(), log.terms.end(), 0U);
     if (hole != log.terms.end() && supports.initial_logs && !protocol.traits.has_gaps)
       return fail(concat("a log in ", protocol.name, " cannot have a hole, but ",
-                         label_with_name(config.initial_logs, log.server), "'s has one at index ",
-                         hole - log.terms.begin() + 1));
+                         with_server_names(label_with_name(config.initial_logs, log.server), config.names),
+                         "'s has one at index ", hole - log.terms.begin() + 1));
     if (log.voted_for > 0U && !contains(first_members(config), *log.voted_for))
-      return fail(concat(label_with_name(config.initial_logs, log.server), " voted for ",
-                         server_label(*log.voted_for), ", which is not a member"));
+      return fail(concat(with_server_names(label_with_name(config.initial_logs, log.server), config.names),
+                         " voted for ", server_label(*log.voted_for), ", which is not a member"));
   }
   if (supports.initial_logs || supports.initial_acceptors) return {};
   return fail(concat(protocol.name,
@@ -139,7 +140,8 @@ Result<void> check_initial_state(const WorldConfig& config, const ProtocolInfo& 
 
 std::string ignored_initial_state(const WorldConfig& config, const ProtocolInfo& protocol) {
   for (const InitialLog& log : config.initial_logs) {
-    const std::string name = label_with_name(config.initial_logs, log.server);
+    const std::string name =
+        with_server_names(label_with_name(config.initial_logs, log.server), config.names);
     if (log.voted_for && !protocol.supports.initial_votes)
       return concat(protocol.name, " has no votedFor, so ", name, "'s vote is ignored");
     if (log.voted_for > 0U && initial_term(config, log.server) == 0)

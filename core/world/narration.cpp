@@ -7,6 +7,7 @@
 
 #include "base/assert.h"
 #include "view/describe_text.h"
+#include "view/server_names.h"
 #include "view/spoken.h"
 #include "world/step_facts.h"
 
@@ -158,7 +159,10 @@ class Narrator {
       result_.headline = std::move(*sentence);
       quoted_ = std::move(quoted);
     } else if (marker != '<' && marker != '>') {
-      result_.reasons.push_back(capital(std::move(*sentence)));
+      // A name such as n1 keeps its case.
+      const bool begins_with_server =
+          text.starts_with('{') && !quoted.empty() && is_server_value(quoted.front());
+      result_.reasons.push_back(begins_with_server ? std::move(*sentence) : capital(std::move(*sentence)));
     } else if (!result_.headline.empty()) {
       result_.headline =
           marker == '<' ? *sentence + " " + result_.headline : result_.headline + " " + *sentence;
@@ -238,7 +242,9 @@ class Narrator {
       std::optional<FieldValue> value = evaluate(take_until(forms, "|"));
       if (!value || !is_speakable(*value)) return std::nullopt;
       if (forms.empty()) {
-        sentence += is_server_value(*value) ? spoken_servers(set_of(value->servers)) : value->text;
+        sentence += is_server_value(*value)
+                        ? with_server_names(spoken_servers(set_of(value->servers)), facts_.names())
+                        : value->text;
         quoted.push_back(std::move(*value));
       } else {
         const std::string_view singular = take_until(forms, "|");

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "view/server_names.h"
+
 namespace paxoscope {
 
 TimeUs signing_client_timeout(const WorldConfig& config) {
@@ -79,6 +81,7 @@ void resize_cluster(WorldConfig& config, uint32_t count) {
   if (!config.priorities.empty()) config.priorities.resize(count);
   config.read_quorum = config.write_quorum = 0;
   config.roles = {};
+  config.names = resize_server_names(std::move(config.names), count);
   std::erase_if(config.initial_logs, [&](const InitialLog& log) { return log.server > count; });
   std::erase_if(config.server_settings, [&](const ServerSettings& settings) { return settings.id > count; });
   if ((first_members(config) & ~standing_learners(config)) == 0)

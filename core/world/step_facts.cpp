@@ -8,6 +8,8 @@
 #include "base/assert.h"
 #include "base/text.h"
 #include "view/describe_text.h"
+#include "view/named_observation.h"
+#include "view/server_names.h"
 #include "view/spoken.h"
 
 namespace paxoscope {
@@ -64,6 +66,8 @@ StepFact entry_name(const StepRecord& step, const World::Host& host, LogIndex in
   if (cells.empty() || cells[0].content == CellContent::placeholder) return std::nullopt;
   if (cells[0].state == CellState::stop_sign)
     return text_value(concat("the ", step.after.protocol().info().words.stop_sign));
+  if (cells[0].content == CellContent::membership)
+    return text_value(with_server_names(cells[0].label, step.after.config().names));
   return text_value(cells[0].label.empty() ? kEmptyEntry : cells[0].label);
 }
 
@@ -240,7 +244,8 @@ constexpr FactDefinition kStepFacts[] = {
     // "Prepare to B and C"
     {"sent", 0,
      [](const StepRecord& step, FactArguments) {
-       return step.sent.empty() ? StepFact() : text_value(spoken_messages(step.sent));
+       if (step.sent.empty()) return StepFact();
+       return StepFact(text_value(with_server_names(spoken_messages(step.sent), step.after.config().names)));
      }},
     {"receivers", 0, receivers},
     // Whether a safety rule is disabled. What a server concludes may then be wrong, so a sentence must report
@@ -374,7 +379,9 @@ StepFacts::StepFacts(const StepRecord& step) : step_(step) {
 std::optional<FieldValue> StepFacts::value(std::string_view name,
                                            std::span<const FieldValue> arguments) const {
   const FactDefinition* fact = find_fact(name, arguments.size());
-  return fact != nullptr ? fact->compute(step_, arguments) : std::nullopt;
+  StepFact result = fact != nullptr ? fact->compute(step_, arguments) : std::nullopt;
+  if (result) result = named_value(std::move(*result), names());
+  return result;
 }
 
 bool StepFacts::exists(std::string_view name, size_t arguments) {
@@ -382,10 +389,10 @@ bool StepFacts::exists(std::string_view name, size_t arguments) {
 }
 
 FieldValue StepFacts::in_own_configuration(const FieldValue& operand) const {
-  if (operand.kind != FieldKind::epoch || !operand.epoch) return operand;
+  if (operand.kind != FieldKind::epoch || !operand.epoch) return named_value(operand, names());
   Epoch ballot = operand.epoch;
   ballot.configuration = std::max<ConfigurationId>(epoch_at(host_before(step_)).configuration, 1);
-  return epoch_value(ballot);
+  return named_value(epoch_value(ballot), names());
 }
 
 }  // namespace paxoscope

@@ -31,7 +31,9 @@ class StepFacts {
   static bool exists(std::string_view name, size_t arguments);
 
   bool all_rules_enabled() const { return step_.after.switches().bits() == 0; }
-  /// Lines report ballots without a configuration. Returns `operand` with that of the server.
+  [[nodiscard]] const std::vector<std::string>& names() const { return step_.after.config().names; }
+  /// Lines report ballots without a configuration. Returns `operand` with that of the server, and with server
+  /// names.
   FieldValue in_own_configuration(const FieldValue& operand) const;
 
  private:

@@ -3,6 +3,7 @@
 
 #include "base/text.h"
 #include "kinds/kinds.h"
+#include "view/server_names.h"
 #include "world/absence.h"
 #include "world/optimizations.h"
 #include "world/placement.h"
@@ -233,6 +234,7 @@ void World::hold(TimeUs duration_us) {
 void World::add_spare(ServerId id, Recorder* recorder) {
   if (config_.members.empty()) config_.members = config_.servers;
   config_.servers.push_back(id);
+  config_.names = resize_server_names(std::move(config_.names), id);
   const uint32_t position = add_host(Host(id, protocol_->empty()));
   boot(hosts_[position], position, false);
   pump(position, recorder);

@@ -7,7 +7,9 @@
 #include "scenarios/answers/campaigns.h"
 #include "scenarios/answers/running_servers.h"
 #include "view/describe_text.h"
+#include "view/server_names.h"
 #include "view/spoken.h"
+#include "world/describe_names.h"
 #include "world/initial_logs.h"
 
 namespace paxoscope {
@@ -43,14 +45,15 @@ class SheetWriter {
 
  private:
   [[nodiscard]] bool by_votes() const { return holdings_.rule == RecoveryRule::by_votes; }
+  [[nodiscard]] bool has_names() const { return !world_.config().names.empty(); }
   [[nodiscard]] std::string label(ServerId id) const {
-    return uses_typed_names_ ? typed_name(world_.config().initial_logs, id) : server_label(id);
+    return uses_typed_names_ ? display_name(world_.config(), id) : server_name(world_.config().names, id);
   }
   [[nodiscard]] std::string listed(ServerSet servers) const {
-    return uses_typed_names_ ? typed_names(world_.config(), servers) : listed_servers(servers);
+    return uses_typed_names_ || has_names() ? typed_names(world_.config(), servers) : listed_servers(servers);
   }
   [[nodiscard]] std::string name(ServerId id) const {
-    return uses_typed_names_ ? label(id) : label_with_name(world_.config().initial_logs, id);
+    return uses_typed_names_ || has_names() ? label(id) : label_with_name(world_.config().initial_logs, id);
   }
   [[nodiscard]] std::string names(ServerSet servers) const {
     std::vector<std::string> all;
@@ -167,7 +170,9 @@ class SheetWriter {
     const char* what = by_votes()                        ? "last term"
                        : world_.traits().rotates_leaders ? "last normal view"
                                                          : "accepted ballot";
-    const auto number = [&](const Epoch& epoch) { return epoch.number == 0 ? "0" : epoch_label(epoch); };
+    const auto number = [&](const Epoch& epoch) {
+      return epoch.number == 0 ? "0" : with_server_names(epoch_label(epoch), world_.config().names);
+    };
     if (voter.rank.epoch != candidate.rank.epoch)
       return concat("its ", what, " is ", number(voter.rank.epoch), ", and ", letter, "'s is ",
                     number(candidate.rank.epoch));
@@ -445,7 +450,7 @@ std::vector<AnswerSection> write_typed_sections(const World& world, const ExamAn
 
 std::string typed_names(const WorldConfig& config, ServerSet servers, const char* last_separator) {
   std::vector<std::string> all;
-  for (const ServerId id : servers_in(servers)) all.push_back(typed_name(config.initial_logs, id));
+  for (const ServerId id : servers_in(servers)) all.push_back(display_name(config, id));
   return list_in_words(all, last_separator);
 }
 

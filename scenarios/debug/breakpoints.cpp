@@ -59,13 +59,15 @@ std::string breakpoint_reason(const Stop& breakpoint, const Run& run, Listing li
       const PseudoCode& code = run.code().pseudo_code(searched);
       for (const ExecutedLine& line : run.code().executed_lines(searched))
         if (code.at(line.position).answers_to(breakpoint.message))
-          return concat("Server ", server_label(line.server), " reached line ", code.at(line.position).number,
-                        " of “", code.handlers[line.position.handler].title, "”.");
+          return concat("Server ", server_name(run.world().config().names, line.server), " reached line ",
+                        code.at(line.position).number, " of “", code.handlers[line.position.handler].title,
+                        "”.");
     }
   } else if (breakpoint.unit == StepUnit::message) {
     for (const ArrowRecord& arrow : run.timeline().arrows)
       if (arrow.sent_event == run.event() && type_of(arrow) == breakpoint.message)
-        return concat("Server ", server_label(arrow.from), " sent ", arrow.name, ".");
+        return concat("Server ", server_name(run.world().config().names, arrow.from), " sent ", arrow.name,
+                      ".");
   } else if (breakpoint.unit == StepUnit::violation && !breakpoint.message.empty()) {
     return concat(capital(invariant_title(breakpoint.message, run.options().protocol)), " is violated.");
   }

@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "scenarios/run/analysis/logical_clocks.h"
 #include "scenarios/run/journal_text.h"
+#include "view/server_names.h"
 
 namespace paxoscope {
 
@@ -71,7 +72,7 @@ std::vector<Line> diagram_lines(const Run& run, TimeUs from_us, TimeUs to_us, si
     if (++messages > kMaxDiagramMessages) continue;
     const bool arrived = arrow.fate == MessageFate::delivered;
     lines.push_back({arrow.end_event, concat(mermaid_id(arrow.from), arrived ? "-)" : "-x", mermaid_id(arrow.to), ": ",
-                                             mermaid_text(arrow_words(arrow)))});
+                                             mermaid_text(with_server_names(arrow_words(arrow), run.world().config().names)))});
   }
   for (const MarkRecord& mark : run.timeline().marks) {
     const bool told = mark.kind == MarkKind::action || mark.kind == MarkKind::narration || mark.kind == MarkKind::violation;
@@ -109,8 +110,10 @@ std::string mermaid_text(std::string_view text) {
 
 std::string mermaid_diagram(const Run& run, TimeUs from_us, TimeUs to_us) {
   std::string text = "sequenceDiagram\n";
-  for (ServerId id : diagram_servers(run))
-    text += concat("  participant ", mermaid_id(id), is_twin(id) ? " as " + server_label(id) : "", "\n");
+  for (ServerId id : diagram_servers(run)) {
+    const std::string name = server_name(run.scenario().world.names, id);
+    text += concat("  participant ", mermaid_id(id), name != mermaid_id(id) ? " as " + name : "", "\n");
+  }
   size_t left_out = 0;
   for (const Line& line : diagram_lines(run, from_us, to_us, &left_out)) text += concat("  ", line.text, "\n");
   if (left_out > 0) text += concat("  %% ", left_out, " later messages are omitted\n");

@@ -8,6 +8,7 @@
 #include "protocols.h"
 #include "raft/raft_replica.h"
 #include "scenarios/export/etcd_lines.h"
+#include "scenarios/run/lettered_run.h"
 #include "scenarios/run/run_state.h"
 #include "world/world.h"
 
@@ -416,6 +417,7 @@ class ScriptReader {
 bool is_raft(std::string_view protocol) { return dynamic_cast<const RaftProtocol*>(find_protocol(protocol)) != nullptr; }
 
 Result<void> write_etcd_trace(const Run& run, std::ostream& out) {
+  if (const auto lettered = lettered_copy(run)) return write_etcd_trace(*lettered, out);
   const auto* protocol = dynamic_cast<const RaftProtocol*>(find_protocol(run.options().protocol));
   if (protocol == nullptr)
     return fail("the etcd trace format supports only Raft, but this run uses " + quote(run.options().protocol));

@@ -4,6 +4,7 @@
 #include "base/plain_line.h"
 #include "base/text.h"
 #include "scenarios/run/event_text.h"
+#include "scenarios/run/lettered_run.h"
 #include "trace/trace_line.h"
 
 namespace paxoscope {
@@ -52,6 +53,7 @@ std::string trace_line(const Run& run) {
 }
 
 void write_trace_lines(Run& run, uint64_t first, const std::function<void(const std::string&)>& write) {
+  if (const auto lettered = lettered_copy(run)) return write_trace_lines(*lettered, first, write);
   const uint64_t last = run.event();
   for (uint64_t event = first; event <= last; ++event) {
     run.seek(event);

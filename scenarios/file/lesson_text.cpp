@@ -8,6 +8,7 @@
 #include "scenarios/file/timeline_claim.h"
 #include "scenarios/file/word_count.h"
 #include "base/words.h"
+#include "view/server_names.h"
 
 namespace paxoscope {
 
@@ -162,8 +163,10 @@ class Wording {
  private:
   void say(std::string text) { faults_.push_back(std::move(text)); }
 
-  /// An event's name, such as B2, looks like a rule code. It is allowed if a step's claim names that event.
+  /// An event's name, such as B2, looks like a rule code. It is allowed if a step's claim names that event. So is a server's name.
   bool is_claimed_event(const std::string& word) const {
+    const std::vector<std::string>& servers = scenario_.world.names;
+    if (std::find(servers.begin(), servers.end(), word) != servers.end()) return true;
     const Result<EventName> name = parse_event_name(word);
     if (!name) return false;
     for (const ScenarioStep& step : scenario_.steps)
@@ -194,6 +197,8 @@ class Wording {
 
   void cover(const std::string& where, const std::string& text, const Covered& covered) {
     std::set<std::string> told;
+    if (!scenario_.world.names.empty())  // Claims have the letters, and the text has the names.
+      for (const std::string& word : covered.words) told.insert(with_server_names(word, scenario_.world.names));
     for (const std::string& thing : things_in(text))
       if (!covered.has(thing) && told.insert(thing).second)
         say(concat(where, " mentions ", quote(thing), ", which has not appeared on screen or in a 'shows' claim"));

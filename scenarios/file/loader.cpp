@@ -3,11 +3,14 @@
 
 #include "base/text.h"
 #include "protocols.h"
+#include "scenarios/file/authored_names.h"
 #include "scenarios/file/lesson_reader.h"
 #include "scenarios/file/optimizations_reader.h"
 #include "scenarios/file/setup_reader.h"
 #include "scenarios/file/step_reader.h"
 #include "scenarios/file/timeline_claim.h"
+#include "view/server_names.h"
+#include "world/describe_names.h"
 #include "world/placement.h"
 
 namespace paxoscope {
@@ -41,6 +44,7 @@ class Loader : private StepReader {
     scenario_.expectations = read_expectations(root, "expect");
     scenario_.separate_events = !uses_clock_events(scenario_);
     reader_.boolean(root, "separate_events", scenario_.separate_events);
+    name_authored_text(scenario_);
     return std::move(scenario_);
   }
   const std::optional<TomlError>& error() const { return reader_.error(); }
@@ -86,8 +90,9 @@ class Loader : private StepReader {
     reader_.check_keys(*table, "in [cluster]",
                        {"servers", "members", "proposers", "acceptors", "learners", "first_leader", "election_timeout", "resend", "priorities",
                         "read_quorum", "write_quorum", "calm_takeover", "delta_after", "batch", "batch_wait", "message_entries",
-                        "empty_probes", "heartbeat", "logs"});
+                        "empty_probes", "heartbeat", "logs", "names"});
     read_servers(*table);
+    read_server_names(*table);
     read_members(*table);
     read_role(*table, "proposers", world().roles.proposers);
     read_role(*table, "acceptors", world().roles.acceptors);
@@ -143,6 +148,15 @@ class Loader : private StepReader {
     read_names(table, "servers", world().servers);
   }
 
+  /// Reads a list, or one text as it is typed in Setup.
+  void read_server_names(const TomlNode& table) {
+    const TomlNode* node = table.get("names");
+    if (node == nullptr) return;
+    std::string typed;
+    for (const TomlString& name : reader_.strings(table, "names", kMaxServers)) append_item(typed, " ", name.text);
+    if (auto names = reader_.take(parse_server_names(typed, world().servers.back()), *node)) world().names = std::move(*names);
+  }
+
   void read_members(const TomlNode& table) {
     const TomlNode* node = table.get("members");
     if (node == nullptr) return;
@@ -163,7 +177,7 @@ class Loader : private StepReader {
   void read_names(const TomlNode& table, const char* key, std::vector<ServerId>& target) {
     std::vector<ServerId> ids;
     for (const TomlString& name : reader_.server_names(table, key, kMaxServers)) {
-      const auto id = reader_.take(parse_server(name.text), *name.node);
+      const auto id = reader_.take(parse_server(name.text, world().names), *name.node);
       if (!id) return;
       if (!ids.empty() && *id <= ids.back())
         return reader_.report(*name.node, concat("'", key, "' must list servers in ascending order, without duplicates"));

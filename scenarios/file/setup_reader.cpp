@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "protocols.h"
+#include "world/describe_names.h"
 #include "world/initial_log_dialect.h"
 #include "world/placement.h"
 
@@ -61,7 +62,7 @@ class SetupReader {
   /// Reads a server's letter, or its name in the initial logs.
   std::optional<ServerId> read_named_server(const TomlNode& table, std::string_view key) {
     const auto name = reader_.string(table, key);
-    if (!name || parse_server(name->text)) return source_.read_server(table, key);
+    if (!name || parse_server(name->text, world_.names)) return source_.read_server(table, key);
     const auto id = find_named_server(world_.initial_logs, name->text);
     return id && contains(set_of(world_.servers), *id) ? id : source_.read_server(table, key);
   }
@@ -108,7 +109,7 @@ class SetupReader {
         (region.name.empty() || std::any_of(world_.regions.begin(), world_.regions.end(), same_name)))
       reader_.report(*name, "every region needs a unique name");
     for (const TomlString& name : reader_.server_names(table, "servers", kMaxServers)) {
-      const auto id = reader_.take(parse_server(name.text), *name.node);
+      const auto id = reader_.take(parse_server(name.text, world_.names), *name.node);
       if (!id) continue;
       if (!contains(set_of(world_.servers), *id))
         reader_.report(*name.node, concat("there is no server ", server_label(*id), " in this cluster"));
@@ -166,6 +167,20 @@ class SetupReader {
                      "the heartbeat interval must be shorter than every server's election timeout");
   }
 
+  /// If every log begins with one of the cluster's names, gives each to the server with that name.
+  void follow_names(std::vector<InitialLog>& logs) const {
+    ServerId moved[kMaxServers + 1] = {};
+    for (const InitialLog& log : logs) {
+      const auto name = std::find(world_.names.begin(), world_.names.end(), typed_name(logs, log.server));
+      if (name == world_.names.end() || log.server > kMaxServers) return;
+      moved[log.server] = static_cast<ServerId>(name - world_.names.begin() + 1);
+    }
+    for (InitialLog& log : logs) {
+      log.server = moved[log.server];
+      if (log.voted_for && moved[*log.voted_for] != 0) log.voted_for = moved[*log.voted_for];
+    }
+  }
+
   void read_logs(const TomlNode& cluster) {
     const std::vector<TomlString> lines = reader_.strings(cluster, "logs", kMaxLogLines);
     std::vector<std::string_view> texts(lines.size());
@@ -176,8 +191,10 @@ class SetupReader {
       const Protocol<Command>* protocol = find_protocol(id);
       dialect.single_value &= protocol != nullptr && protocol->info().supports.initial_acceptors;
     }
-    const ParsedLogs parsed = parse_initial_lines(texts, dialect);
+    ParsedLogs parsed = parse_initial_lines(texts, dialect);
+    follow_names(parsed.logs);
     world_.initial_logs = parsed.logs;
+    if (world_.names.empty()) world_.names = names_in_logs(world_);
     source_.scenario().logs_warning = parsed.warning;
     if (!parsed.error.empty()) return reader_.report(*lines[parsed.error_line].node, parsed.error);
     for (size_t i = 0; i < parsed.logs.size(); ++i) {

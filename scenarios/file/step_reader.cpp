@@ -1,3 +1,4 @@
+#include "base/words.h"
 #include "scenarios/file/answer_claim.h"
 #include "scenarios/file/step_reader.h"
 
@@ -10,11 +11,16 @@
 #include "scenarios/file/byzantine_claim.h"
 #include "scenarios/file/omnipaxos_claim.h"
 #include "scenarios/file/timeline_claim.h"
+#include "world/describe_names.h"
 
 namespace paxoscope {
 
 constexpr size_t kMaxQuestionBytes = 240;
 constexpr size_t kMaxTopics = 32;
+
+static std::string claim_with_letters(std::string_view text, const WorldConfig& world) {
+  return with_server_letters(text, world.names, [](std::string_view claim) { return parse_expectation(claim, 1).has_value(); });
+}
 
 // --- servers and switches
 
@@ -44,7 +50,7 @@ void StepReader::check_servers(ServerSet set, const TomlNode& node) {
 std::optional<ServerId> StepReader::read_server(const TomlNode& table, std::string_view key) {
   const auto name = reader_.string(table, key);
   if (!name) return std::nullopt;
-  const auto id = reader_.take(parse_server(name->text), *name->node);
+  const auto id = reader_.take(parse_server(name->text, scenario_.world.names), *name->node);
   if (id) check_server(*id, *name->node);
   return id;
 }
@@ -198,13 +204,19 @@ Question StepReader::read_question(const TomlNode& table) {
 }
 
 std::optional<Answer> StepReader::read_answer(const TomlString& text) {
-  auto answer = reader_.take(parse_answer(text.text, scenario_.world.election_timeout_us), *text.node);
+  std::string written(text.text);
+  if (const size_t bar = written.find('|'); bar != std::string::npos) {
+    const size_t length = written.find('|', bar + 1) - bar - 1;
+    written.replace(bar + 1, length, claim_with_letters(trim_spaces(text.text.substr(bar + 1, length)), scenario_.world));
+  }
+  auto answer = reader_.take(parse_answer(scenario_.world.names.empty() ? text.text : written, scenario_.world.election_timeout_us), *text.node);
   if (answer && answer->when) check_expectation(*answer->when, *text.node);
   return answer;
 }
 
 void StepReader::read_condition(const TomlString& text, Condition& target) {
-  const auto condition = reader_.take(parse_condition(text.text), *text.node);
+  const auto is_condition = [](std::string_view words) { return parse_condition(words).has_value(); };
+  const auto condition = reader_.take(parse_condition(with_server_letters(text.text, scenario_.world.names, is_condition)), *text.node);
   if (!condition) return;
   check_server(condition->server, *text.node);
   check_server(condition->other, *text.node);
@@ -219,7 +231,8 @@ void StepReader::read_condition(const TomlString& text, Condition& target) {
 }
 
 void StepReader::read_action(const TomlString& text, std::vector<Action>& actions) {
-  const auto action = reader_.take(parse_action(text.text), *text.node);
+  const auto is_action = [](std::string_view words) { return parse_action(words).has_value(); };
+  const auto action = reader_.take(parse_action(with_server_letters(text.text, scenario_.world.names, is_action)), *text.node);
   if (!action) return;
   check_server(action->a, *text.node);
   check_server(action->b, *text.node);
@@ -272,7 +285,7 @@ void StepReader::check_state(const StateClaim& claim, const TomlNode& node) {
 std::vector<Expectation> StepReader::read_expectations(const TomlNode& table, std::string_view key) {
   std::vector<Expectation> expectations;
   for (const TomlString& text : reader_.strings(table, key, kMaxExpectations)) {
-    const auto expectation = reader_.take(parse_expectation(text.text, scenario_.world.election_timeout_us), *text.node);
+    const auto expectation = reader_.take(parse_expectation(claim_with_letters(text.text, scenario_.world), scenario_.world.election_timeout_us), *text.node);
     if (!expectation) break;
     check_expectation(*expectation, *text.node);
     expectations.push_back(*expectation);

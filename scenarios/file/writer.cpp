@@ -9,6 +9,8 @@
 #include "base/words.h"
 #include "view/describe_text.h"
 #include "view/observation.h"
+#include "view/server_names.h"
+#include "world/describe_names.h"
 #include "world/initial_logs.h"
 
 namespace paxoscope {
@@ -97,6 +99,8 @@ class Writer : TomlWriter {
     bool counted = true;
     for (size_t i = 0; i < world.servers.size(); ++i) counted = counted && world.servers[i] == i + 1;
     key("servers", counted ? std::to_string(world.servers.size()) : names(world.servers));
+    if (const auto given = resize_server_names(world.names, world.servers.back()); !given.empty() && given != names_in_logs(world))
+      text("names", format_server_names(given));
     if (!world.members.empty()) key("members", names(world.members));
     role("proposers", world.roles.proposers);
     role("acceptors", world.roles.acceptors);

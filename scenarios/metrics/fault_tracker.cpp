@@ -42,11 +42,13 @@ std::string FaultTracker::describe_faults(const World& world) const {
   if (cut) add(is_partitioned(world) ? "Partition" : "Cut links");
   for (const World::Host& host : world.hosts()) {
     if (host.status != ServerStatus::up)
-      add(concat(server_label(host.id), host.status == ServerStatus::down ? " down" : " paused"));
+      add(concat(server_name(world.config().names, host.id),
+                 host.status == ServerStatus::down ? " down" : " paused"));
     else if (host.disk.state() == DiskState::full)
-      add(concat(server_label(host.id), "'s disk full"));
+      add(concat(server_name(world.config().names, host.id), "'s disk full"));
   }
-  for (const ServerId server : servers_in(world.marked())) add(concat(server_label(server), " Byzantine"));
+  for (const ServerId server : servers_in(world.marked()))
+    add(concat(server_name(world.config().names, server), " Byzantine"));
   if (lossy) add("Packet loss");
   if (slow) add("Slow links");
   return label;

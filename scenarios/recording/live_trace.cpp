@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "base/text.h"
+#include "scenarios/run/lettered_run.h"
 #include "trace/events.h"
 #include "trace/trace_writer.h"
 #include "world/describe.h"
@@ -70,6 +71,7 @@ bool needs_byzantine_format(const Run& run) {
 }  // namespace
 
 void write_live_trace(Run& run, const std::function<void(const std::string&)>& write, uint64_t first) {
+  if (const auto lettered = lettered_copy(run)) return write_live_trace(*lettered, write, first);
   LiveTraceWriter writer;
   for (uint64_t event = first, last = run.event(); event <= last; ++event) {
     run.seek(event);

@@ -10,8 +10,10 @@
 #include "protocols.h"
 #include "view/describe_text.h"
 #include "view/lookup.h"
+#include "view/server_names.h"
 #include "view/spoken.h"
 #include "world/action_text.h"
+#include "world/describe_names.h"
 #include "world/disk.h"
 
 namespace paxoscope {
@@ -45,18 +47,19 @@ LinkCount count_links(const Observation& seen) {
 }
 
 /// Returns "The link between A and B is", "The link from A to B is" or "3 links are".
-std::string links_as_subject(const Action& action) {
+std::string links_as_subject(const Action& action, const Observation& seen) {
   if (!action.more.empty()) return concat(action.more.size() + 1, " links are");
-  return concat(action.directed ? "The link from " : "The link between ", server_label(action.a),
-                action.directed ? " to " : " and ", server_label(action.b), " is");
+  return concat(action.directed ? "The link from " : "The link between ", server_name(seen, action.a),
+                action.directed ? " to " : " and ", server_name(seen, action.b), " is");
 }
 
-std::string partition_headline(const Action& action) {
+std::string partition_headline(const Action& action, const Observation& seen) {
   std::string groups;
   for (size_t i = 0; i < action.groups.size(); ++i) {
-    std::string names = action.groups[i] == 0 ? "" : labels_of(action.groups[i]);
+    std::string names =
+        action.groups[i] == 0 ? "" : with_server_names(labels_of(action.groups[i]), seen.names);
     for (const ServerId server : servers_in(i < action.twin_groups.size() ? action.twin_groups[i] : 0))
-      append_item(names, ", ", server_label(twin_address(server)));
+      append_item(names, ", ", server_name(seen, twin_address(server)));
     append_item(groups, " | ", names);
   }
   return concat("The network is partitioned: ", groups, ".");
@@ -67,8 +70,8 @@ std::string running_sentence(const Observation& seen) {
   for (const ServerView& server : seen.servers)
     if (server.status == ServerStatus::up) running |= server_bit(server.id);
   if (running == 0) return "No server is running.";
-  return concat(spoken_servers(running), count_of(running) == 1 ? " is" : " are",
-                " still running, and nobody is told.");
+  return concat(with_server_names(spoken_servers(running), seen.names),
+                count_of(running) == 1 ? " is" : " are", " still running, and nobody is told.");
 }
 
 bool has_lost_state(const Observation& seen, ServerId id) {
@@ -76,13 +79,15 @@ bool has_lost_state(const Observation& seen, ServerId id) {
   return server != nullptr && server->state_lost;
 }
 
-StepSentences message_action_sentences(const Action& action, const MessageView& message) {
+StepSentences message_action_sentences(const Action& action, const MessageView& message,
+                                       const Observation& seen) {
   const std::string name =
-      concat(server_label(message.from), "'s ", message.name, " to ", server_label(message.to));
+      concat(server_name(seen, message.from), "'s ", message.name, " to ", server_name(seen, message.to));
   switch (action.kind) {
     case ActionKind::deliver:
-      return {concat(name, " has to wait."),
-              {concat(server_label(message.to), " is paused, and handles the message when it resumes.")}};
+      return {
+          concat(name, " has to wait."),
+          {concat(server_name(seen, message.to), " is paused, and handles the message when it resumes.")}};
     case ActionKind::drop:
       if (!action.more_messages.empty())
         return {concat(action.more_messages.size() + 1, " messages are dropped."),
@@ -97,23 +102,25 @@ StepSentences message_action_sentences(const Action& action, const MessageView& 
 }
 
 /// Returns "every link", "the link A–B", "the link A→B" or "3 links".
-std::string links_as_object(const Action& action) {
+std::string links_as_object(const Action& action, const Observation& seen) {
   if (action.a == 0) return "every link";
   if (!action.more.empty()) return concat(action.more.size() + 1, " links");
-  return concat("the link ", server_label(action.a), action.directed ? "→" : "–", server_label(action.b));
+  return concat("the link ", server_name(seen, action.a), action.directed ? "→" : "–",
+                server_name(seen, action.b));
 }
 
-std::string setting_headline(const Action& action) {
+std::string setting_headline(const Action& action, const Observation& seen) {
   const std::string percent = action_text::decimal(std::abs(action.amount), 10, 1) + "%";
   const std::string duration = duration_value(std::abs(action.amount)).text;
-  const std::string server = server_label(action.a);
+  const std::string server = server_name(seen, action.a);
   switch (action.kind) {
     case ActionKind::set_latency:
-      return concat("The latency of ", links_as_object(action), " is now ", duration, ".");
+      return concat("The latency of ", links_as_object(action, seen), " is now ", duration, ".");
     case ActionKind::set_loss:
-      return concat("From now on, ", percent, " of the messages on ", links_as_object(action), " are lost.");
+      return concat("From now on, ", percent, " of the messages on ", links_as_object(action, seen),
+                    " are lost.");
     case ActionKind::set_duplication:
-      return concat("From now on, ", percent, " of the messages on ", links_as_object(action),
+      return concat("From now on, ", percent, " of the messages on ", links_as_object(action, seen),
                     " arrive twice.");
     case ActionKind::set_clock:
       return concat(server, "'s clock is now ", duration, action.amount < 0 ? " behind." : " ahead.");
@@ -122,7 +129,7 @@ std::string setting_headline(const Action& action) {
       return concat(server, "'s clock now runs ", action_text::decimal(std::abs(action.amount), 10'000, 4),
                     action.amount < 0 ? "% slow." : "% fast.");
     default:
-      return capital(describe_action(action)) + ".";
+      return with_server_names(capital(describe_action(action)), seen.names, letters_in(action.text)) + ".";
   }
 }
 
@@ -175,7 +182,7 @@ std::string links_sentence(const Observation& seen) {
     return count.up == 1 ? "The only link is up" : concat("All ", links(count.up), " are up");
   std::string text = concat(links(count.up), " up, ", count.cut, " cut");
   if (count.hubs.size() == 1 && seen.servers.size() > 2)
-    text = concat("Only ", server_label(count.hubs[0]), " can reach every server: ", text);
+    text = concat("Only ", server_name(seen, count.hubs[0]), " can reach every server: ", text);
   return text;
 }
 
@@ -194,51 +201,52 @@ StepSentences initial_sentences(const Observation& seen) {
             ? "The acceptors start with the promises and values that the setup gives."
             : "The logs start with the entries that the setup gives.");
   if (count_of(leaders) == 1)
-    sentences.reasons.push_back(concat(spoken_servers(leaders), " leads from the start."));
+    sentences.reasons.push_back(
+        concat(with_server_names(spoken_servers(leaders), seen.names), " leads from the start."));
   for (const ServerView& server : seen.servers)
     if (server.role == Role::candidate && !server.leads)
       sentences.reasons.push_back(
-          concat("Server ", server_label(server.id),
+          concat("Server ", server_name(seen, server.id),
                  " is a candidate already, because the setup makes it the first leader."));
   if (count > 1) sentences.reasons.push_back(links_sentence(seen) + ".");
   sentences.reasons.emplace_back("Each step delivers a message, fires a timeout or completes a disk write.");
   return sentences;
 }
 
-StepSentences action_sentences(const Action& action, const MessageView* message, const Observation& after) {
-  if (message != nullptr) return message_action_sentences(action, *message);
-  const std::string server = server_label(action.a);
+StepSentences action_sentences(const Action& action, const MessageView* message, const Observation& seen) {
+  if (message != nullptr) return message_action_sentences(action, *message, seen);
+  const std::string server = server_name(seen, action.a);
   const auto cut = [&](std::string headline) -> StepSentences {
     return {std::move(headline),
-            {links_sentence(after) + ".", "Messages on a cut link are lost, and the servers are not told."}};
+            {links_sentence(seen) + ".", "Messages on a cut link are lost, and the servers are not told."}};
   };
   const auto healed = [&](std::string headline) -> StepSentences {
     return {std::move(headline),
-            {links_sentence(after) + ".", "New messages get through, but those that were lost stay lost."}};
+            {links_sentence(seen) + ".", "New messages get through, but those that were lost stay lost."}};
   };
   switch (action.kind) {
     case ActionKind::cut:
-      return cut(links_as_subject(action) + " cut.");
+      return cut(links_as_subject(action, seen) + " cut.");
     case ActionKind::isolate:
       return cut(is_client(action.a) ? concat("Client ", server, " is cut off from every server.")
                                      : concat("Server ", server, " is cut off from all the others."));
     case ActionKind::partition:
-      return cut(partition_headline(action));
+      return cut(partition_headline(action, seen));
     case ActionKind::only:
       return cut(concat("Every link is cut, except ", server, "'s."));
     case ActionKind::heal:
-      return healed(links_as_subject(action) + " healed.");
+      return healed(links_as_subject(action, seen) + " healed.");
     case ActionKind::heal_all:
       return healed("The network heals.");
     case ActionKind::crash:
       return {concat("Server ", server, " crashes."),
-              {has_lost_state(after, action.a) ? "It loses all of its state, because it has no disk."
-                                               : "It keeps what is on its disk, and loses everything else.",
-               running_sentence(after)}};
+              {has_lost_state(seen, action.a) ? "It loses all of its state, because it has no disk."
+                                              : "It keeps what is on its disk, and loses everything else.",
+               running_sentence(seen)}};
     case ActionKind::wipe:
       return {concat("Server ", server, " crashes and loses its disk."),
-              {concat("It forgets everything, including every ", after.words.promise, " that it has given."),
-               running_sentence(after)}};
+              {concat("It forgets everything, including every ", seen.words.promise, " that it has given."),
+               running_sentence(seen)}};
     case ActionKind::restart:
       return {concat("Server ", server, " restarts."), {"It continues with only what is on its disk."}};
     case ActionKind::pause:
@@ -248,7 +256,7 @@ StepSentences action_sentences(const Action& action, const MessageView* message,
       return {concat("Server ", server, " resumes."),
               {"It continues with its old state, and the messages that waited for it can now arrive."}};
     default:
-      return {setting_headline(action), {consequence_of_setting(action)}};
+      return {setting_headline(action, seen), {consequence_of_setting(action)}};
   }
 }
 

@@ -13,7 +13,7 @@ namespace paxoscope {
 StepSentences initial_sentences(const Observation& seen);
 
 /// Says what an action did and what follows from it. `message` is the one that it names, or null.
-StepSentences action_sentences(const Action& action, const MessageView* message, const Observation& after);
+StepSentences action_sentences(const Action& action, const MessageView* message, const Observation& seen);
 
 /// "Only A can reach every server: 4 links up, 6 cut"
 std::string links_sentence(const Observation& seen);

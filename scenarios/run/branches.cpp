@@ -5,6 +5,7 @@
 
 #include "base/assert.h"
 #include "base/text.h"
+#include "world/describe_names.h"
 
 namespace paxoscope {
 namespace {
@@ -41,7 +42,7 @@ Result<void> Branches::perform(const Action& action, TimeUs at_us, TimeUs fork_u
   const JournalEntry entry{event, action, at_us > simulation_.now_us() ? at_us : -1};
   if (Result<void> possible = simulation_.check_action(entry); !possible) return possible;
   if (in_past)
-    fork({.name = truncated_branch_name(describe_action(action)),
+    fork({.name = truncated_branch_name(describe_action(action, simulation_.state().world.config().names)),
           .fork_event = event,
           .fork_us = fork_us,
           .inherited = static_cast<size_t>(later - journal.begin())});

@@ -15,6 +15,6 @@ StepSentences byzantine_action_sentences(const EventParts& parts, const Observat
 /// Describes an event at a client that signs its requests: a request, a timeout or a reply.
 StepSentences signing_client_sentences(const EventParts& parts, const Observation& after);
 /// Adds what a Byzantine server did with the messages that its code produced in this event.
-void add_lie_sentences(const EventParts& parts, std::vector<std::string>& reasons);
+void add_lie_sentences(const EventParts& parts, const Observation& after, std::vector<std::string>& reasons);
 
 }  // namespace paxoscope

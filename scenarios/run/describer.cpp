@@ -13,8 +13,10 @@
 #include "view/difference.h"
 #include "view/fields.h"
 #include "view/lookup.h"
+#include "view/named_observation.h"
 #include "view/variables.h"
 #include "world/describe.h"
+#include "world/describe_names.h"
 #include "world/state_changes.h"
 
 namespace paxoscope {
@@ -58,7 +60,7 @@ uint64_t cause_of_timer(const Simulation& simulation, const EventParts& parts, s
     if (better) best = &arrow;
   }
   if (best == nullptr) return 0;
-  *text = "heartbeat reply from " + server_label(best->from);
+  *text = "heartbeat reply from " + server_name(simulation.scenario().world.names, best->from);
   return best->end_event;
 }
 
@@ -79,7 +81,7 @@ uint64_t cause_of_restarted_timer(const Timeline& timeline, const EventParts& pa
                            arrow.fate == MessageFate::delivered &&
                            std::abs(arrow.end_us - started_us) <= World::kTickUs;
       if (!started) continue;
-      *text = concat("last ", arrow.name, " from ", server_label(heard));
+      *text = concat("last ", arrow.name, " from ", server_name(before, heard));
       return arrow.end_event;
     }
   }
@@ -138,6 +140,17 @@ void mark_changed_values(Observation& seen, const Observation& before) {
   }
 }
 
+/// Renames the servers in what the protocol has said about an event, before sentences quote it.
+void name_parts(EventParts& parts, const World& world) {
+  const std::vector<std::string>& names = world.config().names;
+  if (names.empty()) return;
+  const ServerSet values = letters_used_as_values(world);
+  for (NoteView& note : parts.notes) name_note(note, names, 0);  // A protocol's notes cannot quote a command.
+  for (NoteView& note : parts.change_notes) name_note(note, names, values);
+  for (MessageView& message : parts.sent) name_message(message, names, values);
+  if (parts.arrived) name_message(*parts.arrived, names, values);
+}
+
 }  // namespace
 
 const Describer::ReplayedEvent& Describer::current_event() const {
@@ -157,6 +170,7 @@ const Describer::ReplayedEvent& Describer::current_event() const {
       parts.arrived = describe(protocol, flight->info, flight->message);
   add_client_activity(before, simulation_.state().world, parts);
   parts.chatter = !simulation_.has_flag(event, kFlagChange);
+  name_parts(parts, after.world);
   explain_event(parts, before, after.world, code_.pseudo_code(), lines);
   return replayed;
 }
@@ -217,6 +231,7 @@ Observation Describer::observe(const LogWindow& window) const {
   const bool has_registers = kind_of(seen).has_registers;
   if (has_registers) seen.zones = zones_of(seen.operations);
   mark_order(seen.operations, state.checker.applied(), state.checker.history(), has_registers);
+  if (!seen.names.empty()) name_observation(seen, letters_used_as_values(state.world));
   seen.event = describe_event(replayed.parts, seen);
   if (replayed.before) add_global_outcomes(seen.event, *replayed.before, state);
   if (seen.event.cause_event == 0)

@@ -8,6 +8,7 @@
 #include "scenarios/run/byzantine_sentences.h"
 #include "view/describe_text.h"
 #include "view/lookup.h"
+#include "view/server_names.h"
 #include "view/spoken.h"
 #include "world/describe.h"
 #include "world/step_facts.h"
@@ -63,10 +64,10 @@ std::string client_name(const Command& command) {
 }
 
 /// Returns what the first disabled rule that mattered would have done, or "".
-std::string disabled_rule_sentence(const PseudoCode& code, std::span<const ExecutedLine> lines) {
+std::string disabled_rule_sentence(const PseudoCode& code, std::span<const ExecutedLine> lines, const World& world) {
   for (const ExecutedLine& line : lines)
     if (line.would_change && !code.at(line.position).effect.empty())
-      return concat("If the disabled rule were in force, ", server_label(line.server), " ",
+      return concat("If the disabled rule were in force, ", server_name(world.config().names, line.server), " ",
                     code.at(line.position).effect, ".");
   return {};
 }
@@ -79,7 +80,7 @@ bool has_status(const Observation& seen, ServerId id, ServerStatus status) {
 // --- Sentences for the events that the protocol does not explain
 
 StepSentences delivery_sentences(const MessageView& message, const Observation& after) {
-  const std::string sender = server_label(message.from), receiver = server_label(message.to);
+  const std::string sender = server_name(after, message.from), receiver = server_name(after, message.to);
   if (has_status(after, message.to, ServerStatus::down))
     return {concat(sender, "'s ", message.name, " is lost, because ", receiver, " is down."),
             {concat(sender, " is not told, and cannot tell a crashed server from a slow one.")}};
@@ -87,7 +88,7 @@ StepSentences delivery_sentences(const MessageView& message, const Observation& 
 }
 
 StepSentences request_sentences(const HistoryEvent& request, const EventParts& parts, const Observation& after) {
-  const std::string server = server_label(request.server);
+  const std::string server = server_name(after, request.server);
   const bool again = request.kind == HistoryEventKind::asked;
   StepSentences sentences{concat(client_name(request.command), again ? " resends " : " sends ",
                                  request.command.label(), " to ", server, ".")};
@@ -103,8 +104,8 @@ StepSentences request_sentences(const HistoryEvent& request, const EventParts& p
   return sentences;
 }
 
-StepSentences disk_sentences(const EventParts& parts) {
-  const std::string server = server_label(parts.info.server);
+StepSentences disk_sentences(const EventParts& parts, const Observation& after) {
+  const std::string server = server_name(after, parts.info.server);
   if (parts.info.lied)
     return {server + "'s disk falsely reports a write as durable.",
             {"The server carries on as if it were, but a crash will lose it."}};
@@ -121,7 +122,7 @@ StepSentences plain_sentences(const EventParts& parts, const Observation& after)
   const EventInfo& info = parts.info;
   if (parts.moment) return {concat(kMomentWords, "."), {"No server does anything at this moment."}};
   if (info.kind == EventKind::initial) return initial_sentences(after);
-  if (info.kind == EventKind::disk) return disk_sentences(parts);
+  if (info.kind == EventKind::disk) return disk_sentences(parts, after);
   if (const HistoryEvent* request = client_request(parts)) return request_sentences(*request, parts, after);
   if (info.kind == EventKind::client && !parts.clients.empty())
     return {client_name(parts.clients.front().command) + " times out."};
@@ -129,7 +130,7 @@ StepSentences plain_sentences(const EventParts& parts, const Observation& after)
     return {"One of the clients skips its turn.",
             {"It has finished, or too many of its operations are still unanswered."}};
   if (info.kind == EventKind::timer || performs(info, ActionKind::fire))
-    return {concat(server_label(info.server), "'s ", is_performed(info) ? info.action.text : info.timer,
+    return {concat(server_name(after, info.server), "'s ", is_performed(info) ? info.action.text : info.timer,
                    " timer fires.")};
   const MessageView* message = parts.arrived ? &*parts.arrived : nullptr;
   const bool delivers = info.kind == EventKind::delivery || performs(info, ActionKind::deliver);
@@ -139,20 +140,20 @@ StepSentences plain_sentences(const EventParts& parts, const Observation& after)
 }
 
 /// Says what the server did, from its notes and messages.
-void add_plain_effects(const EventParts& parts, std::vector<std::string>& reasons) {
+void add_plain_effects(const EventParts& parts, const Observation& after, std::vector<std::string>& reasons) {
   for (const NoteView& note : parts.notes)
     reasons.push_back(note.sentence.ends_with('.') ? note.sentence : note.sentence + ".");
   std::vector<MessageView> sent = parts.sent;
   std::erase_if(sent, [](const MessageView& message) { return message.tray != TrayState::sent; });
   if (!sent.empty() && !performs(parts.info, ActionKind::duplicate))
-    reasons.push_back(concat(server_label(sent.front().from), " sends ", spoken_messages(sent), "."));
+    reasons.push_back(concat(server_name(after, sent.front().from), " sends ", with_server_names(spoken_messages(sent), after.names), "."));
 }
 
 // --- Sentences that any event may get
 
 /// Says how the step came about, where the protocol's sentences leave that out.
-void add_trigger(const EventParts& parts, StepSentences& sentences) {
-  const std::string server = server_label(parts.info.server);
+void add_trigger(const EventParts& parts, const Observation& after, StepSentences& sentences) {
+  const std::string server = server_name(after, parts.info.server);
   if (parts.info.kind == EventKind::disk)
     sentences.reasons.push_back(
         concat("This happens now because ", server,
@@ -176,23 +177,23 @@ std::string operation_end_sentence(const HistoryEvent& end) {
 }
 
 /// Says which operations ended, and which messages the network lost.
-void add_outcomes(const EventParts& parts, std::vector<std::string>& reasons) {
+void add_outcomes(const EventParts& parts, const Observation& after, std::vector<std::string>& reasons) {
   constexpr size_t kMaxNamedEnds = 2;
   size_t ends = 0;
   for (const HistoryEvent& event : parts.clients)
     if (event.ends() && ++ends <= kMaxNamedEnds) reasons.push_back(operation_end_sentence(event));
   if (ends > kMaxNamedEnds) reasons.push_back(concat("In all, ", ends, " client operations end."));
   if (!parts.lost.empty() && !parts.chatter)
-    reasons.push_back(concat("The network loses the ", spoken_messages(parts.lost), "."));
+    reasons.push_back(concat("The network loses the ", with_server_names(spoken_messages(parts.lost), after.names), "."));
 }
 
 /// Names the futures that resolved, where the protocol has futures to show.
-void add_resolved_futures(const EventParts& parts, std::vector<std::string>& reasons) {
+void add_resolved_futures(const EventParts& parts, const Observation& after, std::vector<std::string>& reasons) {
   std::vector<std::string> indexes;
   for (const FutureRecord& future : parts.settled)
     if (future.state == FutureState::resolved && future.index != 0) indexes.push_back(concat(future.index));
   if (indexes.empty()) return;
-  reasons.push_back(concat(server_label(parts.settled.front().server),
+  reasons.push_back(concat(server_name(after, parts.settled.front().server),
                            indexes.size() == 1 ? "'s future resolves at index " : "'s futures resolve at indexes ",
                            spoken_list(indexes), "."));
 }
@@ -202,23 +203,23 @@ StepSentences event_sentences(const EventParts& parts, const Observation& after)
   if (performs_byzantine_action(parts.info)) {
     sentences = byzantine_action_sentences(parts, after);
   } else if (!sentences.headline.empty()) {
-    add_trigger(parts, sentences);
+    add_trigger(parts, after, sentences);
   } else if (is_client_step(parts.info)) {
     sentences = signing_client_sentences(parts, after);
     sentences.reasons.insert(sentences.reasons.end(), parts.sentences.reasons.begin(), parts.sentences.reasons.end());
   } else {
     sentences = plain_sentences(parts, after);
-    add_plain_effects(parts, sentences.reasons);
+    add_plain_effects(parts, after, sentences.reasons);
     sentences.reasons.insert(sentences.reasons.end(), parts.sentences.reasons.begin(),
                              parts.sentences.reasons.end());
   }
-  if (after.byzantine.marked != 0 && !performs_byzantine_action(parts.info) && !parts.chatter) add_lie_sentences(parts, sentences.reasons);
-  if (after.has_shadow_log) add_resolved_futures(parts, sentences.reasons);
-  add_outcomes(parts, sentences.reasons);
+  if (after.byzantine.marked != 0 && !performs_byzantine_action(parts.info) && !parts.chatter) add_lie_sentences(parts, after, sentences.reasons);
+  if (after.has_shadow_log) add_resolved_futures(parts, after, sentences.reasons);
+  add_outcomes(parts, after, sentences.reasons);
   if (!sentences.reasons.empty()) return sentences;
 
   if (!parts.change_notes.empty())
-    sentences.reasons.push_back(concat("This changes only ", server_label(parts.change_notes.front().server),
+    sentences.reasons.push_back(concat("This changes only ", server_name(after, parts.change_notes.front().server),
                                        "'s own state, and no message is sent."));
   else
     sentences.reasons.emplace_back(parts.arrived ? "The message causes no change and no reply."
@@ -230,18 +231,18 @@ std::string subtitle_of(const Observation& after) {
   std::string text = links_sentence(after);
   for (const ServerView& server : after.servers) {
     if (server.status == ServerStatus::up) continue;
-    text += concat("; ", server_label(server.id), server.status == ServerStatus::down ? " is down" : " is paused");
+    text += concat("; ", server_name(after, server.id), server.status == ServerStatus::down ? " is down" : " is paused");
   }
   if (after.byzantine.marked != 0)
-    text += concat("; ", spoken_servers(after.byzantine.marked), count_of(after.byzantine.marked) == 1 ? " is" : " are", " Byzantine");
+    text += concat("; ", with_server_names(spoken_servers(after.byzantine.marked), after.names), count_of(after.byzantine.marked) == 1 ? " is" : " are", " Byzantine");
   return text;
 }
 
-std::string cause_text_of(const EventParts& parts) {
+std::string cause_text_of(const EventParts& parts, const Observation& after) {
   if (parts.info.cause_event == 0) return {};
-  if (!parts.arrived) return server_label(parts.info.server) + "'s disk write";
+  if (!parts.arrived) return server_name(after, parts.info.server) + "'s disk write";
   const MessageView& message = *parts.arrived;
-  return concat(message.name, " from ", server_label(message.from),
+  return concat(message.name, " from ", server_name(after, message.from),
                 message.summary.empty() ? "" : concat(" (", message.summary, ")"));
 }
 
@@ -267,7 +268,7 @@ void explain_event(EventParts& parts, const World& before, const World& after, c
                            request != nullptr ? &request->command : nullptr});
     parts.sentences = narrate_step(after.protocol().info().narration, lines, facts);
   }
-  if (std::string disabled = disabled_rule_sentence(code, lines); !disabled.empty()) {
+  if (std::string disabled = disabled_rule_sentence(code, lines, after); !disabled.empty()) {
     std::vector<std::string>& reasons = parts.sentences.reasons;
     reasons.insert(reasons.begin() + (reasons.empty() ? 0 : 1), std::move(disabled));
   }
@@ -284,7 +285,7 @@ EventView describe_event(const EventParts& parts, const Observation& after) {
   view.notes = parts.notes;
   view.notes.insert(view.notes.end(), parts.change_notes.begin(), parts.change_notes.end());
   view.cause_event = parts.info.cause_event;
-  view.cause_text = cause_text_of(parts);
+  view.cause_text = cause_text_of(parts, after);
   view.subtitle = subtitle_of(after);
   StepSentences sentences = event_sentences(parts, after);
   view.title = std::move(sentences.headline);

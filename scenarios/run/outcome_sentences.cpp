@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "check/invariant_text.h"
+#include "view/server_names.h"
 #include "view/spoken.h"
 
 namespace paxoscope {
@@ -38,9 +39,10 @@ void announce_choice(EventView& event, const RunState& after) {
       continue;
     event.title += traits.decides_one_value ? concat(" The value ", value->label(), " is now chosen.")
                                             : concat(" Slot ", index, " is now chosen.");
-    event.reasons +=
+    event.reasons += with_server_names(
         concat(" In ballot ", epoch_label(entry.ballot), " it has been accepted by ",
-               spoken_servers(entry.by), ", which is a quorum, whether or not any server knows that.");
+               spoken_servers(entry.by), ", which is a quorum, whether or not any server knows that."),
+        world.config().names);
     return;
   }
 }

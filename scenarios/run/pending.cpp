@@ -5,7 +5,9 @@
 #include "base/sort_indexes.h"
 #include "base/text.h"
 #include "view/lookup.h"
+#include "view/named_observation.h"
 #include "world/describe.h"
+#include "world/describe_names.h"
 #include "world/signing_clients.h"
 
 namespace paxoscope {
@@ -18,16 +20,16 @@ void add_messages(const Observation& seen, Items& items) {
   for (const MessageView& message : seen.messages) {
     PendingItem item{.id = concat("message ", message.id),
                      .text = concat(message.name, message.value.empty() ? "" : " " + message.value, " from ",
-                                    server_label(message.from), " to ", server_label(message.to)),
+                                    server_name(seen, message.from), " to ", server_name(seen, message.to)),
                      .action = {.kind = ActionKind::deliver, .message_id = message.id},
                      .due_us = message.deliver_us};
     if (message.tray == TrayState::waiting || message.tray == TrayState::withheld) {
       item.action.kind = ActionKind::send_held;
       item.due_us = -1;
-      item.reason = message.tray == TrayState::waiting ? "it waits in the tray" : server_label(message.from) + " has withheld it";
+      item.reason = message.tray == TrayState::waiting ? "it waits in the tray" : server_name(seen, message.from) + " has withheld it";
     } else if (const ServerView* server = server_of(seen, message.to); server != nullptr && server->status != ServerStatus::up) {
       item.possible = server->status != ServerStatus::paused;
-      item.reason = concat(server_label(server->id), item.possible ? " is down, so the message will be lost" : " is paused, so this has to wait");
+      item.reason = concat(server_name(seen, server->id), item.possible ? " is down, so the message will be lost" : " is paused, so this has to wait");
     }
     items.push_back(std::move(item));
   }
@@ -37,7 +39,7 @@ void add_timers(const Observation& seen, Items& items) {
   for (const ServerView& server : seen.servers)
     for (const TimerView& timer : server.timers)
       items.push_back({.id = concat("timer ", server_label(server.id), " ", timer.id),
-                       .text = concat(server_label(server.id), "'s ", timer.id, " timer"),
+                       .text = concat(server_name(seen, server.id), "'s ", timer.id, " timer"),
                        .action = {.kind = ActionKind::fire, .a = server.id, .text = timer.id},
                        .due_us = seen.time_us + timer.remaining_us});
 }
@@ -50,11 +52,11 @@ PendingItem by_itself(std::string id, std::string text, TimeUs due_us, std::stri
 void add_disks(const World& world, Items& items) {
   for (const auto& host : world.hosts()) {
     if (host.disk.queue().empty()) continue;
-    const std::string name = server_label(host.id);
+    const std::string name = server_label(host.id), shown = server_name(world.config().names, host.id);
     const bool full = host.disk.next() == nullptr, stands = host.status != ServerStatus::up;
-    items.push_back(by_itself("disk " + name, concat(name, "'s disk write completes"), host.disk.queue()[0].due_us,
+    items.push_back(by_itself("disk " + name, concat(shown, "'s disk write completes"), host.disk.queue()[0].due_us,
                               full     ? "the disk is full"
-                              : stands ? name + " is paused, so this has to wait"
+                              : stands ? shown + " is paused, so this has to wait"
                                        : "happens automatically"));
   }
 }
@@ -72,10 +74,10 @@ void add_clients(const World& world, Items& items) {
                        .reason = "unless enough matching replies arrive first"});
     } else if (!client.open.empty()) {
       const auto& waiting = client.open[0];
-      items.push_back(by_itself("client " + name, concat(name, "'s request to ", server_label(waiting.at), " times out"),
+      items.push_back(by_itself("client " + name, concat(name, "'s request to ", server_name(world.config().names, waiting.at), " times out"),
                                 waiting.due_us, "unless a response arrives first"));
     } else if (client.next_us >= 0) {
-      items.push_back(by_itself("client " + name, concat(name, " sends a request to ", server_label(client.at)), client.next_us,
+      items.push_back(by_itself("client " + name, concat(name, " sends a request to ", server_name(world.config().names, client.at)), client.next_us,
                                 "happens automatically"));
     }
   }
@@ -87,12 +89,12 @@ void add_hindrances(const Observation& seen, Items& items) {
     if (server.status == ServerStatus::up) continue;
     const std::string name = server_label(server.id);
     const bool paused = server.status == ServerStatus::paused;
-    items.push_back(by_itself("server " + name, name + "'s timers", -1, paused ? "the server is paused" : "the server is down"));
+    items.push_back(by_itself("server " + name, server_name(seen, server.id) + "'s timers", -1, paused ? "the server is paused" : "the server is down"));
   }
   for (const LinkView& link : seen.links)
     if (!link.up)
       items.push_back(by_itself(concat("link ", server_label(link.from), server_label(link.to)),
-                                concat("Messages from ", server_label(link.from), " to ", server_label(link.to)), -1,
+                                concat("Messages from ", server_name(seen, link.from), " to ", server_name(seen, link.to)), -1,
                                 "the link is cut"));
 }
 
@@ -100,7 +102,8 @@ void add_hindrances(const Observation& seen, Items& items) {
 
 std::vector<PendingItem> pending_items(const World& world) {
   Items items;
-  const Observation seen = describe(world, LogWindow{1, 0});
+  Observation seen = describe(world, LogWindow{1, 0});
+  if (!seen.names.empty()) name_observation(seen, letters_used_as_values(world));
   add_messages(seen, items);
   add_timers(seen, items);
   add_disks(world, items);

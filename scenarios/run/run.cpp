@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "protocols.h"
 #include "scenarios/run/portable_action.h"
+#include "world/describe_names.h"
 #include "world/initial_logs.h"
 #include "world/placement.h"
 
@@ -67,8 +68,10 @@ void Run::pause_at(std::vector<Stop> stops) {
 
 std::vector<Violation> Run::violations() const {
   std::vector<Violation> violations = simulation_.state().checker.violations();
+  if (!world().config().names.empty())
+    for (Violation& violation : violations) violation.text = with_server_names(violation.text, world());
   if (!comparison_) return violations;
-  const std::vector<Violation>& right = beside()->simulation().state().checker.violations();
+  const std::vector<Violation> right = beside()->violations();
   violations.insert(violations.end(), right.begin(), right.end());
   return violations;
 }

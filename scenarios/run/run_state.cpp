@@ -8,7 +8,9 @@
 #include "kinds/kinds.h"
 #include "replica/configurations.h"
 #include "view/notes.h"
+#include "view/server_names.h"
 #include "world/describe.h"
+#include "world/describe_names.h"
 
 namespace paxoscope {
 
@@ -45,7 +47,7 @@ std::string cut_label(const World& world, const Action& action) {
     for (const auto& to : world.hosts())
       if (from.id < to.id && from.id != identity_of(to.id) && !(world.link(from.id, to.id).up && world.link(to.id, from.id).up)) ++cut;
   if (cut == 0) return {};
-  if (cuts_links(action.kind)) return describe_action(action);
+  if (cuts_links(action.kind)) return describe_action(action, world.config().names);
   return quantity(cut, "link cut", "links cut");
 }
 
@@ -172,7 +174,7 @@ uint8_t notice_server(RunState& state, size_t position, TimelineBuilder* timelin
       flags |= kFlagLeader;
       if (timeline != nullptr) {
         timeline->has_followers(host.id, leads);
-        timeline->mark(MarkKind::leader_change, host.id, epoch_label(leads));
+        timeline->mark(MarkKind::leader_change, host.id, with_server_names(epoch_label(leads), state.world.config().names));
       }
     } else if (timeline != nullptr && promised == known.leads) {
       timeline->stops_leading(host.id);
@@ -215,7 +217,7 @@ void notice_action(RunState& state, const RunRecorder& recorder) {
     }
   // A counterexample delivers every message by hand, and the arrows show that already.
   if (action.hold_us > 0 && action.kind == ActionKind::deliver) return;
-  timeline->mark(MarkKind::action, action.a, describe_action(action));
+  timeline->mark(MarkKind::action, action.a, describe_action(action, state.world.config().names));
 }
 
 }  // namespace
@@ -354,15 +356,15 @@ void stand_still(RunState& state, RunRecorder& recorder) {
 
 /// Says what began with this event, if something did.
 static void note_beginning(const World& world, const EventInfo& info, TimelineBuilder& timeline) {
-  if (info.kind == EventKind::timer) timeline.begins(concat(server_label(info.server), "'s ", is_client(info.server) ? "request" : info.timer, " timeout"));
-  if (info.kind == EventKind::action || info.kind == EventKind::script) timeline.begins(describe_action(info.action));
+  if (info.kind == EventKind::timer) timeline.begins(concat(server_name(world.config().names, info.server), "'s ", is_client(info.server) ? "request" : info.timer, " timeout"));
+  if (info.kind == EventKind::action || info.kind == EventKind::script) timeline.begins(describe_action(info.action, world.config().names));
   if (info.kind != EventKind::client) return;
   const History& history = world.history();
   for (uint64_t at = history.length(); at > 0 && history.at(at).event == info.number; --at) {
     const HistoryEvent& one = history.at(at);
     if (one.ends()) continue;
     return timeline.begins(concat(operation_id(one.command.client, one.command.number), ": k", one.command.client, " sends ",
-                                  one.command.label(), " to ", server_label(one.server)));
+                                  one.command.label(), " to ", server_name(world.config().names, one.server)));
   }
 }
 
@@ -399,7 +401,7 @@ uint8_t after_event(RunState& state, const RunRecorder& recorder) {
   for (size_t i = violations_before; i < state.checker.violations().size(); ++i) {
     flags |= kFlagViolation;
     if (timeline != nullptr)
-      timeline->mark(MarkKind::violation, world.actor(), state.checker.violations()[i].text);
+      timeline->mark(MarkKind::violation, world.actor(), with_server_names(state.checker.violations()[i].text, world));
   }
   return flags;
 }

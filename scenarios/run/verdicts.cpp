@@ -6,6 +6,7 @@
 #include "scenarios/run/completeness.h"
 #include "scenarios/run/run.h"
 #include "world/describe.h"
+#include "world/describe_names.h"
 
 namespace paxoscope {
 
@@ -69,6 +70,8 @@ std::vector<ExpectationResult> expectation_results(const Run& run) {
   for (const Expectation& expectation : scenario.expectations)
     results.push_back(evaluate(expectation, scenario, known));
   for (const std::string& error : state.director.errors()) results.push_back({error, false, true});
+  if (!scenario.world.names.empty())
+    for (ExpectationResult& result : results) result.text = with_server_names(result.text, state.world);
   for (ExpectationResult& limit : exceeded_limits(state, scenario)) results.push_back(std::move(limit));
   if (run.beside() == nullptr) return results;
   const std::vector<ExpectationResult> right = expectation_results(*run.beside());

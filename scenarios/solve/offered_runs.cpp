@@ -4,6 +4,8 @@
 #include "scenarios/file/writer.h"
 #include "scenarios/solve/solution_runs.h"
 #include "scenarios/solve/typed_servers.h"
+#include "view/server_names.h"
+#include "world/describe_names.h"
 
 namespace paxoscope::solve {
 namespace servers {
@@ -47,6 +49,8 @@ Result<ProofRun> find_run(const Question& question, std::string_view claim) {
   if (!typed) return fail(typed.error().text);
   Result<ProofRun> run = servers::run_for_claim(*typed, claim);
   if (!run) return run;
+  WorldConfig& world = run->scenario.world;
+  world.names = resize_server_names(names_in_logs(typed->scenario.world), world.servers.back());
   // A link to the run must store its scenario.
   const Result<std::string> source = write_scenario(run->scenario);
   if (!source) return fail(source.error().text);

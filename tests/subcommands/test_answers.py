@@ -26,7 +26,7 @@ class Answers(unittest.TestCase):
     def test_typed_logs_are_answered_for_the_initial_state(self):
         text = run("raft", FIGURE_8, "--answers").stdout
         self.assertIn("Answers for the initial state", text)
-        self.assertIn("A (S1) refuses: its last term is 4, and E's is 3.", text)
+        self.assertIn("S1 refuses: its last term is 4, and S5's is 3.", text)
         self.assertIn("Answers for event", run("raft", FIGURE_8, "--answers", "--until", "500ms").stdout)
 
     def test_json_has_the_answers_and_leaves_the_summary_unchanged(self):

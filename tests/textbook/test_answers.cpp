@@ -46,8 +46,8 @@ TEST_CASE("answers: an entry on a majority can be lost, until the leader's own e
                 "!safe up to 2", "entry 1.1 is safe", "entry 2.2 can be lost", "entry 2.2 can be committed",
                 "entry 2.3 can be committed", "S2 votes for S5", "S1 refuses S5", "logs are possible",
                 "!entry 9.9 can be lost", "!entry 9.9 is safe"});
-  check_says(*before, "A (S1) refuses: its last term is 4, and E's is 3.");
-  check_says(*before, "Stored on A, B and C, but a quorum is not enough.");
+  check_says(*before, "S1 refuses: its last term is 4, and S5's is 3.");
+  check_says(*before, "Stored on S1, S2 and S3, but a quorum is not enough.");
   check_claims(
       *typed("raft", 5, "S1: 1 2 4, S2: 1 2 4, S3: 1 2 4, S4: 1, S5: 1 3"),
       {"only A,B,C can win", "safe up to 3", "entry 2.3 cannot be committed", "entry 2.3 can be lost"});

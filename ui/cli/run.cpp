@@ -6,6 +6,7 @@
 
 #include "base/hash.h"
 #include "base/text.h"
+#include "scenarios/run/lettered_run.h"
 #include "ui/cli/command.h"
 #include "scenarios/export/diagrams.h"
 #include "scenarios/export/etcd_trace.h"
@@ -68,7 +69,7 @@ void print_text(const Scenario& scenario, const RunSummary& summary) {
   say("  ", summary.events, " events in ", time_label(summary.time_us), ", state ", hex16(summary.state_hash));
   std::string counts;
   for (const auto& server : summary.servers)
-    counts += concat("  ", server_label(server.id), " ", summary.has_log ? server.decided : server.held);
+    counts += concat("  ", server_name(scenario.world.names, server.id), " ", summary.has_log ? server.decided : server.held);
   if (summary.has_log) {
     say("  decided:", counts);
     say("  elected leader changes: ", summary.elected_leader_changes, ", deciding ballot changes: ", summary.leader_changes,
@@ -167,7 +168,13 @@ Result<std::vector<MetricsSeries>> write_metrics(const RunArguments& arguments, 
   return experiment.series();
 }
 
+/// JSON has the servers' letters, also in its sentences.
+void drop_names(Opened& opened) {
+  if (auto lettered = lettered_copy(*opened.run)) opened.run = std::move(lettered);
+}
+
 int run_one(const RunArguments& arguments, Opened opened) {
+  if (arguments.json) drop_names(opened);
   Run& run = *opened.run;
   if (const std::string problem = trace_problem(arguments, run); !problem.empty()) return bad_input(problem);
   const Result<ExperimentOptions> measuring = arguments.metrics.empty() ? ExperimentOptions{} : metrics_options(arguments, opened);
@@ -218,6 +225,7 @@ int run_links(const RunArguments& arguments) {
   for (std::string line; read_line(line);) {
     auto opened = open_linked(line);
     if (opened) {
+      drop_names(*opened);
       play(*opened);
       say(json_line(result_json(arguments, *opened)));
     } else {
