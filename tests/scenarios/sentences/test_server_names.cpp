@@ -138,7 +138,7 @@ TEST_CASE("server names: a scenario may use them, and its text gets them") {
   CHECK(step.text == "A proposer needs **S3**.");
   CHECK(step.question.answers[0].words == "S2 does");
   CHECK(step.question.answers[0].when->text == "role B down");
-  CHECK(write_scenario(load(*write_scenario(scenario))) == write_scenario(scenario));
+  CHECK(*write_scenario(load(*write_scenario(scenario))) == *write_scenario(scenario));
   CHECK(has(load_scenario(scenario_text("raft", "names = 'X Y'"), "x").error().text, "x:5:9: give 3 names"));
 }
 
