@@ -142,7 +142,7 @@ bool is_article_before(std::string_view rest) {
              : is_word_in(noun,
                           " server leader follower primary backup replica proposer acceptor participant "
                           "coordinator entry value log prefix configuration future proposal request "
-                          "message reply write rule certificate cluster majority ");
+                          "message reply write rule shadow certificate cluster majority ");
 }
 
 std::string with_server_names(std::string_view text, const std::vector<std::string>& names,

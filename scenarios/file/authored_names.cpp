@@ -31,7 +31,12 @@ struct AuthoredRenamer {
 
 void name_authored_text(Scenario& scenario) {
   if (scenario.world.names.empty()) return;
-  AuthoredRenamer rename{scenario.world.names};
+  // A small cluster's lesson may open with more servers, or ask about five, so a series continues that far.
+  std::vector<std::string> names = scenario.world.names;
+  constexpr size_t kImaginedServers = 5;
+  while (names.size() < kImaginedServers && !name_continuing(names, 0).empty())
+    names.push_back(name_continuing(names, names.size()));
+  AuthoredRenamer rename{names};
   for (const InitialLog& log : scenario.world.initial_logs) rename.values |= letters_in(log.value);
   for (const ScenarioStep& step : scenario.steps)
     for (const Action& action : step.actions)

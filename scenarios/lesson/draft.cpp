@@ -9,6 +9,7 @@
 #include "base/words.h"
 #include "scenarios/file/writer.h"
 #include "scenarios/run/played.h"
+#include "view/server_names.h"
 
 namespace paxoscope {
 
@@ -60,13 +61,6 @@ void claim_values(const std::string& text, const Observation& seen, std::vector<
   }
 }
 
-/// At the beginning of a sentence "A" is a server if a verb follows: "A stops", "A leads".
-bool is_article(std::string_view next) {
-  static constexpr std::string_view kVerbs[] = {"and", "or", "alone", "cannot", "can", "may", "must", "had", "will", "then"};
-  if (next.empty() || next.back() == 's') return false;
-  return std::find(std::begin(kVerbs), std::end(kVerbs), next) == std::end(kVerbs);
-}
-
 Question question_of(const DraftCard& card, TimeUs election_timeout_us) {
   Question question;
   question.words = card.question;
@@ -109,7 +103,8 @@ std::string with_marks(std::string_view text, const Observation& seen) {
     const std::string_view core = word.substr(0, length), rest = word.substr(length);
     const auto is_core = [&](const ServerView& server) { return server_label(server.id) == core; };
     const bool server = std::any_of(seen.servers.begin(), seen.servers.end(), is_core) &&
-                        !(core == "A" && begins && rest.empty() && is_article(i + 1 < words.size() ? words[i + 1] : ""));
+                        !(core == "A" && begins && rest.empty() && i + 1 < words.size() &&
+                          is_article_before(text.substr(static_cast<size_t>(words[i + 1].data() - text.data()))));
     const std::vector<std::string> values = values_in(seen);
     const bool value = core.find('=') != std::string_view::npos || core.find("\xc2\xb7") != std::string_view::npos ||
                        std::find(values.begin(), values.end(), core) != values.end();

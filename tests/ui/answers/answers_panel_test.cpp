@@ -18,10 +18,10 @@ TEST_CASE("answers tool: it opens after logs are typed, and plays each proof as 
   lab.press("Apply and rerun");
   const Run& run = *lab.app.run();
   CHECK(run.scenario().world.textbook);
-  CHECK(lab.value("D (S4)").starts_with("cannot win"));
-  CHECK(lab.find("Reason for D (S4)") == nullptr);
-  lab.press("Votes for D (S4)");
-  CHECK(lab.value("Reason for D (S4)") == "A (S1) refuses: its last term is 4, and D's is 1.");
+  CHECK(lab.value("S4").starts_with("cannot win"));
+  CHECK(lab.find("Reason for S4") == nullptr);
+  lab.press("Votes for S4");
+  CHECK(lab.value("Reason for S4") == "S1 refuses: its last term is 4, and S4's is 1.");
 
   lab.press("Show that E can win");
   CHECK(run.world().host(5)->facts.leads.number == 5);
