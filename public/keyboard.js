@@ -15,7 +15,7 @@ const kWithControl = new Set(['ArrowLeft', 'ArrowRight', 'z']);
 // Quick find stays the browser's; in a frame of another page so does what opens the map of all lessons.
 const kFramed = window.parent !== window;
 const kBrowserCharacters = new Set(kFramed ? ['/', '\''] : ['\'']);
-const kCharacters = new Set(`abcdefghilmnopqrtuvwxy0123456789[]+=-?${kFramed ? '' : '/'}`);
+const kCharacters = new Set(`abcdefghilmnopqrtuvwxyz0123456789[]+=-?${kFramed ? '' : '/'}`);
 
 export function keyNumber(event) {
   return kKeys[event.key.length === 1 ? event.key.toLowerCase() : event.key] ?? 0;

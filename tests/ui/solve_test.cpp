@@ -90,7 +90,7 @@ TEST_CASE("solve: a run opens in the lab at empty servers, and Solve keeps its a
   REQUIRE(shown.app.shown_solve_screen() == nullptr);
   const auto length_of_first_log = [&] { return shown.app.run()->observe({}).servers[0].log_length; };
   CHECK(shown.app.playing());
-  CHECK(shown.app.semantics().text().find("S1 is A, S2 is B") != std::string::npos);
+  CHECK(shown.value("Notice") == "Choose Solve to return to your question.");
   // Later events lose messages at this same moment. Playing must not draw their crosses yet.
   const int while_playing = shown.drawn(ink.danger);
   shown.app.play(false);

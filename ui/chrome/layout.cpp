@@ -14,6 +14,7 @@ constexpr float kTopBarHeight = 48, kStepHeight = 88, kTabsHeight = 44, kControl
                 kScrubberHeight = 52;
 constexpr float kStageHeight = 480, kMaxStageHeight = 800, kComparedCluster = 320;
 constexpr float kPhoneTopBar = 56, kPhoneStep = 104, kPhoneControls = 60, kPhoneScrubber = 44;
+constexpr float kSheetHeight = 164;
 
 /// Cuts parts off the edges of a rectangle.
 class Slicer {
@@ -137,10 +138,14 @@ void lay_out_comparison(Layout& layout, Slicer body) {
   place_tool_under_controls(layout, body);
 }
 
-void lay_out_presenter(Layout& layout, Slicer body) {
+/// The step keeps the whole width beside a tool, so that its text keeps its size.
+void lay_out_presenter(Layout& layout, Slicer body, bool with_tool) {
   layout.scrubber = body.bottom(kTabsHeight);
   layout.controls = body.bottom(kControlsHeight);
-  layout.run = run_in_columns(body.rest(), std::round(body.width() / 2));
+  const Rect step = body.top(kStepHeight);
+  if (with_tool) place_tool(layout, body.right(400));
+  const Rect cluster = body.left(std::round(body.width() / 2));
+  layout.run = {step, cluster, body.rest()};
 }
 
 void lay_out_upright_phone(Layout& layout, Slicer body, bool comparison) {
@@ -176,6 +181,18 @@ void lay_out_sideways_phone(Layout& layout, Slicer body, bool comparison) {
   layout.run = {step, left, body.rest()};
 }
 
+/// Gives `area` to one run's cluster or logs. The step stands beside a ring, which cannot use a wide area.
+RunLayout maximized_run(const Rect& area, LabPart part, bool with_step) {
+  Slicer parts(area);
+  RunLayout run;
+  if (with_step && part == LabPart::cluster && parts.width() > 1.5f * parts.height())
+    run.step = parts.left(std::round(parts.width() * 0.3f));
+  else if (with_step)
+    run.step = parts.bottom(kStepHeight);
+  (part == LabPart::cluster ? run.cluster : run.logs) = parts.rest();
+  return run;
+}
+
 }  // namespace
 
 Layout lay_out(float width, float height, LayoutMode mode) {
@@ -193,12 +210,43 @@ Layout lay_out(float width, float height, LayoutMode mode) {
     lay_out_upright_phone(layout, body, comparison);
   else if (comparison)
     lay_out_comparison(layout, body);
-  else if (mode == LayoutMode::presenter)
-    lay_out_presenter(layout, body);
+  else if (mode != LayoutMode::one_run)
+    lay_out_presenter(layout, body, mode == LayoutMode::presenter_with_tool);
   else if (layout.narrow)
     lay_out_narrow(layout, body);
   else
     lay_out_three_columns(layout, body);
+  return layout;
+}
+
+Layout maximize(const Layout& usual, LabPart part, float picker_height, bool with_actions) {
+  constexpr float kMinTimelineWidth = 1000;
+  const bool comparison = usual.right_run.cluster.width() > 0;
+  Layout layout;
+  layout.view = usual.view;
+  layout.top_bar = usual.top_bar;
+  layout.phone = usual.phone;
+  layout.narrow = usual.narrow;
+  Slicer body({{0, usual.top_bar.max.y}, usual.view.max});
+  const bool upright = body.width() < body.height();
+  layout.controls = body.bottom(usual.controls.height() / scale());
+  if (picker_height > 0) layout.picker = body.bottom(picker_height / scale());
+  if (with_actions) layout.actions = upright ? body.bottom(kSheetHeight) : body.right(std::round(body.width() / 2));
+  layout.stage = body.rest();
+  // The Timeline tool has a shorter header, and can show two runs.
+  const bool needs_tool = comparison || usual.phone || body.width() < kMinTimelineWidth;
+  layout.maximized = part == LabPart::timeline && needs_tool ? LabPart::tool : part;
+  if (layout.maximized == LabPart::tool) {
+    place_tool(layout, layout.stage);
+  } else if (part == LabPart::timeline) {
+    layout.timeline = layout.stage;
+  } else if (comparison) {
+    const Rect first = upright ? body.top(std::round(body.height() / 2)) : body.left(std::round(body.width() / 2));
+    layout.run = maximized_run(first, part, !layout.phone);
+    layout.right_run = maximized_run(body.rest(), part, !layout.phone);
+  } else {
+    layout.run = maximized_run(layout.stage, part, !layout.phone);
+  }
   return layout;
 }
 
@@ -207,7 +255,7 @@ void extend_phone_sheet(Layout& layout) {
 }
 
 void lower_phone_sheet(Layout& layout) {
-  constexpr float kSheetHeight = 164, kMinClusterHeight = 240, kMinLogsHeight = 140, kLogsHeight = 190;
+  constexpr float kMinClusterHeight = 240, kMinLogsHeight = 140, kLogsHeight = 190;
   if (!layout.phone || layout.tool.min.x != 0 || layout.run.logs.width() <= 0) return;
   Slicer body({layout.run.cluster.min, layout.tool.max});
   const Rect sheet = body.bottom(kSheetHeight);

@@ -14,6 +14,9 @@ struct RunLayout {
   Rect logs;
 };
 
+/// A part of the lab that can be maximized.
+enum class LabPart : uint8_t { none, cluster, logs, tool, timeline };
+
 /// Rectangles in device pixels. A part without width is not shown.
 struct Layout {
   Rect view;
@@ -27,16 +30,24 @@ struct Layout {
   Rect scrubber;
   bool phone = false;
   bool narrow = false;  ///< The view is too narrow for three columns.
+  LabPart maximized = LabPart::none;
+  // These three exist only while a part is maximized.
+  Rect stage;    ///< The room that the maximized part fills.
+  Rect picker;   ///< The servers to which an armed action can be applied.
+  Rect actions;  ///< A phone's sheet of actions.
 
   [[nodiscard]] bool timeline_folded() const { return timeline.width() <= 0; }
   /// Returns the tool together with its tabs.
   [[nodiscard]] Rect tool_column() const { return {tabs.min, tool.max}; }
+  /// Returns the area at whose foot the notice stands. It keeps clear of the controls.
+  [[nodiscard]] Rect notice_area() const { return tool.width() > 0 ? tool : stage.width() > 0 ? stage : run.step; }
 };
 
 enum class LayoutMode : uint8_t {
   one_run,
   comparison,
   presenter,  ///< The cluster and the logs fill the width, and there is no tool.
+  presenter_with_tool,
 };
 
 /// Lays out a view of this many device pixels. A phone's layout is the same in presenter mode.
@@ -45,5 +56,10 @@ Layout lay_out(float width, float height, LayoutMode mode = LayoutMode::one_run)
 void extend_phone_sheet(Layout& layout);
 /// Lowers an upright phone's sheet to three rows of buttons and puts the logs above it, if they then fit.
 void lower_phone_sheet(Layout& layout);
+
+/// Returns `usual` with everything between the top bar and the controls given to `part`, except for a server
+/// picker of `picker_height` device pixels and a phone's sheet of actions. The cluster and the logs keep
+/// their step unless the view is a phone's.
+Layout maximize(const Layout& usual, LabPart part, float picker_height, bool with_actions);
 
 }  // namespace paxoscope::ui

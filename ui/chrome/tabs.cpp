@@ -75,10 +75,6 @@ void draw_more_menu(Context& context) {
   if (chosen >= 0) ask(context, cmd::ShowPanel{menu.listed[static_cast<size_t>(chosen)]->id});
 }
 
-bool more_menu_is_open(Memory& memory) {
-  return memory.of<MoreMenu>(kMoreMenu).open;
-}
-
 void draw_tabs(Context& context, const Rect& row, std::span<const Panel* const> offered,
                const Panel* last_used, const Panel* open) {
   const Observation& seen = context.frame.observation;
@@ -88,8 +84,8 @@ void draw_tabs(Context& context, const Rect& row, std::span<const Panel* const> 
                  .style = ButtonStyle::plain,
                  .opens_menu = true,
                  .selected = menu.open};
-  const float inset = px(phone() ? 0 : 6), right = row.max.x - px(6);
-  Rect more_rect{{right - bar_button_width(more), row.min.y + inset}, {right, row.max.y - inset}};
+  const float inset = px(phone() ? 0 : 6), right = row.max.x - px(2);
+  Rect more_rect{{right - bar_button_width(more) + px(14), row.min.y + inset}, {right, row.max.y - inset}};
 
   std::vector<ToolTab> tabs;
   for (const Panel* panel : offered)
@@ -110,7 +106,6 @@ void draw_tabs(Context& context, const Rect& row, std::span<const Panel* const> 
   }
   while (tabs.size() > 1 && overflows()) tabs.erase(tabs.end() - (tabs.back().panel == open ? 2 : 1));
 
-  hairline(canvas(), {row.min.x, row.max.y - px(1)}, {row.max.x, row.max.y - px(1)}, ink.line);
   float x = row.min.x + px(kTabsMargin) - std::floor(gap / 2);
   for (const ToolTab& tab : tabs) {
     draw_tab(context, {{x, row.min.y}, {x + tab.width + gap, row.max.y}}, tab, tab.panel == open);

@@ -16,7 +16,4 @@ void draw_tabs(Context& context, const Rect& row, std::span<const Panel* const> 
 /// menu may cover: the accessibility mirror stacks items in the order of drawing.
 void draw_more_menu(Context& context);
 
-/// Returns whether the More menu is open, in which case it handles the Escape key.
-bool more_menu_is_open(Memory& memory);
-
 }  // namespace paxoscope::ui

@@ -294,7 +294,7 @@ void draw_presenter_bar(Context& context, const Rect& area, bool* panel_open, bo
     right = rect.min.x - px(8);
     return bar_button(context, key, rect, look);
   };
-  if (press("present", {.word = "Exit (Esc)", .icon = icon::times, .label = "Exit lecture mode"})) ask(context, cmd::TogglePresenter{});
+  if (press("present", {.word = "Exit", .icon = icon::times, .label = "Exit lecture mode"})) ask(context, cmd::TogglePresenter{});
   if (panel_open != nullptr &&
       press("presenter panel", {.word = "Panel", .icon = icon::columns, .label = *panel_open ? "Hide the panel" : "Show the panel", .selected = *panel_open}))
     *panel_open = !*panel_open;

@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "base/text.h"
+#include "ui/kit/open_menu.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -119,6 +120,10 @@ bool key_pressed(int imgui_key, bool repeat) {
 
 void cover(const Rect& rect) {
   covers_next.push_back(rect);
+}
+bool menu_is_open() {
+  const Rect view{{0, 0}, ImGui::GetIO().DisplaySize};
+  return std::any_of(covers_now.begin(), covers_now.end(), [&](const Rect& r) { return inside(view, r); });
 }
 Within::Within(Context& context, const Rect& rect) : context_(context) {
   only_within = &rect;

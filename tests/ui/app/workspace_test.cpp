@@ -218,7 +218,7 @@ TEST_CASE("workspace: presenter mode enlarges the type and has a visible exit") 
   CHECK(shown.beginning("A's log") != "nothing");
   shown.type('1');
   CHECK(is_open(shown, "State"));
-  CHECK(shown.app.drawn_scale() == 1);
+  CHECK(shown.app.drawn_scale() == 1.125f);
   press_key(shown, ImGuiKey_Escape);
   CHECK_FALSE(shown.app.presenting());
   shown.press("Lecture mode");

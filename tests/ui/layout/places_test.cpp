@@ -89,7 +89,9 @@ TEST_CASE("places: the parts tile every view, and a tool covers neither the clus
                           {844, 390},  {932, 430},  {768, 1024}, {1000, 608},  {1024, 640}, {1024, 768},
                           {1199, 900}, {1200, 640}, {1280, 720}, {1920, 1080}, {2560, 1440}};
   for (const ImVec2 size : sizes) {
-    for (const LayoutMode mode : {LayoutMode::one_run, LayoutMode::comparison, LayoutMode::presenter}) {
+    for (const LayoutMode mode : {LayoutMode::one_run, LayoutMode::comparison, LayoutMode::presenter,
+                                  LayoutMode::presenter_with_tool}) {
+      if (mode == LayoutMode::presenter_with_tool && size.x < 1024) continue;  // Its scale rules that out.
       CAPTURE(size.x);
       CAPTURE(static_cast<int>(mode));
       const Layout layout = lay_out(size.x, size.y, mode);

@@ -3,7 +3,7 @@
 #include "base/text.h"
 #include "scenarios/grading/submission.h"
 #include "trace/text_pool.h"
-#include "ui/chrome/tabs.h"
+#include "ui/kit/open_menu.h"
 #include "ui/screens/assignment/attempt_source.h"
 #include "ui/screens/assignment/goal_bar.h"
 #include "ui/screens/lab/lab_export.h"
@@ -152,7 +152,7 @@ void AssignmentScreen::draw_work(Context& context, const Layout& layout) {
     follow_playhead(timeline_view_, shown_us, player_.end_us());
   follow_acting_server(context);
   handle_keys(context);
-  const float notice = shell_.notice.foot_height(layout.tool);
+  const float notice = shell_.notice.foot_height(layout.notice_area());
   workspace_.draw(context, layout,
                   {player_.cluster_observation(), nullptr, player_.playback().speed, run_menu_,
                    layout.tool.height() - notice >= px(240) ? notice : 0});
@@ -160,7 +160,7 @@ void AssignmentScreen::draw_work(Context& context, const Layout& layout) {
   if (context.frame.read_only) selection_.menu = {};
   draw_menus(context);
   draw_run_menu(context, layout.view, run_menu_);
-  end_frame(context, layout.tool, NoticePlace::foot);
+  end_frame(context, layout.notice_area(), NoticePlace::foot);
 }
 
 void AssignmentScreen::draw_form(Context& context, const Rect& area) {
@@ -204,6 +204,7 @@ HelpWords AssignmentScreen::help(const Frame& /*frame*/) const {
            {"Home  End", "jump to the start or end"},
            {"A–G", "select a server"},
            {"1  6", "state, pending"},
+           {"Z", "maximize a panel, or restore it"},
            {"Esc", "close or deselect"}},
           "How assignments work",
           "Nothing happens until you make a move. The Task tool lists the goal and the permitted actions. "
@@ -215,17 +216,22 @@ void AssignmentScreen::handle_keys(Context& context) {
   handle_transport_keys(context);
   if (key_pressed(ImGuiKey_Escape)) handle_escape();
   if (!shell_.letter_keys) return;
-  for (const unsigned character : typed_shortcuts())
-    if (!handle_common_key(character))
+  for (const unsigned character : typed_shortcuts()) {
+    if (character == 'z' || character == 'Z')
+      workspace_.toggle_maximized(workspace_.layout(shell_.view, false));
+    else if (!handle_common_key(character))
       handle_lab_key(context, character, player_.playback().speed, run_menu_);
+  }
 }
 
 /// Closes the topmost thing. Menus, the legend and gestures handle the key themselves.
 void AssignmentScreen::handle_escape() {
-  selection_.picked = 0;
-  if (std::exchange(selection_.armed, ArmedAction::none) != ArmedAction::none || more_menu_is_open(memory_) ||
-      selection_.gesture || selection_.menu.kind != Item::Kind::none ||
+  if (menu_is_open() || selection_.gesture || selection_.menu.kind != Item::Kind::none ||
       run_menu_.page != RunMenu::Page::closed || selection_.legend != 0 || dismiss_cards())
+    return;
+  selection_.picked = 0;
+  if (std::exchange(selection_.armed, ArmedAction::none) != ArmedAction::none ||
+      workspace_.restore_one_level())
     return;
   workspace_.sheet = PhoneSheet::none;
   selection_.eyes = 0;
@@ -293,7 +299,7 @@ void AssignmentScreen::apply_to_view(const Command& command) {
   } else if (is_command<cmd::ToggleChosen>(command)) {
     selection_.nobody_knows = !selection_.nobody_knows;
   } else if (is_command<cmd::ShowStage>(command)) {
-    workspace_.sheet = PhoneSheet::none;
+    workspace_.show_stage();
   }
 }
 

@@ -8,6 +8,7 @@
 #include "scenarios/run/analysis/log_conflicts.h"
 #include "scenarios/run/run.h"
 #include "ui/screens/lab/run_stage.h"
+#include "ui/kit/magnified.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lab/standing_view.h"
 #include "ui/views/algorithm/code_listing.h"
@@ -49,25 +50,28 @@ void BesideLab::refresh(const Run& run, const Observation& left, bool moved) {
   right_ = right.observe(window_);
 }
 
-void BesideLab::draw_runs(Context& context, const Layout& layout, StageStyle style) {
+float BesideLab::draw_runs(Context& context, const Layout& layout, StageStyle style, const MaximizeButtons& buttons) {
   const Item mine = std::exchange(selection_.hovering, {});
   if (context.selection.hovered.kind == Item::Kind::none && is_shared(mine)) context.selection.hovered = mine;
   selection_.hovered = is_shared(context.selection.hovered) ? context.selection.hovered : mine;
   selection_.path.clear();
 
+  float zoom = 1;
   const auto draw_run = [&](size_t side, const RunLayout& place) {
     const auto first_command = static_cast<std::ptrdiff_t>(context.commands.size());
     style.name = names_[side];
-    on_side(context, side, [&](Context& one) { draw_run_stage(one, place, one.frame.observation, style); });
+    on_side(context, side, [&](Context& one) { zoom = draw_run_stage(one, place, one.frame.observation, style, buttons); });
     if (std::any_of(context.commands.begin() + first_command, context.commands.end(), is_command<cmd::ShowPanel>)) tool_side_ = side;
   };
   const RunLayout& right = layout.right_run;
-  if (right.cluster.width() <= 0) return draw_run(tool_side_, layout.run);
-  draw_run(0, layout.run);
+  const Rect& main = right.cluster.width() > 0 ? right.cluster : right.logs;
+  draw_run(main.width() > 0 ? 0 : tool_side_, layout.run);
+  if (main.width() <= 0) return zoom;
   draw_run(1, right);
-  const bool stacked = right.step.min.x == layout.run.step.min.x;
-  const ImVec2 end = stacked ? ImVec2{right.step.max.x, right.step.min.y} : ImVec2{right.step.min.x, std::max(right.cluster.max.y, right.logs.max.y)};
-  hairline(canvas(), right.step.min, end, ink.line2);
+  const ImVec2 corner = right.step.width() > 0 && right.step.min.y <= main.min.y ? right.step.min : main.min;
+  const float bottom = std::max({right.step.max.y, right.cluster.max.y, right.logs.max.y});
+  hairline(canvas(), corner, corner.x == 0 ? ImVec2{main.max.x, corner.y} : ImVec2{corner.x, bottom}, ink.line2);
+  return zoom;
 }
 
 void BesideLab::draw_tool(Context& context, const Rect& area, const Panel& panel) {
@@ -80,6 +84,7 @@ void BesideLab::draw_tool(Context& context, const Rect& area, const Panel& panel
     }
     return panel.draw(context, rest);
   }
+  if (panel.scope == PanelScope::left_run && magnification() > 1) return panel.draw(context, area);
   if (phone()) return draw_side_tool(context, area, panel, panel.scope == PanelScope::each_run ? tool_side_ : 0);
   const float split = std::round(area.middle().x);
   draw_side_tool(context, {area.min, {split, area.max.y}}, panel, 0);

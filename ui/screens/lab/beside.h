@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "ui/chrome/layout.h"
+#include "ui/screens/lab/maximize.h"
 #include "ui/screens/lab/standing.h"
 #include "ui/views/cluster/stage.h"
 #include "ui/views/panels/panels.h"
@@ -26,8 +26,8 @@ class BesideLab {
   // For these, the frame's run must have another one beside it, and must have been read.
 
   /// Draws each side's step, cluster and logs. If the layout has room for one side only, it gets the side on
-  /// which the user last opened a tool.
-  void draw_runs(Context& context, const Layout& layout, StageStyle style);
+  /// which the user last opened a tool. Returns the magnification.
+  float draw_runs(Context& context, const Layout& layout, StageStyle style, const MaximizeButtons& buttons);
   void draw_tool(Context& context, const Rect& area, const Panel& panel);
   /// Draws the right side's context menu, if it is open.
   void draw_right_menus(Context& context);

@@ -133,6 +133,7 @@ HelpWords lab_help(const Frame& frame) {
   add(panel_key_lines(frame));
   if (frame.observation.has_shadow_log) add({{"8", "show or hide shadow entries"}});
   add({{"+  -  0", "zoom the timeline in, out or to fit"},
+       {"Z", "maximize a panel, or restore it"},
        {"Q", "lecture mode"},
        {"/", "search"},
        {"Esc", "close or deselect"}});

@@ -12,8 +12,8 @@
 #include "trace/text_pool.h"
 #include "ui/chrome/control_bar.h"
 #include "ui/chrome/lab_menu.h"
-#include "ui/chrome/tabs.h"
 #include "ui/chrome/verdict_bar.h"
+#include "ui/kit/open_menu.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lab/lab_export.h"
 #include "ui/screens/lab/lab_keys.h"
@@ -26,15 +26,14 @@
 #include "ui/views/script/steps.h"
 #include "ui/views/state_area/log_area.h"
 #include "ui/views/traitor/tray_model.h"
-#include "ui/views/traitor/tray_view.h"
 #include "view/lookup.h"
 
 namespace paxoscope::ui {
 namespace {
 
-/// Presenter mode scales a layout of at least this size, in CSS pixels, to fill the view. Without a tool, a
-/// smaller one makes the cluster and the logs larger.
-const ImVec2 kPresenterSize{1280, 720}, kBarePresenterSize{1024, 640};
+/// Presenter mode scales a layout of at least this size, in CSS pixels, to fill the view. A comparison needs
+/// the larger one.
+const ImVec2 kPresenterSize{1024, 640}, kComparedPresenterSize{1280, 720};
 
 /// Returns whether `player` is at the end of a simulation without a script, which has no natural end.
 bool at_open_end(const RunPlayer& player) {
@@ -65,11 +64,6 @@ uint32_t size_after_choosing(const std::string& protocol, const Run& run) {
   return size_for_protocol(scenario.world, protocol);
 }
 
-/// Returns the area at whose foot the notice stands. It keeps clear of the cluster and the controls.
-Rect lab_notice_area(const Layout& layout) {
-  return layout.tool.width() > 0 ? layout.tool : layout.run.step;
-}
-
 }  // namespace
 
 // --- Choosing what is shown
@@ -88,11 +82,7 @@ void LabScreen::replay_actions() {
   player_.follow_run();
   player_.play(true);
   timeline_view_.order_chosen = timeline_view_.event_order = true;
-  std::string names;
-  for (const InitialLog& log : run.scenario().world.initial_logs)
-    if (!log.name.empty()) append_item(names, ", ", log.name, " is ", server_label(log.server));
-  shell_.notice.add_notice(concat(names.empty() ? "" : concat("In the lab, ", names, ". "),
-                                  "Choose Solve to return to your question."));
+  shell_.notice.add_notice("Choose Solve to return to your question.");
 }
 
 void LabScreen::show_source(std::unique_ptr<RunSource> source) {
@@ -221,7 +211,7 @@ Layout LabScreen::make_layout() const {
 
 float LabScreen::presentation_scale() const {
   if (!workspace_.presenting) return 0;
-  const ImVec2 size = workspace_.presenter_panel || compares() ? kPresenterSize : kBarePresenterSize;
+  const ImVec2 size = compares() ? kComparedPresenterSize : kPresenterSize;
   const float fitting = std::min(shell_.view.width() / size.x, shell_.view.height() / size.y);
   return std::clamp(std::floor(fitting * 8) / 8, 0.5f, 4.0f);  // Eighths keep lines sharp.
 }
@@ -262,7 +252,7 @@ bool LabScreen::draw() {
   if (player_.source() != nullptr) follow_acting_server(context);
   handle_keys(context);
   // A tall tool makes room for the notice, so that the card hides none of its buttons.
-  const float notice = shell_.notice.foot_height(lab_notice_area(layout));
+  const float notice = shell_.notice.foot_height(layout.notice_area());
   const bool has_room = notice > 0 && layout.tool.height() - notice >= px(240);
   std::optional<Observation> tidied;
   if (debugger_.state().diagnosis)
@@ -282,21 +272,26 @@ bool LabScreen::draw() {
   if (const RunMenu::Page page = std::exchange(shell_.bar.run_page, RunMenu::Page::closed);
       page != RunMenu::Page::closed)
     run_menu_.open(page, {layout.phone ? layout.view.max.x : shell_.bar.protocol_left, layout.top_bar.max.y});
-  end_frame(context, lab_notice_area(layout), NoticePlace::foot);
+  end_frame(context, layout.notice_area(), NoticePlace::foot);
   return animating;
 }
 
 void LabScreen::draw_bar(Context& context, const Layout& layout) {
-  if (workspace_.presenting)
-    draw_presenter_bar(
-        context, layout.top_bar, compares() ? nullptr : &workspace_.presenter_panel,
-        workspace_.shows_tool(layout) && workspace_.open_panel(context.frame, layout).id == PanelId::script);
-  else if (const TestedRun* test = tested_run(context.frame))
+  if (workspace_.presenting) {
+    const bool showed_tool = workspace_.shows_tool(layout);
+    bool shows_tool = showed_tool;
+    draw_presenter_bar(context, layout.top_bar, compares() ? nullptr : &shows_tool,
+                       showed_tool && workspace_.open_panel(context.frame, layout).id == PanelId::script);
+    if (shows_tool == showed_tool) return;
+    workspace_.presenter_panel = shows_tool;
+    workspace_.maximized = LabPart::none;
+  } else if (const TestedRun* test = tested_run(context.frame)) {
     draw_verdict_bar(context, layout.top_bar, *test, shell_.bar);
-  else if (layout.phone)
+  } else if (layout.phone) {
     draw_phone_bar(context, layout.top_bar, shell_.bar);
-  else
+  } else {
     draw_top_bar(context, layout.top_bar, shell_.bar);
+  }
 }
 
 void LabScreen::refresh() {
@@ -366,25 +361,30 @@ void LabScreen::handle_keys(Context& context) {
   if (!shell_.letter_keys) return;
   // The zoom keys act on simulated time while a view with that axis is open.
   const bool event_order = timeline_view_.event_order;
-  if (compares() || workspace_.shows_panel(PanelId::history) || workspace_.shows_panel(PanelId::epochs))
+  const bool has_time_axis =
+      workspace_.shows_panel(PanelId::history) || workspace_.shows_panel(PanelId::epochs);
+  if (compares() || (has_time_axis && workspace_.maximized != LabPart::timeline))
     timeline_view_.event_order = false;
-  for (const unsigned character : typed_shortcuts())
-    if (!handle_common_key(character))
+  for (const unsigned character : typed_shortcuts()) {
+    if (character == 'z' || character == 'Z')
+      workspace_.toggle_maximized(make_layout());
+    else if (!handle_common_key(character))
       handle_lab_key(context, character, player_.playback().speed, run_menu_);
+  }
   timeline_view_.event_order = event_order;
 }
 
 /// Closes the topmost thing. Menus, the legend and gestures handle the key themselves.
 void LabScreen::handle_escape() {
+  if (menu_is_open() || selection_.gesture || selection_.menu.kind != Item::Kind::none ||
+      shell_.bar.menu != TopMenu::none || run_menu_.page != RunMenu::Page::closed || selection_.legend != 0 ||
+      std::exchange(shell_.bar.help_open, false) || dismiss_cards())
+    return;
   if (std::exchange(selection_.armed, ArmedAction::none) != ArmedAction::none) {
     selection_.picked = selection_.picked_twins = 0;
     return;
   }
-  if (workspace_.shows_panel(PanelId::traitor) && lie_menu_is_open(memory_)) return;
-  if (more_menu_is_open(memory_) || selection_.gesture || selection_.menu.kind != Item::Kind::none ||
-      shell_.bar.menu != TopMenu::none || run_menu_.page != RunMenu::Page::closed || selection_.legend != 0 ||
-      dismiss_cards())
-    return;
+  if (workspace_.restore_one_level()) return;
   if (workspace_.presenting) {
     send(cmd::TogglePresenter{});
   } else if (workspace_.sheet != PhoneSheet::none) {
@@ -456,7 +456,7 @@ void LabScreen::apply_to_view(const ViewCommand& command) {
                  },
                  [&](const cmd::OpenMenu& open) { selection_.menu = open.item; },
                  [&](const cmd::ToggleChosen&) { selection_.nobody_knows = !selection_.nobody_knows; },
-                 [&](const cmd::ShowStage&) { workspace_.sheet = PhoneSheet::none; },
+                 [&](const cmd::ShowStage&) { workspace_.show_stage(); },
                  [&](const cmd::ShowPanel& panel) { workspace_.show_panel(panel.id); },
                  [&](const cmd::OpenMessageFilter& open) { run_menu_.open(RunMenu::Page::shown, open.at); },
                  [&](const cmd::TogglePresenter&) {
@@ -537,6 +537,7 @@ void LabScreen::show_known_bug(const std::string& switch_id) {
 void LabScreen::show_marked_moment() {
   if (!marked_.is_set()) return;
   workspace_.choose_panel(PanelId::differences);
+  if (workspace_.maximized != LabPart::none) workspace_.show_panel(PanelId::differences);
   player_.invalidate();
 }
 

@@ -7,8 +7,11 @@
 #include "ui/chrome/control_bar.h"
 #include "ui/chrome/tabs.h"
 #include "ui/chrome/time_bar.h"
+#include "ui/kit/magnified.h"
+#include "ui/kit/open_menu.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lab/run_stage.h"
+#include "ui/screens/lab/server_picker.h"
 #include "ui/screens/lab/step_bar.h"
 #include "ui/views/recording/tested_frame.h"
 #include "ui/views/script/steps.h"
@@ -41,13 +44,24 @@ bool plots_replace_timeline(const Panel& panel, const Layout& layout) {
   return panel.draw_plots != nullptr && !layout.timeline_folded();
 }
 
+/// The History and Timeline tools lay themselves out for a large area, so they need no magnification.
+bool adapts_to_size(const Panel& panel) {
+  return panel.id == PanelId::history || panel.id == PanelId::timeline;
+}
+
 }  // namespace
 
 Layout Workspace::layout(const Rect& view, bool comparison) const {
-  const LayoutMode mode = comparison                       ? LayoutMode::comparison
-                          : presenting && !presenter_panel ? LayoutMode::presenter
-                                                           : LayoutMode::one_run;
+  const LayoutMode mode = comparison        ? LayoutMode::comparison
+                          : !presenting     ? LayoutMode::one_run
+                          : presenter_panel ? LayoutMode::presenter_with_tool
+                                            : LayoutMode::presenter;
   Layout layout = lay_out(view.width(), view.height(), mode);
+  if (maximized != LabPart::none) {
+    const bool is_timeline = maximized == LabPart::tool && shows_panel(PanelId::timeline);
+    return maximize(layout, is_timeline ? LabPart::timeline : maximized, picker_height_,
+                    layout.phone && sheet == PhoneSheet::actions);
+  }
   // These two are lists of events, and choosing one closes the sheet.
   const bool lists_events = shows_panel(PanelId::failure) || shows_panel(PanelId::prints);
   const bool needs_room = (shows_panel(PanelId::traitor) && newest_waiting_ != 0) ||
@@ -66,6 +80,41 @@ void Workspace::show_panel(PanelId id) {
   choose_panel(id);
   if (phone()) sheet = PhoneSheet::tools;
   presenter_panel |= presenting;
+  if (maximized != LabPart::none) maximized = LabPart::tool;
+}
+
+void Workspace::show_stage() {
+  sheet = PhoneSheet::none;
+  if (phone()) maximized = LabPart::none;
+}
+
+void Workspace::toggle_maximized(const Layout& layout) {
+  if (menu_is_open()) return;
+  const ImVec2 pointer = ImGui::GetIO().MousePos;
+  const auto points_at = [&](const Rect& one, const Rect& other) {
+    return one.contains(pointer) || other.contains(pointer);
+  };
+  const bool has_tool = shows_tool(layout);
+  if (maximized != LabPart::none)
+    maximized = LabPart::none;
+  else if (has_tool && layout.tool_column().contains(pointer) && !layout.scrubber.contains(pointer))
+    maximized = LabPart::tool;
+  else if (points_at(layout.run.logs, layout.right_run.logs))
+    maximized = LabPart::logs;
+  else if (points_at(layout.timeline, layout.scrubber))
+    maximized = LabPart::timeline;
+  else
+    maximized = has_tool && !points_at(layout.run.cluster, layout.right_run.cluster) ? LabPart::tool
+                                                                                     : LabPart::cluster;
+}
+
+bool Workspace::restore_one_level() {
+  if (maximized == LabPart::none) return false;
+  if (sheet == PhoneSheet::actions)
+    sheet = PhoneSheet::none;
+  else
+    maximized = LabPart::none;
+  return true;
 }
 
 void Workspace::close_panel(PanelId id) {
@@ -75,6 +124,7 @@ void Workspace::close_panel(PanelId id) {
 
 void Workspace::reset() {
   open_.reset();
+  maximized = LabPart::none;
   sheet = PhoneSheet::none;
   was_violated_ = false;
 }
@@ -84,7 +134,8 @@ const Panel& Workspace::open_panel(const Frame& frame, const Layout& layout) con
 }
 
 bool Workspace::shows_tool(const Layout& layout) const {
-  return layout.phone ? sheet == PhoneSheet::tools : layout.tool.width() > 0;
+  return layout.phone && layout.maximized == LabPart::none ? sheet == PhoneSheet::tools
+                                                           : layout.tool.width() > 0;
 }
 
 void Workspace::draw(Context& context, const Layout& layout, const WorkspaceContent& content) {
@@ -94,6 +145,8 @@ void Workspace::draw(Context& context, const Layout& layout, const WorkspaceCont
   const bool comparing = content.comparison != nullptr;
   if (std::exchange(was_comparing_, comparing) != comparing && open_)
     comparing ? choose_panel(PanelId::metrics) : close_panel(PanelId::metrics);
+  // Where the timeline cannot have the stage to itself, its tool stands in for it.
+  if (maximized == LabPart::timeline && layout.maximized == LabPart::tool) show_panel(PanelId::timeline);
   if (!open_) choose_panel(first_panel(frame).id);
   // A new violation is explained at once, unless the user is working with another tool.
   const bool violated = is_violated(frame.observation);
@@ -105,27 +158,33 @@ void Workspace::draw(Context& context, const Layout& layout, const WorkspaceCont
   // Pending is drawn after the cluster, so the cluster shows the numbers that it gave in the last frame.
   if (!shows_tool(layout) || !shows_panel(PanelId::pending)) context.selection.numbered_messages.clear();
   const Item chosen_before = context.selection.chosen;
-  draw_runs(context, layout, content);
+  const MaximizeButtons buttons{layout, maximized};
+  const float zoom = draw_runs(context, buttons, content);
   context.selection.numbered_messages.clear();
   const Item& chosen = context.selection.chosen;
   if (chosen != chosen_before && chosen.kind == Item::Kind::message) {
     const MessageView* message = message_of(frame.observation, chosen.number);
     if (message != nullptr && is_held(message->tray))
       ask(context, cmd::ShowPanel{PanelId::traitor});
-    else if (!shows_panel(PanelId::pending))
+    else if (!shows_panel(PanelId::pending) && layout.maximized == LabPart::none)
       ask(context, cmd::ShowPanel{PanelId::state});
   }
 
   const bool has_tool = shows_tool(layout);
-  if (has_tool) {
-    draw_tool(context, layout, content);
-  } else if (sheet == PhoneSheet::actions) {
-    const Rect area = layout.tool_column();
+  const bool is_maximized = layout.maximized != LabPart::none;
+  if (has_tool) draw_tool(context, buttons, content);
+  if (const Rect area = is_maximized ? layout.actions : layout.tool_column();
+      sheet == PhoneSheet::actions && area.width() > 0) {
     canvas().AddRectFilled(area.min, area.max, ink.bg1);
     hairline(canvas(), area.min, {area.max.x, area.min.y}, ink.line2);
     draw_act_sheet(context, area);
   }
-  draw_foot(context, layout, content);
+  if (layout.picker.width() > 0) draw_server_picker(context, layout.picker);
+  draw_foot(context, buttons, content);
+  if (is_maximized) buttons.draw_restore(context, zoom);
+  const bool hides_cluster = maximized != LabPart::none && maximized != LabPart::cluster;
+  const float picker_height = hides_cluster ? server_picker_height(context, layout.view.width()) : 0;
+  context.animating |= std::exchange(picker_height_, picker_height) != picker_height;
   if (has_tool) draw_more_menu(context);
   if (content.comparison != nullptr) content.comparison->draw_right_menus(context);
 }
@@ -146,7 +205,10 @@ void Workspace::follow_tray(Context& context, const Layout& layout) {
   }
 }
 
-void Workspace::draw_runs(Context& context, Layout layout, const WorkspaceContent& content) {
+float Workspace::draw_runs(Context& context, const MaximizeButtons& buttons,
+                           const WorkspaceContent& content) {
+  Layout layout = buttons.layout;
+  if (layout.maximized == LabPart::tool || layout.maximized == LabPart::timeline) return 1;
   if (sheet != PhoneSheet::none) {
     const Rect covered = layout.tool_column();
     for (RunLayout* run : {&layout.run, &layout.right_run})
@@ -154,11 +216,12 @@ void Workspace::draw_runs(Context& context, Layout layout, const WorkspaceConten
         if (overlap(*part, covered)) *part = {};
   }
   const StageStyle style{.quorum_marks = shows_tool(layout) && shows_panel(PanelId::election)};
-  if (content.comparison != nullptr) return content.comparison->draw_runs(context, layout, style);
-  draw_run_stage(context, layout.run, content.cluster, style);
+  if (content.comparison != nullptr) return content.comparison->draw_runs(context, layout, style, buttons);
+  return draw_run_stage(context, layout.run, content.cluster, style, buttons);
 }
 
-void Workspace::draw_tool(Context& context, const Layout& layout, const WorkspaceContent& content) {
+void Workspace::draw_tool(Context& context, const MaximizeButtons& buttons, const WorkspaceContent& content) {
+  const Layout& layout = buttons.layout;
   const Frame& frame = context.frame;
   const Panel& open = open_panel(frame, layout);
   if (open.place != PanelPlace::tab) last_used_ = open.id;
@@ -172,36 +235,55 @@ void Workspace::draw_tool(Context& context, const Layout& layout, const Workspac
 
   const Rect column = layout.tool_column();
   canvas().AddRectFilled(column.min, column.max, ink.bg1);
-  draw_tabs(context, layout.tabs, offered, last_used, &open);
+  const Rect& row = layout.tabs;
+  hairline(canvas(), {row.min.x, row.max.y - px(1)}, {row.max.x, row.max.y - px(1)}, ink.line);
+  const float tabs_right = buttons.draw(context, LabPart::tool, row, "the tool");
+  draw_tabs(context, {row.min, {tabs_right, row.max.y}}, offered, last_used, &open);
   const Rect body{layout.tool.min, {layout.tool.max.x, layout.tool.max.y - content.notice_height}};
-  if (content.comparison != nullptr)
-    content.comparison->draw_tool(context, body, open);
-  else
-    (plots_replace_timeline(open, layout) ? open.draw_summary : open.draw)(context, body);
+  {
+    // At this size, a tool has room for two columns, and each side of a comparison for one.
+    const Magnified magnified(adapts_to_size(open) ? 1 : buttons.zoom(layout.tool, {820, 360}));
+    if (content.comparison != nullptr)
+      content.comparison->draw_tool(context, body, open);
+    else
+      (plots_replace_timeline(open, layout) ? open.draw_summary : open.draw)(context, body);
+  }
   if (column.min.x > 0)
     hairline(canvas(), column.min, {column.min.x, column.max.y}, ink.line);
   else
     hairline(canvas(), column.min, {column.max.x, column.min.y}, layout.phone ? ink.line2 : ink.line);
 }
 
-void Workspace::draw_foot(Context& context, const Layout& layout, const WorkspaceContent& content) {
+void Workspace::draw_foot(Context& context, const MaximizeButtons& buttons, const WorkspaceContent& content) {
+  const Layout& layout = buttons.layout;
   const bool scrubber_covered = sheet != PhoneSheet::none && overlap(layout.scrubber, layout.tool_column());
-  if (layout.phone)
+  if (layout.phone) {
+    const PhoneSheet before = sheet;
     draw_phone_controls(context, layout.controls, sheet);
-  else
+    // The Tools button opens or closes its sheet in the usual layout.
+    if (sheet != before &&
+        (sheet == PhoneSheet::tools || (before == PhoneSheet::tools && sheet == PhoneSheet::none)))
+      maximized = LabPart::none;
+  } else {
     draw_transport(context, layout.controls, content.speed, content.menu);
+  }
 
   const Rect& area = layout.timeline_folded() ? layout.scrubber : layout.timeline;
-  if (scrubber_covered) return;
+  if (scrubber_covered || area.width() <= 0) return;
   canvas().AddRectFilled(area.min, area.max, ink.bg1);
+  const Rect header{area.min, {area.max.x, area.min.y + px(44)}};
   if (const Panel& open = open_panel(context.frame, layout); layout.timeline_folded()) {
-    draw_scrubber(context, area, content.menu, true);
+    const float right =
+        layout.phone ? area.max.x : buttons.draw(context, LabPart::timeline, area, "the timeline");
+    draw_scrubber(context, {area.min, {right, area.max.y}}, content.menu, true);
   } else if (shows_tool(layout) && plots_replace_timeline(open, layout)) {
-    const float split = area.min.y + px(44);
-    draw_scrubber(context, {area.min, {area.max.x, split}}, content.menu, false);
-    open.draw_plots(context, {{area.min.x, split}, area.max});
+    const float right = buttons.draw(context, LabPart::timeline, header, "the plots");
+    draw_scrubber(context, {area.min, {right, header.max.y}}, content.menu, false);
+    open.draw_plots(context, {{area.min.x, header.max.y}, area.max});
+    if (maximized == LabPart::timeline) maximized = LabPart::tool;
   } else {
     draw_timeline_area(context, area, content.menu);
+    buttons.draw(context, LabPart::timeline, header, "the timeline");
   }
   hairline(canvas(), area.min, {area.max.x, area.min.y}, ink.line);
 }

@@ -25,10 +25,12 @@ class Workspace {
   [[nodiscard]] Layout layout(const Rect& view, bool comparison) const;
   void draw(Context& context, const Layout& layout, const WorkspaceContent& content);
 
-  /// Opens a tool, and whatever has to be open for it to be seen.
+  /// Opens a tool, and whatever has to be open for it to be seen. It replaces a maximized part.
   void show_panel(PanelId id);
   /// Chooses the tool without opening a phone's sheet or the presenter's panel.
   void choose_panel(PanelId id);
+  /// Closes whatever hides the cluster and the logs on a phone.
+  void show_stage();
   /// Returns to the run's first tool if `id` is the open one.
   void close_panel(PanelId id);
   /// Forgets the user's choice, so that the next run starts with the tool that suits it.
@@ -38,6 +40,13 @@ class Workspace {
   /// Returns whether the tool can be seen.
   [[nodiscard]] bool shows_tool(const Layout& layout) const;
 
+  /// Restores the maximized part, or else maximizes the one under the pointer, the tool or the cluster.
+  void toggle_maximized(const Layout& layout);
+  /// Closes a phone's sheet of actions or else the maximized part, if a part is maximized. Returns false
+  /// otherwise.
+  bool restore_one_level();
+
+  LabPart maximized = LabPart::none;
   PhoneSheet sheet = PhoneSheet::none;
   bool presenting = false;
   bool presenter_panel = false;  ///< Presenter mode has the three columns.
@@ -45,12 +54,14 @@ class Workspace {
  private:
   /// Opens the Traitor tool for a new message that has paused Play, or that the script leaves to the user.
   void follow_tray(Context& context, const Layout& layout);
-  void draw_runs(Context& context, Layout layout, const WorkspaceContent& content);
-  void draw_tool(Context& context, const Layout& layout, const WorkspaceContent& content);
-  void draw_foot(Context& context, const Layout& layout, const WorkspaceContent& content);
+  /// Returns the magnification.
+  float draw_runs(Context& context, const MaximizeButtons& buttons, const WorkspaceContent& content);
+  void draw_tool(Context& context, const MaximizeButtons& buttons, const WorkspaceContent& content);
+  void draw_foot(Context& context, const MaximizeButtons& buttons, const WorkspaceContent& content);
 
   std::optional<PanelId> open_;       ///< Unset until a tool has been chosen for this run.
   std::optional<PanelId> last_used_;  ///< The last open panel that has no tab of its own.
+  float picker_height_ = 0;           ///< What the server picker needed at the end of the last frame.
   bool was_violated_ = false;
   bool was_comparing_ = false;
   bool was_playing_ = false;

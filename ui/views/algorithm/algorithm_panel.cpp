@@ -237,7 +237,7 @@ float draw_handler_status(Context& context, const AlgorithmMemory& kept, const R
   const bool ran = handler_ran(lines, kept.handler);
   const bool only_elsewhere = lines.empty() && !run.code().executed_lines().empty();
   const std::string status = ran ? concat(is_client(lines.front().server) ? "on client " : "on server ",
-                                          server_label(lines.front().server))
+                                          server_name(context.frame.observation, lines.front().server))
                              : only_elsewhere ? "shown only under Implementation"
                                               : "did not run";
   const std::string shown = ran              ? "Ran " + status

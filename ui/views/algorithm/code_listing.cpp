@@ -36,8 +36,9 @@ void show_variable_value(const Context& context, std::string_view variable) {
   for (const std::vector<Field>* fields : {&server->fields, &server->details})
     for (const Field& field : *fields)
       if (field.variable == variable && !field.value.text.empty())
-        append_item(values, ", ", field.peer == 0 ? "" : server_label(field.peer) + ": ", field.value.text);
-  if (!values.empty()) tooltip(concat(server_label(server->id), "'s ", variable, " is ", values));
+        append_item(values, ", ", field.peer == 0 ? "" : server_name(seen, field.peer) + ": ",
+                    field.value.text);
+  if (!values.empty()) tooltip(concat(server_name(seen, server->id), "'s ", variable, " is ", values));
 }
 
 bool is_keyword(std::string_view word) {

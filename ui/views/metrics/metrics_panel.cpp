@@ -19,7 +19,7 @@ namespace {
 
 constexpr auto kSimulationPerFrame = std::chrono::milliseconds(10);
 constexpr uint64_t kEventsPerClockReading = 64;
-constexpr float kSummaryCardWidth = 300, kMinWidthBesideCard = 860, kStackedPlotsHeight = 338;
+constexpr float kSummaryCardWidth = 300, kMinWidthBesideCard = 820, kStackedPlotsHeight = 338;
 constexpr float kMinWidthForBothPlots = 600;
 
 struct MetricsPanelState {
@@ -132,25 +132,24 @@ void draw_metrics(Context& context, const Rect& area) {
   if (results_or_reason(context, area, state) == nullptr) return;
   Experiment& experiment = *state.experiment;
   const std::vector<MetricsSeries>& series = experiment.series();
-  if (area.width() >= px(kMinWidthBesideCard) && area.height() < px(kStackedPlotsHeight)) {
+  if (area.width() >= px(kMinWidthBesideCard)) {
     const float split = area.max.x - px(kSummaryCardWidth + 32);
-    draw_metrics_plots(context, {area.min, {split + px(16), area.max.y}});
+    if (area.height() < px(kStackedPlotsHeight - 40))
+      draw_metrics_plots(context, {area.min, {split + px(16), area.max.y}});
+    else
+      draw_both_plots(context, {{area.min.x + px(16), area.min.y + px(4)}, {split, area.max.y - px(4)}},
+                      series);
     return draw_summary_column(context, {{split, area.min.y}, area.max}, state);
   }
-  const bool stacked = area.width() < px(kMinWidthBesideCard);
-  const float margin = px(8), plots_height = stacked ? px(kStackedPlotsHeight) : 0;
+  const float margin = px(8), plots_height = px(kStackedPlotsHeight);
   const float height = std::max(plots_height + summary_card_height() + 2 * margin, area.height());
   state.scroll.begin(context, area, height);
   {
     const Within within(context, area);
     const Rect content{{area.min.x + px(16), state.scroll.top()},
                        {area.max.x - px(16), state.scroll.top() + height - margin}};
-    const Rect card{{stacked ? content.min.x : content.max.x - px(kSummaryCardWidth),
-                     content.min.y + plots_height + margin},
-                    content.max};
-    const Rect plots{{content.min.x, content.min.y + px(4)},
-                     stacked ? ImVec2{content.max.x, content.min.y + plots_height}
-                             : ImVec2{card.min.x - px(12), content.max.y + px(4)}};
+    const Rect card{{content.min.x, content.min.y + plots_height + margin}, content.max};
+    const Rect plots{{content.min.x, content.min.y + px(4)}, {content.max.x, content.min.y + plots_height}};
     if (area.width() < px(kMinWidthForBothPlots))
       draw_one_plot(context, plots, series, state.narrow_plot);
     else

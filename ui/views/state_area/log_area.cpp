@@ -23,7 +23,7 @@ constexpr float kLogHeading = 44;
 constexpr float kLogLegendLine = 22;
 
 /// Draws the title, and returns the rest of the heading up to `right`.
-Rect draw_log_title(Context& context, const Rect& heading, float right, const std::string& title) {
+Rect draw_log_title(Context& context, const Rect& heading, float right, std::string_view title) {
   const float left = heading.min.x + px(16);
   const float end =
       left + elided_text({left, heading.middle().y}, Font::semibold, 14, ink.text, title, right - left);
@@ -155,29 +155,30 @@ void draw_certificate_heading(Context& context, const Rect& place) {
 
 }  // namespace
 
-void draw_log_area(Context& context, const Rect& area) {
+void draw_log_area(Context& context, const Rect& area, float heading_right, std::string_view name) {
   const Observation& seen = context.frame.observation;
-  const Rect heading{area.min, {area.max.x, area.min.y + px(kLogHeading)}};
+  const Rect heading{area.min,
+                     {heading_right > 0 ? heading_right : area.max.x, area.min.y + px(kLogHeading)}};
   const Rect body{{area.min.x, heading.max.y - px(phone() ? 0 : 2)}, area.max};
   const bool has_table = has_state_table(seen), has_registers = kind_of(seen).has_registers;
   const float right =
       draw_view_menu(context, heading, !has_table && !has_registers && !shows_certificates(context));
+  const auto draw_title = [&](std::string_view title) {
+    return draw_log_title(context, heading, right, name.empty() ? title : name);
+  };
   LogViewOptions::of(context.memory).drew_certificates = shows_certificates(context);
   if (has_table) {
     const StateTableHeading words = state_table_heading(seen);
-    draw_log_subtitle(draw_log_title(context, heading, right, words.title), words.subtitle);
+    draw_log_subtitle(draw_title(words.title), words.subtitle);
     draw_state_table(context, body);
   } else if (has_registers) {
-    draw_log_subtitle(draw_log_title(context, heading, right, "Registers"), "and the operations in progress");
+    draw_log_subtitle(draw_title("Registers"), "and the operations in progress");
     draw_registers(context, body);
   } else if (shows_certificates(context)) {
-    draw_certificate_heading(context, draw_log_title(context, heading, right, "Logs"));
+    draw_certificate_heading(context, draw_title("Logs"));
     draw_certificates(context, body, {.inspectable = true, .legend = true});
   } else {
-    draw_grid_and_legend(
-        context,
-        draw_log_title(context, heading, right, has_inferred_logs(seen) ? "Logs, as last heard" : "Logs"),
-        body);
+    draw_grid_and_legend(context, draw_title(has_inferred_logs(seen) ? "Logs, as last heard" : "Logs"), body);
   }
 }
 

@@ -1,12 +1,15 @@
 // The lab's log column: its heading, the View menu, every server's log, and a legend.
 #pragma once
 
+#include <string_view>
+
 #include "ui/kit/view.h"
 
 namespace paxoscope::ui {
 
 /// Draws the whole column. Protocols without a replicated log get their state table instead of the grid.
-void draw_log_area(Context& context, const Rect& area);
+/// The heading ends at `heading_right` unless that is 0. A `name` replaces its title.
+void draw_log_area(Context& context, const Rect& area, float heading_right = 0, std::string_view name = {});
 
 /// Returns the part of the logs to observe for the next frame. `memory` is the one that the column is drawn
 /// with, and `last` is the latest observation, of any window.
