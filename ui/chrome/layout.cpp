@@ -220,7 +220,7 @@ Layout lay_out(float width, float height, LayoutMode mode) {
 }
 
 Layout maximize(const Layout& usual, LabPart part, float picker_height, bool with_actions) {
-  constexpr float kMinTimelineWidth = 1000;
+  constexpr float kMinTimelineWidth = 1000, kMinTimelineHeight = 400;
   const bool comparison = usual.right_run.cluster.width() > 0;
   Layout layout;
   layout.view = usual.view;
@@ -233,8 +233,8 @@ Layout maximize(const Layout& usual, LabPart part, float picker_height, bool wit
   if (picker_height > 0) layout.picker = body.bottom(picker_height / scale());
   if (with_actions) layout.actions = upright ? body.bottom(kSheetHeight) : body.right(std::round(body.width() / 2));
   layout.stage = body.rest();
-  // The Timeline tool has a shorter header, and can show two runs.
-  const bool needs_tool = comparison || usual.phone || body.width() < kMinTimelineWidth;
+  // The Timeline tool needs less room for its header, and can show two runs.
+  const bool needs_tool = comparison || usual.phone || body.width() < kMinTimelineWidth || body.height() <= kMinTimelineHeight;
   layout.maximized = part == LabPart::timeline && needs_tool ? LabPart::tool : part;
   if (layout.maximized == LabPart::tool) {
     place_tool(layout, layout.stage);

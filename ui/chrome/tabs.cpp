@@ -101,7 +101,7 @@ void draw_tabs(Context& context, const Rect& row, std::span<const Panel* const> 
   if (overflows()) {  // More gives up its word before a tab gives up its place.
     more.word = "";
     more.icon = icon::chevron_down;
-    more_rect.min.x = right - bar_button_width(more);
+    more_rect.min.x = right - px(phone() ? 44 : 24);
     room = more_rect.min.x - left;
   }
   while (tabs.size() > 1 && overflows()) tabs.erase(tabs.end() - (tabs.back().panel == open ? 2 : 1));

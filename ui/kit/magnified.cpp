@@ -1,6 +1,5 @@
 #include "ui/kit/magnified.h"
 
-#include "base/assert.h"
 #include "ui/kit/theme.h"
 
 namespace paxoscope::ui {
@@ -10,15 +9,14 @@ float current_magnification = 1;
 
 }  // namespace
 
-Magnified::Magnified(float factor) : outer_scale_(scale()) {
-  PAXO_ASSERT(current_magnification == 1);
+Magnified::Magnified(float factor) : outer_scale_(scale()), outer_magnification_(current_magnification) {
   set_scale(outer_scale_ * factor);
-  current_magnification = scale() / outer_scale_;  // The scale has an upper limit.
+  current_magnification *= scale() / outer_scale_;  // The scale has an upper limit.
 }
 
 Magnified::~Magnified() {
   set_scale(outer_scale_);
-  current_magnification = 1;
+  current_magnification = outer_magnification_;
 }
 
 float magnification() {

@@ -4,7 +4,7 @@
 namespace paxoscope::ui {
 
 /// Multiplies `scale()`, and with it all sizes and text, while it is in scope. Rectangles and the pointer
-/// stay in device pixels, so a view needs no code of its own for it. Scopes do not nest.
+/// stay in device pixels, so a view needs no code of its own for it.
 class Magnified {
  public:
   explicit Magnified(float factor);
@@ -14,9 +14,10 @@ class Magnified {
 
  private:
   float outer_scale_;
+  float outer_magnification_;
 };
 
-/// Returns the factor of the `Magnified` that is in scope, or 1.
+/// Returns the combined factor of every `Magnified` in scope, or 1.
 float magnification();
 
 }  // namespace paxoscope::ui

@@ -31,10 +31,10 @@ struct Lab : Shown {
   bool shows_tab(std::string_view name) {
     return find_control(name) != nullptr && find_control(name)->state == 1;
   }
-  /// Returns the height of the font in which `words` are drawn, or 0.
+  /// Returns the height of the font of the first text that contains `words`, or 0.
   float text_size(std::string_view words) {
     for (const LayoutBox& box : record_frame(*this))
-      if (box.kind == LayoutBox::Kind::text && box.name == words) return box.size;
+      if (box.kind == LayoutBox::Kind::text && box.name.find(words) != std::string::npos) return box.size;
     return 0;
   }
 
@@ -46,8 +46,9 @@ struct Lab : Shown {
     CHECK(find("Step forward") != nullptr);
   }
   /// Checks the cluster, the logs and each tool that the run offers and that has not been checked yet.
-  void check_parts(const std::string& side = "") {
+  void check_parts() {
     settle();
+    const std::string side = find("Right: Why?") != nullptr ? "Right: " : "";
     dismiss_notice();
     if (phone() && find("More tools") != nullptr) press("Tools");
     for (const std::string part : {"Maximize the cluster", "Maximize the logs"}) {
@@ -99,13 +100,26 @@ TEST_CASE("layout: every panel, maximized") {
   }
 }
 
+TEST_CASE("layout: maximized panels with other protocols, and with 16 servers") {
+  Lab lab;
+  for (const char* id : {"raft-snapshot", "paxos-roles", "byzantine-commit", "two-phase-commit",
+                         "register-inversion", "lab"}) {
+    INFO(std::string(id));
+    lab.load(id, 0);
+    if (std::string_view(id) == "lab") lab.app.lab_screen().apply(cmd::SetServers{16});
+    lab.to(400'000);
+    lab.checked.clear();
+    lab.check_parts();
+  }
+}
+
 TEST_CASE("layout: every panel of a comparison, maximized") {
   for (const auto& [width, height] : {std::pair(1440, 900), {1280, 720}, {390, 844}}) {
     Lab lab(width, height);
     lab.load("steady-replication", 0);
     lab.app.lab_screen().apply(cmd::CompareWith{{"raft"}});
     lab.to(500'000);
-    lab.check_parts("Right: ");
+    lab.check_parts();
     CHECK(lab.checked.size() >= 18);
   }
 }
@@ -181,12 +195,12 @@ TEST_CASE("presenter mode: Escape on a menu or a card does not leave it") {
 
 TEST_CASE("presenter mode: opening a panel never shrinks the text") {
   Lab lab;
-  lab.load("lab", 0);
+  lab.load("steady-replication", 500'000);
   lab.type('q');
-  const float headline = lab.text_size("Initial state"), logs = lab.text_size("Logs");
+  const float headline = lab.text_size("appends"), logs = lab.text_size("Logs");
   REQUIRE(headline > 20);
   lab.press("Show the timeline");
-  CHECK(lab.text_size("Initial state") == headline);
+  CHECK(lab.text_size("appends") == headline);
   CHECK(lab.text_size("Logs") == logs);
   lab.press("Maximize the tool");
   CHECK(lab.text_size("Clocks") >= logs);

@@ -22,10 +22,10 @@ float restore_room() {
 
 /// Draws two arrows that point at `centre`. The icon font has no such symbol.
 void draw_restore_symbol(ImVec2 centre) {
-  for (const float sign : {-0.707f, 0.707f}) {
-    const ImVec2 inwards{sign, -sign};
-    canvas().AddLine(along(centre, inwards, -px(8)), along(centre, inwards, -px(4)), ink.accent, px(2));
-    arrow_head(canvas(), along(centre, inwards, -px(1)), inwards, px(6), ink.accent);
+  for (const float unit : {-scale(), scale()}) {
+    const auto at = [&](float x, float y) { return ImVec2{centre.x + x * unit, centre.y - y * unit}; };
+    canvas().AddLine(at(3, 3), at(7, 7), ink.accent, px(2));
+    canvas().AddTriangleFilled(at(0.5f, 0.5f), at(0.5f, 6.5f), at(6.5f, 0.5f), ink.accent);
   }
 }
 

@@ -44,9 +44,15 @@ bool plots_replace_timeline(const Panel& panel, const Layout& layout) {
   return panel.draw_plots != nullptr && !layout.timeline_folded();
 }
 
-/// The History and Timeline tools lay themselves out for a large area, so they need no magnification.
-bool adapts_to_size(const Panel& panel) {
-  return panel.id == PanelId::history || panel.id == PanelId::timeline;
+/// Returns how much a tool is magnified when it is maximized.
+float tool_zoom(const Panel& panel, const MaximizeButtons& buttons) {
+  // These two adapt to a large area by themselves.
+  if (panel.id == PanelId::history || panel.id == PanelId::timeline) return 1;
+  // The pseudo-code is one column, and Setup has two wide ones. The others need room for two narrow columns,
+  // which a comparison gives to its sides.
+  return buttons.zoom(buttons.layout.tool, panel.id == PanelId::algorithm ? ImVec2{680, 300}
+                                           : panel.id == PanelId::setup   ? ImVec2{900, 360}
+                                                                          : ImVec2{820, 360});
 }
 
 }  // namespace
@@ -241,8 +247,7 @@ void Workspace::draw_tool(Context& context, const MaximizeButtons& buttons, cons
   draw_tabs(context, {row.min, {tabs_right, row.max.y}}, offered, last_used, &open);
   const Rect body{layout.tool.min, {layout.tool.max.x, layout.tool.max.y - content.notice_height}};
   {
-    // At this size, a tool has room for two columns, and each side of a comparison for one.
-    const Magnified magnified(adapts_to_size(open) ? 1 : buttons.zoom(layout.tool, {820, 360}));
+    const Magnified magnified(tool_zoom(open, buttons));
     if (content.comparison != nullptr)
       content.comparison->draw_tool(context, body, open);
     else
