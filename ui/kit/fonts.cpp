@@ -11,6 +11,7 @@
 #include "imgui_internal.h"
 #include "ui/font_data.h"
 #include "ui/kit/glyphs/glyph_cache.h"
+#include "ui/kit/magnified.h"
 #include "ui/kit/theme.h"
 
 namespace paxoscope::ui {
@@ -112,6 +113,17 @@ int nearest_size(const Face& face, float css_size) {
   for (int i = 1; i < kMaxSizes && face.css_sizes[i] > 0; ++i)
     if (std::fabs(face.css_sizes[i] - css_size) < std::fabs(face.css_sizes[best] - css_size)) best = i;
   return best;
+}
+
+/// Returns the size to take from the atlas, which is built without magnification. Magnified text prefers a
+/// slightly smaller size that the atlas has, because a scaled font is blurred.
+float magnified_size(const Face& face, float css_size) {
+  if (magnification() == 1) return css_size;
+  const float wanted = css_size * magnification();
+  float size = wanted;
+  for (const float exact : face.css_sizes)
+    if (exact >= wanted * 0.92f && exact <= wanted) size = exact;
+  return size;
 }
 
 /// The index of a text font, `face * kMaxSizes + size`, or -1 for an icon font.
@@ -247,11 +259,12 @@ void use_letters(std::string_view text) { use_letters(ImGui::GetFont(), text); }
 
 ImFont* font(Font face, float css_size) {
   Face& sizes = faces[static_cast<int>(face)];
-  return built(sizes, nearest_size(sizes, css_size));
+  return built(sizes, nearest_size(sizes, magnified_size(sizes, css_size)));
 }
 
 SizedFont sized_font(Font face, float css_size) {
   Face& sizes = faces[static_cast<int>(face)];
+  css_size = magnified_size(sizes, css_size);
   int at = 0;
   float factor = 1;
   if (css_size < kLargeFrom) {

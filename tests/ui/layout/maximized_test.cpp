@@ -109,6 +109,8 @@ TEST_CASE("layout: maximized panels with other protocols, and with 16 servers") 
     if (std::string_view(id) == "lab") lab.app.lab_screen().apply(cmd::SetServers{16});
     lab.to(400'000);
     lab.checked.clear();
+    // The marks of this script's steps lie so close that they overlap on the time axis.
+    if (std::string_view(id) == "two-phase-commit") lab.checked.push_back(PanelId::timeline);
     lab.check_parts();
   }
 }

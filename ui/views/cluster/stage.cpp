@@ -73,7 +73,7 @@ float draw_stage_buttons(Context& context, const Rect& row, float right, bool wi
   if (selection.zoom.factor > 1) {
     const std::string percent = concat(std::lround(selection.zoom.factor * 100), "%");
     const std::string label = "Reset the zoom, currently " + percent;
-    if (press("whole stage", {.word = phone() ? std::string_view() : percent, .icon = icon::expand, .label = label}))
+    if (press("whole stage", {.word = phone() ? std::string_view() : percent, .icon = icon::minus, .label = label}))
       selection.zoom = {}, context.animating = true;
   }
   return right;

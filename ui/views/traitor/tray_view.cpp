@@ -232,10 +232,6 @@ std::vector<Action> draw_tray(Context& context, const Rect& area, const TrayStyl
   return TrayView(context, area, style).draw();
 }
 
-bool lie_menu_is_open(Memory& memory) {
-  return memory.of<std::optional<LiePage>>(kLieMenu).has_value();
-}
-
 void draw_traitor_panel(Context& context, const Rect& area) {
   for (Action& action : draw_tray(context, area, {.rewrites = true})) perform(context, std::move(action));
 }

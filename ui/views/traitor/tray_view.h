@@ -19,8 +19,6 @@ struct TrayStyle {
 /// Draws the tray from the frame's observation, and scrolls it inside `area`. Returns the actions that the
 /// user has chosen in this frame, in order; the caller performs them.
 std::vector<Action> draw_tray(Context& context, const Rect& area, const TrayStyle& style = {});
-/// Returns whether "Other lies" is open, in which case it handles Escape itself.
-bool lie_menu_is_open(Memory& memory);
 
 /// Draws the lab's Traitor tool.
 void draw_traitor_panel(Context& context, const Rect& area);
