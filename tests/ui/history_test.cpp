@@ -8,6 +8,8 @@ TEST_CASE("an operation says who asked what, how it ended and where it may have 
   Shown shown(history_fixture());
   shown.open_tool("History");
   CHECK(shown.count("Client ") == 3);
+  CHECK(shown.value("k1#2 get x \xe2\x86\x92 1").ends_with("sent to server A"));
+  shown.press("Reveal: Is this history linearizable?");
   CHECK(shown.value("k1#2 get x \xe2\x86\x92 1").find("completed, invoked at 1.200 s, took 140 ms, sent to server A, linearization point at 1.270 s") == 0);
   CHECK(shown.value("k1#5 w=1").find("pending") == 0);
   CHECK(shown.value("k3#4 x=8").find("outcome unknown") == 0);
@@ -21,6 +23,8 @@ TEST_CASE("what cannot be ordered is named and drawn in red, and only that") {
       for (OperationView& operation : fixed.observation.operations) operation.cannot_be_ordered = false;
     Shown shown(std::move(fixed));
     shown.open_tool("History");
+    CHECK(shown.drawn(with_alpha(theme_of(ThemeName::dark).danger, 0.45f)) == 0);
+    shown.press("Reveal: Is this history linearizable?");
     if (wrong) {
       CHECK(shown.value("Not linearizable") ==
             "**The history is not linearizable** for `x`. No valid order exists for k2#2 `x=3`, k1#3 `get x \xe2\x86\x92 3`, k1#4 `get x \xe2\x86\x92 1`.");

@@ -57,6 +57,8 @@ TEST_CASE("there is no tool for leaders or logs, and zones stand over the histor
   CHECK(shown.find("Key-value") == nullptr);
   CHECK(shown.find("Registers") != nullptr);
   shown.press("History");
+  CHECK(shown.find("x = 1") == nullptr);
+  shown.press("Reveal: Is this history linearizable?");
   CHECK(shown.value("x = 1") == "must be the value at some point from 0.010 s to 0.050 s");
   CHECK(shown.value("x = 2") == "must be the value from 0.140 s to 0.200 s");
 }

@@ -2,6 +2,7 @@
 
 #include <cmath>
 #include <string>
+#include <utility>
 
 #include "base/text.h"
 #include "ui/kit/bar_button.h"
@@ -59,11 +60,18 @@ void draw_position(Context& context, const Rect& row, bool labelled) {
 void draw_timeline_area(Context& context, const Rect& area, RunMenu& menu) {
   choose_timeline_order(context);
   const float split = area.min.y + px(44), middle = area.min.y + px(22);
-  draw_chosen_timeline(context, {{area.min.x, split}, area.max});
+  const Rect diagram{{area.min.x, split}, area.max};
+  draw_chosen_timeline(context, diagram);
   float left = area.min.x + px(16);
   left += std::ceil(text({left, middle}, Font::semibold, 14, ink.text, "Timeline")) + px(12);
   left = draw_order_switch(context, {left, middle}) + px(16);
-  float right = draw_timeline_export(context, {area.max.x - px(8), middle}) - px(4);
+  // The header ends with the lab's Maximize button, or with the wider Restore.
+  float right =
+      draw_timeline_export(context, {area.max.x - px(area.height() > px(400) ? 138 : 44), middle}) - px(4);
+  // The clocks' options take the place of the run's menus and position, unless there is room for all.
+  const float options_right =
+      draw_header_clock_options(context, {{left, area.min.y}, {right, split}}, diagram);
+  if (std::exchange(left, options_right) != options_right && right - left < px(520)) return;
   right = draw_run_menus(context, {{left, area.min.y}, {right, split}}, menu);
   right = draw_test_toggles(context, {right, middle});
   draw_position(context, {{left, area.min.y}, {right, split}}, false);

@@ -14,10 +14,15 @@ void type_logs(Shown& lab, const char* logs) {
 TEST_CASE("answers tool: it opens after logs are typed, and plays each proof as a branch") {
   Shown lab("empty-lab", 0, 1440);
   type_logs(lab, "S1: 1 2 4, S2: 1 2, S3: 1 2, S4: 1, S5: 1 3");
+  lab.press("Reveal: Can a real run produce this state?");
   CHECK(lab.value("Initial log check").find("S1 is A, S2 is B") != std::string::npos);
   lab.press("Apply and rerun");
   const Run& run = *lab.app.run();
   CHECK(run.scenario().world.textbook);
+  CHECK(lab.app.semantics().text().find("cannot win") == std::string::npos);
+  lab.press("Reveal: Who can win an election?");
+  CHECK(lab.count("Entry 2.2") == 0);
+  lab.press("Reveal: Which entries are safe?");
   CHECK(lab.value("S4").starts_with("cannot win"));
   CHECK(lab.find("Reason for S4") == nullptr);
   lab.press("Votes for S4");
@@ -35,7 +40,9 @@ TEST_CASE("answers tool: it opens after logs are typed, and plays each proof as 
   lab.press("Back to the question");
   CHECK(run.event() == 0);
   CHECK(lab.find("Proof") == nullptr);
+  CHECK(lab.count("Hide: ") == 2);
   lab.to(run.end_us());
+  CHECK(lab.count("Hide: ") == 0);
   CHECK(lab.value("Moment of the answers") == concat("For event ", run.event()));
 }
 
@@ -48,6 +55,7 @@ TEST_CASE("answers tool: it fits every window, and is offered only where it appl
   type_text(lab, "A: promised 4 (1, x), B: promised 4 accepted 2 y, C: empty");
   lab.press("Apply and rerun");
   CHECK(lab.value(lab.beginning("The run starts")).starts_with("The acceptors start with"));
+  lab.press("Reveal: Which values can be chosen?");
   CHECK(lab.value("Any new value").starts_with("cannot be chosen"));
   lab.press("Show that value x can be chosen");
   for (const ImVec2 size : {ImVec2{1440, 900}, ImVec2{1280, 720}, ImVec2{390, 844}}) {

@@ -18,6 +18,10 @@ TEST_CASE("clock timeline: selecting an event tells its past, its future and wha
   act_in_lab(lab, {"propose A x=1", "propose C x=2", "deliver 1", "deliver 5"});
   lab.press("Event B1");
   CHECK(lab.app.run()->event() == 3);
+  CHECK(lab.value("Event C1").ends_with("timestamp 1"));
+  CHECK(lab.value("Which events are concurrent with B1?").empty());
+  lab.press("Reveal: Which events are concurrent with B1?");
+  CHECK(lab.value("Which events are concurrent with B1?") == "Of the events shown: C1.");
   CHECK(lab.value("Event A1").ends_with("timestamp 1; past"));
   CHECK(lab.value("Event B1").starts_with("receives "));
   CHECK(lab.value("Event B1").ends_with("from A1; timestamp 2; selected"));
@@ -30,9 +34,38 @@ TEST_CASE("clock timeline: selecting an event tells its past, its future and wha
 
   // On a branch, A hears from C instead.
   act_in_lab(lab, {"deliver 3", "deliver 4"});
+  lab.press(lab.beginning("Reveal: "));
   CHECK(lab.value("Event A2").ends_with("[2,0,1]; concurrent"));
   lab.press("Event order");
   CHECK(lab.find("Event A2") == nullptr);
+}
+
+TEST_CASE("clock timeline: the example asks about a first election, and another event hides the answer") {
+  Shown lab("lab", 0, 1440);
+  for (const char* name : {"Logical clocks", "Both clocks", "Show an example"}) lab.press(name);
+  CHECK(lab.value("Event C2").ends_with("[1,0,2]; selected"));
+  lab.press("Reveal: Which events are concurrent with C2?");
+  CHECK(lab.value("Which events are concurrent with C2?") == "Of the events shown: A2, A3, B1–B4.");
+  for (const char* name : {"Event B1", "Event C2", "Show timestamps"}) lab.press(name);
+  CHECK(lab.value("Which events are concurrent with C2?").empty());
+  CHECK(lab.value("Event C2").find("timestamp") == std::string::npos);
+  lab.press("Undo: restore the previous run");
+  CHECK(lab.app.run()->scenario().world.servers.size() == 5);
+}
+
+TEST_CASE("layout: the clocks' discs, where the timeline is large") {
+  for (const int servers : {3, 5}) {
+    Shown lab(
+        concat("title = 't'\nduration = '1s'\nprotocols = ['raft']\n[cluster]\nservers = ", servers).c_str());
+    lab.start(1280, 1280);
+    lab.to(900'000);
+    for (const char* name : {"Logical clocks", "Both clocks"}) lab.press(name);
+    CHECK(layout_faults_of(lab) == "");
+    lab.press(lab.beginning("Reveal: "));
+    CHECK(layout_faults_of(lab) == "");
+    const std::string selected = lab.value("Selected event");
+    CHECK(lab.find("Event " + selected.substr(0, selected.find(". ")))->height >= 36);
+  }
 }
 
 TEST_CASE("clock timeline: a recording has clocks too") {
@@ -44,6 +77,7 @@ TEST_CASE("clock timeline: a recording has clocks too") {
   REQUIRE(open_recorded_files(lab.app, {&file, 1}));
   lab.settle();
   for (const char* name : {"Logical clocks", "Vector clocks", "Event A1"}) lab.press(name);
+  lab.press(lab.beginning("Reveal: "));
   CHECK(lab.value("Event 40.1") == "receives Ping from A1; timestamp [1,1]; future");
 }
 
@@ -76,8 +110,9 @@ TEST_CASE("layout: the timeline's clocks, which keep the selected event in view"
       lab.press("Logical clocks");
       for (const TimeUs time_us : {900'000, 300'000}) {
         lab.to(time_us);
-        for (const char* clock : {"Lamport clocks", "Vector clocks"}) {
+        for (const char* clock : {"Lamport clocks", "Vector clocks", "Both clocks"}) {
           lab.press(clock);
+          if (lab.count("Reveal: ") != 0) lab.press(lab.beginning("Reveal: "));
           const std::string faults = layout_faults_of(lab), selected = lab.value("Selected event");
           CHECK_MESSAGE(faults.empty(), concat(cluster.first, " at ", size.first, "\n", faults));
           CHECK(lab.find("Event " + selected.substr(0, selected.find(". "))) != nullptr);

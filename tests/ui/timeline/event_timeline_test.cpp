@@ -1,5 +1,5 @@
 // The timeline in event order.
-#include "tests/ui/shown.h"
+#include "tests/ui/input.h"
 #include "ui/views/print/pictures.h"
 #include "ui/views/timeline/event_columns.h"
 #include "ui/views/timeline/timeline.h"
@@ -89,4 +89,21 @@ TEST_CASE("event timeline: a click moves the playhead to an event that shares it
 }
 
 }  // namespace
+TEST_CASE("timeline: a click beside the middle of a marker lands on its event") {
+  Shown lab("empty-lab", 0, 1440);
+  Run& run = *lab.app.run();
+  run.seek_time(150'000);
+  REQUIRE(run.perform(*parse_action("propose A x=1"), 150'000));
+  const MarkRecord mark = run.timeline().marks.back();
+  for (const char* mode : {"Simulated time", "Event order"}) {
+    CAPTURE(mode);
+    lab.to(300'000);
+    lab.press(mode);
+    const SemanticItem* item = lab.find(mark.label);
+    REQUIRE(item != nullptr);
+    click_at(lab, {static_cast<float>(item->x + 1), static_cast<float>(item->y + 6)});
+    CHECK(run.event() == mark.event);
+  }
+}
+
 }  // namespace paxoscope::ui::event_timeline_test

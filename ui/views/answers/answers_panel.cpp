@@ -8,6 +8,7 @@
 #include "scenarios/answers/answer_sheet.h"
 #include "scenarios/run/proof_branch.h"
 #include "scenarios/run/run.h"
+#include "ui/kit/reveal.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
 
@@ -26,6 +27,8 @@ struct AnswersMemory {
   std::optional<std::pair<uint64_t, uint64_t>> moment;  ///< The simulation's revision and event.
   Result<ExamAnswers> answers = ExamAnswers{};
   AnswerSheet sheet;
+  size_t branch = 0;      ///< The branch of `moment`.
+  uint32_t revealed = 0;  ///< A bit for each of the sheet's sections whose answer is shown.
   std::optional<OpenProof> proof;
   std::string wanted_claim;  ///< To be proved once the run is back at `moment`.
   std::string failed_claim;
@@ -42,7 +45,11 @@ void update_answers(AnswersMemory& kept, const Frame& frame) {
     kept.proof.reset();
   const std::pair moment(run.simulation().revision(), run.event());
   if (kept.proof || kept.moment == moment || (frame.playing && kept.moment)) return;
+  // Another state is another question. The return from a proof changes only the revision.
+  if (!kept.moment || kept.moment->second != run.event() || kept.branch != run.branches().current())
+    kept.revealed = 0;
   kept.moment = moment;
+  kept.branch = run.branches().current();
   kept.answers = exam_answers(run.world(), run.simulation().state().chosen);
   kept.sheet = kept.answers ? write_answer_sheet(run.world(), *kept.answers) : AnswerSheet();
   kept.failed_claim.clear();
@@ -132,18 +139,28 @@ class AnswersColumn {
     int number = 0;
     for (const std::string& warning : kept_.sheet.warnings)
       say(concat("warning ", ++number), "Warning", warning, left_, 13, ink.danger);
-    for (const AnswerSection& section : kept_.sheet.sections) {
-      heading(section.question);
-      say(section.question, "Answer", section.answer, left_, 13, ink.text);
-    }
+    const std::vector<AnswerSection>& sections = kept_.sheet.sections;
+    for (size_t i = 0; i < sections.size(); ++i) draw_question(sections[i], 1U << i);
     // The short answers come first, so that all of them are in view.
-    for (const AnswerSection& section : kept_.sheet.sections) {
-      if (!section.rows.empty()) heading(section.rows_title);
-      for (const AnswerRow& row : section.rows) draw_row(row);
+    for (size_t i = 0; i < sections.size(); ++i) {
+      if ((kept_.revealed >> i & 1U) == 0 || sections[i].rows.empty()) continue;
+      heading(sections[i].rows_title);
+      for (const AnswerRow& row : sections[i].rows) draw_row(row);
     }
     heading("Assumptions");
     for (const std::string& assumption : kept_.sheet.assumptions)
       say(concat("assumption ", ++number), "Assumption", assumption, left_, 12, ink.text2);
+  }
+
+  void draw_question(const AnswerSection& section, uint32_t bit) {
+    const Rect row{{left_, y_ + px(4)}, {right_, y_ + px(4) + button_height()}};
+    bool revealed = (kept_.revealed & bit) != 0;
+    follow_focus("reveal " + section.question, row);
+    reveal_row(context_, row, section.question, revealed);
+    if (revealed && (kept_.revealed & bit) == 0) context_.semantics.say(section.answer);
+    kept_.revealed = revealed ? kept_.revealed | bit : kept_.revealed & ~bit;
+    y_ = row.max.y + px(4);
+    if (revealed) say(section.question, "Answer", section.answer, left_, 13, ink.text);
   }
 
   void heading(const std::string& title) {
@@ -232,14 +249,19 @@ class AnswersColumn {
     if (x > indent) y_ += button_height() + px(6);
   }
 
-  bool press(const std::string& name, const Rect& box, std::string_view word, const char* icon_text,
-             bool selected) {
-    const std::string key = "answers " + name;
+  /// Scrolls to a control when it gets the keyboard.
+  void follow_focus(const std::string& key, const Rect& box) {
     if (!context_.semantics.focused(key)) {
       if (kept_.focused == key) kept_.focused.clear();
     } else if (std::exchange(kept_.focused, key) != key) {
       kept_.scroll.reveal(context_, box.min.y - px(8), box.max.y + px(8));
     }
+  }
+
+  bool press(const std::string& name, const Rect& box, std::string_view word, const char* icon_text,
+             bool selected) {
+    const std::string key = "answers " + name;
+    follow_focus(key, box);
     const Rect seen = kept_.scroll.clipped(box);
     const bool pressed =
         seen.height() > px(8)

@@ -10,14 +10,21 @@
 
 namespace paxoscope::ui {
 
-enum class Timestamps : uint8_t { none, lamport, vector };
+enum class Timestamps : uint8_t { none, lamport, vector, both };
 
 struct ClockDiagramStyle {
   Timestamps timestamps = Timestamps::none;
   float zoom = 1;
   bool selectable = true;
   uint64_t last_run_event = UINT64_MAX;  ///< A message that ends after this event is drawn in flight.
+  bool shades = true;             ///< Otherwise nothing tells how an event relates to the selected one.
+  bool hides_timestamps = false;  ///< They keep their room, so that nothing moves when they are shown.
+  bool discs = false;             ///< Events are discs with their timestamps beside them, instead of boxes.
+  bool captions = false;          ///< A few words beside each disc say what happens in it.
 };
+
+/// Returns the style with the largest discs that `rows` have room for in `area`, or else the one with boxes.
+ClockDiagramStyle fitting_clock_style(const Rect& area, size_t rows);
 
 /// Lives for one frame. Events stand from left to right in the order of the run, on a row per process.
 class ClockDiagram {
@@ -31,27 +38,33 @@ class ClockDiagram {
   /// Draws the rows and the events that have been placed. Returns the event that the user pressed.
   std::optional<size_t> draw(std::optional<size_t> selected);
   [[nodiscard]] std::string name_of(size_t event) const;
+  /// Returns the placed events that are concurrent with `selected`, as in "A2, B1–B3". It may be empty.
+  [[nodiscard]] std::string concurrent_with(size_t selected) const;
 
  private:
   [[nodiscard]] float scaled(float css) const { return px(css * style_.zoom); }
-  [[nodiscard]] float font_size() const { return std::round(12 * style_.zoom); }
+  [[nodiscard]] float font_size() const { return std::round((style_.discs ? 18 : 12) * style_.zoom); }
+  /// Returns how far the text beside a disc reaches from its row.
+  [[nodiscard]] float text_reach() const;
   [[nodiscard]] float row_pitch() const;
   [[nodiscard]] size_t row_of(ServerId process) const;
   [[nodiscard]] float row_y(ServerId process) const;
   /// Returns whether an event's timestamp stands below its name. In low rows it replaces the name.
   [[nodiscard]] bool has_two_lines() const;
   /// Returns whether boxes stand close together and vectors lose their brackets, so that a phone shows six.
-  [[nodiscard]] bool is_narrow() const { return plot_.width() < scaled(540); }
+  [[nodiscard]] bool is_narrow() const { return !style_.discs && plot_.width() < scaled(540); }
   [[nodiscard]] std::string timestamp_of(size_t event) const;
   [[nodiscard]] std::string drawn_timestamp_of(size_t event) const;
   [[nodiscard]] std::string describe(size_t event, std::optional<CausalOrder> order) const;
   [[nodiscard]] const Rect* box_of(std::optional<size_t> event) const;
   [[nodiscard]] bool shows_receipt(const ArrowRecord& arrow) const;
 
+  void draw_row_head(ServerId process) const;
   void draw_rows() const;
   void draw_shading(size_t selected) const;
   void draw_message(size_t event, const MessageEnd& end, float alpha) const;
   void draw_messages(float alpha) const;
+  void draw_beside_disc(size_t event, bool selected) const;
   [[nodiscard]] bool draw_event(size_t event, std::optional<CausalOrder> order) const;
 
   Context& context_;

@@ -4,18 +4,22 @@
 
 #include "base/text.h"
 #include "ui/kit/draw.h"
+#include "ui/kit/magnified.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/history/history_view.h"
 #include "ui/views/history/sequential_check.h"
 #include "ui/views/legend/legend.h"
 #include "ui/views/log_view/proposals.h"
+#include "ui/views/timeline/lane_order.h"
 #include "ui/views/timeline/timeline_parts.h"
 
 namespace paxoscope::ui {
 namespace {
 
 constexpr float kHistoryPitch = 24, kBar = 18, kGap = 6, kHistoryLegend = 26, kLanesLeast = 90;
+constexpr size_t kMaxCaptionedOperations = 24;
+constexpr float kHistoryHeight = 320;  ///< With more than this, the panel is magnified.
 
 Scroll& history_scroll(const Context& context) { return context.memory.of<Scroll>("history"); }
 
@@ -34,6 +38,7 @@ class ZonesView {
     for (size_t i = 0; i < zones.size(); ++i) {
       const bool first = i == 0 || zones[i].key != zones[i - 1].key;
       if (first && i != 0) top_ += px(kHistoryPitch);
+      if (first) labels_ = {};
       if (first)
         text(canvas(), {times_.left - px(12), top_ + px(kHistoryPitch) / 2}, Align::right, Font::mono, 13, ink.text2, zones[i].key);
       draw(zones[i]);
@@ -52,7 +57,8 @@ class ZonesView {
     else dashed_rect(canvas(), bar, px(4), edge, px(1), px(4), px(3));
     if (zone.clashes) hatch(canvas(), bar, with_alpha(ink.danger, 0.45f), px(6));
     const std::string value = zone.value.empty() ? "nothing" : zone.value;
-    if (text_width(Font::mono, 11, value) + px(8) <= bar.width())
+    const float width = text_width(Font::mono, 11, value) + px(8);
+    if (width <= bar.width() && labels_.take(bar.min.x, bar.min.x + width))
       text({bar.min.x + px(5), bar.middle().y}, Font::mono, 11, ink.text, value);
     const std::string words = concat(zone.held ? "must be the value from " : "must be the value at some point from ", time_label(zone.from_us), " to ",
                                       time_label(zone.to_us), zone.clashes ? ", which conflicts with another value" : "");
@@ -63,6 +69,7 @@ class ZonesView {
   Context& context_;
   const Lanes& times_;
   float top_;
+  Places labels_;  ///< Of the current row, whose zones may overlap.
 };
 
 /// Says what is wrong, or nothing.
@@ -83,8 +90,11 @@ std::string problem_of(const std::vector<OperationView>& operations) {
 
 /// Returns what to say about the chosen consistency model, which may be nothing.
 std::string history_verdict_text(Context& context) {
-  const SequentialVerdict* sequential = sequential_verdict(context);
-  return sequential != nullptr ? sequential->text : problem_of(context.frame.observation.operations);
+  if (!shows_history_verdict(context)) return {};
+  if (const SequentialVerdict* sequential = sequential_verdict(context)) return sequential->text;
+  std::string problem = problem_of(context.frame.observation.operations);
+  if (!problem.empty() || context.frame.recording != nullptr) return problem;
+  return is_proved_linearizable(context) ? "**The history is linearizable.**" : "**No violation has been found** so far.";
 }
 
 LegendItem bar_item(OperationEnd end, const char* meaning) {
@@ -99,9 +109,9 @@ void draw_history_legend(Context& context, const Rect& row) {
   std::vector<LegendItem> items = {
       bar_item(OperationEnd::ok, "completed"), bar_item(OperationEnd::open, "pending"), bar_item(OperationEnd::unknown, "unknown"),
       bar_item(OperationEnd::failed, "failed")};
-  const bool sequential = sequential_verdict(context) != nullptr;
-  if (!sequential) items.push_back({"linearization point", 0.5f, [](const Context&, const Rect& rect) { draw_linearization_point(rect.middle()); }});
-  if (!sequential && !context.frame.observation.zones.empty())
+  const bool sequential = sequential_verdict(context) != nullptr, revealed = shows_history_verdict(context);
+  if (revealed && !sequential) items.push_back({"linearization point", 0.5f, [](const Context&, const Rect& rect) { draw_linearization_point(rect.middle()); }});
+  if (revealed && !sequential && !context.frame.observation.zones.empty())
     items.push_back({"value held throughout", 2, [](const Context&, const Rect& rect) {
                        rounded_rect(canvas(), rect, px(4), mix(ink.bg0, ink.accent, 0.25f), ink.accent, px(1));
                      }});
@@ -109,13 +119,15 @@ void draw_history_legend(Context& context, const Rect& row) {
   context.semantics.add("history legend", SemanticRole::text, "Legend",
                         concat("Each bar is an operation, from invocation to response. It fades out while the operation is pending, is "
                         "dashed if the outcome is unknown, and has a cross if it failed. ",
-                        sequential ? "Numbers give one valid order. Operations hatched in red violate sequential consistency."
+                        !revealed ? "" : sequential ? "Numbers give one valid order. Operations hatched in red violate sequential consistency."
                                    : "A dot marks a possible linearization point. Operations hatched in red violate linearizability."), row);
 }
 
 void draw_problem(Context& context, const Rect& row, const std::string& problem) {
   const SequentialVerdict* sequential = sequential_verdict(context);
-  const ConsistencyVerdict verdict = sequential != nullptr ? sequential->verdict : ConsistencyVerdict::no;
+  const bool violated = sequential == nullptr && !problem_of(context.frame.observation.operations).empty();
+  const ConsistencyVerdict verdict = sequential != nullptr ? sequential->verdict : violated ? ConsistencyVerdict::no
+                                     : is_proved_linearizable(context) ? ConsistencyVerdict::yes : ConsistencyVerdict::undecided;
   const ImU32 colour = verdict == ConsistencyVerdict::no ? ink.danger : verdict == ConsistencyVerdict::yes ? ink.ok : ink.text2;
   rounded_rect(canvas(), row, px(6), mix(ink.bg0, colour, 0.1f), with_alpha(colour, 0.6f), px(1));
   if (verdict != ConsistencyVerdict::undecided) quorum_mark(canvas(), {row.min.x + px(16), row.min.y + px(14)}, 7, verdict == ConsistencyVerdict::yes);
@@ -123,7 +135,8 @@ void draw_problem(Context& context, const Rect& row, const std::string& problem)
   paragraph(&canvas(), {row.min.x + px(32), row.min.y + px(4)}, row.width() - px(40), 12, 18, ink.body, problem);
   canvas().PopClipRect();
   if (hovered(row)) tooltip(problem);
-  context.semantics.add("history problem", SemanticRole::text, sequential != nullptr ? "Sequential consistency" : "Not linearizable", problem, row);
+  context.semantics.add("history problem", SemanticRole::text, sequential != nullptr ? "Sequential consistency" : violated ? "Not linearizable" : "Linearizability",
+                        problem, row);
 }
 
 void draw_no_operations(Context& context, const Rect& area) {
@@ -132,16 +145,17 @@ void draw_no_operations(Context& context, const Rect& area) {
                    "propose a command to fill it.");
 }
 
-/// Draws the operations' bars and, unless it is empty, `problem` under them.
-void draw_history_lanes(Context& context, const Rect& area, const std::string& problem) {
+void draw_history_lanes(Context& context, const Rect& area) {
   const SequentialVerdict* sequential = sequential_verdict(context);
-  HistoryView view(context, {.sequential = sequential});
-  const float zones = sequential != nullptr ? 0 : ZonesView::height(context.frame.observation.zones), height = zones + view.height();
-  const float said = problem.empty() ? 0 : std::min(paragraph(nullptr, {}, area.width() - px(72), 12, 18, 0, problem), px(54));
-  const float sentence = problem.empty() ? 0 : said + px(12);
+  const bool revealed = shows_history_verdict(context), has_zones = revealed && sequential == nullptr;
+  HistoryStyle style{.shows_violations = revealed, .sequential = sequential};
+  if (magnification() > 1 && context.frame.observation.operations.size() <= kMaxCaptionedOperations)
+    style = {58, 24, 13, false, revealed, false, sequential, true};
+  HistoryView view(context, style);
+  const float zones = !has_zones ? 0 : ZonesView::height(context.frame.observation.zones), height = zones + view.height();
   // A low view needs its height for the lanes.
-  const float legend = px(area.height() - sentence < px(kHistoryLegend + kLanesLeast) ? 6 : kHistoryLegend), below = legend + sentence;
-  const Lanes times(context.frame, {area.min, {area.max.x, area.max.y - below}}, context.timeline_view);
+  const float legend = px(area.height() < px(kHistoryLegend + kLanesLeast) ? 6 : kHistoryLegend);
+  const Lanes times(context.frame, {area.min, {area.max.x, area.max.y - legend}}, context.timeline_view);
   const Rect ground{{times.left, times.top}, {times.right, times.bottom}};
   canvas().PushClipRect({times.left - px(1), area.min.y}, {times.right + px(1), times.area.max.y}, true);
   draw_grid(times);
@@ -149,7 +163,7 @@ void draw_history_lanes(Context& context, const Rect& area, const std::string& p
 
   Scroll& scroll = history_scroll(context);
   scroll.begin(context, {{times.area.min.x, times.top}, {times.area.max.x, times.bottom}}, height);
-  if (sequential == nullptr) ZonesView(context, times, scroll.top() + px(kGap)).draw();
+  if (has_zones) ZonesView(context, times, scroll.top() + px(kGap)).draw();
   const HistoryAxis axis{times.area.min.x, times.left, times.right, [&](TimeUs time_us, uint64_t) { return times.x_of(time_us); }};
   const bool any = view.draw(axis, scroll.top() + zones, &scroll);
   scroll.end(height);
@@ -163,7 +177,6 @@ void draw_history_lanes(Context& context, const Rect& area, const std::string& p
   draw_playhead(context, times);
   const float left = area.min.x + px(16), right = area.max.x - px(16), foot = area.max.y - legend;
   if (legend > px(6)) draw_history_legend(context, {{left, foot}, {right, area.max.y}});
-  if (!problem.empty()) draw_problem(context, {{left, area.max.y - below}, {right, foot - px(4)}}, problem);
   if (context.selection.hovering.kind != Item::Kind::none || !hovered(ground)) return;
   hand_cursor();
   if (clicked(ground)) ask_time(context, std::max<TimeUs>(times.time_at(ImGui::GetIO().MousePos.x), 0));
@@ -188,11 +201,20 @@ void draw_operation_row(Context& context, const Rect& row, const OperationView& 
 void draw_history(Context& context, const Rect& area) {
   const std::vector<OperationView>& operations = context.frame.observation.operations;
   if (operations.empty()) return draw_no_operations(context, area);
-  const float top = area.min.y + draw_consistency_choice(context, area);
-  draw_history_lanes(context, {{area.min.x, top}, area.max}, history_verdict_text(context));
+  const Magnified magnified(lane_magnification(area, kHistoryHeight));
+  float top = area.min.y + draw_consistency_choice(context, area);
+  if (const std::string problem = history_verdict_text(context); !problem.empty()) {
+    const float height = std::min(paragraph(nullptr, {}, area.width() - px(72), 12, 18, 0, problem), px(54)) + px(8);
+    draw_problem(context, {{area.min.x + px(16), top + px(2)}, {area.max.x - px(16), top + px(2) + height}}, problem);
+    top += height + px(4);
+  }
+  draw_history_lanes(context, {{area.min.x, top}, area.max});
 }
 
-void draw_history_plot(Context& context, const Rect& area) { draw_history_lanes(context, area, ""); }
+void draw_history_plot(Context& context, const Rect& area) {
+  const Magnified magnified(lane_magnification(area, kHistoryHeight));
+  draw_history_lanes(context, area);
+}
 
 void draw_history_summary(Context& context, const Rect& area) {
   const std::vector<OperationView>& operations = context.frame.observation.operations;
@@ -216,10 +238,11 @@ void draw_history_summary(Context& context, const Rect& area) {
   const Within within(context, list);
   float y = scroll.top();
   const SequentialVerdict* sequential = sequential_verdict(context);
+  const bool revealed = shows_history_verdict(context);
   for (size_t i = operations.size(); i-- > 0 && y < list.max.y; y += pitch) {
     if (!scroll.visible(y, y + pitch)) continue;
     draw_operation_row(context, {{left - px(8), y}, {right + px(8), y + pitch}}, operations[i],
-                       sequential != nullptr ? sequential->conflicting[i] : operations[i].cannot_be_ordered,
+                       sequential != nullptr ? sequential->conflicting[i] : revealed && operations[i].cannot_be_ordered,
                        sequential != nullptr ? sequential->positions[i] : 0);
   }
   scroll.end(height);

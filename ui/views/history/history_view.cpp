@@ -22,7 +22,7 @@ bool is_read(const OperationView& operation) {
   return parse_operation(operation.command).kind == OperationKind::get;
 }
 
-std::string describe_outcome(const Observation& seen, const OperationView& operation) {
+std::string describe_outcome(const Observation& seen, const OperationView& operation, bool with_verdict) {
   static constexpr const char* kEnds[] = {"pending", "completed", "failed with no effect",
                                           "outcome unknown (it may take effect later, or never)"};
   std::string words = kEnds[static_cast<size_t>(operation.end)];
@@ -32,6 +32,7 @@ std::string describe_outcome(const Observation& seen, const OperationView& opera
   }
   if (operation.server != 0) words += concat(", sent to server ", server_name(seen, operation.server));
   if (operation.tries > 1) words += concat(", ", operation.tries, " attempts");
+  if (!with_verdict) return words;
   if (operation.point_us >= 0) words += concat(", linearization point at ", time_label(operation.point_us));
   if (operation.cannot_be_ordered) words += ", part of the linearizability violation";
   return words;
@@ -57,9 +58,9 @@ std::string mix_in_percent(const std::array<uint16_t, kOperationKinds>& mix) {
   return shares;
 }
 
-std::string describe_client(const ClientView& client) {
+std::string describe_client(const Observation& seen, const ClientView& client) {
   if (client.gone) return "removed";
-  return concat("at ", server_label(client.server), ": ", mix_in_percent(client.weights), ", every ",
+  return concat("at ", server_name(seen, client.server), ": ", mix_in_percent(client.weights), ", every ",
                 duration_value(client.every_us).text, client.open_loop ? ", open loop, " : ", closed loop, ",
                 client.waiting, " pending");
 }
@@ -193,7 +194,7 @@ void HistoryView::draw_client_head(const Lane& lane, const HistoryAxis& axis, co
     context_.semantics.add("client " + name, SemanticRole::text, "Client " + name, "", visible);
     return;
   }
-  const std::string words = describe_client(*client);
+  const std::string words = describe_client(context_.frame.observation, *client);
   const bool chosen = hot_area(context_, "client " + name, visible, "Client " + name, words);
   if (hovered(visible)) tooltip(concat("Client ", name, " ", words));
   if (chosen || menu_clicked(visible)) open_clients(context_, {visible.min.x, visible.max.y});
@@ -202,8 +203,8 @@ void HistoryView::draw_client_head(const Lane& lane, const HistoryAxis& axis, co
 void HistoryView::draw_server_head(const Lane& lane, const HistoryAxis& axis, const Rect& head) const {
   const ImVec2 centre{head.min.x + px(24), head.middle().y};
   canvas().AddCircle(centre, px(style_.text_size * 1.2f), ink.line2, 0, line_width(1.5f));
-  text(canvas(), centre, Align::centre, Font::semibold, style_.text_size + 1, ink.text,
-       server_label(lane.owner));
+  server_name_in_disc(canvas(), centre, px(style_.text_size * 1.2f), style_.text_size + 1, ink.text,
+                      server_name(context_.frame.observation, lane.owner));
   hairline(canvas(), {axis.left, centre.y}, {axis.right, centre.y}, ink.line);
 }
 
@@ -224,9 +225,13 @@ void HistoryView::draw_selectable(size_t number, const Rect& bar, const HistoryA
                      ink.neutral.fill);
   const std::string label = operation_label(operation);
   const float end = bar.max.x + (operation.end == OperationEnd::open ? px(kPendingFade) : 0);
-  write_in_bar(std::max(bar.min.x, axis.left), std::min(end, axis.right), middle, operation, position,
-               style_.text_size);
-  if (operation.point_us >= 0 && sequential == nullptr)
+  const std::string numbered = position == 0 ? label : concat(position, ": ", label);
+  if (style_.captions && text_width(Font::mono, style_.text_size, numbered) + px(10) > end - bar.min.x)
+    draw_caption(numbered, bar, axis);
+  else
+    write_in_bar(std::max(bar.min.x, axis.left), std::min(end, axis.right), middle, operation, position,
+                 style_.text_size);
+  if (operation.point_us >= 0 && sequential == nullptr && style_.shows_violations)
     draw_linearization_point({axis.x_of(operation.point_us, 0), bar.min.y});
   if (++offered_ > kMaxOfferedBars) return;
 
@@ -235,7 +240,7 @@ void HistoryView::draw_selectable(size_t number, const Rect& bar, const HistoryA
       {left, bar.min.y},
       {std::clamp(std::max(bar.max.x, bar.min.x + px(8)), left, std::max(left, axis.right)), bar.max.y}};
   if (scroll != nullptr) visible = scroll->clipped(visible);
-  std::string outcome = describe_outcome(context_.frame.observation, operation);
+  std::string outcome = describe_outcome(context_.frame.observation, operation, style_.shows_violations);
   if (position != 0) outcome += concat(", number ", position, " in the sequential order");
   if (sequential != nullptr && violates) outcome += ", violates sequential consistency";
   const std::string key = concat("operation ", operation.id);
@@ -244,6 +249,19 @@ void HistoryView::draw_selectable(size_t number, const Rect& bar, const HistoryA
   if (scroll != nullptr && visible.height() < bar.height() && context_.semantics.focused(key))
     scroll->reveal(context_, bar.min.y - px(3), bar.max.y + px(kHistoryLaneGap));
   if (hovered(visible)) tooltip(concat(label, ": ", outcome));
+}
+
+void HistoryView::draw_caption(const std::string& label, const Rect& bar, const HistoryAxis& axis) {
+  const float width = text_width(Font::mono, style_.text_size, label), half = px(8);
+  const float left = std::max(std::min(bar.min.x, axis.right - width), axis.left);
+  for (const float y : {bar.max.y + half, bar.min.y - half}) {
+    const Rect box{{left, y - half}, {left + width + px(6), y + half}};
+    const auto is_hit = [&](const Rect& other) { return overlap(box, other); };
+    if (left + width > axis.right || std::any_of(captions_.begin(), captions_.end(), is_hit)) continue;
+    captions_.push_back(box);
+    text({left, y}, Font::mono, style_.text_size, ink.text, label);
+    return;
+  }
 }
 
 void HistoryView::draw_lettered(size_t number, const Rect& bar, const HistoryAxis& axis) {
@@ -263,7 +281,8 @@ void HistoryView::draw_lettered(size_t number, const Rect& bar, const HistoryAxi
        Font::semibold, size, violates ? ink.danger : ink.text, effect);
   context_.semantics.add(
       concat("operation ", number + 1), SemanticRole::text,
-      concat(exam::operation_letter(number), ": ", server_label(operation.server), " ", effect),
+      concat(exam::operation_letter(number), ": ", server_name(context_.frame.observation, operation.server),
+             " ", effect),
       concat("invoked at ", time_label(operation.invoked_us),
              operation.returned_us < 0 ? ", pending" : ", returned at " + time_label(operation.returned_us)),
       bar);

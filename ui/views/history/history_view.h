@@ -23,10 +23,11 @@ struct HistoryStyle {
   /// Shows the history as a question does: one lane per server, a letter in each bar, and what it read or
   /// wrote beside it. Otherwise there is one lane per client, and the bars can be selected.
   bool lettered = false;
-  bool shows_violations = true;
-  bool names_keys = false;  ///< Lettered captions say "write x=1" rather than "writes 1".
+  bool shows_violations = true;  ///< Otherwise no linearization point is shown either.
+  bool names_keys = false;       ///< Lettered captions say "write x=1" rather than "writes 1".
   /// If set, selectable bars show this verdict's order or conflict instead of linearizability.
   const SequentialVerdict* sequential = nullptr;
+  bool captions = false;  ///< A selectable bar that is too short for its label has it below or above.
 };
 
 /// The horizontal layout, in device pixels.
@@ -65,12 +66,14 @@ class HistoryView {
   void draw_client_head(const Lane& lane, const HistoryAxis& axis, const Rect& head, const Scroll* scroll);
   void draw_server_head(const Lane& lane, const HistoryAxis& axis, const Rect& head) const;
   void draw_selectable(size_t number, const Rect& bar, const HistoryAxis& axis, Scroll* scroll);
+  void draw_caption(const std::string& label, const Rect& bar, const HistoryAxis& axis);
   void draw_lettered(size_t number, const Rect& bar, const HistoryAxis& axis);
 
   Context& context_;
   HistoryStyle style_;
   std::vector<Lane> lanes_;
   std::vector<Slot> slots_;  ///< One for each operation.
+  std::vector<Rect> captions_;
   float height_ = 0;
   size_t offered_ = 0;
 };

@@ -3,12 +3,14 @@
 #include <algorithm>
 #include <cmath>
 #include <optional>
+#include <utility>
 
 #include "base/hash.h"
 #include "base/text.h"
 #include "history/live_history.h"
 #include "history/run_consistency.h"
 #include "scenarios/run/run.h"
+#include "ui/kit/reveal.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/history/history_view.h"
 
@@ -24,6 +26,9 @@ struct ConsistencyChoice {
   bool sequential = false;
   std::optional<uint64_t> checked;  ///< Identifies the history that `verdict` is about.
   SequentialVerdict verdict;
+  bool revealed = false;
+  uint64_t asked = 0;                ///< Identifies the history that the question was last about.
+  std::optional<bool> linearizable;  ///< Whether that history has been proved linearizable.
 
   static ConsistencyChoice& of(Context& context) {
     return context.memory.of<ConsistencyChoice>("consistency model");
@@ -77,30 +82,72 @@ SequentialVerdict judge_shown_operations(const History& history, const std::vect
   return verdict;
 }
 
+uint64_t history_progress(const std::vector<OperationView>& operations) {
+  uint64_t progress = operations.size();
+  for (const OperationView& operation : operations)
+    progress += operation.invoked_event + operation.returned_event;
+  return progress;
+}
+
 }  // namespace
 
-float draw_consistency_choice(Context& context, const Rect& area) {
-  if (context.frame.run == nullptr) return 0;
+bool shows_history_verdict(Context& context) {
+  if (context.frame.recording != nullptr) return true;
   ConsistencyChoice& choice = ConsistencyChoice::of(context);
-  const float top = area.min.y + px(4), height = px(phone() ? 44 : 28);
+  const uint64_t progress = history_progress(context.frame.observation.operations);
+  if (std::exchange(choice.asked, progress) != progress) {
+    choice.revealed &= context.frame.playing;
+    choice.linearizable.reset();
+  }
+  return choice.revealed;
+}
+
+bool is_proved_linearizable(Context& context) {
+  if (context.frame.run == nullptr || context.frame.playing) return false;
+  const History& history = context.frame.run->world().history();
+  std::optional<bool>& proved = ConsistencyChoice::of(context).linearizable;
+  if (!proved)
+    proved = !history.full() &&
+             check_run_consistency(history, kPanelCheckBudget).linearizable == ConsistencyVerdict::yes;
+  return *proved;
+}
+
+float draw_consistency_choice(Context& context, const Rect& area) {
+  if (context.frame.recording != nullptr) return 0;
+  ConsistencyChoice& choice = ConsistencyChoice::of(context);
+  const float height = px(phone() ? 44 : 28);
+  float top = area.min.y + px(4);
   float left = area.min.x + px(16);
   for (const bool sequential : {false, true}) {
+    if (context.frame.run == nullptr) break;
     const char* word = sequential ? "Sequential consistency" : "Linearizability";
     const char* label = sequential ? "Check sequential consistency" : "Check linearizability";
     const float right = left + std::ceil(text_width(Font::semibold, 13, word)) + px(20);
     if (button(context, label, {{left, top}, {right, top + height}}, ButtonStyle::outline, label, word,
                nullptr, true, choice.sequential == sequential)) {
+      choice.revealed &= choice.sequential == sequential;
       choice.sequential = sequential;
       context.animating = true;
     }
     left = right + px(6);
   }
-  return height + px(8);
+  if (context.frame.run != nullptr && area.width() < px(680)) {
+    left = area.min.x + px(16);
+    top += height + px(6);
+  } else if (context.frame.run != nullptr) {
+    left += px(12);
+  }
+  reveal_row(
+      context,
+      {{left, top}, {std::min(area.max.x - px(16), left + px(choice.sequential ? 370 : 280)), top + height}},
+      choice.sequential ? "Is this history sequentially consistent?" : "Is this history linearizable?",
+      choice.revealed);
+  return top + height + px(4) - area.min.y;
 }
 
 const SequentialVerdict* sequential_verdict(Context& context) {
   ConsistencyChoice& choice = ConsistencyChoice::of(context);
-  if (!choice.sequential || context.frame.run == nullptr) return nullptr;
+  if (!choice.sequential || context.frame.run == nullptr || !shows_history_verdict(context)) return nullptr;
   const History& history = context.frame.run->world().history();
   const std::vector<OperationView>& shown = context.frame.observation.operations;
   const bool waits = context.frame.playing && history.length() > kMaxEventsCheckedWhilePlaying;

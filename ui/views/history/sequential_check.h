@@ -1,4 +1,5 @@
-// The choice of consistency model in the lab's History panel, and its verdict on sequential consistency.
+// The question in the lab's History panel: the choice of consistency model, and the verdict once it is
+// revealed.
 #pragma once
 
 #include <string>
@@ -17,11 +18,17 @@ struct SequentialVerdict {
   std::vector<bool> conflicting;  ///< For each operation of the observation.
 };
 
-/// Draws the buttons that choose the model at the top of `area`, and returns their height. That is 0 if the
-/// frame has no simulated run, whose complete history the check needs.
+/// Draws the buttons that choose the model, and the question with its Reveal button, at the top of `area`.
+/// Returns their height. Only a simulator has the complete history that sequential consistency needs, and a
+/// recording asks no question.
 float draw_consistency_choice(Context& context, const Rect& area);
 
-/// Returns the verdict on the run so far, or null if the user has not chosen sequential consistency.
+/// Returns whether the verdict and its evidence may be shown. A recording's always may. A simulation's is
+/// hidden again when the user changes the model, or moves to another history other than by playing.
+bool shows_history_verdict(Context& context);
+/// Returns the verdict on the run so far, or null unless the user has revealed it for sequential consistency.
 const SequentialVerdict* sequential_verdict(Context& context);
+/// Returns whether the simulator's history has been proved linearizable. It is not checked while playing.
+bool is_proved_linearizable(Context& context);
 
 }  // namespace paxoscope::ui

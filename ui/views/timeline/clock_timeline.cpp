@@ -7,7 +7,11 @@
 #include "base/text.h"
 #include "scenarios/run/run.h"
 #include "ui/kit/bar_button.h"
+#include "ui/kit/checkbox.h"
 #include "ui/views/clocks/clock_diagram.h"
+#include "ui/views/clocks/clock_example.h"
+#include "ui/views/clocks/concurrency_card.h"
+#include "ui/views/timeline/mode_switch.h"
 #include "ui/views/timeline/timeline.h"
 
 namespace paxoscope::ui {
@@ -21,7 +25,18 @@ struct ClockTimelineMemory {
   LogicalClocks clocks;
   EventName pressed;               ///< Tells apart the clock events of one run event.
   std::optional<size_t> followed;  ///< The selected event when the view last followed it.
-  float scrolled = 0;              ///< Scrolling that does not yet amount to a whole event.
+  float followed_width = 0;        ///< With `followed_clock`, what decided then how many events fit.
+  Timestamps followed_clock = Timestamps::none;
+  float scrolled = 0;     ///< Scrolling that does not yet amount to a whole event.
+  bool revealed = false;  ///< The answer about `followed` is shown.
+};
+
+/// The choices that TimelineView does not hold. They outlast the user's actions, unlike the clocks.
+struct ClockChoices {
+  bool both = false;
+  bool hides_timestamps = false;
+
+  static ClockChoices& of(Context& context) { return context.memory.of<ClockChoices>("clock choices"); }
 };
 
 ClockTimelineMemory& updated_clocks(Context& context) {
@@ -50,22 +65,42 @@ std::optional<size_t> clock_event_at(const ClockTimelineMemory& kept, uint64_t r
   return count == 0 ? std::nullopt : std::optional(count - 1);
 }
 
-/// Draws the choice between the two clocks from the left of `row`, and returns its right edge.
-float draw_clock_choice(Context& context, const Rect& row) {
-  bool& shows_vectors = context.timeline_view.vector_clocks;
-  float x = row.min.x;
-  for (const bool vectors : {false, true}) {
-    const BarButton look{.word = vectors ? "Vector" : "Lamport",
-                         .label = vectors ? "Vector clocks" : "Lamport clocks",
-                         .selected = vectors == shows_vectors,
-                         .toggles = true};
-    const Rect rect{{x, row.min.y}, {x + bar_button_width(look), row.max.y}};
-    x = rect.max.x + px(4);
-    if (!bar_button(context, look.label, rect, look)) continue;
-    shows_vectors = vectors;
-    context.animating = true;
+Timestamps chosen_timestamps(Context& context) {
+  if (!context.timeline_view.vector_clocks) return Timestamps::lamport;
+  return ClockChoices::of(context).both ? Timestamps::both : Timestamps::vector;
+}
+
+/// The example replaces only a run that has no script and none of the user's actions.
+bool offers_clock_example(const Frame& frame) {
+  return frame.run != nullptr && !frame.read_only && frame.task == nullptr &&
+         frame.run->beside() == nullptr && frame.run->journal().empty() && frame.scenario.steps.empty() &&
+         frame.scenario.edited_source != kClockExample;
+}
+
+bool is_unstarted(const Frame& frame) {
+  return frame.timeline.last_event == 0 && offers_clock_example(frame);
+}
+
+void show_clock_example(Context& context) {
+  ask(context, cmd::ApplySetup{kClockExample});
+  ask(context, cmd::SeekEvent{kClockExampleEnd});
+  ask(context, cmd::SeekEvent{kClockExampleQuestion});
+}
+
+/// Takes the room for the options and the card from `body`, draws the options, and returns the card's place.
+Rect lay_out_clock_controls(Context& context, const Rect& area, float card_zoom, Rect& body) {
+  if (!is_large_timeline(area)) {
+    const Rect row{body.min, {body.max.x, body.min.y + px(phone() ? 44 : 28)}};
+    const bool shares_row = area.width() >= px(900);
+    const float right =
+        draw_clock_options(context, {row.min, {shares_row ? row.min.x + px(440) : row.max.x, row.max.y}});
+    body.min.y = row.max.y + px(4);
+    if (shares_row) return {{right + px(16), row.min.y}, row.max};
   }
-  return x;
+  if (is_large_timeline(area)) body.min.y += px(6);
+  const Rect card{{body.min.x, body.max.y - concurrency_card_height(body.width(), card_zoom)}, body.max};
+  body.max.y = card.min.y - px(6);
+  return card;
 }
 
 /// Returns by how many events the user has scrolled to the right in this frame.
@@ -94,47 +129,100 @@ size_t place_clock_window(ClockDiagram& diagram, size_t count, size_t last, std:
 
 }  // namespace
 
+bool is_large_timeline(const Rect& area) {
+  return area.width() >= px(900) && area.height() > px(356);
+}
+
+void keep_clock_mode(const TimelineView& before, TimelineView& view) {
+  if (!before.clocks) return;
+  view.clocks = view.event_order = view.order_chosen = true;
+  view.vector_clocks = before.vector_clocks;
+}
+
+float draw_clock_options(Context& context, const Rect& row) {
+  ClockChoices& choices = ClockChoices::of(context);
+  const Timestamps shown = chosen_timestamps(context);
+  ModeSwitch clocks(context, {row.min.x, row.middle().y});
+  const bool lamport = clocks.add("Lamport", "Lamport clocks", 76, shown == Timestamps::lamport);
+  const bool vector = clocks.add("Vector", "Vector clocks", 64, shown == Timestamps::vector);
+  const bool both = clocks.add("Both", "Both clocks", 50, shown == Timestamps::both);
+  if (lamport || vector || both) {
+    context.timeline_view.vector_clocks = !lamport;
+    choices.both = both;
+  }
+  constexpr char kShowTimestamps[] = "Show timestamps";
+  const float left = clocks.finish() + px(8), right = left + checkbox_width(kShowTimestamps);
+  choices.hides_timestamps ^= checkbox(context, kShowTimestamps, {{left, row.min.y}, {right, row.max.y}},
+                                       kShowTimestamps, !choices.hides_timestamps);
+
+  // Until the run has started, the card offers the example.
+  const BarButton look{.word = "Example", .label = "Show an example", .style = ButtonStyle::plain};
+  const Rect example{{right + px(8), row.min.y}, {right + px(8) + bar_button_width(look), row.max.y}};
+  const Frame& frame = context.frame;
+  if (example.max.x > row.max.x || !offers_clock_example(frame) || is_unstarted(frame)) return right;
+  if (bar_button(context, "clock example", example, look)) show_clock_example(context);
+  return example.max.x;
+}
+
 void draw_clock_timeline(Context& context, const Rect& area) {
   TimelineView& view = context.timeline_view;
   ClockTimelineMemory& kept = updated_clocks(context);
   const LogicalClocks& clocks = kept.clocks;
   canvas().AddRectFilled(area.min, area.max, ink.bg1);
-  Rect legend{{area.min.x + px(16), area.min.y}, {area.max.x - px(8), area.min.y + px(phone() ? 44 : 26)}};
-  if (drawing_on_screen()) {
-    const bool showed_vectors = view.vector_clocks;
-    const float right = draw_clock_choice(context, legend);
-    if (area.width() >= px(560))
-      legend.min.x = right + px(16);
-    else
-      legend = {{legend.min.x, legend.max.y + px(4)}, {legend.max.x, legend.max.y + px(28)}};
-    if (view.vector_clocks != showed_vectors) kept.followed.reset();
-  }
-  const auto rows = static_cast<float>(clock_processes(context.frame.observation, clocks).size());
-  const Rect body{{area.min.x + px(16), legend.max.y + px(6)},
-                  {legend.max.x, std::min(area.max.y - px(6), legend.max.y + rows * px(88))}};
-  ClockDiagram diagram(context, clocks, body,
-                       {.timestamps = view.vector_clocks ? Timestamps::vector : Timestamps::lamport});
+  // An exported figure cannot be asked, so it has the shading and its legend in place of the card.
+  const bool asks = drawing_on_screen();
+  const float card_zoom =
+      is_large_timeline(area) ? std::min(area.width() / px(740), area.height() / px(330)) : 1;
+  Rect body{{area.min.x + px(16), area.min.y},
+            {area.max.x - px(16), area.max.y - px(card_zoom > 1 ? 10 : 6)}};
+  Rect card{body.min, {body.max.x, body.min.y + px(26)}};
+  if (asks)
+    card = lay_out_clock_controls(context, area, card_zoom, body);
+  else
+    body.min.y += px(32);
+  const size_t rows = clock_processes(context.frame.observation, clocks).size();
+  ClockDiagramStyle style = fitting_clock_style(body, rows);
+  if (!style.discs) body.max.y = std::min(body.max.y, body.min.y + static_cast<float>(rows) * px(88));
+
   const std::optional<size_t> selected = clock_event_at(kept, context.frame.observation.event.number);
+  bool follows = std::exchange(kept.followed, selected.value_or(0)) != selected.value_or(0);
+  kept.revealed &= !follows;
+  style.timestamps = chosen_timestamps(context);
+  style.hides_timestamps = ClockChoices::of(context).hides_timestamps;
+  style.shades = kept.revealed || !asks;
+  follows |= std::exchange(kept.followed_clock, style.timestamps) != style.timestamps;
+  follows |= std::exchange(kept.followed_width, body.width()) != body.width();
+  ClockDiagram diagram(context, clocks, body, style);
   if (clocks.size() != 0) {
     const int64_t last = std::clamp<int64_t>(
         static_cast<int64_t>(view.last_clock_event) + scrolled_clock_events(context, body, kept), 0,
         static_cast<int64_t>(clocks.size()) - 1);
-    const bool follows = std::exchange(kept.followed, selected.value_or(0)) != selected.value_or(0);
     view.last_clock_event = place_clock_window(diagram, clocks.size(), static_cast<size_t>(last),
                                                follows ? kept.followed : std::nullopt);
-  }
-  if (selected) {
-    draw_causal_legend(context, legend, diagram.name_of(*selected), 1);
-  } else {
-    const char* note = "No message has been sent yet.";
-    text({legend.min.x, legend.middle().y}, Font::regular, 12, ink.text2, note);
-    context.semantics.add("no clock events", SemanticRole::text, note, "", legend);
   }
   if (const std::optional<size_t> chosen = diagram.draw(selected)) {
     kept.pressed = clocks[*chosen].name;
     ask(context, cmd::SeekEvent{clocks[*chosen].run_event});
     context.animating = true;
   }
+
+  if (!asks) {
+    if (selected) draw_causal_legend(context, card, diagram.name_of(*selected), 1);
+    return;
+  }
+  ConcurrencyCard question(context, card, card_zoom);
+  if (!selected || is_unstarted(context.frame)) {
+    if (question.draw_start(selected ? "The run has not started yet." : "No message has been sent yet.",
+                            is_unstarted(context.frame)))
+      show_clock_example(context);
+    return;
+  }
+  const auto answer = [&] {
+    const std::string names = diagram.concurrent_with(*selected);
+    return names.empty() ? "None of the events shown." : concat("Of the events shown: ", names, ".");
+  };
+  question.draw_question(diagram.name_of(*selected), style.shades ? answer() : "", kept.revealed);
+  if (kept.revealed && !style.shades) context.semantics.say(answer());
 }
 
 }  // namespace paxoscope::ui

@@ -9,6 +9,7 @@
 #include "scenarios/run/run.h"
 #include "ui/kit/layout_recorder.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/timeline/markers.h"
 #include "view/describe_text.h"
 
 namespace paxoscope::ui {
@@ -67,12 +68,13 @@ void draw_lane_terms(const Frame& frame, const EventPlane& plane, ServerId id) {
 
 /// Names a span inside it when the timeline runs to the right, and on a chip at its start when it runs
 /// downwards.
-void label_span(const Context& context, const EventPlane& plane, const Rect& span, const Epoch& epoch,
-                bool leads, LabelRoom& room) {
+void label_span(Context& context, const EventPlane& plane, const Rect& span, const Epoch& epoch,
+                uint64_t first_event, bool leads, LabelRoom& room) {
   const ProtocolWords& words = context.frame.observation.words;
   const EpochColours colours = lane_colours(context.frame, epoch);
   const bool crowned = leads && kind_of(context.frame.observation).elects_leaders;
-  const std::string chip = epoch_chip_text(epoch, words);
+  const std::string chip = epoch.is_term || epoch.owner == 0 ? epoch_chip_text(epoch, words)
+                                                             : epoch_name(context.frame.observation, epoch);
   if (!plane.downwards && span.height() < px(14)) return;
   for (const std::string& label : {concat(span_role(context.frame.observation, leads), ", ", chip), chip}) {
     const float width = std::ceil(text_width(Font::regular, kLaneLabelSize, label)) + px(crowned ? 28 : 12);
@@ -88,6 +90,8 @@ void label_span(const Context& context, const EventPlane& plane, const Rect& spa
       rounded_rect(canvas(), rect, px(4), leads ? colours.fill : colours.weak_fill, colours.stroke,
                    line_width(1));
     register_label(rect, label);
+    if (plane.columns.shows(first_event))
+      seek_on_click(context, {rect.min, {left + px(22), rect.max.y}}, first_event);
     if (crowned) crown(canvas(), {left + px(13), rect.middle().y}, px(11), colours.text, true);
     text({left + px(crowned ? 22 : 6), rect.middle().y}, Font::regular, kLaneLabelSize, colours.text, label);
     return;
@@ -103,11 +107,11 @@ void draw_event_span(Context& context, const EventPlane& plane, const LeaderSpan
   rounded_rect(canvas(), rect, px(4), leads ? colours.fill : colours.weak_fill, leads ? colours.stroke : 0,
                line_width(1));
   if (!leads) dashed_rect(canvas(), rect, px(4), colours.stroke, line_width(1), px(3), px(3));
-  label_span(context, plane, rect, span.epoch, leads, room);
+  label_span(context, plane, rect, span.epoch, range.from, leads, room);
   const ProtocolWords& words = context.frame.observation.words;
   const std::string label = concat(span_role(context.frame.observation, leads), " ",
                                    server_name(context.frame.observation, span.server), ", ", words.epoch,
-                                   " ", epoch_label(span.epoch));
+                                   " ", epoch_name(context.frame.observation, span.epoch));
   context.semantics.add(concat("span ", range.from, " ", label), SemanticRole::text, label,
                         concat("from event ", range.from), rect);
 }
@@ -181,6 +185,8 @@ void draw_event_spans(Context& context, const EventPlane& plane, LabelRoom& room
     if (!range.open) canvas().AddCircle(plane.at(range.to, down.server), px(4), ink.ok, 0, line_width(1.5f));
     const char* state = down.paused ? "paused" : "down";
     const Rect rect = label_point(plane, start, state, ink.text2, room);
+    for (const Rect& spot : {rect, around(start, px(7), px(7))}) seek_on_click(context, spot, range.from);
+    if (!range.open) seek_on_click(context, around(plane.at(range.to, down.server), px(7), px(7)), range.to);
     context.semantics.add(concat("down ", down.server, " ", range.from), SemanticRole::text,
                           concat(server_name(context.frame.observation, down.server), " is ", state),
                           concat("from event ", range.from), rect);
@@ -236,8 +242,12 @@ void draw_event_marks(Context& context, const EventPlane& plane, LabelRoom& room
     const bool named = mark->kind != MarkKind::narration &&
                        text_width(Font::regular, kLaneLabelSize, mark->label) <= px(kMaxMarkWidth);
     if (named || mark->kind == MarkKind::violation)
-      label_point(plane, at, named ? std::string_view(mark->label) : "Invariant violated", colour, room);
+      seek_on_click(
+          context,
+          label_point(plane, at, named ? std::string_view(mark->label) : "Invariant violated", colour, room),
+          mark->event);
     const Rect spot = around(at, px(6), px(6));
+    seek_on_click(context, spot, mark->event);
     if (hovered(spot)) tooltip(mark->label);
     const std::string key = concat("mark ", mark - timeline.marks.begin() + 1);
     context.semantics.add(key, SemanticRole::text, mark->label, concat("at event ", mark->event), spot);

@@ -10,6 +10,7 @@
 #include "ui/views/recording/tested_frame.h"
 #include "ui/views/timeline/event_arrows.h"
 #include "ui/views/timeline/event_lanes.h"
+#include "ui/views/timeline/markers.h"
 #include "ui/views/timeline/story_gaps.h"
 #include "ui/views/timeline/story_marks.h"
 #include "ui/views/timeline/timeline.h"
@@ -93,8 +94,7 @@ void draw_event_axis(const Context& context, const EventPlane& plane, const Rect
   }
 }
 
-/// `taken` says that the pointer is on something that can be pressed.
-void handle_event_pointer(Context& context, const EventPlane& plane, const Rect& area, bool taken) {
+void handle_event_pointer(Context& context, const EventPlane& plane, const Rect& area) {
   const ImGuiIO& io = ImGui::GetIO();
   TimelineView& view = context.timeline_view;
   const bool over = hovered(area), wheel_scrolls = plane.downwards || io.KeyShift;
@@ -116,7 +116,7 @@ void handle_event_pointer(Context& context, const EventPlane& plane, const Rect&
   }
   context.animating |= zoom != 1 || scroll != 0;
 
-  if (pressed(plane.lanes) && !taken) view.scrubbing = true;
+  if (pressed(plane.lanes) && !points_at_marker()) view.scrubbing = true;
   if (!io.MouseDown[0]) view.scrubbing = false;
   const uint64_t under = plane.event_at(io.MousePos);
   if (view.scrubbing && under != context.frame.observation.event.number) ask(context, cmd::SeekEvent{under});
@@ -156,12 +156,12 @@ void draw_event_timeline(Context& context, const Rect& area, bool downwards) {
   canvas().PopClipRect();
 
   draw_event_axis(context, plane, area);
-  const bool on_story = story.draw_numbers();
+  story.draw_numbers();
   draw_event_letters(context, plane, area);
   context.semantics.add(
       "timeline", SemanticRole::slider, "Timeline", concat("Event ", now), plane.lanes,
       slider_state(static_cast<int64_t>(now), static_cast<int64_t>(frame.timeline.last_event)));
-  handle_event_pointer(context, plane, area, on_story);
+  handle_event_pointer(context, plane, area);
 }
 
 }  // namespace paxoscope::ui

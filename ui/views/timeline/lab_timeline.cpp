@@ -1,26 +1,23 @@
 #include "ui/views/timeline/lab_timeline.h"
 
+#include <algorithm>
 #include <cmath>
 
 #include "base/text.h"
 #include "scenarios/run/run.h"
 #include "ui/kit/bar_button.h"
 #include "ui/kit/checkbox.h"
+#include "ui/kit/magnified.h"
 #include "ui/views/recording/prints_panel.h"
 #include "ui/views/recording/tested_frame.h"
 #include "ui/views/timeline/clock_timeline.h"
 #include "ui/views/timeline/event_timeline.h"
+#include "ui/views/timeline/lane_order.h"
+#include "ui/views/timeline/mode_switch.h"
 #include "ui/views/timeline/phase_diagram.h"
 #include "ui/views/timeline/timeline.h"
 
 namespace paxoscope::ui {
-namespace {
-
-float timeline_control_half() {
-  return px(phone() ? 22 : 14);
-}
-
-}  // namespace
 
 void choose_timeline_order(Context& context) {
   TimelineView& view = context.timeline_view;
@@ -46,28 +43,20 @@ float draw_order_switch(Context& context, ImVec2 left_middle) {
                              {"Clocks", "Logical clocks", 62, false, true, true}};
   TimelineView& view = context.timeline_view;
   const Observation& seen = context.frame.observation;
-  const float half = timeline_control_half();
-  Rect segment{{left_middle.x, left_middle.y - half}, {left_middle.x, left_middle.y + half}};
+  ModeSwitch modes(context, left_middle);
   for (const Mode& mode : kModes) {
     if (mode.phases && seen.byzantine.phases.empty()) continue;
-    segment = {{segment.max.x, segment.min.y}, {segment.max.x + px(mode.width), segment.max.y}};
     const bool current = shows_phases(view, seen) ? mode.phases
                                                   : !mode.phases && view.event_order == mode.event_order &&
                                                         view.clocks == mode.clocks;
-    if (current) rounded_rect(canvas(), grown(segment, -px(2)), px(4), ink.bg3, 0, 0);
-    text(canvas(), segment.middle(), Align::centre, current ? Font::semibold : Font::regular, 14,
-         current || hovered(segment) ? ink.text : ink.text2, mode.word);
-    if (!hot_area(context, mode.label, segment, mode.label, "", SemanticRole::toggle, current ? 1 : 0))
-      continue;
+    if (!modes.add(mode.word, mode.label, mode.width, current)) continue;
     view.phases = mode.phases;
     view.clocks = mode.clocks;
     view.event_order = mode.event_order;
     view.order_chosen = true;
     view.anchor_event = seen.event.number;
-    context.animating = true;
   }
-  rounded_rect(canvas(), {left_middle.x, segment.min.y}, segment.max, px(6), 0, ink.line2, px(1));
-  return segment.max.x;
+  return modes.finish();
 }
 
 float draw_timeline_export(Context& context, ImVec2 right_middle) {
@@ -95,11 +84,20 @@ float draw_test_toggles(Context& context, ImVec2 right_middle) {
   return right_middle.x;
 }
 
+float draw_header_clock_options(Context& context, const Rect& row, const Rect& diagram) {
+  if (!context.timeline_view.clocks || !is_large_timeline(diagram)) return row.min.x;
+  const float middle = std::round(row.middle().y), half = timeline_control_half();
+  return draw_clock_options(context, {{row.min.x, middle - half}, {row.max.x, middle + half}}) + px(16);
+}
+
 void draw_chosen_timeline(Context& context, const Rect& area) {
-  if (shows_phases(context.timeline_view, context.frame.observation))
+  const Observation& seen = context.frame.observation;
+  const bool phases = shows_phases(context.timeline_view, seen);
+  if (context.timeline_view.clocks && !phases) return draw_clock_timeline(context, area);
+  const Magnified magnified(
+      lane_magnification(area, std::max(300.0f, 60 + 28 * static_cast<float>(seen.servers.size()))));
+  if (phases)
     draw_phase_diagram(context, area);
-  else if (context.timeline_view.clocks)
-    draw_clock_timeline(context, area);
   else if (context.timeline_view.event_order)
     draw_event_timeline(context, area, false);
   else
@@ -109,12 +107,13 @@ void draw_chosen_timeline(Context& context, const Rect& area) {
 void draw_timeline_tool(Context& context, const Rect& area) {
   choose_timeline_order(context);
   const float split = area.min.y + px(phone() ? 52 : 44), middle = std::round((area.min.y + split) / 2);
-  draw_order_switch(context, {area.min.x + px(16), middle});
-  draw_timeline_export(context, {area.max.x - px(8), middle});
   const Rect diagram{{area.min.x, split}, area.max};
-  // A tool that is wider than it is high has more room for events across.
+  const float left = draw_order_switch(context, {area.min.x + px(16), middle}) + px(12);
+  const float right = draw_timeline_export(context, {area.max.x - px(8), middle});
+  draw_header_clock_options(context, {{left, area.min.y}, {right, split}}, diagram);
+  // A tool that is much wider than it is high has more room for events across.
   if (context.timeline_view.event_order && !shows_phases(context.timeline_view, context.frame.observation) &&
-      !context.timeline_view.clocks && diagram.width() < 2 * diagram.height())
+      !context.timeline_view.clocks && !is_large_timeline(diagram) && diagram.width() < 2 * diagram.height())
     draw_event_timeline(context, diagram, true);
   else
     draw_chosen_timeline(context, diagram);

@@ -1,6 +1,7 @@
 #include "ui/views/timeline/lane_order.h"
 
 #include <algorithm>
+#include <cmath>
 #include <string>
 
 #include "base/address.h"
@@ -28,6 +29,11 @@ EpochColours lane_colours(const Frame& frame, const Epoch& epoch) {
   return RequestColours(frame.observation, frame.timeline).of(0, epoch);
 }
 
+float lane_magnification(const Rect& area, float css_height) {
+  const float fitting = std::min(area.width() / px(800), area.height() / px(css_height));
+  return drawing_on_screen() ? std::clamp(std::floor(fitting * 4) / 4, 1.0f, 2.5f) : 1;
+}
+
 void draw_lane_name(Context& context, const Rect& cell, ServerId lane) {
   const Observation& seen = context.frame.observation;
   const ServerView* server = server_of(seen, lane);
@@ -44,7 +50,8 @@ void draw_lane_name(Context& context, const Rect& cell, ServerId lane) {
   if (lit) canvas().AddRectFilled(cell.min, cell.max, with_alpha(ink.accent, 0.16f), px(4));
   const std::string name = server_name(seen, lane);
   const ImU32 colour = contains(seen.byzantine.marked, lane) ? ink.danger : lit ? ink.text : ink.text2;
-  text(canvas(), cell.middle(), Align::centre, Font::semibold, 13, colour, name);
+  text(canvas(), cell.middle(), Align::centre, Font::semibold,
+       fitting_size(Font::semibold, 13, 11, name, cell.width()), colour, name);
   if (hot_area(context, "lane " + name, cell, "Timeline row for server " + name, server->role_text))
     ask(context, cmd::SelectServer{lane});
 }

@@ -21,6 +21,10 @@ EpochColours lane_colours(const Frame& frame, const Epoch& epoch);
 /// Draws a lane's name in `cell`. Pressing a server's name selects it.
 void draw_lane_name(Context& context, const Rect& cell, ServerId lane);
 
+/// Returns by how much a diagram that needs `css_height` is magnified in `area`. It is 1 unless the diagram
+/// has most of the stage.
+float lane_magnification(const Rect& area, float css_height);
+
 /// Returns whether the message had not left a played server's tray by the newest event.
 inline bool is_in_tray(const ArrowRecord& arrow) {
   return arrow.tray == TrayState::waiting || arrow.tray == TrayState::withheld;

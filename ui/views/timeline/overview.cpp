@@ -53,6 +53,25 @@ uint64_t leads_from(const LeaderSpan& span) {
   return std::max(span.from_event, span.elected_event);
 }
 
+/// Returns the command for a click at `x`: it goes to the nearest marker's event, if one is that close.
+Command seek_in_strip(const Frame& frame, const StripScale& strip_scale, float x) {
+  Command command = strip_scale.seek(x);
+  float nearest = px(4);
+  const auto consider = [&](uint64_t event, TimeUs time_us) {
+    const float away = std::abs(strip_scale.x_of(event, time_us) - x);
+    if (event == 0 || away >= nearest) return;
+    nearest = away;
+    command = cmd::SeekEvent{event};
+  };
+  for (const CutSpan& cut : frame.timeline.cuts) consider(cut.from_event, cut.from_us);
+  for (const LeaderSpan& span : frame.timeline.leaders)
+    if (span.has_followers) consider(leads_from(span), span.from_us);
+  if (const TestedRun* test = failed_run(frame))
+    for (const StoryEvent& step : test->story)
+      consider(step.event, frame.timeline.event_times_us[step.event]);
+  return command;
+}
+
 /// Newer labels get their room first.
 void draw_strip_labels(const Frame& frame, const Rect& strip, const StripScale& strip_scale) {
   const Timeline& timeline = frame.timeline;
@@ -123,7 +142,8 @@ void draw_overview(Context& context, const Rect& strip, const Rect& grip, bool l
   if (pressed(grip)) view.strip_held = true;
   if (!io.MouseDown[0]) view.strip_held = false;
   if (view.strip_held && (io.MouseClicked[0] || io.MouseDelta.x != 0))
-    ask(context, strip_scale.seek(io.MousePos.x));
+    ask(context, io.MouseClicked[0] ? seek_in_strip(frame, strip_scale, io.MousePos.x)
+                                    : strip_scale.seek(io.MousePos.x));
 }
 
 }  // namespace paxoscope::ui

@@ -94,9 +94,9 @@ class PhaseDiagram {
     const ArrowRecord& record = *arrow.record;
     return concat(record.name,
                   record.slot.request != 0 ? " for " + request_name(seen_, record.slot.request) : "",
-                  " from ", server_label(record.from), " to ", server_label(record.to),
+                  " from ", server_name(seen_, record.from), " to ", server_name(seen_, record.to),
                   record.slot.forged_name != 0
-                      ? concat(", forged in ", server_label(record.slot.forged_name), "'s name")
+                      ? concat(", forged in ", server_name(seen_, record.slot.forged_name), "'s name")
                   : record.lie != LieKind::none ? ", altered"
                                                 : "",
                   ", ", phase_arrow_state(arrow.state));

@@ -11,6 +11,7 @@
 #include "ui/kit/widgets.h"
 #include "ui/views/recording/tested_frame.h"
 #include "ui/views/recording/verbatim_text.h"
+#include "ui/views/timeline/markers.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -128,27 +129,23 @@ void StoryMarks::draw_print_label(std::span<const RecordedPrint> prints) {
       context_.semantics.add(concat("timeline print ", print.event), SemanticRole::text,
                              concat("Print at event ", print.event), words, rect);
       if (hovered(rect)) draw_print_card(*frame.recording, prints, rect);
+      seek_on_click(context_, rect, print.event);
       return;
     }
   }
 }
 
-bool StoryMarks::draw_numbers() {
-  bool pointed = false;
+void StoryMarks::draw_numbers() {
   for (const Number& number : numbers_) {
     const TestedRun& test = *failed_run(context_.frame);
     const StoryEvent& step = test.story[number.position];
     const Rect spot = around(number.centre, px(kStoryNumberRadius), px(kStoryNumberRadius));
     const std::string label = concat("Step ", number.position + 1, " on the timeline");
     draw_story_number(number.centre, px(kStoryNumberRadius), number.position + 1, step.event == test.event);
-    if (hovered(spot)) {
-      pointed = true;
-      tooltip(traces::without_markup(step.title));
-    }
+    if (hovered(spot)) tooltip(traces::without_markup(step.title));
     if (hot_area(context_, label, spot, label, step.title, SemanticRole::button, 0, kStoryNumberRadius))
       ask(context_, cmd::SeekEvent{step.event});
   }
-  return pointed;
 }
 
 }  // namespace paxoscope::ui

@@ -22,8 +22,8 @@ class StoryMarks {
   void draw_story_prints() { draw_prints(true); }
   /// Labels the prints of the other events, unless there are too many lanes for that.
   void draw_other_prints();
-  /// Draws the numbers, which lead to their events. Returns whether the pointer is on one.
-  bool draw_numbers();
+  /// Draws the numbers, which lead to their events.
+  void draw_numbers();
 
  private:
   struct Number {

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/timeline/lane_order.h"
+#include "ui/views/timeline/markers.h"
 #include "ui/views/timeline/story_marks.h"
 #include "ui/views/timeline/timeline_parts.h"
 #include "view/lookup.h"
@@ -26,7 +27,7 @@ void clamp_window(TimelineView& view, TimeUs length, TimeUs end_us) {
 
 /// The pointer on the diagram: wheel zooms and pans, pressing and dragging moves the playhead (not where it presses
 /// something else).
-void handle_pointer(Context& context, TimelineView& view, const Lanes& lanes, bool taken) {
+void handle_pointer(Context& context, TimelineView& view, const Lanes& lanes) {
   const ImGuiIO& io = ImGui::GetIO();
   const bool over = hovered(lanes.area);
   const TimeUs end = std::max(context.frame.end_us, context.frame.timeline.last_time_us);
@@ -47,7 +48,7 @@ void handle_pointer(Context& context, TimelineView& view, const Lanes& lanes, bo
     clamp_window(view, lanes.to_us - lanes.from_us, end);
   }
   const Rect ground{{lanes.left, lanes.area.min.y}, lanes.area.max};
-  if (pressed(ground) && !taken) view.scrubbing = true;
+  if (pressed(ground) && !points_at_marker()) view.scrubbing = true;
   if (!io.MouseDown[0]) view.scrubbing = false;
   if (!view.scrubbing || !(io.MouseClicked[0] || io.MouseDelta.x != 0)) return;
   ask_time(context, std::clamp<TimeUs>(lanes.time_at(std::clamp(io.MousePos.x, lanes.left, lanes.right)), 0, end));
@@ -71,11 +72,11 @@ void draw_letters(Context& context, const Lanes& lanes) {
   }
 }
 
-/// Draws a recording's prints and the numbers of its story. Returns whether the pointer is on a number.
-bool draw_recorded_marks(Context& context, const Lanes& lanes) {
+/// Draws a recording's prints and the numbers of its story.
+void draw_recorded_marks(Context& context, const Lanes& lanes) {
   const std::vector<TimeUs>& times = context.frame.timeline.event_times_us;
   const auto first = std::lower_bound(times.begin(), times.end(), lanes.from_us), end = std::upper_bound(first, times.end(), lanes.to_us);
-  if (context.frame.recording == nullptr || first == end || lanes.servers.empty()) return false;
+  if (context.frame.recording == nullptr || first == end || lanes.servers.empty()) return;
   LabelRoom room({{lanes.left - px(10), lanes.top}, {lanes.area.max.x, lanes.area.max.y}});
   const auto place = [&](uint64_t event, ServerId server) { return ImVec2{lanes.x_of(times[event]), lanes.y_of(server != 0 ? server : lanes.servers.front())}; };
   StoryMarks marks(context, static_cast<uint64_t>(first - times.begin()), static_cast<uint64_t>(end - times.begin()) - 1, place, room);
@@ -83,7 +84,7 @@ bool draw_recorded_marks(Context& context, const Lanes& lanes) {
     marks.draw_story_prints();
     marks.draw_other_prints();
   }
-  return marks.draw_numbers();
+  marks.draw_numbers();
 }
 
 }  // namespace
@@ -140,7 +141,7 @@ void draw_timeline(Context& context, const Rect& area) {
   draw_spans(context, lanes);
   draw_stop_signs(context, lanes);
   draw_proposals(context, lanes);
-  const bool on_bead = draw_beads(context, lanes, beads, view);
+  draw_beads(context, lanes, beads, view);
   const float playhead = lanes.x_of(context.frame.shown_us);
   if (playhead < lanes.right)
     list.AddRectFilled({std::max(playhead, lanes.left), lanes.top}, {lanes.right + px(1), lanes.bottom},
@@ -153,11 +154,11 @@ void draw_timeline(Context& context, const Rect& area) {
   draw_axis(context, lanes);
   draw_letters(context, lanes);
   draw_playhead(context, lanes);
-  const bool on_story = draw_recorded_marks(context, lanes);
+  draw_recorded_marks(context, lanes);
   list.PopClipRect();
   context.semantics.add("timeline", SemanticRole::slider, "Timeline", time_label(context.frame.shown_us),
                         {{lanes.left, area.min.y}, area.max}, slider_state(context.frame.shown_us, context.frame.end_us));
-  handle_pointer(context, view, lanes, on_bead || on_story);
+  handle_pointer(context, view, lanes);
 }
 
 }  // namespace paxoscope::ui

@@ -90,7 +90,7 @@ class Crowd {
 
 std::string words_for(const Observation& seen, const ArrowRecord& arrow) {
   std::string words = arrow.name;
-  if (arrow.epoch) words += " " + epoch_label(arrow.epoch);
+  if (arrow.epoch) words += " " + epoch_name(seen, arrow.epoch);
   words += concat(" from ", server_name(seen, arrow.from), " to ", server_name(seen, arrow.to), arrow.held ? ", held back" : "");
   switch (arrow.fate) {
     case MessageFate::flying: return words + ", in flight";

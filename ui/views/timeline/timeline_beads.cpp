@@ -39,7 +39,7 @@ void keep_off_span_labels(const Frame& frame, const Lanes& lanes, ServerId serve
   for (const LeaderSpan& span : frame.timeline.leaders) {
     if (span.server != server || !lanes.overlaps(span.from_us, end_of(span.to_us, frame.timeline))) continue;
     const float left = std::max(lanes.x_of(span.from_us), lanes.left);
-    places.take(left, left + px(40) + text_width(Font::mono, 11, epoch_label(span.epoch)));
+    places.take(left, left + px(40) + text_width(Font::mono, 11, epoch_name(frame.observation, span.epoch)));
   }
 }
 
@@ -76,8 +76,7 @@ const Bead* bead_of(const std::vector<Bead>& beads, size_t arrow) {
   return after != beads.end() && after->run.first <= arrow ? &*after : nullptr;
 }
 
-bool draw_beads(Context& context, const Lanes& lanes, const std::vector<Bead>& beads, TimelineView& view) {
-  bool on_one = false;
+void draw_beads(Context& context, const Lanes& lanes, const std::vector<Bead>& beads, TimelineView& view) {
   for (const Bead& bead : beads) {
     const MessageRun& run = bead.run;
     const ArrowRecord& first = context.frame.timeline.arrows[run.first];
@@ -95,7 +94,6 @@ bool draw_beads(Context& context, const Lanes& lanes, const std::vector<Bead>& b
     if (run.lost > 0) cross(canvas(), {rect.min.x + px(9), y}, px(3), ink.danger, 1.5f * scale());
     text(canvas(), {rect.max.x - px(6), y}, Align::right, Font::mono, 11, ink.text, count_words(run));
     if (hot) tooltip(concat(label, lost.empty() ? "" : ", ", lost));
-    on_one |= hot;
     if (!hot_area(context, concat("run ", first.message_id), rect, label, lost, SemanticRole::toggle, bead.open, 8)) continue;
     const uint64_t low = first.message_id, high = context.frame.timeline.arrows[run.last].message_id;
     if (bead.open) {
@@ -107,7 +105,6 @@ bool draw_beads(Context& context, const Lanes& lanes, const std::vector<Bead>& b
     }
     context.animating = true;
   }
-  return on_one;
 }
 
 }  // namespace paxoscope::ui

@@ -7,8 +7,10 @@
 #include "base/text.h"
 #include "scenarios/run/run.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/timeline/event_columns.h"
 #include "ui/views/timeline/in_sight.h"
 #include "ui/views/timeline/lane_order.h"
+#include "ui/views/timeline/markers.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -57,11 +59,17 @@ void draw_down(const Context& context, const Lanes& lanes, const DownSpan& down)
 }
 
 /// The crash and the return lie above the messages.
-void draw_down_ends(const Context& context, const Lanes& lanes, const DownSpan& down) {
+void draw_down_ends(Context& context, const Lanes& lanes, const DownSpan& down) {
   const float y = lanes.y_of(down.server);
   const float left = lanes.x_of(down.from_us), right = lanes.x_of(end_of(down.to_us, context.frame.timeline));
   if (!down.paused) cross(canvas(), {left, y}, px(4), ink.danger, line_width(2));
+  const Timeline& timeline = context.frame.timeline;
+  const auto mark = [&](float x, uint64_t event, TimeUs time_us) {
+    if (x >= lanes.left && x <= lanes.right) seek_on_click(context, around({x, y}, px(7), px(7)), event_or_at(timeline, event, time_us));
+  };
+  mark(left, down.from_event, down.from_us);
   if (down.to_us < 0) return;
+  mark(right, down.to_event, down.to_us);
   canvas().AddCircleFilled({right, y}, px(4), ink.bg1);
   canvas().AddCircle({right, y}, px(3.5f), ink.ok, 0, line_width(1.5f));
 }
@@ -80,8 +88,10 @@ void draw_cut_labels(Context& context, const Lanes& lanes, Places& places) {
     context.semantics.add(concat("cut ", cuts[i].from_us), SemanticRole::text, words,
                           "from " + time_label(cuts[i].from_us), {left, lanes.area.min.y},
                           {left + width, lanes.top});
-    if (places.take(left, left + width))
-      elided_text({left, middle}, Font::regular, 11, ink.danger, words, room);
+    if (!places.take(left, left + width)) continue;
+    elided_text({left, middle}, Font::regular, 11, ink.danger, words, room);
+    seek_on_click(context, {{left - px(14), lanes.area.min.y}, {left + width, lanes.top}},
+                  event_or_at(context.frame.timeline, cuts[i].from_event, cuts[i].from_us));
   }
 }
 
@@ -117,9 +127,11 @@ void draw_marks(Context& context, const Lanes& lanes, Places& places) {
     if (hovered(spot)) tooltip(mark.label);
     hairline(canvas(), {x, lanes.top}, {x, lanes.bottom}, with_alpha(mark_colour(mark.kind), 0.3f));
     const float width = text_width(Font::regular, 11, mark.label);
-    if (width < px(180) && x + px(12) + width < lanes.right && places.take(x + px(6), x + px(14) + width))
+    if (width < px(180) && x + px(12) + width < lanes.right && places.take(x + px(6), x + px(14) + width)) {
       text({x + px(10), middle}, Font::regular, 11,
            mark.kind == MarkKind::violation ? ink.danger : ink.text2, mark.label);
+      seek_on_click(context, {{spot.max.x, spot.min.y}, {x + px(10) + width, spot.max.y}}, mark.event);
+    }
     if (hot_area(context, concat("mark ", &mark - timeline.marks.data() + 1), spot, mark.label,
                  "at " + time_label(mark.time_us)))
       ask(context, cmd::SeekEvent{mark.event});
@@ -221,6 +233,9 @@ bool is_down_between(const Lanes& lanes, const Timeline& timeline, ServerId id, 
   });
 }
 
+/// Returns the last event at or before `time_us`.
+uint64_t last_event_at(const Timeline& timeline, TimeUs time_us) { return std::max<uint64_t>(event_or_at(timeline, 0, time_us + 1), 1) - 1; }
+
 /// The line under a lane: solid while the server is a member, dotted while it is in no configuration. Its
 /// words are drawn later, above the messages.
 void draw_lane_ground(Context& context, const Lanes& lanes, ServerId id, bool words_only) {
@@ -251,6 +266,7 @@ void draw_lane_ground(Context& context, const Lanes& lanes, ServerId id, bool wo
     if (!words_only || now != Membership::joining || x < lanes.left || x > lanes.right) continue;
     canvas().AddCircleFilled({x, y}, px(4), ink.bg1);
     canvas().AddCircle({x, y}, px(3.5f), ink.ok, 0, line_width(1.5f));
+    seek_on_click(context, around({x, y}, px(7), px(7)), last_event_at(context.frame.timeline, change.from_us));
     context.semantics.add(concat("joins ", id, " ", change.from_us), SemanticRole::text,
                           concat(server_name(context.frame.observation, id), " joins configuration ", change.epoch.configuration),
                           "at " + time_label(change.from_us), {x - px(6), y - px(6)}, {x + px(6), y + px(6)});
@@ -312,7 +328,7 @@ void draw_span_labels(Context& context, const Lanes& lanes) {
   for (const LeaderSpan& span : context.frame.timeline.leaders) {
     const TimeUs to = end_of(span.to_us, context.frame.timeline);
     if (!lanes.overlaps(span.from_us, to)) continue;
-    const std::string label = epoch_label(span.epoch);
+    const std::string label = epoch_name(context.frame.observation, span.epoch);
     const float crown_room = span.has_followers ? px(kCrown + 4.5f) : 0;  // a candidate has none
     const float y = lanes.y_of(span.server),
                 width = crown_room + px(5.5f) + text_width(Font::mono, 11, label);
@@ -327,6 +343,9 @@ void draw_span_labels(Context& context, const Lanes& lanes) {
     context.semantics.add((span.has_followers ? "span " : "candidacy ") + std::to_string(span.server) + " " + label, SemanticRole::text, words,
                           "from " + time_label(span.from_us), {left, y - px(8)}, {right, y + px(8)});
     if (right - left < px(kCrown + 2)) continue;
+    if (span.from_us >= lanes.from_us)
+      seek_on_click(context, {{left - px(7), y - px(8)}, {left + px(kCrown), y + px(8)}},
+                    event_or_at(context.frame.timeline, std::max(span.from_event, span.elected_event), span.from_us));
     if (span.has_followers) crown(canvas(), {left + px(5.5f), y}, px(kCrown), ink.text, true);
     if (right - left > width)
       text({left + crown_room, y}, Font::mono, 11, ink.text, label);

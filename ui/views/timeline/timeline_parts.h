@@ -70,8 +70,8 @@ struct Bead {
 std::vector<Bead> place_beads(const Frame& frame, const Lanes& lanes, const TimelineView& view);
 /// The bead of this arrow, or null.
 const Bead* bead_of(const std::vector<Bead>& beads, size_t arrow);
-/// Draws them; pressing one opens or closes it. Returns whether the pointer is on one.
-bool draw_beads(Context& context, const Lanes& lanes, const std::vector<Bead>& beads, TimelineView& view);
+/// Draws them; pressing one opens or closes it.
+void draw_beads(Context& context, const Lanes& lanes, const std::vector<Bead>& beads, TimelineView& view);
 
 /// Further out heartbeats are only noise.
 bool shows_heartbeats(const Lanes& lanes);
