@@ -21,6 +21,8 @@ TEST_CASE("setup panel: typed logs grow the cluster, are checked, run, and can b
   lab.fill("Initial logs as terms", "A 1 3");
   press_key(lab, ImGuiKey_Enter);
   type_text(lab, "E 2 3");
+  CHECK(lab.find("Initial log check") == nullptr);
+  lab.press("Reveal: Can a real run produce this state?");
   CHECK(lab.value("Initial log check").starts_with("Line 2: impossible. Log Matching"));
   CHECK(lab.value("Servers") == "5");
   lab.press("Apply and rerun");
@@ -129,6 +131,7 @@ TEST_CASE(
     press_key(lab, ImGuiKey_Enter);
     type_text(lab, line);
   }
+  lab.press("Reveal: Can a real run produce this state?");
   const SemanticItem *box = lab.find("Initial logs as terms"), *verdict = lab.find("Initial log check");
   REQUIRE((box != nullptr && verdict != nullptr));
   CHECK(static_cast<float>(box->height) >= 7 * font(Font::mono, 13)->FontSize);

@@ -11,6 +11,13 @@ void act_in_lab(Shown& lab, std::initializer_list<const char*> actions) {
   lab.refresh();
 }
 
+/// Returns the event that the question is about; null if it is not in view.
+const SemanticItem* asked_event(Shown& lab) {
+  const std::string question = lab.beginning("Which events are concurrent with ");
+  const size_t begin = question.rfind(' ') + 1;
+  return lab.find("Event " + question.substr(begin, question.size() - begin - 1));
+}
+
 TEST_CASE("clock timeline: selecting an event tells its past, its future and what is concurrent") {
   Shown lab("title = 't'\nprotocols = ['register']\nduration = '1s'\n");
   lab.press("Logical clocks");
@@ -63,8 +70,8 @@ TEST_CASE("layout: the clocks' discs, where the timeline is large") {
     CHECK(layout_faults_of(lab) == "");
     lab.press(lab.beginning("Reveal: "));
     CHECK(layout_faults_of(lab) == "");
-    const std::string selected = lab.value("Selected event");
-    CHECK(lab.find("Event " + selected.substr(0, selected.find(". ")))->height >= 36);
+    REQUIRE(asked_event(lab) != nullptr);
+    CHECK(asked_event(lab)->height >= 36);
   }
 }
 
@@ -113,9 +120,9 @@ TEST_CASE("layout: the timeline's clocks, which keep the selected event in view"
         for (const char* clock : {"Lamport clocks", "Vector clocks", "Both clocks"}) {
           lab.press(clock);
           if (lab.count("Reveal: ") != 0) lab.press(lab.beginning("Reveal: "));
-          const std::string faults = layout_faults_of(lab), selected = lab.value("Selected event");
+          const std::string faults = layout_faults_of(lab);
           CHECK_MESSAGE(faults.empty(), concat(cluster.first, " at ", size.first, "\n", faults));
-          CHECK(lab.find("Event " + selected.substr(0, selected.find(". "))) != nullptr);
+          CHECK(asked_event(lab) != nullptr);
         }
       }
     }

@@ -25,6 +25,7 @@
 #include "ui/views/recording/tested_frame.h"
 #include "ui/views/script/steps.h"
 #include "ui/views/state_area/log_area.h"
+#include "ui/views/timeline/clock_timeline.h"
 #include "ui/views/traitor/tray_model.h"
 #include "view/lookup.h"
 
@@ -482,6 +483,7 @@ void LabScreen::apply_to_view(const ViewCommand& command) {
 void LabScreen::apply_to_simulation(const SimulationCommand& command, Run& run) {
   shell_.notice.dismiss_notice();
   RunOptions options = current_options(run);
+  const TimelineView view_before = timeline_view_;
   std::visit(Overloaded{
                  [&](const cmd::Answer& answer) {
                    const std::string verdict = predictions_.answer(run, answer.step, answer.choice);
@@ -525,6 +527,7 @@ void LabScreen::apply_to_simulation(const SimulationCommand& command, Run& run) 
                  },
              },
              command);
+  keep_clock_mode(view_before, timeline_view_);
 }
 
 void LabScreen::show_known_bug(const std::string& switch_id) {

@@ -198,7 +198,7 @@ void Workspace::draw(Context& context, const Layout& layout, const WorkspaceCont
 void Workspace::follow_tray(Context& context, const Layout& layout) {
   const Frame& frame = context.frame;
   const uint64_t waiting = newest_waiting(frame.observation.byzantine);
-  const bool phases = shows_phases(context.timeline_view, frame.observation);
+  const bool phases = context.timeline_view.clocks || shows_phases(context.timeline_view, frame.observation);
   // Both change the height of a phone's sheet in the next frame.
   context.animating |= layout.phone && (waiting != newest_waiting_ || phases != shows_phases_);
   shows_phases_ = phases;

@@ -330,8 +330,8 @@ void ClockDiagram::draw_beside_disc(size_t event, bool selected) const {
   const auto write = [&](float offset, Font face, float css_size, ImU32 colour, const std::string& words) {
     const float size = std::round(css_size * style_.zoom);
     const ImVec2 at{middle.x, middle.y + side * scaled(kClockDiscRadius + offset)};
-    rounded_rect(canvas(), around(at, text_width(face, size, words) / 2, px(size * 0.6f)), px(4),
-                 with_alpha(ink.bg1, 0.85f), 0, 0);
+    rounded_rect(canvas(), around(at, text_width(face, size, words) / 2, px(size * 0.6f)), px(4), ink.bg1, 0,
+                 0);
     elided_text(at, face, size, colour, words, plot_.width() - scaled(30), Align::centre);
   };
   if (!style_.hides_timestamps)
@@ -353,7 +353,6 @@ bool ClockDiagram::draw_event(size_t event, std::optional<CausalOrder> order) co
   const float offset = holds_timestamp && has_two_lines() ? scaled(8) : 0;
   draw_event_box(box, order, style_.discs);
   register_label(box, label);
-  if (style_.discs) draw_beside_disc(event, selected);
   if (has_two_lines() || !holds_timestamp)
     text(canvas(), {middle.x, middle.y - offset}, Align::centre, Font::semibold, font_size(), colour, name);
   if (holds_timestamp)
@@ -379,6 +378,8 @@ std::optional<size_t> ClockDiagram::draw(std::optional<size_t> selected) {
       chosen = event;
   }
   draw_messages(0.3f);  // An arrow that passes behind a box shows through, or it would seem to end there.
+  for (size_t event = first_; style_.discs && event < end; ++event)
+    draw_beside_disc(event, event == selected);
   return chosen;
 }
 

@@ -225,9 +225,11 @@ void HistoryView::draw_selectable(size_t number, const Rect& bar, const HistoryA
                      ink.neutral.fill);
   const std::string label = operation_label(operation);
   const float end = bar.max.x + (operation.end == OperationEnd::open ? px(kPendingFade) : 0);
-  const std::string numbered = position == 0 ? label : concat(position, ": ", label);
-  if (style_.captions && text_width(Font::mono, style_.text_size, numbered) + px(10) > end - bar.min.x)
-    draw_caption(numbered, bar, axis);
+  std::string caption = !style_.captions ? "" : position == 0 ? label : concat(position, ": ", label);
+  if (style_.captions && operation.end == OperationEnd::ok && operation.result.empty() && is_read(operation))
+    caption += " \u2192 nothing";
+  if (style_.captions && text_width(Font::mono, style_.text_size, caption) + px(10) > end - bar.min.x)
+    draw_caption(caption, bar, axis);
   else
     write_in_bar(std::max(bar.min.x, axis.left), std::min(end, axis.right), middle, operation, position,
                  style_.text_size);

@@ -8,6 +8,7 @@
 #include "check/log_feasibility.h"
 #include "scenarios/file/lesson_text.h"
 #include "scenarios/file/typed_text.h"
+#include "ui/kit/reveal.h"
 #include "view/describe_text.h"
 
 namespace paxoscope::ui {
@@ -38,6 +39,7 @@ void TypedLogs::assign(const std::vector<InitialLog>& logs) {
 
 void TypedLogs::parse(const ProtocolInfo& protocol) {
   has_acceptors_ = protocol.supports.initial_acceptors;
+  revealed_ = false;
   ParsedLogs parsed = parse_typed_state(text_, protocol);
   logs_ = std::move(parsed.logs);
   lines_ = std::move(parsed.lines);
@@ -102,7 +104,7 @@ bool TypedLogs::edit(Fields& fields, bool has_keyboard) {
   if (has_preview)
     draw_preview({{split, box.min.y + Fields::lines_padding()},
                   {box.max.x - px(4), box.max.y - Fields::lines_padding()}});
-  if (marked_line_ != 0 && marked_line_ <= static_cast<size_t>(line_count)) {
+  if (!hides_verdict() && marked_line_ != 0 && marked_line_ <= static_cast<size_t>(line_count)) {
     const float top =
         box.min.y + Fields::lines_padding() + Fields::line_height() * static_cast<float>(marked_line_ - 1);
     canvas().AddRectFilled({box.min.x + px(2), top}, {box.min.x + px(5), top + Fields::line_height()},
@@ -142,23 +144,33 @@ void TypedLogs::draw_preview(const Rect& area) const {
 
 std::string TypedLogs::shown_verdict() const {
   // paragraph() reads these characters as markup, and an error may quote the user's text.
-  return without_marks(message_);
+  return without_marks(hides_verdict() ? syntax_warning_ : message_);
 }
 
 float TypedLogs::verdict_height(float width) const {
-  return paragraph(nullptr, {0, 0}, width - px(22), 12, 18, 0, shown_verdict());
+  return px(!is_question() ? 0 : phone() ? 46 : 28) +
+         paragraph(nullptr, {0, 0}, width - px(22), 12, 18, 0, shown_verdict());
 }
 
-void TypedLogs::draw_verdict(Context& context, const Rect& row) const {
+void TypedLogs::draw_verdict(Context& context, const Rect& area) {
   if (status_ == Status::empty) return;
+  Rect row = area;
+  const bool hidden = hides_verdict();
+  if (is_question()) {
+    row.min.y += px(phone() ? 46 : 28);
+    reveal_row(context, {area.min, {area.max.x, row.min.y - px(2)}}, "Can a real run produce this state?",
+               revealed_);
+  }
+  if (hidden && syntax_warning_.empty()) return;
   const float indent = px(22), width = row.width() - indent;
   const ImVec2 mark{row.min.x + px(8), row.min.y + px(9)};
-  if (status_ == Status::unknown)
+  if (hidden || status_ == Status::unknown)
     text(canvas(), mark, Align::centre, Font::icon, 14, ink.text2, icon::question_circle);
   else
     quorum_mark(canvas(), mark, 7, status_ == Status::possible);
   paragraph(&canvas(), {row.min.x + indent, row.min.y}, width, 12, 18, ink.body, shown_verdict());
-  context.semantics.add("setup verdict", SemanticRole::text, "Initial log check", message_, row);
+  context.semantics.add("setup verdict", SemanticRole::text, "Initial log check",
+                        hidden ? syntax_warning_ : message_, row);
 }
 
 }  // namespace paxoscope::ui

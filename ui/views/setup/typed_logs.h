@@ -24,7 +24,7 @@ class TypedLogs {
   void judge(const WorldConfig& world, const ProtocolInfo& protocol);
   /// Returns the height of the verdict at this width; 0 if there is none.
   [[nodiscard]] float verdict_height(float width) const;
-  void draw_verdict(Context& context, const Rect& row) const;
+  void draw_verdict(Context& context, const Rect& area);
 
   /// Returns the logs up to the first syntax error.
   [[nodiscard]] const std::vector<InitialLog>& logs() const { return logs_; }
@@ -35,6 +35,9 @@ class TypedLogs {
   enum class Status : uint8_t { empty, possible, unknown, impossible, error };
 
   void report(Status status, size_t line, const std::string& message);
+  /// Returns whether the verdict answers if the logs are possible, and so has a Reveal button.
+  [[nodiscard]] bool is_question() const { return status_ != Status::empty && status_ != Status::error; }
+  [[nodiscard]] bool hides_verdict() const { return is_question() && !revealed_; }
   [[nodiscard]] std::string shown_verdict() const;
   void draw_preview(const Rect& area) const;
 
@@ -47,6 +50,7 @@ class TypedLogs {
   Status status_ = Status::empty;
   std::string message_;
   size_t marked_line_ = 0;
+  bool revealed_ = false;  ///< It lasts until the text or the protocol changes.
   bool has_acceptors_ = false;  ///< The protocol takes acceptors' states instead of logs.
 };
 

@@ -182,7 +182,10 @@ void draw_clock_timeline(Context& context, const Rect& area) {
     body.min.y += px(32);
   const size_t rows = clock_processes(context.frame.observation, clocks).size();
   ClockDiagramStyle style = fitting_clock_style(body, rows);
-  if (!style.discs) body.max.y = std::min(body.max.y, body.min.y + static_cast<float>(rows) * px(88));
+  if (const float spare = body.height() - static_cast<float>(rows) * px(88); !style.discs && spare > 0) {
+    if (card.min.y > body.max.y) card = {{card.min.x, card.min.y - spare}, {card.max.x, card.max.y - spare}};
+    body.max.y -= spare;
+  }
 
   const std::optional<size_t> selected = clock_event_at(kept, context.frame.observation.event.number);
   bool follows = std::exchange(kept.followed, selected.value_or(0)) != selected.value_or(0);
