@@ -1,10 +1,12 @@
 // A lecture fills the whole screen, and shows a code that opens its present step on students' phones.
 import {say} from './cards.js';
 import {lessonLink} from './keep.js';
+import {kKeys} from './keyboard.js';
 import {encodeLink} from './link.js';
 
 const kQuiet = 4;  // white modules around a code, as readers need them
 const kMaxCodeBytes = 2331;  // the capacity of the largest QR code at error correction level M
+const kSameEscapeMs = 500;  // Leaving the full screen this soon after Esc is the effect of that key press.
 const kHere = /^(localhost|127\.|\[::1\])/;
 
 /** The code's squares as one path, a unit each. */
@@ -19,6 +21,8 @@ function pathOf(code) {
 export function createLecture(app, simulation, wake) {
   const card = document.getElementById('code');
   let lecturing = false;
+  let lostFullScreen = false;  // The browser has left it, and the lecture has continued.
+  let escapeAtMs = -Infinity;  // When the page last received Esc.
   let step = 0;  // that the code opens; 0: none is shown
 
   function hide() {
@@ -49,12 +53,28 @@ export function createLecture(app, simulation, wake) {
   }
 
   card.addEventListener('click', hide);
-  // The browser's own way out of the full screen ends the lecture, too.
+
+  /** Refused in a frame of another page, or long after a key or a click: the lecture fills the page all the same. */
+  function fillScreen() {
+    lostFullScreen = false;
+    // With the lock, which only some browsers have, Esc reaches the app and does not leave the full screen.
+    document.documentElement.requestFullscreen?.().then(() => navigator.keyboard?.lock(['Escape'])).catch(() => {});
+  }
+
+  // Other browsers take Esc for themselves. The app gets it from here, so that it still closes one thing at a time.
   document.addEventListener('fullscreenchange', () => {
     if (document.fullscreenElement || !lecturing) return;
-    app.endLecture();
+    lostFullScreen = true;
+    if (performance.now() - escapeAtMs > kSameEscapeMs) for (const down of [1, 0]) app._ui_key(kKeys.Escape, down, 0);
     wake();
   });
+  // Only a click or a key other than Esc may restore the full screen.
+  for (const type of ['keydown', 'click']) {
+    document.addEventListener(type, (event) => {
+      if (event.key === 'Escape') escapeAtMs = performance.now();
+      else if (lecturing && lostFullScreen) fillScreen();
+    });
+  }
 
   return {
     /** Shows the code, or hides it. */
@@ -63,8 +83,7 @@ export function createLecture(app, simulation, wake) {
       if (step !== 0 && step !== app.lessonStep()) hide();
       if (lecturing === app.lecturing()) return;
       lecturing = !lecturing;
-      // Refused in a frame of another page, or long after a key or a click: the lecture fills the page all the same.
-      if (lecturing) document.documentElement.requestFullscreen?.().catch(() => {});
+      if (lecturing) fillScreen();
       else if (document.fullscreenElement) document.exitFullscreen();
       if (!lecturing) hide();
     },

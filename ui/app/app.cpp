@@ -450,11 +450,6 @@ void App::play(bool on) {
   wake();
 }
 
-void App::end_presentation() {
-  active_->end_presentation();
-  wake();
-}
-
 // --- Lessons and exams
 
 std::optional<App::Standing> App::standing() const {

@@ -109,7 +109,6 @@ class App {
   Result<void> add_breakpoint(std::string_view text) { return lab_.debugger().add_breakpoint(text); }
   /// True in lecture mode and presenter mode, for which the platform fills the display.
   bool presenting() const { return active_->presentation_scale() > 0; }
-  void end_presentation();
 
   // --- Lessons and exams
 

@@ -49,7 +49,7 @@ Columns columns_of(const Rect& area, const LessonLook& look, size_t acceptors) {
 void draw_value(const Rect& rect, const LogCell& cell, bool known, const LessonLook& look, float css_size) {
   const EpochColours colours = colours_of(cell.epoch, look.timeline);
   rounded_rect(canvas(), rect, px(5), known ? colours.fill : ink.bg0, colours.stroke, line_width(2));
-  const std::string chip = epoch_label(cell.epoch);
+  const std::string chip = epoch_name(look.seen, cell.epoch);
   const float value = text_width(Font::mono, css_size, cell.label), small = std::max(css_size * 0.65f, 11.0f);
   const float tag = text_width(Font::mono, small, chip) + px(small), gap = px(css_size * 0.6f);
   const float middle = rect.middle().y;
@@ -74,8 +74,8 @@ void draw_row(Context& context, const Columns& columns, float middle, const Serv
   const float radius = columns.pitch * 0.29f, half = columns.pitch * 0.37f;
   down ? dashed_circle(canvas(), {columns.badge, middle}, radius, ink.line2, px(1.5f), px(5), px(4))
        : canvas().AddCircle({columns.badge, middle}, radius, ink.line2, 40, line_width(1.5f));
-  text(canvas(), {columns.badge, middle}, Align::centre, Font::semibold, std::max(columns.css_size * 0.83f, 12.0f),
-       down ? ink.text3 : ink.text, server_label(server.id));
+  server_name_in_disc(canvas(), {columns.badge, middle}, radius, std::max(columns.css_size * 0.83f, 12.0f),
+                      down ? ink.text3 : ink.text, server_name(look.seen, server.id));
   std::string spoken;
   if (columns.promised > 0) {
     const Rect chip{{columns.promised, middle - half * 0.72f}, {columns.held - px(12), middle + half * 0.72f}};
@@ -83,11 +83,11 @@ void draw_row(Context& context, const Columns& columns, float middle, const Serv
       const EpochColours colours = colours_of(server.epoch, look.timeline);
       rounded_rect(canvas(), chip, px(6), colours.fill, colours.stroke, line_width(1.5f));
       text(canvas(), {chip.middle().x, middle}, Align::centre, Font::mono, columns.css_size * 0.8f, ink.text,
-           epoch_label(server.epoch));
+           epoch_name(look.seen, server.epoch));
     } else {
       rounded_rect(canvas(), chip, px(6), 0, ink.line, px(1));
     }
-    spoken = server.epoch ? concat("promised ", epoch_label(server.epoch), ", ") : "";
+    spoken = server.epoch ? concat("promised ", epoch_name(look.seen, server.epoch), ", ") : "";
   }
   const Rect value{{columns.held, middle - half}, {columns.right, middle + half}};
   if (server.cells.empty()) {
@@ -99,8 +99,8 @@ void draw_row(Context& context, const Columns& columns, float middle, const Serv
   }
   look.drawn.add(Symbol::accepted, !server.cells.empty());
   const std::string held =
-      server.cells.empty() ? "no value" : concat(accepted_cell(server).label, ", ", look.seen.words.epoch, " ", epoch_label(server.cells.front().epoch));
-  context.semantics.add(concat("log ", server.id), SemanticRole::text, concat(server_label(server.id), "'s state"),
+      server.cells.empty() ? "no value" : concat(accepted_cell(server).label, ", ", look.seen.words.epoch, " ", epoch_name(look.seen, server.cells.front().epoch));
+  context.semantics.add(concat("log ", server.id), SemanticRole::text, concat(server_name(look.seen, server.id), "'s state"),
                         spoken + held, {columns.badge - radius, value.min.y}, value.max);
 }
 
@@ -130,10 +130,10 @@ void draw_chosen_value(Context& context, const Rect& area, const LessonLook& loo
   rounded_rect(canvas(), area, px(12), ink.bg1, 0, 0);
   dashed_rect(canvas(), area, px(12), ink.text2, line_width(1.5f), px(8), px(6));
   std::string knowing;
-  for (const ChosenView::Learnt& one : chosen.learnt) append_item(knowing, ", ", server_label(one.server));
+  for (const ChosenView::Learnt& one : chosen.learnt) append_item(knowing, ", ", server_name(look.seen, one.server));
   std::string title = knowing.empty() ? "Chosen, but not yet learned by any server" : "Chosen, and learned by " + knowing;
   if (const ServerView* dissenter = find_dissenter(look.seen, chosen))
-    title = concat(knowing.empty() ? "Chosen" : title, ". ", server_label(dissenter->id), " learned ", dissenter->cells.front().label, " instead");
+    title = concat(knowing.empty() ? "Chosen" : title, ". ", server_name(look.seen, dissenter->id), " learned ", dissenter->cells.front().label, " instead");
   const std::vector<const ServerView*> acceptors = acceptors_of(look.seen);
   const std::string words = concat(chosen.by.size(), " of ", acceptors.size(),
                                    " acceptors accepted it in the same ballot. No server has this global view.");
@@ -148,11 +148,11 @@ void draw_chosen_value(Context& context, const Rect& area, const LessonLook& loo
     const EpochColours colours = colours_of(chosen.epoch, look.timeline);
     canvas().AddCircleFilled({x, middle}, px(14), has ? colours.fill : ink.bg0, 32);
     canvas().AddCircle({x, middle}, px(14), has ? colours.stroke : ink.line2, 32, line_width(1.5f));
-    text(canvas(), {x, middle}, Align::centre, Font::semibold, 14, has ? ink.text : ink.text3, server_label(server->id));
+    server_name_in_disc(canvas(), {x, middle}, px(14), 14, has ? ink.text : ink.text3, server_name(look.seen, server->id));
     x += px(34);
   }
   context.semantics.add("lesson chosen", SemanticRole::text, title,
-                        concat(chosen.cell.label, " in ballot ", epoch_label(chosen.epoch), ". ", words), area);
+                        concat(chosen.cell.label, " in ballot ", epoch_name(look.seen, chosen.epoch), ". ", words), area);
 }
 
 }  // namespace paxoscope::ui

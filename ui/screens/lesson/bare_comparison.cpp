@@ -100,9 +100,8 @@ BarePress draw_lecture_slide(Context& context, const Rect& view, const BareCompa
   BarePress press;
   Rect between;
   const Rect controls = shown.asked != nullptr ? box(32, 582, 1248, 618) : box(32, 640, 1248, 684);
-  press.foot = draw_lecture_buttons(context, controls, shown.foot, 18, shown.faded, between);
-  // The legend is centred on the slide once the buttons have faded.
-  draw_lecture_legend(context, shown.faded >= 1 ? controls : between, shown, with_status);
+  press.foot = draw_lecture_buttons(context, controls, shown.foot, 18, between);
+  draw_lecture_legend(context, between, shown, with_status);
   context.semantics.add("lesson count", SemanticRole::text, shown.foot.note, "", box(0, 706, 1280, 716));
   if (shown.asked != nullptr)
     press.option = draw_option_row(context, box(32, 626, 1248, 694), look, *shown.asked);

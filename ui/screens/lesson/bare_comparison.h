@@ -18,7 +18,6 @@ struct BareComparison {
   std::array<SideName, 2> names;
   std::array<LessonLook*, 2> looks;
   FootLook foot;
-  float faded = 0;         ///< How far a lecture's buttons have faded since the pointer last moved.
   Asked* asked = nullptr;  ///< Null if no answers are shown.
   /// On a phone: draws how the student's answer was judged, given the middle of its left edge. May be empty.
   std::function<void(ImVec2)> verdict = {};

@@ -14,6 +14,7 @@
 #include "ui/screens/lesson/shop_layout.h"
 #include "ui/screens/lesson/sides.h"
 #include "ui/screens/lesson/traitor_tools.h"
+#include "ui/screens/lesson/what_if_screen.h"
 #include "ui/chrome/lms_package.h"
 #include "ui/views/cluster/shop_view.h"
 #include "ui/views/print/focus_figure.h"
@@ -38,7 +39,7 @@ constexpr double kFootStays = 3;  ///< seconds after the pointer moved, in a lec
 }  // namespace
 
 std::string LessonScreen::heading() const {
-  if (lecture_ && asked_.open && !asked_.words.empty()) return asked_.words;
+  if (shows_question()) return asked_.words;
   return told_.place == LessonPlace::task ? told_.text : told_.title;
 }
 
@@ -67,6 +68,7 @@ std::string LessonScreen::verdict() const {
            : uses_tray(tools_)                    ? tray_instruction(seen_)
                                                   : "The simulation is paused. Make your moves, then let it run.";
   }
+  if (lecture_ && reveals_here_ && !asked_.open && !asked_.because.empty()) return asked_.because;
   return told_.place == LessonPlace::last_question && !asked_.open ? asked_.because : told_.text;
 }
 
@@ -213,12 +215,14 @@ FootLook LessonScreen::foot(const std::string& next_title) const {
   foot.minutes_left =
       std::max(1, static_cast<int>(play_->lesson().minutes) * (steps - std::max(foot.step, 0)) / std::max(steps, 1));
   if (lecture_) foot.note = play_->scenario().title;
+  foot.faded = foot_faded();
   switch (told_.place) {
     case LessonPlace::question:
-      foot.next = "Show what happens";
+      foot.next = lecture_ && reveals_here_ ? "Show the answer" : "Show what happens";
       if (lecture_) foot.note = concat("Show of hands: press 1 to ", asked_.options.size(), " to count votes.");
       break;
     case LessonPlace::step:
+      if (shows_question()) foot.note = spoken(told_.title);
       if (lecture_ && asked_.all_hands() > 0) foot.note = quantity(asked_.all_hands(), "vote");
       break;
     case LessonPlace::last_question:
@@ -333,7 +337,7 @@ LessonScreen::Wish LessonScreen::draw_bare_comparison(Context& context, const Re
   LessonLook right = look_of(*beside_, run.beside()->timeline(), form, bare_comparison_sizes(form));
   left.clients = right.clients = false;  // the corners speak of them
   const bool asks = asked_.open && !asked_.words.empty();
-  BareComparison shown{asks ? asked_.words : heading(), verdict(), names_of_sides(), {&left, &right}, foot(next_title), foot_faded()};
+  BareComparison shown{asks ? asked_.words : heading(), verdict(), names_of_sides(), {&left, &right}, foot(next_title)};
   if (side_height(left, view) > 0) shown.asked = &asked_;
   if (left.rests && !lecture_ && !said_.words.empty()) {
     shown.verdict = [&](ImVec2 at) { draw_verdict(context, at, left); };
@@ -354,6 +358,7 @@ LessonScreen::Wish LessonScreen::take_press(FootPress press) {
     case FootPress::again: go_again(); break;
     case FootPress::code: return Wish::code;
     case FootPress::exit: set_lecture(false); break;
+    case FootPress::what_if: begin_what_if(); break;
   }
   return Wish::none;
 }
@@ -426,6 +431,10 @@ LessonScreen::Wish LessonScreen::draw(Context& outer, const Rect& view, TopBarVi
   Context context = outer.with(timed);
   scrolling_ = {};
   if (black_) return draw_black(context, view), Wish::none;
+  if (what_if_) {
+    if (what_if_->draw(context, view)) end_what_if();
+    return Wish::none;
+  }
   const LessonForm form = form_of(view.width() / scale(), view.height() / scale(), lecture_);
   if (shows_bare_sides(form)) return draw_bare_comparison(context, view, bar, next_title);
   LessonLook look = look_of(seen_, play_->run().timeline(), form, sizes_of(form, seen_.servers.size()));
@@ -500,11 +509,7 @@ LessonScreen::Wish LessonScreen::draw(Context& outer, const Rect& view, TopBarVi
     const BarPress pressed = draw_lesson_bar(context, layout.bar, play_->lesson().track, bar);
     if (pressed == BarPress::lecture) set_lecture(true);
     if (pressed == BarPress::lab) wish = Wish::lab;
-    return wish;
   }
-  const float faded = foot_faded();
-  if (faded > 0)
-    canvas().AddRectFilled({layout.foot.min.x, layout.foot.min.y + px(6)}, layout.foot.max, with_alpha(ink.bg0, faded));
   return wish;
 }
 

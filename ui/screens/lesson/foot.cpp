@@ -84,18 +84,21 @@ void draw_progress(const Rect& area, const LessonLook& look, const FootLook& foo
   }
 }
 
-FootPress draw_lecture_buttons(Context& context, const Rect& row, const FootLook& foot, float css_size, float faded, Rect& between) {
+FootPress draw_lecture_buttons(Context& context, const Rect& row, const FootLook& foot, float css_size, Rect& between) {
   const BigButton next{"lesson next", foot.next, nullptr, css_size, true};
   const BigButton code{"lesson code", "", icon::qrcode, css_size * 0.85f, false, true, {}, "Show a QR code for this step"};
   const BigButton exit{"lesson exit", "Exit (Esc)", nullptr, std::min(css_size, 18.0f), false, true, {}, "Exit the lecture"};
+  const BigButton what_if{"lesson what if", "What if…", icon::fork, std::min(css_size, 18.0f)};
+  const Rect what_if_at{row.min, {row.min.x + width_of(what_if, 12), row.max.y}};
   const Rect next_at{{row.max.x - width_of(next, css_size * 0.8f), row.min.y}, row.max};
-  const Rect code_at = beside(next_at, row.height(), -px(10)), exit_at{row.min, {row.min.x + width_of(exit, 12), row.max.y}};
+  const Rect code_at = beside(next_at, row.height(), -px(10)), exit_at = beside(what_if_at, width_of(exit, 12), px(10));
   FootPress press = FootPress::none;
   // Readers and the keyboard come to Next first.
   if (big_button(context, next_at, next)) press = FootPress::next;
   if (big_button(context, code_at, code)) press = FootPress::code;
+  if (big_button(context, what_if_at, what_if)) press = FootPress::what_if;
   if (big_button(context, exit_at, exit)) press = FootPress::exit;
-  for (const Rect& rect : {next_at, code_at, exit_at}) rounded_rect(canvas(), grown(rect, px(1)), 0, with_alpha(ink.bg0, faded), 0, 0);
+  for (const Rect& rect : {next_at, code_at, exit_at}) rounded_rect(canvas(), grown(rect, px(1)), 0, with_alpha(ink.bg0, foot.faded), 0, 0);
   between = {{exit_at.max.x + px(16), row.min.y}, {code_at.min.x - px(16), row.max.y}};
   return press;
 }
@@ -112,8 +115,8 @@ FootPress draw_foot(Context& context, const Rect& area, const LessonLook& look, 
     const float height = px(look.sizes.next_height), top = std::round((area.min.y + px(4) + area.max.y - height) / 2);
     Rect rest;
     const FootPress pressed =
-        draw_lecture_buttons(context, {{area.min.x + px(33), top}, {area.max.x - px(33), top + height}}, foot, look.sizes.next_words, 0, rest);
-    elided_text({rest.min.x, rest.middle().y}, Font::regular, css, ink.text2, note, rest.width());
+        draw_lecture_buttons(context, {{area.min.x + px(33), top}, {area.max.x - px(33), top + height}}, foot, look.sizes.next_words, rest);
+    elided_text({rest.min.x, rest.middle().y}, Font::regular, css, with_alpha(ink.text2, 1 - foot.faded), note, rest.width());
     context.semantics.add("lesson count", SemanticRole::text, note, "", rest);
     return pressed;
   }

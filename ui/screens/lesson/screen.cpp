@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lesson/traitor_tools.h"
+#include "ui/screens/lesson/what_if_screen.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -38,8 +39,12 @@ int digit_with_shift(unsigned character) {
 
 }  // namespace
 
+LessonScreen::LessonScreen() = default;
+LessonScreen::~LessonScreen() = default;
+
 void LessonScreen::start(std::unique_ptr<LessonPlay> play) {
   play_ = std::move(play);
+  if (in_lab_) lecture_ = false;  // Only the lesson that was left for the lab returns as a lecture.
   in_lab_ = black_ = false;
   counted_ = nullptr;
   asked_ = {};
@@ -59,7 +64,7 @@ bool LessonScreen::go_to(size_t step) {
 void LessonScreen::open_lab() {
   if (!movement_.way.empty()) arrive();
   in_lab_ = true;
-  lecture_ = false;
+  what_if_.reset();
 }
 
 void LessonScreen::return_to_lesson() {
@@ -72,11 +77,32 @@ void LessonScreen::return_to_lesson() {
 void LessonScreen::set_lecture(bool on) {
   lecture_ = on;
   pointer_s_ = now_s_;
+  if (!on) what_if_.reset();
+}
+
+void LessonScreen::begin_what_if() {
+  if (!movement_.way.empty()) arrive();
+  PausedLesson paused;
+  paused.progress = foot("");
+  paused.at_step = told_.place == LessonPlace::step || told_.place == LessonPlace::question;
+  paused.sentence = spoken(asked_.open || told_.text.empty() || told_.place == LessonPlace::recall ? heading() : told_.text);
+  if (const size_t end = paused.sentence.find(". "); end != std::string::npos && !asked_.open) paused.sentence.resize(end + 1);
+  paused.hides = look_in(LessonForm::lecture).hides;
+  if (beside_) paused.side_names = names_of_sides();
+  asked_.typing = SIZE_MAX;
+  what_if_ = std::make_unique<WhatIfScreen>(play_->run(), std::move(paused));
+}
+
+void LessonScreen::end_what_if() {
+  what_if_.reset();
+  pointer_s_ = now_s_;
+  news_ = news();
 }
 
 // --- from place to place
 
 void LessonScreen::arrive() {
+  what_if_.reset();
   movement_ = {};
   Run& run = play_->run();
   run.seek(play_->moment());
@@ -91,7 +117,7 @@ void LessonScreen::arrive() {
 
 /// What a screen reader says of the place where the lesson now stands.
 std::string LessonScreen::news() const {
-  if (told_.place == LessonPlace::last_question && !asked_.open && asked_.right)
+  if ((told_.place == LessonPlace::last_question || (lecture_ && reveals_here_)) && !asked_.open && asked_.right)
     return concat("The answer is: ", spoken(asked_.options[*asked_.right].words), ". ", spoken(asked_.because));
   if (told_.place == LessonPlace::task && play_->judged() != LessonPlay::Judged::open) return spoken(verdict());
   std::string said;
@@ -142,7 +168,7 @@ void LessonScreen::go_on() {
   if (!movement_.way.empty()) return arrive();
   refusal_.clear();
   tools_.hand.reset();
-  if (play_->place() == LessonPlace::last_question && play_->question() != nullptr) {
+  if ((play_->place() == LessonPlace::last_question || (lecture_ && reveals_here_)) && play_->question() != nullptr) {
     play_->skip();  // no run shows what is right
     return arrive();
   }
@@ -175,7 +201,13 @@ void LessonScreen::read_question() {
   if (question != counted_) asked_ = {};
   counted_ = question;
   asked_.open = play_->question() != nullptr;
+  reveals_here_ = false;
   if (question == nullptr) return;
+  if (play_->place() != LessonPlace::last_question) {
+    const std::vector<LessonStep> steps = play_->run().lesson();
+    const size_t judging = play_->step() + std::max<size_t>(1, question->judged);
+    reveals_here_ = steps[play_->step()].question != nullptr && (judging >= steps.size() || steps[judging].question != nullptr);
+  }
   // A concept question is the title already.
   asked_.words = play_->place() == LessonPlace::last_question ? "" : question->words;
   asked_.about = question->about;
@@ -312,10 +344,12 @@ LessonScreen::Wish LessonScreen::take_keys(TopBarView& bar) {
   if (asked_.typing != SIZE_MAX && key_pressed(ImGuiKey_Enter)) asked_.typing = SIZE_MAX;
   if (key_pressed(ImGuiKey_Escape) && bar.menu == TopMenu::none) {
     if (bar.help_open) bar.help_open = false;
+    else if (what_if_) what_if_->disarm() ? void() : end_what_if();
     else if (asked_.typing != SIZE_MAX) asked_.typing = SIZE_MAX;
     else if (tools_.hand || tools_.restarts) tools_.hand.reset(), tools_.restarts = false;
     else set_lecture(false);
   }
+  if (what_if_) return what_if_->take_keys(), Wish::none;
   if (io.KeyCtrl && key_pressed(ImGuiKey_Z) && play_->place() == LessonPlace::task) undo();
   if (key_pressed(ImGuiKey_PageUp) || key_pressed(ImGuiKey_LeftArrow)) go_back();
   const bool on = key_pressed(ImGuiKey_PageDown) || key_pressed(ImGuiKey_RightArrow);
@@ -324,12 +358,16 @@ LessonScreen::Wish LessonScreen::take_keys(TopBarView& bar) {
 }
 
 bool LessonScreen::take_character(unsigned character, bool shift, bool letters, Wish& wish) {
+  if (what_if_ && what_if_->take_character(character, letters)) return true;
   if (character == ' ') {
     if (shift) go_again();
     else wish = press_next();
     return true;
   }
   if (character == '.' || (lecture_ && (character == 'b' || character == 'B'))) return black_ = true;
+  if (lecture_ && letters && (character == 'w' || character == 'W')) return what_if_ ? end_what_if() : begin_what_if(), true;
+  // Votes and answers wait with the lesson.
+  if (what_if_ && (character < 'A' || digit_with_shift(character) != 0)) return false;
   if (const int number = digit_with_shift(character); number != 0 && lecture_ && asked_.open)
     return count(static_cast<size_t>(number - 1), -1), true;
   if (character >= '0' && character <= '9') {

@@ -16,8 +16,13 @@
 
 namespace paxoscope::ui {
 
+class WhatIfScreen;  // ui/screens/lesson/what_if_screen.h
+
 class LessonScreen {
  public:
+  LessonScreen();
+  ~LessonScreen();
+
   /// Shows this lesson from where it stands.
   void start(std::unique_ptr<LessonPlay> play);
   /// Says whether the lesson is the last of a revision route, which continues with practice questions.
@@ -49,6 +54,8 @@ class LessonScreen {
   /// A projector's full screen, with keys of a remote and counted hands.
   bool lecture() const { return in_front() && lecture_; }
   void set_lecture(bool on);
+  /// Returns whether the lecturer has paused the script to act on a copy of the run.
+  bool in_what_if() const { return what_if_ != nullptr; }
 
   /// Before anything is drawn: goes on with what moves. Returns whether something does.
   bool advance(double now_s, bool still);
@@ -98,6 +105,10 @@ class LessonScreen {
     double start_s = -1, length_s = 0;
   };
 
+  void begin_what_if();
+  void end_what_if();
+  /// Returns whether a lecture's heading is the question, which it is for as long as the answers are shown.
+  bool shows_question() const { return lecture_ && !asked_.words.empty(); }
   void go_on();
   void go_back();
   void go_again();
@@ -141,6 +152,7 @@ class LessonScreen {
   Wish press_next();
 
   std::unique_ptr<LessonPlay> play_;
+  std::unique_ptr<WhatIfScreen> what_if_;  ///< Null except in a lecture.
   bool in_lab_ = false, lecture_ = false, black_ = false, still_ = false;
   bool ends_route_ = false;
   Told told_;
@@ -151,6 +163,7 @@ class LessonScreen {
   TimeUs shown_us_ = 0;
   double now_s_ = 0, pointer_s_ = 0;  ///< when the pointer moved last
   Asked asked_;                       ///< no options: nothing is asked or revealed
+  bool reveals_here_ = false;         ///< No later step can show the answer to this step's question, so a lecture shows it here.
   struct Said {
     std::string words, because;
     bool right = false;

@@ -42,7 +42,7 @@ const LogCell* cell_of(const OperationView& operation, const Observation& seen, 
 
 /// Returns " at A". A signing client hears from every server, so it is at none of them.
 std::string client_place(const OperationView& operation, const Observation& seen) {
-  return seen.byzantine.is_signed ? std::string() : concat(" at ", server_label(operation.server));
+  return seen.byzantine.is_signed ? std::string() : concat(" at ", server_name(seen, operation.server));
 }
 
 struct Answer {

@@ -34,11 +34,11 @@ void draw_lie_budget(Context& context, const Rect& row, const LessonLook& look, 
   float x = row.max.x + px(6) - pitch * static_cast<float>(correct.size());
   text(canvas(), {x - px(10), row.middle().y}, Align::right, Font::regular, 14, ink.text2, "Recruit");
   for (const ServerId id : correct) {
-    const std::string name = server_label(id);
-    const std::string key = concat("recruit ", name);
+    const std::string name = server_name(look.seen, id);
+    const std::string key = concat("recruit ", server_label(id));
     const std::string label = concat("Recruit ", name);
     if (big_button(context, {{x, row.min.y}, {x + row.height(), row.max.y}},
-                   {.key = key, .word = name, .css_size = 14, .label = label}))
+                   {.key = key, .word = name, .css_size = name.size() > 2 ? 11.0f : 14.0f, .label = label}))
       actions.push_back(action_of(ToolKind::recruit, {.a = id}, look.seen));
     x += pitch;
   }
@@ -60,13 +60,14 @@ std::string tray_instruction(const Observation& seen) {
     if (group.count(TrayState::waiting) == 0) continue;
     // A list of two is enough to make the student look further down in the tray.
     if (++groups <= 2)
-      append_item(waiting, " and ", server_label(group.first().from), "'s ", group.first().name);
+      append_item(waiting, " and ", server_name(seen, group.first().from), "'s ", group.first().name);
     for (const TrayEntry* entry : group.rows) {
       if (entry->state != TrayState::waiting) continue;
       if (is_client(entry->to))
-        note = concat(" ", server_label(entry->to), " is a client.");
+        note = concat(" ", server_name(seen, entry->to), " is a client.");
       else if (note.empty() && contains(seen.byzantine.played, entry->to))
-        note = concat(" **", server_label(entry->to), "** is yours, but it still needs messages to move on.");
+        note = concat(" **", server_name(seen, entry->to),
+                      "** is yours, but it still needs messages to move on.");
     }
   }
   if (groups == 0) return "Now let it run. It pauses whenever you have a new message to send.";

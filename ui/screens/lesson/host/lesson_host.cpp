@@ -92,6 +92,16 @@ void LessonHost::export_handout() {
 }
 
 HelpWords LessonHost::help(const Frame& /*frame*/) const {
+  if (lesson_.in_what_if())
+    return {{{"Space", "step (also PageDown, →)"},
+             {"PageUp", "take back a step or a change (also ←)"},
+             {"G", "play or pause"},
+             {"V C R", "propose, crash, restart"},
+             {"X H E", "partition, heal, time out"},
+             {"A–I, 1–9", "choose the action's server"},
+             {"Esc", "back to the lesson (also W)"}},
+            "What if…",
+            "You are acting on a copy of the run, without the script. Going back discards your changes."};
   return {{{"Space", "continue, or skip the animation"},
            {"PageDown", "continue (also →)"},
            {"PageUp", "go back (also ←)"},
@@ -100,6 +110,7 @@ HelpWords LessonHost::help(const Frame& /*frame*/) const {
            {"Shift 1–6", "remove a vote"},
            {"J", "switch between lesson and lab"},
            {"Q", "lecture mode"},
+           {"W", "what if… (lecture mode)"},
            {"K", "QR code for this step (lecture mode)"},
            {".", "blank the screen until a key is pressed"},
            {"/", "search"},

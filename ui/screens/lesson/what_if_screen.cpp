@@ -1,0 +1,359 @@
+#include "ui/screens/lesson/what_if_screen.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include "base/text.h"
+#include "ui/kit/widgets.h"
+#include "ui/views/cluster/armed_action.h"
+#include "view/describe_text.h"
+
+namespace paxoscope::ui {
+namespace {
+
+constexpr double kSecondsPerEvent = 2;
+
+struct WhatIfButton {
+  const char* word;
+  const char* icon;
+  char key;
+  const char* prompt = nullptr;  ///< Null unless it waits for a server.
+  ActionKind action = ActionKind::heal_all;
+};
+/// Indexed by WhatIfScreen::Control.
+constexpr WhatIfButton kWhatIfButtons[] = {
+    {"Propose", icon::plus, 'V', "Click the server that receives a new write.", ActionKind::propose},
+    {"Crash", icon::bolt, 'C', "Click the server that crashes.", ActionKind::crash},
+    {"Restart", icon::again, 'R', "Click the server that restarts.", ActionKind::restart},
+    {"Partition", icon::scissors, 'X', "Click each server to cut off from the rest, then press Step.",
+     ActionKind::partition},
+    {"Heal", icon::link, 'H'},
+    {"Time out", icon::clock, 'E', "Click the server whose timeout expires.", ActionKind::fire},
+    {"Step", icon::step_forward, 'N'},
+    {"Play", icon::play, 'G'},
+    {"Back to the lesson", icon::reply, 'W'}};
+
+/// Converts pixels of a 1280×720 slide to device pixels.
+float slide_px(float length) {
+  return px(length * kLecture);
+}
+
+/// Returns "crash B", "heal" or "cut off A and B".
+std::string change_text(const Action& action, const Observation& seen) {
+  const std::string server = server_name(seen, action.a);
+  if (action.kind == ActionKind::heal_all) return "heal";
+  if (action.kind == ActionKind::propose) return concat("propose ", action.text, " at ", server);
+  if (action.kind == ActionKind::fire) return concat("time out ", server);
+  if (action.kind != ActionKind::partition)
+    return concat(action.kind == ActionKind::crash ? "crash " : "restart ", server);
+  const InstanceSet side{action.groups[0], action.twin_groups.empty() ? 0 : action.twin_groups[0]};
+  std::string names;
+  for (const ServerView& one : seen.servers)
+    if (side.has(one.id)) append_item(names, " and ", server_name(seen, one.id));
+  return concat("cut off ", names);
+}
+
+}  // namespace
+
+WhatIfScreen::WhatIfScreen(const Run& run, PausedLesson lesson) : what_if_(run), lesson_(std::move(lesson)) {
+  refresh();
+}
+
+// --- Acting
+
+void WhatIfScreen::refresh() {
+  title_ = "The script is paused";
+  reasons_ = "Choose an action below, and click a server. Then press **Step** to see what happens next.";
+  has_down_server_ = has_cut_link_ = false;
+  for (size_t side = 0; side < what_if_.sides(); ++side) {
+    Observation& seen = seen_[side] = observe_log_end(what_if_.run(side));
+    for (const LinkView& link : seen.links) has_cut_link_ |= !link.up;
+    for (ServerView& server : seen.servers) {
+      has_down_server_ |= server.status == ServerStatus::down;
+      // No step's text names the terms here, so the servers' labels do.
+      if (server.support.empty() && server.epoch && server.status != ServerStatus::down && !one_value(seen))
+        server.support = concat(seen.words.epoch, " ", epoch_name(seen, server.epoch));
+    }
+    if (!what_if_.has_news(side)) continue;
+    const EventView& event = seen.event;
+    if (side == 0 || !what_if_.has_news(0)) {
+      title_ = concat(what_if_.sides() == 1 ? "" : side == 0 ? "Left: " : "Right: ", event.title);
+      reasons_ = event.reasons;
+    } else if (event.title == seen_[0].event.title) {
+      title_ = event.title;
+    } else {
+      reasons_ = concat("**Right: ", event.title, "** ", event.reasons);
+    }
+  }
+  changes_.clear();
+  for (const Action& action : what_if_.changes()) append_item(changes_, ", ", change_text(action, seen_[0]));
+  changes_ = changes_.empty() ? "None yet" : capital(changes_);
+  status_.clear();
+  if (title_.ends_with('.')) title_.pop_back();
+  announcement_ = spoken(concat(title_, ". ", reasons_));
+}
+
+void WhatIfScreen::set_status(std::string status, bool is_refusal) {
+  announcement_ = status_ = std::move(status);
+  is_refusal_ = is_refusal;
+}
+
+void WhatIfScreen::act(const Action& action) {
+  const Result<void> done = what_if_.act(action);
+  refresh();
+  if (!done) set_status(concat("That is not possible: ", done.error().text, "."), true);
+}
+
+bool WhatIfScreen::disarm() {
+  cut_off_ = {};
+  status_.clear();
+  return std::exchange(armed_, kNone) != kNone;
+}
+
+void WhatIfScreen::press(Control control) {
+  const bool was_armed = armed_ == control;
+  disarm();
+  playing_ = control == kPlay && !playing_;
+  next_step_s_ = 0;
+  if (control == kStep) {
+    if (what_if_.step()) return refresh();
+    set_status("Nothing more happens until you change something.", false);
+  } else if (control == kHeal) {
+    if (has_cut_link_) return act({.kind = ActionKind::heal_all});
+    set_status("There is nothing to heal: no link is cut.", true);
+  } else if (kWhatIfButtons[control].prompt != nullptr && !was_armed) {
+    armed_ = control;
+    set_status(kWhatIfButtons[control].prompt, false);
+  }
+}
+
+void WhatIfScreen::pick(ServerId id) {
+  if (armed_ == kPartition) return pick_for_partition(id);
+  const Action action{
+      .kind = kWhatIfButtons[armed_].action, .a = id, .text = armed_ == kPropose ? next_write(seen_[0]) : ""};
+  disarm();
+  act(action);
+}
+
+/// Each click takes effect at once and replaces the partition of the click before, so nothing needs
+/// confirming.
+void WhatIfScreen::pick_for_partition(ServerId id) {
+  InstanceSet picked, rest;
+  for (const ServerView& server : seen_[0].servers)
+    (cut_off_.has(server.id) != (server.id == id) ? picked : rest).add(server.id);
+  if (rest == InstanceSet{}) return set_status("A partition needs a server on each side.", true);
+  if (cut_off_ != InstanceSet{}) what_if_.back();
+  if (picked != InstanceSet{} && !what_if_.act(partition_between(picked, rest))) picked = {};
+  cut_off_ = picked;
+  refresh();
+  status_ = kWhatIfButtons[kPartition].prompt;
+  is_refusal_ = false;
+}
+
+void WhatIfScreen::step_back() {
+  disarm();
+  playing_ = false;
+  if (what_if_.back()) refresh();
+}
+
+void WhatIfScreen::take_keys() {
+  if (key_pressed(ImGuiKey_PageDown) || key_pressed(ImGuiKey_RightArrow) || key_pressed(ImGuiKey_DownArrow))
+    press(kStep);
+  if (key_pressed(ImGuiKey_PageUp) || key_pressed(ImGuiKey_LeftArrow) || key_pressed(ImGuiKey_UpArrow) ||
+      (ImGui::GetIO().KeyCtrl && key_pressed(ImGuiKey_Z)))
+    step_back();
+}
+
+bool WhatIfScreen::take_character(unsigned character, bool letters) {
+  if (character == ' ') return press(kStep), true;
+  if (!letters) return false;
+  const unsigned key = character >= 'a' && character <= 'z' ? character - 'a' + 'A' : character;
+  for (const ServerView& server : seen_[0].servers) {
+    const bool is_named = key == 'A' + server.id - 1 || (server.id <= 9 && key == '0' + server.id);
+    if (armed_ != kNone && is_named && !is_twin(server.id)) return pick(server.id), true;
+  }
+  if (key == 'P') return step_back(), true;
+  for (uint8_t control = 0; control < kReturn; ++control)
+    if (key == static_cast<unsigned>(kWhatIfButtons[control].key))
+      return press(static_cast<Control>(control)), true;
+  return false;
+}
+
+// --- Drawing
+
+LessonLook WhatIfScreen::look_of(size_t side) const {
+  const Observation& seen = seen_[side];
+  const bool alone = what_if_.sides() == 1;
+  // The look is still, which puts each message in the middle of its link, where it can be read.
+  LessonLook look{seen,
+                  what_if_.run(side).timeline(),
+                  what_if_.now_us(),
+                  true,
+                  LessonForm::lecture,
+                  sizes_of(LessonForm::lecture, seen.servers.size()),
+                  alone ? EntryInQuestion() : entry_in_question(seen)};
+  look.heartbeats = look.waits = look.timers = look.news = true;
+  look.clients = alone;
+  look.hides = lesson_.hides;
+  look.aim = armed_ == kNone        ? Aim::nothing
+             : armed_ == kPartition ? Aim::server
+             : armed_ == kRestart   ? Aim::down_server
+                                    : Aim::running_server;
+  return look;
+}
+
+void WhatIfScreen::draw_head(Context& context, const Rect& area) const {
+  const LessonSizes& sizes = sizes_of(LessonForm::lecture);
+  const Rect badge{{area.min.x, area.min.y + slide_px(8)},
+                   {area.min.x + slide_px(136), area.min.y + slide_px(50)}};
+  rounded_rect(canvas(), badge, badge.height() / 2, mix(ink.bg0, ink.accent, 0.12f), 0, 0);
+  text(canvas(), badge.middle(), Align::centre, Font::semibold, 20, ink.accent, "What if…");
+
+  const float left = badge.max.x + slide_px(12), width = area.width() - 2 * (left - area.min.x);
+  const SentenceStyle title =
+      fitted({sizes.title, sizes.title_line, ink.text, true}, width, px(sizes.title_line) + 1, title_);
+  const float spare = px(sizes.title_line) - sentence(nullptr, {}, width, title, title_);
+  float top = area.min.y + std::max(spare / 2, -slide_px(8));
+  top += sentence(&canvas(), {left, top}, width, title, title_);
+  context.semantics.add("lesson title", SemanticRole::heading, title_, "", area.min, {area.max.x, top});
+
+  // The reasons come in order of importance, so those at the end give way to a legible size.
+  const Rect room{{area.min.x, std::max(top, badge.max.y) + slide_px(6)}, area.max};
+  const SentenceStyle smallest{sizes.text * 0.83f, sizes.text_line * 0.83f, ink.text2};
+  std::string_view reasons = reasons_;
+  for (size_t end = 0; sentence(nullptr, {}, room.width(), smallest, reasons) > room.height() &&
+                       (end = reasons.rfind(". ")) != std::string_view::npos;)
+    reasons = reasons.substr(0, end + 1);
+  sentence(&canvas(), room.min, room.width(),
+           fitted({sizes.text, sizes.text_line, ink.text2}, room.width(), room.height(), reasons), reasons);
+  context.semantics.add("lesson text", SemanticRole::text, spoken(reasons_), "", room);
+}
+
+ServerId WhatIfScreen::draw_picture(Context& context, const Rect& area, bool narrow) const {
+  const bool alone = what_if_.sides() == 1;
+  Rect first = area, second = area;
+  if (narrow)
+    first.max.y = second.min.y = std::round(area.middle().y);
+  else
+    first.max.x = second.min.x = std::round(area.min.x + area.width() * (alone ? 0.55f : 0.5f));
+  LessonLook look = look_of(0);
+  if (alone) {
+    ClusterStyle style = cluster_style_of(look);
+    style.cell_count = 0;
+    draw_lesson_cluster(context, first, style, look);
+    const float split = second.max.y - slide_px(72);
+    draw_lesson_logs(context, {{second.min.x, second.min.y + slide_px(12)}, {second.max.x, split}}, look);
+    draw_changes(context, {{second.min.x + slide_px(12), split}, second.max}, false);
+    return look.picked ? look.picked->a : 0;
+  }
+  const float split = area.max.y - slide_px(30);
+  second.max.y = split;
+  first.max.y = std::min(first.max.y, split);
+  hairline(canvas(), second.min, first.max, ink.line);
+  LessonLook right = look_of(1);
+  draw_bare_sides(context, {first, second}, lesson_.side_names, {&look, &right}, nullptr);
+  draw_changes(context, {{area.min.x + slide_px(12), split}, area.max}, true);
+  return look.picked ? look.picked->a : right.picked ? right.picked->a : 0;
+}
+
+void WhatIfScreen::draw_changes(Context& context, const Rect& area, bool one_line) const {
+  ImVec2 at{area.min.x, area.min.y + slide_px(18)};
+  const float heading = text(at, Font::semibold, 18, ink.accent, "Your changes");
+  one_line ? at.x += heading + slide_px(16) : at.y += slide_px(32);
+  // The oldest changes give way to the newest.
+  const float room = area.max.x - at.x;
+  std::string shown = changes_;
+  for (size_t comma = 0; text_width(Font::regular, 20, shown) > room &&
+                         (comma = changes_.find(", ", comma + 1)) != std::string::npos;)
+    shown = concat("…", std::string_view(changes_).substr(comma));
+  elided_text(at, Font::regular, 20, ink.text, shown, room);
+  context.semantics.add("what if changes", SemanticRole::text, "Your changes", changes_, area);
+}
+
+void WhatIfScreen::draw_status(Context& context, const Rect& row) const {
+  const bool is_paused_text = status_.empty();
+  const std::string lead = !is_paused_text ? status_
+                           : lesson_.at_step
+                               ? concat("Script paused at step ", lesson_.progress.step + 1, ": ")
+                               : "Script paused: ";
+  const std::string_view rest = is_paused_text ? std::string_view(lesson_.sentence) : std::string_view();
+  const float size = fitting_size(Font::semibold, is_paused_text ? 18 : 22, 14, lead, row.width());
+  const float width = text_width(Font::semibold, size, lead) + text_width(Font::regular, size, rest);
+  ImVec2 at{std::round(row.min.x + std::max(0.0f, row.width() - width) / 2), row.middle().y};
+  at.x += elided_text(at, Font::semibold, size, is_refusal_ && !is_paused_text ? ink.danger : ink.accent,
+                      lead, row.width());
+  if (!rest.empty()) elided_text(at, Font::regular, size, ink.text2, rest, row.max.x - at.x);
+  context.semantics.add("what if status", SemanticRole::text, concat(lead, rest), "", row);
+}
+
+/// The buttons from `first` to `last` share the row's width.
+WhatIfScreen::Control WhatIfScreen::draw_controls(Context& context, const Rect& row, Control first,
+                                                  Control last) const {
+  const std::string back = concat("Back to step ", lesson_.progress.step + 1);
+  const float gap = slide_px(8);
+  std::array<BigButton, kNone> buttons;
+  float spare = row.width() + gap;
+  for (uint8_t i = first; i <= last; ++i) {
+    const WhatIfButton& button = kWhatIfButtons[i];
+    buttons[i] = {button.word,
+                  i == kReturn && lesson_.at_step ? std::string_view(back) : button.word,
+                  button.icon,
+                  18,
+                  i == kReturn || i == armed_,
+                  (i != kHeal || has_cut_link_) && (i != kRestart || has_down_server_)};
+    spare -= width_of(buttons[i], 0) + gap;
+  }
+  Control pressed = kNone;
+  float left = row.min.x;
+  for (uint8_t i = first; i <= last; ++i) {
+    BigButton& button = buttons[i];
+    const float width = width_of(button, 0) + spare / static_cast<float>(last - first + 1);
+    const Rect rect{{std::round(left), row.min.y}, {std::round(left + width), row.max.y}};
+    left += width + gap;
+    if (i == kPlay && playing_) {
+      button.word = "Pause";
+      button.shape = icon::pause;
+    }
+    if (i < kStep && button.enabled) rounded_rect(canvas(), rect, px(8), ink.bg1, 0, 0);
+    if (hovered(rect))
+      tooltip(concat(i == kStep     ? "Keys: Space, → or "
+                     : i == kReturn ? "Keys: Esc or "
+                                    : "Key: ",
+                     std::string_view(&kWhatIfButtons[i].key, 1)));
+    if (big_button(context, rect, button)) pressed = static_cast<Control>(i);
+  }
+  return pressed;
+}
+
+bool WhatIfScreen::draw(Context& context, const Rect& view) {
+  if (playing_ && context.frame.now_s >= next_step_s_) {
+    press(kStep);
+    playing_ = status_.empty();
+    next_step_s_ = context.frame.now_s + kSecondsPerEvent;
+  }
+  const bool narrow = view.width() < slide_px(1200);
+  const float left = view.min.x + slide_px(16), right = view.max.x - slide_px(16);
+  const float row = slide_px(narrow ? 108 : 50), gap = slide_px(10);
+  const Rect last_row{{left, view.max.y - gap - row}, {right, view.max.y - gap}};
+  const float foot = last_row.min.y - (narrow ? row + gap : 0) - slide_px(16);
+  const float head = view.min.y + slide_px(narrow ? 300 : 168), status = foot - slide_px(44);
+
+  draw_head(context, {{left, view.min.y + slide_px(18)}, {right, head}});
+  const ServerId picked = draw_picture(context, {{left, head}, {right, status}}, narrow);
+  draw_status(context, {{left, status}, {right, foot}});
+  draw_progress({{view.min.x, foot}, view.max}, look_of(0), lesson_.progress);
+  const Rect upper_row{{left, last_row.min.y - gap - row}, {right, last_row.min.y - gap}};
+  const Control above = narrow ? draw_controls(context, upper_row, kPropose, kTimeOut) : kNone;
+  const Control pressed =
+      std::min(above, draw_controls(context, last_row, narrow ? kStep : kPropose, kReturn));
+
+  // These change what the frame was drawn from, so they come last.
+  if (picked != 0) pick(picked);
+  if (pressed < kReturn) press(pressed);
+  context.animating |= playing_ || !announcement_.empty();
+  if (!announcement_.empty()) context.semantics.say(std::exchange(announcement_, {}));
+  return pressed == kReturn;
+}
+
+}  // namespace paxoscope::ui

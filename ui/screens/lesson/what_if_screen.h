@@ -1,0 +1,83 @@
+// "What if…" in a lecture: the slide on which the lecturer acts while the script is paused.
+#pragma once
+
+#include <array>
+#include <string>
+
+#include "base/address.h"
+#include "scenarios/lesson/what_if.h"
+#include "ui/screens/lesson/parts.h"
+#include "ui/screens/lesson/sides.h"
+
+namespace paxoscope::ui {
+
+/// What the slide shows of the lesson that waits.
+struct PausedLesson {
+  FootLook progress;
+  bool at_step = false;  ///< False in the opening example, in a task and after the last step.
+  std::string sentence;
+  bool hides = false;  ///< A question is open, so the picture shows only what the servers know.
+  std::array<SideName, 2> side_names;
+};
+
+class WhatIfScreen {
+ public:
+  WhatIfScreen(const Run& run, PausedLesson lesson);
+
+  /// Returns whether the user has asked to go back to the lesson.
+  bool draw(Context& context, const Rect& view);
+  /// Handles the keys that step forward and back.
+  void take_keys();
+  /// Returns false if the character means nothing here. `letters` says whether letters are shortcuts.
+  bool take_character(unsigned character, bool letters);
+  /// Cancels the action that waits for a server. Returns false if none does.
+  bool disarm();
+
+ private:
+  /// The buttons, from left to right.
+  enum Control : uint8_t {
+    kPropose,
+    kCrash,
+    kRestart,
+    kPartition,
+    kHeal,
+    kTimeOut,
+    kStep,
+    kPlay,
+    kReturn,
+    kNone
+  };
+
+  void press(Control control);
+  /// Applies the armed action to a server.
+  void pick(ServerId id);
+  void pick_for_partition(ServerId id);
+  void act(const Action& action);
+  void step_back();
+  /// Observes the runs after they have moved, and words the headline and the list of changes.
+  void refresh();
+  /// Shows a prompt or a refusal in place of the paused step's sentence.
+  void set_status(std::string status, bool is_refusal);
+
+  [[nodiscard]] LessonLook look_of(size_t side) const;
+  void draw_head(Context& context, const Rect& area) const;
+  /// Returns the server that was clicked, or 0.
+  ServerId draw_picture(Context& context, const Rect& area, bool narrow) const;
+  void draw_changes(Context& context, const Rect& area, bool one_line) const;
+  void draw_status(Context& context, const Rect& row) const;
+  [[nodiscard]] Control draw_controls(Context& context, const Rect& row, Control first, Control last) const;
+
+  WhatIf what_if_;
+  PausedLesson lesson_;
+  std::array<Observation, 2> seen_;
+  std::string title_, reasons_, changes_, status_;
+  std::string announcement_;  ///< For screen readers; empty once it has been spoken.
+  bool is_refusal_ = false;
+  bool has_down_server_ = false, has_cut_link_ = false;
+  Control armed_ = kNone;
+  InstanceSet cut_off_;  ///< While Partition is armed: the servers that the latest action has cut off.
+  bool playing_ = false;
+  double next_step_s_ = 0;
+};
+
+}  // namespace paxoscope::ui
