@@ -71,13 +71,35 @@ Result<void> perform_on_side(Run& run, Action action, TimeUs at_us) {
   return done;
 }
 
-/// Returns whether the current event is more than a heartbeat or a message to a server that is down.
+bool has_crashed(const Run& run, ServerId id) {
+  const World::Host* host = run.world().host(id);
+  return host != nullptr && host->status == ServerStatus::down;
+}
+
+/// Returns whether the current event sends more than heartbeats, but only to servers that it cannot reach.
+bool sends_in_vain(const Run& run) {
+  const std::vector<ArrowRecord>& arrows = run.timeline().arrows;  // Ascending by sent_event.
+  bool sends = false;
+  for (size_t i = arrows.size(); i-- > 0 && arrows[i].sent_event >= run.event();) {
+    const ArrowRecord& arrow = arrows[i];
+    if (arrow.sent_event != run.event() || arrow.family == MessageFamily::heartbeat) continue;
+    if (!has_crashed(run, arrow.to) && run.world().link(arrow.from, arrow.to).up) return false;
+    sends = true;
+  }
+  return sends;
+}
+
+/// Heartbeats, messages that arrive at a crashed server and a leader's futile retries are not worth
+/// narrating.
 bool is_worth_narrating(const Run& run) {
-  constexpr uint8_t kOutcomes = kFlagDecided | kFlagLeader | kFlagViolation | kFlagSettled;
-  if (!run.simulation().has_flag(run.event(), kFlagChange | kOutcomes)) return false;
+  const Simulation& simulation = run.simulation();
+  if (simulation.has_flag(run.event(), kFlagDecided | kFlagLeader | kFlagViolation | kFlagSettled))
+    return true;
+  if (!simulation.has_flag(run.event(), kFlagChange)) return false;
   const OriginRecord& origin = run.timeline().origins[run.event()];
+  if (origin.kind == EventKind::delivery) return !has_crashed(run, origin.server);
   const World::Host* host = run.world().host(origin.server);
-  return origin.kind != EventKind::delivery || host == nullptr || host->status != ServerStatus::down;
+  return origin.kind != EventKind::timer || host == nullptr || !host->facts.leads || !sends_in_vain(run);
 }
 
 /// Moves to the next event worth narrating. Returns false, at some later event, if there is none.

@@ -47,8 +47,9 @@ void check_is_copy(const Run& copy, const Run& source) {
 bool can_replace_leader(const Run& run) {
   const World& world = run.world();
   const Observation seen = run.observe({1, 1});
-  const auto takes_part = [](const ServerView& server) {
-    return server.status == ServerStatus::up && server.configuration == 1 && !server.state_lost;
+  const auto takes_part = [&](const ServerView& server) {
+    return world.host(server.id)->disk.state() == DiskState::ok && server.status == ServerStatus::up &&
+           server.configuration == 1 && !server.state_lost;
   };
   return leader_of(run) != 0 && !seen.decides_one_value && !world.kind().has_fixed_coordinator &&
          seen.servers.size() >= 3 && seen.configurations.size() <= 1 && world.marked() == 0 &&
@@ -74,8 +75,11 @@ bool improvise(const Run& source) {
   REQUIRE(what_if.act({.kind = ActionKind::crash, .a = victim}).has_value());
   (void)what_if.act(
       {.kind = ActionKind::fire, .a = victim == servers.back() ? servers.front() : servers.back()});
-  for (int steps = 0; steps < (must_elect ? 300 : 3) && leader_of(run) == 0 && what_if.step(); ++steps)
-    continue;
+  for (int steps = 0; steps < (must_elect ? 300 : 3) && leader_of(run) == 0; ++steps) {
+    if (what_if.step()) continue;
+    // Where servers may lie, one suspicion is not enough to replace a leader.
+    for (const ServerId id : servers) (void)what_if.act({.kind = ActionKind::fire, .a = id});
+  }
   if (must_elect) CHECK(leader_of(run) != 0);
   for (uint64_t event = source.event() + 1; event <= run.event(); ++event)
     CHECK(run.timeline().origins[event].kind != EventKind::script);
@@ -137,6 +141,17 @@ TEST_CASE("what if: a step skips heartbeats, and stays where nothing else follow
     REQUIRE((what_if.act(action("crash A")).has_value() && what_if.step() && what_if.back()));
     REQUIRE(what_if.act(action("restart A")).has_value());
   }
+}
+
+TEST_CASE("what if: a leader's retries to a crashed follower are not narrated") {
+  const auto lesson = open_lesson("raft-leader-gone");
+  REQUIRE(lesson->go_to(0));
+  WhatIf what_if(lesson->run());
+  REQUIRE((what_if.act(action("crash C")).has_value() && what_if.act(action("propose A x=1")).has_value()));
+  int steps = 0;
+  while (steps < 20 && what_if.step()) ++steps;
+  CHECK(steps < 20);
+  CHECK(what_if.run(0).world().host(2)->facts.decided == 1);
 }
 
 TEST_CASE("what if: the script no longer delays messages or holds them in a tray") {

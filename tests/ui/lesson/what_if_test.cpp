@@ -127,8 +127,9 @@ TEST_CASE("what if: an action applies to both sides of a comparison") {
 
 TEST_CASE("what if: the layout is sound at three sizes") {
   // A comparison, seven servers, one value, registers, signed messages and a transaction.
-  std::vector<std::string_view> lessons = {"raft-one-way",       "raft-figure-7",    "paxos-second-proposer",
-                                           "register-inversion", "byzantine-commit", "two-phase-commit"};
+  std::vector<std::string_view> lessons = {"raft-one-way",          "raft-figure-7",
+                                           "paxos-second-proposer", "register-two-readers",
+                                           "byzantine-commit",      "two-phase-commit"};
   if (effort(1, 0, 0) != 0) {
     lessons.clear();
     for (const BuiltinScenario& builtin : all_builtins())
@@ -136,6 +137,7 @@ TEST_CASE("what if: the layout is sound at three sizes") {
   }
   for (const auto& [width, height] : {std::pair(1280, 720), std::pair(1440, 900), std::pair(390, 844)}) {
     Lecturer lecturer("raft-one-entry", 1, width, height);
+    build_fonts();  // A lecture has its own scale, and the platform rebuilds the fonts for it.
     for (const std::string_view id : lessons) {
       lecturer.open(id, 2);
       for (const char* keys : {"w", "ca", "vb", "  ", "xc"}) {

@@ -56,7 +56,8 @@ std::string change_text(const Action& action, const Observation& seen) {
 
 }  // namespace
 
-WhatIfScreen::WhatIfScreen(const Run& run, PausedLesson lesson) : what_if_(run), lesson_(std::move(lesson)) {
+WhatIfScreen::WhatIfScreen(const Run& run, PausedLesson lesson)
+    : what_if_(run), lesson_(std::move(lesson)), first_event_(run.event()) {
   refresh();
 }
 
@@ -75,6 +76,13 @@ void WhatIfScreen::refresh() {
       if (server.support.empty() && server.epoch && server.status != ServerStatus::down && !one_value(seen))
         server.support = concat(seen.words.epoch, " ", epoch_name(seen, server.epoch));
     }
+    if (side == 0) next_write_ = next_write(seen);
+    // Requests that ended during the script would crowd the picture. A comparison shows only the latest
+    // anyway.
+    if (what_if_.sides() == 1 && !seen.byzantine.is_signed)
+      std::erase_if(seen.operations, [&](const OperationView& operation) {
+        return operation.end != OperationEnd::open && operation.returned_event <= first_event_;
+      });
     if (!what_if_.has_news(side)) continue;
     const EventView& event = seen.event;
     if (side == 0 || !what_if_.has_news(0)) {
@@ -131,7 +139,7 @@ void WhatIfScreen::press(Control control) {
 void WhatIfScreen::pick(ServerId id) {
   if (armed_ == kPartition) return pick_for_partition(id);
   const Action action{
-      .kind = kWhatIfButtons[armed_].action, .a = id, .text = armed_ == kPropose ? next_write(seen_[0]) : ""};
+      .kind = kWhatIfButtons[armed_].action, .a = id, .text = armed_ == kPropose ? next_write_ : ""};
   disarm();
   act(action);
 }

@@ -69,7 +69,9 @@ class WhatIfScreen {
 
   WhatIf what_if_;
   PausedLesson lesson_;
+  uint64_t first_event_;
   std::array<Observation, 2> seen_;
+  std::string next_write_;  ///< What Propose sends.
   std::string title_, reasons_, changes_, status_;
   std::string announcement_;  ///< For screen readers; empty once it has been spoken.
   bool is_refusal_ = false;
