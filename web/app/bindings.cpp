@@ -28,7 +28,6 @@ unsigned lesson_step() {
 }
 void go_to_step(unsigned step) { Screen::instance().app().lesson_screen().go_to(step); }
 bool lecturing() { return Screen::instance().app().presenting(); }
-void end_lecture() { Screen::instance().app().end_presentation(); }
 void show_home() { Screen::instance().app().show_home(); }
 /// `section` is a ui::Section.
 void show_section(unsigned section) { Screen::instance().app().navigate_to(static_cast<ui::Section>(section)); }
@@ -75,7 +74,7 @@ void recall(const std::string& memo) { Screen::instance().app().recall(memo); }
 /// The keys of Next, or of Back, mean nothing at the lesson's end, or beginning.
 bool lesson_leads(bool on) {
   const ui::LessonScreen& lesson = Screen::instance().app().lesson_screen();
-  return !teaching() || (on ? lesson.leads_on() : lesson.leads_back());
+  return !teaching() || lesson.in_what_if() || (on ? lesson.leads_on() : lesson.leads_back());
 }
 /// A sentence for a name that no exam has; empty: it is asked.
 std::string open_exam(const std::string& id) {
@@ -115,7 +114,6 @@ EMSCRIPTEN_BINDINGS(paxoscope_app) {
   emscripten::function("recallRun", &recall_run);
   emscripten::function("lessonLeads", &lesson_leads);
   emscripten::function("lecturing", &lecturing);
-  emscripten::function("endLecture", &end_lecture);
   emscripten::function("showHome", &show_home);
   emscripten::function("showSection", &show_section);
   emscripten::function("openQuestion", &open_question);

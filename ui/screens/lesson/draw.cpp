@@ -460,7 +460,7 @@ LessonScreen::Wish LessonScreen::draw(Context& outer, const Rect& view, TopBarVi
     if (layout.side.width() > 0) layout.side = asked_.open ? below : layout.logs;
     if (layout.side.width() > 0 && !asked_.open) layout.logs = {};
   }
-  const bool about_logs = asked_.open || (told_.place == LessonPlace::task && aim_at_servers(tools_));
+  const bool about_logs = asked_.open || (lecture_ && reveals_here_) || (told_.place == LessonPlace::task && aim_at_servers(tools_));
   if (about_logs && layout.side.width() > 0 && layout.logs.width() <= 0 && logs_differ(seen_)) {
     // Options or tools have taken the place of the logs, which what is asked is about: they take the stage's.
     look.no_stage = told_.place == LessonPlace::task;

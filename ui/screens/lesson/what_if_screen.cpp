@@ -201,7 +201,8 @@ LessonLook WhatIfScreen::look_of(size_t side) const {
                   LessonForm::lecture,
                   sizes_of(LessonForm::lecture, seen.servers.size()),
                   alone ? EntryInQuestion() : entry_in_question(seen)};
-  look.heartbeats = look.waits = look.timers = look.news = true;
+  look.heartbeats = look.waits = look.news = true;
+  look.timers = armed_ == kNone;  // Their rings would hide those of the servers that can be clicked.
   look.clients = alone;
   look.hides = lesson_.hides;
   look.aim = armed_ == kNone        ? Aim::nothing
@@ -340,7 +341,7 @@ bool WhatIfScreen::draw(Context& context, const Rect& view) {
     playing_ = status_.empty();
     next_step_s_ = context.frame.now_s + kSecondsPerEvent;
   }
-  const bool narrow = view.width() < slide_px(1200);
+  const bool narrow = view.width() < std::max(view.height(), slide_px(1200));
   const float left = view.min.x + slide_px(16), right = view.max.x - slide_px(16);
   const float row = slide_px(narrow ? 108 : 50), gap = slide_px(10);
   const Rect last_row{{left, view.max.y - gap - row}, {right, view.max.y - gap}};
