@@ -6,6 +6,9 @@ const kScale = 2;
 /** @type {(svg: string, width: number, height: number) => string} */
 export const withSize = (svg, width, height) => svg.replace('<svg ', `<svg width="${width}" height="${height}" `);
 
+/** Returns the width and the height of the viewBox. @param {string} svg */
+export const viewSize = (svg) => (/viewBox="([^"]*)"/.exec(svg)?.[1] ?? '').split(' ').slice(2).map(Number);
+
 /**
  * The page's content security policy allows data: images, but not blob: images.
  * @param {string} svg
@@ -26,7 +29,7 @@ export const loadSvg = (svg, width, height) => new Promise((resolve, reject) => 
  * @returns {Promise<Blob>}
  */
 export async function rasterize(svg, width) {
-  const [, , viewWidth, viewHeight] = (/viewBox="([^"]*)"/.exec(svg)?.[1] ?? '').split(' ').map(Number);
+  const [viewWidth, viewHeight] = viewSize(svg);
   const canvas = document.createElement('canvas');
   canvas.width = width ?? Math.ceil(kScale * viewWidth);
   canvas.height = Math.ceil(width ? width * viewHeight / viewWidth : kScale * viewHeight);

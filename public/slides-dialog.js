@@ -1,39 +1,58 @@
 // "Export for slides": the user chooses a figure, previews it and saves it. This module is loaded on first use.
-import {rasterize, svgAddress, withSize} from './rasterize.js';
+import {rasterize, svgAddress, viewSize, withSize} from './rasterize.js';
 import {encodeAnimation, findVideoFormat, yieldToBrowser} from './slides-encoding.js';
-import {createSlidesForm} from './slides-form.js';
+import {createSlidesForm, element} from './slides-form.js';
+import {DefaultedText, StripEditor} from './slides-strip.js';
 
 /**
- * @typedef {object} Session see web/app/slides.cpp
+ * @typedef {FigureSession & import('./slides-strip.js').StripSession} Session
+ * @typedef {object} FigureSession see web/app/slides.cpp
  * @property {() => string} open
  * @property {(kind: number) => {min: number, max: number, first: number, last: number} | null} range
  * @property {(kind: number) => boolean} prepare
  * @property {(kind: number, first: number, last: number, speed: number) => Plan | {error: string}} plan
- * @property {(shot: number, captions: boolean, dark: boolean) => string} draw
+ * @property {(shot: number, captions: boolean, dark: boolean, title: string) => string} draw
+ * @property {(event: number) => string} time
+ * @property {() => string} names
+ * @property {(typed: string) => string} rename
+ * @property {(kind: string, shown: boolean) => void} show
  * @property {() => void} delete
  *
- * @typedef {{frames: number[], frameRate: number, maxMinutes: number}} Plan
+ * @typedef {{frames: number[], frameRate: number, maxMinutes: number, title: string, kinds: {name: string, shown: boolean}[]}} Plan
  * @typedef {(ending: string, file: Blob) => string} Save saves a file, and returns a confirmation
  * @typedef {import('./slides-encoding.js').VideoFormat} VideoFormat
  */
 
-/** In the order of ui::SlideKind. `unit` is what the figure's range counts. */
+/** In the order of ui::SlideKind. `unit` is what the figure's range counts, and `named` means that the user can rename its servers. */
 const kFigures = [
   {id: 'lesson', label: 'Animation of the lesson', unit: 'step', animated: true},
-  {id: 'diagram', label: 'Space-time diagram', unit: 'event'},
+  {id: 'diagram', label: 'Space-time diagram', unit: 'event', named: true},
   {id: 'run', label: 'Animation of the run', unit: 'event', animated: true},
   {id: 'metrics', label: 'Latency and throughput'},
   {id: 'latency', label: 'Latency'},
   {id: 'throughput', label: 'Throughput'},
+  {id: 'strip', label: 'Figure strip of logs', named: true},
 ];
+const kSvgWidth = 1280;
 const kPngWidth = 2560;
 const kNoVideo = 'Video needs a browser with a WebCodecs encoder, and a page on HTTPS or localhost. You can still save a GIF.';
 const kNoMp4 = 'This browser could not encode MP4, so the video is WebM. If your slide program does not play it, save a GIF.';
 
 const frameCount = (/** @type {Plan} */ plan) => plan.frames.reduce((sum, frames) => sum + frames, 0);
 
+/** @param {string} svg */
+function svgFile(svg) {
+  const [width, height] = viewSize(svg);
+  return new Blob([withSize(svg, kSvgWidth, Math.round(kSvgWidth * height / width))], {type: 'image/svg+xml'});
+}
+
 class SlidesDialog {
   form = createSlidesForm();
+  title = new DefaultedText(this.form.title);
+  /** @type {StripEditor | undefined} */
+  strip;
+  /** The preview keeps the last valid names while the user types, but cannot be saved. */
+  namesError = '';
   /** Stops the planning or the export that is under way. */
   work = new AbortController();
   exporting = false;
@@ -51,11 +70,12 @@ class SlidesDialog {
     this.session = session;
     this.videoFormat = videoFormat;
     this.save = save;
-    const {dialog, options, figure, position, saves, close} = this.form;
+    const {dialog, options, moments, names, figure, position, saves, close} = this.form;
+    names.defaultValue = session.names();
     figure.addEventListener('input', () => this.suggestRange());
-    options.addEventListener('input', () => this.replan());
+    for (const controls of [options, moments]) controls.addEventListener('input', () => this.replan());
     position.addEventListener('input', () => this.showPreview());
-    saves.svg.onclick = () => this.export('svg', async () => new Blob([withSize(this.draw(0), 1280, 720)], {type: 'image/svg+xml'}));
+    saves.svg.onclick = () => this.export('svg', async () => svgFile(this.draw(0)));
     saves.png.onclick = () => this.export('png', () => rasterize(this.draw(0), kPngWidth));
     saves.gif.onclick = () => this.exportAnimation('gif');
     if (videoFormat) {
@@ -90,7 +110,7 @@ class SlidesDialog {
 
   /** @param {number} shot */
   draw(shot) {
-    return this.session.draw(shot, this.form.captions.checked, this.form.dark.checked);
+    return this.session.draw(shot, this.form.captions.checked, this.form.dark.checked, this.form.title.value);
   }
 
   startWork() {
@@ -112,14 +132,19 @@ class SlidesDialog {
   /** Shows `message`, and the controls that apply now. @param {string} message */
   update(message) {
     const {form, exporting} = this;
-    const {unit, animated = false} = kFigures[this.kind];
+    const {id, unit, animated = false, named} = kFigures[this.kind];
     form.status.textContent = message;
+    form.dialog.dataset.figure = id;
+    form.titleRow.hidden = animated;
+    form.namesRow.hidden = !named || !form.names.defaultValue;
+    form.kinds.hidden = id !== 'diagram';
+    form.moments.hidden = id !== 'strip';
     form.first.row.hidden = form.last.row.hidden = !unit;
     form.speedRow.hidden = form.position.hidden = form.saves.video.hidden = form.saves.gif.hidden = !animated;
     form.saves.svg.hidden = form.saves.png.hidden = animated;
-    for (const control of [...Object.values(form.saves), form.position]) control.disabled = exporting || !this.plan;
+    for (const control of [...Object.values(form.saves), form.position]) control.disabled = exporting || !this.plan || this.namesError !== '';
     form.saves.video.disabled ||= !this.videoFormat;
-    form.options.disabled = exporting;
+    form.options.disabled = form.moments.disabled = form.kinds.inert = exporting;
     form.preview.hidden = !this.plan;
     form.progress.hidden = !exporting;
     form.close.textContent = exporting ? 'Cancel' : 'Close';
@@ -128,7 +153,8 @@ class SlidesDialog {
   async replan() {
     const signal = this.startWork();
     const {form, session, kind} = this;
-    const {unit} = kFigures[kind];
+    const {id, unit, named} = kFigures[kind];
+    this.namesError = named && form.names.defaultValue ? session.rename(form.names.value) : '';
     const bounds = [form.first.number, form.last.number];
     this.plan = undefined;
     if (unit && bounds.some((input) => !input.validity.valid)) return this.update(`Choose ${unit}s from ${bounds[0].min} to ${bounds[0].max}.`);
@@ -137,20 +163,47 @@ class SlidesDialog {
       await yieldToBrowser();
       if (signal.aborted) return;
     }
+    if (id === 'strip') {
+      this.strip ??= new StripEditor(session, form.moments);
+      const error = this.strip.apply();
+      if (error) return this.update(error);
+    }
+    for (const {number, note} of [form.first, form.last]) note.textContent = unit === 'event' ? session.time(number.valueAsNumber) : '';
     const [first, last] = bounds.map((input) => (unit ? input.valueAsNumber : 0));
     const plan = session.plan(kind, first, last, Number(form.speed.value));
     if ('error' in plan) return this.update(plan.error);
     this.plan = plan;
+    this.title.setDefault(plan.title);
+    if (id === 'diagram') this.showKinds(plan.kinds);
     form.position.max = `${plan.frames.length - 1}`;
     form.position.value = form.position.max;
     this.showPreview();
-    this.update(this.describe(plan));
+    this.update(this.namesError || this.describe(plan));
+  }
+
+  /** Lists what the diagram can show. The checkboxes are reused, so that the one in use keeps the focus. @param {Plan['kinds']} kinds */
+  showKinds(kinds) {
+    const list = this.form.kinds;
+    const names = JSON.stringify(kinds.map(({name}) => name));
+    if (list.dataset.names !== names) {
+      list.dataset.names = names;
+      list.replaceChildren(kinds.length > 0 ? 'Show:' : '', ...kinds.map(({name}) => {
+        const box = element('input', {type: 'checkbox'});
+        box.addEventListener('input', () => {
+          this.session.show(name, box.checked);
+          this.replan();
+        });
+        return element('label', {}, box, name);
+      }));
+    }
+    for (const [i, box] of list.querySelectorAll('input').entries()) box.checked = kinds[i].shown;
   }
 
   /** @param {Plan} plan */
   describe(plan) {
-    const {animated, unit} = kFigures[this.kind];
-    if (!animated) return unit ? 'Messages are named where there is room. A shorter range names more of them.' : '';
+    const {id, animated, unit} = kFigures[this.kind];
+    if (id === 'strip') return 'In a caption, write **bold** and `code` like this.';
+    if (!animated) return unit ? 'Messages are named where there is room. Choose a shorter range or fewer kinds of message to name more of them.' : '';
     const length = `${(frameCount(plan) / plan.frameRate).toFixed(1)} seconds, ${frameCount(plan)} frames. The limit is ${plan.maxMinutes} minutes.`;
     return this.videoFormat ? length : `${length} ${kNoVideo}`;
   }

@@ -112,7 +112,7 @@ bool LogRows::add_cuts(const Observation& seen, bool are_the_topic) {
         contains(isolated, link.to))
       continue;
     if (are_the_topic || ++directions > 2 || !has_cut(seen, link.to, link.from)) return false;
-    from->cut = concat("cut from ", server_label(link.to));
+    from->cut = concat("cut from ", server_name(seen, link.to));
   }
   return has_notes() || (isolated == 0 && directions == 0);
 }
@@ -161,9 +161,9 @@ SymbolSet LogRows::draw(Context& context, const Rect& area) const {
 
 void LogRows::describe(const Row& row, Context& context) {
   const Observation& seen = context.frame.observation;
-  const std::string name = concat("Server ", server_label(row.server->id));
+  const std::string name = concat("Server ", server_name(seen, row.server->id));
   std::string words =
-      concat(role_words(*row.server), ", ", seen.words.epoch, " ", epoch_label(row.server->epoch));
+      concat(role_words(*row.server), ", ", seen.words.epoch, " ", epoch_name(seen, row.server->epoch));
   if (!row.cut.empty()) words += ", " + row.cut;
   if (row.next_index) words += concat(", nextIndex ", *row.next_index);
   if (row.match_index) words += concat(", matchIndex ", *row.match_index);
@@ -207,6 +207,7 @@ void LogRows::draw_marks(const Row& row, const LogGrid& grid) {
 
 /// Draws the messages between this row and the next: an arrow between their servers, and a label beside it.
 void LogRows::draw_exchange(const Row& row, const LogGrid& grid, const Frame& frame) {
+  const Observation& seen = frame.observation;
   const ImVec2 badge = grid.badge(0);
   const float top = badge.y + grid.badge_radius + px(2);
   const float bottom = badge.y + px(row.height()) - grid.badge_radius - px(2);
@@ -226,11 +227,10 @@ void LogRows::draw_exchange(const Row& row, const LogGrid& grid, const Frame& fr
     const float name = text({grid.cells_left, y - px(7)}, Font::semibold, kSmallText,
                             refuses ? ink.danger : ink.text, message->name);
     text({grid.cells_left + name + px(5), y - px(7)}, Font::regular, kSmallText, ink.text2,
-         concat("from ", server_label(message->from), " to ", server_label(message->to),
-                message->epoch ? concat(", ", frame.observation.words.epoch, " ", epoch_label(message->epoch))
-                               : ""));
+         concat("from ", server_name(seen, message->from), " to ", server_name(seen, message->to),
+                message->epoch ? concat(", ", seen.words.epoch, " ", epoch_name(seen, message->epoch)) : ""));
     text({grid.cells_left, y + px(7)}, Font::regular, kSmallText, ink.text2,
-         has_room ? message->detail : message_details(*message, frame.observation, {}));
+         has_room ? message->detail : message_details(*message, seen, {}));
     x += px(10);
     y += px(kMessageHeight);
   }

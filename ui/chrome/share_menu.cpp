@@ -10,7 +10,7 @@ namespace paxoscope::ui {
 namespace {
 
 enum class SharePage : uint8_t { first, picture, lesson, data };
-enum class ShareEffect : uint8_t { share, share_figure, turn_page, toggle_white, open_file };
+enum class ShareEffect : uint8_t { share, share_figure, share_strip, turn_page, toggle_white, open_file };
 
 struct ShareRow {
   SharePage page;
@@ -26,7 +26,9 @@ struct ShareRow {
 // clang-format off
 constexpr ShareRow kShareRows[] = {
     {SharePage::first, "Copy a link to this moment", "", ShareKind::link},
+    {SharePage::first, "Copy embed code", "HTML", ShareKind::embed_code},
     {SharePage::first, "Export for slides", "Image, video", ShareKind::slides, false},
+    {SharePage::first, "Export a figure strip", "Logs side by side", ShareKind::slides, true, false, ShareEffect::share_strip},
     {SharePage::first, "Save a picture…", "", {}, false, false, ShareEffect::turn_page, SharePage::picture},
     {SharePage::first, "Give this lesson to a class…", "", {}, true, false, ShareEffect::turn_page, SharePage::lesson},
     {SharePage::first, "Analyse in another tool…", "", {}, true, false, ShareEffect::turn_page, SharePage::data},
@@ -93,6 +95,8 @@ void draw_share_menu(Context& context, const Rect& whole, float top, TopBarView&
     case ShareEffect::share_figure:
       view.exports_figure = row.effect == ShareEffect::share_figure;
       return ask_share(context, row.kind);
+    case ShareEffect::share_strip:
+      return ask_share(context, row.kind, kStripFigure);
     case ShareEffect::open_file:
       return ask(context, cmd::ChooseFiles{});
     case ShareEffect::turn_page:

@@ -6,6 +6,9 @@
 
 namespace paxoscope::ui {
 
+/// The text of a ShareKind::slides request that begins with the figure strip.
+inline constexpr char kStripFigure[] = "strip";
+
 void draw_share_menu(Context& context, const Rect& whole, float top, TopBarView& view);
 /// Makes the menu open at its first page again.
 void reset_share_menu(Memory& memory);

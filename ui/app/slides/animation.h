@@ -25,6 +25,7 @@ struct Shot {
 struct Animation {
   std::vector<Shot> shots;
   std::function<std::string(const Shot&, const SlideStyle&)> draw;  ///< Returns an SVG document.
+  std::string title = {};                                           ///< The default title of a still figure.
 
   /// Appends a scene that moves and then rests. Fails if the animation gets too long.
   Result<void> add_scene(double moving_s, double resting_s);

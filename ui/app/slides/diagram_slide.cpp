@@ -8,25 +8,41 @@
 #include "ui/app/slides/named_arrows.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/clocks/clock_diagram.h"
+#include "ui/views/print/figure.h"
 #include "ui/views/timeline/event_lanes.h"
+#include "view/server_names.h"
 
 namespace paxoscope::ui {
 namespace {
 
 constexpr float kLegibleLength = 540, kQuietEventGap = 0.1f;
 constexpr uint64_t kMaxSuggestedEvents = 1000;
+constexpr size_t kMaxCaptionLine = 105;  ///< In bytes.
+
+std::string diagram_kind(const ArrowRecord& arrow) {
+  return arrow.family == MessageFamily::heartbeat ? kHeartbeats : std::string(type_of(arrow));
+}
+
+bool hides_kind(const Frame& frame, const std::string& kind) {
+  return is_hidden(frame, MessageFamily::request, kind);
+}
+
+bool never_arrives(const ArrowRecord& arrow) {
+  return arrow.fate == MessageFate::lost || arrow.fate == MessageFate::dropped;
+}
 
 /// Decides which messages a diagram shows, and how much room each event gets.
 struct DiagramContent {
   const Frame& frame;
   const TimelineView& view;
-  bool heartbeats = view.clocks;  ///< Clocks count heartbeats, so their values make no sense without them.
+  bool heartbeats = true;  ///< False leaves them out, even if the frame does not hide them.
 
   [[nodiscard]] bool shows(const ArrowRecord& arrow) const {
     if (arrow.from == arrow.to || is_in_tray(arrow)) return false;
-    if (view.clocks) return true;
+    if (view.clocks) return true;  // Clocks count every message.
     return (heartbeats || arrow.family != MessageFamily::heartbeat) &&
-           !is_hidden(frame, arrow.family, std::string(type_of(arrow)));
+           !hides_kind(frame, diagram_kind(arrow)) &&
+           !(never_arrives(arrow) && hides_kind(frame, kLostMessages));
   }
 
   /// Returns the room after `event`, in CSS pixels.
@@ -98,12 +114,14 @@ void draw_slide_timestamps(const Frame& frame, const EventPlane& plane, bool vec
 }
 
 /// Names violations, and then actions, above their server's lane or at the top.
-void draw_slide_marks(const Timeline& timeline, const EventPlane& plane, LabelRoom& room) {
+void draw_slide_marks(const Frame& frame, const EventPlane& plane, LabelRoom& room) {
   for (const MarkKind kind : {MarkKind::violation, MarkKind::action}) {
+    if (kind == MarkKind::action && hides_kind(frame, kActionLabels)) continue;
     const ImU32 colour = kind == MarkKind::violation ? ink.danger : ink.text2;
-    for (const MarkRecord& mark : timeline.marks) {
+    for (const MarkRecord& mark : frame.timeline.marks) {
       if (mark.kind != kind || !plane.columns.shows(mark.event)) continue;
-      const float x = plane.along(mark.event), half = text_width(Font::regular, 11, mark.label) / 2 + px(3);
+      const std::string label = with_server_names(mark.label, frame.observation.names);
+      const float x = plane.along(mark.event), half = text_width(Font::regular, 11, label) / 2 + px(3);
       const float tip =
           mark.server != 0 ? plane.across(mark.server) - plane.span_half() : plane.lanes.min.y + px(20);
       const Rect box =
@@ -113,7 +131,7 @@ void draw_slide_marks(const Timeline& timeline, const EventPlane& plane, LabelRo
       if (named || kind == MarkKind::violation) arrow_head(canvas(), {x, tip}, {0, 1}, px(6), colour);
       if (!named) continue;
       rounded_rect(canvas(), box, px(3), with_alpha(ink.bg0, 0.85f), 0, 0);
-      text(canvas(), box.middle(), Align::centre, Font::regular, 11, colour, mark.label);
+      text(canvas(), box.middle(), Align::centre, Font::regular, 11, colour, label);
     }
   }
 }
@@ -146,17 +164,52 @@ SymbolSet draw_slide_diagram(Context& context, const Rect& area, const DiagramCo
   else
     draw_event_spans(context, plane, room);
   draw_arrow_names(frame, arrows, between_lanes);
-  draw_slide_marks(frame.timeline, plane, between_lanes);
+  draw_slide_marks(frame, plane, between_lanes);
   canvas().PopClipRect();
   for (const ServerId lane : plane.servers)
     draw_lane_name(context, plane.band(area.min.x, area.min.x + px(24), plane.across(lane), px(12)), lane);
   return symbols;
 }
 
+void add_diagram_kind(std::vector<std::string>& kinds, std::string kind) {
+  if (std::find(kinds.begin(), kinds.end(), kind) == kinds.end()) kinds.push_back(std::move(kind));
+}
+
 }  // namespace
 
+std::vector<std::string> diagram_kinds(const Frame& frame, const TimelineView& view, SlideRange events) {
+  std::vector<std::string> kinds;
+  if (view.clocks) return kinds;
+  Frame whole = frame;
+  whole.hidden = nullptr;
+  bool loses = false;
+  for (const ArrowRecord* arrow : DiagramContent{whole, view}.messages(events)) {
+    add_diagram_kind(kinds, diagram_kind(*arrow));
+    loses |= never_arrives(*arrow);
+  }
+  if (loses) kinds.emplace_back(kLostMessages);
+  for (const MarkRecord& mark : frame.timeline.marks)
+    if (mark.kind == MarkKind::action && mark.event >= events.first && mark.event <= events.last)
+      add_diagram_kind(kinds, kActionLabels);
+  return kinds;
+}
+
+std::vector<std::string> suggested_hidden_kinds(const Frame& frame, SlideRange events) {
+  std::vector<std::string> hidden;
+  if (frame.hidden != nullptr) hidden = *frame.hidden;
+  const TimelineView view;
+  const std::vector<const ArrowRecord*> messages = DiagramContent{frame, view, false}.messages(events);
+  if (!messages.empty()) add_diagram_kind(hidden, kHeartbeats);
+  if (messages.size() <= kMaxLegibleMessages) return hidden;
+  add_diagram_kind(hidden, kActionLabels);
+  add_diagram_kind(hidden, kLostMessages);
+  for (const ArrowRecord* arrow : messages)
+    if (arrow->traits.is_reply()) add_diagram_kind(hidden, diagram_kind(*arrow));
+  return hidden;
+}
+
 SlideRange legible_events(const Frame& frame, const TimelineView& view, uint64_t event) {
-  const DiagramContent content{frame, view};
+  const DiagramContent content{frame, view, false};
   SlideRange range{event, event};
   float length = 0;
   const auto has_room = [&] {
@@ -171,24 +224,30 @@ SlideRange legible_events(const Frame& frame, const TimelineView& view, uint64_t
 Slide diagram_slide(const Frame& frame, const TimelineView& view, SlideRange events) {
   const std::vector<TimeUs>& times = frame.timeline.event_times_us;
   PAXO_ASSERT(events.first <= events.last && events.last < times.size());
-  const size_t shown = DiagramContent{frame, view}.messages(events).size();
-  const bool heartbeats = view.clocks || shown == 0;
-  const bool omits = !heartbeats && shown < DiagramContent{frame, view, true}.messages(events).size();
+  std::string omitted;
+  for (const std::string& kind : diagram_kinds(frame, view, events))
+    if (kind != kActionLabels && hides_kind(frame, kind))
+      append_item(omitted, ", ",
+                  kind == kHeartbeats     ? "heartbeats"
+                  : kind == kLostMessages ? "lost messages"
+                                          : kind.c_str());
   Slide slide;
-  slide.title = frame.scenario.title;
+  slide.title = figure_title(frame);
   slide.caption = concat(protocol_on_slide(frame), ", from ", time_label(times[events.first]), " to ",
                          time_label(times[events.last]));
   if (view.clocks) slide.caption += view.vector_clocks ? ", with vector clocks" : ", with Lamport clocks";
+  if (!omitted.empty()) slide.caption += concat(". Not shown: ", omitted, ".");
+  if (slide.caption.size() > kMaxCaptionLine) slide.caption_lines = 2;
   const bool cut =
       std::any_of(frame.timeline.cuts.begin(), frame.timeline.cuts.end(), [&](const CutSpan& span) {
         return span.from_us <= times[events.last] && (span.to_us < 0 || span.to_us > times[events.first]);
       });
   slide.footnote =
-      concat(cut ? "Shaded while links are cut. " : "", omits ? "Without heartbeats. " : "",
+      concat(cut ? "Shaded while links are cut. " : "",
              view.clocks && frame.scenario.separate_events ? "Stacked: receipt above send. " : "",
              "Time → (not to scale)");
-  slide.draw = [view, events, heartbeats](Context& context, const Rect& area) {
-    return draw_slide_diagram(context, area, {context.frame, view, heartbeats}, events);
+  slide.draw = [view, events](Context& context, const Rect& area) {
+    return draw_slide_diagram(context, area, {context.frame, view}, events);
   };
   return slide;
 }

@@ -65,7 +65,10 @@ std::vector<ArrowName> place_arrow_names(const std::vector<NamedArrow>& arrows, 
   std::vector<ArrowName> names;
   for (const NamedArrow& arrow : arrows) {
     const auto shares = [&](const ArrowName& name) {
-      return is_same_broadcast(*name.message, *arrow.message);
+      const ArrowRecord &named = *name.message, &own = *arrow.message;
+      return is_same_broadcast(named, own) ||
+             (arrows.size() > kMaxLegibleMessages && named.from == own.from && named.epoch == own.epoch &&
+              type_of(named) == type_of(own));
     };
     if (std::any_of(names.begin(), names.end(), shares)) continue;
     // A positive reply's value mostly repeats its name.
@@ -129,7 +132,7 @@ void draw_arrow_names(const Frame& frame, const std::vector<NamedArrow>& arrows,
     LabelRoom trial = room;
     return place_arrow_names(ordered, values, trial).size();
   };
-  const bool values = count_names(true) >= count_names(false);
+  const bool values = arrows.size() <= kMaxLegibleMessages && count_names(true) >= count_names(false);
 
   const RequestColours palette(frame.observation, frame.timeline);
   for (const auto& [message, value, box] : place_arrow_names(ordered, values, room)) {

@@ -7,6 +7,9 @@
 
 namespace paxoscope::ui {
 
+/// A diagram with more messages is crowded.
+inline constexpr size_t kMaxLegibleMessages = 40;
+
 struct NamedArrow {
   const ArrowRecord* message = nullptr;
   ImVec2 from, to;
@@ -18,6 +21,7 @@ NamedArrow place_named_arrow(const Timeline& timeline, const EventPlane& plane, 
                              bool timestamps);
 void draw_named_arrows(const Frame& frame, const std::vector<NamedArrow>& arrows);
 /// Names the arrows where `room` allows, with their values if that costs no name. A broadcast is named once.
+/// In a crowded diagram, so are all messages of one type that a server sends in one term.
 void draw_arrow_names(const Frame& frame, const std::vector<NamedArrow>& arrows, LabelRoom& room);
 
 }  // namespace paxoscope::ui

@@ -6,6 +6,7 @@
 #include "ui/app/slides/animation.h"
 #include "ui/app/slides/cluster_slide.h"
 #include "ui/views/log_view/entry_focus.h"
+#include "ui/views/print/figure.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -30,7 +31,6 @@ std::string run_slide_svg(Run& run, const std::vector<EventView>& scenes, const 
   const Observation seen = observe_log_end(run);
   Slide slide;
   slide.width = kAnimationWidth;
-  slide.title = told.title.empty() ? run.scenario().title : told.title;
   slide.caption = told.reasons.empty() ? told.subtitle : told.reasons;
   slide.caption_lines = 2;
   slide.draw = [&](Context& context, const Rect& area) {
@@ -50,6 +50,7 @@ std::string run_slide_svg(Run& run, const std::vector<EventView>& scenes, const 
   Frame frame{{run.scenario(), no_steps, shown_us}, seen, run.timeline()};
   frame.hidden = &hidden;
   frame.run = &run;
+  slide.title = told.title.empty() ? figure_title(frame) : told.title;
   slide.footnote = concat(protocol_on_slide(frame), ", ", time_label(shown_us));
   return slide_svg(frame, slide, style);
 }

@@ -15,33 +15,10 @@
 namespace paxoscope::ui {
 namespace {
 
-/// Replaces the screen's theme, form factor and pointer for as long as it exists.
-class SlideEnvironment {
- public:
-  explicit SlideEnvironment(ThemeName theme) {
-    use_theme(theme);
-    use_phone(false);
-    if (theme == ThemeName::light) ink.bg0 = ink.bg1;  // Pure white blends into a white slide.
-  }
-  SlideEnvironment(const SlideEnvironment&) = delete;
-  SlideEnvironment& operator=(const SlideEnvironment&) = delete;
-  ~SlideEnvironment() {
-    use_theme(theme_);
-    use_phone(phone_);
-    ImGui::GetIO().MousePos = pointer_;
-  }
-
- private:
-  ThemeName theme_ = ink.name;
-  bool phone_ = phone();
-  ImVec2 pointer_ = std::exchange(ImGui::GetIO().MousePos, {-FLT_MAX, -FLT_MAX});
-};
-
 /// Draws the title and the caption at the top of `area`, and returns where they end.
-float draw_slide_heading(const Slide& slide, const Rect& area, float zoom) {
-  const float title_size = fitting_size(Font::semibold, 22 * zoom, 13 * zoom, slide.title, area.width());
-  text({area.min.x, area.min.y + px(16 * zoom)}, Font::semibold, title_size, ink.text, slide.title,
-       area.width());
+float draw_slide_heading(const Slide& slide, const std::string& title, const Rect& area, float zoom) {
+  const float title_size = fitting_size(Font::semibold, 22 * zoom, 13 * zoom, title, area.width());
+  text({area.min.x, area.min.y + px(16 * zoom)}, Font::semibold, title_size, ink.text, title, area.width());
   const float top = area.min.y + px(34 * zoom),
               height = px(20 * zoom) * static_cast<float>(slide.caption_lines);
   const SentenceStyle style{
@@ -54,6 +31,21 @@ float draw_slide_heading(const Slide& slide, const Rect& area, float zoom) {
 }
 
 }  // namespace
+
+SlideEnvironment::SlideEnvironment(ThemeName theme)
+    : theme_(ink.name),
+      phone_(phone()),
+      pointer_(std::exchange(ImGui::GetIO().MousePos, {-FLT_MAX, -FLT_MAX})) {
+  use_theme(theme);
+  use_phone(false);
+  if (theme == ThemeName::light) ink.bg0 = ink.bg1;  // Pure white blends into a white slide.
+}
+
+SlideEnvironment::~SlideEnvironment() {
+  use_theme(theme_);
+  use_phone(phone_);
+  ImGui::GetIO().MousePos = pointer_;
+}
 
 std::string protocol_on_slide(const Frame& frame) {
   const std::string disabled = disabled_rule_name(frame.run);
@@ -70,7 +62,8 @@ std::string slide_svg(const Frame& frame, const Slide& slide, const SlideStyle& 
   const float zoom = slide.width / 800, small_size = std::round(11 * zoom);
   const Rect whole{{0, 0}, {slide.width * scale(), slide.width * 9 / 16 * scale()}};
   Rect area{{px(20 * zoom), px(10 * zoom)}, {whole.max.x - px(20 * zoom), whole.max.y - px(30 * zoom)}};
-  if (style.captions) area.min.y = draw_slide_heading(slide, area, zoom);
+  const std::string title = style.title.value_or(slide.title);
+  if (style.captions) area.min.y = draw_slide_heading(slide, title, area, zoom);
   const SymbolSet symbols = slide.draw(context, area);
 
   Rect foot{{area.min.x, area.max.y}, {area.max.x, whole.max.y}};
@@ -79,7 +72,7 @@ std::string slide_svg(const Frame& frame, const Slide& slide, const SlideStyle& 
   foot.max.x -= text_width(Font::regular, small_size, slide.footnote) + px(16);
   if (symbols.bits != 0)
     draw_legend_row(context, foot, legend_items(symbols, frame), small_size, Align::left);
-  return svg.document(whole, ink.bg0, slide.title, spoken(slide.caption));
+  return svg.document(whole, ink.bg0, title, spoken(slide.caption));
 }
 
 }  // namespace paxoscope::ui

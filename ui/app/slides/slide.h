@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <string>
 
 #include "ui/kit/view.h"
@@ -12,6 +13,21 @@ namespace paxoscope::ui {
 struct SlideStyle {
   bool captions = true;  ///< Shows the title and the caption.
   ThemeName theme = ThemeName::light;
+  std::optional<std::string> title = {};  ///< Replaces the figure's own title.
+};
+
+/// Replaces the screen's theme, form factor and pointer for as long as it exists.
+class SlideEnvironment {
+ public:
+  explicit SlideEnvironment(ThemeName theme);
+  SlideEnvironment(const SlideEnvironment&) = delete;
+  SlideEnvironment& operator=(const SlideEnvironment&) = delete;
+  ~SlideEnvironment();
+
+ private:
+  ThemeName theme_;
+  bool phone_;
+  ImVec2 pointer_;
 };
 
 struct Slide {

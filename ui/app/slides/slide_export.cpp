@@ -2,9 +2,13 @@
 
 #include <algorithm>
 
+#include "base/address.h"
 #include "base/text.h"
 #include "ui/app/slides/metrics_slide.h"
+#include "ui/app/slides/strip_slide.h"
 #include "ui/chrome/lms_package.h"
+#include "ui/views/print/figure.h"
+#include "view/server_names.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -39,10 +43,13 @@ Result<std::unique_ptr<SlideExport>> SlideExport::create(App& app) {
     slides->view_.clocks = slides->view_.vector_clocks || shown == StepView::lamport_clocks;
     // A package reports a score, and the animation would give the answers away.
     if (!in_lms_package()) slides->lesson_ = OpenLesson{lesson.scenario(), lesson.options(), lesson.steps()};
+    slides->moments_.emplace(*lesson.run(), lesson.scenario(), lesson.options(), !in_lms_package());
   } else {
+    if (const Run* run = app.run())
+      slides->moments_.emplace(*run, run->scenario(), run->options(), !in_lms_package());
     bool animating = false;
     slides->view_ = lab.context_for(frame, animating).timeline_view;
-    slides->hidden_ = lab.hidden_messages();
+    slides->hidden_kinds_ = slides->hidden_ = lab.hidden_messages();
   }
   slides->last_event_ = frame.timeline.last_event;
   slides->suggested_events_ = legible_events(frame, slides->view_, slides->seen_.event.number);
@@ -59,13 +66,15 @@ Result<void> SlideExport::copy_run(const Run& run) {
   run_->seek(std::max(run.timeline().last_event, run.event() + kSlideEventsAhead));
   scenario_ = run.scenario();
   seen_ = run.observe({1, 1});
+  names_ = scenario_.world.names;
+  for (const ServerView& server : run_->observe({1, 1}).servers) servers_ += is_twin(server.id) ? 0 : 1;
   experiment_.emplace(run, ExperimentOptions{});
   return {};
 }
 
 Frame SlideExport::frame() const {
   Frame frame{{scenario_, no_steps_, seen_.time_us}, seen_, run_ ? run_->timeline() : recorded_timeline_};
-  frame.hidden = &hidden_;
+  frame.hidden = &hidden_kinds_;
   frame.run = run_.get();
   return frame;
 }
@@ -84,16 +93,65 @@ SlideRange SlideExport::suggestion(SlideKind kind) const {
   return kind == SlideKind::lesson ? bounds(kind) : suggested_events_;
 }
 
+std::string SlideExport::typed_names() const {
+  std::string typed;
+  for (ServerId id = 1; id <= servers_; ++id) append_item(typed, " ", server_name(names_, id));
+  return typed;
+}
+
+Result<void> SlideExport::rename_servers(std::string_view typed) {
+  auto names = parse_server_names(typed, servers_);
+  if (!names) return fail(concat("Server names: ", names.error().text, "."));
+  names_ = std::move(*names);
+  return {};
+}
+
+std::string SlideExport::named(std::string_view text) const {
+  return with_server_names(text, names_);
+}
+
+bool SlideExport::shows(const std::string& kind) const {
+  return std::find(hidden_kinds_.begin(), hidden_kinds_.end(), kind) == hidden_kinds_.end();
+}
+
+void SlideExport::show(const std::string& kind, bool shown) {
+  user_chose_kinds_ = true;
+  std::erase(hidden_kinds_, kind);
+  if (!shown) hidden_kinds_.push_back(kind);
+}
+
+StripMoment SlideExport::described(const StripMoment& moment) {
+  const StripMoment lettered = moments_->described(moment);
+  return {moment.branch, moment.event, named(lettered.heading), named(lettered.caption)};
+}
+
 bool SlideExport::prepare(SlideKind kind) {
   PAXO_ASSERT(offers(kind));
+  if (kind == SlideKind::strip) return moments_->prepare();
   return is_plot_slide(kind) && experiment_->finished_seeds() == 0 &&
          experiment_->advance(kSlideEventsPerSlice);
 }
 
 Animation SlideExport::still(Slide slide) const {
-  return {{Shot{}}, [this, slide = std::move(slide)](const Shot& /*shot*/, const SlideStyle& style) {
-            return slide_svg(frame(), slide, style);
-          }};
+  Animation figure{{Shot{}}, nullptr, slide.title};
+  figure.draw = [this, slide = std::move(slide)](const Shot& /*shot*/, const SlideStyle& style) {
+    return slide_svg(frame(), slide, style);
+  };
+  return figure;
+}
+
+Animation SlideExport::plan_diagram(SlideRange events) {
+  if (run_) {
+    run_->seek(events.last);  // Servers that have joined by then need a lane.
+    seen_ = run_->observe({1, 1});
+    seen_.names = names_;
+  }
+  if (!user_chose_kinds_ && !view_.clocks) {
+    hidden_kinds_ = hidden_;
+    hidden_kinds_ = suggested_hidden_kinds(frame(), events);
+  }
+  kinds_ = diagram_kinds(frame(), view_, events);
+  return still(diagram_slide(frame(), view_, events));
 }
 
 Result<Animation> SlideExport::plan_plots(SlideKind kind) const {
@@ -107,12 +165,13 @@ Result<Animation> SlideExport::plan_plots(SlideKind kind) const {
   std::vector<PlotKind> plots;
   if (kind != SlideKind::throughput) plots.push_back(PlotKind::latency);
   if (kind != SlideKind::latency) plots.push_back(PlotKind::throughput);
-  return still(metrics_slide(scenario_.title, series, std::move(plots)));
+  return still(metrics_slide(figure_title(frame()), series, std::move(plots)));
 }
 
 Result<Animation> SlideExport::plan(SlideKind kind, SlideRange range, double speed) {
   PAXO_ASSERT(offers(kind) && speed > 0);
   if (is_plot_slide(kind)) return plan_plots(kind);
+  if (kind == SlideKind::strip) return plan_strip(*moments_, strip_, names_);
   const char* unit = kind == SlideKind::lesson ? "step" : "event";
   if (const SlideRange all = bounds(kind); range.first < all.first || range.last > all.last)
     return fail(concat("Choose ", unit, "s from ", all.first, " to ", all.last, "."));
@@ -121,15 +180,16 @@ Result<Animation> SlideExport::plan(SlideKind kind, SlideRange range, double spe
   if (kind == SlideKind::run) return animate_run(*run_, range, speed, hidden_);
   if (range.last - range.first >= kMaxDiagramEvents)
     return fail(concat("A diagram can show at most ", kMaxDiagramEvents, " events. Choose a shorter range."));
-  if (run_) {
-    run_->seek(range.last);  // Servers that have joined by then need a lane.
-    seen_ = run_->observe({1, 1});
-  }
-  return still(diagram_slide(frame(), view_, range));
+  return plan_diagram(range);
 }
 
 Result<std::string> SlideExport::still_svg(SlideKind kind, const SlideStyle& style) {
+  if (!offers(kind)) return fail("This figure needs a simulated run, and is not available for a recording.");
   while (prepare(kind)) continue;
+  if (kind == SlideKind::strip) {
+    strip_ = moments_->suggestion();
+    for (StripMoment& moment : strip_) moment = described(moment);
+  }
   return plan(kind, suggestion(kind), 1).map([&](const Animation& figure) {
     return figure.draw(Shot{}, style);
   });

@@ -45,7 +45,8 @@ void TeachersScreen::draw_teaching(Context& context, Form& form) {
   form.paragraph(
       "The camera button in a lesson exports the current step as SVG or PNG, with or without its title and "
       "legend. In the lab, Share exports the cluster, the logs and the timeline. In both places, Export for "
-      "slides makes space-time diagrams, plots, and animations as video or GIF.");
+      "slides makes space-time diagrams, plots, and animations as video or GIF. Export a figure strip "
+      "puts the logs at several moments side by side, as in Figure 8 of the Raft paper.");
   if (form.action("Choose a lesson to export")) navigate(context, Section::course);
   if (form.action("Build a figure in the lab")) navigate(context, Section::lab);
   form.heading("Homework");

@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "kinds/kinds.h"
+#include "scenarios/builtin.h"
 #include "ui/kit/svg/svg_canvas.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/certificates/certificate_layout.h"
@@ -37,9 +38,15 @@ float draw_figure_heading(const Figure& figure, float width) {
   return height + paragraph(&canvas(), {left, height}, room, 14, 20, ink.body, figure.caption);
 }
 
+/// Returns the figure's title, with the protocol unless the title names it.
+std::string figure_subject(const Frame& frame) {
+  const std::string title = figure_title(frame);
+  return title == frame.scenario.title ? concat(title, ", ", frame.observation.protocol) : title;
+}
+
 std::string describe_cluster(const Frame& frame) {
   const Observation& seen = frame.observation;
-  std::string words = concat(frame.scenario.title, " at ", time_label(frame.shown_us), ". ");
+  std::string words = concat(figure_title(frame), " at ", time_label(frame.shown_us), ". ");
   for (const ServerView& server : seen.servers)
     words += concat(server_name(seen, server.id), ": ", server_state(server, seen), ". ");
   std::vector<LinkPair> pairs;
@@ -54,12 +61,23 @@ Figure untitled_logs_figure(const Frame& frame) {
   Figure figure;
   figure.title = concat(kind_of(frame.observation).has_registers ? "Registers at " : "Logs at ",
                         time_label(frame.shown_us));
-  figure.subtitle = concat(frame.scenario.title, ", ", frame.observation.protocol);
-  figure.description = frame.scenario.title;
+  figure.subtitle = figure_subject(frame);
+  figure.description = figure_title(frame);
   return figure;
 }
 
 }  // namespace
+
+std::string figure_title(const Frame& frame) {
+  // A lab that was changed in Setup, or came from a link, keeps its title but not its ID.
+  bool untitled = frame.scenario.title.empty();
+  for (const char* id : {"lab", "empty-lab"})
+    if (const BuiltinScenario* lab = find_builtin(id)) untitled |= frame.scenario.title == lab->title;
+  if (!untitled) return frame.scenario.title;
+  const size_t servers = frame.observation.servers.size();
+  return concat(protocol_name(frame.observation.protocol), " with ", servers,
+                servers == 1 ? " server" : " servers");
+}
 
 std::string figure_svg(const Frame& frame, const Figure& figure, const FigureOptions& options) {
   SvgCanvas svg(options.id_suffix);
@@ -90,8 +108,8 @@ std::string figure_svg(const Frame& frame, const Figure& figure, const FigureOpt
 Figure cluster_figure(const Frame& frame, const ClusterStyle& style, ImVec2 size) {
   const Observation& seen = frame.observation;
   Figure figure;
-  figure.title = seen.event.title.empty() ? frame.scenario.title : seen.event.title;
-  figure.subtitle = concat(frame.scenario.title, ", ", seen.protocol, ", ", time_label(frame.shown_us));
+  figure.title = seen.event.title.empty() ? figure_title(frame) : seen.event.title;
+  figure.subtitle = concat(figure_subject(frame), ", ", time_label(frame.shown_us));
   figure.description = describe_cluster(frame);
   figure.size = size;
   ClusterStyle passive = style;
@@ -152,7 +170,7 @@ Figure logs_figure(const Frame& frame) {
 
 Figure timeline_figure(const Frame& frame, const TimelineView& visible) {
   Figure figure;
-  figure.title = frame.scenario.title;
+  figure.title = figure_title(frame);
   figure.description = visible.event_order ? "Messages in the order of their events"
                                            : concat("Messages from ", time_label(visible.from_us), " to ",
                                                     time_label(visible.to_us));

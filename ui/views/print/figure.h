@@ -46,6 +46,10 @@ struct FigureOptions {
   std::string id_suffix = {};  ///< Must differ between figures that are embedded in one document.
 };
 
+/// Returns the scenario's title. The empty lab's says nothing about the run, so it is replaced by a title
+/// such as "Raft with 5 servers".
+std::string figure_title(const Frame& frame);
+
 /// Returns a figure of `frame` as an SVG document. Text is measured with the screen's fonts, so they must
 /// have been built.
 std::string figure_svg(const Frame& frame, const Figure& figure, const FigureOptions& options = {});

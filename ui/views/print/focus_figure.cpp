@@ -14,7 +14,7 @@ std::string focus_description(const Observation& seen, const StepFocus& focus) {
   std::string words;
   if (focus.view == StepView::election)
     for (const ServerView& server : seen.servers)
-      words += concat(server_label(server.id), ": ", election_summary(server), " ");
+      words += concat(server_name(seen, server.id), ": ", election_summary(server), " ");
   if (const FutureLife* life = focus.view == StepView::shadow_log ? focused_life(seen, focus) : nullptr)
     for (const LifeAttempt& attempt : life->attempts)
       for (const LifeStage& stage : attempt.stages)
@@ -38,7 +38,7 @@ Figure focus_figure(const Frame& frame, const FocusStyle& style) {
                                                                   : "Configurations";
   Figure figure;
   figure.title = concat(name, " at ", time_label(frame.shown_us));
-  figure.subtitle = frame.scenario.title;
+  figure.subtitle = figure_title(frame);
   figure.description = concat(figure.title, ". ", focus_description(frame.observation, style.focus));
   figure.size = {kWidth, focus_view_height(measuring, px(kWidth), style) / scale() + 8};
   figure.draw = [style](Context& context, const Rect& area) { return draw_focus_view(context, area, style); };

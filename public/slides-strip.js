@@ -1,0 +1,165 @@
+// The list of moments in the "Export for slides" dialog, from which a figure strip is made.
+import {element} from './slides-form.js';
+
+/**
+ * @typedef {{branch: number, event: number}} Moment
+ * @typedef {object} Moments what a strip can be made from; see web/app/slides.cpp
+ * @property {number} limit
+ * @property {{name: string, last: number}[]} branches
+ * @property {(Moment & {label: string})[]} choices
+ * @property {Moment[]} suggestion
+ *
+ * @typedef {object} StripSession
+ * @property {() => Moments} moments
+ * @property {(branch: number, event: number) => {heading: string, caption: string}} describe
+ * @property {() => void} clearMoments
+ * @property {(branch: number, event: number, heading: string, caption: string) => void} addMoment
+ */
+
+const letterOf = (/** @type {number} */ position) => `(${String.fromCharCode('a'.charCodeAt(0) + position)})`;
+
+/** A text field that follows its default until the user edits it. */
+export class DefaultedText {
+  edited = false;
+
+  /** @param {HTMLInputElement} input */
+  constructor(input) {
+    this.input = input;
+    input.addEventListener('input', () => { this.edited = true; });
+  }
+
+  /** @param {string} text */
+  setDefault(text) {
+    if (!this.edited) this.input.value = text;
+  }
+}
+
+class MomentRow {
+  letter = element('b', {});
+  heading = new DefaultedText(element('input', {type: 'text', maxLength: 80}));
+  caption = new DefaultedText(element('input', {type: 'text', maxLength: 400}));
+  earlier = element('button', {type: 'button'}, '↑');
+  later = element('button', {type: 'button'}, '↓');
+  remove = element('button', {type: 'button'}, 'Remove');
+
+  /**
+   * @param {Moment} moment
+   * @param {Moments['branches'][number]} source its branch
+   */
+  constructor({branch, event}, source) {
+    this.branch = branch;
+    this.event = element('input', {type: 'number', required: true, min: '0', max: `${source.last}`, value: `${event}`, title: source.name});
+    this.element = element('div', {className: 'moment'},
+      this.letter, this.heading.input, this.caption.input, this.event, this.earlier, this.later, this.remove);
+  }
+
+  /**
+   * @param {number} position
+   * @param {number} count
+   */
+  place(position, count) {
+    const letter = letterOf(position);
+    this.letter.textContent = letter;
+    this.heading.input.ariaLabel = `Heading of ${letter}`;
+    this.caption.input.ariaLabel = `Caption of ${letter}`;
+    this.event.ariaLabel = `Event of ${letter}`;
+    this.earlier.ariaLabel = this.earlier.title = `Move ${letter} earlier`;
+    this.later.ariaLabel = this.later.title = `Move ${letter} later`;
+    this.remove.ariaLabel = `Remove ${letter}`;
+    this.earlier.disabled = position === 0;
+    this.later.disabled = position === count - 1;
+  }
+}
+
+export class StripEditor {
+  /** @type {MomentRow[]} */
+  rows = [];
+  list = element('div', {});
+  choice = element('select', {ariaLabel: 'Moment to add'});
+  add = element('button', {type: 'button'}, 'Add this moment');
+  count = element('span', {});
+
+  /**
+   * Fills `container`, and sends it an input event after each change.
+   * @param {StripSession} session whose strip has been prepared
+   * @param {HTMLElement} container
+   */
+  constructor(session, container) {
+    this.session = session;
+    this.container = container;
+    this.moments = session.moments();
+    const {branches, choices, suggestion} = this.moments;
+    const groups = branches.map(({name}) => element('optgroup', {label: name}));
+    for (const [i, {branch, label, event}] of choices.entries()) groups[branch].append(new Option(`${label} (event ${event})`, `${i}`));
+    this.choice.append(...groups);
+    this.choice.addEventListener('input', (event) => event.stopPropagation());
+    this.add.onclick = () => this.insert(choices[Number(this.choice.value)]);
+    const titles = element('div', {className: 'moment', ariaHidden: 'true'},
+      ...['', 'Heading', 'Caption', 'After event'].map((title) => element('span', {}, title)));
+    container.append(titles, this.list, element('div', {className: 'add'}, this.choice, this.add, this.count));
+    this.rows = suggestion.map((moment) => this.createRow(moment));
+    this.showRows();
+  }
+
+  /** @param {Moment} moment */
+  createRow(moment) {
+    const row = new MomentRow(moment, this.moments.branches[moment.branch]);
+    row.earlier.onclick = () => this.move(row, -1);
+    row.later.onclick = () => this.move(row, 1);
+    row.remove.onclick = () => {
+      const position = this.rows.indexOf(row);
+      this.rows.splice(position, 1);
+      this.changed((this.rows[position] ?? this.rows.at(-1))?.remove ?? this.choice);
+    };
+    return row;
+  }
+
+  /** Puts a moment before the first later one of its branch, or else last. @param {Moment} moment */
+  insert(moment) {
+    const row = this.createRow(moment);
+    const next = this.rows.findIndex(({branch, event}) => branch === moment.branch && event.valueAsNumber > moment.event);
+    this.rows.splice(next < 0 ? this.rows.length : next, 0, row);
+    this.changed(row.heading.input);
+  }
+
+  /**
+   * @param {MomentRow} row
+   * @param {-1 | 1} by
+   */
+  move(row, by) {
+    const position = this.rows.indexOf(row) + by;
+    this.rows.splice(position - by, 1);
+    this.rows.splice(position, 0, row);
+    // The button that was pressed is disabled once the row has reached an end.
+    const goesEarlier = position === this.rows.length - 1 || (by < 0 && position > 0);
+    this.changed(goesEarlier ? row.earlier : row.later);
+  }
+
+  /** @param {HTMLElement} focused */
+  changed(focused) {
+    this.showRows();
+    focused.focus();
+    this.container.dispatchEvent(new Event('input'));
+  }
+
+  showRows() {
+    const {rows, moments: {limit}} = this;
+    for (const [position, row] of rows.entries()) row.place(position, rows.length);
+    this.list.replaceChildren(...rows.map((row) => row.element));
+    this.add.disabled = rows.length >= limit;
+    this.count.textContent = `${rows.length} of at most ${limit} moments`;
+  }
+
+  /** Refreshes the default texts, and hands the moments to the session. Returns an error message, or ''. */
+  apply() {
+    this.session.clearMoments();
+    for (const [position, {branch, event, heading, caption}] of this.rows.entries()) {
+      if (!event.validity.valid) return `Choose an event from 0 to ${event.max} for ${letterOf(position)}.`;
+      const defaults = this.session.describe(branch, event.valueAsNumber);
+      heading.setDefault(defaults.heading);
+      caption.setDefault(defaults.caption);
+      this.session.addMoment(branch, event.valueAsNumber, heading.input.value, caption.input.value);
+    }
+    return '';
+  }
+}

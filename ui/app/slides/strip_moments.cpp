@@ -1,0 +1,299 @@
+#include "ui/app/slides/strip_moments.h"
+
+#include <algorithm>
+
+#include "base/sort_items.h"
+#include "base/text.h"
+#include "kinds/kinds.h"
+#include "scenarios/lesson/play.h"
+#include "scenarios/run/analysis/log_conflicts.h"
+#include "ui/views/log_view/byzantine_marks.h"
+#include "ui/views/log_view/log_view.h"
+#include "view/difference.h"
+
+namespace paxoscope::ui {
+namespace {
+
+constexpr uint32_t kMaxStripEntries = 256;  ///< A strip looks at this many of the newest indexes.
+constexpr size_t kMaxNotableEvents = 60;    ///< For each branch.
+constexpr LogIndex kMaxNarrowLog = 6;       ///< Five panels have room for this many columns.
+constexpr size_t kSuggestedMoments = 5, kMinSuggestedMoments = 3;
+
+/// Returns whether a step's title begins as a panel of a paper's figure does: "(a) ".
+bool has_panel_letter(std::string_view title) {
+  return title.size() > 4 && title[0] == '(' && title.substr(2, 2) == ") ";
+}
+
+/// Returns whether any correct server, or the simulator's global view, knows that `cell` is committed.
+bool is_committed_anywhere(const Observation& seen, const LogCell& cell) {
+  for (const ChosenView& chosen : seen.chosen)
+    if (chosen.cell.index == cell.index && !entries_differ(chosen.cell, cell)) return true;
+  return std::any_of(seen.servers.begin(), seen.servers.end(), [&](const ServerView& server) {
+    const LogCell* own = cell_at(server, cell.index);
+    return own != nullptr && !is_byzantine(seen, server.id) && is_decided(server, *own) &&
+           !entries_differ(*own, cell);
+  });
+}
+
+std::string commit_label(const Run& run, const MarkRecord& mark) {
+  const ProtocolInfo& protocol = run.simulation().protocol().info();
+  return concat(server_label(mark.server), " ", protocol.words.decide, "s",
+                kind_of(protocol).state_table != nullptr ? "" : concat(" up to index ", mark.label));
+}
+
+/// Says who is down, and how far the newest entry has come.
+std::string state_caption(const Observation& seen) {
+  std::string caption;
+  size_t down = 0;
+  const LogCell* newest = nullptr;
+  for (const ServerView& server : seen.servers) {
+    if (server.status == ServerStatus::down) {
+      append_item(caption, ", ", "**", server_label(server.id), "**");
+      ++down;
+    }
+    if (server.cells.empty() || server.cells.back().removed) continue;
+    const LogCell& last = server.cells.back();
+    if (newest == nullptr || last.epoch > newest->epoch ||
+        (last.epoch == newest->epoch && last.index > newest->index))
+      newest = &last;
+  }
+  if (down > 1) caption.replace(caption.rfind(','), 1, " and");
+  if (down > 0) caption += down == 1 ? " is down. " : " are down. ";
+  if (newest == nullptr) return caption + "Nothing is stored yet.";
+  size_t copies = 0;
+  for (const ServerView& server : seen.servers)
+    if (const LogCell* cell = cell_at(server, newest->index))
+      copies += entries_differ(*cell, *newest) ? 0 : 1;
+  return concat(caption,
+                newest->content == CellContent::command ? concat("`", newest->label, "`")
+                                                        : concat("Entry ", newest->index),
+                " is on ", copies, " of ", seen.servers.size(), " servers, and is ",
+                is_committed_anywhere(seen, *newest) ? "" : "not ", seen.words.final, ".");
+}
+
+}  // namespace
+
+StripMoments::StripMoments(const Run& run, const Scenario& script, const RunOptions& options,
+                           bool looks_ahead) {
+  const auto is_narrated = [](const ScenarioStep& step) { return !step.title.empty(); };
+  has_script_ = looks_ahead && std::any_of(script.steps.begin(), script.steps.end(), is_narrated);
+  if (has_script_) branches_.push_back({script.lesson ? "The lesson" : "The script", script, options});
+  const Branches& all = run.branches();
+  for (size_t i = 0; i < all.size(); ++i) {
+    const Branch& branch = all[i];
+    const bool is_current = i == all.current();
+    add_branch(all.size() == 1 ? "This run" : concat("Branch “", branch.name, "”"), run);
+    Source& added = branches_.back();
+    if (is_current) {
+      current_ = {branches_.size() - 1, run.event()};
+    } else {
+      added.options.switches_off = branch.switches_off;
+      added.journal = branch.journal;
+      added.last_event = branch.last_event;
+    }
+    if (!has_script_ && i == 0) continue;
+    const bool same_rules = added.options.switches_off == options.switches_off;
+    if (same_rules && branch.inherited < added.journal.size()) {
+      added.first_event = added.journal[branch.inherited].after_event;
+      if (!has_script_) added.parent = branch.parent;
+    }
+    if (!has_script_ || !same_rules || !added.journal.empty() ||
+        added.scenario.steps.size() != script.steps.size())
+      continue;
+    // Nobody has changed this branch, so it is the script.
+    branches_[0].last_event = added.last_event;
+    branches_.pop_back();
+    if (is_current) current_.branch = 0;
+  }
+}
+
+void StripMoments::add_branch(std::string name, const Run& run) {
+  branches_.push_back(
+      {std::move(name), run.scenario(), run.options(), run.journal(), 0, run.timeline().last_event});
+}
+
+void StripMoments::add_choice(uint64_t event, std::string label, Merit merit) {
+  for (Choice& choice : choices_) {
+    if (choice.moment.branch != listed_ || choice.moment.event != event) continue;
+    choice.merit = std::max(choice.merit, merit);
+    return;
+  }
+  choices_.push_back({{listed_, event}, std::move(label), merit});
+}
+
+void StripMoments::list_steps(Run& run) {
+  const size_t steps = run.lesson().size();
+  play_to_step(run, steps - 1);
+  branches_[0].last_event = run.timeline().last_event;
+  size_t number = 0;
+  for (const LessonStep& step : narrated_steps(run)) {
+    if (!step.reached) break;
+    const bool lettered = has_panel_letter(step.title);
+    choices_.push_back({{0, step.event, step.title.substr(lettered ? 4 : 0), step.text},
+                        concat("Step ", ++number, ": ", step.title),
+                        lettered ? Merit::essential : Merit::outline});
+  }
+}
+
+void StripMoments::list_notable_events(const Run& run) {
+  const Source& source = branches_[listed_];
+  const Timeline& timeline = run.timeline();
+  const bool suggests = !has_script_ || (listed_ != solution_ && !source.journal.empty());
+  const Merit outline = suggests ? Merit::outline : Merit::none;
+  const Merit filler = has_script_ ? Merit::none : Merit::filler;
+  const size_t limit = choices_.size() + kMaxNotableEvents;
+  const Merit ending = suggests ? Merit::essential : Merit::none;
+  if (listed_ == current_.branch) add_choice(current_.event, "The current moment", outline);
+  add_choice(source.last_event, "The end", ending);
+  for (const Source& other : branches_)
+    if (other.parent == listed_ && other.first_event <= source.last_event)
+      add_choice(other.first_event, "Where another branch begins", ending);
+  const uint64_t listed_by_parent = source.first_event + (source.parent != SIZE_MAX ? 1 : 0);
+  for (const DownSpan& down : timeline.downs)
+    if (!down.paused && down.from_event > listed_by_parent && choices_.size() < limit)
+      add_choice(down.from_event - 1, concat("Just before ", server_label(down.server), " crashes"),
+                 has_script_ ? Merit::none : outline);
+  const ProtocolWords& words = run.simulation().protocol().info().words;
+  for (size_t i = timeline.marks.size(); i-- > 0 && choices_.size() < limit;) {
+    const MarkRecord& mark = timeline.marks[i];
+    if (mark.event <= source.first_event) break;
+    if (mark.kind == MarkKind::leader_change)
+      add_choice(mark.event, concat(server_label(mark.server), " becomes ", words.leader), filler);
+    else if (mark.kind == MarkKind::decided)
+      add_choice(mark.event, commit_label(run, mark), filler);
+    else if (mark.kind == MarkKind::violation)
+      add_choice(mark.event, "An invariant is violated", ending);
+    else if (mark.kind == MarkKind::action)
+      add_choice(mark.event, concat("After “", mark.label, "”"), Merit::none);
+  }
+}
+
+/// Adds the lesson's own solution to its task as a branch, because it is often the story's other ending.
+void StripMoments::add_solution() {
+  const auto play = LessonPlay::create(branches_[0].scenario, branches_[0].options);
+  if (!play || !(*play)->begin_task()) return;
+  const uint64_t start = (*play)->moment();
+  (*play)->show_one_way();
+  if ((*play)->judged() != LessonPlay::Judged::reached) return;
+  solution_ = branches_.size();
+  add_branch("The solution to the lesson's task", (*play)->run());
+  branches_.back().first_event = start;
+  branches_.back().last_event = (*play)->moment();
+}
+
+bool StripMoments::prepare() {
+  if (listed_ == branches_.size()) return false;
+  Run& run = run_at(listed_, branches_[listed_].last_event);
+  const bool is_script = has_script_ && listed_ == 0;
+  const auto first = static_cast<std::ptrdiff_t>(choices_.size());
+  if (is_script) list_steps(run);
+  list_notable_events(run);
+  const Observation end = run.observe({1, 1});
+  needs_room_ |= longest_log(end) > kMaxNarrowLog || kind_of(end).state_table != nullptr;
+  if (listed_ == solution_) {
+    // The solution is shown at its last commit, and joins a lesson that letters its steps.
+    const MarkRecord* commit = nullptr;
+    for (const MarkRecord& mark : run.timeline().marks)
+      if (mark.kind == MarkKind::decided && mark.event > branches_[listed_].first_event) commit = &mark;
+    const auto is_essential = [](const Choice& choice) { return choice.merit == Merit::essential; };
+    const auto last_essential = std::find_if(choices_.rbegin(), choices_.rend(), is_essential);
+    const bool joins = last_essential != choices_.rend() && last_essential->moment.branch == 0;
+    for (auto choice = choices_.begin() + first; choice != choices_.end(); ++choice) {
+      if (choice->moment.event != (commit != nullptr ? commit->event : run.event())) continue;
+      if (commit != nullptr) choice->label = choice->moment.heading = commit_label(run, *commit);
+      choice->moment.caption = run.scenario().lesson->task->solved;
+      if (joins) choice->merit = Merit::essential;
+    }
+  }
+  sort_items(choices_, [](const Choice& a, const Choice& b) {
+    return a.moment.branch != b.moment.branch ? a.moment.branch < b.moment.branch
+                                              : a.moment.event < b.moment.event;
+  });
+  branches_[listed_++].run.reset();
+  if (is_script) add_solution();
+  return true;
+}
+
+std::vector<StripMoment> StripMoments::suggestion() const {
+  // Lesser moments only fill up a short strip. Those of equal merit are taken at even distances.
+  std::vector<bool> taken(choices_.size());
+  size_t count = 0;
+  for (const Merit merit : {Merit::essential, Merit::outline, Merit::filler}) {
+    if (count >= (has_script_ || merit == Merit::filler ? kMinSuggestedMoments : kSuggestedMoments)) break;
+    const auto has_merit = [merit](const Choice& choice) { return choice.merit == merit; };
+    const auto offered = static_cast<size_t>(std::count_if(choices_.begin(), choices_.end(), has_merit));
+    const bool few = merit == Merit::filler || (merit == Merit::outline && needs_room_);
+    const size_t room = std::max(count, few ? kMinSuggestedMoments : kSuggestedMoments) - count;
+    const size_t wanted = std::min(offered, room);
+    for (size_t i = 0, passed = 0; i < choices_.size(); ++i) {
+      if (!has_merit(choices_[i])) continue;
+      taken[i] = (passed + 1) * wanted / offered > passed * wanted / offered;
+      ++passed;
+    }
+    count += wanted;
+  }
+  std::vector<StripMoment> moments;
+  for (size_t i = 0; i < choices_.size(); ++i)
+    if (taken[i]) moments.push_back({choices_[i].moment.branch, choices_[i].moment.event});
+  return moments;
+}
+
+Run& StripMoments::run_at(size_t branch, uint64_t event) {
+  Source& source = branches_[branch];
+  if (!source.run) {
+    source.scenario.world.names.clear();
+    RunOptions options = source.options;
+    options.right = RightSide{kNobody};
+    auto run = Run::create(source.scenario, options);
+    PAXO_ASSERT(run.has_value());
+    source.run = std::move(*run);
+    const Result<void> loaded = source.run->load_journal(source.journal, JournalMismatch::truncate);
+    PAXO_ASSERT(loaded.has_value());
+  }
+  source.run->seek(std::min(event, source.last_event));
+  return *source.run;
+}
+
+void StripMoments::keep_only(const std::vector<StripMoment>& moments) {
+  for (size_t branch = 0; branch < branches_.size(); ++branch) {
+    const auto is_on_it = [branch](const StripMoment& moment) { return moment.branch == branch; };
+    if (std::none_of(moments.begin(), moments.end(), is_on_it)) branches_[branch].run.reset();
+  }
+}
+
+Observation StripMoments::observe(const StripMoment& moment) {
+  PAXO_ASSERT(has(moment));
+  const Run& run = run_at(moment.branch, moment.event);
+  Observation seen = run.observe({1, kMaxStripEntries});
+  if (const LogIndex longest = longest_log(seen); longest > kMaxStripEntries)
+    seen = run.observe({longest - kMaxStripEntries + 1, kMaxStripEntries});
+  for (ServerView& server : seen.servers)
+    for (LogCell& cell : server.cells)
+      // Where entries have phases, each server's own phase is what matters.
+      if (cell.state == CellState::accepted && cell.phase == AgreementPhase::none &&
+          (is_decided(server, cell) || is_committed_anywhere(seen, cell)))
+        cell.state = CellState::decided;
+  return seen;
+}
+
+StripMoment StripMoments::described(StripMoment moment) {
+  for (const Choice& choice : choices_)
+    if (choice.moment.branch == moment.branch && choice.moment.event == moment.event &&
+        !choice.moment.caption.empty())
+      moment = choice.moment;
+  const Observation seen = observe(moment);
+  if (moment.caption.empty()) moment.caption = state_caption(seen);
+  if (!moment.heading.empty()) return moment;
+  const ServerView* leader = nullptr;
+  for (const ServerView& server : seen.servers)
+    if (server.role == Role::leader && server.status != ServerStatus::down &&
+        (leader == nullptr || server.epoch > leader->epoch))
+      leader = &server;
+  moment.heading =
+      leader != nullptr && kind_of(seen).elects_leaders
+          ? concat(server_label(leader->id), " leads ", seen.words.epoch, " ", epoch_label(leader->epoch))
+          : concat("At ", time_label(seen.time_us));
+  return moment;
+}
+
+}  // namespace paxoscope::ui
