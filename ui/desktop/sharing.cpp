@@ -8,6 +8,7 @@
 #include "scenarios/link/link.h"
 #include "scenarios/solve/question_link.h"
 #include "scenarios/run/run_inputs.h"
+#include "ui/chrome/share_menu.h"
 #include "ui/desktop/file_dialog.h"
 #include "ui/desktop/files.h"
 #include "ui/desktop/opening.h"
@@ -147,7 +148,7 @@ void Sharing::share(const ShareRequest& request) {
     case ShareKind::metrics_csv: return save("metrics.csv", text);
     case ShareKind::history_html: return save_as(unused_name("history", "html"), text);
     case ShareKind::connectivity_table: return app_.show_error("To compute the partial-connectivity table, run: paxoscope table. The web version shows it at survival.html.");
-    case ShareKind::slides: return save_slide(SlideKind::diagram, "diagram.svg");
+    case ShareKind::slides: return text == kStripFigure ? save_slide(SlideKind::strip, "strip.svg") : save_slide(SlideKind::diagram, "diagram.svg");
     case ShareKind::metrics_slide: return save_slide(SlideKind::metrics, "metrics.svg");
     case ShareKind::figure_svg: return save("figure.svg", text);
     case ShareKind::figure_png: return app_.show_error("PNG figures can only be exported from the web version. Export the figure as SVG, or start web/run.sh.");

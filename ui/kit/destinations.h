@@ -40,7 +40,7 @@ enum class ShareKind : uint8_t {
   history_html,        ///< Text: the picture of a recorded history.
   state_trace,         ///< Text: a trace that reopens with the servers' state.
   command_line,        ///< Text: a command to copy.
-  slides,              ///< Export figures of the open lesson or run for slides.
+  slides,              ///< Export figures of the open lesson or run for slides. Text: the first figure, or "".
   metrics_slide,       ///< The same, beginning with the metrics plots.
   task_link,           ///< Copy a link to an assignment that is solved in the lab. Text: its text form.
   task_package,        ///< Save such an assignment as a SCORM package. Text: its text form.

@@ -121,6 +121,18 @@ TEST_CASE("strip: the user's branches are suggested, and the note follows the or
   for (const char* text : {"<t>", "<h>", "<c>&"}) CHECK(has_text(edited, text));
 }
 
+TEST_CASE("strip: the scenario's names are the default, and other names replace them") {
+  Shown shown("lab", 0, 1440);
+  Scenario scenario = shown.app.run()->scenario();
+  scenario.world.names = {"S1", "S2", "S3", "S4", "S5"};
+  shown.app.load(required(Run::create(scenario, {})));
+  const auto slides = prepared(shown);
+  CHECK(slides->typed_names() == "S1 S2 S3 S4 S5");
+  CHECK(has_text(strip_of(*slides, {{}}), "S5"));
+  REQUIRE(slides->rename_servers("S0").has_value());
+  CHECK(slides->named("**S1** tells S2 and C of S11") == "**S0** tells S1 and S2 of S11");
+}
+
 TEST_CASE("strip: a long log shows where a server fell behind, and where the log ends") {
   Shown shown("steady-replication", 0, 1440);
   Run& run = *shown.app.run();

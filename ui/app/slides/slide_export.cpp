@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/address.h"
+#include "base/ascii.h"
 #include "base/text.h"
 #include "ui/app/slides/metrics_slide.h"
 #include "ui/app/slides/strip_slide.h"
@@ -107,7 +108,18 @@ Result<void> SlideExport::rename_servers(std::string_view typed) {
 }
 
 std::string SlideExport::named(std::string_view text) const {
-  return with_server_names(text, names_);
+  // A scenario's own names are in its authored text already. Those without a letter look like numbers.
+  const std::vector<std::string>& own = scenario_.world.names;
+  std::string renamed;
+  for (size_t begin = 0, end = 0; begin < text.size(); begin = end) {
+    while (end < text.size() && is_ascii_alphanumeric(text[end])) ++end;
+    end = std::max(end, begin + 1);
+    const std::string_view word = text.substr(begin, end - begin);
+    const auto id = static_cast<ServerId>(std::find(own.begin(), own.end(), word) - own.begin() + 1);
+    const bool is_name = id <= own.size() && word.size() > 1 && is_ascii_letter(word[0]);
+    renamed += is_name ? server_name(names_, id) : std::string(word);
+  }
+  return with_server_names(renamed, names_);
 }
 
 bool SlideExport::shows(const std::string& kind) const {

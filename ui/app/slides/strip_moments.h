@@ -18,7 +18,7 @@ struct StripMoment {
 };
 
 /// Replays copies of a run's branches, of its scenario's script and of the solution to its lesson's task.
-/// Its texts call the servers A, B, C…, whatever names the scenario gives them.
+/// The texts that it writes itself call the servers A, B, C…, whatever names the scenario gives them.
 class StripMoments {
  public:
   /// How strongly a moment is suggested. A strip starts with the best ones.

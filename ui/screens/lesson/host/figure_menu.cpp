@@ -1,6 +1,7 @@
 #include "ui/screens/lesson/host/figure_menu.h"
 
 #include "ui/chrome/navigation.h"
+#include "ui/chrome/share_menu.h"
 
 namespace paxoscope::ui {
 
@@ -13,6 +14,7 @@ void draw_figure_menu(Context& context, const Rect& view, TopBarView& bar, const
       {.label = "Export this step as SVG", .separator_above = true},
       {.label = "Export this step as PNG"},
       {.label = "Export for slides", .hint = "Image, video", .separator_above = true},
+      {.label = "Export a figure strip", .hint = "Logs side by side"},
   };
   const ImVec2 corner{view.max.x - px(280), navigation_area(view).max.y - px(4)};
   const int chosen = popup_menu(context, "figure", corner, view, "", entries, 264);
@@ -23,6 +25,7 @@ void draw_figure_menu(Context& context, const Rect& view, TopBarView& bar, const
               figure_svg(context.frame, lesson.figure(), options));
   }
   if (chosen == kSlides) ask_share(context, ShareKind::slides);
+  if (chosen + 1 == static_cast<int>(entries.size())) ask_share(context, ShareKind::slides, kStripFigure);
   if (chosen == kMenuClosed || chosen >= kSvg) bar.menu = TopMenu::none;
 }
 
