@@ -2,6 +2,7 @@
 import {writeSheets} from './workers.js';
 import {say} from './cards.js';
 import {acceptFiles} from './files.js';
+import {lessonLink} from './keep.js';
 import {rasterize} from './rasterize.js';
 import {encodeLink, kLinkStart, kReleasedEdition} from './link.js';
 
@@ -55,7 +56,25 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
   const linkToExam = () => app.examId() && kLinkStart + app.examId();
   const link = async () => location.href.replace(/#.*/s, '') + (linkToExam() || await simulation.permalink());
 
-  const linkTo = async (source) => location.href.replace(/#.*/s, '') + await encodeLink({protocol: '', seed: simulation.position().seed, source});
+  const draftHash = (source) => encodeLink({protocol: '', seed: simulation.position().seed, source});
+  const linkTo = async (source) => location.href.replace(/#.*/s, '') + await draftHash(source);
+
+  /** @param {string} draft the text of the editor's lesson, or '' to embed the exam, lesson or run in front */
+  async function embed(draft) {
+    try {
+      if (inLmsPackage || 'live' in document.documentElement.dataset) throw new Error('This copy of Paxoscope cannot be shown in another page.');
+      const {openEmbedDialog, scenarioTitle} = await import('./embed-dialog.js');
+      if (draft) return await openEmbedDialog(await draftHash(draft), scenarioTitle(draft));
+      if (linkToExam()) return await openEmbedDialog(linkToExam(), 'Exam questions');
+      const lesson = app.teaching() && lessonLink(simulation, app);
+      if (lesson === null) throw new Error('To embed a draft, go back to the editor and choose Share.');
+      // Without a step, a lesson begins with its opening example.
+      const step = app.lessonStep() > 1 ? app.lessonStep() : 0;
+      await openEmbedDialog(await (lesson ? encodeLink({...lesson, step}) : simulation.permalink()), scenarioTitle(simulation.toml()));
+    } catch (error) {
+      say(error.message, 2 * kSayMs);
+    }
+  }
 
   /** Opens a page of the book, at the step that the lesson in front has reached. */
   function openBook(page) {
@@ -127,6 +146,7 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
       else if (kind === 'progress') await copy(location.href.replace(/#.*/s, '') + text, 'Progress link');
       else if (kind === 'question') await copy(location.href.replace(/#.*/s, '') + text, 'Link');
       else if (kind === 'lesson') await copy(await linkTo(text), 'Lesson link');
+      else if (kind === 'embed') await embed(text);
       else if (kind === 'report') await copy(`${text}Link: ${await link()}\nBrowser: ${navigator.userAgent}\n`, 'Report');
       else if (kind === 'scorm') await saveScormFile(text);
       else if (kind === 'sheets') await saveSheets(text || app.examId());

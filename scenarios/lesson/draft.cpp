@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "kinds/kinds.h"
 #include "protocols.h"
 #include "scenarios/file/lesson_text.h"
 #include "scenarios/file/word_count.h"
@@ -61,15 +62,20 @@ void claim_values(const std::string& text, const Observation& seen, std::vector<
   }
 }
 
+bool is_blank_answer(const DraftAnswer& answer) { return trim_spaces(answer.words).empty(); }
+
 Question question_of(const DraftCard& card, TimeUs election_timeout_us) {
   Question question;
   question.words = card.question;
   question.judged = 1;
   for (const DraftAnswer& answer : card.answers) {
     Answer& made = question.answers.emplace_back();
-    made.words = answer.words;
+    // In the file, an answer cannot be blank, and '|' separates its parts.
+    made.words = is_blank_answer(answer) ? concat("Answer ", question.answers.size()) : answer.words;
+    std::replace(made.words.begin(), made.words.end(), '|', '/');
     made.because = answer.because;
-    if (answer.meaning.claim.empty()) continue;
+    made.right = card.marks_answer && answer.marked;
+    if (card.marks_answer || answer.meaning.claim.empty()) continue;
     if (auto when = parse_expectation(answer.meaning.claim, election_timeout_us)) made.when = std::move(*when);
   }
   return question;
@@ -101,7 +107,7 @@ std::string with_marks(std::string_view text, const Observation& seen) {
     const std::string_view word = words[i];
     const size_t length = std::min(word.find_last_not_of(".,;:!?)\"") + 1, word.size());
     const std::string_view core = word.substr(0, length), rest = word.substr(length);
-    const auto is_core = [&](const ServerView& server) { return server_label(server.id) == core; };
+    const auto is_core = [&](const ServerView& server) { return server_name(seen, server.id) == core; };
     const bool server = std::any_of(seen.servers.begin(), seen.servers.end(), is_core) &&
                         !(core == "A" && begins && rest.empty() && i + 1 < words.size() &&
                           is_article_before(text.substr(static_cast<size_t>(words[i + 1].data() - text.data()))));
@@ -128,7 +134,8 @@ Draft Draft::of(Run& run) {
     card.question = moment.words.question.words;
     for (const Answer& answer : moment.words.question.answers) {
       const std::string claim = answer.when ? answer.when->text : "";
-      card.answers.push_back({answer.words, answer.because, {claim.empty() ? "none of the others" : claim, claim}});
+      card.answers.push_back({answer.words, answer.because, {claim.empty() ? "none of the others" : claim, claim}, answer.right});
+      card.marks_answer |= answer.right;
     }
   }
   run.seek(event);
@@ -191,22 +198,22 @@ std::vector<Meaning> Draft::meanings(size_t card) const {
     else if (now.has_log) all.push_back({concat(value, " is ", protocol.words.final), "committed " + value});
     if (now.has_log) all.push_back({"no server has " + value, "nowhere " + value});
     for (const ServerView& server : now.servers)
-      if (now.servers.size() <= 5) all.push_back({concat(server_label(server.id), " has ", value), concat("holds ", server_label(server.id), " ", value)});
+      if (now.servers.size() <= 5) all.push_back({concat(server_name(now, server.id), " has ", value), concat("holds ", server_label(server.id), " ", value)});
   }
   for (const OperationView& operation : then.operations)
     if (operation.end == OperationEnd::open || operation.returned_us >= now.time_us)
       all.push_back({concat(operation.command, " has completed"), concat("operation ", operation.id, " ok")});
   for (const ServerView& server : now.servers) {
-    const std::string name = server_label(server.id);
-    if (is_log(now)) all.push_back({name + " is the leader", concat("role ", name, " leader")});
-    if (protocol.traits.leader_per_number) all.push_back({concat("only ", name, " can win an election"), "can lead " + name});
+    const std::string name = server_name(now, server.id), letter = server_label(server.id);
+    if (is_log(now) && !kind_of(now).has_fixed_coordinator) all.push_back({name + " is the leader", concat("role ", letter, " leader")});
+    if (protocol.traits.leader_per_number) all.push_back({concat("only ", name, " can win an election"), "can lead " + letter});
   }
   all.push_back({"none of the others", ""});
   return all;
 }
 
 std::vector<size_t> Draft::right(size_t card, const Run& run) const {
-  const auto scenario = lesson(run);
+  const auto scenario = script(run);
   if (!scenario) return {};
   size_t step = 0;
   for (size_t i = 0; i < card; ++i) step += !cards[i].title.empty() && comes(cards[i], run) ? 1 : 0;
@@ -219,7 +226,35 @@ std::vector<size_t> Draft::right(size_t card, const Run& run) const {
   return right_answers(**played, step);
 }
 
+std::optional<DraftGap> Draft::first_gap(const Run& run) const {
+  for (size_t i = 0; i < cards.size(); ++i) {
+    const DraftCard& card = cards[i];
+    if (!comes(card, run)) continue;
+    const auto gap = [&](const char* what) { return DraftGap{i, concat("Step ", i + 1, " needs ", what)}; };
+    if (card.title.empty()) return gap("a title. Type one, or remove the step.");
+    if (card.question.empty()) continue;
+    if (std::any_of(card.answers.begin(), card.answers.end(), is_blank_answer)) return gap("text in each of its answers.");
+    const auto settles = [&](const DraftAnswer& answer) { return card.marks_answer ? answer.marked : !answer.meaning.claim.empty(); };
+    if (std::none_of(card.answers.begin(), card.answers.end(), settles))
+      return gap(card.marks_answer ? "a correct answer. Choose Mark as correct beside it." : "a condition for its correct answer.");
+  }
+  return std::nullopt;
+}
+
+bool is_from_editor(const Scenario& scenario) { return scenario.lesson && scenario.lesson->track == kTrack; }
+
 Result<Scenario> Draft::lesson(const Run& run) const {
+  Result<Scenario> scenario = script(run);
+  // A lesson ends by asking its last question again, and then shows this answer.
+  for (size_t i = cards.size(); scenario && i-- > 0;) {
+    if (cards[i].title.empty() || cards[i].question.empty() || !comes(cards[i], run)) continue;
+    if (const std::vector<size_t> correct = right(i, run); correct.size() == 1) scenario->lesson->answer = cards[i].answers[correct[0]].words;
+    break;
+  }
+  return scenario;
+}
+
+Result<Scenario> Draft::script(const Run& run) const {
   std::vector<ToldMoment> told;
   for (const DraftCard& card : cards)
     if (!card.title.empty() && comes(card, run)) told.push_back(told_of(card, run));
@@ -228,6 +263,9 @@ Result<Scenario> Draft::lesson(const Run& run) const {
   scenario.id.clear();
   scenario.title = title;
   scenario.summary.clear();
+  if (uses_certificates(kind_of(cards.front().seen)))
+    for (ScenarioStep& step : scenario.steps)
+      if (!step.title.empty()) step.view = StepView::certificates;
   Lesson& lesson = scenario.lesson.emplace();
   lesson.track = kTrack;
   lesson.minutes = static_cast<uint32_t>((told.size() * 3 + 3) / 4);

@@ -22,6 +22,7 @@ struct Meaning {
 struct DraftAnswer {
   std::string words, because;
   Meaning meaning;
+  bool marked = false;  ///< The author says that it is correct. This counts only if its card `marks_answer`.
 };
 
 struct DraftCard {
@@ -32,6 +33,13 @@ struct DraftCard {
   std::string title, text;         ///< as they were typed
   std::string question;            ///< empty: nothing is asked
   std::vector<DraftAnswer> answers;
+  bool marks_answer = false;       ///< The author marks the correct answer, instead of the run checking their meanings.
+};
+
+/// Something that the author must add before students get the lesson.
+struct DraftGap {
+  size_t card = 0;
+  std::string advice;
 };
 
 class Draft {
@@ -58,9 +66,19 @@ class Draft {
   /// The answers that the run finds right, at the next card. One must be.
   std::vector<size_t> right(size_t card, const Run& run) const;
 
+  /// Returns the first gap, if there is one.
+  std::optional<DraftGap> first_gap(const Run& run) const;
+
   /// As a student gets it. Cards without a title, and those whose moment no longer comes, are left out; fails if none is left.
   Result<Scenario> lesson(const Run& run) const;
+
+ private:
+  /// Returns lesson() without its closing answer, which right() finds by playing this.
+  Result<Scenario> script(const Run& run) const;
 };
+
+/// Returns whether the editor has written this scenario. Its link is meant for students, so only the editor exports its answer key.
+bool is_from_editor(const Scenario& scenario);
 
 /// Words as they are counted for the limits above.
 size_t count_draft_words(std::string_view text);

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "base/text.h"
 #include "scenarios/builtin.h"
 #include "scenarios/file/writer.h"
 #include "scenarios/lesson/check.h"
@@ -225,8 +226,9 @@ TEST_SUITE("the format of lessons") {
           "l.toml:4:1: [[concept]] needs a [lesson]");
     CHECK(refusal(kLesson + "[[concept]]\nask = \"?\"\nanswers = [\"a\", \"b\"]\n") ==
           "l.toml:11:11: exactly one answer of a [[concept]] must be marked 'right'");
-    CHECK(refusal(kLesson + "[[step]]\nat = \"1ms\"\nsay = \"s\"\nask = \"?\"\nanswers = [\"a | right\", \"b\"]\n") ==
-          "l.toml:13:11: do not mark the correct answer; give a condition that holds if it is correct");
+    for (const char* other : {"b | right", "b | no violation"})
+      CHECK(refusal(concat(kLesson, "[[step]]\nat = \"1ms\"\nsay = \"s\"\nask = \"?\"\nanswers = [\"a | right\", \"", other, "\"]\n")) ==
+            "l.toml:13:11: either mark exactly one answer as 'right', or give conditions and mark none");
     CHECK(refusal(kLesson + "[[step]]\nat = \"1ms\"\nsay = \"s\"\nshows = \"log A 12\"\n").substr(0, 54) ==
           "l.toml:12:9: '12' needs a '|' after the committed entr");
     CHECK(refusal(kLesson + "[[step]]\nat = \"1ms\"\nsay = \"s\"\nshows = \"role D leader\"\n") ==

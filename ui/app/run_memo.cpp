@@ -37,6 +37,7 @@ class MemoWriter {
     number(value ? 1 : 0);
     return value.has_value();
   }
+  static bool at_end() { return false; }
 
   std::string written;
 };
@@ -88,6 +89,7 @@ class MemoReader {
     text(value);
     return value;
   }
+  [[nodiscard]] bool at_end() const { return rest_.empty(); }
 
   bool failed = false;
 
@@ -129,6 +131,12 @@ void visit_memo(Archive& archive, RunMemo& memo) {
       archive.text(answer.meaning.words);
       archive.text(answer.meaning.claim);
     }
+  }
+  if (archive.at_end()) return;  // A memo of version 0.2.0 ends here.
+  for (auto& card : draft.cards) {
+    if (card.answers.empty()) continue;
+    archive.number(card.marks_answer);
+    for (auto& answer : card.answers) archive.number(answer.marked);
   }
 }
 

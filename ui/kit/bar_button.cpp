@@ -28,7 +28,7 @@ ImU32 draw_bar_button_frame(const Rect& rect, const BarButton& look) {
   const ImU32 fill = look.selected || (hot && filled) ? ink.bg3 : hot || filled ? ink.bg2 : 0;
   const ImU32 stroke = plain ? 0 : look.selected ? ink.accent : look.enabled ? ink.line2 : ink.line;
   rounded_rect(canvas(), rect, px(6), fill, stroke, px(1));
-  if (!look.enabled) return with_alpha(ink.text3, 0.7f);
+  if (!look.enabled) return ink.text3;
   return plain && !hot && !look.selected ? ink.text2 : ink.text;
 }
 

@@ -90,7 +90,7 @@ desktop lecture.png raft-one-entry --step 3 --size 1280x720 --press Lecture
 desktop practice.png '#v1/practice-1-1-10'
 desktop teachers.png --press "For teachers" --press "Topic: Leader changes" --press "Topic: Log replication"
 desktop editor.png '#v1/lab/raft?n=3' --press Menu --press "Create a lesson from this run" \
-  --press "Run to the next committed entry" --press "Capture a moment"
+  --press "Run to the next committed entry" --press "Add a step"
 desktop setup.png three-regions --at-us 3000000 --press Setup
 by_hand pending.png '#v1/lab/raft'
 desktop algorithm.png split-vote --at-event 4 --press Algorithm

@@ -42,6 +42,7 @@ std::string shared_lesson(Shown& shown) {
   std::string text;
   shown.app.platform().share = [&](const ShareRequest& request) { text = request.text; };
   shown.press("Share the lesson");
+  shown.press("Save the lesson");
   shown.app.platform().share = nullptr;
   return text;
 }
@@ -53,17 +54,19 @@ TEST_CASE("reload: the editor returns with its draft, including unfinished cards
     Shown author("empty-lab", 0, 1440);
     author.choose("Create a lesson from this run");
     author.press("Run to the next committed entry");
-    author.press("Capture a moment");
+    author.press("Add a step");
     type_text(author, "A back\\slash");
     author.press("Question");
     type_text(author, "Who is next?");
+    author.press("Mark as correct: answer 2");
     author.press("Crash");
     author.press("Server A");
-    author.press("Capture a moment");
+    author.press("Add a step");
     author.press("Text of step 2");
     type_text(author, "No title yet.");
     author.press("Step 1");
     lesson = shared_lesson(author);
+    REQUIRE(lesson.find("Answer 2 | right") != std::string::npos);
     kept.emplace(author);
   }
   Shown reloaded{App::Fixed()};

@@ -35,7 +35,7 @@ struct Author : Shown {
     CHECK(value(place) == words);
   }
   void say(const std::string& title, const std::string& sentence) {
-    press("Capture a moment");
+    press("Add a step");
     write(beginning("Title of step "), title);
     write(beginning("Text of step "), sentence);
   }
@@ -47,6 +47,10 @@ struct Author : Shown {
     point(to);
     ImGui::GetIO().MouseDown[0] = false;
     settle();
+  }
+  void share() {
+    press("Share the lesson");
+    press("Copy a link for students");
   }
   void steps(int count) {
     for (int i = 0; i < count; ++i) press("Step");
@@ -71,6 +75,7 @@ std::string make_lesson() {
   author.use("Crash", "Server A");
   author.say("A stops", "Nobody leads now.");
   author.write("Question", "Who can win the next election?");
+  author.press("Let the run decide");
   author.write("Answer 1", "Only B");
   author.press("Condition for answer 1");
   author.press("only B can win an election");
@@ -92,7 +97,7 @@ std::string make_lesson() {
   CHECK(author.find("A leads") != nullptr);
   author.press("Open the lab");  // back to the draft
   CHECK(author.find("Try it") != nullptr);
-  author.press("Share the lesson");
+  author.share();
   return author.shared;
 }
 
@@ -124,7 +129,7 @@ TEST_CASE("the summary that an author types is saved without its blank lines") {
   CHECK(author.find("Why the solution works") == nullptr);  // this lesson has no task
   author.write("Summary line 1", "One leader per term.");
   author.write("Summary line 3", "Majorities overlap.");
-  author.press("Share the lesson");
+  author.share();
   const auto scenario = load_scenario(author.shared, "");
   REQUIRE(scenario.has_value());
   CHECK(scenario->lesson->summary == std::vector<std::string>{"One leader per term.", "Majorities overlap."});
@@ -139,7 +144,7 @@ TEST_CASE("an author edits the text of a solved task") {
   author.type('!');
   const std::string after = author.value("Why the solution works");
   CHECK(after != before);
-  author.press("Share the lesson");
+  author.share();
   const auto scenario = load_scenario(author.shared, "");
   REQUIRE(scenario.has_value());
   REQUIRE(scenario->lesson->task.has_value());
@@ -153,9 +158,9 @@ TEST_CASE("a card's diamond is dragged to another moment, and its words go along
   author.press("Propose");
   author.press("Server A");
   author.press("Run to the next committed entry");
-  author.press("Capture a moment");
+  author.press("Add a step");
   author.press("Jump to start");
-  author.press("Capture a moment");
+  author.press("Add a step");
   CHECK(author.value("Step 2") == "A leads");
   const std::string before = author.value("Position of step 2"), first = author.value("Position of step 1");
   author.press("Step 1");
@@ -169,10 +174,10 @@ TEST_CASE("a card's diamond is dragged to another moment, and its words go along
 TEST_CASE("Ctrl Enter leads to the next card, also while something is typed") {
   Author author;
   author.press("Run to the next committed entry");
-  author.press("Capture a moment");
+  author.press("Add a step");
   author.press("Propose");
   author.press("Server A");
-  author.press("Capture a moment");
+  author.press("Add a step");
   author.press("Step 1");
   CHECK(author.find("Title of step 1") != nullptr);
   author.press("Title of step 1");

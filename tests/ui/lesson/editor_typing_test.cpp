@@ -19,9 +19,9 @@ struct Editor : Shown {
   }
 };
 
-TEST_CASE("editor: what is typed right after Capture becomes the title, and Enter moves on to the text") {
+TEST_CASE("editor: what is typed right after Add a step becomes the title, and Enter moves on to the text") {
   Editor editor;
-  editor.app.semantics().activate(editor.find("Capture a moment")->id);
+  editor.app.semantics().activate(editor.find("Add a step")->id);
   editor.app.frame(editor.now += 0.02);
   type_text(editor, "A is the leader");
   CHECK_FALSE(editor.app.playing());
@@ -33,7 +33,7 @@ TEST_CASE("editor: what is typed right after Capture becomes the title, and Ente
 
 TEST_CASE("editor: Chinese wraps, is stored without line feeds, and can be erased across lines") {
   Editor editor;
-  editor.press("Capture a moment");
+  editor.press("Add a step");
   editor.press("Text of step 1");
   std::string typed;
   for (int i = 0; i < 90; ++i) {

@@ -21,7 +21,7 @@ function author(page, {press, settled}) {
     await press(on);
   };
   const capture = async (number, title, sentence) => {
-    await press('Capture a moment');
+    await press('Add a step');
     await write(`Title of step ${number}`, title);
     await write(`Text of step ${number}`, sentence);
   };
@@ -50,6 +50,7 @@ test('a lesson of six steps with a question is made by hand, and its link is gon
     await use('Crash', 'Server A');
     await capture(4, 'A stops', 'Nobody leads now.');
     await write('Question', 'Which servers can win the next Raft election?');
+    await press('Let the run decide');
     await answer(1, 'Only B', 'only B can win an election');
     await answer(2, 'Only C', 'only C can win an election');
     await use('Time out', 'Server B');
@@ -57,6 +58,7 @@ test('a lesson of six steps with a question is made by hand, and its link is gon
     for (let i = 0; i < 3; ++i) await press('Step');
     await capture(6, 'B leads', 'B has x=1 and leads term 2.');
     await press('Share the lesson');
+    await press('Copy a link for students');
     link = await until(() => page.evaluate(() => navigator.clipboard.readText()), 'the link is copied');
   });
 

@@ -101,7 +101,7 @@ test('a draft survives a reload in the editor and while it is being tried', asyn
   await withPage({hash: kLab}, async (page, tools) => {
     await tools.pressAll('Menu', 'Create a lesson from this run');
     await tools.press('Run to the next committed entry');
-    await tools.press('Capture a moment');
+    await tools.press('Add a step');
     await page.keyboard.type('The first leader');
     await tools.settled();
     await reload(page, tools);

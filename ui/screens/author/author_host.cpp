@@ -3,8 +3,10 @@
 #include <utility>
 
 #include "scenarios/file/writer.h"
+#include "ui/chrome/navigation.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/common/simulated_source.h"
+#include "ui/views/print/sheet.h"
 
 namespace paxoscope::ui {
 
@@ -46,12 +48,51 @@ bool AuthorHost::draw() {
   handle_transport_keys(context);
   if (key_pressed(ImGuiKey_Escape) && shell_.bar.menu == TopMenu::none) dismiss_cards();
   const AuthorScreen::Wish wish = editor_.draw(context, shell_.view, *run_, shell_.bar);
+  if (shell_.bar.menu == TopMenu::share) draw_share_menu(context);
   end_frame(context, {{shell_.view.min.x, shell_.view.min.y + px(48)}, shell_.view.max});
   if (wish == AuthorScreen::Wish::leave) send(cmd::LeaveScreen{});
   if (wish == AuthorScreen::Wish::try_it) send(cmd::TryLesson{});
-  if (wish == AuthorScreen::Wish::share) export_draft(ShareKind::lesson_link);
-  if (wish == AuthorScreen::Wish::save) export_draft(ShareKind::scenario_file);
-  return animating;
+  if (wish == AuthorScreen::Wish::add_step) add_step();
+  return animating || wish == AuthorScreen::Wish::add_step;
+}
+
+void AuthorHost::add_step() {
+  player_.play(false);
+  shell_.notice.dismiss();
+  bool is_step = false;
+  uint64_t last = 0;
+  for (const DraftCard& card : draft().cards) {
+    if (!Draft::comes(card, *run_)) continue;
+    is_step |= card.event == run_->event();
+    last = card.event;
+  }
+  if (is_step) {
+    run_->seek(last);
+    run_->step(StepUnit::event);
+    run_->seek_time(run_->now_us());  // Simultaneous events make one step.
+  }
+  player_.follow_run();  // The playhead may have been between two events, where students never stop.
+  if (is_step && run_->event() == last)
+    return shell_.notice.add_notice(
+        "Nothing more happens in this run. Propose a value or cause a fault first.");
+  editor_.capture(*run_);
+}
+
+void AuthorHost::draw_share_menu(Context& context) {
+  constexpr ShareKind kKinds[] = {ShareKind::lesson_link, ShareKind::embed_code, ShareKind::handout,
+                                  ShareKind::scenario_file};
+  const std::vector<MenuEntry> entries = {
+      {.label = "Copy a link for students"},
+      {.label = "Copy embed code", .hint = "HTML"},
+      {.label = "Export a handout with its answer key", .hint = "HTML", .separator_above = true},
+      {.label = "Save the lesson", .hint = "TOML"},
+  };
+  const ImVec2 corner{shell_.view.max.x - px(420), navigation_area(shell_.view).max.y - px(4)};
+  const int chosen = popup_menu(context, "share", corner, shell_.view, "", entries);
+  if (chosen == kMenuOpen) return;
+  shell_.bar.menu = TopMenu::none;
+  context.animating = true;
+  if (chosen >= 0) export_draft(kKinds[chosen]);
 }
 
 void AuthorHost::apply(const Command& command) {
@@ -60,21 +101,30 @@ void AuthorHost::apply(const Command& command) {
 }
 
 void AuthorHost::export_draft(ShareKind kind) {
+  shell_.notice.dismiss();
+  // An unfinished draft can be saved, but not given to students.
+  if (const auto gap = draft().first_gap(*run_); gap && kind != ShareKind::scenario_file) {
+    send(cmd::SeekEvent{draft().cards[gap->card].event});
+    return shell_.notice.show_error(gap->advice);
+  }
   const auto lesson = editor_.draft().lesson(*run_);
   if (!lesson) return shell_.notice.show_error(lesson.error().text);
-  auto text = write_scenario(*lesson);
+  RunOptions options;
+  options.seed = run_->options().seed;
+  auto text = kind == ShareKind::handout ? lesson_sheet(*lesson, options) : write_scenario(*lesson);
   if (!text) return shell_.notice.show_error(text.error().text);
   send(cmd::Share{kind, std::move(*text)});
 }
 
 HelpWords AuthorHost::help(const Frame& /*frame*/) const {
   std::vector<KeyLine> keys = transport_key_lines();
-  keys.push_back({"Enter", "capture this moment"});
+  keys.push_back({"Enter", "add a step"});
+  keys.push_back({"Ctrl Enter", "go to the next step"});
   keys.push_back({"Ctrl Z", "undo the last action"});
   return {keys, "How to write a lesson",
-          "Play the run and use the tools to act on it. Capture each moment that students should see, and "
-          "give it a "
-          "title, a sentence and, if you like, a question."};
+          "Play the run and use the tools to act on it. Add a step at each moment that students should see, "
+          "and give it "
+          "a title, a sentence and, if you like, a question. Share then copies a link for students."};
 }
 
 }  // namespace paxoscope::ui

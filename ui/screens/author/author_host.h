@@ -36,6 +36,9 @@ class AuthorHost final : public AppScreen {
 
  private:
   [[nodiscard]] HelpWords help(const Frame& frame) const override;
+  /// Captures the present moment. If that is a step already, it captures the next event after the last step.
+  void add_step();
+  void draw_share_menu(Context& context);
   void export_draft(ShareKind kind);
 
   std::unique_ptr<Run> run_;

@@ -46,7 +46,7 @@ void draw_small_stage(const Rect& area, const Observation& seen, const Timeline&
     list.AddCircleFilled(at[i], radius, down ? ink.bg0 : colours.fill, 24);
     if (down) dashed_circle(list, at[i], radius, ink.line2, px(1), px(3), px(2));
     else list.AddCircle(at[i], radius, colours.stroke, 24, px(server.role == Role::leader ? 2.5f : 1));
-    text(list, at[i], Align::centre, Font::semibold, 11, down ? ink.text3 : ink.text, server_label(server.id));
+    server_name_in_disc(list, at[i], radius, 11, down ? ink.text3 : ink.text, server_name(seen, server.id));
     if (server.role == Role::leader && !down) crown(list, {at[i].x, at[i].y - radius - px(6)}, px(10), colours.stroke, true);
   }
 }
@@ -76,16 +76,18 @@ void AuthorScreen::draw_card(Context& context, const Rect& place, size_t number,
     ask(context, cmd::SeekEvent{card.event});
 }
 
-void AuthorScreen::draw_cards(Context& context, const Rect& row, const Run& run) {
+bool AuthorScreen::draw_cards(Context& context, const Rect& row, const Run& run) {
   const CardRow cards(row, draft_->cards.size(), present_);
   for (size_t i = cards.first; i < std::min(cards.last, draft_->cards.size()); ++i) draw_card(context, cards.place(i), i, run);
   const Rect next = cards.place(cards.last), more{next.min, {std::min(next.max.x, row.max.x), row.max.y}};
-  dashed_rect(canvas(), more, px(8), present_ ? ink.line : ink.line2, px(2), px(6), px(5));
+  rounded_rect(canvas(), more, px(8), mix(ink.bg1, ink.accent, hovered(more) ? 0.14f : 0.06f), 0, 0);
+  dashed_rect(canvas(), more, px(8), ink.accent, px(2), px(6), px(5));
   const float middle = more.middle().x, height = more.height();
-  text(canvas(), {middle, more.min.y + height * 0.28f}, Align::centre, Font::icon, 22, present_ ? ink.text3 : ink.text, icon::camera);
-  text(canvas(), {middle, more.min.y + height * 0.56f}, Align::centre, Font::semibold, 13, present_ ? ink.text3 : ink.text, "Capture a moment");
-  text(canvas(), {middle, more.min.y + height * 0.8f}, Align::centre, Font::regular, 12, ink.text2, present_ ? "already captured" : "Enter");
-  if (!present_ && hot_area(context, "capture", more, "Capture a moment", "", SemanticRole::button, 0, 8)) capture(context, run);
+  const char* when = present_ ? "at the next event" : "at this moment";
+  text(canvas(), {middle, more.min.y + height * 0.28f}, Align::centre, Font::icon, 20, ink.accent, icon::plus);
+  text(canvas(), {middle, more.min.y + height * 0.56f}, Align::centre, Font::semibold, 13, ink.text, "Add a step");
+  text(canvas(), {middle, more.min.y + height * 0.8f}, Align::centre, Font::regular, 12, ink.text2, concat(when, " (Enter)"));
+  return hot_area(context, "capture", more, "Add a step", when, SemanticRole::button, 0, 8);
 }
 
 }  // namespace paxoscope::ui

@@ -14,7 +14,8 @@ constexpr TimeUs kAfterLast = 5'000;  ///< room behind the last event
 
 struct Kept {
   TimeUs fitted_us = -1;         ///< the run's length when all of it was last shown
-  std::optional<size_t> dragged;
+  std::optional<size_t> held;    ///< The card whose diamond the button went down on.
+  std::optional<size_t> dragged; ///< The same, once the pointer has moved farther than it does in a click.
 };
 Kept& kept(const Context& context) { return context.memory.of<Kept>("author moments"); }
 
@@ -28,7 +29,17 @@ void move_card(Draft& draft, size_t card, const Run& run) {
   to.text = std::move(from.text);
   to.question = std::move(from.question);
   to.answers = std::move(from.answers);
+  to.marks_answer = from.marks_answer;
   draft.cards.erase(draft.cards.begin() + static_cast<std::ptrdiff_t>(old));
+}
+
+/// Returns the time at `x`, or that of the next event if it is drawn so near that the author means it.
+TimeUs snapped_time(const Lanes& lanes, const std::vector<TimeUs>& times, float x) {
+  const TimeUs time_us = lanes.time_at(x);
+  const auto next = std::lower_bound(times.begin(), times.end(), time_us);
+  if (next == times.end()) return time_us;
+  const float ahead = lanes.x_of(*next) - x;
+  return ahead <= px(6) && (next == times.begin() || ahead <= x - lanes.x_of(next[-1])) ? *next : time_us;
 }
 
 void draw_diamond(ImVec2 at, ImU32 colour) {
@@ -88,13 +99,15 @@ void draw_moments(Context& context, const CardRow& cards, const Rect& timeline, 
     draw_diamond({x, y}, colour);
     const Rect spot{{x - px(9), top + px(4)}, {x + px(9), y + px(8)}};
     if (hovered(spot)) tooltip("Drag to move this step to another moment");
-    if (pressed(spot)) dragged = i;
+    if (pressed(spot)) kept(context).held = i;
     if (hot_area(context, concat("moment ", card.event), spot, concat("Position of step ", i + 1), time_label(times[card.event])))
       ask(context, cmd::SeekEvent{card.event});
   }
+  if (!io.MouseDown[0]) kept(context).held.reset();
+  else if (io.MouseDragMaxDistanceSqr[0] > px(8) * px(8)) dragged = kept(context).held;
   if (!dragged) return;
   if (io.MouseDown[0]) {
-    if (io.MouseDelta.x != 0) ask_time(context, std::clamp<TimeUs>(lanes.time_at(pointer), 0, run.end_us()));
+    if (io.MouseDelta.x != 0) ask_time(context, std::clamp<TimeUs>(snapped_time(lanes, times, pointer), 0, run.end_us()));
     return;
   }
   if (run.event() != draft.cards[*dragged].event) move_card(draft, *dragged, run);

@@ -4,13 +4,14 @@
 #include <cmath>
 #include <utility>
 
-#include "base/quantity.h"
 #include "base/text.h"
 #include "ui/chrome/navigation.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/author/field.h"
 #include "ui/screens/author/moments.h"
 #include "ui/screens/lesson/parts.h"
+#include "ui/screens/lesson/state_picture.h"
+#include "ui/views/certificates/certificate_view.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -71,16 +72,16 @@ void AuthorScreen::look_at(const Run& run) {
     if (draft_->cards[i].event == run.event() && Draft::comes(draft_->cards[i], run)) present_ = i;
 }
 
-void AuthorScreen::capture(Context& context, const Run& run) {
+void AuthorScreen::capture(const Run& run) {
   present_ = draft_->capture(run);
   judged_.clear();
-  ask(context, cmd::Pause{});
   if (draft_->cards[*present_].title.empty()) focus(CardField::title);
 }
 
-void AuthorScreen::focus(CardField field) {
+void AuthorScreen::focus(CardField field, size_t answer) {
   constexpr int kMaxFrames = 5;
   field_to_focus_ = field;
+  answer_to_focus_ = answer;
   frames_until_focus_ = kMaxFrames;
 }
 
@@ -120,7 +121,8 @@ AuthorScreen::Wish AuthorScreen::draw(Context& context, const Rect& view, const 
   look_at(run);
   if (const auto dragged = dragged_card(context)) present_ = dragged;
   show_whole_run(context, *draft_, run);
-  if (key_pressed(ImGuiKey_Enter) && !ImGui::GetIO().KeyCtrl) capture(context, run);
+  focused_now_ = std::exchange(field_to_focus_, CardField::none);
+  bool adds_step = key_pressed(ImGuiKey_Enter) && !ImGui::GetIO().KeyCtrl && bar.menu == TopMenu::none;
   if (key_pressed(ImGuiKey_Escape)) hand_.reset();
   const Parts parts = lay_out(view, seen_.servers.size());
   canvas().AddRectFilled(view.min, view.max, ink.bg0);
@@ -132,25 +134,24 @@ AuthorScreen::Wish AuthorScreen::draw(Context& context, const Rect& view, const 
   canvas().AddRectFilled({view.min.x, parts.transport.min.y}, view.max, ink.bg1);
   hairline(canvas(), {view.min.x, parts.transport.min.y}, {view.max.x, parts.transport.min.y}, ink.line);
   draw_transport(context, parts.transport);
-  draw_cards(context, parts.cards, run);
+  adds_step |= draw_cards(context, parts.cards, run);
   draw_timeline(context, parts.timeline);
   draw_moments(context, CardRow(parts.cards, draft_->cards.size(), present_), parts.timeline, *draft_, present_, run);
   const Wish wish = draw_bar(context, parts.bar, bar);
   draw_meanings(context, view);
   context.animating |= frames_until_focus_ > 0;
-  return wish;
+  return adds_step ? Wish::add_step : wish;
 }
 
 AuthorScreen::Wish AuthorScreen::draw_bar(Context& context, const Rect& bar, TopBarView& top) {
-  NavigationBar navigation(context, bar, top, px(860));
+  NavigationBar navigation(context, bar, top, px(772));
   const auto place = [&](float css_width) { return navigation.take(css_width); };
   Wish wish = Wish::none;
   const bool ready = std::any_of(draft_->cards.begin(), draft_->cards.end(), [](const DraftCard& card) { return !card.title.empty(); });
   navigation.add_help_and_theme();
   navigation.add_search_button();
   if (button(context, "leave author", place(120), ButtonStyle::outline, "Back to the lab", "Back to the lab", nullptr)) wish = Wish::leave;
-  if (button(context, "save lesson", place(80), ButtonStyle::outline, "Save the lesson", "Save", icon::save, ready)) wish = Wish::save;
-  if (button(context, "share lesson", place(84), ButtonStyle::outline, "Share the lesson", "Share", icon::share, ready)) wish = Wish::share;
+  if (button(context, "share lesson", place(84), ButtonStyle::primary, "Share the lesson", "Share", icon::share, ready)) top.toggle(TopMenu::share);
   if (button(context, "try lesson", place(80), ButtonStyle::outline, "Try it", "Try it", icon::play, ready)) wish = Wish::try_it;
   if (button(context, "lesson ending", place(88), ButtonStyle::outline, "Edit the summary", "Summary", nullptr, true, edits_ending_))
     edits_ending_ = !edits_ending_;
@@ -165,24 +166,23 @@ AuthorScreen::Wish AuthorScreen::draw_bar(Context& context, const Rect& bar, Top
 
 /// Title and sentence, where students will read them.
 void AuthorScreen::draw_words(Context& context, const Rect& area) {
-  const CardField focused = std::exchange(field_to_focus_, CardField::none);
   if (!present_) {
     text({area.min.x + px(8), area.min.y + px(30)}, Font::semibold, 24, ink.text2, "What should students see?");
     text({area.min.x + px(8), area.min.y + px(66)}, Font::regular, 14, ink.text2,
-         "Play the run, use the tools and capture each moment that matters. Then describe it here.", area.width() - px(8));
+         "Play the run or act on it with the buttons below. At each moment that matters, choose Add a step.", area.width() - px(8));
     return;
   }
   DraftCard& card = draft_->cards[*present_];
   const std::string number = concat(*present_ + 1);
   const float count = px(104);
   const bool entered = text_field(context, concat("title ", card.event), {area.min, {area.max.x - count, area.min.y + px(54)}}, concat("Title of step ", number),
-                                  card.title, {.face = Font::semibold, .css_size = 36, .hint = "Title", .takes_focus = focused == CardField::title});
+                                  card.title, {.face = Font::semibold, .css_size = 36, .hint = "Type a title", .takes_focus = focused_now_ == CardField::title});
   if (entered && !ImGui::GetIO().KeyCtrl) focus(CardField::text);
   draw_count({{area.min.x, area.min.y + px(56)}, {area.max.x, area.min.y + px(57)}}, area.min.y + px(32), card.title, kMostDraftTitleWords);
   const Rect box{{area.min.x, area.min.y + px(64)}, area.max};
   rounded_rect(canvas(), box, px(6), ink.bg2, 0, 0);
   text_field(context, concat("text ", card.event), {box.min, {box.max.x - count, box.max.y}}, concat("Text of step ", number), card.text,
-             {Font::regular, card.text.size() > 200 ? 14.0f : 16.0f, "Describe what happens in a sentence or two", 600, true, focused == CardField::text});
+             {Font::regular, card.text.size() > 200 ? 14.0f : 16.0f, "Describe what happens in a sentence or two", 600, true, focused_now_ == CardField::text});
   draw_count({{box.min.x, box.max.y - px(2)}, box.max}, box.min.y + px(18), card.text, kMostDraftWords);
 }
 
@@ -194,7 +194,13 @@ void AuthorScreen::draw_picture(Context& context, const Parts& parts) {
   look.clients = true;
   if (hand_) look.aim = aim_of(*hand_);
   draw_lesson_stage(context, parts.stage, look);
-  if (parts.logs.width() > 0) one_value(seen_) ? draw_acceptors(context, parts.logs, look) : draw_lesson_logs(context, parts.logs, look);
+  if (parts.logs.width() > 0 && has_certificates(seen_)) {
+    const Frame frame = frame_of(context, look);
+    Context of_look = context.with(frame);
+    draw_certificates(of_look, parts.logs);
+  } else if (parts.logs.width() > 0) {
+    draw_lesson_state(context, parts.logs, look);
+  }
   if (!look.picked || !hand_) return;
   perform(context, action_of(*hand_, *look.picked, seen_));
   hand_.reset();
@@ -223,7 +229,7 @@ void AuthorScreen::draw_transport(Context& context, const Rect& row) {
   press("undo", "Undo the last action", icon::undo, cmd::Undo{}, context.frame.run->can_undo());
   x += px(8);
   x += text({x, middle}, Font::mono, 13, ink.text, time_label(context.frame.shown_us)) + px(24);
-  std::string note = concat(quantity(draft_->cards.size(), "moment"), " captured");
+  std::string_view note;
   const auto wide = [&](const char* name) { return tight ? px(32) : std::ceil(text_width(Font::semibold, 13, name)) + px(44); };
   for (const Tool& tool : kTools) {
     const bool held = hand_ == tool.kind;
@@ -237,13 +243,13 @@ void AuthorScreen::draw_transport(Context& context, const Rect& row) {
       button(context, "join links", place(wide("Heal all links")), ButtonStyle::outline, "Heal all links", tight ? "" : "Heal all links", icon::link))
     perform(context, Action{});
   for (const ServerView& server : seen_.servers) {
-    const std::string name = concat("Restart ", server_label(server.id));
+    const std::string name = concat("Restart ", server_name(seen_, server.id));
     if (server.status != ServerStatus::down || x + wide(name.c_str()) > row.max.x) continue;
-    if (button(context, name, place(wide(name.c_str())), ButtonStyle::outline, name, tight ? server_label(server.id) : name, tight ? nullptr : icon::again))
+    if (button(context, name, place(wide(name.c_str())), ButtonStyle::outline, name, tight ? server_name(seen_, server.id) : name, tight ? nullptr : icon::again))
       perform(context, {.kind = ActionKind::restart, .a = server.id});
   }
   if (x + text_width(Font::regular, 13, note) < row.max.x - px(24))
-    text(canvas(), {row.max.x - px(24), middle}, Align::right, Font::regular, 13, hand_ ? ink.accent : ink.text2, note);
+    text(canvas(), {row.max.x - px(24), middle}, Align::right, Font::regular, 13, ink.accent, note);
 }
 
 }  // namespace paxoscope::ui

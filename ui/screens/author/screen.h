@@ -28,8 +28,10 @@ class AuthorScreen {
   void hold_early_keystrokes();
 
   /// What a press leads to outside of it.
-  enum class Wish : uint8_t { none, try_it, share, save, leave };
+  enum class Wish : uint8_t { none, try_it, add_step, leave };
   Wish draw(Context& context, const Rect& view, const Run& run, TopBarView& bar);
+  /// Makes the run's present moment a step, and gives its title the keyboard.
+  void capture(const Run& run);
 
  private:
   struct Parts {
@@ -37,7 +39,6 @@ class AuthorScreen {
   };
   Parts lay_out(const Rect& view, size_t servers) const;
   void look_at(const Run& run);
-  void capture(Context& context, const Run& run);
   Wish draw_bar(Context& context, const Rect& bar, TopBarView& top);
   void draw_words(Context& context, const Rect& area);
   void draw_picture(Context& context, const Parts& parts);
@@ -45,17 +46,22 @@ class AuthorScreen {
   /// Draws the fields for the lesson's summary and for the text of its solved task.
   void draw_ending(Context& context, const Rect& area);
   void draw_answer(Context& context, const Rect& row, size_t number);
+  /// Draws an answer's condition, and what the run makes of it.
+  void draw_condition(Context& context, const Rect& row, size_t number, bool right);
   void draw_meanings(Context& context, const Rect& view);
   void draw_transport(Context& context, const Rect& row);
-  void draw_cards(Context& context, const Rect& row, const Run& run);
+  /// Returns whether "Add a step" was pressed.
+  bool draw_cards(Context& context, const Rect& row, const Run& run);
   void draw_card(Context& context, const Rect& place, size_t number, const Run& run);
   void judge(const Run& run);
 
-  enum class CardField : uint8_t { none, title, text };
-  void focus(CardField field);
+  enum class CardField : uint8_t { none, title, text, answer };
+  void focus(CardField field, size_t answer = 0);
 
   std::optional<Draft> draft_;
   CardField field_to_focus_ = CardField::none;
+  CardField focused_now_ = CardField::none;  ///< The field that takes the keyboard in this frame.
+  size_t answer_to_focus_ = 0;
   int frames_until_focus_ = 0;  ///< How much longer keystrokes are held for that field.
   std::vector<ImWchar> held_keystrokes_;
   bool edits_ending_ = false;               ///< The side panel shows draw_ending() instead of the question.

@@ -11,6 +11,7 @@ constexpr struct {
   const char *label, *hint;
 } kShares[] = {
     {ShareKind::link, "Copy a link to these questions", ""},
+    {ShareKind::embed_code, "Copy embed code", "html"},
     {ShareKind::exam_sheets, "Export 30 sheets with different questions", "html"},
     {ShareKind::lms_package, "Export an LMS package", "SCORM"},
 };
