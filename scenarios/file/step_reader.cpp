@@ -110,8 +110,13 @@ ScenarioStep StepReader::read_step(const TomlNode& table) {
   step.picture = read_picture(table);
   step.shows = read_expectations(table, "shows");
   step.question = read_question(table);
-  for (const Answer& answer : step.question.answers)
-    if (answer.right) reader_.report(*table.get("answers"), "do not mark the correct answer; give a condition that holds if it is correct");
+  size_t marks = 0, claims = 0;
+  for (const Answer& answer : step.question.answers) {
+    marks += answer.right ? 1 : 0;
+    claims += answer.when ? 1 : 0;
+  }
+  if (marks > 1 || (marks == 1 && claims > 0))
+    reader_.report(*table.get("answers"), "either mark exactly one answer as 'right', or give conditions and mark none");
   return step;
 }
 

@@ -104,6 +104,7 @@ std::vector<size_t> right_answers(const Run& run, size_t step) {
   std::vector<size_t> held;
   std::vector<size_t> unconditional;
   for (size_t i = 0; i < answers.size(); ++i) {
+    if (answers[i].right) return {i};
     if (!answers[i].when)
       unconditional.push_back(i);
     else if (beside != nullptr ? holds_on(answers[i].when->side, left[i], right[i]) : left[i])

@@ -16,6 +16,8 @@
 namespace paxoscope::ui {
 namespace {
 
+constexpr char kNewLessonScenario[] = "empty-lab";
+
 bool input_arrived(ImVec2& last_pointer) {
   const ImGuiIO& io = ImGui::GetIO();
   bool arrived = io.MouseWheel != 0 || io.MouseWheelH != 0 || !io.InputQueueCharacters.empty();
@@ -149,7 +151,7 @@ void App::apply(const AppCommand& command) {
                  [&](const cmd::LeaveScreen&) { leave_screen(); },
                  [&](const cmd::LoadScenario& scenario) { choose_scenario(scenario); },
                  [&](const cmd::ReturnToLesson&) { return_to_lesson(); },
-                 [&](const cmd::MakeLesson&) { start_authoring(); },
+                 [&](const cmd::MakeLesson&) { page_ != nullptr ? write_lesson() : start_authoring(); },
                  [&](const cmd::OpenSearch&) { open_search(); },
                  [&](const cmd::OpenRule& rule) { open_rule(rule.code); },
                  [&](const cmd::ToggleTheme&) { display_.cycle_theme(presenting()); },
@@ -267,6 +269,10 @@ bool App::load_scenario_by_id(std::string_view id) {
 void App::open(std::unique_ptr<Run> run) {
   if (practice_.is_graded()) practice_.exam().stop();
   const std::optional<size_t> step = std::exchange(step_to_open_, {});
+  if (std::exchange(awaits_run_for_author_, false) && run && run->scenario().id == kNewLessonScenario) {
+    load(std::move(run));
+    return start_authoring();
+  }
   if (run && run->scenario().lesson && run->event() == 0 && run->journal().empty()) {
     if (auto play = LessonPlay::create(run->scenario(), run->options())) {
       if (step) (*play)->go_to(*step);
@@ -374,6 +380,12 @@ void App::start_authoring() {
   lab_.end_borrowing(false);  // The copy has the user's actions, and trying the draft replaces the lesson.
   author_.start(std::move(*copy));
   show(author_);
+}
+
+void App::write_lesson() {
+  if (author_.run() != nullptr) return navigate_to(Section::lab);
+  awaits_run_for_author_ = true;
+  choose_scenario({kNewLessonScenario});
 }
 
 void App::end_authoring() {

@@ -177,6 +177,8 @@ class App {
   void start_lesson(std::unique_ptr<LessonPlay> play, bool draft);
   void return_to_lesson();
   void start_authoring();
+  /// Opens the editor on a new run, unless a draft is being written.
+  void write_lesson();
   void end_authoring();
   void open_rule(const std::string& code);
   void show_solution_run(std::string_view claim);
@@ -209,6 +211,7 @@ class App {
   AppScreen* lab_came_from_ = nullptr; ///< The lesson or the practice screen, whichever was shown last.
   bool search_covers_run_ = false;     ///< Dismissing the search returns to `behind_page_`.
   std::optional<size_t> step_to_open_; ///< In the lesson that the platform is fetching.
+  bool awaits_run_for_author_ = false; ///< The platform is fetching the scenario for write_lesson().
   bool prefers_lab_ = false;           ///< where lessons are opened
   int frames_wanted_ = 3;
   ImVec2 last_pointer_{-1, -1};

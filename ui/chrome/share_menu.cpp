@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "base/text.h"
+#include "scenarios/lesson/draft.h"
 #include "ui/chrome/navigation.h"
 #include "ui/kit/widgets.h"
 
@@ -59,6 +60,7 @@ SharePage& share_page(Memory& memory) {
 
 bool offers_share(const ShareRow& row, const Frame& frame, const TopBarView& view) {
   if (row.needs_simulator && frame.read_only) return false;
+  if (row.kind == ShareKind::handout && is_from_editor(frame.scenario)) return false;
   if (row.effect == ShareEffect::share_figure) return view.figure != StepView::logs;
   return row.next != SharePage::lesson || frame.scenario.lesson.has_value();
 }

@@ -168,9 +168,9 @@ bool button(Context& context, std::string_view key, const Rect& rect, ButtonStyl
   Canvas& list = on_top_depth > 0 ? overlay() : canvas();
   const bool over = enabled && hovered(rect);
   const bool held = over && ImGui::GetIO().MouseDown[0] && rect.contains(ImGui::GetIO().MouseClickedPos[0]);
-  const ButtonColours colours = button_colours(style, over, held, selected);
+  const ButtonColours colours = button_colours(!enabled && style == ButtonStyle::primary ? ButtonStyle::outline : style, over, held, selected);
   rounded_rect(list, rect, px(6), colours.fill, colours.stroke, px(1));
-  const ImU32 colour = enabled ? colours.ink : with_alpha(ink.text3, 0.6f);
+  const ImU32 colour = enabled ? colours.ink : ink.text3;
   const ImVec2 middle = rect.middle();
   if (word.empty()) {
     const float size = style == ButtonStyle::primary ? 14 : 13;

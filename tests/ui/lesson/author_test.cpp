@@ -1,4 +1,4 @@
-// Making a lesson by hand, as web/docs/authoring.md tells it, click by click; and going through it on a phone.
+// Making a lesson by hand, click by click; and going through it on a phone.
 #include <doctest/doctest.h>
 
 #include <string>

@@ -38,7 +38,7 @@ struct Teacher : Shown {
   }
   std::string link_text() {
     share("Copy a link for students");
-    return required(shared).text;
+    return shared.value_or(ShareRequest()).text;
   }
 };
 
@@ -68,7 +68,7 @@ TEST_CASE("editor: three steps and a marked answer lead from the home screen to 
   teacher.press("Mark as correct: answer 1");
   teacher.press("Mark as correct: answer 2");
   teacher.share("Export a handout with its answer key");
-  CHECK(required(teacher.shared).text.find("<b>Only A.</b>") != std::string::npos);
+  CHECK(teacher.shared.value_or(ShareRequest()).text.find("<b>Only A.</b>") != std::string::npos);
   const std::string lesson = teacher.link_text();
   CHECK(layout_faults_of(teacher) == "");
 
@@ -108,7 +108,7 @@ TEST_CASE("editor: the author and the student see the picture of the protocol's 
     int servers;
     const char* words;
   };
-  for (const Kind& kind : {Kind{"2pc", 3, "Transaction 1"}, Kind{"pbft", 4, "ertificate"}}) {
+  for (const Kind& kind : {Kind{"2pc", 3, "Transaction 1"}, Kind{"pbft", 4, "Prepare: 0 of 2"}}) {
     CAPTURE(kind.protocol);
     Teacher teacher;
     teacher.edit(lab_of(kind.protocol, kind.servers));

@@ -1,4 +1,4 @@
-// A lesson made in the page as web/docs/authoring.md tells it, and its link opened on a phone.
+// A lesson made in the page, and its link opened on a phone.
 import assert from 'node:assert/strict';
 import {after, test} from 'node:test';
 import {stop, until, withPage} from './page.mjs';

@@ -4,6 +4,7 @@
 
 #include "base/quantity.h"
 #include "base/text.h"
+#include "scenarios/builtin.h"
 #include "scenarios/exam/lesson_practice.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/common/revision.h"
@@ -13,6 +14,7 @@
 #include "ui/screens/lesson/screen.h"
 #include "ui/screens/lesson/shop_layout.h"
 #include "ui/screens/lesson/sides.h"
+#include "ui/screens/lesson/state_picture.h"
 #include "ui/screens/lesson/traitor_tools.h"
 #include "ui/screens/lesson/what_if_screen.h"
 #include "ui/chrome/lms_package.h"
@@ -153,6 +155,7 @@ std::vector<Offer> LessonScreen::offers() const {
   std::string kinds;
   for (const exam::Kind* kind : exam::kinds_for_lesson(scenario().id)) append_item(kinds, " · ", kind->name);
   if (!kinds.empty()) offers.push_back({"offer practice", "Practise this topic", kinds, icon::pencil});
+  if (find_builtin(scenario().id) == nullptr) return offers;  // A teacher has sent this lesson, and keeps its answer key.
   offers.push_back({"offer sheet", "Export a class handout", "Printable, with a separate answer key", icon::save});
   if (!phone()) offers.push_back({"offer scorm", "Export an LMS package", "SCORM, for Moodle, ILIAS or Canvas", icon::share});
   return offers;
@@ -495,7 +498,7 @@ LessonScreen::Wish LessonScreen::draw(Context& outer, const Rect& view, TopBarVi
       layout.legend.max.x = layout.side.min.x;
     if (layout.stage.width() > 0) draw_lesson_stage(context, layout.stage, look);
     if (disks) draw_memory_and_disk(context, layout.logs, look);
-    else if (layout.logs.width() > 0) draw_lesson_logs(context, layout.logs, look);
+    else if (layout.logs.width() > 0) find_builtin(scenario().id) != nullptr ? draw_lesson_logs(context, layout.logs, look) : draw_lesson_state(context, layout.logs, look);
     if (single && seen_.has_log && !look.hides && layout.side.width() <= 0) draw_chosen_value(context, below, look);
     draw_lesson_legend(context, layout.legend, look);
   }

@@ -46,9 +46,9 @@ float width_of(const BigButton& what, float css_room) { return std::ceil(content
 bool big_button(Context& context, const Rect& rect, const BigButton& what) {
   Canvas& list = canvas();
   const bool over = what.enabled && hovered(rect);
-  const ImU32 fill = what.primary ? over ? mix(ink.accent, ink.text, 0.15f) : ink.accent : over ? ink.bg2 : 0u;
-  rounded_rect(list, rect, px(8), fill, what.primary ? 0u : ink.line2, px(1));
-  const ImU32 colour = !what.enabled ? with_alpha(ink.text3, 0.6f) : what.primary ? ink.on_accent : ink.text;
+  const ImU32 fill = !what.enabled ? 0u : what.primary ? over ? mix(ink.accent, ink.text, 0.15f) : ink.accent : over ? ink.bg2 : 0u;
+  rounded_rect(list, rect, px(8), fill, !what.enabled ? ink.line : what.primary ? 0u : ink.line2, px(1));
+  const ImU32 colour = !what.enabled ? ink.text3 : what.primary ? ink.on_accent : ink.text;
   const float middle = rect.middle().y;
   float x = (rect.min.x + rect.max.x - content_width(what)) / 2;
   if (what.shape != nullptr) {

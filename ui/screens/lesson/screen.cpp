@@ -196,6 +196,7 @@ void LessonScreen::read_question() {
   if (const LessonPlay::Verdict verdict = play_->verdict(); verdict.question != nullptr && verdict.given && verdict.right) {
     const Answer& mine = verdict.question->answers[*verdict.given];
     said_ = {mine.words, mine.because, verdict.given == verdict.right};
+    if (said_.because.empty()) said_.because = concat("The answer is: ", verdict.question->answers[*verdict.right].words);
   }
   const Question* question = play_->asked();
   if (question != counted_) asked_ = {};
@@ -239,7 +240,8 @@ void LessonScreen::choose(size_t option) {
   if (!asked_.open || option >= asked_.options.size()) return;
   if (lecture_) return count(option, 1);
   play_->answer(option);
-  if (play_->place() == LessonPlace::last_question) return arrive();
+  // After the last step, there is no other to show the verdict.
+  if (play_->place() == LessonPlace::last_question || play_->step() + 1 == play_->steps()) return arrive();
   go_on();
 }
 

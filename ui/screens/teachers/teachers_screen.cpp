@@ -1,6 +1,7 @@
 #include "ui/screens/teachers/teachers_screen.h"
 
 #include "ui/chrome/navigation.h"
+#include "ui/kit/widgets.h"
 
 namespace paxoscope::ui {
 
@@ -13,6 +14,7 @@ void TeachersScreen::draw_page(Context& context, const Rect& area) {
   if (form.tab("Set an assignment", shown == Tab::assignment)) tab_ = Tab::assignment;
   if (form.tab("Mark an assignment", shown == Tab::marking)) tab_ = Tab::marking;
   if (form.tab("Teach a class", shown == Tab::teaching)) tab_ = Tab::teaching;
+  if (!phone() && form.action("Write a lesson", ButtonStyle::filled)) ask(context, cmd::MakeLesson{});
   const Rect rule = form.row(px(12));
   hairline(canvas(), {rule.min.x, rule.min.y + px(4)}, {rule.max.x, rule.min.y + px(4)}, ink.line);
   if (shown == Tab::teaching) {

@@ -7,13 +7,14 @@ namespace paxoscope::ui {
 
 void draw_figure_menu(Context& context, const Rect& view, TopBarView& bar, const LessonScreen& lesson,
                       FigureOptions& options) {
-  enum Entry : uint8_t { kTitle, kLegend, kSvg, kPng, kSlides };
+  enum Entry : uint8_t { kTitle, kLegend, kSvg, kPng, kSlides, kEmbed };
   const std::vector<MenuEntry> entries = {
       {.label = "Include the title", .checked = options.title},
       {.label = "Include the legend", .checked = options.legend},
       {.label = "Export this step as SVG", .separator_above = true},
       {.label = "Export this step as PNG"},
       {.label = "Export for slides", .hint = "Image, video", .separator_above = true},
+      {.label = "Copy embed code", .hint = "HTML"},
       {.label = "Export a figure strip", .hint = "Logs side by side"},
   };
   const ImVec2 corner{view.max.x - px(280), navigation_area(view).max.y - px(4)};
@@ -26,6 +27,7 @@ void draw_figure_menu(Context& context, const Rect& view, TopBarView& bar, const
   }
   if (chosen == kSlides) ask_share(context, ShareKind::slides);
   if (chosen + 1 == static_cast<int>(entries.size())) ask_share(context, ShareKind::slides, kStripFigure);
+  if (chosen == kEmbed) ask_share(context, ShareKind::embed_code);
   if (chosen == kMenuClosed || chosen >= kSvg) bar.menu = TopMenu::none;
 }
 
