@@ -24,17 +24,6 @@ void add_arc_points(std::vector<ImVec2>& points, ImVec2 centre, float radius, fl
   }
 }
 
-float draw_epoch_chip(Canvas* list, float x_left, float middle_y, std::string_view label, const Epoch& epoch,
-                      const Timeline& timeline, float css_size) {
-  const float width = std::ceil(text_width(Font::mono, css_size, label) + 2 * px(6)), height = px(css_size + 8);
-  if (list == nullptr) return width;
-  const EpochColours colours = colours_of(epoch, timeline);
-  const float x = std::floor(x_left), y = std::floor(middle_y - height / 2);
-  rounded_rect(*list, {x, y}, {x + width, y + height}, px(4), colours.fill, colours.stroke, px(1));
-  text(*list, {x + width / 2, middle_y}, Align::centre, Font::mono, css_size, colours.text, label);
-  return width;
-}
-
 }  // namespace
 
 float eased(double share) {
@@ -220,23 +209,9 @@ void quorum_mark(Canvas& list, ImVec2 centre, float css_radius, bool good) {
   else list.AddLine({centre.x - r * .43f, centre.y}, {centre.x + r * .43f, centre.y}, colour, 1.8f * scale());
 }
 
-float epoch_chip(Canvas* list, float x_left, float middle_y, const Epoch& epoch,
-                 const Timeline& timeline, std::string_view prefix) {
-  return draw_epoch_chip(list, x_left, middle_y, std::string(prefix) + epoch_label(epoch), epoch, timeline, 12);
-}
-
 std::string epoch_chip_text(const Epoch& epoch, const ProtocolWords& words) {
   const bool bare = epoch && (epoch.is_term || epoch.owner == 0) && epoch.configuration <= 1;
   return bare ? std::string(words.epoch) + " " + epoch_label(epoch) : epoch_label(epoch);
-}
-
-float epoch_chip(Canvas* list, float x_left, float middle_y, const Epoch& epoch, const Timeline& timeline,
-                 const ProtocolWords& words, float css_size) {
-  return draw_epoch_chip(list, x_left, middle_y, epoch_chip_text(epoch, words), epoch, timeline, css_size);
-}
-
-float server_badge(Canvas* list, float x_left, float middle_y, ServerId id) {
-  return server_badge(list, x_left, middle_y, server_label(id));
 }
 
 void server_name_in_disc(Canvas& list, ImVec2 centre, float radius, float css_size, ImU32 colour, std::string_view name) {

@@ -6,12 +6,13 @@
 
 #include "base/text.h"
 #include "ui/kit/draw.h"
+#include "ui/kit/names.h"
 #include "ui/kit/widgets.h"
 
 namespace paxoscope::ui {
 namespace {
 
-float badges(Canvas* list, float x, float middle_y, const std::vector<ServerId>& ids, float max_width) {
+float badges(Canvas* list, const Observation& seen, float x, float middle_y, const std::vector<ServerId>& ids, float max_width) {
   const auto count = static_cast<float>(ids.size());
   // Many badges move closer together and overlap a little.
   float pitch = px(26);
@@ -22,7 +23,7 @@ float badges(Canvas* list, float x, float middle_y, const std::vector<ServerId>&
     for (ServerId id : ids) {
       list->AddCircleFilled({at, middle_y}, r, ink.bg3);
       list->AddCircle({at, middle_y}, r - 0.75f * scale(), ink.line2, 0, 1.5f * scale());
-      text(*list, {at, middle_y}, Align::centre, Font::semibold, 11, ink.text, server_label(id));
+      text(*list, {at, middle_y}, Align::centre, Font::semibold, 11, ink.text, server_name(seen, id));
       at += pitch;
     }
   }
@@ -45,10 +46,10 @@ float draw_value(Canvas* list, const Context& context, float x, float middle_y, 
                  ImU32 colour, float css_size, float max_width) {
   switch (value.kind) {
     case FieldKind::epoch:
-      if (value.epoch) return epoch_chip(list, x, middle_y, value.epoch, context.frame.timeline);
+      if (value.epoch) return epoch_chip(list, x, middle_y, value.epoch, context.frame);
       break;
     case FieldKind::servers:
-      if (!value.servers.empty()) return badges(list, x, middle_y, value.servers, max_width);
+      if (!value.servers.empty()) return badges(list, context.frame.observation, x, middle_y, value.servers, max_width);
       break;
     case FieldKind::boolean: return boolean_mark(list, x, middle_y, value, colour, css_size);
     default:

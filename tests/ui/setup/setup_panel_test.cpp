@@ -150,7 +150,7 @@ TEST_CASE("setup panel: a Paxos cluster's roles can be chosen, as long as each r
     lab.press(roles);
   };
   for (const char* server : {"A", "B", "C"}) assign(server, "Acceptor, learner");
-  CHECK(lab.value("Setup error") == "The cluster needs at least one proposer, one acceptor and one learner.");
+  CHECK(lab.value("Setup error") == "The cluster needs at least one proposer and one acceptor.");
   assign("A", "Proposer");
   lab.press("Apply and rerun");
   CHECK(lab.world().roles.proposers == server_bit(1));

@@ -12,6 +12,7 @@
 #include "scenarios/file/writer.h"
 #include "ui/kit/view.h"
 #include "ui/screens/common/simulated_source.h"
+#include "ui/views/menus/ready_setups.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -47,6 +48,17 @@ bool is_written_for(const Scenario& scenario, const Run* side) {
   return (scenario.right && scenario.right->protocol == protocol) ||
          std::find(scenario.protocols.begin(), scenario.protocols.end(), protocol) !=
              scenario.protocols.end();
+}
+
+/// Returns `run` at the same event and with all its branches, in a scenario that differs only in its names.
+Result<std::unique_ptr<Run>> renamed_run(const Run& run, const Scenario& renamed) {
+  auto copy = Run::create(renamed, current_options(run));
+  if (!copy) return copy;
+  if (const auto loaded = (*copy)->load_journal(run.journal()); !loaded)
+    return tl::unexpected<Error>(loaded.error());
+  (*copy)->seek(run.event());
+  (*copy)->branches().restore(run.branches().all(), run.branches().current());
+  return copy;
 }
 
 }  // namespace
@@ -126,6 +138,21 @@ Result<std::string> LabRuns::start_over(RunOptions options, bool replay) {
 Result<std::string> LabRuns::apply_setup(const std::string& source) {
   const auto scenario = load_edited_scenario(source, current()->scenario().id);
   if (!scenario) return tl::unexpected<Error>(scenario.error());
+  if (source == two_proposers_source()) {
+    auto lab = Run::create(*scenario, {});
+    if (!lab) return tl::unexpected<Error>(lab.error());
+    (*lab)->seek(1);  // This event says that Accept messages are slow.
+    replace_undoably(std::move(*lab));
+    return "For a duel, Propose at P1 and at P2, and then Step. Whenever one of them sends Accept, Time out "
+           "the other.";
+  }
+  if (scenario->world.names != current()->scenario().world.names &&
+      renamed_source(current()->scenario(), scenario->world.names).value_or("") == source) {
+    auto renamed = renamed_run(*current(), *scenario);
+    if (!renamed) return tl::unexpected<Error>(renamed.error());
+    set(std::move(*renamed));
+    return "";
+  }
   RunOptions options = current_options(*current());
   options.protocol = scenario->protocols.front();
   options.servers = 0;

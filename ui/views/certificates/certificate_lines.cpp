@@ -15,9 +15,10 @@ bool has_usual_lines(const CertificateRow& row) {
   return row.lines.size() == 2 && row.lines.front().certificate.kind == CertificateKind::prepare;
 }
 
-void draw_signer(const Rect& box, const VoteView& vote, const EpochColours& colours, float zoom) {
+void draw_signer(const Observation& seen, const Rect& box, const VoteView& vote, const EpochColours& colours,
+                 float zoom) {
   const bool forged = vote.status == VoteStatus::bad_signature;
-  const std::string signer = server_label(vote.signer);
+  const std::string signer = server_name(seen, vote.signer);
   register_label(box, signer);
   rounded_rect(canvas(), box, px(4), forged ? ink.bg0 : colours.fill,
                forged         ? ink.danger
@@ -28,13 +29,15 @@ void draw_signer(const Rect& box, const VoteView& vote, const EpochColours& colo
     canvas().AddLine({box.min.x + px(1), box.max.y - px(2)}, {box.max.x - px(2), box.min.y + px(1)},
                      ink.danger, line_width(1.5f));
   text(canvas(), box.middle(), Align::centre, Font::semibold,
-       std::round(zoom * (box.width() > px(20 * zoom) ? 13 : 11)), ink.text, signer);
+       fitting_size(Font::semibold, std::round(zoom * (box.width() > px(20 * zoom) ? 13 : 11)), 11, signer,
+                    box.width() - px(2)),
+       ink.text, signer);
   if (forged && hovered(box)) tooltip(concat("Bad signature: ", signer, " did not sign this vote"));
 }
 
 /// Draws the counted votes, the empty slots, and then as many forged votes as have room.
-void draw_signers(const CertificateView& certificate, const CertificateLayout& layout, float y,
-                  const RequestColours& colours, float zoom) {
+void draw_signers(const Observation& seen, const CertificateView& certificate,
+                  const CertificateLayout& layout, float y, const RequestColours& colours, float zoom) {
   const EpochColours own = colours.of(certificate.request, certificate.epoch);
   float x = layout.boxes_x;
   const auto next_box = [&] {
@@ -47,7 +50,7 @@ void draw_signers(const CertificateView& certificate, const CertificateLayout& l
   for (const VoteView& vote : certificate.votes) {
     if (vote.status != VoteStatus::counted || slots == certificate.needed) continue;
     // With a rule disabled, a vote for another request may count. It keeps that request's colour.
-    draw_signer(next_box(), vote, vote.request != 0 ? colours.of(vote.request, certificate.epoch) : own,
+    draw_signer(seen, next_box(), vote, vote.request != 0 ? colours.of(vote.request, certificate.epoch) : own,
                 zoom);
     ++slots;
   }
@@ -55,7 +58,7 @@ void draw_signers(const CertificateView& certificate, const CertificateLayout& l
     dashed_rect(canvas(), next_box(), px(4), ink.text3, line_width(1), px(3), px(3));
   for (const VoteView& vote : certificate.votes)
     if (vote.status == VoteStatus::bad_signature && x + layout.box <= layout.count_x)
-      draw_signer(next_box(), vote, own, zoom);
+      draw_signer(seen, next_box(), vote, own, zoom);
 }
 
 /// Draws the longest of `wordings` that fits between `at` and `right`, and the tick of a complete
@@ -75,8 +78,9 @@ void draw_count(const CertificateLine& line, std::initializer_list<std::string> 
 
 }  // namespace
 
-void draw_certificate_lines(const CertificateRow& row, const CertificateLayout& layout, float middle_y,
-                            const RequestColours& colours, float zoom) {
+void draw_certificate_lines(const Observation& seen, const CertificateRow& row,
+                            const CertificateLayout& layout, float middle_y, const RequestColours& colours,
+                            float zoom) {
   if (row.lines.empty()) {
     const float room = layout.header.max.x - px(12) - layout.name_x;
     elided_text({layout.name_x, middle_y}, Font::regular,
@@ -87,7 +91,7 @@ void draw_certificate_lines(const CertificateRow& row, const CertificateLayout& 
     float y = middle_y - pitch * static_cast<float>(row.lines.size() - 1) / 2;
     for (const CertificateLine& line : row.lines) {
       text({layout.name_x, y}, Font::regular, std::round(13 * zoom), ink.text2, line.certificate.name);
-      draw_signers(line.certificate, layout, y, colours, zoom);
+      draw_signers(seen, line.certificate, layout, y, colours, zoom);
       draw_count(line, {line.count_with_subject(), line.count()}, {layout.count_x, y}, layout.right, true,
                  zoom);
       y += pitch;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "ui/kit/names.h"
 #include "ui/views/log_view/byzantine_marks.h"
 #include "ui/views/log_view/log_view.h"
 #include "ui/views/log_view/request_colours.h"
@@ -14,13 +15,6 @@
 
 namespace paxoscope::ui {
 namespace {
-
-/// Returns "B", "B and C" or "B, C and D", with `suffix` after each name.
-std::string listed_servers(const std::vector<ServerId>& servers, const char* suffix = "") {
-  std::vector<std::string> names(servers.size());
-  for (size_t i = 0; i < servers.size(); ++i) names[i] = server_label(servers[i]) + suffix;
-  return list_in_words(names);
-}
 
 void add_once(std::vector<ServerId>& servers, ServerId id) {
   const auto place = std::lower_bound(servers.begin(), servers.end(), id);
@@ -44,7 +38,7 @@ void add_line(CertificateRow& row, const Observation& seen, CertificateKind kind
   if (const CertificateView* own = find_certificate(*row.server, kind, index)) {
     std::string subject;
     if (kind == CertificateKind::view_change)
-      subject = concat(seen.words.epoch, " ", epoch_label(own->epoch));
+      subject = concat(seen.words.epoch, " ", epoch_name(seen, own->epoch));
     else if (kind == CertificateKind::checkpoint)
       subject = concat("index ", index);
     else if (own->request != 0)
@@ -96,7 +90,7 @@ std::string uncounted_votes(const CertificateRow& row, const Observation& seen) 
   std::string note;
   const auto say = [&note](const std::string& sentence) { append_item(note, " ", sentence); };
   if (!forged.empty())
-    say(concat("Bad signature: ", listed_servers(forged, "'s"),
+    say(concat("Bad signature: ", names_in_words(seen, forged, "'s"),
                forged.size() == 1 ? " vote is" : " votes are", " forged."));
   if (!others.empty()) {
     const bool one = others.size() == 1;
@@ -106,14 +100,16 @@ std::string uncounted_votes(const CertificateRow& row, const Observation& seen) 
                                          : "other requests";
     const std::string votes = others.size() > 3
                                   ? concat(others.size(), " votes")
-                                  : concat(listed_servers(others, "'s"), one ? " vote" : " votes");
+                                  : concat(names_in_words(seen, others, "'s"), one ? " vote" : " votes");
     say(has_accepted ? concat(votes, one ? " is for " : " are for ", what,
                               one ? ", so it does" : ", so they do", " not count.")
                      : concat(votes, " for ", what, one ? " waits" : " wait", " for a proposal."));
   }
-  if (!repeated.empty()) say(concat("A repeated vote from ", listed_servers(repeated), " counts only once."));
+  if (!repeated.empty())
+    say(concat("A repeated vote from ", names_in_words(seen, repeated), " counts only once."));
   if (!not_allowed.empty())
-    say(concat(listed_servers(not_allowed, "'s"), " ", phase, " does not count: only backups send one."));
+    say(concat(names_in_words(seen, not_allowed, "'s"), " ", phase,
+               " does not count: only backups send one."));
   return note;
 }
 
@@ -142,7 +138,7 @@ std::vector<const ArrowRecord*> sent_about(const Observation& seen, const Timeli
 /// Says what a Byzantine server has told whom, in the earliest phase in which it has spoken.
 std::string liars_story(const Observation& seen, const Timeline& timeline,
                         const std::vector<const ArrowRecord*>& sent, ServerId liar, LogIndex index) {
-  const std::string who = is_played(seen, liar) && !is_twin(liar) ? "You" : server_label(liar);
+  const std::string who = is_played(seen, liar) && !is_twin(liar) ? "You" : server_name(seen, liar);
   const ArrowRecord* first = nullptr;
   uint8_t opening_phase = UINT8_MAX;
   for (const ArrowRecord* arrow : sent) {
@@ -167,16 +163,17 @@ std::string liars_story(const Observation& seen, const Timeline& timeline,
   std::string story = concat(who, proposed ? " proposed " : concat(" sent ", first->name, " for "));
   for (size_t i = 0; i < told.size(); ++i) {
     const std::vector<ServerId>& receivers = told[i].second;
-    story += concat(i == 0                 ? ""
-                    : i + 1 == told.size() ? ", and "
-                                           : ", ",
-                    request_name(seen, told[i].first), " to ",
-                    receivers.size() > 4 ? concat(receivers.size(), " servers") : listed_servers(receivers));
+    story +=
+        concat(i == 0                 ? ""
+               : i + 1 == told.size() ? ", and "
+                                      : ", ",
+               request_name(seen, told[i].first), " to ",
+               receivers.size() > 4 ? concat(receivers.size(), " servers") : names_in_words(seen, receivers));
   }
   // The certificates beside the story may be those of a later view.
   const auto is_later = [&](const ServerView& server) { return server.epoch.number > first->epoch.number; };
   if (std::any_of(seen.servers.begin(), seen.servers.end(), is_later))
-    story += concat(" in ", seen.words.epoch, " ", epoch_label(first->epoch));
+    story += concat(" in ", seen.words.epoch, " ", epoch_name(seen, first->epoch));
   return story + ".";
 }
 
@@ -198,7 +195,7 @@ std::string forwarded_vote(const CertificateRow& row, const Observation& seen,
       if (vote.status == VoteStatus::counted && is_byzantine(seen, vote.signer) &&
           std::any_of(seen.messages.begin(), seen.messages.end(), is_kept) &&
           std::none_of(sent.begin(), sent.end(), was_sent))
-        return concat("Another server forwarded ", server_label(vote.signer), "'s signed ",
+        return concat("Another server forwarded ", server_name(seen, vote.signer), "'s signed ",
                       line.certificate.name, ".");
     }
   }
@@ -277,7 +274,7 @@ std::string describe_certificate_row(const CertificateRow& row, const Observatio
     for (const VoteView& vote : line.certificate.votes)
       if (vote.status == VoteStatus::counted) add_once(signers, vote.signer);
     words += concat(line.certificate.name, ": ", line.count_with_subject(),
-                    signers.empty() ? "" : ", signed by ", listed_servers(signers), ". ");
+                    signers.empty() ? "" : ", signed by ", names_in_words(seen, signers), ". ");
   }
   if (!row.status.empty()) words += row.status + ". ";
   words += row.note;
@@ -307,9 +304,9 @@ LogIndex newest_certificate_index(const Observation& seen) {
   return newest;
 }
 
-std::string describe_watermarks(const ServerView& server) {
+std::string describe_watermarks(const Observation& seen, const ServerView& server) {
   if (server.high_watermark == 0) return {};
-  const std::string name = server_label(server.id);
+  const std::string name = server_name(seen, server.id);
   const std::string window =
       range_text(server.low_watermark + 1, server.high_watermark - server.low_watermark);
   if (server.low_watermark == 0) return concat(name, " accepts only indexes ", window, " (its watermarks).");

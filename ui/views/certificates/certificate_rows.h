@@ -44,6 +44,6 @@ LogIndex changed_certificate_index(const Observation& seen);
 /// Returns the highest index at which a correct server has an entry; at least 1.
 LogIndex newest_certificate_index(const Observation& seen);
 /// Returns "B's checkpoint 4 is stable, so it accepts only indexes 5–12", or nothing without watermarks.
-std::string describe_watermarks(const ServerView& server);
+std::string describe_watermarks(const Observation& seen, const ServerView& server);
 
 }  // namespace paxoscope::ui

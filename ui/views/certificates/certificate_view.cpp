@@ -126,7 +126,7 @@ class CertificatePainter {
 
   void draw_row(const CertificateRow& row, const Rect& rect, const Rect& visible) {
     const ServerView& server = *row.server;
-    const std::string name = server_label(server.id) + "'s log";
+    const std::string name = server_name(seen_, server.id) + "'s log";
     const std::string description = describe_certificate_row(row, seen_, index_);
     const CanvasGroup group([&] { return concat(name, ": ", description); });
     context_.semantics.add(concat("log ", server.id), SemanticRole::text, name, description, visible);
@@ -144,7 +144,7 @@ class CertificatePainter {
     } else {
       for (LogIndex index = layout_.first; index <= layout_.last; ++index)
         on_cell |= draw_cell(server, index, middle);
-      draw_certificate_lines(row, layout_, middle, colours_, style_.zoom);
+      draw_certificate_lines(seen_, row, layout_, middle, colours_, style_.zoom);
       if (note > 0 && !row.note.empty()) draw_note(row, rect.max.y - note * 0.65f, rect.max.x);
     }
     if (!style_.inspectable || on_cell || !hovered(rect)) return;
@@ -171,7 +171,7 @@ class CertificatePainter {
     else
       canvas().AddCircle(centre, radius, stroke, 0, line_width(bold ? 3 : 1.25f));
     server_name_in_disc(canvas(), centre, radius, std::max(11.0f, std::round(radius / scale() * 1.05f)),
-                        down ? ink.text3 : ink.text, server_label(server.id));
+                        down ? ink.text3 : ink.text, server_name(seen_, server.id));
   }
 
   void draw_story(const CertificateRow& row, const Rect& rect) const {
@@ -211,7 +211,8 @@ class CertificatePainter {
       draw_missing_cell(rect);
     } else {
       const char* state = entry_state(server, *cell, seen_.words);
-      words = concat(cell->label, ", ", state, " in ", seen_.words.epoch, " ", epoch_label(cell->epoch));
+      words =
+          concat(cell->label, ", ", state, " in ", seen_.words.epoch, " ", epoch_name(seen_, cell->epoch));
       draw_entry(rect, server, *cell, state);
     }
     if (!style_.inspectable || !hovered(rect)) return false;
@@ -267,9 +268,9 @@ class CertificatePainter {
       if (layout_.note_height <= 0 && !row.note.empty() && (noted == nullptr || selected)) noted = &row;
       if (row.server->high_watermark != 0 && (subject == nullptr || selected)) subject = row.server;
     }
-    if (noted != nullptr) return concat("At ", server_label(noted->server->id), ": ", noted->note);
+    if (noted != nullptr) return concat("At ", server_name(seen_, noted->server->id), ": ", noted->note);
     return subject != nullptr && (style_.inspectable || subject->low_watermark != 0)
-               ? describe_watermarks(*subject)
+               ? describe_watermarks(seen_, *subject)
                : "";
   }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "ui/kit/names.h"
 #include "ui/kit/widgets.h"
 #include "view/describe_text.h"
 #include "view/lookup.h"
@@ -61,8 +62,9 @@ std::string armed_prompt(const Context& context) {
       return "Click the server whose timeout expires";
     case ArmedAction::partition:
       if (!can_apply_partition(context)) return "Click the servers on one side of the partition";
-      return concat("Add more servers, or press Apply to cut off ",
-                    instance_labels(picked_instances(context.selection)));
+      return concat(
+          "Add more servers, or press Apply to cut off ",
+          with_names(context.frame.observation, instance_labels(picked_instances(context.selection))));
   }
   return {};
 }
@@ -88,7 +90,8 @@ bool act_on_server(Context& context, ServerId id) {
       break;
     case ArmedAction::time_out:
       if (server->status == ServerStatus::up && server->timers.empty()) {
-        context.semantics.say(concat("Server ", server_label(id), " has no running timer."));
+        context.semantics.say(
+            concat("Server ", server_name(context.frame.observation, id), " has no running timer."));
         return true;
       }
       perform(context, {.kind = ActionKind::fire, .a = id, .text = timer_to_fire(*server)});

@@ -6,6 +6,7 @@
 #include "base/address.h"
 #include "base/text.h"
 #include "ui/kit/layout_recorder.h"
+#include "ui/kit/names.h"
 #include "ui/kit/widgets.h"
 
 namespace paxoscope::ui {
@@ -50,7 +51,7 @@ std::vector<const ClientView*> listed_clients(const std::vector<const ClientView
 
 /// Gives each client a line, and uses the remaining lines for replies that differ. A lesson also shows equal
 /// ones.
-std::vector<ClientLine> client_lines(const std::vector<const ClientView*>& listed,
+std::vector<ClientLine> client_lines(const Observation& seen, const std::vector<const ClientView*>& listed,
                                      const ClusterStyle& style) {
   std::vector<ClientLine> lines;
   size_t spare = client_line_count(style) - listed.size();
@@ -66,7 +67,7 @@ std::vector<ClientLine> client_lines(const std::vector<const ClientView*>& liste
     const bool has_result = !progress.replies.empty() && !progress.replies.front().result.empty();
     if (spare == 0 || !(differ || (has_result && style.explains_messages))) continue;
     --spare;
-    const std::string replies = replies_by_result(progress);
+    const std::string replies = with_names(seen, replies_by_result(progress));
     lines.push_back({replies, replies, differ ? ink.text : ink.text2});
   }
   return lines;
@@ -122,7 +123,7 @@ void draw_client_box(Context& context, const StageLayout& layout, const ClusterS
     if (client.progress.request != 0 && (!client.gone || !client.progress.accepted))
       active.push_back(&client);
   const std::vector<const ClientView*> listed = listed_clients(active, client_line_count(style));
-  std::vector<ClientLine> lines = client_lines(listed, style);
+  std::vector<ClientLine> lines = client_lines(context.frame.observation, listed, style);
   // A recording has no phases, and does not say which replies a client has counted.
   const bool is_recorded = context.frame.observation.byzantine.phases.empty();
   const char* nothing = is_recorded ? "not recorded" : "no request yet";
@@ -147,7 +148,7 @@ void draw_client_box(Context& context, const StageLayout& layout, const ClusterS
 
   context.semantics.add("clients", SemanticRole::text, "Clients", active.empty() ? nothing : "", box);
   for (const ClientView* client : active) {
-    const std::string replies = replies_by_result(client->progress);
+    const std::string replies = with_names(context.frame.observation, replies_by_result(client->progress));
     context.semantics.add(
         concat("client ", client->number), SemanticRole::text,
         "Client " + server_label(client_address(client->number)),

@@ -113,7 +113,8 @@ std::vector<ClientPill> place_clients(const Frame& frame, const StageLayout& lay
 void draw_client(Context& context, const ClientPill& client, const StageLayout& layout) {
   const OperationView& operation = *client.operation;
   const Rect& pill = client.rect;
-  const std::string name = concat("Client at ", server_label(operation.server), ": ", operation.command);
+  const std::string name =
+      concat("Client at ", server_name(context.frame.observation, operation.server), ": ", operation.command);
   context.semantics.add(concat("client ", operation.id), SemanticRole::text, name, client.outcome, pill);
   if (pill.width() <= 0) return;
   const CanvasGroup group([&] { return concat(name, ", ", client.outcome); });

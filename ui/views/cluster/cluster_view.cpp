@@ -65,6 +65,20 @@ StageMetrics metrics_of(const Observation& seen, const ClusterStyle& style) {
   return metrics;
 }
 
+/// If several servers only propose, this puts the acceptors in an arc at the top of the ring and the others
+/// under them, both from left to right.
+void group_by_role(const Observation& seen, std::vector<ServerId>& ring) {
+  const auto only_proposes = [](const ServerView& server) { return server.proposes && !server.accepts; };
+  if (std::count_if(seen.servers.begin(), seen.servers.end(), only_proposes) < 2) return;
+  ring.clear();
+  std::ptrdiff_t acceptors = 0;
+  for (const ServerView* server : servers_in_display_order(seen)) {
+    ring.insert(ring.begin() + acceptors, server->id);
+    if (server->accepts) ++acceptors;
+  }
+  std::rotate(ring.begin(), ring.begin() + acceptors / 2, ring.end());
+}
+
 /// Recomputes the layout if the area, the servers or their regions have changed. It does not depend on what
 /// servers do, so that they stay in place while their labels change.
 void update_layout(const Frame& frame, const Rect& area, const ClusterStyle& style, ClusterMemory& memory) {
@@ -93,6 +107,7 @@ void update_layout(const Frame& frame, const Rect& area, const ClusterStyle& sty
   std::vector<ServerId> servers;
   servers.reserve(seen.servers.size());
   for (const ServerView* server : servers_in_display_order(seen)) servers.push_back(server->id);
+  if (!metrics.spreads) group_by_role(seen, servers);
   memory.layout = lay_out_stage(area, servers, scale(), metrics);
 }
 

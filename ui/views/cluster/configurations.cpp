@@ -161,7 +161,8 @@ void describe_configurations(Context& context, const std::vector<ShownConfigurat
     words += ", members";
     for (const ServerId id : configuration.members) words += " " + server_name(context.frame.observation, id);
     if (!configuration.learners.empty()) words += ", learners";
-    for (const ServerId id : configuration.learners) words += " " + server_label(id);
+    for (const ServerId id : configuration.learners)
+      words += " " + server_name(context.frame.observation, id);
     Rect place = area;
     for (const ShownConfiguration& one : shown)
       if (one.configuration == &configuration && one.key.width() > 0) place = one.key;

@@ -2,6 +2,7 @@
 #include "base/text.h"
 #include "scenarios/file/setup_edit.h"
 #include "ui/kit/draw.h"
+#include "ui/kit/names.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/log_view/byzantine_marks.h"
 #include "ui/views/regions/region_view.h"
@@ -132,7 +133,7 @@ void draw_stroke(Context& context, const Rect& area, const StageLayout& layout, 
   canvas().PushClipRect(area.min, area.max, true);
   draw_line(line, nothing ? ink.text2 : ink.accent, meaning.enclosed() != InstanceSet{});
   canvas().PopClipRect();
-  draw_hint(context, area, nothing ? icon::ellipsis : up ? icon::check : icon::times, colour, words_of(meaning));
+  draw_hint(context, area, nothing ? icon::ellipsis : up ? icon::check : icon::times, colour, with_names(context.frame.observation, words_of(meaning)));
 }
 
 /// Moves a server to the region in which it is dropped, which reruns the scenario.
@@ -149,13 +150,13 @@ void drag_server(Context& context, const Rect& area, const StageLayout& layout, 
     if (!released) {
       rounded_rect(canvas(), box, px(16), 0, ink.accent, px(2));
       return draw_hint(context, area, icon::map, ink.accent,
-                       concat("Move ", server_label(id), " to ", world.regions[regions[i].position].name, " and rerun"));
+                       concat("Move ", server_name(context.frame.observation, id), " to ", world.regions[regions[i].position].name, " and rerun"));
     }
     if (const auto source = rewrite_setup(scenario, world, context.frame.observation.protocol))
       ask(context, cmd::ApplySetup{*source});
     return;
   }
-  if (!released) draw_hint(context, area, icon::undo, ink.line2, concat("Drop ", server_label(id), " in another region to move it"));
+  if (!released) draw_hint(context, area, icon::undo, ink.line2, concat("Drop ", server_name(context.frame.observation, id), " in another region to move it"));
 }
 
 /// A press on a message, or anywhere else, may become a gesture.

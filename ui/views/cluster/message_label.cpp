@@ -98,9 +98,9 @@ std::string_view byzantine_note(const MessageView& message) {
 std::string message_details(const MessageView& message, const Observation& seen, const ClusterStyle& style) {
   if (is_in_tray(message)) return std::string(byzantine_note(message));
   if (message.slot.forged_name != 0)
-    return concat("as ", server_label(message.slot.forged_name), ": ", byzantine_note(message));
+    return concat("as ", server_name(seen, message.slot.forged_name), ": ", byzantine_note(message));
   // A link to the clients passes other servers, so its messages name their sender.
-  if (is_client(message.to)) return concat("from ", server_label(message.from), ": ", message.value);
+  if (is_client(message.to)) return concat("from ", server_name(seen, message.from), ": ", message.value);
   // Dozens of votes are in flight at once, so their labels must be short. The card has the view.
   if (const MessageSlot& slot = message.slot; slot.request != 0 && slot.index != 0)
     return concat(request_name(seen, slot.request), ", index ", slot.index);
@@ -109,7 +109,7 @@ std::string message_details(const MessageView& message, const Observation& seen,
   if (!message.epoch && seen.decides_one_value) return message.value;
   const std::optional<std::string> subject = lesson_subject(message, seen);
   if (!message.epoch || !subject) return summary_of(message);
-  const std::string label = epoch_label(message.epoch);
+  const std::string label = epoch_name(seen, message.epoch);
   return concat(seen.words.epoch, " ", label, subject->empty() || *subject == label ? "" : ", " + *subject);
 }
 

@@ -244,7 +244,7 @@ std::string role_words(const ServerView& server) {
 std::string server_state(const ServerView& server, const Observation& seen) {
   std::string state = role_words(server);
   if (is_byzantine(seen, server.id)) state += concat(", ", byzantine_label(seen, server.id));
-  if (server.epoch) state += concat(", ", seen.words.epoch, " ", epoch_label(server.epoch));
+  if (server.epoch) state += concat(", ", seen.words.epoch, " ", epoch_name(seen, server.epoch));
   if (server.learns)
     state += !seen.has_log              ? ", " + server.activity
              : server.decided_index == 0 ? concat(", knows of nothing ", seen.words.final)

@@ -237,7 +237,7 @@ std::string brief_server_state(const ServerView& server, const Observation& seen
             : server.role_id == RoleId::backup && seen.byzantine.is_signed ? "backup"
                                                                            : "follower";
   if (is_byzantine(seen, server.id)) state += concat(", ", byzantine_label(seen, server.id));
-  if (server.epoch) state += concat(", ", seen.words.epoch, " ", epoch_label(server.epoch));
+  if (server.epoch) state += concat(", ", seen.words.epoch, " ", epoch_name(seen, server.epoch));
   return state;
 }
 

@@ -136,7 +136,7 @@ class ShopPainter {
   }
 
   void draw_server(const ServerView& server) {
-    const std::string name = server_label(server.id);
+    const std::string name = server_name(seen_, server.id);
     const CanvasGroup group([&] { return "Server " + name; });
     const Field* accepted = find_field(server, field_id::kAcceptedValue);
     std::string value = server.cells.empty() ? "" : server.cells.front().label;
@@ -222,8 +222,9 @@ class ShopPainter {
 
     const bool granted = operation->end == OperationEnd::ok;
     const bool answered = granted || operation->end == OperationEnd::failed;
-    const std::string lead = answered ? concat("Server ", server_label(server), " told ", client.object, ":")
-                                      : concat(client.subject, " asked server ", server_label(server), ":");
+    const std::string lead = answered
+                                 ? concat("Server ", server_name(seen_, server), " told ", client.object, ":")
+                                 : concat(client.subject, " asked server ", server_name(seen_, server), ":");
     const char* reply = granted ? client.granted : client.refused;
     const std::string words = concat("\u201c", answered ? reply : client.request, "\u201d");
     if (has_lead) write(line, Font::regular, 0.8f, ink.text, lead);
@@ -255,7 +256,8 @@ class ShopPainter {
     canvas().AddPolyline(flap, 3, ink.text, ImDrawFlags_None, line_width(1.5f));
     context_.semantics.add(
         concat("message ", message.id), SemanticRole::text,
-        concat("Message from ", server_label(message.from), " to ", server_label(message.to)), "", rect);
+        concat("Message from ", server_name(seen_, message.from), " to ", server_name(seen_, message.to)), "",
+        rect);
   }
 
   Context& context_;

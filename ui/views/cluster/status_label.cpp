@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "kinds/kinds.h"
 #include "ui/kit/layout_recorder.h"
+#include "ui/kit/names.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/cluster/nodes.h"
 #include "ui/views/cluster/ring_layout.h"
@@ -59,10 +60,12 @@ class StatusLabelPainter {
   /// Draws the chip with its word if that fits, then the quorum mark, then the mark's name.
   void draw_chip(float y, bool quorum_mark_wanted) const {
     if (server_.joining != 0 && !server_.catch_up.empty()) return draw_catch_up(y);
-    const std::string number = server_.epoch ? epoch_label(server_.epoch) : "";
+    const std::string number = server_.epoch ? epoch_name(frame_.observation, server_.epoch) : "";
     const bool marked = quorum_mark_wanted && chip_width(number, 11) + px(16) <= box_.width();
     const float mark = marked ? px(16) : 0;
-    std::string words = server_.epoch ? epoch_chip_text(server_.epoch, frame_.observation.words) : "";
+    std::string words = server_.epoch ? with_names(frame_.observation,
+                                                   epoch_chip_text(server_.epoch, frame_.observation.words))
+                                      : "";
     if (chip_width(words, 11) + mark > box_.width()) words = number;
     if (chip_width(words, 11) > box_.width()) words = std::to_string(server_.epoch.number);
     const bool roomy = box_.height() >= px(kStatusChipHeight) && chip_width(words, 12) + mark <= box_.width();
@@ -128,9 +131,10 @@ class StatusLabelPainter {
       } else {
         rounded_rect(canvas(), cell, px(3), ink.bg0, piece.donor != 0 ? colours.stroke : ink.line2, px(1));
       }
-      if (pitch >= px(12) && piece.donor != 0)
+      const std::string donor = server_name(frame_.observation, piece.donor);
+      if (pitch >= std::max(px(12), text_width(Font::semibold, 11, donor)) && piece.donor != 0)
         text(canvas(), {cell.middle().x, y - (piece.done ? scale() : 0)}, Align::centre, Font::semibold, 11,
-             ink.text, server_label(piece.donor));
+             ink.text, donor);
     }
   }
 

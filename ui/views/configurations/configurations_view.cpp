@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "base/text.h"
+#include "ui/kit/names.h"
 #include "ui/kit/widgets.h"
 #include "view/describe_text.h"
 #include "view/lookup.h"
@@ -27,14 +28,14 @@ struct ConfigurationCard {
 };
 
 /// Returns "D has fetched 4 of 12 entries".
-std::string migration_words(const ServerView& server) {
+std::string migration_words(const Observation& seen, const ServerView& server) {
   uint64_t fetched = 0;
   uint64_t needed = 0;
   for (const CatchUpPiece& piece : server.catch_up) {
     needed += piece.to - piece.from;
     fetched += piece.done ? piece.to - piece.from : 0;
   }
-  return concat(server_label(server.id), " has fetched ", fetched, " of ", needed, " entries");
+  return concat(server_name(seen, server.id), " has fetched ", fetched, " of ", needed, " entries");
 }
 
 ConfigurationCard card_of(const Observation& seen, const ConfigurationView& configuration) {
@@ -46,7 +47,8 @@ ConfigurationCard card_of(const Observation& seen, const ConfigurationView& conf
     const ServerView* server = server_of(seen, id);
     if (server == nullptr || server->status == ServerStatus::down) continue;
     (server->configuration == configuration.id ? card.running : waiting) |= server_bit(id);
-    if (server->joining == configuration.id && card.status.empty()) card.status = migration_words(*server);
+    if (server->joining == configuration.id && card.status.empty())
+      card.status = migration_words(seen, *server);
     for (const LogCell& cell : server->cells)
       stop_sign_accepted |=
           cell.state == CellState::stop_sign && cell.epoch.configuration == configuration.id;
@@ -56,7 +58,7 @@ ConfigurationCard card_of(const Observation& seen, const ConfigurationView& conf
   else if (stop_sign_accepted)
     card.status = concat(seen.words.stop_sign, " accepted, not yet decided");
   else if (card.status.empty())
-    card.status = waiting == 0 ? "running" : concat("not yet started on ", labels_of(waiting));
+    card.status = waiting == 0 ? "running" : concat("not yet started on ", joined_names(seen, waiting));
   return card;
 }
 
@@ -113,13 +115,15 @@ void draw_configurations(Context& context, const Rect& area, float zoom) {
         list.AddCircleFilled(centre, radius, mix(ink.bg2, ink.accent, 0.3f));
       else
         dashed_circle(list, centre, radius, ink.text3, line_width(1), px(3), px(2));
-      text(list, centre, Align::centre, Font::semibold, 12 * zoom, ink.text, server_label(id));
+      server_name_in_disc(list, centre, radius, 12 * zoom, ink.text,
+                          server_name(context.frame.observation, id));
       x += pitch;
     }
     elided_text({left, rect.min.y + px(39 * zoom)}, Font::regular, 12 * zoom, ink.text2, card.status,
                 rect.max.x - left);
     context.semantics.add(concat("configuration card ", card.title), SemanticRole::text,
-                          concat(card.title, ": ", labels_of(card.servers)), card.status, rect);
+                          concat(card.title, ": ", joined_names(context.frame.observation, card.servers)),
+                          card.status, rect);
   }
 }
 

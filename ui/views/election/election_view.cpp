@@ -7,6 +7,7 @@
 
 #include "base/text.h"
 #include "scenarios/file/lesson_text.h"
+#include "ui/kit/names.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/election/election_text.h"
@@ -40,11 +41,14 @@ class ElectionTable {
         right_(area.max.x - size(kElectionMargin)),
         top_(area.min.y) {
     float widest = text_width(Font::mono, type(12), "1·A");
+    name_width_ = size(15);
     for (const ServerView& server : seen_.servers) {
+      name_width_ =
+          std::max(name_width_, text_width(Font::regular, type(12), server_name(seen_, server.id)) + size(3));
       if (!server.election) continue;
       senders_ |= server.election->peers | server_bit(server.id);
       for (const Epoch& ballot : {server.election->ballot, server.election->elected})
-        widest = std::max(widest, text_width(Font::mono, type(12), epoch_label(ballot)));
+        widest = std::max(widest, text_width(Font::mono, type(12), epoch_name(seen_, ballot)));
     }
     chip_width_ = std::ceil(widest + size(12));
     const float round_width = size(style.explanation ? kRoundColumn : 0);
@@ -52,7 +56,7 @@ class ElectionTable {
     const auto columns = static_cast<float>(std::max(count_of(senders_), 1U));
     pitch_ = std::min(chip_width_ + size(52), std::floor((right_ - left_ - fixed) / columns));
     stacked_ = pitch_ < chip_width_ + size(26);
-    if (stacked_) pitch_ = chip_width_ + size(46);
+    if (stacked_) pitch_ = chip_width_ + size(31) + name_width_;
     own_x_ = left_ + size(34);
     round_x_ = own_x_ + chip_width_ + size(36);
     replies_x_ = round_x_ + round_width;
@@ -83,7 +87,7 @@ class ElectionTable {
     if (explained_ == nullptr) return;
     y += size(30);
     const float height = explanation(&context, y);
-    const std::string spoken = without_marks(election_explanation(*explained_));
+    const std::string spoken = without_marks(with_names(seen_, election_explanation(*explained_)));
     context.semantics.add("election explanation", SemanticRole::text, "Explanation", spoken,
                           Rect{{left_, y}, {right_, y + height}});
   }
@@ -104,7 +108,7 @@ class ElectionTable {
 
   float explanation(const Context* drawing, float top) const {
     return paragraph(drawing != nullptr ? &canvas() : nullptr, {left_, top}, right_ - left_, type(13),
-                     type(20), ink.body, election_explanation(*explained_));
+                     type(20), ink.body, with_names(seen_, election_explanation(*explained_)));
   }
 
   float label(float x, float middle, std::string_view words, ImU32 colour = ink.text2,
@@ -121,7 +125,7 @@ class ElectionTable {
     if (style_.explanation) label(round_x_, second, "Last round");
     label(replies_x_, first, "Replies in its last round", ink.text2, heard_x_ - replies_x_ - size(8));
     for (const ServerId sender : servers_in(senders_))
-      label(column_x(sender), second, concat("from ", server_label(sender)));
+      label(column_x(sender), second, concat("from ", server_name(seen_, sender)));
     label(heard_x_, first, "Heard from");
     label(heard_x_, second, "(incl. itself)");
     label(elects_x_, first, "Last");
@@ -137,7 +141,7 @@ class ElectionTable {
     const Rect chip{{x, middle - size(10)}, {x + chip_width_, middle + size(10)}};
     const EpochColours colours = colours_of(ballot, timeline_);
     rounded_rect(canvas(), chip, size(4), colours.fill, colours.stroke, line_width(1));
-    text(canvas(), chip.middle(), Align::centre, Font::mono, type(12), ink.text, epoch_label(ballot));
+    text(canvas(), chip.middle(), Align::centre, Font::mono, type(12), ink.text, epoch_name(seen_, ballot));
     if (ringed) rounded_rect(canvas(), grown(chip, size(3)), size(6), 0, ink.accent, line_width(1.5f));
   }
 
@@ -206,12 +210,12 @@ class ElectionTable {
       canvas().AddRectFilled(row.min, row.max, mix(ink.bg0, ink.accent, 0.1f), size(6));
     const ImVec2 badge{left_ + size(11), middle};
     canvas().AddCircle(badge, size(11), ink.line2, 0, line_width(1));
-    text(canvas(), badge, Align::centre, Font::semibold, type(12), ink.text, server_label(server.id));
+    server_name_in_disc(canvas(), badge, size(11), type(12), ink.text, server_name(seen_, server.id));
     const std::string key = concat("election ", server.id);
-    const std::string name = concat("Election at ", server_label(server.id));
+    const std::string name = concat("Election at ", server_name(seen_, server.id));
     if (!style_.explanation)
-      context.semantics.add(key, SemanticRole::text, name, election_summary(server), row);
-    else if (hot_area(context, key, row, name, election_summary(server)))
+      context.semantics.add(key, SemanticRole::text, name, with_names(seen_, election_summary(server)), row);
+    else if (hot_area(context, key, row, name, with_names(seen_, election_summary(server))))
       ask(context, cmd::SelectServer{server.id});
     if (!server.election) {
       label(own_x_, middle, concat(server.role_text, ": not in the election"));
@@ -241,8 +245,8 @@ class ElectionTable {
       const uint32_t column = position++ % replies_per_line();
       if (column == 0) middle += size(26);
       x = own_x_ + pitch_ * static_cast<float>(column);
-      label(x, middle, server_label(peer));
-      draw_reply_of(peer, x + size(15), middle, election);
+      label(x, middle, server_name(seen_, peer));
+      draw_reply_of(peer, x + name_width_, middle, election);
     }
     middle += size(26);
     draw_hand_over(own_x_ + label(own_x_, middle, "last elected") + size(8), middle, election);
@@ -275,6 +279,7 @@ class ElectionTable {
   const ServerView* explained_ = nullptr;
   bool stacked_ = false;
   float chip_width_ = 0;
+  float name_width_ = 0;
   float pitch_ = 0;  ///< From one reply to the next.
   float own_x_ = 0;
   float round_x_ = 0;

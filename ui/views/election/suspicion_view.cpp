@@ -7,6 +7,7 @@
 #include "base/quantity.h"
 #include "base/text.h"
 #include "scenarios/run/analysis/failure_detection.h"
+#include "ui/kit/names.h"
 #include "ui/kit/widgets.h"
 #include "view/describe_text.h"
 
@@ -21,20 +22,21 @@ struct DetectorMeasure {
   std::string detail;
 };
 
-DetectorMeasure measure_completeness(const FailureDetection& detection) {
+DetectorMeasure measure_completeness(const Observation& seen, const FailureDetection& detection) {
   const char* name = "Completeness";
   TimeUs longest_us = 0;
   for (const ServerId id : servers_in(detection.crashed())) {
     const std::optional<TimeUs> time_us = detection.detection_time_us(id);
     if (!time_us)
       return {name, false,
-              concat(server_label(id), " is suspected by ", count_of(detection.suspected_by(id)), " of ",
+              concat(server_name(seen, id), " is suspected by ", count_of(detection.suspected_by(id)), " of ",
                      quantity(count_of(detection.running()), "server"))};
     longest_us = std::max(longest_us, *time_us);
   }
   if (detection.crashed() == 0) return {name, true, "no server is down"};
   return {name, true,
-          concat(labels_of(detection.crashed()), " detected by all in ", (longest_us + 500) / 1000, " ms")};
+          concat(joined_names(seen, detection.crashed()), " detected by all in ", (longest_us + 500) / 1000,
+                 " ms")};
 }
 
 DetectorMeasure measure_accuracy(const FailureDetection& detection) {
@@ -44,10 +46,10 @@ DetectorMeasure measure_accuracy(const FailureDetection& detection) {
           concat(quantity(current, "false suspicion"), " now, ", detection.false_suspicions(), " in total")};
 }
 
-DetectorMeasure measure_leader(const FailureDetection& detection) {
+DetectorMeasure measure_leader(const Observation& seen, const FailureDetection& detection) {
   const ServerId leader = detection.common_leader();
   return {"Leader", leader != 0,
-          leader != 0 ? "all trust " + server_label(leader) : "no running server is trusted by all"};
+          leader != 0 ? "all trust " + server_name(seen, leader) : "no running server is trusted by all"};
 }
 
 float suspicion_rows(size_t servers, const SuspicionStyle& style) {
@@ -65,11 +67,14 @@ void draw_suspicion_row(Context& context, const Rect& row, const FailureDetectio
   const bool crashed = contains(detection.crashed(), id);
   const ServerSet wrong = style.measures ? detection.suspects(id) & detection.running() : 0;
   const ServerSet others = detection.suspects(id) & ~wrong;
-  std::string suspects = labels_of(others);
-  if (wrong != 0) suspects += concat(others != 0 ? "; " : "", "falsely ", labels_of(wrong));
+  std::string suspects = joined_names(context.frame.observation, others);
+  if (wrong != 0)
+    suspects += concat(others != 0 ? "; " : "", "falsely ", joined_names(context.frame.observation, wrong));
   if (suspects.empty()) suspects = "nobody";
-  const std::string name = server_label(id),
-                    leader = detection.trusts(id) != 0 ? server_label(detection.trusts(id)) : "nobody";
+  const std::string name = server_name(context.frame.observation, id),
+                    leader = detection.trusts(id) != 0
+                                 ? server_name(context.frame.observation, detection.trusts(id))
+                                 : "nobody";
   rounded_rect(canvas(), grown(row, -px(1)), px(5), wrong != 0 ? mix(ink.bg2, ink.danger, 0.14f) : ink.bg2, 0,
                0);
   text({row.min.x + px(10), y}, Font::semibold, size, crashed ? ink.text2 : ink.text,
@@ -107,8 +112,8 @@ void draw_suspicion_view(Context& context, const Rect& area, const SuspicionStyl
     draw_suspicion_row(context, row, detection, id, style);
   }
   if (!style.measures) return;
-  for (const DetectorMeasure& measure :
-       {measure_completeness(detection), measure_accuracy(detection), measure_leader(detection)}) {
+  for (const DetectorMeasure& measure : {measure_completeness(seen, detection), measure_accuracy(detection),
+                                         measure_leader(seen, detection)}) {
     next_row();
     const float y = std::round(row.middle().y) + px(2), left = suspicion_column(row, 1);
     quorum_mark(canvas(), {row.min.x + px(14 * style.zoom), y}, 7 * style.zoom, measure.holds);

@@ -67,7 +67,8 @@ ShadowPlaces place_shadow_log(const Observation& seen, const Rect& area, const F
     places.rows.max.x = area.max.x - px(300 * style.zoom);
     places.card.min = {places.rows.max.x + px(kFocusMargin), area.min.y};
   }
-  places.card.max.y = places.card.min.y + life_card_height(*life, places.card.width(), life_style_of(style));
+  places.card.max.y =
+      places.card.min.y + life_card_height(seen, *life, places.card.width(), life_style_of(style));
   return places;
 }
 

@@ -126,7 +126,7 @@ LegendItem epochs_item(const Frame& frame) {
   constexpr float kChipGap = 0.3f;
   const std::vector<Epoch> epochs = visible_epochs(frame);
   size_t longest = 1;
-  for (const Epoch& epoch : epochs) longest = std::max(longest, epoch_label(epoch).size());
+  for (const Epoch& epoch : epochs) longest = std::max(longest, epoch_name(frame.observation, epoch).size());
   const float chip = 0.6f * static_cast<float>(longest) + 0.5f;
   const float width = (chip + kChipGap) * static_cast<float>(epochs.size()) - kChipGap;
   const auto draw = [epochs, chip, width](const Context& context, const Rect& rect) {
@@ -137,7 +137,7 @@ LegendItem epochs_item(const Frame& frame) {
       const Rect box{{std::round(x), rect.min.y}, {std::round(x + chip * em), rect.max.y}};
       rounded_rect(canvas(), box, px(4), colours.fill, colours.stroke, line_width(1));
       text(canvas(), box.middle(), Align::centre, Font::mono, std::round(em / scale()), ink.text,
-           epoch_label(epoch));
+           epoch_name(context.frame.observation, epoch));
       x += (chip + kChipGap) * em;
     }
   };

@@ -120,8 +120,9 @@ float draw_election_links(Context& context, const Scroll& scroll, ImVec2 at, flo
   for (size_t count = leaders.size(); count > 0 && links < kMaxElectionLinks; --count) {
     const LeaderSpan& span = leaders[count - 1];
     if (!span.has_followers) continue;
-    const std::string news = concat(server_name(context.frame.observation, span.server), " leads ",
-                                    context.frame.observation.words.epoch, " ", epoch_label(span.epoch));
+    const std::string news =
+        concat(server_name(context.frame.observation, span.server), " leads ",
+               context.frame.observation.words.epoch, " ", epoch_name(context.frame.observation, span.epoch));
     if (links++ == 0) {
       text({at.x + px(8), at.y + px(16)}, Font::semibold, 14, ink.text, "Latest elections");
       if (const size_t before = std::exchange(announced, count); before != 0 && before != count)

@@ -3,6 +3,7 @@
 #include "base/quantity.h"
 #include "base/text.h"
 #include "ui/kit/draw.h"
+#include "ui/kit/names.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/log_view/log_cells.h"
 #include "view/describe_text.h"
@@ -12,7 +13,7 @@ namespace {
 
 std::string name_of(const ChosenView& chosen, const Observation& seen) {
   if (!seen.has_log) return concat(chosen.key, "=", chosen.cell.label);
-  if (is_typed(chosen.cell)) return concat(chosen.cell.index, " ", seen.words.epoch, " ", epoch_label(chosen.cell.epoch));
+  if (is_typed(chosen.cell)) return concat(chosen.cell.index, " ", seen.words.epoch, " ", epoch_name(seen, chosen.cell.epoch));
   return concat(chosen.cell.index, " ", chosen.cell.state == CellState::stop_sign ? capital(seen.words.stop_sign) : chosen.cell.label);
 }
 
@@ -21,12 +22,12 @@ Item item_of(const ChosenView& chosen) { return {Item::Kind::entry, 0, 0, chosen
 }  // namespace
 
 std::string chosen_words(const ChosenView& chosen, const Observation& seen) {
-  std::string words = concat(seen.has_log ? "Chosen at " : "Stored on a quorum at ", time_label(chosen.at_us), ", when ", labels_of(chosen.by),
+  std::string words = concat(seen.has_log ? "Chosen at " : "Stored on a quorum at ", time_label(chosen.at_us), ", when ", joined_names(seen, chosen.by),
                               seen.has_log ? " had stored it in " : " had reached at least ", seen.words.epoch, " ",
-                              epoch_label(chosen.epoch));
+                              epoch_name(seen, chosen.epoch));
   if (chosen.learnt.empty()) return words + "; no server has learned this yet";
   for (const ChosenView::Learnt& learnt : chosen.learnt)
-    words += concat(&learnt == &chosen.learnt.front() ? "; " : ", ", server_label(learnt.server), " learned this at ",
+    words += concat(&learnt == &chosen.learnt.front() ? "; " : ", ", server_name(seen, learnt.server), " learned this at ",
                      time_label(learnt.at_us));
   return words;
 }
@@ -57,7 +58,7 @@ void draw_chosen_cell(Context& context, const Rect& rect, const ChosenView& chos
   dashed_rect(canvas(), rect, px(4), colours.stroke, line_width(1.5f), px(4), px(3));
   LogCell shown = chosen.cell;
   if (shown.state == CellState::stop_sign) shown.label = "stop";
-  draw_cell_text(rect, shown, {.shows_epoch = seen.has_log});
+  draw_cell_text(rect, shown, {.shows_epoch = seen.has_log}, seen.names);
   if (chosen.cell.changed)
     canvas().AddRectFilled({rect.min.x - px(3), rect.min.y + px(2)}, {rect.min.x, rect.max.y - px(2)}, ink.accent, px(1.5f));
   if (named && selection.lit(self)) {

@@ -10,6 +10,7 @@
 #include "ui/kit/widgets.h"
 #include "ui/views/log_view/entry_claims.h"
 #include "ui/views/log_view/proposals.h"
+#include "view/server_names.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -147,10 +148,10 @@ void draw_awaited(const Rect& rect, FutureState state, const EpochColours& colou
   draw_future_mark(corner, 5.5f * scale(), state, ink.bg0, colours.stroke);
 }
 
-std::string cell_epoch_label(const LogCell& cell) {
+std::string cell_epoch_label(const LogCell& cell, const std::vector<std::string>& names) {
   Epoch epoch = cell.epoch;
   epoch.configuration = 1;
-  return epoch_label(epoch);
+  return names.empty() ? epoch_label(epoch) : with_server_names(epoch_label(epoch), names);
 }
 
 std::string_view cell_command(const LogCell& cell) {
@@ -158,14 +159,14 @@ std::string_view cell_command(const LogCell& cell) {
   return is_typed(cell) ? std::string_view() : cell.label;
 }
 
-void draw_cell_text(const Rect& rect, const LogCell& cell, const CellStyle& style) {
+void draw_cell_text(const Rect& rect, const LogCell& cell, const CellStyle& style, const std::vector<std::string>& names) {
   const float height = rect.height() / scale(), middle = rect.middle().y;
   const float size = std::max(kMinCellText, std::min(style.text_size, std::round(height * 0.62f)));
   const std::string_view command = cell_command(cell);
   if (!cell.epoch || (!style.shows_epoch && !is_typed(cell))) return cell_line(rect, middle, size, ink.text, command);
   // An entry that a joining server has fetched but not installed shows its donor in place of its term.
   const bool fetched = cell.fetched_from != 0;
-  const std::string term = fetched ? "\u2190" + server_label(cell.fetched_from) : cell_epoch_label(cell);
+  const std::string term = fetched ? "\u2190" + server_name(names, cell.fetched_from) : cell_epoch_label(cell, names);
   // A ballot has three characters where a term has one, so it needs less size to stand out.
   const float emphasis = cell.epoch.is_term && !fetched ? 1.72f : 1.3f;
   const float large = std::max(size, std::min(std::round(style.text_size * emphasis), std::round(height * 0.62f)));
@@ -213,7 +214,7 @@ void draw_log_cell(const Context& context, const Rect& rect, const LogCell& cell
       const Rect content{{rect.min.x, rect.min.y - raise}, {rect.max.x, rect.max.y - raise}};
       const bool reconfigures = cell.state == CellState::stop_sign;
       const bool seals = reconfigures && traits_of(seen).seals_logs;
-      seals ? draw_stop_sign(content, cell, style.text_size) : draw_cell_text(content, cell, style);
+      seals ? draw_stop_sign(content, cell, style.text_size) : draw_cell_text(content, cell, style, seen.names);
       if (reconfigures && !seals) draw_membership_badge(rect);
       break;
     }

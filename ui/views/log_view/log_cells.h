@@ -25,14 +25,14 @@ struct CellStyle {
 /// Draws the frame of an entry. Its bar is whole if it is committed, and half as long if it is only prepared.
 void draw_phase_frame(const Rect& rect, const EpochColours& colours, AgreementPhase phase);
 void draw_log_cell(const Context& context, const Rect& rect, const LogCell& cell, bool decided, const CellStyle& style = {});
-/// Draws only the term and the command, for cells with a frame of their own.
-void draw_cell_text(const Rect& rect, const LogCell& cell, const CellStyle& style);
+/// Draws only the term and the command, for cells with a frame of their own. `names` are the servers' names.
+void draw_cell_text(const Rect& rect, const LogCell& cell, const CellStyle& style, const std::vector<std::string>& names = {});
 /// Returns whether an entry comes from a log that was typed into the scenario, and so has no real command.
 inline bool is_typed(const LogCell& cell) { return cell.content == CellContent::placeholder; }
 /// Returns the command that a cell shows, which is empty for an entry of a typed log.
 std::string_view cell_command(const LogCell& cell);
 /// Returns an entry's term or ballot without its configuration, which the log shows by a boundary.
-std::string cell_epoch_label(const LogCell& cell);
+std::string cell_epoch_label(const LogCell& cell, const std::vector<std::string>& names = {});
 /// The lower edge of a cell that a crash would lose: dashed.
 void draw_memory_edge(const Rect& rect);
 /// Entries up to `last` that are gone: stacked sheets when a snapshot stands for them, else a dot.

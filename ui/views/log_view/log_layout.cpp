@@ -6,6 +6,7 @@
 #include "ui/kit/draw.h"
 #include "ui/views/log_view/byzantine_marks.h"
 #include "ui/views/log_view/log_view.h"
+#include "view/server_names.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -15,7 +16,7 @@ float min_pitch(const Observation& seen, const LogStyle& style) {
   size_t longest_term = 1;
   for (const ServerView& server : seen.servers)
     for (const LogCell& cell : server.cells)
-      longest_term = std::max(longest_term, cell_epoch_label(cell).size());
+      longest_term = std::max(longest_term, cell_epoch_label(cell, seen.names).size());
   return std::max(px(style.cell.text_size * 1.5f), px(10 + 6 * static_cast<float>(longest_term)));
 }
 
@@ -51,11 +52,12 @@ LogStyle teaching_log_style(const Observation& seen, float text_size) {
   // A spare column keeps the others in place when the next entry arrives.
   style.columns = static_cast<uint32_t>(longest > kMaxColumns ? 6 : std::max<LogIndex>(longest + 1, 4));
   style.centred = true;
-  style.describe = [words = seen.words](const ServerView& server) {
+  style.describe = [words = seen.words, names = seen.names](const ServerView& server) {
     std::string entries;
     for (const LogCell& cell : server.cells) {
       append_item(entries, "; ", "index ", cell.index, ": ", cell_command(cell), is_typed(cell) ? "" : ", ",
-                  words.epoch, " ", epoch_label(cell.epoch), ", ", entry_state(server, cell, words));
+                  words.epoch, " ", with_server_names(epoch_label(cell.epoch), names), ", ",
+                  entry_state(server, cell, words));
     }
     return entries.empty() ? "empty" : entries;
   };

@@ -42,13 +42,13 @@ std::string describe_cell(const Frame& frame, const LogCell& cell, bool decided,
     return concat("The entry at index ", cell.index, " was removed, although the server had to keep it");
   std::string result = is_typed(cell) ? "The entry" : cell.label;
   if (cell.state == CellState::stop_sign) result = concat(capital(words.stop_sign), " (", cell.label, ")");
-  result +=
-      concat(" at index ", cell.index, ", ", words.stored, " in ", words.epoch, " ", epoch_label(cell.epoch));
+  result += concat(" at index ", cell.index, ", ", words.stored, " in ", words.epoch, " ",
+                   epoch_name(seen, cell.epoch));
   if (!decided && cell.phase == AgreementPhase::prepared) result += concat(", ", words.certified);
   if (decided) result += concat(", ", bar_meaning(frame), " at this server");
   if (style.conflicts || (style.shows_overwritten && cell.will_be_overwritten))
     result += concat("; ", conflict_meaning(seen, style.conflicts ? undisputed_leader(seen) : nullptr));
-  if (cell.fetched_from != 0) result += concat(", fetched from ", server_label(cell.fetched_from));
+  if (cell.fetched_from != 0) result += concat(", fetched from ", server_name(seen, cell.fetched_from));
   if (!cell.durable) result += ", not yet persisted (a crash now would lose it)";
   if (shows_future_of(seen, cell))
     result += concat("; this server's future for it is ", future_word(cell.future));
@@ -63,8 +63,8 @@ std::string describe_log(const ServerView& server, const Observation& seen) {
   for (const LogCell& cell : server.cells) {
     if (cell.index <= gone) continue;
     append_item(entries, ", ", cell.index, " ",
-                is_typed(cell) ? concat(words.epoch, " ", epoch_label(cell.epoch)) : cell.label);
-    if (cell.fetched_from != 0) entries += concat(" fetched from ", server_label(cell.fetched_from));
+                is_typed(cell) ? concat(words.epoch, " ", epoch_name(seen, cell.epoch)) : cell.label);
+    if (cell.fetched_from != 0) entries += concat(" fetched from ", server_name(seen, cell.fetched_from));
     if (cell.phase != AgreementPhase::none) entries += concat(" ", entry_state(server, cell, words));
     if (cell.removed) entries += " removed";
     if (!cell.durable) entries += " not yet persisted";

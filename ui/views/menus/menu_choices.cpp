@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "kinds/kinds.h"
 #include "protocols.h"
+#include "ui/kit/names.h"
 #include "ui/views/cluster/armed_action.h"
 #include "ui/views/cluster/links.h"
 #include "ui/views/cluster/messages.h"
@@ -35,8 +36,8 @@ bool has_cut_link(const Observation& observation) {
   return std::any_of(observation.links.begin(), observation.links.end(), [](const LinkView& link) { return !link.up; });
 }
 
-Choice play_row(ServerId id) {
-  return row("Play as " + server_label(id), {.kind = ActionKind::play_as, .a = id, .amount = 1}, icon::user);
+Choice play_row(const Observation& observation, ServerId id) {
+  return row("Play as " + server_name(observation, id), {.kind = ActionKind::play_as, .a = id, .amount = 1}, icon::user);
 }
 
 /// Offers to play, or only to mark, each server that is not played or marked yet.
@@ -44,8 +45,8 @@ Choices traitor_choices(const Observation& observation, bool plays) {
   Choices choices;
   for (const ServerView& server : observation.servers) {
     if (is_twin(server.id)) continue;
-    choices.push_back(plays ? play_row(server.id)
-                            : row(concat("Mark ", server_label(server.id), " as Byzantine"), make(ActionKind::mark_byzantine, server.id)));
+    choices.push_back(plays ? play_row(observation, server.id)
+                            : row(concat("Mark ", server_name(observation, server.id), " as Byzantine"), make(ActionKind::mark_byzantine, server.id)));
     choices.back().entry.enabled = !contains(plays ? observation.byzantine.played : observation.byzantine.marked, server.id);
   }
   return choices;
@@ -65,14 +66,14 @@ Choices server_choices(const Observation& observation, const ServerView& server)
   choices.push_back(page_row("Disk\xe2\x80\xa6", Page::disk));
   choices.push_back(page_row("Clock\xe2\x80\xa6", Page::network));
   choices.push_back(page_row("Add a client\xe2\x80\xa6", Page::client_kind));
-  choices.push_back(row(concat("Show ", server_label(id), "'s point of view"), {}));
+  choices.push_back(row(concat("Show ", server_name(observation, id), "'s point of view"), {}));
   choices.back().entry.hint = "Y";
   choices.back().eyes = id;
   separate(choices);
   choices.push_back(row("Isolate", make(ActionKind::isolate, id), icon::times, true));
   separate(choices);
   choices.push_back(row("Crash", make(ActionKind::crash, id), icon::bolt, true));
-  if (!contains(observation.byzantine.played, id)) choices.push_back(play_row(identity_of(id)));
+  if (!contains(observation.byzantine.played, id)) choices.push_back(play_row(observation, identity_of(id)));
   return choices;
 }
 
@@ -82,16 +83,16 @@ Choices member_choices(const Observation& observation, const Draft& draft) {
   for (const ServerView& server : observation.servers) {
     if (is_twin(server.id)) continue;
     const std::string hint = server.configuration == 0 ? server.role_text : "";
-    choices.push_back({.entry = {.label = "Member " + server_label(server.id), .hint = hint, .checked = contains(draft.members, server.id)},
+    choices.push_back({.entry = {.label = "Member " + server_name(observation, server.id), .hint = hint, .checked = contains(draft.members, server.id)},
                        .toggles = server.id});
   }
   if (const ServerId spare = observation.servers[server_count(observation) - 1].id + 1; spare <= kMaxServers) {
     choices.push_back(row("Add a spare server", make(ActionKind::add_spare, spare), icon::plus));
     choices.back().stays_open = true;
   }
-  const std::string lead = draft.lead == 0 ? "by election" : server_label(draft.lead);
+  const std::string lead = draft.lead == 0 ? "by election" : server_name(observation, draft.lead);
   choices.push_back({.entry = {.label = "First leader", .hint = lead, .separator_above = true}, .moves_lead = true});
-  choices.push_back(row(concat("Propose {", labels_of(draft.members, ","), "}"),
+  choices.push_back(row(concat("Propose {", joined_names(observation, draft.members, ","), "}"),
                         {.kind = ActionKind::reconfigure, .b = draft.lead, .groups = {draft.members}}, icon::check));
   choices.back().entry.enabled = draft.members != 0;
   return choices;
@@ -101,7 +102,7 @@ Choices snapshot_choices(const Observation& observation) {
   Choices choices;
   choices.push_back(row("Take a snapshot on every server", make(ActionKind::snapshot)));
   for (const ServerView& server : observation.servers) {
-    choices.push_back(row("Take a snapshot on " + server_label(server.id), make(ActionKind::snapshot, server.id)));
+    choices.push_back(row("Take a snapshot on " + server_name(observation, server.id), make(ActionKind::snapshot, server.id)));
     choices.back().entry.enabled = server.status == ServerStatus::up;
   }
   choices.push_back(row("Trim all logs", make(ActionKind::trim)));
@@ -119,20 +120,19 @@ Choices disk_choices(ServerId id) {
   return choices;
 }
 
-Choice one_way_row(bool up, ServerId from, ServerId to) {
-  return row(concat(up ? "Cut " : "Heal ", server_label(from), " to ", server_label(to)),
+Choice one_way_row(const Observation& observation, bool up, ServerId from, ServerId to) {
+  return row(concat(up ? "Cut " : "Heal ", server_name(observation, from), " to ", server_name(observation, to)),
              make(up ? ActionKind::cut : ActionKind::heal, from, to, true), up ? icon::times : icon::check, up);
 }
 
-Choices link_choices(const LinkPair& pair) {
+Choices link_choices(const Observation& observation, const LinkPair& pair) {
   Choices choices;
-  const std::string a = server_label(pair.a), b = server_label(pair.b);
   if (!pair.cut())
     choices.push_back(row("Cut both directions", make(ActionKind::cut, pair.a, pair.b), icon::times, true));
   if (pair.cut() || pair.one_way()) choices.push_back(row("Heal both directions", make(ActionKind::heal, pair.a, pair.b), icon::check));
-  choices.push_back(one_way_row(pair.up_ab, pair.a, pair.b));
+  choices.push_back(one_way_row(observation, pair.up_ab, pair.a, pair.b));
   separate(choices);
-  choices.push_back(one_way_row(pair.up_ba, pair.b, pair.a));
+  choices.push_back(one_way_row(observation, pair.up_ba, pair.b, pair.a));
   choices.push_back(page_row("Network\xe2\x80\xa6", Page::network, concat(pair.latency_us / 1000, " ms"), icon::clock));
   separate(choices);
   return choices;
@@ -163,7 +163,7 @@ Choices fault_choices(const Observation& observation) {
   Choices choices;
   for (const ServerView& server : observation.servers) {
     if (server.role != Role::leader || server.status == ServerStatus::down) continue;
-    const std::string name = server_label(server.id);
+    const std::string name = server_name(observation, server.id);
     choices.push_back(row(concat("Crash ", observation.words.leader, " ", name), make(ActionKind::crash, server.id), icon::bolt, true));
     choices.push_back(row(concat("Isolate ", observation.words.leader, " ", name), make(ActionKind::isolate, server.id), icon::times, true));
   }
@@ -171,14 +171,14 @@ Choices fault_choices(const Observation& observation) {
   choices.push_back(page_row("Isolate a server\xe2\x80\xa6", Page::isolate));
   for (const ServerView& server : observation.servers)
     if (server.status == ServerStatus::down)
-      choices.push_back(row("Restart " + server_label(server.id), make(ActionKind::restart, server.id), icon::play));
+      choices.push_back(row("Restart " + server_name(observation, server.id), make(ActionKind::restart, server.id), icon::play));
   choices.push_back(page_row("Pause or resume a server…", Page::pause));
   choices.push_back(page_row("Disk faults…", Page::disk));
   choices.push_back(page_row("Clock offset and drift…", Page::clock));
   const size_t first_byzantine = choices.size();
   for (const ServerView& server : observation.servers)
     if (server.role == Role::leader && !is_twin(server.id) && !contains(observation.byzantine.played, server.id))
-      choices.push_back(play_row(server.id));
+      choices.push_back(play_row(observation, server.id));
   choices.push_back(page_row("Play as a traitor…", Page::play_as));
   choices.push_back(page_row("Mark as Byzantine…", Page::byzantine));
   choices[first_byzantine].entry.separator_above = true;
@@ -230,12 +230,12 @@ Choices client_choices(const Observation& observation) {
   for (const ClientView& client : observation.clients) {
     if (client.gone) continue;
     choices.push_back(row(concat("Remove client k", client.number), {.kind = ActionKind::remove_client, .amount = client.number}, icon::times, true));
-    choices.back().entry.hint = concat("at ", server_label(client.server));
+    choices.back().entry.hint = concat("at ", server_name(observation, client.server));
   }
   const bool any = !choices.empty();
   for (const ServerView& server : observation.servers) {
     if (is_twin(server.id)) continue;
-    choices.push_back(row("Add a client at " + server_label(server.id), client_at(server.id, kClientKinds[1])));
+    choices.push_back(row("Add a client at " + server_name(observation, server.id), client_at(server.id, kClientKinds[1])));
     choices.back().entry.separator_above = any && &server == &observation.servers.front();
   }
   return choices;
@@ -246,12 +246,12 @@ Choices proposer_choices(const Observation& observation, ServerId selected) {
   Choices choices;
   const std::string write = next_write(observation);
   for (const ServerView& server : observation.servers) {
-    choices.push_back(row("At server " + server_label(server.id), {.kind = ActionKind::propose, .a = server.id, .text = write}));
+    choices.push_back(row("At server " + server_name(observation, server.id), {.kind = ActionKind::propose, .a = server.id, .text = write}));
     choices.back().entry.hint = server.status == ServerStatus::paused ? "Paused" : server.role_text;
     choices.back().entry.enabled = server.status == ServerStatus::up;
   }
   if (const ServerView* server = server_of(observation, selected)) {
-    choices.push_back({.entry = {.label = concat("Type a command for ", server_label(selected), "…"),
+    choices.push_back({.entry = {.label = concat("Type a command for ", server_name(observation, selected), "…"),
                                  .icon = icon::pencil,
                                  .enabled = server->status == ServerStatus::up,
                                  .separator_above = true},
@@ -269,7 +269,7 @@ Choices proposer_choices(const Observation& observation, ServerId selected) {
 Choices each_server(const Observation& observation, ActionKind kind) {
   Choices choices;
   for (const ServerView& server : observation.servers) {
-    choices.push_back(row("Server " + server_label(server.id), make(kind, server.id), nullptr, true));
+    choices.push_back(row("Server " + server_name(observation, server.id), make(kind, server.id), nullptr, true));
     choices.back().entry.enabled = server.status != ServerStatus::down;
   }
   return choices;
@@ -279,7 +279,7 @@ Choices pause_choices(const Observation& observation) {
   Choices choices;
   for (const ServerView& server : observation.servers) {
     const bool paused = server.status == ServerStatus::paused;
-    choices.push_back(row(concat(paused ? "Resume " : "Pause ", server_label(server.id)),
+    choices.push_back(row(concat(paused ? "Resume " : "Pause ", server_name(observation, server.id)),
                           make(paused ? ActionKind::resume : ActionKind::pause, server.id), paused ? icon::play : icon::pause));
     choices.back().entry.enabled = server.status != ServerStatus::down;
   }
@@ -290,14 +290,14 @@ Choices pause_choices(const Observation& observation) {
 Choices pick_server(const Observation& observation, const char* prefix, Page next) {
   Choices choices;
   for (const ServerView& server : observation.servers)
-    choices.push_back({.entry = {.label = concat(prefix, server_label(server.id), "…")}, .next = next, .about = server.id});
+    choices.push_back({.entry = {.label = concat(prefix, server_name(observation, server.id), "…")}, .next = next, .about = server.id});
   return choices;
 }
 
 Choices one_way_choices(const Observation& observation, ServerId from) {
   Choices choices;
   for (const LinkView& link : observation.links)
-    if (link.from == from) choices.push_back(one_way_row(link.up, from, link.to));
+    if (link.from == from) choices.push_back(one_way_row(observation, link.up, from, link.to));
   return choices;
 }
 
@@ -342,7 +342,7 @@ Choices choices_of(const Observation& observation, const Item& item, Page page, 
   if (item.kind == Item::Kind::server && item.a == 0) return cluster_choices(observation, item, page, draft, title);
   if (item.kind == Item::Kind::server) {
     const ServerView* server = server_of(observation, item.a);
-    title = "Server " + server_label(item.a);
+    title = "Server " + server_name(observation, item.a);
     if (page == Page::disk) return disk_choices(item.a);
     if (page == Page::one_way) return one_way_choices(observation, item.a);
     if (page == Page::client_kind) return client_kind_choices(item.a);
@@ -354,7 +354,7 @@ Choices choices_of(const Observation& observation, const Item& item, Page page, 
     for (const LinkPair& pair : pairs) {
       if (pair.a != item.a || pair.b != item.b) continue;
       title = link_name(observation, item.a, item.b);
-      return link_choices(pair);
+      return link_choices(observation, pair);
     }
     return {};
   }

@@ -52,7 +52,7 @@ void close(Context& context) { context.selection.menu = {}; }
 /// A field for a command such as "x=1", and what proposes it.
 void draw_propose(Context& context, ServerId id) {
   MenuPlace& kept = place(context.memory);
-  const int answer = text_card(context, kept.at, concat("Propose at ", server_label(id)), "Enter to propose, Esc to cancel",
+  const int answer = text_card(context, kept.at, concat("Propose at ", server_name(context.frame.observation, id)), "Enter to propose, Esc to cancel",
                                "Command to propose", kept.words, sizeof kept.words, kept.fresh);
   kept.fresh = false;
   if (answer == kMenuClosed) return close(context);

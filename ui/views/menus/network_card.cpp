@@ -5,6 +5,7 @@
 #include <cstdlib>
 
 #include "base/text.h"
+#include "ui/kit/names.h"
 #include "ui/kit/slider.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/cluster/gestures.h"
@@ -116,7 +117,7 @@ bool draw_network_card(Context& context, const Item& item, ImVec2 at, bool fresh
   if (item.kind == Item::Kind::server && item.a != 0) {
     const ServerView* server = server_of(seen, item.a);
     if (server == nullptr) return false;
-    const Card card = open_card(context, at, 2 * kSliderRow, concat(server_label(item.a), "'s clock"), fresh);
+    const Card card = open_card(context, at, 2 * kSliderRow, concat(server_name(context.frame.observation, item.a), "'s clock"), fresh);
     float y = card.rect.min.y + px(kHead);
     draw_scale(context, card.row(y, kSliderRow), kRate, {server->clock_rate_ppm, server->clock_rate_ppm}, {item.kind, item.a});
     draw_scale(context, card.row(y, kSliderRow), kOffset, {server->clock_offset_us, server->clock_offset_us}, {item.kind, item.a});
@@ -153,7 +154,7 @@ bool draw_sides_card(Context& context, ImVec2 at, bool fresh, InstanceSet& away)
   StrokeMeaning meaning;
   meaning.kind = StrokeMeaning::Kind::partition;
   for (const ServerView& server : servers) {
-    if (toggle_row(context, concat("side ", server.id), card.row(y, kToggle), concat(server_label(server.id), " on the other side"),
+    if (toggle_row(context, concat("side ", server.id), card.row(y, kToggle), concat(server_name(context.frame.observation, server.id), " on the other side"),
                    away.has(server.id)))
       (is_twin(server.id) ? away.twins : away.originals) ^= server_bit(server.id), context.animating = true;
     ServerSet& inside = is_twin(server.id) ? meaning.inside_twins : meaning.inside;
@@ -162,7 +163,7 @@ bool draw_sides_card(Context& context, ImVec2 at, bool fresh, InstanceSet& away)
   }
   const bool ready = (meaning.inside | meaning.inside_twins) != 0 && (meaning.outside | meaning.outside_twins) != 0;
   const Rect foot = card.row(y, kFoot);
-  const std::string words = ready ? words_of(meaning) : "Select the servers to separate";
+  const std::string words = ready ? with_names(context.frame.observation, words_of(meaning)) : "Select the servers to separate";
   const Rect rect{{foot.min.x, foot.min.y + px(10)}, {foot.max.x, foot.max.y - px(6)}};
   if (button(context, "part sides", rect, ButtonStyle::outline, words, words, nullptr, ready)) {
     perform(context, action_of(meaning));

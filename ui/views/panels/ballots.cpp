@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "base/text.h"
+#include "ui/kit/names.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/panels/panels.h"
 #include "ui/views/timeline/timeline_parts.h"
@@ -79,7 +80,7 @@ class BallotsView {
     const Item self = epoch_item(epoch, timeline());
     const bool lit = context_.selection.hovered == self;
     rounded_rect(canvas(), rect, px(4), colours.fill, lit ? ink.text : colours.stroke, px(lit ? 2 : 1));
-    const std::string label = epoch_label(epoch);
+    const std::string label = epoch_name(context_.frame.observation, epoch);
     const float left = std::max(from, lanes_.left) + px(6), width = text_width(Font::mono, 11, label);
     if (strip.height() >= px(10) && left + width + px(4) < std::min(to, lanes_.right) && !is_down_within(id, left, left + width))
       text({left, rect.middle().y}, Font::mono, 11, ink.text, label);
@@ -104,7 +105,7 @@ class BallotsView {
   void raise(ServerId id, const LaneChange& change, TimeUs to_us, const Rect& strip) {
     float from = 0, to = 0;
     if (!change.epoch || !place(change.from_us, to_us, &from, &to)) return;
-    const std::string label = epoch_label(change.epoch);
+    const std::string label = epoch_name(context_.frame.observation, change.epoch);
     const bool begins_here = lanes_.x_of(change.from_us) >= lanes_.left - px(1);
     const float x = std::max(from, lanes_.left), y = strip.max.y - px(1);
     if (begins_here)
@@ -132,14 +133,16 @@ class BallotsView {
     }
     const ImU32 colour = colours_of(change.epoch, timeline()).stroke;
     const float x = std::max(from, lanes_.left);
-    const bool words = strip.height() >= px(9) && std::min(to, lanes_.right) - x > px(28);
-    canvas().AddRectFilled({x + px(words ? 26 : 0), y - px(1)}, {to, y + px(1)}, colour);
+    const std::string leader = server_name(context_.frame.observation, change.epoch.owner);
+    const float width = std::max(px(26), px(17) + text_width(Font::semibold, 11, leader));
+    const bool words = strip.height() >= px(9) && std::min(to, lanes_.right) - x > width + px(2);
+    canvas().AddRectFilled({x + (words ? width : 0), y - px(1)}, {to, y + px(1)}, colour);
     if (words) {
       crown(canvas(), {x + px(8), y}, px(9), colour, true);
-      text({x + px(15), y}, Font::semibold, 11, ink.text, server_name(context_.frame.observation, change.epoch.owner));
+      text({x + px(15), y}, Font::semibold, 11, ink.text, leader);
     }
     offer(concat(server_name(context_.frame.observation, id), " ", context_.frame.observation.words.chosen, " ", server_name(context_.frame.observation, change.epoch.owner),
-                 " with ", epoch_label(change.epoch)),
+                 " with ", epoch_name(context_.frame.observation, change.epoch)),
           change.from_us, {{x, strip.min.y}, {std::min(to, lanes_.right), strip.max.y}});
   }
 
@@ -199,17 +202,17 @@ void draw_table(Context& context, const Rect& area, const Lanes& lanes) {
     const float y = lanes.y_of(server.id);
     const LaneChange* ballot = change_at(frame.timeline, server.id, LaneKind::own_ballot, frame.shown_us);
     const LaneChange* leader = change_at(frame.timeline, server.id, LaneKind::leader, frame.shown_us);
-    const std::string own_words = ballot != nullptr ? epoch_label(ballot->epoch) : epoch_label({});
+    const std::string own_words = ballot != nullptr ? epoch_name(frame.observation, ballot->epoch) : epoch_label({});
     const ServerId followed = leader != nullptr ? leader->epoch.owner : 0;
     text({own, y}, Font::mono, 12, ink.text, own_words);
-    if (server.epoch) epoch_chip(&canvas(), promised, y, server.epoch, frame.timeline);
+    if (server.epoch) epoch_chip(&canvas(), promised, y, server.epoch, frame);
     if (followed != 0)
       server_badge(&canvas(), follows - px(18), y, server_name(context.frame.observation, followed));
     else
       text(canvas(), {follows, y}, Align::right, Font::mono, 12, ink.text2, server_label(0));
     context.semantics.add("ballots of " + std::to_string(server.id), SemanticRole::text,
                           concat(server_name(context.frame.observation, server.id), "'s ", frame.observation.words.epoch, "s"),
-                          concat("own ", own_words, ", ", frame.observation.words.joined, " ", epoch_label(server.epoch), ", ",
+                          concat("own ", own_words, ", ", frame.observation.words.joined, " ", epoch_name(frame.observation, server.epoch), ", ",
                                   frame.observation.words.chosen, " ",
                                   followed != 0 ? server_name(context.frame.observation, followed) : "no leader yet"),
                           {area.min.x, y - lanes.pitch / 2}, {area.max.x, y + lanes.pitch / 2});

@@ -95,7 +95,7 @@ float draw_exemption(Context& context, const Rect& area, float top) {
   const Observation& seen = context.frame.observation;
   if (seen.byzantine.marked == 0) return 0;
   const std::string warning = tolerance_warning(seen);
-  const std::string words = concat("The invariants cover only correct servers, so ", exemption_phrase(seen.byzantine), ".",
+  const std::string words = concat("The invariants cover only correct servers, so ", exemption_phrase(seen.byzantine, seen.names), ".",
                                    warning.empty() ? "" : " ", warning);
   const float height = px(12) + paragraph(&canvas(), {area.min.x + px(16), top + px(4)}, area.width() - px(32), 13, kLine,
                                           warning.empty() ? ink.text2 : ink.danger, words);

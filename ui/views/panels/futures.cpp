@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "ui/kit/bar_button.h"
 #include "ui/kit/draw.h"
+#include "ui/kit/names.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/panels/panels.h"
@@ -91,8 +92,8 @@ class FuturesView {
     const size_t commands = context_.commands.size();
     const bool lit = offer_proposal(
         context_, key, seen, concat("Future ", future.id, " ", future.command),
-        concat(future_word(future.state), why.empty() ? "" : " ", why, ", at server ", server_label(future.server),
-                ", ", context_.frame.observation.words.epoch, " ", epoch_label(future.epoch), ", ", age),
+        concat(future_word(future.state), why.empty() ? "" : " ", why, ", at server ", server_name(context_.frame.observation, future.server),
+                ", ", context_.frame.observation.words.epoch, " ", epoch_name(context_.frame.observation, future.epoch), ", ", age),
         self, future.made_event, future.settled_event);
     const bool has_life = std::any_of(lives_.begin(), lives_.end(), [&](const FutureLife& life) { return life.attempt_id == future.attempt_id; });
     if (has_life && context_.commands.size() > commands) lists_all_futures(context_.memory) = false;
@@ -122,9 +123,9 @@ class FuturesView {
     };
     mono(16, kCommandAt - 20, future.id);
     mono(kCommandAt, kServerAt - kCommandAt - 12, future.command);
-    server_badge(&canvas(), left + px(kServerAt - 4), middle, future.server);
+    server_badge(&canvas(), left + px(kServerAt - 4), middle, server_name(context_.frame.observation, future.server));
     if (future.epoch)
-      epoch_chip(&canvas(), left + px(kBallotAt), middle, future.epoch, context_.frame.timeline);
+      epoch_chip(&canvas(), left + px(kBallotAt), middle, future.epoch, context_.frame);
     else text({left + px(kBallotAt + 7), middle}, Font::mono, 12, ink.text2, epoch_label({}));
     draw_state({left + px(kStateAt), middle}, right - px(kAgeAt + 12), future, why, ballot);
     draw_age_bar({{right - px(kAgeAt), middle - px(3)}, {right - px(kAgeAt - kAgeBar), middle + px(3)}}, future, full_us_,
@@ -143,13 +144,13 @@ class FuturesView {
     const float word = px(24 + 10) + text_width(Font::semibold, 13, future_word(future.state));
     const bool below = left + word + text_width(Font::regular, 12, why) > at - px(8);
     draw_state({left, first}, at - px(8), future, below ? std::string() : why, ballot);
-    float x = left + server_badge(&canvas(), left - px(3), second, future.server) + px(2);
+    float x = left + server_badge(&canvas(), left - px(3), second, server_name(context_.frame.observation, future.server)) + px(2);
     x += text({x, second}, Font::mono, 12, ink.text2, future.id, px(88)) + px(10);
-    const float chip = future.epoch ? epoch_chip(nullptr, 0, 0, future.epoch, context_.frame.timeline) : 0;
+    const float chip = future.epoch ? epoch_chip(nullptr, 0, 0, future.epoch, context_.frame) : 0;
     x += text({x, second}, Font::mono, 13, ink.text, future.command, right - chip - px(8) - x) + px(10);
     const float room = right - chip - px(8) - x;
     if (below && room > px(24)) elided_text({x, second}, Font::regular, 12, ink.text2, why, room);
-    if (future.epoch) epoch_chip(&canvas(), right - chip, second, future.epoch, context_.frame.timeline);
+    if (future.epoch) epoch_chip(&canvas(), right - chip, second, future.epoch, context_.frame);
   }
 
   static void draw_state(ImVec2 at, float right, const FutureView& future, const std::string& why, ImU32 ballot) {

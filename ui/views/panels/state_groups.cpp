@@ -8,6 +8,7 @@
 
 #include "base/quantity.h"
 #include "base/text.h"
+#include "ui/kit/names.h"
 #include "ui/kit/values.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/panels/field_row.h"
@@ -44,12 +45,12 @@ std::vector<StateRow> rows_of(const ServerView& server, StateGroup group) {
 }
 
 /// Returns the low-water marks of the server's shadow log as a field; nothing if it has none.
-std::optional<Field> low_water_marks(const ServerView& server) {
+std::optional<Field> low_water_marks(const Observation& seen, const ServerView& server) {
   std::string marks;
   for (const LowWaterMark& mark : server.shadow_log.marks)
     append_item(marks, ", ", shadow_name({mark.proposer, mark.incarnation, mark.counter, {}}));
   if (marks.empty()) return std::nullopt;
-  return Field{.name = "Low-water marks", .value = text_value(std::move(marks))};
+  return Field{.name = "Low-water marks", .value = text_value(with_names(seen, marks))};
 }
 
 class StateGroups {
@@ -97,7 +98,7 @@ class StateGroups {
   void draw_group(StateGroup group) {
     std::vector<StateRow> rows = rows_of(server_, group);
     const std::optional<Field> marks =
-        group == StateGroup::transient ? low_water_marks(server_) : std::nullopt;
+        group == StateGroup::transient ? low_water_marks(context_.frame.observation, server_) : std::nullopt;
     if (marks) rows.push_back({&*marks});
     if (y_ > area_.min.y) hairline(canvas(), {area_.min.x, y_}, {area_.max.x, y_}, ink.line);
     draw_heading(group, rows);
@@ -204,14 +205,13 @@ class StateGroups {
   void draw_log(const Field& field, const Rect& row) const {
     if (field.old) draw_change(row);
     draw_name(shown_name(field), row, field.old.has_value());
-    const Timeline& timeline = context_.frame.timeline;
     const float middle = row.middle().y, gap = px(3);
     float x = area_.min.x + px(kFieldValueAt), room = area_.max.x - px(16 + 12) - x;
     const std::string more = entries_after_window() > 0 ? concat("+", entries_after_window(), " more") : "";
     room -= text_width(Font::regular, 12, more);
     auto first = server_.cells.end();
     while (first != server_.cells.begin() && (first - 1)->epoch) {
-      room -= epoch_chip(nullptr, 0, 0, (first - 1)->epoch, timeline) + gap;
+      room -= epoch_chip(nullptr, 0, 0, (first - 1)->epoch, context_.frame) + gap;
       if (room < 0) break;
       --first;
     }
@@ -219,7 +219,7 @@ class StateGroups {
       return void(text({x, middle}, Font::mono, 13, ink.text, field.value.text, area_.max.x - px(16) - x));
     if (first->index > 1) x += text({x, middle}, Font::regular, 12, ink.text2, "…") + gap;
     for (; first != server_.cells.end(); ++first)
-      x += epoch_chip(&canvas(), x, middle, first->epoch, timeline) + gap;
+      x += epoch_chip(&canvas(), x, middle, first->epoch, context_.frame) + gap;
     text({x, middle}, Font::regular, 12, ink.text2, more);
   }
 
@@ -246,7 +246,7 @@ class StateGroups {
       const float middle = next_row(20).middle().y;
       for (size_t i = 0; i < columns.size(); ++i)
         text(canvas(), {left + column_width * (static_cast<float>(i) + 0.5f), middle}, Align::centre,
-             Font::semibold, 12, ink.text2, server_label(columns[i]));
+             Font::semibold, 12, ink.text2, server_name(context_.frame.observation, columns[i]));
       for (const std::string_view variable : variables)
         draw_array(rows, variable, columns, left, column_width);
     }

@@ -100,7 +100,7 @@ class StoresView {
   /// "applied 24": differences between servers are read by it.
   void draw_head(const ServerView& server, float x, float y) {
     const StoreView* store = store_of(observation_, server.id);
-    const float middle = y + px(16), at = x + server_badge(&canvas(), x, middle, server.id) + px(wide_ ? 8 : 4);
+    const float middle = y + px(16), at = x + server_badge(&canvas(), x, middle, server_name(observation_, server.id)) + px(wide_ ? 8 : 4);
     std::string words = "down", behind;
     if (store != nullptr) {
       words = concat(wide_ ? "applied " : "", store->applied);
@@ -114,7 +114,7 @@ class StoresView {
       text({at + width + px(6), middle}, Font::mono, 11, ink.text3,
            concat("\xe2\x88\x92", newest_ - store->applied), room - width);
     const Rect spot = stores_scroll(context_).clipped({{x - px(4), y}, {x + pitch_ - px(6), y + px(kStoreHead)}});
-    const std::string name = server_label(server.id);
+    const std::string name = server_name(observation_, server.id);
     const Item self{Item::Kind::server, server.id, 0, 0};
     if (spot.height() > 0 && hovered(spot)) {
       context_.selection.hovering = self;
@@ -174,7 +174,7 @@ class StoresView {
       words += concat(", stale: applied only up to index ", store->applied);
     if (how == Agreement::wrong)
       words += concat(", diverges from another server that applied the same entries");
-    const std::string name = concat(key, " at ", server_label(id));
+    const std::string name = concat(key, " at ", server_name(observation_, id));
     context_.semantics.add(concat("value ", name), SemanticRole::text, name, words, seen);
     if (seen.height() > 0 && hovered(seen)) tooltip(concat(name, ": ", words));
   }

@@ -150,7 +150,7 @@ bool draw_cause_row(Context& context, const Rect& row, std::string_view key, std
 }
 
 std::string words_of(const ArrowRecord& arrow, const Observation& seen) {
-  const std::string epoch = arrow.epoch ? concat(" (", seen.words.epoch, " ", epoch_label(arrow.epoch), ")") : "";
+  const std::string epoch = arrow.epoch ? concat(" (", seen.words.epoch, " ", epoch_name(seen, arrow.epoch), ")") : "";
   return concat(arrow.name, " from ", server_name(seen, arrow.from), epoch);
 }
 

@@ -28,8 +28,8 @@ std::optional<size_t> filter_menu(Context& context, const char* key, const Rect&
   return chosen == kMenuClosed ? std::nullopt : std::optional(static_cast<size_t>(chosen));
 }
 
-std::string server_filter_label(ServerId id) {
-  return id == 0 ? "Messages of all servers" : concat("Messages from or to ", server_label(id));
+std::string server_filter_label(const Observation& seen, ServerId id) {
+  return id == 0 ? "Messages of all servers" : concat("Messages from or to ", server_name(seen, id));
 }
 
 void draw_server_letters(Context& context, const Rect& area, const std::vector<ServerId>& ids,
@@ -45,10 +45,13 @@ void draw_server_letters(Context& context, const Rect& area, const std::vector<S
     x = segment.max.x;
     const bool current = filter.server == id;
     if (current) rounded_rect(canvas(), grown(segment, -px(2)), px(4), ink.bg3, 0, 0);
-    text(canvas(), segment.middle(), Align::centre, current ? Font::semibold : Font::regular, 14,
-         current || hovered(segment) ? ink.text : ink.text2, id == 0 ? "All" : server_label(id));
-    if (!hot_area(context, concat("pending server ", id), segment, server_filter_label(id), "",
-                  SemanticRole::toggle, current ? 1 : 0))
+    const std::string name = id == 0 ? "All" : server_name(context.frame.observation, id);
+    text(canvas(), segment.middle(), Align::centre, current ? Font::semibold : Font::regular,
+         fitting_size(Font::semibold, 14, 11, name, segment.width() - px(4)),
+         current || hovered(segment) ? ink.text : ink.text2, name);
+    if (!hot_area(context, concat("pending server ", id), segment,
+                  server_filter_label(context.frame.observation, id), "", SemanticRole::toggle,
+                  current ? 1 : 0))
       continue;
     filter.server = id;
     context.animating = true;
@@ -63,9 +66,11 @@ void draw_server_filter(Context& context, const Rect& area, PendingFilter& filte
   std::vector<MenuEntry> entries;
   entries.reserve(ids.size());
   for (const ServerId id : ids)
-    entries.push_back({.label = server_filter_label(id), .checked = filter.server == id});
-  const std::string word =
-      filter.server == 0 ? "All servers" : concat("Server ", server_label(filter.server));
+    entries.push_back(
+        {.label = server_filter_label(context.frame.observation, id), .checked = filter.server == id});
+  const std::string word = filter.server == 0
+                               ? "All servers"
+                               : concat("Server ", server_name(context.frame.observation, filter.server));
   const BarButton look{.word = word, .label = "Filter by server", .value = word, .opens_menu = true};
   if (const auto chosen = filter_menu(context, "pending servers",
                                       {area.min, {area.min.x + px(116), area.max.y}}, look, entries))

@@ -12,6 +12,7 @@
 #include "scenarios/run/pending.h"
 #include "scenarios/run/run.h"
 #include "ui/kit/bar_button.h"
+#include "ui/kit/names.h"
 #include "ui/kit/scroll.h"
 #include "ui/views/log_view/request_colours.h"
 #include "ui/views/pending/filter_bar.h"
@@ -90,7 +91,8 @@ void PendingRows::draw_words(const Rect& area, const MessageView& message, size_
   const float left = area.min.x + px(44), first = area.min.y + px(19), second = area.min.y + px(42);
   const float name_left = left + px(8) +
                           text({left, first}, Font::semibold, 14, ink.text,
-                               concat(server_label(message.from), " → ", server_label(message.to)));
+                               concat(server_name(frame.observation, message.from), " → ",
+                                      server_name(frame.observation, message.to)));
   const float name_right = name_left + elided_text({name_left, first}, Font::semibold, 14, ink.text,
                                                    message.name, area.max.x - name_left);
   float detail_left = left;
@@ -99,11 +101,9 @@ void PendingRows::draw_words(const Rect& area, const MessageView& message, size_
     detail = concat(epoch_chip_text(epoch, frame.observation.words), ", ", detail);
   } else if (epoch) {
     // The chip follows the name if it fits there, and otherwise begins the second line.
-    const ProtocolWords& words = frame.observation.words;
-    const float chip = epoch_chip(nullptr, 0, 0, epoch, frame.timeline, words);
+    const float chip = epoch_chip(nullptr, 0, 0, epoch, frame, true);
     const bool fits = name_right + px(8) + chip <= area.max.x;
-    epoch_chip(&canvas(), fits ? name_right + px(8) : left, fits ? first : second, epoch, frame.timeline,
-               words);
+    epoch_chip(&canvas(), fits ? name_right + px(8) : left, fits ? first : second, epoch, frame, true);
     if (!fits) detail_left += chip + px(6);
   }
   const float room = (phone() ? area.max.x : scroll_.area().max.x - px(12)) - detail_left;
@@ -116,13 +116,15 @@ void PendingRows::offer(const Rect& rect, const MessageView& message, ActionKind
   const bool delivers = kind == ActionKind::deliver;
   const char* verb = delivers ? "Deliver" : "Drop";
   const std::string key = concat("pending ", verb, " ", message.id);
-  const std::string label = concat(verb, ": ", message.name, " from ", server_label(message.from), " to ",
-                                   server_label(message.to));
+  const std::string label =
+      concat(verb, ": ", message.name, " from ", server_name(context_.frame.observation, message.from),
+             " to ", server_name(context_.frame.observation, message.to));
   const bool enabled = !delivers || !receiver_is(observation, message, ServerStatus::paused);
   std::string value = message.summary;
   if (delivers && (!enabled || receiver_is(observation, message, ServerStatus::down))) {
-    value = concat(server_label(message.to), enabled ? " is down, so the message will be lost"
-                                                     : " is paused, so the message has to wait");
+    value =
+        concat(server_name(context_.frame.observation, message.to),
+               enabled ? " is down, so the message will be lost" : " is paused, so the message has to wait");
     if (hovered(scroll_.clipped(rect))) tooltip(value);
   }
   const ButtonStyle style = delivers && chosen ? ButtonStyle::primary : ButtonStyle::outline;
@@ -231,7 +233,7 @@ std::vector<Action> stale_drops(const Frame& frame, const PendingMessages& stale
 void draw_group_rows(Context& context, Rect free, const PendingGroups& groups, size_t background_count,
                      PendingState& state) {
   for (const WaitingMessages& waiting : groups.waiting) {
-    const std::string name = server_label(waiting.receiver);
+    const std::string name = server_name(context.frame.observation, waiting.receiver);
     const size_t count = waiting.messages.size();
     const FoldedGroup group{"pending waiting " + name,
                             concat(quantity(count, "waits for ", "wait for "), name),
@@ -298,7 +300,7 @@ void draw_pending_rows(Context& context, const Rect& area, const PendingGroups& 
     // Unfolded groups come first, so that unfolding one shows it.
     for (const WaitingMessages& waiting : groups.waiting) {
       if (!state.open_waiting.has(waiting.receiver)) continue;
-      rows.add_heading(concat("Waiting for ", server_label(waiting.receiver)));
+      rows.add_heading(concat("Waiting for ", server_name(context.frame.observation, waiting.receiver)));
       for (const MessageView* message : waiting.messages) rows.add_message(*message, 0, false);
     }
     if (state.open_stale && !groups.stale.empty()) {

@@ -85,7 +85,7 @@ void draw_timeouts(Context& context, const Rect& area) {
     const bool of_client = button.timer == nullptr;
     const std::string id = of_client ? "client" : button.timer->id;
     if (button.starts_group) text({heading.x, rect.middle().y}, Font::regular, 13, ink.text2, capital(id));
-    const std::string letter = server_label(button.server),
+    const std::string letter = server_name(context.frame.observation, button.server),
                       label = concat("Time out: ", letter, "'s ", id, " timer");
     const std::string due = of_client ? "makes it send its request to all servers"
                             : context.frame.task != nullptr
@@ -97,7 +97,7 @@ void draw_timeouts(Context& context, const Rect& area) {
     }
     if (bar_button(context, concat("timer ", letter, " ", id), rect,
                    {.word = letter,
-                    .icon = rect.width() > px(40) ? icon::clock : nullptr,
+                    .icon = rect.width() > px(40) && letter.size() < 3 ? icon::clock : nullptr,
                     .label = label,
                     .value = due,
                     .style = ButtonStyle::filled}))

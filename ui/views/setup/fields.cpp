@@ -14,7 +14,7 @@ namespace paxoscope::ui {
 namespace {
 
 constexpr float kFieldGap = 8, kCaptionHeight = 20;
-constexpr size_t kMaxNumberBytes = 12, kMaxLinesBytes = 32768;
+constexpr size_t kMaxNumberBytes = 12, kMaxLineBytes = 200, kMaxLinesBytes = 32768;
 
 float field_height() {
   return px(phone() ? 44 : 28);
@@ -135,14 +135,14 @@ void Fields::begin_edit(const std::string& name, std::string typed) {
 
 /// Runs ImGui's text input on `state_.typed`, and returns true if the text has changed. Only the field that
 /// has the keyboard gets one, because ImGui's windows lie above the canvas and its menus.
-bool Fields::run_input(const Rect& box, bool multiline) {
+bool Fields::run_input(const Rect& box, bool multiline, size_t max_bytes) {
   Rect shown = state_.scroll.clipped(box);
   // A long error or a change in the cluster's size can push the text box out of view for the one frame before
   // it is scrolled back. It must keep the keyboard meanwhile, or the rest of the text would act as shortcuts.
   if (const float top = area_.max.y - px(40); multiline && shown.height() < px(40))
     shown = {{box.min.x, top}, {box.max.x, area_.max.y}};
   const bool starting = state_.frames_to_focus > 0;
-  std::vector<char> buffer(std::max(multiline ? kMaxLinesBytes : kMaxNumberBytes, state_.typed.size()) + 1);
+  std::vector<char> buffer(std::max(max_bytes, state_.typed.size()) + 1);
   std::copy(state_.typed.begin(), state_.typed.end(), buffer.begin());
   bool active = false;
   if (shown.height() >= px(20)) {
@@ -191,7 +191,7 @@ std::optional<int64_t> Fields::edit_number(const std::string& name, const Rect& 
                 is_unset ? format.unset : shown, box.width() - px(10), align);
     return std::nullopt;
   }
-  if (!run_input(box, false)) return std::nullopt;
+  if (!run_input(box, false, kMaxNumberBytes)) return std::nullopt;
   const Result<int64_t> parsed = parse_decimal(state_.typed, format);
   still_invalid_.erase(name);
   if (parsed) return *parsed;
@@ -225,6 +225,21 @@ std::optional<int64_t> Fields::stepper(const std::string& name, std::string_view
   step({{box.max.x - side, box.min.y}, box.max}, "Add", icon::plus, value + 1);
   if (result) still_invalid_.erase(name);
   return result ? result : typed;
+}
+
+bool Fields::line(const std::string& name, std::string& value, std::string_view example, bool is_valid) {
+  const Rect box = next_field(name);
+  draw_frame(name, box);
+  if (!is_valid) rounded_rect(canvas(), box, px(6), 0, ink.danger, px(1));
+  if (press(name, box, value)) begin_edit(name, value);
+  if (state_.editing != name) {
+    elided_text({box.min.x + px(10), box.middle().y}, value.empty() ? Font::regular : Font::mono, 13,
+                value.empty() ? ink.text2 : ink.text, value.empty() ? example : value, box.width() - px(16));
+    return false;
+  }
+  if (!run_input(box, false, kMaxLineBytes)) return false;
+  value = state_.typed;
+  return true;
 }
 
 std::optional<size_t> Fields::select(const std::string& name, const std::vector<std::string>& options,
@@ -267,7 +282,7 @@ float Fields::line_height() {
 bool Fields::lines(const std::string& name, const Rect& box, std::string& value, std::string_view example) {
   if (press(name, box, value)) begin_edit(name, value);
   const bool editing = state_.editing == name;
-  const bool changed = editing && run_input(box, true);
+  const bool changed = editing && run_input(box, true, kMaxLinesBytes);
   if (changed) value = state_.typed;
   if (editing && !value.empty()) return changed;
   std::string_view rest = value.empty() ? example : value;

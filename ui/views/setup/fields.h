@@ -66,6 +66,8 @@ class Fields {
   /// A number between a minus and a plus button. `noun` names these: "Add a spare".
   std::optional<int64_t> stepper(const std::string& name, std::string_view noun, int64_t value,
                                  const NumberFormat& format);
+  /// Edits one line of text, and shows `example` while it is empty. Returns true if `value` has changed.
+  bool line(const std::string& name, std::string& value, std::string_view example, bool is_valid);
   std::optional<size_t> select(const std::string& name, const std::vector<std::string>& options,
                                size_t current, std::string_view caption = {});
   /// A field that does not apply, and shows `reason` instead of a value.
@@ -85,7 +87,7 @@ class Fields {
   std::optional<int64_t> edit_number(const std::string& name, const Rect& box, int64_t value,
                                      const NumberFormat& format, Align align);
   void begin_edit(const std::string& name, std::string typed);
-  bool run_input(const Rect& box, bool multiline);
+  bool run_input(const Rect& box, bool multiline, size_t max_bytes);
   void draw_frame(const std::string& name, const Rect& box) const;
 
   Context& context_;

@@ -62,4 +62,12 @@ std::optional<NetworkPreset> choose_preset(Fields& fields, NetworkPreset current
   return chosen;
 }
 
+bool choose_role_preset(Fields& fields) {
+  constexpr char kLabel[] = "Use 2 proposers and 3 acceptors";
+  const Rect rect = fields.row(px(phone() ? 44 : 28));
+  rounded_rect(canvas(), rect, px(6), hovered(rect) ? ink.bg2 : ink.bg0, ink.line2, px(1));
+  text(canvas(), rect.middle(), Align::centre, Font::semibold, 13, ink.text, kLabel);
+  return fields.press(kLabel, rect);
+}
+
 }  // namespace paxoscope::ui

@@ -7,14 +7,17 @@
 #include "base/text.h"
 #include "kinds/kinds.h"
 #include "protocols.h"
+#include "scenarios/file/lesson_text.h"
 #include "scenarios/file/setup_edit.h"
 #include "scenarios/file/setup_reader.h"
 #include "scenarios/run/run.h"
 #include "ui/kit/values.h"
+#include "ui/views/menus/ready_setups.h"
 #include "ui/views/setup/byzantine_fields.h"
 #include "ui/views/setup/paper_fields.h"
 #include "ui/views/setup/presets.h"
 #include "ui/views/setup/typed_logs.h"
+#include "view/server_names.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -29,6 +32,8 @@ struct SetupDraft {
   TimeUs duration_us = 0;
   WorldConfig world;
   TypedLogs logs;
+  std::string typed_names;
+  std::string names_error;
   size_t shown_server = 0;  ///< The position of the server whose own settings are shown.
   bool shows_optimizations = false;
   bool optimizations_chosen =
@@ -41,6 +46,7 @@ struct SetupDraft {
   std::string edited_field;
 
   std::string original_source;
+  bool only_renames = false;  ///< Applying the draft keeps the run where it is.
   Result<std::string> source = std::string();
 };
 
@@ -59,10 +65,10 @@ int64_t write_percent(const OperationMix& mix) {
   return all == 0 ? 0 : (all - mix[static_cast<size_t>(OperationKind::get)]) * 100 / all;
 }
 
-std::vector<std::string> server_names(const std::vector<ServerId>& servers) {
+std::vector<std::string> server_names(const WorldConfig& world, const std::vector<ServerId>& servers) {
   std::vector<std::string> names;
   names.reserve(servers.size());
-  for (const ServerId id : servers) names.push_back(server_label(id));
+  for (const ServerId id : servers) names.push_back(server_name(world.names, id));
   return names;
 }
 
@@ -76,10 +82,19 @@ void validate_draft(SetupDraft& draft, const Scenario& original) {
   const ProtocolInfo& protocol = find_protocol(draft.protocol)->info();
   draft.logs.parse(protocol);
   draft.world.initial_logs = draft.logs.logs();
+  const auto names = parse_server_names(draft.typed_names, draft.world.servers.size());
+  draft.names_error = names ? "" : concat("Server names: ", without_marks(names.error().text), ".");
+  draft.world.names = names ? *names : resize_server_names(draft.world.names, draft.world.servers.size());
   draft.logs.judge(draft.world, protocol);
   Scenario scenario = original;
   scenario.duration_us = draft.duration_us;
-  draft.source = rewrite_setup(scenario, draft.world, draft.protocol);
+  WorldConfig with_old_names = draft.world;
+  with_old_names.names = original.world.names;
+  draft.only_renames =
+      draft.world.names != original.world.names &&
+      rewrite_setup(scenario, with_old_names, draft.protocol).value_or("") == draft.original_source;
+  draft.source = draft.only_renames ? renamed_source(original, draft.world.names)
+                                    : rewrite_setup(scenario, draft.world, draft.protocol);
 }
 
 void load_draft(SetupDraft& draft, const Run& run) {
@@ -92,6 +107,7 @@ void load_draft(SetupDraft& draft, const Run& run) {
   draft.world = run.scenario().world;
   draft.shows_optimizations = !draft.world.optimizations.empty();
   draft.logs.assign(draft.world.initial_logs);
+  draft.typed_names = format_server_names(draft.world.names);
   validate_draft(draft, run.scenario());
   draft.original_source = draft.source.value_or("");
 }
@@ -99,9 +115,10 @@ void load_draft(SetupDraft& draft, const Run& run) {
 /// Returns why the draft cannot be applied; empty if it can.
 std::string draft_error(const SetupDraft& draft) {
   if (!draft.fields.invalid.empty()) return draft.fields.invalid.begin()->second.message;
+  if (!draft.names_error.empty()) return draft.names_error;
   if (!draft.logs.error().empty()) return "Correct the initial logs first.";
   if (!draft.world.roles.fit(set_of(draft.world.servers)))
-    return "The cluster needs at least one proposer, one acceptor and one learner.";
+    return "The cluster needs at least one proposer and one acceptor.";
   return draft.source ? "" : concat("Cannot apply: ", draft.source.error().text, ".");
 }
 
@@ -118,7 +135,9 @@ class SetupSections {
   bool draw() {
     if (std::exchange(draft_.edited_field, draft_.fields.editing) != draft_.fields.editing)
       draft_.world_before_edit = world_;
+    const size_t size = world_.servers.size();
     cluster();
+    names();
     optimizations();
     roles();
     byzantine();
@@ -129,6 +148,8 @@ class SetupSections {
     region_latencies();
     server_settings();
     start_and_end();
+    if (world_.servers.size() != size && draft_.names_error.empty() && !names_replaced_)
+      draft_.typed_names = format_server_names(resize_server_names(world_.names, world_.servers.size()));
     return changed_;
   }
 
@@ -196,6 +217,30 @@ class SetupSections {
     }
   }
 
+  void names() {
+    fields_.columns(1);
+    changed_ |= fields_.line("Server names", draft_.typed_names, "A B C…, or type your own: S1 S2 S3",
+                             draft_.names_error.empty());
+  }
+
+  void replace_names(const std::vector<std::string>& names) {
+    draft_.typed_names = format_server_names(names);
+    names_replaced_ = changed_ = true;
+  }
+
+  /// Adopts the names that the typed logs use, such as S1 to S5, if they are valid as server names.
+  void adopt_typed_names() {
+    std::vector<std::string> names;
+    for (const InitialLog& log : draft_.logs.logs()) {
+      if (log.name.empty()) continue;
+      for (auto id = static_cast<ServerId>(names.size() + 1); id <= log.server; ++id)
+        names.push_back(server_label(id));
+      names[log.server - 1] = log.name;
+    }
+    if (!names.empty() && check_server_names(names))
+      replace_names(resize_server_names(names, world_.servers.size()));
+  }
+
   void optimizations() {
     std::vector<const ProtocolInfo*> compared = {&find_protocol(draft_.protocol)->info()};
     if (right_ != nullptr) compared.push_back(&find_protocol(right_->options().protocol)->info());
@@ -215,13 +260,18 @@ class SetupSections {
     ServerSet* const sets[] = {&roles.proposers, &roles.acceptors, &roles.learners};
     const ServerSet all = set_of(world_.servers);
     fields_.section("Roles", "proposer, acceptor, learner");
+    if (choose_role_preset(fields_)) {
+      use_two_proposers(world_);
+      return replace_names(world_.names);
+    }
     int count = 0;
     for (const ServerId id : world_.servers) {
       if (count++ % 2 == 0) fields_.columns(2);
+      const std::string name = server_name(world_.names, id);
       size_t held = 0;
       for (size_t i = 0; i < std::size(sets); ++i) held |= contains(*sets[i], id) ? size_t{1} << i : 0;
-      const auto chosen = edited(fields_.select(concat("Roles of server ", server_label(id)), options,
-                                                held - 1, concat("Server ", server_label(id))));
+      const auto chosen = edited(
+          fields_.select(concat("Roles of server ", name), options, held - 1, concat("Server ", name)));
       for (size_t i = 0; chosen && i < std::size(sets); ++i) {
         const ServerSet others = *sets[i] & all & ~server_bit(id);
         const ServerSet servers = ((*chosen + 1) >> i & 1) != 0 ? others | server_bit(id) : others;
@@ -298,7 +348,7 @@ class SetupSections {
     const bool together = std::all_of(clients.begin(), clients.end(),
                                       [&](const ClientConfig& client) { return client.server == first; });
     if (const auto chosen =
-            edited(fields_.select("At server", server_names(world_.servers),
+            edited(fields_.select("At server", server_names(world_, world_.servers),
                                   position_in(world_.servers, together ? first : ServerId{0}))))
       for (ClientConfig& client : clients) client.server = world_.servers[*chosen];
     if (const auto writes =
@@ -325,6 +375,7 @@ class SetupSections {
           draft_.logs.logs().size() > 1 && (set_of(world_.servers) & ~world_.roles.acceptors) == 0;
       if (last > members().back() || (is_whole_cluster && last < members().back()))
         set_cluster_size(world_, last, std::min(spare_count(), kMaxServers - last));
+      adopt_typed_names();
       if (last == 0 || has_initial_state(context_.frame.scenario.world)) return;
       // Whoever types logs wants to choose the candidate, so nobody gets a head start.
       world_.first_leader = 0;
@@ -352,10 +403,10 @@ class SetupSections {
     fields_.columns(2);
     draft_.shown_server = std::min(draft_.shown_server, world_.servers.size() - 1);
     if (const auto chosen =
-            fields_.select("Settings for server", server_names(world_.servers), draft_.shown_server))
+            fields_.select("Settings for server", server_names(world_, world_.servers), draft_.shown_server))
       draft_.shown_server = *chosen;
     const ServerId id = world_.servers[draft_.shown_server];
-    const std::string owner = server_label(id) + "'s ";
+    const std::string owner = server_name(world_.names, id) + "'s ";
     server_region(id, owner + "region");
 
     ServerSettings settings = settings_of(world_, id);
@@ -411,7 +462,7 @@ class SetupSections {
   void start_and_end() {
     fields_.section("Start and end");
     fields_.columns(2);
-    std::vector<std::string> names = server_names(members());
+    std::vector<std::string> names = server_names(world_, members());
     names.insert(names.begin(), "By election");
     const size_t first = world_.first_leader == 0 ? 0 : position_in(members(), world_.first_leader) + 1;
     if (const auto chosen = edited(fields_.select("First leader", names, first)))
@@ -427,15 +478,17 @@ class SetupSections {
   Fields& fields_;
   const Run* right_;
   bool changed_ = false;
+  bool names_replaced_ = false;
 };
 
 void draw_setup_buttons(Context& context, SetupDraft& draft, const Rect& row) {
   const bool valid = draft_error(draft).empty();
   const bool changed = !valid || *draft.source != draft.original_source;
   const float split = row.max.x - px(96);
+  const char* apply = draft.only_renames ? "Rename the servers" : "Apply and rerun";
   if (button(context, "setup apply", {row.min, {split - px(8), row.max.y}},
-             valid && changed ? ButtonStyle::primary : ButtonStyle::outline, "Apply and rerun",
-             "Apply and rerun", nullptr, valid && changed))
+             valid && changed ? ButtonStyle::primary : ButtonStyle::outline, apply, apply, nullptr,
+             valid && changed))
     ask(context, cmd::ApplySetup{*draft.source});
   if (button(context, "setup reset", {{split, row.min.y}, row.max}, ButtonStyle::outline, "Reset the setup",
              "Reset", nullptr, changed)) {

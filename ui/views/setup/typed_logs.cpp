@@ -10,6 +10,7 @@
 #include "scenarios/file/typed_text.h"
 #include "ui/kit/reveal.h"
 #include "view/describe_text.h"
+#include "view/server_names.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -20,12 +21,14 @@ std::string remarks_on(const WorldConfig& world, const ProtocolInfo& protocol) {
   ServerSet untyped = first_members(world) & world.roles.acceptors;
   for (const InitialLog& log : world.initial_logs) {
     untyped &= ~server_bit(log.server);
-    if (!log.name.empty())
-      names += concat(names.empty() ? " " : ", ", log.name, " is ", server_label(log.server));
+    const std::string shown = server_name(world.names, log.server);
+    if (!log.name.empty() && log.name != shown)
+      names += concat(names.empty() ? " " : ", ", log.name, " is ", shown);
   }
   std::string remarks = names.empty() ? "" : names + ".";
   if (untyped != 0)
-    remarks += concat(" ", labels_of(untyped), count_of(untyped) == 1 ? " starts" : " start", " empty.");
+    remarks += concat(" ", with_server_names(labels_of(untyped), world.names),
+                      count_of(untyped) == 1 ? " starts" : " start", " empty.");
   const std::string ignored = ignored_initial_state(world, protocol);
   return ignored.empty() ? remarks : concat(remarks, " ", ignored, ".");
 }
@@ -56,6 +59,7 @@ void TypedLogs::report(Status status, size_t line, const std::string& message) {
 }
 
 void TypedLogs::judge(const WorldConfig& world, const ProtocolInfo& protocol) {
+  names_ = world.names;
   if (!syntax_error_.empty()) return report(Status::error, syntax_error_line_, syntax_error_ + ".");
   for (size_t i = 0; i < logs_.size(); ++i)
     if (!contains(first_members(world), logs_[i].server))
@@ -120,10 +124,10 @@ void TypedLogs::draw_preview(const Rect& area) const {
   for (size_t i = 0; i < logs_.size(); ++i) {
     ImVec2 corner{area.min.x + px(8), area.min.y + height * static_cast<float>(lines_[i] - 1)};
     if (corner.y + height > area.max.y) return;
-    if (!logs_[i].name.empty()) {
-      text({corner.x, corner.y + height / 2}, Font::semibold, 12, ink.text2, server_label(logs_[i].server));
-      corner.x += px(16);
-    }
+    const std::string shown = server_name(names_, logs_[i].server);
+    if (!logs_[i].name.empty() && logs_[i].name != shown)
+      corner.x += std::max(
+          px(16), px(4) + text({corner.x, corner.y + height / 2}, Font::semibold, 12, ink.text2, shown));
     for (const uint32_t term : logs_[i].terms) {
       const std::string label =
           term == 0 ? "-" : concat(term, logs_[i].value.empty() ? "" : " ", logs_[i].value);

@@ -42,6 +42,7 @@ class TypedLogs {
   void draw_preview(const Rect& area) const;
 
   std::string text_;
+  std::vector<std::string> names_;  ///< The servers' names when the logs were last judged.
   std::vector<InitialLog> logs_;
   std::vector<size_t> lines_;  ///< The line of each log, counted from 1.
   std::string syntax_warning_;

@@ -8,6 +8,7 @@
 
 #include "base/text.h"
 #include "ui/kit/bar_button.h"
+#include "ui/kit/names.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/algorithm/algorithm_panel.h"
@@ -48,10 +49,10 @@ const char* verdict_question(const FutureLife& life) {
 }
 
 /// Draws a shadow entry on a chip that begins at `left_middle`, and returns the chip.
-Rect draw_attempt_chip(ImVec2 left_middle, const ShadowEntry& entry) {
-  const float width = std::ceil(text_width(Font::mono, 14, shadow_label(entry))) + px(16);
+Rect draw_attempt_chip(const Observation& seen, ImVec2 left_middle, const ShadowEntry& entry) {
+  const float width = std::ceil(text_width(Font::mono, 14, with_names(seen, shadow_label(entry)))) + px(16);
   const Rect chip{{left_middle.x, left_middle.y - px(11)}, {left_middle.x + width, left_middle.y + px(11)}};
-  draw_shadow_chip(chip, entry, {14, true});
+  draw_shadow_chip(seen, chip, entry, {14, true});
   return chip;
 }
 
@@ -125,9 +126,11 @@ class FutureStages {
     const float middle = y_ + px(24);
     const std::string name = concat("Retry ", number);
     const float width = text({left_, middle}, Font::semibold, 14, ink.text, name);
-    const Rect chip = draw_attempt_chip({left_ + width + px(10), middle}, attempt.entry);
+    const Rect chip =
+        draw_attempt_chip(context_.frame.observation, {left_ + width + px(10), middle}, attempt.entry);
     context_.semantics.add(concat("life attempt ", number), SemanticRole::text, name,
-                           concat(life.id, " ", life.command, ", shadow entry ", shadow_label(attempt.entry)),
+                           concat(life.id, " ", life.command, ", shadow entry ",
+                                  with_names(context_.frame.observation, shadow_label(attempt.entry))),
                            scroll_.clipped(chip));
     y_ += px(42);
   }
@@ -164,7 +167,8 @@ class FutureStages {
       arrow_head(canvas(), {symbol.x, y_}, {0, 1}, px(9), ink.text2);
     }
 
-    const std::string name = concat(shadow_name(attempt.entry), " stage ", row.number, ": ", title);
+    const std::string name = concat(with_names(context_.frame.observation, shadow_name(attempt.entry)),
+                                    " stage ", row.number, ": ", title);
     if (!hot_area(context_, "life " + name, target, name, concat(detail, ", at ", time_label(stage.time_us))))
       return;
     // The selection is pinned, because another future may be the latest to change at that earlier moment.
@@ -235,15 +239,18 @@ void draw_future_buttons(Context& context, const Rect& row, const FutureLife& li
 void draw_future_title(Context& context, const Rect& row, const FutureLife& life) {
   const ShadowEntry& first = retry_chain(context.frame.observation, life).front()->attempts.front().entry;
   const float middle = std::round(row.middle().y);
-  const float chip = text_width(Font::mono, 14, shadow_label(first)) + px(26);
+  const float chip =
+      text_width(Font::mono, 14, with_names(context.frame.observation, shadow_label(first))) + px(26);
   float x = row.min.x + text({row.min.x, middle}, Font::semibold, 16, ink.text, "Future of ");
   const bool has_chip = row.max.x - x - chip >= std::min(px(72), text_width(Font::mono, 16, life.command));
   x +=
       elided_text({x, middle}, Font::mono, 16, ink.text, life.command, row.max.x - x - (has_chip ? chip : 0));
-  if (has_chip) draw_attempt_chip({std::round(x + px(10)), middle}, first);
+  if (has_chip) draw_attempt_chip(context.frame.observation, {std::round(x + px(10)), middle}, first);
   context.semantics.add(
       "selected future", SemanticRole::text, "Selected future",
-      concat(life.id, " ", life.command, ", shadow entry ", shadow_label(life.attempts.front().entry)), row);
+      concat(life.id, " ", life.command, ", shadow entry ",
+             with_names(context.frame.observation, shadow_label(life.attempts.front().entry))),
+      row);
 }
 
 void draw_future_page(Context& context, const Rect& area, const FutureLife& life) {

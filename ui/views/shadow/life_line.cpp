@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "base/text.h"
+#include "ui/kit/names.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/log_view/proposals.h"
 
@@ -46,8 +47,10 @@ const char* verdict_heading(const FutureLife& life) {
 /// Lays out a card from the top down. With a context it also draws it; without one it only measures.
 class LifeCard {
  public:
-  LifeCard(Context* context, const Rect& card, const FutureLife& life, const LifeStyle& style)
-      : context_(context),
+  LifeCard(const Observation& seen, Context* context, const Rect& card, const FutureLife& life,
+           const LifeStyle& style)
+      : seen_(seen),
+        context_(context),
         life_(life),
         style_(style),
         card_(card),
@@ -58,8 +61,9 @@ class LifeCard {
       most_stages = std::max(most_stages, attempt.stages.size());
     name_width_ = size(kLifeNameColumn);
     for (const LifeAttempt& attempt : life.attempts)
-      name_width_ =
-          std::max(name_width_, text_width(Font::mono, type(12), shadow_label(attempt.entry)) + size(32));
+      name_width_ = std::max(
+          name_width_,
+          text_width(Font::mono, type(12), with_names(seen_, shadow_label(attempt.entry))) + size(32));
     stage_width_ = std::min(size(kMaxStageWidth),
                             std::floor((right_ - left_ - name_width_) / static_cast<float>(most_stages)));
     vertical_ = stage_width_ < size(kMinStageWidth);
@@ -113,7 +117,8 @@ class LifeCard {
 
   float attempt_downwards(size_t number, float top) {
     const LifeAttempt& attempt = life_.attempts[number];
-    const float command_x = left_ + text_width(Font::mono, type(12), shadow_label(attempt.entry)) + size(26);
+    const float command_x =
+        left_ + text_width(Font::mono, type(12), with_names(seen_, shadow_label(attempt.entry))) + size(26);
     draw_name(number, {left_, top + size(10)}, {left_, top + size(32)}, {command_x, top + size(32)},
               right_ - command_x);
     float y = top + size(48);
@@ -172,7 +177,7 @@ class LifeCard {
   void draw_name(size_t number, ImVec2 caption_at, ImVec2 chip_at, ImVec2 command_at, float command_width) {
     if (context_ == nullptr) return;
     const std::string caption = number == 0 ? concat("Future ", life_.id) : concat("Retry ", number);
-    const std::string label = shadow_label(life_.attempts[number].entry);
+    const std::string label = with_names(seen_, shadow_label(life_.attempts[number].entry));
     text(caption_at, Font::regular, type(12), ink.text2, caption);
     const Rect chip{{chip_at.x, chip_at.y - size(10)},
                     {chip_at.x + text_width(Font::mono, type(12), label) + size(16), chip_at.y + size(10)}};
@@ -225,11 +230,13 @@ class LifeCard {
     const LifeAttempt& attempt = life_.attempts[number];
     const LifeStage& stage = attempt.stages[position];
     const std::string key = concat("life stage ", number, " ", position);
-    const std::string label = concat(shadow_name(attempt.entry), " stage ", position + 1, ": ", stage.title);
+    const std::string label =
+        concat(with_names(seen_, shadow_name(attempt.entry)), " stage ", position + 1, ": ", stage.title);
     const std::string value = concat(stage.detail, ", at ", time_label(stage.time_us));
     context_->semantics.add(key, SemanticRole::text, label, value, rect);
   }
 
+  const Observation& seen_;
   Context* context_;
   const FutureLife& life_;
   LifeStyle style_;
@@ -243,15 +250,15 @@ class LifeCard {
 
 }  // namespace
 
-float life_card_height(const FutureLife& life, float width, const LifeStyle& style) {
-  return LifeCard(nullptr, {{0, 0}, {width, 0}}, life, style).lay_out();
+float life_card_height(const Observation& seen, const FutureLife& life, float width, const LifeStyle& style) {
+  return LifeCard(seen, nullptr, {{0, 0}, {width, 0}}, life, style).lay_out();
 }
 
 void draw_life_card(Context& context, const Rect& card, const FutureLife& life, const LifeStyle& style) {
   canvas().AddRectFilled(card.min, card.max, ink.bg2, px(8));
   canvas().AddRectFilled({card.min.x, card.min.y + px(8)}, {card.min.x + px(3), card.max.y - px(8)},
                          ink.accent, px(2));
-  LifeCard(&context, card, life, style).lay_out();
+  LifeCard(context.frame.observation, &context, card, life, style).lay_out();
 }
 
 }  // namespace paxoscope::ui

@@ -13,7 +13,7 @@ struct LifeStyle {
 };
 
 /// Returns the height, in device pixels, that the card of `life` needs at this width.
-float life_card_height(const FutureLife& life, float width, const LifeStyle& style);
+float life_card_height(const Observation& seen, const FutureLife& life, float width, const LifeStyle& style);
 /// Draws the card. Stages run left to right, or downwards where the card is too narrow for that.
 void draw_life_card(Context& context, const Rect& card, const FutureLife& life, const LifeStyle& style);
 

@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "base/text.h"
+#include "ui/kit/names.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/log_view/log_cells.h"
 
@@ -45,8 +46,9 @@ uint64_t unlisted_pending(const ServerView& server) {
   return server.shadow_log.pending_count - server.shadow_log.pending.size();
 }
 
-std::string unplaced_name(const UnplacedEntry& entry) {
-  return concat(entry.cancelled ? "Cancelled" : "Pending", " shadow entry ", shadow_label(entry.entry));
+std::string unplaced_name(const Observation& seen, const UnplacedEntry& entry) {
+  return concat(entry.cancelled ? "Cancelled" : "Pending", " shadow entry ",
+                with_names(seen, shadow_label(entry.entry)));
 }
 
 bool belongs_to(const ShadowEntry& entry, const FutureLife* life) {
@@ -55,7 +57,8 @@ bool belongs_to(const ShadowEntry& entry, const FutureLife* life) {
                      [&](const LifeAttempt& attempt) { return attempt.entry.same_attempt(entry); });
 }
 
-void draw_shadow_chip(const Rect& chip, const ShadowEntry& entry, const ShadowLook& look) {
+void draw_shadow_chip(const Observation& seen, const Rect& chip, const ShadowEntry& entry,
+                      const ShadowLook& look) {
   if (!look.cleaned_up)
     canvas().AddRectFilled(chip.min, chip.max, look.selected ? ink.accent : mix(ink.bg2, ink.bg3, 0.35f),
                            px(4));
@@ -64,13 +67,17 @@ void draw_shadow_chip(const Rect& chip, const ShadowEntry& entry, const ShadowLo
   const ImU32 colour = look.cleaned_up ? ink.text3 : look.selected ? ink.on_accent : ink.text;
   // The ballot's configuration goes first, because the stop-signs show it too.
   ShadowEntry shown = entry;
-  if (text_width(Font::mono, 12, shadow_label(entry)) > chip.width() - px(4)) shown.ballot.configuration = 1;
-  draw_band_text(chip, Font::mono, look.text_size, colour, shadow_label(shown), shadow_name(entry));
+  if (text_width(Font::mono, 12, with_names(seen, shadow_label(entry))) > chip.width() - px(4))
+    shown.ballot.configuration = 1;
+  draw_band_text(chip, Font::mono, look.text_size, colour, with_names(seen, shadow_label(shown)),
+                 with_names(seen, shadow_name(entry)));
 }
 
-void draw_shadow_band(const Rect& band, const LogCell& cell, const FutureLife* selected, float text_size) {
+void draw_shadow_band(const Observation& seen, const Rect& band, const LogCell& cell,
+                      const FutureLife* selected, float text_size) {
   if (cell.shadow)
-    draw_shadow_chip(band, cell.shadow, {text_size, belongs_to(cell.shadow, selected), cell.cleaned_up});
+    draw_shadow_chip(seen, band, cell.shadow,
+                     {text_size, belongs_to(cell.shadow, selected), cell.cleaned_up});
   else if (!is_typed(cell))
     draw_band_text(band, Font::regular, std::min(text_size, 12.0f), ink.text3, "cleaned up", "");
 }

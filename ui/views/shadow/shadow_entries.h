@@ -24,7 +24,7 @@ std::vector<UnplacedEntry> unplaced_entries(const Observation& seen, const Serve
 /// Returns how many of a server's pending entries the observation leaves out.
 uint64_t unlisted_pending(const ServerView& server);
 /// Returns the accessible name of an unplaced entry.
-std::string unplaced_name(const UnplacedEntry& entry);
+std::string unplaced_name(const Observation& seen, const UnplacedEntry& entry);
 
 /// Returns whether `entry` is one of the attempts of `life`, which may be null.
 bool belongs_to(const ShadowEntry& entry, const FutureLife* life);
@@ -36,9 +36,11 @@ struct ShadowLook {
 };
 
 /// Draws "A#1 · 1·A" on a chip, or only "A#1" if the chip is narrow.
-void draw_shadow_chip(const Rect& chip, const ShadowEntry& entry, const ShadowLook& look);
+void draw_shadow_chip(const Observation& seen, const Rect& chip, const ShadowEntry& entry,
+                      const ShadowLook& look);
 /// Draws the band under a log entry: its shadow entry, or a note that this has been cleaned up.
-void draw_shadow_band(const Rect& band, const LogCell& cell, const FutureLife* selected, float text_size);
+void draw_shadow_band(const Observation& seen, const Rect& band, const LogCell& cell,
+                      const FutureLife* selected, float text_size);
 /// Draws the command of an unplaced entry in an outlined cell, with a cross if it was cancelled.
 void draw_unplaced_cell(const Rect& cell, const UnplacedEntry& entry, float text_size);
 

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "base/text.h"
+#include "ui/kit/names.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/legend/legend.h"
 #include "ui/views/log_view/log_view.h"
@@ -91,9 +92,11 @@ class ShadowRows {
     log.draw_band = [this](const ServerView& server, LogIndex /*index*/, const LogCell* cell,
                            const Rect& band) {
       if (cell != nullptr && cell->index > server.trimmed_to)
-        draw_shadow_band(band, *cell, selected_, type(12));
+        draw_shadow_band(seen_, band, *cell, selected_, type(12));
     };
-    log.describe = describe_shadow_row;
+    log.describe = [this](const ServerView& server) {
+      return with_names(seen_, describe_shadow_row(server));
+    };
     return log;
   }
 
@@ -131,7 +134,7 @@ class ShadowRows {
       const float words = text({x, middle}, Font::semibold, type(12), ink.text2,
                                more > 99 && narrow_ ? "…" : concat("+", more));
       context_.semantics.add(concat("more pending ", server.id), SemanticRole::text,
-                             concat(more, " more pending at ", server_label(server.id)), "",
+                             concat(more, " more pending at ", server_name(seen_, server.id)), "",
                              Rect{{x, top}, {x + words, top + grid.cell_height}});
     } else if (shown == 1 && !narrow_) {
       const UnplacedEntry& entry = entries.front();
@@ -146,9 +149,9 @@ class ShadowRows {
 
   void draw_unplaced_entry(const UnplacedEntry& entry, const Rect& cell, const Rect& band) {
     draw_unplaced_cell(cell, entry, type(12));
-    draw_shadow_chip(band, entry.entry, {type(12), belongs_to(entry.entry, selected_)});
+    draw_shadow_chip(seen_, band, entry.entry, {type(12), belongs_to(entry.entry, selected_)});
     context_.semantics.add(concat("unplaced ", shadow_name(entry.entry)), SemanticRole::text,
-                           unplaced_name(entry), concat(entry.label, ", ", entry.status),
+                           unplaced_name(seen_, entry), concat(entry.label, ", ", entry.status),
                            Rect{cell.min, band.max});
   }
 
@@ -161,11 +164,12 @@ class ShadowRows {
     std::string marks;
     bool moved = false;
     for (const LowWaterMark& mark : server.shadow_log.marks) {
-      append_item(marks, ", ", shadow_name({mark.proposer, mark.incarnation, mark.counter, {}}));
+      append_item(marks, ", ",
+                  with_names(seen_, shadow_name({mark.proposer, mark.incarnation, mark.counter, {}})));
       moved |= mark.counter > 1;
     }
     if (!moved) return 0;
-    const std::string name = concat("Low-water marks at ", server_label(server.id));
+    const std::string name = concat("Low-water marks at ", server_name(seen_, server.id));
     const float width = elided_text({row.max.x, std::round(row.middle().y)}, Font::regular, type(12),
                                     ink.text2, concat(name, ": ", marks), row.width(), Align::right);
     context_.semantics.add("low-water marks", SemanticRole::text, name, marks,

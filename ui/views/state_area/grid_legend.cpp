@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "base/text.h"
+#include "ui/kit/names.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/shadow/shadow_entries.h"
 #include "ui/views/state_area/progress_markers.h"
@@ -16,13 +17,13 @@ namespace paxoscope::ui {
 namespace {
 
 /// Returns "A's first proposal, sent in ballot 1·A".
-std::string explain_shadow_entry(const ShadowEntry& entry) {
+std::string explain_shadow_entry(const Observation& seen, const ShadowEntry& entry) {
   static constexpr const char* kOrdinals[] = {"first", "second", "third", "fourth", "fifth"};
   const std::string which = entry.counter >= 1 && entry.counter <= std::size(kOrdinals)
                                 ? concat(kOrdinals[entry.counter - 1], " proposal")
                                 : concat("proposal ", entry.counter);
-  return concat(server_label(entry.proposer), "'s ", which,
-                entry.ballot ? ", sent in ballot " + epoch_label(entry.ballot) : ", not sent yet");
+  return concat(server_name(seen, entry.proposer), "'s ", which,
+                entry.ballot ? ", sent in ballot " + epoch_name(seen, entry.ballot) : ", not sent yet");
 }
 
 /// Returns an item whose sample is a few words.
@@ -44,7 +45,7 @@ std::string migration_progress(const Observation& seen) {
       total += piece.to - piece.from;
       if (piece.done) fetched += piece.to - piece.from;
     }
-    append_item(words, ", ", server_label(server.id), " has ", fetched, " of ", total);
+    append_item(words, ", ", server_name(seen, server.id), " has ", fetched, " of ", total);
   }
   return words;
 }
@@ -79,7 +80,7 @@ std::vector<LegendItem> state_items(const Frame& frame, const GridSymbols& symbo
   add(Symbol::stop_sign);
   if (const std::string progress = migration_progress(frame.observation);
       !progress.empty() || symbols.donor != 0) {
-    const std::string donor = symbols.donor != 0 ? server_label(symbols.donor) : "";
+    const std::string donor = symbols.donor != 0 ? server_name(frame.observation, symbols.donor) : "";
     items.push_back(words_item(
         concat(donor.empty() ? "migration" : "fetched from " + donor, progress.empty() ? "" : ": ", progress),
         "←" + donor, ink.text, text_size));
@@ -90,10 +91,10 @@ std::vector<LegendItem> state_items(const Frame& frame, const GridSymbols& symbo
 }
 
 /// Returns the items for what stands under the cells.
-std::vector<LegendItem> band_items(const GridSymbols& symbols, float text_size) {
+std::vector<LegendItem> band_items(const Observation& seen, const GridSymbols& symbols, float text_size) {
   std::vector<LegendItem> items;
   if (symbols.leader != 0) {
-    const std::string owner = server_label(symbols.leader) + "'s ";
+    const std::string owner = server_name(seen, symbols.leader) + "'s ";
     items.push_back({owner + "nextIndex: next to send", 1, [](const Context& /*context*/, const Rect& rect) {
                        draw_next_index_symbol(rect.middle(), ink.text);
                      }});
@@ -103,10 +104,12 @@ std::vector<LegendItem> band_items(const GridSymbols& symbols, float text_size) 
          }});
   }
   if (const ShadowEntry entry = symbols.shadow) {
-    const float width = (text_width(Font::mono, text_size, shadow_label(entry)) + px(10)) / px(text_size);
-    items.push_back({explain_shadow_entry(entry), width,
-                     [entry, text_size](const Context& /*context*/, const Rect& rect) {
-                       draw_shadow_chip({{rect.min.x, rect.min.y - px(2)}, {rect.max.x, rect.max.y + px(2)}},
+    const float width =
+        (text_width(Font::mono, text_size, with_names(seen, shadow_label(entry))) + px(10)) / px(text_size);
+    items.push_back({explain_shadow_entry(seen, entry), width,
+                     [entry, text_size](const Context& context, const Rect& rect) {
+                       draw_shadow_chip(context.frame.observation,
+                                        {{rect.min.x, rect.min.y - px(2)}, {rect.max.x, rect.max.y + px(2)}},
                                         entry, {text_size});
                      }});
   }
@@ -148,7 +151,7 @@ void draw_grid_legend(Context& context, const Rect& area, int lines, const GridS
     }
   };
   place(state_items(context.frame, symbols, text_size), 0);
-  place(band_items(symbols, text_size), rows.size() - 1);
+  place(band_items(context.frame.observation, symbols, text_size), rows.size() - 1);
   place(minor_items(context.frame, symbols, text_size), 0);
   const float height = area.height() / static_cast<float>(lines);
   std::erase_if(rows, [](const std::vector<LegendItem>& row) { return row.empty(); });

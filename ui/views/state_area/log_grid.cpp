@@ -5,6 +5,7 @@
 #include <string>
 
 #include "base/text.h"
+#include "ui/kit/names.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/following/server_following.h"
 #include "ui/views/log_view/byzantine_marks.h"
@@ -96,10 +97,11 @@ ColumnWidths LabLogGrid::column_widths(float room) const {
   float term = text_width(Font::semibold, 12, "0"), command = 0, shadow = 0;
   for (const ServerView& server : seen_.servers) {
     for (const LogCell& cell : server.cells) {
-      if (cell.epoch) term = std::max(term, text_width(Font::semibold, 12, cell_epoch_label(cell)));
+      if (cell.epoch)
+        term = std::max(term, text_width(Font::semibold, 12, cell_epoch_label(cell, seen_.names)));
       command = std::max(command, text_width(Font::mono, 12, cell_command(cell)));
       if (has_shadow_bands() && cell.shadow)
-        shadow = std::max(shadow, text_width(Font::mono, 11, shadow_name(cell.shadow)));
+        shadow = std::max(shadow, text_width(Font::mono, 11, with_names(seen_, shadow_name(cell.shadow))));
     }
   }
   ColumnWidths widths{.room = room, .fold = folded_cell_width(extent_.longest) + px(10)};

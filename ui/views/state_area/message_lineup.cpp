@@ -50,11 +50,11 @@ void draw_lineup_bracket(float left, float right, float y, ImU32 colour) {
 }
 
 /// Draws the entry that the message expects before its own, of which it has only the term.
-void draw_previous_entry(const Rect& rect, const Epoch& term) {
+void draw_previous_entry(const Observation& seen, const Rect& rect, const Epoch& term) {
   const float middle = rect.middle().y;
   register_label(rect, "prev");
   dashed_rect(canvas(), rect, px(4), ink.text3, line_width(1), 4 * scale(), 3 * scale());
-  elided_text({rect.middle().x, middle - px(7)}, Font::semibold, 16, ink.text2, epoch_label(term),
+  elided_text({rect.middle().x, middle - px(7)}, Font::semibold, 16, ink.text2, epoch_name(seen, term),
               rect.width(), Align::centre);
   text(canvas(), {rect.middle().x, middle + px(10)}, Align::centre, Font::regular, 11, ink.text2, "prev");
 }
@@ -110,7 +110,7 @@ void draw_message_lineup(Context& context, const LogGrid& grid, const LinedUpMes
   for (LogIndex index = first; index <= last; ++index) {
     const Rect rect{{grid.column_x(index), top}, {grid.column_x(index) + grid.cell_width, bottom}};
     if (index < message.contents.first)
-      draw_previous_entry(rect, message.contents.previous);
+      draw_previous_entry(seen, rect, message.contents.previous);
     else
       draw_log_cell(context, rect, message.contents.entries[index - message.contents.first], false, style);
   }

@@ -150,7 +150,8 @@ void draw_progress_markers(Context& context, const LogGrid& grid, const ServerVi
     const Field* match = find_field(leader, field_id::kMatchIndex, identity_of(follower.id));
     if (next == nullptr || match == nullptr) continue;
     const Rect whole = grid.row(row);
-    const std::string name = concat(server_label(leader.id), "'s progress for ", server_label(follower.id));
+    const std::string name = concat(server_name(context.frame.observation, leader.id), "'s progress for ",
+                                    server_name(context.frame.observation, follower.id));
     const std::string words =
         concat(describe_marker("nextIndex", *next), "; ", describe_marker("matchIndex", *match));
     context.semantics.add(concat("progress ", follower.id), SemanticRole::text, name, words, whole);

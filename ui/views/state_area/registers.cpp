@@ -7,6 +7,7 @@
 #include "base/sort_items.h"
 #include "base/text.h"
 #include "ui/kit/draw.h"
+#include "ui/kit/names.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/cluster/nodes.h"
@@ -34,7 +35,7 @@ EpochColours colours_of(const RoundView& round, const Timeline& timeline) {
 }
 
 /// A server's place in a quorum: filled once it has answered.
-void draw_slot(ImVec2 centre, ServerId id, bool answered, const EpochColours& colours) {
+void draw_slot(ImVec2 centre, std::string_view name, bool answered, const EpochColours& colours) {
   const float r = px(8);
   if (answered) {
     canvas().AddCircleFilled(centre, r, colours.fill);
@@ -42,8 +43,9 @@ void draw_slot(ImVec2 centre, ServerId id, bool answered, const EpochColours& co
   } else {
     dashed_circle(canvas(), centre, r, ink.line2, scale(), px(3), px(2));
   }
-  text(canvas(), centre, Align::centre, Font::semibold, 11, answered ? ink.text : ink.text3,
-       server_label(id));
+  // The round's tooltip lists the names that are too long for a slot.
+  if (text_width(Font::semibold, 11, name) <= px(kRoundSlot))
+    text(canvas(), centre, Align::centre, Font::semibold, 11, answered ? ink.text : ink.text3, name);
 }
 
 /// Draws one frame of the view.
@@ -118,7 +120,7 @@ class RegistersView {
         const Rect box{{column(i), middle - half_cell_},
                        {column(i) + px(kRegisterCell), middle + half_cell_}};
         draw_chosen_cell(context_, box, chosen);
-        if (chips_) epoch_chip(&canvas(), box.max.x + px(6), middle, chosen.epoch, context_.frame.timeline);
+        if (chips_) epoch_chip(&canvas(), box.max.x + px(6), middle, chosen.epoch, context_.frame);
       }
   }
 
@@ -182,9 +184,9 @@ class RegistersView {
       cell.changed = found->changed;
       // A register's value is never committed, so it has no bar.
       draw_log_cell(context_, box, cell, false, {.shows_epoch = false, .outlined = down});
-      if (chips_) epoch_chip(&canvas(), box.max.x + px(6), middle, found->stamp, context_.frame.timeline);
+      if (chips_) epoch_chip(&canvas(), box.max.x + px(6), middle, found->stamp, context_.frame);
       words =
-          concat(found->value, ", timestamp ", epoch_label(found->stamp),
+          concat(found->value, ", timestamp ", epoch_name(seen_, found->stamp),
                  found->durable ? "" : ", not yet persisted", found->changed ? ", stored by this event" : "");
     }
     if (hovered(box)) tooltip(concat(name, ": ", words));
@@ -201,11 +203,11 @@ class RegistersView {
     const bool waits = round.phase == RoundPhase::waiting;
     const std::string count = concat(round.answers, " of ", round.needed);
     const std::string words =
-        waits
-            ? "queued"
-            : concat(round_word(round.phase),
-                     round.stamp ? concat(" ", round.value, " ", epoch_label(round.stamp)) : "", ", ",
-                     round.answered == 0 ? "no server" : labels_of(round.answered, " "), " replied, ", count);
+        waits ? "queued"
+              : concat(round_word(round.phase),
+                       round.stamp ? concat(" ", round.value, " ", epoch_name(seen_, round.stamp)) : "", ", ",
+                       round.answered == 0 ? "no server" : joined_names(seen_, round.answered, " "),
+                       " replied, ", count);
     const std::string key =
         concat("round ", round.id, " ", server_name(context_.frame.observation, server.id));
     const Item self = proposal_item(round.attempt_id, 0);
@@ -220,13 +222,15 @@ class RegistersView {
     if (!detailed_) return void(text({x, middle}, Font::regular, 12, ink.text2, waits ? "queued" : count));
     text({x, middle}, Font::regular, 12, ink.text2, round_word(round.phase));
     x += px(kRoundPhase);
-    if (round.stamp && !waits) epoch_chip(&canvas(), x, middle, round.stamp, context_.frame.timeline);
-    x += px(kRoundChip);
+    const float chip =
+        round.stamp && !waits ? epoch_chip(&canvas(), x, middle, round.stamp, context_.frame) : 0;
+    x += std::max(px(kRoundChip), chip);
     if (waits) return;
     const EpochColours colours = colours_of(round, context_.frame.timeline);
     for (const ServerView& other : seen_.servers) {
       if (is_twin(other.id)) continue;  // A quorum counts identities.
-      draw_slot({x + px(kRoundSlot / 2), middle}, other.id, contains(round.answered, other.id), colours);
+      draw_slot({x + px(kRoundSlot / 2), middle}, server_name(seen_, other.id),
+                contains(round.answered, other.id), colours);
       x += px(kRoundSlot);
     }
     text({x + px(6), middle}, Font::regular, 12, ink.text, count);

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "base/text.h"
+#include "ui/kit/names.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/log_view/proposals.h"
 #include "ui/views/shadow/future_selection.h"
@@ -13,8 +14,8 @@ namespace paxoscope::ui {
 namespace {
 
 /// Returns the width of a chip that shares a cell with its entry's command.
-float inline_chip_width(const ShadowEntry& entry) {
-  return std::ceil(text_width(Font::mono, 11, shadow_name(entry))) + px(6);
+float inline_chip_width(const Observation& seen, const ShadowEntry& entry) {
+  return std::ceil(text_width(Font::mono, 11, with_names(seen, shadow_name(entry)))) + px(6);
 }
 
 }  // namespace
@@ -38,18 +39,19 @@ void GridShadows::draw_band(const ServerView& server, const LogCell& cell, const
     // A narrow cell has lost its command, and names the donor itself.
     if (band.width() >= px(64))
       text(canvas(), band.middle(), Align::centre, Font::semibold, 12, ink.text,
-           "from " + server_label(cell.fetched_from));
+           "from " + server_name(context_.frame.observation, cell.fetched_from));
     return;
   }
-  draw_shadow_band(band, cell, selected_, text_size_);
+  draw_shadow_band(context_.frame.observation, band, cell, selected_, text_size_);
   if (!cell.shadow) return;
   const std::string words =
-      concat("Proposer ", server_label(cell.shadow.proposer), ", counter ", cell.shadow.counter, ", ballot ",
-             epoch_label(cell.shadow.ballot), ", low-water mark ", cell.low_water_mark,
-             cell.cleaned_up ? "; cleaned up" : "");
+      concat("Proposer ", server_name(context_.frame.observation, cell.shadow.proposer), ", counter ",
+             cell.shadow.counter, ", ballot ", epoch_name(context_.frame.observation, cell.shadow.ballot),
+             ", low-water mark ", cell.low_water_mark, cell.cleaned_up ? "; cleaned up" : "");
   offer(concat("shadow ", server.id, " ", cell.index), band,
-        concat(shadow_name(cell.shadow), " at index ", cell.index, " on ", server_label(server.id)), words,
-        cell.attempt_id);
+        concat(with_names(context_.frame.observation, shadow_name(cell.shadow)), " at index ", cell.index,
+               " on ", server_name(context_.frame.observation, server.id)),
+        words, cell.attempt_id);
   if (hovered(band)) tooltip(words);
 }
 
@@ -64,10 +66,11 @@ void GridShadows::adjust_cell(const LogCell& cell, Rect& rect, CellStyle& style)
     return;
   }
   if (!belongs_to(cell.shadow, selected_)) return;
-  const float width = inline_chip_width(cell.shadow);
+  const float width = inline_chip_width(context_.frame.observation, cell.shadow);
   style.lit = rect.width() < width + px(32);
   if (style.lit) return;
-  draw_shadow_chip({rect.min, {rect.min.x + width, rect.max.y}}, cell.shadow, {11, true});
+  draw_shadow_chip(context_.frame.observation, {rect.min, {rect.min.x + width, rect.max.y}}, cell.shadow,
+                   {11, true});
   rect.min.x += width + px(3);
   style.command_first = true;
 }
@@ -94,9 +97,10 @@ void GridShadows::draw_unplaced(const LogGrid& grid, float left, float slot_widt
     if (more == 0) continue;
     const float words = text({x - px(3), cell.middle().y}, Font::semibold, 11, ink.text2,
                              concat("+", std::min<uint64_t>(more, 99)));
-    context_.semantics.add(concat("more pending ", server.id), SemanticRole::text,
-                           concat(more, " more pending at ", server_label(server.id)), "",
-                           Rect{{x - px(3), cell.min.y}, {x + words, cell.max.y}});
+    context_.semantics.add(
+        concat("more pending ", server.id), SemanticRole::text,
+        concat(more, " more pending at ", server_name(context_.frame.observation, server.id)), "",
+        Rect{{x - px(3), cell.min.y}, {x + words, cell.max.y}});
   }
 }
 
@@ -104,15 +108,18 @@ void GridShadows::draw_unplaced_entry(const UnplacedEntry& entry, const Rect& ce
   const bool selected = belongs_to(entry.entry, selected_);
   Rect command = cell;
   if (banded_) {
-    draw_shadow_chip(band, entry.entry, {text_size_, selected});
-  } else if (const float width = inline_chip_width(entry.entry); selected && cell.width() >= width + px(44)) {
-    draw_shadow_chip({cell.min, {cell.min.x + width, cell.max.y}}, entry.entry, {11, true});
+    draw_shadow_chip(context_.frame.observation, band, entry.entry, {text_size_, selected});
+  } else if (const float width = inline_chip_width(context_.frame.observation, entry.entry);
+             selected && cell.width() >= width + px(44)) {
+    draw_shadow_chip(context_.frame.observation, {cell.min, {cell.min.x + width, cell.max.y}}, entry.entry,
+                     {11, true});
     command.min.x += width + px(3);
   }
   draw_unplaced_cell(command, entry, banded_ ? 18 : 14);
   const Rect whole{cell.min, banded_ ? band.max : cell.max};
   const std::string words = concat(entry.label, ", ", entry.status);
-  offer(concat("unplaced ", shadow_name(entry.entry)), whole, unplaced_name(entry), words, entry.attempt_id);
+  offer(concat("unplaced ", shadow_name(entry.entry)), whole,
+        unplaced_name(context_.frame.observation, entry), words, entry.attempt_id);
   if (hovered(whole)) tooltip(words);
 }
 

@@ -30,8 +30,8 @@ bool can_be_altered(const TrayGroup& group) {
 
 std::string group_title(const Observation& seen, const TrayGroup& group) {
   const std::string position = tray_position(seen, group.first());
-  return concat(server_label(group.first().from), "'s ", group.first().name, position.empty() ? "" : ", ",
-                position);
+  return concat(server_name(seen, group.first().from), "'s ", group.first().name,
+                position.empty() ? "" : ", ", position);
 }
 
 void add_alterable_groups(const Observation& seen, const std::vector<TrayGroup>& groups, LieMenu& menu) {
@@ -61,13 +61,13 @@ LieMenu main_lie_page(const Observation& seen, const std::vector<TrayGroup>& gro
   if (!silence.actions.empty()) menu.rows.push_back(std::move(silence));
   for (const ServerView& server : seen.servers) {
     if (contains(byzantine.marked, server.id))
-      menu.rows.push_back({{.label = concat("Standing lies for ", server_label(server.id), "…")},
+      menu.rows.push_back({{.label = concat("Standing lies for ", server_name(seen, server.id), "…")},
                            LiePage{.kind = LiePage::Kind::standing, .server = server.id}});
   }
   for (const ServerId id : servers_in(twins ? byzantine.marked : 0)) {
     if (server_of(seen, twin_address(id)) != nullptr) continue;
-    const std::string twin = server_label(twin_address(id));
-    menu.rows.push_back(acting_row(concat("Start ", twin, " as a copy of ", server_label(id)),
+    const std::string twin = server_name(seen, twin_address(id));
+    menu.rows.push_back(acting_row(concat("Start ", twin, " as a copy of ", server_name(seen, id)),
                                    {.kind = ActionKind::add_twin, .a = id}));
     menu.rows.push_back(acting_row(concat("Start ", twin, " with an empty disk"),
                                    {.kind = ActionKind::add_twin, .a = id, .amount = 1}));
@@ -76,7 +76,7 @@ LieMenu main_lie_page(const Observation& seen, const std::vector<TrayGroup>& gro
   for (const ServerView& server : seen.servers) {
     if (!roles || is_twin(server.id) || contains(byzantine.played, server.id)) continue;
     menu.rows.push_back(
-        acting_row(concat(byzantine.played != 0 ? "Also play as " : "Play as ", server_label(server.id)),
+        acting_row(concat(byzantine.played != 0 ? "Also play as " : "Play as ", server_name(seen, server.id)),
                    {.kind = ActionKind::play_as, .a = server.id, .amount = 1}));
     menu.rows.back().entry.separator_above = menu.rows.size() == first_role + 1;
   }
@@ -108,7 +108,7 @@ LieMenu lies_page(const Observation& seen, const TrayGroup& group) {
   LieMenu menu{group_title(seen, group), {}};
   for (const LieKind kind : group.first().lies) {
     for (const Lie& lie : lie_variants(seen, group.first(), kind))
-      menu.rows.push_back({{.label = capital(lie_phrase(lie, seen.words)) + "…",
+      menu.rows.push_back({{.label = capital(lie_phrase(lie, seen)) + "…",
                             .hint = lie.request.view() == kUnsignedRequest ? "unsigned" : ""},
                            LiePage{.kind = LiePage::Kind::receivers, .group = group.id(), .lie = lie}});
   }
@@ -117,12 +117,12 @@ LieMenu lies_page(const Observation& seen, const TrayGroup& group) {
 
 LieMenu receivers_page(const Observation& seen, const TrayGroup& group, const Lie& lie) {
   const TrayEntry& first = group.first();
-  LieMenu menu{concat(first.name, ": ", lie_phrase(lie, seen.words)), {}};
+  LieMenu menu{concat(first.name, ": ", lie_phrase(lie, seen)), {}};
   LieRow everyone{{.label = "To all of these"}};
   for (const TrayEntry* row : group.rows) {
     if (!is_held(row->state)) continue;
     const Action action{.kind = ActionKind::lie, .message_id = row->message_id, .lie = lie};
-    menu.rows.push_back(acting_row("To " + server_label(row->to), action));
+    menu.rows.push_back(acting_row("To " + server_name(seen, row->to), action));
     everyone.actions.push_back(action);
   }
   if (everyone.actions.size() > 1) menu.rows.push_back(std::move(everyone));
@@ -137,7 +137,7 @@ LieMenu receivers_page(const Observation& seen, const TrayGroup& group, const Li
 }
 
 LieMenu standing_page(const Observation& seen, ServerId id) {
-  LieMenu menu{concat("From now on, ", server_label(id), " will"), {}};
+  LieMenu menu{concat("From now on, ", server_name(seen, id), " will"), {}};
   const auto withhold = [&](const std::string& label, ServerId to, std::string_view type) {
     menu.rows.push_back(acting_row(label, {.kind = ActionKind::withhold,
                                            .a = id,
@@ -149,7 +149,7 @@ LieMenu standing_page(const Observation& seen, ServerId id) {
   withhold("Send nothing at all", 0, {});
   for (const ServerView& server : seen.servers)
     if (!is_twin(server.id) && server.id != identity_of(id))
-      withhold("Send nothing to " + server_label(server.id), server.id, {});
+      withhold("Send nothing to " + server_name(seen, server.id), server.id, {});
   if (seen.byzantine.is_signed) {
     withhold("Send nothing to clients", kClientAddressBase, {});
     menu.rows.push_back(acting_row("Give clients false results", {.kind = ActionKind::lie,

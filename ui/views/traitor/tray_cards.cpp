@@ -85,8 +85,9 @@ std::vector<bool> choose_open_groups(const std::vector<TrayGroup>& groups, size_
 }
 
 /// Says how to get the first message into the tray.
-std::string empty_tray_note(const ByzantineView& byzantine) {
-  const std::string name = server_label(first_of(byzantine.played));
+std::string empty_tray_note(const Observation& seen) {
+  const ByzantineView& byzantine = seen.byzantine;
+  const std::string name = server_name(seen, first_of(byzantine.played));
   if (!byzantine.is_signed)
     return concat("The tray is empty. Press Propose or Time out, click server ", name,
                   ", and then press Play. Heartbeats are not held.");
@@ -173,7 +174,7 @@ void TrayCards::add_note(std::string_view words) {
 void TrayCards::add_standing_lies(ServerId liar) {
   std::string words;
   for (const StandingLie& standing : seen_.byzantine.standing_lies)
-    if (standing.from == liar) append_item(words, " ", standing_lie_sentence(standing, seen_.words));
+    if (standing.from == liar) append_item(words, " ", standing_lie_sentence(standing, seen_));
   if (words.empty()) return;
   const float width = state_.scroll.area().width() - px(2 * (kTrayMargin + kCardPadding) + 60);
   const float height = paragraph(nullptr, {0, 0}, width, 13, 19, 0, words);
@@ -184,7 +185,7 @@ void TrayCards::add_standing_lies(ServerId liar) {
   const Rect stop{{card.max.x - px(60), middle - half}, {card.max.x - px(8), middle + half}};
   context_.semantics.add(concat("standing lies ", liar), SemanticRole::text, words, "",
                          Rect{card.min, {stop.min.x, card.max.y}});
-  const std::string label = concat("End ", server_label(liar), "'s standing lies");
+  const std::string label = concat("End ", server_name(seen_, liar), "'s standing lies");
   if (bar_button(context_, label, stop, {.word = "End", .label = label}))
     actions_.push_back({.kind = ActionKind::stop_lying, .a = liar});
 }
@@ -211,7 +212,8 @@ void TrayCards::draw_head(const Rect& head, const TrayGroup& group, bool open) {
   const bool names_sender =
       count_of(seen_.byzantine.played) != 1 ||
       std::any_of(tray.begin(), tray.end(), [&](const TrayEntry& entry) { return entry.from != first.from; });
-  const std::string name = names_sender ? concat(server_label(first.from), "'s ", first.name) : first.name;
+  const std::string name =
+      names_sender ? concat(server_name(seen_, first.from), "'s ", first.name) : first.name;
   const std::string position = tray_position(seen_, first), progress = tray_progress(group);
   const float middle = head.middle().y + px(open ? 2 : 0), left = head.min.x + px(kCardPadding);
   text(canvas(), {head.max.x - px(16), middle}, Align::centre, Font::icon, open ? 11 : 14,
@@ -223,9 +225,10 @@ void TrayCards::draw_head(const Rect& head, const TrayGroup& group, bool open) {
       left + px(8) + elided_text({left, middle}, Font::semibold, 14, ink.text, name, right - left);
   if (after + text_width(Font::regular, 13, position) <= right)
     text({after, middle}, Font::regular, 13, ink.text2, position);
-  if (!hot_area(context_, concat("tray group ", group.id()), head,
-                concat(server_label(first.from), "'s ", first.name, position.empty() ? "" : ", ", position),
-                progress, SemanticRole::toggle, open ? 1 : 0, 8))
+  if (!hot_area(
+          context_, concat("tray group ", group.id()), head,
+          concat(server_name(seen_, first.from), "'s ", first.name, position.empty() ? "" : ", ", position),
+          progress, SemanticRole::toggle, open ? 1 : 0, 8))
     return;
   state_.opened[group.id()] = !open;
   context_.animating = true;
@@ -241,7 +244,7 @@ Rect TrayCards::option_rect(const Rect& row, size_t position, size_t count) {
 
 std::string TrayCards::describe(const TrayEntry& entry, std::string_view receiver) const {
   const std::string position = tray_position(seen_, entry);
-  return concat(entry.name, " from ", server_label(entry.from), " to ", receiver,
+  return concat(entry.name, " from ", server_name(seen_, entry.from), " to ", receiver,
                 position.empty() ? "" : ", ", position);
 }
 
@@ -270,7 +273,7 @@ void TrayCards::draw_option(const Rect& rect, const TrayOption& option, const Tr
 void TrayCards::draw_row(const Rect& row, const TrayEntry& entry) {
   const Item self{Item::Kind::message, 0, 0, entry.message_id};
   const bool waiting = entry.state == TrayState::waiting, held = is_held(entry.state);
-  const std::string receiver = server_label(entry.to), message = describe(entry, receiver);
+  const std::string receiver = server_name(seen_, entry.to), message = describe(entry, receiver);
   if (hovered(row)) context_.selection.hovering = self;
   if (waiting || context_.selection.lit(self))
     canvas().AddRectFilled({row.min.x + px(4), row.min.y + px(1)}, {row.max.x - px(4), row.max.y - px(1)},
@@ -304,7 +307,7 @@ void TrayCards::draw_row(const Rect& row, const TrayEntry& entry) {
 
   const Rect status{{row.max.x - px(kStatusWidth), row.min.y}, row.max};
   const float right = row.max.x - px(8), middle = row.middle().y;
-  const std::string lie = altered ? capital(lie_phrase(entry.told, seen_.words)) : "";
+  const std::string lie = altered ? capital(lie_phrase(entry.told, seen_)) : "";
   text(canvas(), {right, middle + px(altered ? 8 : 0)}, Align::right, Font::regular, 12,
        waiting ? ink.accent : ink.text2, tray_status(entry.state));
   if (altered)
@@ -348,7 +351,7 @@ void draw_tray_cards(Context& context, const Rect& area, bool rewrites, std::vec
       const bool reveals = std::exchange(state.revealed, shown) != shown;
       for (size_t i = 0; i < groups.size(); ++i) cards.add_group(groups[i], open[i], reveals && i == next);
     } else if (byzantine.played != 0) {
-      cards.add_note(empty_tray_note(byzantine));
+      cards.add_note(empty_tray_note(context.frame.observation));
     }
   }
   state.scroll.end(cards.height());

@@ -7,9 +7,11 @@
 #include "base/text.h"
 #include "scenarios/run/run.h"
 #include "ui/kit/draw.h"
+#include "ui/kit/names.h"
 #include "ui/kit/view.h"
 #include "ui/views/log_view/request_colours.h"
 #include "view/describe_text.h"
+#include "view/server_names.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -77,7 +79,7 @@ bool user_empties_tray(const Run& run) {
 }
 
 std::string tray_position(const Observation& seen, const TrayEntry& entry) {
-  std::string position = entry.epoch ? epoch_chip_text(entry.epoch, seen.words) : "";
+  std::string position = entry.epoch ? with_names(seen, epoch_chip_text(entry.epoch, seen.words)) : "";
   if (entry.slot.index != 0)
     append_item(position, ", ", "index ", entry.slot.index);
   else if (entry.slot.request != 0)
@@ -121,7 +123,7 @@ std::vector<TrayOption> tray_options(const Observation& seen, const TrayEntry& e
   return options;
 }
 
-std::string lie_phrase(const Lie& lie, const ProtocolWords& words) {
+std::string lie_phrase(const Lie& lie, const Observation& seen) {
   const std::string_view request = lie.request.view().empty() ? "another request" : lie.request.view();
   switch (lie.kind) {
     case LieKind::none:
@@ -129,9 +131,9 @@ std::string lie_phrase(const Lie& lie, const ProtocolWords& words) {
     case LieKind::other_request:
       return concat("name ", request, " instead");
     case LieKind::next_view:
-      return concat("use the next ", words.epoch);
+      return concat("use the next ", seen.words.epoch);
     case LieKind::previous_view:
-      return concat("use the previous ", words.epoch);
+      return concat("use the previous ", seen.words.epoch);
     case LieKind::next_index:
       return "use the next index";
     case LieKind::previous_index:
@@ -147,27 +149,27 @@ std::string lie_phrase(const Lie& lie, const ProtocolWords& words) {
     case LieKind::corrupt_snapshot:
       return "corrupt the snapshot";
     case LieKind::forge:
-      return concat("forge it in ", server_label(lie.in_name_of), "'s name");
+      return concat("forge it in ", server_name(seen, lie.in_name_of), "'s name");
   }
   return {};
 }
 
-std::string standing_lie_sentence(const StandingLie& standing, const ProtocolWords& words) {
+std::string standing_lie_sentence(const StandingLie& standing, const Observation& seen) {
   const std::string receiver = standing.to == 0                    ? ""
                                : standing.to == kClientAddressBase ? " to a client"
-                                                                   : " to " + server_label(standing.to);
+                                                                   : " to " + server_name(seen, standing.to);
   const std::string messages =
       concat("every ", standing.type.view().empty() ? "message" : standing.type.view(), receiver);
   if (standing.lie.kind == LieKind::none)
-    return concat(server_label(standing.from), " withholds ", messages, ".");
-  return concat(server_label(standing.from), " alters ", messages, ": ", lie_phrase(standing.lie, words),
+    return concat(server_name(seen, standing.from), " withholds ", messages, ".");
+  return concat(server_name(seen, standing.from), " alters ", messages, ": ", lie_phrase(standing.lie, seen),
                 ".");
 }
 
-std::string exemption_phrase(const ByzantineView& byzantine) {
+std::string exemption_phrase(const ByzantineView& byzantine, const std::vector<std::string>& names) {
   if (byzantine.marked == 0) return {};
-  return concat(listed_servers(byzantine.marked), count_of(byzantine.marked) == 1 ? " is" : " are",
-                " exempt");
+  return concat(with_server_names(listed_servers(byzantine.marked), names),
+                count_of(byzantine.marked) == 1 ? " is" : " are", " exempt");
 }
 
 std::string tolerance_warning(const Observation& seen) {

@@ -53,11 +53,11 @@ struct TrayOption {
 std::vector<TrayOption> tray_options(const Observation& seen, const TrayEntry& entry);
 
 /// Returns what a lie does to a message, as in "name y=2 instead".
-std::string lie_phrase(const Lie& lie, const ProtocolWords& words);
+std::string lie_phrase(const Lie& lie, const Observation& seen);
 /// Returns "A withholds every Commit to C."
-std::string standing_lie_sentence(const StandingLie& standing, const ProtocolWords& words);
+std::string standing_lie_sentence(const StandingLie& standing, const Observation& seen);
 /// Returns "A is exempt" or "A and B are exempt" for the Byzantine servers, or else an empty string.
-std::string exemption_phrase(const ByzantineView& byzantine);
+std::string exemption_phrase(const ByzantineView& byzantine, const std::vector<std::string>& names = {});
 /// Returns a warning if more servers are Byzantine than the protocol tolerates, or else an empty string.
 std::string tolerance_warning(const Observation& seen);
 

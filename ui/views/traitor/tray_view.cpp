@@ -9,6 +9,7 @@
 #include "base/address.h"
 #include "base/text.h"
 #include "ui/kit/bar_button.h"
+#include "ui/kit/names.h"
 #include "ui/views/traitor/lie_menu.h"
 #include "ui/views/traitor/tray_cards.h"
 #include "ui/views/traitor/tray_model.h"
@@ -30,27 +31,30 @@ std::string tray_title(const Observation& seen) {
   const ByzantineView& byzantine = seen.byzantine;
   if (byzantine.marked == 0) return "Play the traitor";
   if (byzantine.played == 0)
-    return concat(count_of(byzantine.marked) == 1 ? "Server " : "Servers ", listed_servers(byzantine.marked),
+    return concat(count_of(byzantine.marked) == 1 ? "Server " : "Servers ",
+                  names_in_words(seen, byzantine.marked),
                   count_of(byzantine.marked) == 1 ? " is Byzantine" : " are Byzantine");
   const ServerView* server = server_of(seen, first_of(byzantine.played));
   const bool leads = count_of(byzantine.played) == 1 && server != nullptr && server->role == Role::leader;
-  return concat("You are ", listed_servers(byzantine.played),
+  return concat("You are ", names_in_words(seen, byzantine.played),
                 leads ? concat(", the ", seen.words.leader) : "");
 }
 
-std::string tray_introduction(const ByzantineView& byzantine) {
+std::string tray_introduction(const Observation& seen) {
+  const ByzantineView& byzantine = seen.byzantine;
   if (byzantine.played == 0)
     return "Take over a server. Its messages then wait here until you choose what each receiver gets, and "
            "the invariants no longer cover it.";
-  return concat(count_of(byzantine.played) == 1 ? server_label(first_of(byzantine.played)) + "'s" : "Their",
-                " messages wait here until you choose who gets what.");
+  return concat(
+      count_of(byzantine.played) == 1 ? server_name(seen, first_of(byzantine.played)) + "'s" : "Their",
+      " messages wait here until you choose who gets what.");
 }
 
 std::string tray_hint(const Observation& seen, const TrayStyle& style) {
   const ByzantineView& byzantine = seen.byzantine;
   if (!seen.servers.empty() && is_twin(seen.servers.back().id) && style.twins)
-    return concat("Use Partition to put ", server_label(identity_of(seen.servers.back().id)), " and ",
-                  server_label(seen.servers.back().id),
+    return concat("Use Partition to put ", server_name(seen, identity_of(seen.servers.back().id)), " and ",
+                  server_name(seen, seen.servers.back().id),
                   " on different sides. Each side then hears its own story.");
   if (byzantine.played == 0) return {};
   if (!byzantine.is_signed)
@@ -64,7 +68,7 @@ std::string tray_hint(const Observation& seen, const TrayStyle& style) {
   if (byzantine.standing_lies.empty() && group_tray(byzantine).size() > kFirstRoundGroups)
     return "To watch the others cope without you, choose Other lies and then Fall silent. Play no longer "
            "pauses.";
-  return concat("Clients sign the requests. You can sign as ", listed_servers(byzantine.played),
+  return concat("Clients sign the requests. You can sign as ", names_in_words(seen, byzantine.played),
                 ", but a message that you forge in another name is rejected.");
 }
 
@@ -84,7 +88,7 @@ class TrayView {
     const bool explains = style_.heading && area_.height() >= px(kMinExplainedHeight);
     if (style_.heading) draw_title();
     if (explains || byzantine.marked == 0)
-      draw_text("tray introduction", tray_introduction(byzantine), ink.text2);
+      draw_text("tray introduction", tray_introduction(seen_), ink.text2);
     if (style_.heading) draw_text("tray warning", tolerance_warning(seen_), ink.danger);
     if (byzantine.played == 0 && style_.stop_playing) draw_servers();
     if (byzantine.marked == 0) return std::move(actions_);
@@ -135,12 +139,12 @@ class TrayView {
   void draw_servers() {
     constexpr size_t kMaxWithWords = 7;
     const bool words = seen_.servers.size() <= kMaxWithWords;
-    const float width = px(words ? 84 : 44);
+    const float width = px(!words ? 44 : seen_.names.empty() ? 84 : 100);
     Rect row = take(tray_button_height());
     for (const ServerView& server : seen_.servers) {
       if (is_twin(server.id)) continue;
       if (row.width() < width) row = take(tray_button_height());
-      const std::string letter = server_label(server.id), label = "Play as " + letter;
+      const std::string letter = server_name(seen_, server.id), label = "Play as " + letter;
       if (bar_button(context_, "tray " + label, {row.min, {row.min.x + width, row.max.y}},
                      {.word = words ? label : letter, .label = label, .style = ButtonStyle::filled}))
         actions_.push_back({.kind = ActionKind::play_as, .a = server.id, .amount = 1});
@@ -160,7 +164,7 @@ class TrayView {
   ImVec2 draw_buttons() {
     auto& page = context_.memory.of<std::optional<LiePage>>(kLieMenu);
     const ServerId single = server_to_split();
-    const std::string whom = single != 0 ? "Server " + server_label(single) : "";
+    const std::string whom = single != 0 ? "Server " + server_name(seen_, single) : "";
     const BarButton lies{.word = "Other lies", .opens_menu = true, .selected = page.has_value()};
     BarButton split{
         .word = "Split into twins", .label = "Split into twins", .value = whom, .enabled = single != 0};

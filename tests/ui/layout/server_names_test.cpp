@@ -1,0 +1,142 @@
+// A lab whose servers have names shows no server's letter anywhere, and has room for the names.
+#include "view/server_names.h"
+
+#include <doctest/doctest.h>
+
+#include <set>
+#include <string>
+
+#include "base/ascii.h"
+#include "base/text.h"
+#include "tests/required.h"
+#include "tests/ui/input.h"
+#include "tests/ui/layout/layout_faults_of.h"
+#include "ui/views/panels/panels.h"
+
+namespace paxoscope::ui::server_names_layout_test {
+
+/// Returns whether `text` has one of the letters A to E on its own. "A" may be the article if it begins a
+/// sentence and a word follows.
+bool has_server_letter(std::string_view text) {
+  for (size_t i = 0; i < text.size(); ++i) {
+    const std::string_view before = text.substr(0, i), after = text.substr(i + 1);
+    if (text[i] < 'A' || text[i] > 'E' || (i > 0 && is_ascii_alphanumeric(before.back())) ||
+        (!after.empty() && (is_ascii_alphanumeric(after[0]) || after[0] == '_')))
+      continue;
+    const bool begins_sentence = i == 0 || before.ends_with(". ") || before.ends_with(": ");
+    if (text[i] != 'A' || !begins_sentence || !after.starts_with(' ') || !is_article_before(after.substr(1)))
+      return true;
+  }
+  return false;
+}
+
+/// A run of five servers with the longest names, a client, a crash and messages in flight.
+struct NamedLab : Shown {
+  std::set<std::string> findings;
+
+  NamedLab(const std::string& protocol, int width, int height) : Shown(App::Fixed(), width, height) {
+    Scenario scenario = required(load_scenario(R"(title = "Named servers"
+duration = "1s"
+[cluster]
+servers = 5
+first_leader = "A"
+[[client]]
+server = "B"
+think = "80ms"
+)",
+                                               "named"));
+    scenario.world.names = required(parse_server_names("S11", 5));
+    auto run = required(Run::create(scenario, {.protocol = protocol}));
+    run->seek_time(200'000);
+    for (const char* action : {"crash E", "cut B-D", "propose A x=1"})
+      REQUIRE(run->perform(required(parse_action(action))));
+    run->step(StepUnit::change);
+    app.load(std::move(run));
+    app.frame(now += 0.02);
+    activate("Dismiss the notice");
+    check();
+  }
+
+  /// Returns false if there is no such control.
+  bool activate(std::string_view label) {
+    const SemanticItem* item = find_control(label);
+    if (item == nullptr) return false;
+    app.semantics().activate(item->id);
+    app.frame(now += 0.02);
+    return true;
+  }
+
+  void check() {
+    const std::vector<LayoutBox> boxes = record_frame(*this);
+    const auto look_at = [&](const char* kind, const std::string& words) {
+      if (has_server_letter(words)) findings.insert(concat(kind, words, "\n"));
+    };
+    for (const LayoutBox& box : boxes)
+      if (box.kind == LayoutBox::Kind::text) look_at("drawn: ", box.name);
+    for (const SemanticItem& item : app.semantics().items()) {
+      look_at("label: ", label_of(app.semantics(), item));
+      look_at("value: ", app.semantics().text().substr(item.value_at, item.value_length));
+    }
+    findings.insert(layout_faults(boxes, app.semantics(), {200, 12}));
+  }
+
+  void visit_panels() {
+    if (find("More tools") == nullptr) press("Tools");
+    const Observation seen = app.run()->observe({1, 1});
+    for (const Panel& panel : panels()) {
+      const std::string name = panel.id == PanelId::why          ? "Why?"
+                               : panel.id == PanelId::invariants ? "Safe"
+                                                                 : name_of(panel, seen);
+      if (!activate(name) && activate("More tools")) {
+        app.frame(now += 0.02);
+        if (!activate(name)) activate("More tools");
+      }
+      check();
+    }
+  }
+
+  [[nodiscard]] std::string report() const {
+    std::string lines;
+    for (const std::string& finding : findings) lines += finding;
+    return lines;
+  }
+};
+
+TEST_CASE("server names: the search for letters tells a server from the article") {
+  CHECK(has_server_letter("ballot 5·A"));
+  CHECK(has_server_letter("A sends Prepare"));
+  CHECK(has_server_letter("to C"));
+  CHECK_FALSE(has_server_letter("Rule B3. A crown marks A1."));
+}
+
+TEST_CASE("server names: no panel of any protocol shows a letter, and three characters fit") {
+  for (const std::string& protocol : known_protocols()) {
+    NamedLab lab(protocol, 1280, 720);
+    lab.visit_panels();
+    CHECK_MESSAGE(lab.report().empty(), concat(protocol, "\n", lab.report()));
+  }
+}
+
+TEST_CASE("server names: they fit on a phone") {
+  NamedLab lab("omnipaxos", 390, 844);
+  lab.visit_panels();
+  CHECK_MESSAGE(lab.report().empty(), lab.report());
+}
+
+TEST_CASE("server names: menus and the traitor's tray use them") {
+  NamedLab lab("pbft", 1440, 900);
+  for (const char* entry : {"Crash a server…", "Disk faults…", "Play as S11"}) {
+    lab.press("More faults");
+    lab.check();
+    lab.press(entry);
+    lab.check();
+    press_key(lab, ImGuiKey_Escape);
+  }
+  REQUIRE(lab.app.run()->perform(required(parse_action("propose A y=2"))));
+  lab.to(260'000);
+  lab.open_tool("Traitor");
+  lab.check();
+  CHECK_MESSAGE(lab.report().empty(), lab.report());
+}
+
+}  // namespace paxoscope::ui::server_names_layout_test

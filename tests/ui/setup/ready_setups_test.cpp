@@ -1,0 +1,120 @@
+// Naming the servers, and Paxos with two proposers and three acceptors.
+#include <string>
+#include <vector>
+
+#include "tests/required.h"
+#include "tests/ui/input.h"
+#include "tests/ui/layout/layout_faults_of.h"
+
+namespace paxoscope::ui::ready_setups_test {
+
+using Names = std::vector<std::string>;
+
+struct Lab : Shown {
+  explicit Lab(const char* id = "empty-lab") : Shown(id, 0, 1280) {}
+  void choose_setup(const char* entry) {
+    press("Protocol");
+    press(entry);
+  }
+  void act(const char* tool, const std::string& server) {
+    press(tool);
+    press("Server " + server);
+  }
+  void step_until(std::string_view words) {
+    for (int steps = 0; app.run()->observe({1, 1}).event.title.find(words) == std::string::npos; ++steps) {
+      REQUIRE(steps < 20);
+      press("Step forward");
+    }
+  }
+  const WorldConfig& world() { return app.run()->scenario().world; }
+};
+
+TEST_CASE("server names: renaming keeps the actions, the branches and the moment") {
+  Lab lab;
+  for (const TimeUs time_us : {200'000, 100'000}) {
+    lab.to(time_us);
+    lab.act("Crash", time_us == 100'000 ? "B" : "C");
+  }
+  lab.to(600'000);
+  const uint64_t event = lab.app.run()->event(), hash = lab.app.run()->state_hash();
+  const auto check_run = [&](const Names& names) {
+    CHECK(lab.world().names == names);
+    CHECK(lab.app.run()->event() == event);
+    CHECK(lab.app.run()->state_hash() == hash);
+    CHECK(lab.app.run()->branches().size() == 2);
+  };
+  lab.choose_setup("Name the servers S1, S2…");
+  check_run({"S1", "S2", "S3"});
+  CHECK(required(load_scenario(lab.app.run()->scenario().edited_source, "")).world.names ==
+        lab.world().names);
+
+  lab.press("Setup");
+  CHECK(lab.value("Server names") == "S1 S2 S3");
+  lab.press("Server names");
+  type_text(lab, "X Y");
+  CHECK(lab.value("Setup error").starts_with("Server names: give 3 names"));
+  type_text(lab, " Z");
+  lab.press("Rename the servers");
+  check_run({"X", "Y", "Z"});
+
+  lab.choose_setup("Name the servers A, B…");
+  check_run({});
+  lab.press("Undo the last action");
+  CHECK(lab.app.run()->branches().size() == 1);
+}
+
+TEST_CASE("server names: renaming keeps a script's narration") {
+  Lab lab("three-regions");
+  const size_t steps = lab.app.run()->lesson().size();
+  REQUIRE(steps > 0);
+  lab.choose_setup("Name the servers S1, S2…");
+  CHECK(lab.find("Server S1") != nullptr);
+  CHECK(lab.app.run()->lesson().size() == steps);
+}
+
+TEST_CASE("server names: Setup takes them from typed logs, and continues them in a larger cluster") {
+  Lab lab;
+  lab.press("Setup");
+  lab.press("Initial logs as terms");
+  type_text(lab, "S1: 1, S2: 1 1, S3: 1");
+  CHECK(lab.value("Server names") == "S1 S2 S3");
+  lab.press("Add a server");
+  lab.press("Apply and rerun");
+  CHECK(lab.world().names == Names{"S1", "S2", "S3", "S4"});
+}
+
+TEST_CASE("two proposers: one choice sets up a duel, and Undo brings the previous run back") {
+  Lab lab;
+  lab.act("Crash", "B");
+  lab.choose_setup("Paxos: 2 proposers, 3 acceptors");
+  CHECK(lab.app.run()->journal().empty());
+  CHECK(layout_faults_of(lab) == "");
+  CHECK(lab.find("Server P1")->y == lab.find("Server P2")->y);
+  CHECK(lab.find("Server P1")->x < lab.find("Server P2")->x);
+  CHECK(lab.find("Server A1")->x < lab.find("Server A3")->x);
+  lab.act("Propose", "P1");
+  lab.step_until("sends Accept");
+  lab.act("Propose", "P2");
+  for (const char* preempted : {"P1", "P2", "P1", "P2"}) {
+    lab.step_until("sends Accept");
+    lab.act("Time out", preempted);
+  }
+  const Observation seen = lab.app.run()->observe({1, 1});
+  CHECK(seen.chosen.empty());
+  CHECK(seen.servers[1].epoch.number >= 3);
+  while (!lab.app.run()->journal().empty()) lab.press("Undo the last action");
+  lab.press("Undo: restore the previous run");
+  CHECK(lab.world().servers.size() == 3);
+}
+
+TEST_CASE("two proposers: Setup has the same roles as a preset") {
+  Lab lab;
+  lab.choose_setup("Paxos");
+  lab.press("Setup");
+  lab.press("Use 2 proposers and 3 acceptors");
+  lab.press("Apply and rerun");
+  CHECK(lab.world().names == Names{"P1", "P2", "A1", "A2", "A3"});
+  CHECK(count_of(lab.world().roles.acceptors) == 3);
+}
+
+}  // namespace paxoscope::ui::ready_setups_test

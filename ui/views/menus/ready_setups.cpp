@@ -1,0 +1,97 @@
+#include "ui/views/menus/ready_setups.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/assert.h"
+#include "base/text.h"
+#include "protocols.h"
+#include "scenarios/file/setup_edit.h"
+#include "scenarios/file/writer.h"
+#include "scenarios/run/run.h"
+#include "view/server_names.h"
+
+namespace paxoscope::ui {
+namespace {
+
+/// Returns the position of the first protocol whose servers can have separate roles.
+size_t position_with_roles(const std::vector<std::string>& ids) {
+  const auto found = std::find_if(ids.begin(), ids.end(), [](const std::string& id) {
+    const auto* protocol = find_protocol(id);
+    return protocol != nullptr && protocol->info().supports.roles;
+  });
+  PAXO_ASSERT(found != ids.end());
+  return static_cast<size_t>(found - ids.begin());
+}
+
+void toggle_numbered_names(Context& context) {
+  const Scenario& scenario = context.frame.scenario;
+  const char* typed = scenario.world.names.empty() ? "S1" : "";
+  const auto source = renamed_source(scenario, *parse_server_names(typed, scenario.world.servers.size()));
+  if (source)
+    ask(context, cmd::ApplySetup{*source});
+  else
+    context.semantics.say(source.error().text);
+}
+
+}  // namespace
+
+Result<std::string> renamed_source(Scenario scenario, std::vector<std::string> names) {
+  scenario.world.names = std::move(names);
+  return write_scenario(scenario);
+}
+
+std::string two_proposers_source() {
+  const std::vector<std::string> ids = known_protocols();
+  return concat("protocols = [\"", ids[position_with_roles(ids)], R"("]
+title = "Two proposers, three acceptors"
+duration = "1min"
+[cluster]
+servers = 5
+names = ["P1", "P2", "A1", "A2", "A3"]
+proposers = ["A", "B"]
+acceptors = ["C", "D", "E"]
+learners = ["A", "B"]
+election_timeout = "400ms"
+[network]
+latency = "10ms"
+[options]
+textbook = true
+[optimizations]
+refusal_replies = true
+[[step]]
+at = "0s"
+do = "delay Accept 30ms"
+)");
+}
+
+void use_two_proposers(WorldConfig& world) {
+  const Result<Scenario> model = load_scenario(two_proposers_source(), "");
+  PAXO_ASSERT(model.has_value());
+  set_cluster_size(world, static_cast<uint32_t>(model->world.servers.size()), 0);
+  world.roles = model->world.roles;
+  world.names = model->world.names;
+  world.first_leader = 0;
+}
+
+int popup_protocol_menu(Context& context, ImVec2 at, const Rect& view, std::string_view title,
+                        const std::vector<std::string>& protocols, std::vector<MenuEntry> entries) {
+  const size_t with_roles = position_with_roles(protocols);
+  const int proposers_entry = static_cast<int>(with_roles) + 1;
+  entries.insert(entries.begin() + proposers_entry,
+                 {.label = concat(entries[with_roles].label, ": 2 proposers, 3 acceptors")});
+  const int names_entry = static_cast<int>(entries.size());
+  const bool has_letters = context.frame.scenario.world.names.empty();
+  entries.push_back(
+      {.label = has_letters ? "Name the servers S1, S2…" : "Name the servers A, B…", .icon = icon::pencil});
+  const int chosen = popup_menu(context, "protocol", at, view, title, entries, 208);
+  if (chosen == proposers_entry)
+    ask(context, cmd::ApplySetup{two_proposers_source()});
+  else if (chosen == names_entry)
+    toggle_numbered_names(context);
+  else
+    return chosen > proposers_entry ? chosen - 1 : chosen;
+  return kMenuClosed;
+}
+
+}  // namespace paxoscope::ui
