@@ -140,7 +140,7 @@ TEST_CASE(
   CHECK(verdict->y + verdict->height <= lab.find("Apply and rerun")->y);
 }
 
-TEST_CASE("setup panel: a Paxos cluster's roles can be chosen, as long as each role has a server") {
+TEST_CASE("setup panel: a Paxos cluster's roles can be chosen, and it needs no learner") {
   Lab lab;
   CHECK(lab.count("Roles of server") == 0);
   lab.press("Protocol");
@@ -149,7 +149,7 @@ TEST_CASE("setup panel: a Paxos cluster's roles can be chosen, as long as each r
     lab.press(lab.beginning(std::string("Roles of server ") + server));
     lab.press(roles);
   };
-  for (const char* server : {"A", "B", "C"}) assign(server, "Acceptor, learner");
+  for (const char* server : {"A", "B", "C"}) assign(server, "Acceptor");
   CHECK(lab.value("Setup error") == "The cluster needs at least one proposer and one acceptor.");
   assign("A", "Proposer");
   lab.press("Apply and rerun");

@@ -51,7 +51,7 @@ servers = 5
 names = ["P1", "P2", "A1", "A2", "A3"]
 proposers = ["A", "B"]
 acceptors = ["C", "D", "E"]
-learners = ["A", "B"]
+learners = []
 election_timeout = "400ms"
 [network]
 latency = "10ms"

@@ -117,7 +117,9 @@ std::string draft_error(const SetupDraft& draft) {
   if (!draft.fields.invalid.empty()) return draft.fields.invalid.begin()->second.message;
   if (!draft.names_error.empty()) return draft.names_error;
   if (!draft.logs.error().empty()) return "Correct the initial logs first.";
-  if (!draft.world.roles.fit(set_of(draft.world.servers)))
+  Roles roles = draft.world.roles;
+  roles.learners |= roles.proposers;  // A proposer learns the outcome of its own ballots.
+  if (!roles.fit(set_of(draft.world.servers)))
     return "The cluster needs at least one proposer and one acceptor.";
   return draft.source ? "" : concat("Cannot apply: ", draft.source.error().text, ".");
 }
@@ -239,6 +241,8 @@ class SetupSections {
     }
     if (!names.empty() && check_server_names(names))
       replace_names(resize_server_names(names, world_.servers.size()));
+    else if (draft_.names_error.empty())  // The last keystroke may have adopted names that this one removed.
+      replace_names(resize_server_names(world_.names, world_.servers.size()));
   }
 
   void optimizations() {
