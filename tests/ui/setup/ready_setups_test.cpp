@@ -65,11 +65,17 @@ TEST_CASE("server names: renaming keeps the actions, the branches and the moment
 
 TEST_CASE("server names: renaming keeps a script's narration") {
   Lab lab("three-regions");
-  const size_t steps = lab.app.run()->lesson().size();
-  REQUIRE(steps > 0);
+  const auto narration = [&] {
+    std::string words;
+    for (const LessonStep& step : lab.app.run()->lesson()) words += step.text;
+    return words;
+  };
+  const std::string lettered = narration();
   lab.choose_setup("Name the servers S1, S2…");
   CHECK(lab.find("Server S1") != nullptr);
-  CHECK(lab.app.run()->lesson().size() == steps);
+  CHECK(narration().find("S1") != std::string::npos);
+  lab.choose_setup("Name the servers A, B…");
+  CHECK(narration() == lettered);
 }
 
 TEST_CASE("server names: Setup takes them from typed logs, and continues them in a larger cluster") {
@@ -81,6 +87,11 @@ TEST_CASE("server names: Setup takes them from typed logs, and continues them in
   lab.press("Add a server");
   lab.press("Apply and rerun");
   CHECK(lab.world().names == Names{"S1", "S2", "S3", "S4"});
+  lab.to(100'000);
+  const uint64_t event = lab.app.run()->event();
+  lab.choose_setup("Name the servers A, B…");
+  CHECK(lab.find("Server A") != nullptr);
+  CHECK(lab.app.run()->event() == event);
 }
 
 TEST_CASE("two proposers: one choice sets up a duel, and Undo brings the previous run back") {
@@ -112,7 +123,11 @@ TEST_CASE("two proposers: Setup has the same roles as a preset") {
   lab.choose_setup("Paxos");
   lab.press("Setup");
   lab.press("Use 2 proposers and 3 acceptors");
+  lab.press("Initial logs as terms");
+  type_text(lab, "A1: promised 5, A3: promised 5");
   lab.press("Apply and rerun");
+  REQUIRE(lab.world().initial_logs.size() == 2);
+  CHECK(lab.world().initial_logs[1].server == 5);
   CHECK(lab.world().names == Names{"P1", "P2", "A1", "A2", "A3"});
   CHECK(count_of(lab.world().roles.acceptors) == 3);
 }

@@ -24,9 +24,26 @@ size_t position_with_roles(const std::vector<std::string>& ids) {
   return static_cast<size_t>(found - ids.begin());
 }
 
+bool has_letters(const WorldConfig& world) {
+  return server_name(world.names, 1) == server_label(1);
+}
+
+/// The loader writes the servers' names into the narration. This reads the narration again without them.
+void restore_lettered_narration(Scenario& scenario) {
+  std::string source = scenario.edited_source;
+  const size_t line = source.find("\nnames = ");
+  if (line == std::string::npos) return;
+  source.erase(line, source.find('\n', line + 1) - line);
+  if (Result<Scenario> lettered = load_scenario(source, scenario.id)) {
+    scenario.summary = std::move(lettered->summary);
+    scenario.steps = std::move(lettered->steps);
+    scenario.lesson = std::move(lettered->lesson);
+  }
+}
+
 void toggle_numbered_names(Context& context) {
   const Scenario& scenario = context.frame.scenario;
-  const char* typed = scenario.world.names.empty() ? "S1" : "";
+  const char* typed = has_letters(scenario.world) ? "S1" : "";
   const auto source = renamed_source(scenario, *parse_server_names(typed, scenario.world.servers.size()));
   if (source)
     ask(context, cmd::ApplySetup{*source});
@@ -37,6 +54,10 @@ void toggle_numbered_names(Context& context) {
 }  // namespace
 
 Result<std::string> renamed_source(Scenario scenario, std::vector<std::string> names) {
+  restore_lettered_narration(scenario);
+  // Without names of its own, a scenario would take those of its initial logs.
+  if (names.empty() && !names_in_logs(scenario.world).empty())
+    for (const ServerId id : scenario.world.servers) names.push_back(server_label(id));
   scenario.world.names = std::move(names);
   return write_scenario(scenario);
 }
@@ -81,9 +102,9 @@ int popup_protocol_menu(Context& context, ImVec2 at, const Rect& view, std::stri
   entries.insert(entries.begin() + proposers_entry,
                  {.label = concat(entries[with_roles].label, ": 2 proposers, 3 acceptors")});
   const int names_entry = static_cast<int>(entries.size());
-  const bool has_letters = context.frame.scenario.world.names.empty();
-  entries.push_back(
-      {.label = has_letters ? "Name the servers S1, S2…" : "Name the servers A, B…", .icon = icon::pencil});
+  entries.push_back({.label = has_letters(context.frame.scenario.world) ? "Name the servers S1, S2…"
+                                                                        : "Name the servers A, B…",
+                     .icon = icon::pencil});
   const int chosen = popup_menu(context, "protocol", at, view, title, entries, 208);
   if (chosen == proposers_entry)
     ask(context, cmd::ApplySetup{two_proposers_source()});

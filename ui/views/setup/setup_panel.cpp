@@ -80,11 +80,11 @@ size_t position_in(const std::vector<T>& items, const T& wanted) {
 /// Checks the draft, and writes the scenario that "Apply and rerun" would run.
 void validate_draft(SetupDraft& draft, const Scenario& original) {
   const ProtocolInfo& protocol = find_protocol(draft.protocol)->info();
-  draft.logs.parse(protocol);
-  draft.world.initial_logs = draft.logs.logs();
   const auto names = parse_server_names(draft.typed_names, draft.world.servers.size());
   draft.names_error = names ? "" : concat("Server names: ", without_marks(names.error().text), ".");
   draft.world.names = names ? *names : resize_server_names(draft.world.names, draft.world.servers.size());
+  draft.logs.parse(protocol, draft.world.names);
+  draft.world.initial_logs = draft.logs.logs();
   draft.logs.judge(draft.world, protocol);
   Scenario scenario = original;
   scenario.duration_us = draft.duration_us;
@@ -230,19 +230,14 @@ class SetupSections {
     names_replaced_ = changed_ = true;
   }
 
-  /// Adopts the names that the typed logs use, such as S1 to S5, if they are valid as server names.
+  /// Adopts the names that the typed logs use, such as S1 to S5. Otherwise it returns to the names from
+  /// before the edit, because the last keystroke may have adopted others.
   void adopt_typed_names() {
-    std::vector<std::string> names;
-    for (const InitialLog& log : draft_.logs.logs()) {
-      if (log.name.empty()) continue;
-      for (auto id = static_cast<ServerId>(names.size() + 1); id <= log.server; ++id)
-        names.push_back(server_label(id));
-      names[log.server - 1] = log.name;
-    }
-    if (!names.empty() && check_server_names(names))
-      replace_names(resize_server_names(names, world_.servers.size()));
-    else if (draft_.names_error.empty())  // The last keystroke may have adopted names that this one removed.
-      replace_names(resize_server_names(world_.names, world_.servers.size()));
+    if (!draft_.names_error.empty()) return;
+    world_.initial_logs = draft_.logs.logs();
+    const std::vector<std::string> typed = names_in_logs(world_);
+    const bool keeps_names = typed.empty() || draft_.logs.uses_server_names();
+    replace_names(keeps_names ? resize_server_names(world_.names, world_.servers.size()) : typed);
   }
 
   void optimizations() {
@@ -370,7 +365,7 @@ class SetupSections {
     if (draft_.logs.edit(fields_, draft_.fields.editing == TypedLogs::kFieldName)) {
       changed_ = true;
       restart_edit();
-      draft_.logs.parse(protocol);
+      draft_.logs.parse(protocol, world_.names);
       ServerId last = 0;
       for (const InitialLog& log : draft_.logs.logs())
         last = std::max({last, log.server, log.voted_for.value_or(0)});

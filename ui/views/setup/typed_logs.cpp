@@ -33,6 +33,22 @@ std::string remarks_on(const WorldConfig& world, const ProtocolInfo& protocol) {
   return ignored.empty() ? remarks : concat(remarks, " ", ignored, ".");
 }
 
+/// Gives each log to the server with its name. Returns false, and changes nothing, unless all have one.
+bool move_to_named_servers(std::vector<InitialLog>& logs, const std::vector<std::string>& names) {
+  ServerId moved[kMaxServers + 1] = {};
+  for (const InitialLog& log : logs) {
+    const auto name = std::find(names.begin(), names.end(), log.name);
+    if (name == names.end() || log.server > kMaxServers) return false;
+    moved[log.server] = static_cast<ServerId>(name - names.begin() + 1);
+  }
+  for (InitialLog& log : logs) {
+    log.server = moved[log.server];
+    const ServerId vote = log.voted_for.value_or(0);
+    if (vote <= kMaxServers && moved[vote] != 0) log.voted_for = moved[vote];
+  }
+  return true;
+}
+
 }  // namespace
 
 void TypedLogs::assign(const std::vector<InitialLog>& logs) {
@@ -40,11 +56,13 @@ void TypedLogs::assign(const std::vector<InitialLog>& logs) {
   for (const InitialLog& log : logs) append_item(text_, "\n", format_initial_log(log, logs));
 }
 
-void TypedLogs::parse(const ProtocolInfo& protocol) {
+void TypedLogs::parse(const ProtocolInfo& protocol, const std::vector<std::string>& names) {
   has_acceptors_ = protocol.supports.initial_acceptors;
   revealed_ = false;
   ParsedLogs parsed = parse_typed_state(text_, protocol);
   logs_ = std::move(parsed.logs);
+  names_ = names;
+  uses_server_names_ = move_to_named_servers(logs_, names);
   lines_ = std::move(parsed.lines);
   for (size_t& line : lines_) ++line;
   syntax_warning_ = std::move(parsed.warning);
@@ -59,7 +77,6 @@ void TypedLogs::report(Status status, size_t line, const std::string& message) {
 }
 
 void TypedLogs::judge(const WorldConfig& world, const ProtocolInfo& protocol) {
-  names_ = world.names;
   if (!syntax_error_.empty()) return report(Status::error, syntax_error_line_, syntax_error_ + ".");
   for (size_t i = 0; i < logs_.size(); ++i)
     if (!contains(first_members(world), logs_[i].server))

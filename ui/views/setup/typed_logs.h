@@ -16,8 +16,11 @@ class TypedLogs {
 
   /// Replaces the text with one line for each log.
   void assign(const std::vector<InitialLog>& logs);
-  /// Reads the text in the notation for `protocol`. Call it after either has changed.
-  void parse(const ProtocolInfo& protocol);
+  /// Reads the text in the notation for `protocol`. If every log begins with one of `names`, it belongs to
+  /// that server. Call it after any of these has changed.
+  void parse(const ProtocolInfo& protocol, const std::vector<std::string>& names);
+  /// Returns whether the last parse() found one of its names before every log.
+  [[nodiscard]] bool uses_server_names() const { return uses_server_names_; }
   /// Draws the text box with a preview of its entries. Returns true if the user has changed the text.
   bool edit(Fields& fields, bool has_keyboard);
   /// Judges the logs as those of `world`. Call it after the text, the cluster or the protocol has changed.
@@ -42,7 +45,8 @@ class TypedLogs {
   void draw_preview(const Rect& area) const;
 
   std::string text_;
-  std::vector<std::string> names_;  ///< The servers' names when the logs were last judged.
+  std::vector<std::string> names_;
+  bool uses_server_names_ = false;
   std::vector<InitialLog> logs_;
   std::vector<size_t> lines_;  ///< The line of each log, counted from 1.
   std::string syntax_warning_;
