@@ -24,15 +24,17 @@ bool has_server_letter(std::string_view text) {
         (!after.empty() && (is_ascii_alphanumeric(after[0]) || after[0] == '_')))
       continue;
     const bool begins_sentence = i == 0 || before.ends_with(". ") || before.ends_with(": ");
-    if (text[i] != 'A' || !begins_sentence || !after.starts_with(' ') || !is_article_before(after.substr(1)))
-      return true;
+    const bool noun_follows =
+        after.starts_with(" dashed ") || (after.starts_with(' ') && is_article_before(after.substr(1)));
+    if (text[i] != 'A' || !begins_sentence || !noun_follows) return true;
   }
   return false;
 }
 
 /// A run of five servers with the longest names, a client, a crash and messages in flight.
 struct NamedLab : Shown {
-  std::set<std::string> findings;
+  std::set<std::string> listed;
+  std::string findings;  ///< A line for each, after the place where it was first seen.
 
   NamedLab(const std::string& protocol, int width, int height) : Shown(App::Fixed(), width, height) {
     Scenario scenario = required(load_scenario(R"(title = "Named servers"
@@ -46,7 +48,7 @@ think = "80ms"
 )",
                                                "named"));
     scenario.world.names = required(parse_server_names("S11", 5));
-    auto run = required(Run::create(scenario, {.protocol = protocol}));
+    auto run = required(Run::create(scenario, {.protocol = protocol, .switches_off = {}}));
     run->seek_time(200'000);
     for (const char* action : {"crash E", "cut B-D", "propose A x=1"})
       REQUIRE(run->perform(required(parse_action(action))));
@@ -54,7 +56,7 @@ think = "80ms"
     app.load(std::move(run));
     app.frame(now += 0.02);
     activate("Dismiss the notice");
-    check();
+    check("start");
   }
 
   /// Returns false if there is no such control.
@@ -66,10 +68,15 @@ think = "80ms"
     return true;
   }
 
-  void check() {
+  void note(const std::string& place, const std::string& finding) {
+    if (!finding.empty() && listed.insert(finding).second) findings += concat(place, ": ", finding);
+  }
+
+  /// A menu overlaps what is under it, so only its text is checked.
+  void check(const std::string& place, bool has_menu = false) {
     const std::vector<LayoutBox> boxes = record_frame(*this);
     const auto look_at = [&](const char* kind, const std::string& words) {
-      if (has_server_letter(words)) findings.insert(concat(kind, words, "\n"));
+      if (has_server_letter(words)) note(place, concat(kind, words, "\n"));
     };
     for (const LayoutBox& box : boxes)
       if (box.kind == LayoutBox::Kind::text) look_at("drawn: ", box.name);
@@ -77,7 +84,7 @@ think = "80ms"
       look_at("label: ", label_of(app.semantics(), item));
       look_at("value: ", app.semantics().text().substr(item.value_at, item.value_length));
     }
-    findings.insert(layout_faults(boxes, app.semantics(), {200, 12}));
+    if (!has_menu) note(place, layout_faults(boxes, app.semantics(), {200, 12}));
   }
 
   void visit_panels() {
@@ -91,14 +98,8 @@ think = "80ms"
         app.frame(now += 0.02);
         if (!activate(name)) activate("More tools");
       }
-      check();
+      check(name);
     }
-  }
-
-  [[nodiscard]] std::string report() const {
-    std::string lines;
-    for (const std::string& finding : findings) lines += finding;
-    return lines;
   }
 };
 
@@ -113,30 +114,30 @@ TEST_CASE("server names: no panel of any protocol shows a letter, and three char
   for (const std::string& protocol : known_protocols()) {
     NamedLab lab(protocol, 1280, 720);
     lab.visit_panels();
-    CHECK_MESSAGE(lab.report().empty(), concat(protocol, "\n", lab.report()));
+    CHECK_MESSAGE(lab.findings.empty(), concat(protocol, "\n", lab.findings));
   }
 }
 
 TEST_CASE("server names: they fit on a phone") {
   NamedLab lab("omnipaxos", 390, 844);
   lab.visit_panels();
-  CHECK_MESSAGE(lab.report().empty(), lab.report());
+  CHECK_MESSAGE(lab.findings.empty(), lab.findings);
 }
 
 TEST_CASE("server names: menus and the traitor's tray use them") {
   NamedLab lab("pbft", 1440, 900);
   for (const char* entry : {"Crash a server…", "Disk faults…", "Play as S11"}) {
     lab.press("More faults");
-    lab.check();
+    lab.check("More faults", true);
     lab.press(entry);
-    lab.check();
+    lab.check(entry, true);
     press_key(lab, ImGuiKey_Escape);
   }
   REQUIRE(lab.app.run()->perform(required(parse_action("propose A y=2"))));
   lab.to(260'000);
   lab.open_tool("Traitor");
-  lab.check();
-  CHECK_MESSAGE(lab.report().empty(), lab.report());
+  lab.check("Traitor");
+  CHECK_MESSAGE(lab.findings.empty(), lab.findings);
 }
 
 }  // namespace paxoscope::ui::server_names_layout_test

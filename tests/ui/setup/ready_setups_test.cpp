@@ -104,10 +104,10 @@ TEST_CASE("two proposers: one choice sets up a duel, and Undo brings the previou
   CHECK(lab.find("Server P1")->x < lab.find("Server P2")->x);
   CHECK(lab.find("Server A1")->x < lab.find("Server A3")->x);
   lab.act("Propose", "P1");
-  lab.step_until("sends Accept");
+  lab.step_until("proposes its own value");
   lab.act("Propose", "P2");
   for (const char* preempted : {"P1", "P2", "P1", "P2"}) {
-    lab.step_until("sends Accept");
+    lab.step_until("proposes its own value");
     lab.act("Time out", preempted);
   }
   const Observation seen = lab.app.run()->observe({1, 1});

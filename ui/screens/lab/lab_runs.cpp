@@ -143,8 +143,8 @@ Result<std::string> LabRuns::apply_setup(const std::string& source) {
     if (!lab) return tl::unexpected<Error>(lab.error());
     (*lab)->seek(1);  // This event says that Accept messages are slow.
     replace_undoably(std::move(*lab));
-    return "For a duel, Propose at P1 and at P2, and then Step. Whenever one of them sends Accept, Time out "
-           "the other.";
+    return "For a duel, Propose at P1 and at P2, and then Step. Whenever one of them proposes its value, "
+           "Time out the other.";
   }
   if (scenario->world.names != current()->scenario().world.names &&
       renamed_source(current()->scenario(), scenario->world.names).value_or("") == source) {

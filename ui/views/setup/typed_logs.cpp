@@ -131,8 +131,10 @@ bool TypedLogs::edit(Fields& fields, bool has_keyboard) {
     canvas().AddRectFilled({box.min.x + px(2), top}, {box.min.x + px(5), top + Fields::line_height()},
                            ink.danger);
   }
-  return fields.lines(kFieldName, {box.min, {has_preview ? split : box.max.x, box.max.y}}, text_,
-                      has_acceptors_ ? "A: promised 5 accepted 3 x\nB: promised 5" : "A: 1 1 2\nB: 1 1");
+  return fields.lines(
+      kFieldName, {box.min, {has_preview ? split : box.max.x, box.max.y}}, text_,
+      with_server_names(has_acceptors_ ? "A: promised 5 accepted 3 x\nB: promised 5" : "A: 1 1 2\nB: 1 1",
+                        names_));
 }
 
 void TypedLogs::draw_preview(const Rect& area) const {

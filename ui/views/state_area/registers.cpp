@@ -257,12 +257,12 @@ class RegistersView {
     x += px(24);
     words("value, coloured by timestamp");
     if (row.max.x - x > px(72)) {
-      draw_slot({x + px(8), middle}, 1, true, colours);
+      draw_slot({x + px(8), middle}, server_name(seen_, 1), true, colours);
       x += px(16);
       words("replied");
     }
     if (row.max.x - x > px(104)) {
-      draw_slot({x + px(8), middle}, 2, false, colours);
+      draw_slot({x + px(8), middle}, server_name(seen_, 2), false, colours);
       x += px(16);
       words("no reply yet");
     }
