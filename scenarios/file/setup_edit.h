@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "scenarios/file/scenario.h"
+#include "world/describe_names.h"
 #include "world/initial_logs.h"
 #include "world/placement.h"
 

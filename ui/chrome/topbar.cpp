@@ -17,6 +17,7 @@
 #include "ui/views/algorithm/code_listing.h"
 #include "ui/views/live/live_view.h"
 #include "ui/views/menus/cluster_sizes.h"
+#include "ui/views/menus/ready_setups.h"
 #include "ui/views/script/steps.h"
 
 namespace paxoscope::ui {
@@ -113,7 +114,7 @@ void protocol_menu(Context& context, const Rect& whole, float top, TopBarView& v
   const bool alone = view.beside.empty();
   entries.push_back({.label = alone ? "Compare side by side\u2026" : "Right side\u2026", .hint = alone ? "" : protocol_name(view.beside),
                      .icon = icon::columns, .separator_above = true});
-  const int chosen = popup_menu(context, "protocol", {view.protocol_left, top}, whole, alone ? "" : "Left side", entries, 208);
+  const int chosen = popup_protocol_menu(context, {view.protocol_left, top}, whole, alone ? "" : "Left side", ids, entries);
   if (chosen == kMenuOpen) return;
   view.menu = TopMenu::none;
   context.animating = true;

@@ -15,7 +15,7 @@ TEST_CASE("answers tool: it opens after logs are typed, and plays each proof as 
   Shown lab("empty-lab", 0, 1440);
   type_logs(lab, "S1: 1 2 4, S2: 1 2, S3: 1 2, S4: 1, S5: 1 3");
   lab.press("Reveal: Can a real run produce this state?");
-  CHECK(lab.value("Initial log check").find("S1 is A, S2 is B") != std::string::npos);
+  CHECK(lab.value("Server names") == "S1 S2 S3 S4 S5");
   lab.press("Apply and rerun");
   const Run& run = *lab.app.run();
   CHECK(run.scenario().world.textbook);
@@ -28,7 +28,7 @@ TEST_CASE("answers tool: it opens after logs are typed, and plays each proof as 
   lab.press("Votes for S4");
   CHECK(lab.value("Reason for S4") == "S1 refuses: its last term is 4, and S4's is 1.");
 
-  lab.press("Show that E can win");
+  lab.press("Show that S5 can win");
   CHECK(run.world().host(5)->facts.leads.number == 5);
   CHECK(run.branches().size() == 2);
   CHECK(lab.value("Moment of the answers") == "For the initial state");

@@ -78,8 +78,13 @@ think = "80ms"
     const auto look_at = [&](const char* kind, const std::string& words) {
       if (has_server_letter(words)) note(place, concat(kind, words, "\n"));
     };
-    for (const LayoutBox& box : boxes)
-      if (box.kind == LayoutBox::Kind::text) look_at("drawn: ", box.name);
+    for (size_t i = 0; i < boxes.size(); ++i) {
+      if (boxes[i].kind != LayoutBox::Kind::text) continue;
+      // A paragraph is drawn in pieces, which may part the article from its noun.
+      const std::string next = i + 1 < boxes.size() ? boxes[i + 1].name : "";
+      const bool continues = boxes[i].name == "A" && next[0] >= 'a' && next[0] <= 'z';
+      look_at("drawn: ", continues ? concat("A ", next) : boxes[i].name);
+    }
     for (const SemanticItem& item : app.semantics().items()) {
       look_at("label: ", label_of(app.semantics(), item));
       look_at("value: ", app.semantics().text().substr(item.value_at, item.value_length));

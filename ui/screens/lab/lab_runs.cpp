@@ -141,10 +141,9 @@ Result<std::string> LabRuns::apply_setup(const std::string& source) {
   if (source == two_proposers_source()) {
     auto lab = Run::create(*scenario, {});
     if (!lab) return tl::unexpected<Error>(lab.error());
-    (*lab)->seek(1);  // This event says that Accept messages are slow.
+    (*lab)->seek(1);  // This event delays the Accept messages, and its step says how to stage a duel.
     replace_undoably(std::move(*lab));
-    return "For a duel, Propose at P1 and at P2, and then Step. Whenever one of them proposes its value, "
-           "Time out the other.";
+    return "";
   }
   if (scenario->world.names != current()->scenario().world.names &&
       renamed_source(current()->scenario(), scenario->world.names).value_or("") == source) {

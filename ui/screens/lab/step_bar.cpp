@@ -49,7 +49,7 @@ void draw_safety_button(Context& context, const Rect& row) {
   const float x = std::round(rect.middle().x - (text_width(face, 14, word) + px(21)) / 2);
   quorum_mark(canvas(), {x + px(8), rect.middle().y}, 8, safe);
   text({x + px(21), rect.middle().y}, face, 14, colour, word);
-  const std::string exempt = exemption_phrase(seen.byzantine);
+  const std::string exempt = exemption_phrase(seen.byzantine, seen.names);
   if (!exempt.empty() && hovered(rect))
     tooltip(concat("The invariants cover only correct servers, so ", exempt, "."));
   if (hot_area(context, "safety", rect, word,

@@ -8,6 +8,7 @@
 #include "scenarios/answers/answer_sheet.h"
 #include "scenarios/run/proof_branch.h"
 #include "scenarios/run/run.h"
+#include "ui/kit/names.h"
 #include "ui/kit/reveal.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
@@ -243,7 +244,7 @@ class AnswersColumn {
     }
     for (const ProofOffer& offer : row.proofs) {
       const bool is_open = kept_.proof && kept_.proof->claim == offer.claim;
-      if (press("Show that " + offer.claim, place(offer.label), offer.label, icon::play, is_open))
+      if (press(with_names(context_.frame.observation, "Show that " + offer.claim), place(offer.label), offer.label, icon::play, is_open))
         want(offer.claim);
     }
     if (x > indent) y_ += button_height() + px(6);

@@ -197,7 +197,7 @@ class ElectionTable {
     x += chip_width_ + size(6);
     canvas().AddLine({x, middle}, {x + size(14), middle}, ink.text2, line_width(1));
     arrow_head(canvas(), {x + size(18), middle}, {1, 0}, size(6), ink.text2);
-    label(x + size(24), middle, hand_over_text(election), ink.text, right_ - x - size(24));
+    label(x + size(24), middle, with_names(seen_, hand_over_text(election)), ink.text, right_ - x - size(24));
   }
 
   static std::string heard_words(const ElectionView& election) {

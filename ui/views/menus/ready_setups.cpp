@@ -65,7 +65,7 @@ Result<std::string> renamed_source(Scenario scenario, std::vector<std::string> n
 std::string two_proposers_source() {
   const std::vector<std::string> ids = known_protocols();
   return concat("protocols = [\"", ids[position_with_roles(ids)], R"("]
-title = "Two proposers, three acceptors"
+title = "Two proposers"
 duration = "1min"
 [cluster]
 servers = 5
@@ -83,6 +83,8 @@ refusal_replies = true
 [[step]]
 at = "0s"
 do = "delay Accept 30ms"
+say = "Stage a duel"
+text = "**Propose** at P1 and at P2, and then **Step**. Whenever one proposes its value, **Time out** the other."
 )");
 }
 

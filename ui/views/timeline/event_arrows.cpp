@@ -12,6 +12,7 @@
 #include "ui/views/log_view/request_colours.h"
 #include "ui/views/recording/tested_frame.h"
 #include "view/message_text.h"
+#include "view/server_names.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -44,9 +45,9 @@ struct ArrowLabel {
 };
 
 /// A reply goes without its name, which its request gives.
-ArrowLabel label_of_arrow(const ArrowRecord& arrow, size_t lane_count) {
+ArrowLabel label_of_arrow(const std::vector<std::string>& names, const ArrowRecord& arrow, size_t lane_count) {
   const ReplyKind reply = arrow.traits.reply;
-  std::string value = brief_text(arrow);
+  std::string value = with_server_names(brief_text(arrow), names);
   if (arrow.held) append_item(value, ", ", traces::held_text(arrow));
   if (reply != ReplyKind::positive && reply != ReplyKind::negative) return {arrow.name, std::move(value)};
   if (lane_count > kMaxLanesWithReplyWords || value.empty()) return {"", "", reply};
@@ -128,7 +129,7 @@ std::vector<PlacedArrow> place_arrows(const Context& context, const EventPlane& 
 }
 
 std::string describe_arrow(const Observation& seen, const ArrowRecord& arrow) {
-  const std::string value = brief_text(arrow);
+  const std::string value = with_server_names(brief_text(arrow), seen.names);
   const std::string words =
       concat(arrow.name, value.empty() ? "" : " (" + value + ")", " from ", server_name(seen, arrow.from),
              " to ", server_name(seen, arrow.to), arrow.held ? ", " + traces::held_text(arrow) : "");
@@ -245,7 +246,7 @@ float event_gap(const Frame& frame, uint64_t event, bool downwards) {
   float gap = px(2);
   for (const ArrowRecord& arrow : arrows_sent_by(timeline, event, event)) {
     if (is_background(frame, arrow)) continue;
-    return downwards ? px(30) : std::max(px(24), label_of_arrow(arrow, lane_count).width() * 0.7f);
+    return downwards ? px(30) : std::max(px(24), label_of_arrow({}, arrow, lane_count).width() * 0.7f);
   }
   if (event < timeline.origins.size()) {
     const OriginRecord& origin = timeline.origins[static_cast<size_t>(event)];
@@ -296,7 +297,7 @@ void draw_event_arrow_labels(Context& context, const EventPlane& plane, LabelRoo
       if (failed && !of_story && plane.along(arrow.sent_event + 1) - plane.along(arrow.sent_event) < px(20))
         continue;
       if (!named.empty() && named.front()->sent_event != arrow.sent_event) named.clear();
-      const ArrowLabel label = label_of_arrow(arrow, plane.servers.size());
+      const ArrowLabel label = label_of_arrow(context.frame.observation.names, arrow, plane.servers.size());
       const auto shares_label = [&](const ArrowRecord* other) {
         return type_of(*other) == type_of(arrow) && brief_text(*other) == brief_text(arrow);
       };
