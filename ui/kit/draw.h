@@ -59,19 +59,9 @@ void wedge(Canvas& list, ImVec2 tip, ImVec2 base, float half, ImU32 colour);
 /// Ringed tick (ok) or ringed dash (danger), radius in CSS pixels.
 void quorum_mark(Canvas& list, ImVec2 centre, float css_radius, bool good);
 
-/// Chip 20 high with "5·A". Returns its width; `list` null measures only. `x_left` is its left edge. `prefix` precedes the
-/// label, as in "term 3".
-float epoch_chip(Canvas* list, float x_left, float middle_y, const Epoch& epoch, const Timeline& timeline,
-                 std::string_view prefix = {});
 /// Returns "term 4", "view 2" or "2·E". A bare number gets the protocol's word, which a ballot does not need.
 std::string epoch_chip_text(const Epoch& epoch, const ProtocolWords& words);
-/// Draws the chip that all views share, with `epoch_chip_text` in the epoch's colours, and returns its width. It is 20 high at
-/// size 12 and grows with `css_size`. A null `list` only measures.
-float epoch_chip(Canvas* list, float x_left, float middle_y, const Epoch& epoch, const Timeline& timeline,
-                 const ProtocolWords& words, float css_size = 12);
-/// Small ringed server letter. Returns its width.
-float server_badge(Canvas* list, float x_left, float middle_y, ServerId id);
-/// The same for a server that may have a name of its own.
+/// Draws a small ringed server name, and returns its width.
 float server_badge(Canvas* list, float x_left, float middle_y, std::string_view name);
 /// Draws a server's letter or name in a disc. A name is set smaller if it needs to be.
 void server_name_in_disc(Canvas& list, ImVec2 centre, float radius, float css_size, ImU32 colour, std::string_view name);

@@ -80,10 +80,10 @@ think = "80ms"
     };
     for (size_t i = 0; i < boxes.size(); ++i) {
       if (boxes[i].kind != LayoutBox::Kind::text) continue;
-      // A paragraph is drawn in pieces, which may part the article from its noun.
-      const std::string next = i + 1 < boxes.size() ? boxes[i + 1].name : "";
-      const bool continues = boxes[i].name == "A" && next[0] >= 'a' && next[0] <= 'z';
-      look_at("drawn: ", continues ? concat("A ", next) : boxes[i].name);
+      // A paragraph is drawn word by word, which parts the article from its noun.
+      const std::string phrase = concat("A ", i + 1 < boxes.size() ? boxes[i + 1].name : "");
+      const bool continues = boxes[i].name == "A" && app.semantics().text().find(phrase) != std::string::npos;
+      look_at("drawn: ", continues ? phrase : boxes[i].name);
     }
     for (const SemanticItem& item : app.semantics().items()) {
       look_at("label: ", label_of(app.semantics(), item));

@@ -112,6 +112,7 @@ TEST_CASE("two proposers: one choice sets up a duel, and Undo brings the previou
   }
   const Observation seen = lab.app.run()->observe({1, 1});
   CHECK(seen.chosen.empty());
+  CHECK(lab.app.semantics().text().find("whenever one proposes its value") != std::string::npos);
   CHECK(seen.servers[1].epoch.number >= 3);
   while (!lab.app.run()->journal().empty()) lab.press("Undo the last action");
   lab.press("Undo: restore the previous run");

@@ -84,7 +84,8 @@ refusal_replies = true
 at = "0s"
 do = "delay Accept 30ms"
 say = "Stage a duel"
-text = "**Propose** at P1 and at P2, and then **Step**. Whenever one proposes its value, **Time out** the other."
+text = """**Propose** at P1, and **Step** until it proposes its value. Then **Propose** at P2, and step on. \
+From now on, whenever one proposes its value, **Time out** the other."""
 )");
 }
 
@@ -108,12 +109,14 @@ int popup_protocol_menu(Context& context, ImVec2 at, const Rect& view, std::stri
                                                                         : "Name the servers A, B…",
                      .icon = icon::pencil});
   const int chosen = popup_menu(context, "protocol", at, view, title, entries, 208);
-  if (chosen == proposers_entry)
+  if (chosen == proposers_entry) {
     ask(context, cmd::ApplySetup{two_proposers_source()});
-  else if (chosen == names_entry)
+    if (!phone()) ask(context, cmd::ShowPanel{PanelId::script});  // It says how to stage a duel.
+  } else if (chosen == names_entry) {
     toggle_numbered_names(context);
-  else
+  } else {
     return chosen > proposers_entry ? chosen - 1 : chosen;
+  }
   return kMenuClosed;
 }
 
