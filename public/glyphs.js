@@ -5,6 +5,15 @@ const kFaces = [[400, 'system-ui, sans-serif'], [600, 'system-ui, sans-serif'], 
 // A few characters are many times wider than the font size. They are cropped.
 const kMaxEms = 4;
 
+/**
+ * Returns whether the app's whole fonts may have a character: Latin Extended, Greek and Cyrillic.
+ * @param {number} codePoint
+ */
+export const isEuropeanLetter = (codePoint) => (codePoint >= 0x100 && codePoint <= 0x491) || codePoint === 0x1E9E;
+
+/** @param {number} advance */
+export const blankGlyph = (advance) => ({advance, left: 0, top: 0, width: 0, height: 0, pixels: new Uint8ClampedArray()});
+
 /** @type {CanvasRenderingContext2D | null} */
 let context = null;
 
@@ -17,7 +26,7 @@ let context = null;
  */
 export function drawGlyph(codePoint, face, em) {
   context ??= document.createElement('canvas').getContext('2d', {willReadFrequently: true});
-  if (!context) return {advance: em, left: 0, top: 0, width: 0, height: 0, pixels: new Uint8ClampedArray()};
+  if (!context) return blankGlyph(em);
   const side = Math.ceil(kMaxEms * em);
   if (context.canvas.height < side || context.canvas.width < side) context.canvas.width = context.canvas.height = side;
   const [weight, families] = kFaces[face];

@@ -1,6 +1,6 @@
 // The texts of the scenarios. The first is part of the app; the others come in one file, when one of them is wanted or
 // when a person begins to use the page, so that later choices need no network. Released editions, which only
-// older links need, come in a file of their own, and so do the built-in counterexamples.
+// older links need, come in a file of their own, and so do the built-in counterexamples and the fonts' rarer letters.
 import {fetchJson, pageBuild} from './build.js';
 import {decodeLink, kReleasedEdition} from './link.js';
 
@@ -65,11 +65,29 @@ export function createLibrary(app) {
   const fetchReleased = fetcher('released.json', storeAs('released'));
   const fetchCounterexamples = fetcher('counterexamples.json', (content) => { counterexamples = content; });
 
+  const fetchFonts = fetcher('fonts.json', (faces) => faces.forEach(
+    (face, index) => app.replaceFace(index, Uint8Array.from(atob(face), (byte) => byte.charCodeAt(0)))));
+  /** @type {'unwanted' | 'arriving' | 'settled'} */
+  let fonts = 'unwanted';
+
   for (const sign of ['pointerdown', 'keydown']) {
     window.addEventListener(sign, () => Promise.allSettled([fetchTexts(), fetchCounterexamples()]), {once: true, capture: true, passive: true});
   }
 
   return {
+    /**
+     * Starts to fetch the fonts with all European letters, and returns whether they are still on their way.
+     * @param {() => void} onSettled Called when they have arrived, or cannot be fetched.
+     */
+    awaitsFonts(onSettled) {
+      if (fonts !== 'unwanted') return fonts === 'arriving';
+      fonts = 'arriving';
+      fetchFonts().catch(() => app.replaceFace(0, '')).then(() => {  // After a failure, the browser draws those letters.
+        fonts = 'settled';
+        onSettled();
+      });
+      return true;
+    },
     /** Resolves when every text is here, the released editions included. */
     fetchTexts: () => Promise.all([fetchTexts(), fetchReleased()]).then(() => {}),
     /** Hands all texts to the app's search. If they cannot be fetched, it lacks the captions and asks again when next opened. */

@@ -7,7 +7,7 @@ import {watchCanvasSize} from './canvas.js';
 import {say, showFailure, showProgress, startScreen} from './cards.js';
 import {answerParent} from './embed.js';
 import {createFrames} from './frames.js';
-import {drawGlyph} from './glyphs.js';
+import {blankGlyph, drawGlyph, isEuropeanLetter} from './glyphs.js';
 import {keepWhenUnloaded} from './keep.js';
 import {listenToKeys} from './keyboard.js';
 import {createLecture} from './lecture.js';
@@ -47,7 +47,9 @@ async function start() {
   canvas.height = Math.round(canvas.clientHeight * devicePixelRatio);
   canvas.getContext('webgl2', {alpha: false, antialias: false, depth: false, stencil: false});
   const app = await loadModule(createApp, new URL('./app.wasm', import.meta.url), {
-    onProgress: showProgress, drawGlyph,
+    onProgress: showProgress,
+    drawGlyph: (codePoint, face, em) => (isEuropeanLetter(codePoint) && library.awaitsFonts(() => frames.wake())
+      ? blankGlyph(0.6 * em) : drawGlyph(codePoint, face, em)),
     onCopy: copyToClipboard, onScenario: (id) => address.openScenario(id),
     onExam: (exam) => drawAhead(exam), onSearch: (order) => startSearch(order, library, () => frames.wake()),
     counterexamples: () => library.counterexamples(() => frames.wake()),

@@ -36,8 +36,8 @@ endif()
 add_library(paxoscope_bindings OBJECT ${binding_sources})
 target_link_libraries(paxoscope_bindings PUBLIC paxoscope_scenarios)
 
-# Its own table of scenarios, without most texts: the linker takes none from the library once it has one.
-paxoscope_module(app ${app_sources} ${PAXOSCOPE_PAGE_BUILTIN_SOURCE})
+# Its own table of scenarios, without most texts, and its own fonts: the linker takes neither from the library once it has one.
+paxoscope_module(app ${app_sources} ${PAXOSCOPE_PAGE_BUILTIN_SOURCE} ${PAXOSCOPE_GENERATED_DIR}/ui/font_data_page.cpp)
 target_link_libraries(app PRIVATE paxoscope_bindings paxoscope_ui imgui_gl)
 paxoscope_small(app paxoscope_bindings)
 # No glue for what the screen does not ask of GL.
@@ -79,7 +79,7 @@ file(GLOB script_files CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/*.js ${CMAKE_
 list(FILTER script_files EXCLUDE REGEX "/service-worker\\.js$")
 set(copies "")
 set(minified "")
-foreach(file ${page_files} ${script_files} ${PAXOSCOPE_PAGE_SCENARIOS})
+foreach(file ${page_files} ${script_files} ${PAXOSCOPE_PAGE_SCENARIOS} ${PAXOSCOPE_GENERATED_DIR}/ui/fonts.json)
   get_filename_component(name ${file} NAME)
   set(copy ${PROJECT_BINARY_DIR}/${name})
   if(file IN_LIST page_modules)
@@ -131,7 +131,8 @@ paxoscope_write_notices(${notices})
 
 # --- the service worker knows every file of the page by its content
 set(first_files ${page} ${app_files})
-set(later_files ${PROJECT_BINARY_DIR}/counterexamples.json ${PROJECT_BINARY_DIR}/scenarios.json ${PROJECT_BINARY_DIR}/released.json ${notices} ${qrcode} ${encoders})
+set(later_files ${PROJECT_BINARY_DIR}/counterexamples.json ${PROJECT_BINARY_DIR}/scenarios.json ${PROJECT_BINARY_DIR}/released.json
+    ${PROJECT_BINARY_DIR}/fonts.json ${notices} ${qrcode} ${encoders})
 foreach(file ${page_files} loader.js simulation.js link.js)
   get_filename_component(name ${file} NAME)
   if(name MATCHES "^(survival|sample-failure|slides-|live)")  # a page of its own, and files that are fetched on request
@@ -189,7 +190,7 @@ add_custom_command(
 
 # Every step of a target waits for the programs that the target depends on, so the steps that need no program have their own.
 add_custom_target(site-assets DEPENDS ${copies} ${encoders} ${manual}/index.html)
-add_dependencies(site-assets scenario-sources)
+add_dependencies(site-assets scenario-sources font-sources)
 add_custom_target(site ALL DEPENDS ${compressed})
 add_dependencies(site site-assets book-pages)
 install(FILES ${site_files} ${compressed} DESTINATION .)

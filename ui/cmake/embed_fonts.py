@@ -2,13 +2,17 @@
 
 Text faces keep the alphabets of Europe's Latin, Greek and Cyrillic scripts, and the signs the screen uses; the icon face keeps
 the icons that THEME_H names in its `namespace icon`.
+The page starts with fewer letters (font_data_page.cpp), and fetches the whole text faces when it needs them (fonts.json).
 Outlines are rounded to a grid that is finer than a twentieth of a pixel at the largest size on the densest
 screen; what only font menus and layout engines read is left out.
 """
 
+import base64
 import io
+import json
 import os
 import re
+import struct
 import sys
 
 from fontTools import subset
@@ -23,6 +27,7 @@ GREEK = [0x37E, *range(0x384, 0x3CF)]
 CYRILLIC = [*range(0x400, 0x460), *map(ord, "Ґґ")]
 SIGNS = [*map(ord, "‐‑–—−•…‘’‚“”„‹›′‰€₴₽№™→←↑↓↔⇒≤≥≠✓✗∅∈∞≈√⊥∧∨")]
 TEXT = LATIN + GREEK + CYRILLIC + SIGNS
+PAGE_TEXT = [point for point in LATIN if point < 0x100] + [*map(ord, "Ωα")] + SIGNS
 
 # The grid of each face: a fraction of its own, so that stems stay even.
 UNITS_PER_EM = {"inter_regular": 704, "inter_semibold": 704, "jetbrains_mono": 500, "font_awesome": 448}
@@ -44,6 +49,7 @@ struct FontData {
 %s
 }  // namespace paxoscope::ui
 """
+SOURCE = '#include "ui/font_data.h"\n\nnamespace paxoscope::ui {\n\n%s}  // namespace paxoscope::ui\n'
 
 
 def icons_of(theme_header):
@@ -128,9 +134,34 @@ def ranges_of(points):
     return bounds
 
 
+def font_ranges(data: bytes) -> list[int]:
+    """Returns a font's characters as FontData::ranges has them."""
+    return [*ranges_of(TTFont(io.BytesIO(data)).getBestCmap()), 0]
+
+
+def definition(name: str, data: bytes) -> str:
+    """Returns the C++ that defines the FontData `name`."""
+    font = TTFont(io.BytesIO(data))
+    metrics = (font["hhea"].ascent, font["hhea"].descent, font["head"].unitsPerEm)
+    rows = "\n".join("    " + "".join(f"{byte}," for byte in data[at : at + 32]) for at in range(0, len(data), 32))
+    ranges = ", ".join(map(hex, font_ranges(data)))
+    fields = f"{name}_bytes, {len(data)}u, {metrics[0]}, {metrics[1]}, {metrics[2]}, {name}_ranges"
+    return (
+        f"static const unsigned char {name}_bytes[] = {{\n{rows}\n}};\n"
+        f"static const unsigned short {name}_ranges[] = {{{ranges}}};\n"
+        f"const FontData {name} = {{{fields}}};\n\n"
+    )
+
+
+def fetched_form(data: bytes) -> str:
+    """Returns a font for fonts.json: its ranges as little-endian 16-bit numbers and then its file, in Base64."""
+    ranges = font_ranges(data)
+    return base64.b64encode(struct.pack(f"<{len(ranges)}H", *ranges) + data).decode("ascii")
+
+
 def main(theme_header, folder, *fonts):
     os.makedirs(folder, exist_ok=True)
-    declared, defined = "", ""
+    declared, whole, page, fetched = "", "", "", []
     for entry in fonts:
         name, path = entry.split("=", 1)
         icons = name == "font_awesome"
@@ -140,21 +171,21 @@ def main(theme_header, folder, *fonts):
         if icons and absent:
             sys.exit(f"{path} has no glyph for {[hex(p) for p in absent]}")
         data = subset_bytes(path, [p for p in points if p in known], UNITS_PER_EM[name])
-        font = TTFont(io.BytesIO(data))
-        metrics = (font["hhea"].ascent, font["hhea"].descent, font["head"].unitsPerEm)
-        rows = "\n".join(
-            "    " + "".join(f"{byte}," for byte in data[at : at + 32]) for at in range(0, len(data), 32)
-        )
         declared += f"extern const FontData {name};\n"
-        defined += f"static const unsigned char {name}_bytes[] = {{\n{rows}\n}};\n"
-        ranges = ", ".join(map(hex, [*ranges_of(font.getBestCmap()), 0]))
-        defined += f"static const unsigned short {name}_ranges[] = {{{ranges}}};\n"
-        fields = f"{name}_bytes, {len(data)}u, {metrics[0]}, {metrics[1]}, {metrics[2]}, {name}_ranges"
-        defined += f"const FontData {name} = {{{fields}}};\n\n"
-    with open(f"{folder}/font_data.h", "w", encoding="utf-8") as out:
-        out.write(HEADER % declared)
-    with open(f"{folder}/font_data.cpp", "w", encoding="utf-8") as out:
-        out.write('#include "ui/font_data.h"\n\nnamespace paxoscope::ui {\n\n' + defined + "}  // namespace paxoscope::ui\n")
+        whole += definition(name, data)
+        if not icons:
+            fetched.append(fetched_form(data))
+            data = subset_bytes(path, [p for p in PAGE_TEXT if p in known], UNITS_PER_EM[name])
+        page += definition(name, data)
+    files = {
+        "font_data.h": HEADER % declared,
+        "font_data.cpp": SOURCE % whole,
+        "font_data_page.cpp": SOURCE % page,
+        "fonts.json": json.dumps(fetched),
+    }
+    for file, text in files.items():
+        with open(f"{folder}/{file}", "w", encoding="utf-8") as out:
+            out.write(text)
 
 
 main(*sys.argv[1:])

@@ -6,6 +6,8 @@
 #include <cmath>
 #include <cstdint>
 #include <iterator>
+#include <string>
+#include <utility>
 #include <vector>
 
 #include "imgui_internal.h"
@@ -39,7 +41,11 @@ Face faces[kFaceCount] = {
     {{11, 12, 13, 14, 16, 22, 32}, 22, 0, {}},
 };
 
+std::string whole_faces[kFaceCount];  ///< What `replace_face` was given.
+FontData replaced_faces[kFaceCount];  ///< Point into `whole_faces`; without bytes for an embedded face.
+
 const FontData& data_of(Font face) {
+  if (const FontData& replaced = replaced_faces[static_cast<int>(face)]; replaced.bytes != nullptr) return replaced;
   switch (face) {
     case Font::regular: return inter_regular;
     case Font::semibold: return inter_semibold;
@@ -234,6 +240,21 @@ bool fonts_due() { return due; }
 void set_glyph_rasterizer(GlyphRasterizer rasterizer) {
   glyph_rasterizer = rasterizer;
   glyph_cache.drop_images();
+}
+
+void replace_face(Font face, std::string ranges_and_file) {
+  glyph_cache.drop_images();
+  due = true;
+  FontData data = data_of(face);
+  std::string& kept = whole_faces[static_cast<int>(face)];
+  if (ranges_and_file.empty() || !kept.empty()) return;
+  kept = std::move(ranges_and_file);
+  data.ranges = reinterpret_cast<const unsigned short*>(kept.data());
+  const unsigned short* last = data.ranges;
+  while (*last != 0) ++last;
+  data.bytes = reinterpret_cast<const unsigned char*>(last + 1);
+  data.size = static_cast<unsigned>(kept.size() - sizeof *last * static_cast<size_t>(last + 1 - data.ranges));
+  replaced_faces[static_cast<int>(face)] = data;
 }
 
 void use_letters(const ImFont* font, std::string_view text) {

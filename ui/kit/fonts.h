@@ -2,6 +2,7 @@
 // `fonts_due` after each frame. `font`, `sized_font` and `build_fonts` are declared in theme.h.
 #pragma once
 
+#include <string>
 #include <string_view>
 
 #include "ui/kit/glyphs/glyph_image.h"
@@ -22,5 +23,8 @@ void use_letters(std::string_view text);
 using GlyphRasterizer = GlyphImage (*)(char32_t character, Font face, float em);
 /// Sets the source of characters that the embedded fonts lack. Without one, they show as "?".
 void set_glyph_rasterizer(GlyphRasterizer rasterizer);
+/// Replaces an embedded face with one that has more letters, in the form of the build's fonts.json. The
+/// rasterizer is asked again for what is still missing, even if `ranges_and_file` is empty.
+void replace_face(Font face, std::string ranges_and_file);
 
 }  // namespace paxoscope::ui

@@ -3,6 +3,7 @@
 
 #include "scenarios/solve/question_link.h"
 #include "scenarios/run/run_inputs.h"
+#include "ui/kit/fonts.h"
 #include "web/app/screen.h"
 #include "web/engine.h"
 
@@ -17,6 +18,10 @@ class ShownRun : public RunPlace {
   bool teaches() const override { return Screen::instance().app().lesson_screen().in_front(); }
   const Scenario* taught_scenario() const override { return teaches() ? &Screen::instance().app().lesson_screen().scenario() : nullptr; }
 };
+
+void replace_face(unsigned face, std::string ranges_and_file) {
+  if (face < static_cast<unsigned>(ui::Font::icon)) ui::replace_face(static_cast<ui::Font>(face), std::move(ranges_and_file));
+}
 
 Engine* shown_engine() { return new Engine(std::make_unique<ShownRun>()); }
 void show_error(const std::string& sentence) { Screen::instance().app().show_error(sentence); }
@@ -105,6 +110,7 @@ EMSCRIPTEN_BINDINGS(paxoscope_app) {
   emscripten::function("examId", &exam_id);
   emscripten::function("takeQuestion", &take_question);
   emscripten::function("addScenarioText", &add_scenario_text);
+  emscripten::function("replaceFace", &replace_face);
   emscripten::function("teaching", &teaching);
   emscripten::function("lessonStep", &lesson_step);
   emscripten::function("goToStep", &go_to_step);
