@@ -7,7 +7,6 @@
 #include "protocols.h"
 #include "scenarios/file/writer.h"
 #include "view/server_names.h"
-#include "world/describe_names.h"
 #include "world/initial_logs.h"
 #include "world/placement.h"
 
@@ -137,15 +136,10 @@ Result<std::string> rewrite_setup(const Scenario& scenario, const WorldConfig& w
   edited.protocols.insert(edited.protocols.begin(), protocol);
   edited.world = world;
   match_disks(edited.world);
-  // Newly typed logs bring their own names, unless the user has also changed the names.
-  const std::vector<std::string> old_names = resize_server_names(scenario.world.names, world.servers.back());
-  if (const auto typed = names_in_logs(world);
-      world.names == old_names && has_new_logs(scenario.world, world) && !typed.empty() &&
-      !std::is_permutation(typed.begin(), typed.end(), old_names.begin(), old_names.end()))
-    edited.world.names = typed;
   for (const ScenarioStep& step : scenario.steps) edited.steps.push_back(faults_of(step, world));
   // A title such as "US East is partitioned" is true only of the original regions, and "S1 crashes" of the
   // old names.
+  const std::vector<std::string> old_names = resize_server_names(scenario.world.names, world.servers.back());
   const std::vector<Region>& before = scenario.world.regions;
   const auto same_servers = [](const Region& a, const Region& b) { return a.servers == b.servers; };
   if ((!before.empty() &&

@@ -167,20 +167,6 @@ class SetupReader {
                      "the heartbeat interval must be shorter than every server's election timeout");
   }
 
-  /// If every log begins with one of the cluster's names, gives each to the server with that name.
-  void follow_names(std::vector<InitialLog>& logs) const {
-    ServerId moved[kMaxServers + 1] = {};
-    for (const InitialLog& log : logs) {
-      const auto name = std::find(world_.names.begin(), world_.names.end(), typed_name(logs, log.server));
-      if (name == world_.names.end() || log.server > kMaxServers) return;
-      moved[log.server] = static_cast<ServerId>(name - world_.names.begin() + 1);
-    }
-    for (InitialLog& log : logs) {
-      log.server = moved[log.server];
-      if (log.voted_for && moved[*log.voted_for] != 0) log.voted_for = moved[*log.voted_for];
-    }
-  }
-
   void read_logs(const TomlNode& cluster) {
     const std::vector<TomlString> lines = reader_.strings(cluster, "logs", kMaxLogLines);
     std::vector<std::string_view> texts(lines.size());
@@ -192,7 +178,7 @@ class SetupReader {
       dialect.single_value &= protocol != nullptr && protocol->info().supports.initial_acceptors;
     }
     ParsedLogs parsed = parse_initial_lines(texts, dialect);
-    follow_names(parsed.logs);
+    move_to_named_servers(parsed.logs, world_.names);
     world_.initial_logs = parsed.logs;
     if (world_.names.empty()) world_.names = names_in_logs(world_);
     source_.scenario().logs_warning = parsed.warning;
@@ -234,6 +220,21 @@ std::optional<LatencyConfig> read_latency(TomlReader& reader, const TomlNode& ta
   if (*first <= *last) return LatencyConfig{*first, *last};
   reader.report(*node, concat("'", key, "' must be [shortest, longest]"));
   return std::nullopt;
+}
+
+bool move_to_named_servers(std::vector<InitialLog>& logs, const std::vector<std::string>& names) {
+  ServerId moved[kMaxServers + 1] = {};
+  for (const InitialLog& log : logs) {
+    const auto name = std::find(names.begin(), names.end(), typed_name(logs, log.server));
+    if (name == names.end() || log.server > kMaxServers) return false;
+    moved[log.server] = static_cast<ServerId>(name - names.begin() + 1);
+  }
+  for (InitialLog& log : logs) {
+    log.server = moved[log.server];
+    const ServerId vote = log.voted_for.value_or(0);
+    if (vote <= kMaxServers && moved[vote] != 0) log.voted_for = moved[vote];
+  }
+  return true;
 }
 
 void read_setup(StepReader& source, const TomlNode& root) {

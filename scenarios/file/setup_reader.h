@@ -19,6 +19,9 @@ inline constexpr std::string_view kTopologyNames[] = {"mesh", "chain", "star"};
 std::optional<LatencyConfig> read_latency(TomlReader& reader, const TomlNode& table, std::string_view key,
                                           TimeUs min_us);
 
+/// Gives each log to the server with its name. Returns false, and changes nothing, unless all have one.
+bool move_to_named_servers(std::vector<InitialLog>& logs, const std::vector<std::string>& names);
+
 /// Reads [[region]], [[server]], `heartbeat` and `logs` in [cluster], and `jitter` and `topology` in
 /// [network]. The servers, the members and the election timeout must have been read.
 void read_setup(StepReader& source, const TomlNode& root);

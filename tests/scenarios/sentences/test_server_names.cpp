@@ -153,8 +153,8 @@ TEST_CASE("server names: they come from typed logs, and survive changes of the s
   world.initial_logs.clear();
   set_cluster_size(world, 4, 0);
   CHECK(names_of(load(*rewrite_setup(typed, world, "omnipaxos"))) == "S1 S2 S3 S4");
-  world.initial_logs = with_logs("logs = 'n0: 1'").world.initial_logs;
-  CHECK(names_of(load(*rewrite_setup(typed, world, "raft"))) == "n0 n1 n2 n3");
+  world.initial_logs = with_logs("logs = 'n0: 1'").world.initial_logs;  // The given names take precedence.
+  CHECK(names_of(load(*rewrite_setup(typed, world, "raft"))) == "S1 S2 S3 S4");
 
   const auto proof =
       solve::find_run({.kind = solve::QuestionKind::logs, .text = "S1: 1 2, S2: 1, S3: 1"}, "A can win");

@@ -94,6 +94,19 @@ TEST_CASE("server names: Setup takes them from typed logs, and continues them in
   CHECK(lab.app.run()->event() == event);
 }
 
+TEST_CASE("server names: a cluster may skip a letter, and new logs bring their own names") {
+  Lab lab;
+  const char* source = "title = 'x'\nduration = '1s'\n[cluster]\nservers = ['A', 'B', 'D']\nnames = 'S1'";
+  lab.app.load(required(Run::create(required(load_scenario(source, "x")), {})));
+  lab.app.frame(lab.now += 0.02);
+  lab.press("Setup");
+  CHECK(lab.find("Setup error") == nullptr);
+  lab.press("Initial logs as terms");
+  type_text(lab, "n0: 1, n1: 1, n2: 1");
+  lab.press("Apply and rerun");
+  CHECK(lab.world().names == Names{"n0", "n1", "n2"});
+}
+
 TEST_CASE("two proposers: one choice sets up a duel, and Undo brings the previous run back") {
   Lab lab;
   lab.act("Crash", "B");
@@ -131,6 +144,11 @@ TEST_CASE("two proposers: Setup has the same roles as a preset") {
   CHECK(lab.world().initial_logs[1].server == 5);
   CHECK(lab.world().names == Names{"P1", "P2", "A1", "A2", "A3"});
   CHECK(count_of(lab.world().roles.acceptors) == 3);
+  const uint64_t hash = lab.app.run()->state_hash();
+  lab.choose_setup("Name the servers A, B…");
+  CHECK(lab.world().names.empty());
+  CHECK(lab.world().initial_logs[1].server == 5);
+  CHECK(lab.app.run()->state_hash() == hash);
 }
 
 }  // namespace paxoscope::ui::ready_setups_test

@@ -9,9 +9,12 @@
 #include "scenarios/debug/breakpoints.h"
 #include "scenarios/debug/counterexample.h"
 #include "scenarios/debug/counterexample_script.h"
+#include "scenarios/file/authored_names.h"
+#include "scenarios/file/setup_edit.h"
 #include "scenarios/file/writer.h"
 #include "scenarios/run/run.h"
 #include "ui/views/algorithm/code_listing.h"
+#include "view/server_names.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -19,12 +22,13 @@ namespace {
 /// A search that the platform cannot run in the background gets this much of each frame.
 constexpr auto kSearchTimePerFrame = std::chrono::milliseconds(12);
 
-std::string skipped_actions_notice(const std::vector<SkippedAction>& skipped) {
+std::string skipped_actions_notice(const Run& run, const std::vector<SkippedAction>& skipped) {
   const SkippedAction& first = skipped.front();
   return concat(skipped.size() == 1
                     ? "One of your actions does not apply on this branch: "
                     : concat(skipped.size(), " of your actions do not apply on this branch. The first is: "),
-                describe_action(first.action), " at ", time_label(first.time_us), " (", first.reason, ").");
+                describe_action(first.action, run.scenario().world.names), " at ", time_label(first.time_us),
+                " (", first.reason, ").");
 }
 
 }  // namespace
@@ -115,7 +119,7 @@ void LabDebugger::toggle_rule(const std::string& switch_id) {
   player_.follow_run();
   shell_.semantics.say(
       concat(switch_id, enables ? " enabled" : " disabled", ". The run was replayed on a new branch."));
-  if (!skipped->empty()) shell_.notice.add_notice(skipped_actions_notice(*skipped));
+  if (!skipped->empty()) shell_.notice.add_notice(skipped_actions_notice(run, *skipped));
 }
 
 /// Replaces the run by a copy if it is a lesson's, which must not change, or if its scenario itself disables
@@ -247,6 +251,12 @@ void LabDebugger::open_counterexample(const CounterexampleProgress& found, const
   auto scenario = load_scenario(found.scenario, "counterexample");
   if (!scenario) return shell_.notice.show_error(scenario.error().text);
   scenario->id.clear();
+  // Only a series carries over. Other names, such as P1 and A1, may state roles that do not apply here.
+  if (const Run* open = runs_.current();
+      open != nullptr && !name_continuing(open->scenario().world.names, 0).empty()) {
+    scenario->world.names = resize_server_names(open->scenario().world.names, scenario->world.servers.back());
+    name_authored_text(*scenario);
+  }
   auto run = Run::create(
       *scenario, {.protocol = query.protocol, .seed = found.seed, .switches_off = query.switches_off});
   if (!run) return shell_.notice.show_error(run.error().text);

@@ -31,14 +31,17 @@ std::string drop_foreign_rules(RunOptions& options) {
                          : concat(protocol_name(options.protocol), " has no rule ", dropped, " to disable. ");
 }
 
-std::string replay_summary(size_t total, const std::vector<SkippedAction>& skipped) {
+/// Replays the actions of `previous` in `fresh`, and says how that went.
+std::string replay_actions(Run& fresh, Run& previous) {
+  const size_t total = previous.journal().size();
+  const std::vector<SkippedAction> skipped = fresh.replay_actions_of(previous);
   if (skipped.empty())
     return total == 1 ? "Replayed your action. " : concat("Replayed your ", total, " actions. ");
   const SkippedAction& first = skipped.front();
   return concat(total == 1
                     ? "Could not replay your action: "
                     : concat("Replayed ", total - skipped.size(), " of your ", total, " actions. Skipped: "),
-                describe_action(first.action), " (", first.reason, ")",
+                describe_action(first.action, fresh.scenario().world.names), " (", first.reason, ")",
                 skipped.size() > 1 ? concat(", and ", skipped.size() - 1, " more") : "", ". ");
 }
 
@@ -128,7 +131,7 @@ Result<std::string> LabRuns::start_over(RunOptions options, bool replay) {
   auto fresh = Run::create(current()->scenario(), options);
   if (!fresh) return tl::unexpected<Error>(fresh.error());
   const size_t actions = current()->journal().size();
-  if (replay && actions > 0) notice += replay_summary(actions, (*fresh)->replay_actions_of(*current()));
+  if (replay && actions > 0) notice += replay_actions(**fresh, *current());
   if (own_ ? has_user_actions(*own_) : actions > 0) notice += "Undo restores the previous run.";
   keep_current((*fresh)->journal());
   set(std::move(*fresh));
@@ -163,7 +166,7 @@ Result<std::string> LabRuns::apply_setup(const std::string& source) {
   if (const size_t actions = current()->journal().size(); actions > 0 && new_logs) {
     notice += "Started from the new logs, without your earlier actions. Undo restores them.";
   } else if (actions > 0) {
-    notice += replay_summary(actions, (*fresh)->replay_actions_of(*current()));
+    notice += replay_actions(**fresh, *current());
     (*fresh)->seek(0);
   }
   if (own_)

@@ -6,7 +6,6 @@
 #include "base/address.h"
 #include "base/text.h"
 #include "ui/kit/layout_recorder.h"
-#include "ui/kit/names.h"
 #include "ui/kit/widgets.h"
 
 namespace paxoscope::ui {
@@ -67,7 +66,7 @@ std::vector<ClientLine> client_lines(const Observation& seen, const std::vector<
     const bool has_result = !progress.replies.empty() && !progress.replies.front().result.empty();
     if (spare == 0 || !(differ || (has_result && style.explains_messages))) continue;
     --spare;
-    const std::string replies = with_names(seen, replies_by_result(progress));
+    const std::string replies = replies_by_result(progress, seen.names);
     lines.push_back({replies, replies, differ ? ink.text : ink.text2});
   }
   return lines;
@@ -91,7 +90,7 @@ std::string request_progress(const ClientProgress& progress) {
                 progress.needed == 1 ? " reply" : " replies");
 }
 
-std::string replies_by_result(const ClientProgress& progress) {
+std::string replies_by_result(const ClientProgress& progress, const std::vector<std::string>& names) {
   const std::vector<ClientProgress::Reply>& replies = progress.replies;
   std::string words;
   for (auto first = replies.begin(); first != replies.end(); ++first) {
@@ -99,7 +98,7 @@ std::string replies_by_result(const ClientProgress& progress) {
     if (std::any_of(replies.begin(), first, agrees)) continue;
     std::string servers;
     for (const ClientProgress::Reply& reply : replies)
-      if (agrees(reply)) append_item(servers, ", ", server_label(reply.server));
+      if (agrees(reply)) append_item(servers, ", ", server_name(names, reply.server));
     append_item(words, "; ", servers, ": ", first->result.empty() ? "done" : first->result);
   }
   return words;
@@ -148,7 +147,7 @@ void draw_client_box(Context& context, const StageLayout& layout, const ClusterS
 
   context.semantics.add("clients", SemanticRole::text, "Clients", active.empty() ? nothing : "", box);
   for (const ClientView* client : active) {
-    const std::string replies = with_names(context.frame.observation, replies_by_result(client->progress));
+    const std::string replies = replies_by_result(client->progress, context.frame.observation.names);
     context.semantics.add(
         concat("client ", client->number), SemanticRole::text,
         "Client " + server_label(client_address(client->number)),

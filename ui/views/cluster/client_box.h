@@ -16,7 +16,7 @@ ImVec2 client_box_size(const Observation& seen, const ClusterStyle& style);
 /// Returns "x=1: 0 of 2 replies", "x=1: done" or "get x: got 1".
 std::string request_progress(const ClientProgress& progress);
 /// Returns the replies grouped by result, as in "A: 9; B, C: 1". It is empty if there are none.
-std::string replies_by_result(const ClientProgress& progress);
+std::string replies_by_result(const ClientProgress& progress, const std::vector<std::string>& names = {});
 
 /// Draws the links between the box and the servers that exchange a message with a client at the moment.
 void draw_client_links(const Frame& frame, const StageLayout& layout);

@@ -24,10 +24,6 @@ size_t position_with_roles(const std::vector<std::string>& ids) {
   return static_cast<size_t>(found - ids.begin());
 }
 
-bool has_letters(const WorldConfig& world) {
-  return server_name(world.names, 1) == server_label(1);
-}
-
 /// The loader writes the servers' names into the narration. This reads the narration again without them.
 void restore_lettered_narration(Scenario& scenario) {
   std::string source = scenario.edited_source;
@@ -43,8 +39,8 @@ void restore_lettered_narration(Scenario& scenario) {
 
 void toggle_numbered_names(Context& context) {
   const Scenario& scenario = context.frame.scenario;
-  const char* typed = has_letters(scenario.world) ? "S1" : "";
-  const auto source = renamed_source(scenario, *parse_server_names(typed, scenario.world.servers.size()));
+  const char* typed = scenario.world.names.empty() ? "S1" : "";
+  const auto source = renamed_source(scenario, *parse_server_names(typed, scenario.world.servers.back()));
   if (source)
     ask(context, cmd::ApplySetup{*source});
   else
@@ -55,9 +51,9 @@ void toggle_numbered_names(Context& context) {
 
 Result<std::string> renamed_source(Scenario scenario, std::vector<std::string> names) {
   restore_lettered_narration(scenario);
-  // Without names of its own, a scenario would take those of its initial logs.
-  if (names.empty() && !names_in_logs(scenario.world).empty())
-    for (const ServerId id : scenario.world.servers) names.push_back(server_label(id));
+  // A log that began with an old name would go to another server, or bring that name back.
+  if (!scenario.world.names.empty())
+    for (InitialLog& log : scenario.world.initial_logs) log.name.clear();
   scenario.world.names = std::move(names);
   return write_scenario(scenario);
 }
@@ -105,8 +101,8 @@ int popup_protocol_menu(Context& context, ImVec2 at, const Rect& view, std::stri
   entries.insert(entries.begin() + proposers_entry,
                  {.label = concat(entries[with_roles].label, ": 2 proposers, 3 acceptors")});
   const int names_entry = static_cast<int>(entries.size());
-  entries.push_back({.label = has_letters(context.frame.scenario.world) ? "Name the servers S1, S2…"
-                                                                        : "Name the servers A, B…",
+  entries.push_back({.label = context.frame.scenario.world.names.empty() ? "Name the servers S1, S2…"
+                                                                         : "Name the servers A, B…",
                      .icon = icon::pencil});
   const int chosen = popup_menu(context, "protocol", at, view, title, entries, 208);
   if (chosen == proposers_entry) {

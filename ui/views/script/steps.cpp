@@ -6,12 +6,14 @@
 #include "base/quantity.h"
 #include "base/text.h"
 #include "scenarios/debug/diagnosis.h"
+#include "scenarios/file/setup_edit.h"
 #include "scenarios/run/run.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/algorithm/counterexample_view.h"
 #include "ui/views/script/predict.h"
+#include "view/server_names.h"
 #include "view/spoken.h"
 
 namespace paxoscope::ui {
@@ -195,7 +197,8 @@ Expected expectation(const Frame& frame, size_t i) {
   if (i >= frame.scenario.expectations.size()) return {(*results)[i].text, true, false};
   const Expectation& written = frame.scenario.expectations[i];
   const bool names_invariant = written.kind == Expectation::Kind::violated && !written.name.empty() && written.side == Side::both;
-  Expected expected{frame.observation.words.say(accurate_text(written)), false, false, written.kind == Expectation::Kind::violated};
+  const std::string named = with_server_names(accurate_text(written), frame.observation.names, letters_in(written.state.text));
+  Expected expected{frame.observation.words.say(named), false, false, written.kind == Expectation::Kind::violated};
   if (results != nullptr && i < results->size()) expected.known = (*results)[i].known, expected.held = (*results)[i].held;
   if (names_invariant) {
     const char* outcome = !expected.known ? " will be violated" : expected.held ? " is violated, as expected" : " was expected to be violated, but holds";

@@ -80,9 +80,9 @@ size_t position_in(const std::vector<T>& items, const T& wanted) {
 /// Checks the draft, and writes the scenario that "Apply and rerun" would run.
 void validate_draft(SetupDraft& draft, const Scenario& original) {
   const ProtocolInfo& protocol = find_protocol(draft.protocol)->info();
-  const auto names = parse_server_names(draft.typed_names, draft.world.servers.size());
+  const auto names = parse_server_names(draft.typed_names, draft.world.servers.back());
   draft.names_error = names ? "" : concat("Server names: ", without_marks(names.error().text), ".");
-  draft.world.names = names ? *names : resize_server_names(draft.world.names, draft.world.servers.size());
+  draft.world.names = names ? *names : resize_server_names(draft.world.names, draft.world.servers.back());
   draft.logs.parse(protocol, draft.world.names);
   draft.world.initial_logs = draft.logs.logs();
   draft.logs.judge(draft.world, protocol);
@@ -151,7 +151,7 @@ class SetupSections {
     server_settings();
     start_and_end();
     if (world_.servers.size() != size && draft_.names_error.empty() && !names_replaced_)
-      draft_.typed_names = format_server_names(resize_server_names(world_.names, world_.servers.size()));
+      draft_.typed_names = format_server_names(resize_server_names(world_.names, world_.servers.back()));
     return changed_;
   }
 
@@ -237,7 +237,7 @@ class SetupSections {
     world_.initial_logs = draft_.logs.logs();
     const std::vector<std::string> typed = names_in_logs(world_);
     const bool keeps_names = typed.empty() || draft_.logs.uses_server_names();
-    replace_names(keeps_names ? resize_server_names(world_.names, world_.servers.size()) : typed);
+    replace_names(keeps_names ? resize_server_names(world_.names, world_.servers.back()) : typed);
   }
 
   void optimizations() {

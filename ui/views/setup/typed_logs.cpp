@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "check/log_feasibility.h"
 #include "scenarios/file/lesson_text.h"
+#include "scenarios/file/setup_reader.h"
 #include "scenarios/file/typed_text.h"
 #include "ui/kit/reveal.h"
 #include "view/describe_text.h"
@@ -31,22 +32,6 @@ std::string remarks_on(const WorldConfig& world, const ProtocolInfo& protocol) {
                       count_of(untyped) == 1 ? " starts" : " start", " empty.");
   const std::string ignored = ignored_initial_state(world, protocol);
   return ignored.empty() ? remarks : concat(remarks, " ", ignored, ".");
-}
-
-/// Gives each log to the server with its name. Returns false, and changes nothing, unless all have one.
-bool move_to_named_servers(std::vector<InitialLog>& logs, const std::vector<std::string>& names) {
-  ServerId moved[kMaxServers + 1] = {};
-  for (const InitialLog& log : logs) {
-    const auto name = std::find(names.begin(), names.end(), log.name);
-    if (name == names.end() || log.server > kMaxServers) return false;
-    moved[log.server] = static_cast<ServerId>(name - names.begin() + 1);
-  }
-  for (InitialLog& log : logs) {
-    log.server = moved[log.server];
-    const ServerId vote = log.voted_for.value_or(0);
-    if (vote <= kMaxServers && moved[vote] != 0) log.voted_for = moved[vote];
-  }
-  return true;
 }
 
 }  // namespace
@@ -171,7 +156,9 @@ std::string TypedLogs::shown_verdict() const {
 }
 
 float TypedLogs::verdict_height(float width) const {
-  return px(!is_question() ? 0 : phone() ? 46 : 28) +
+  return px(!is_question() ? 0
+            : phone()      ? 46
+                           : 28) +
          paragraph(nullptr, {0, 0}, width - px(22), 12, 18, 0, shown_verdict());
 }
 

@@ -31,12 +31,13 @@ std::string describe_shadow_entry(const LogCell& cell) {
   return concat("shadow entry ", shadow_label(cell.shadow), cell.cleaned_up ? ", cleaned up" : "");
 }
 
-std::string describe_shadow_row(const ServerView& server) {
+std::string describe_shadow_row(const Observation& seen, const ServerView& server) {
   std::string words;
   for (const LogCell& cell : server.cells) {
     if (cell.index <= server.trimmed_to) continue;
     append_item(words, "; ", "index ", cell.index, ": ", cell.label,
-                cell.index <= server.decided_index ? ", decided, " : ", ", describe_shadow_entry(cell));
+                cell.index <= server.decided_index ? ", decided, " : ", ",
+                with_names(seen, describe_shadow_entry(cell)));
   }
   return words.empty() ? "empty" : words;
 }
@@ -94,9 +95,7 @@ class ShadowRows {
       if (cell != nullptr && cell->index > server.trimmed_to)
         draw_shadow_band(seen_, band, *cell, selected_, type(12));
     };
-    log.describe = [this](const ServerView& server) {
-      return with_names(seen_, describe_shadow_row(server));
-    };
+    log.describe = [this](const ServerView& server) { return describe_shadow_row(seen_, server); };
     return log;
   }
 
