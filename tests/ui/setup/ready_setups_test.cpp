@@ -119,6 +119,7 @@ TEST_CASE("two proposers: one choice sets up a duel, and Undo brings the previou
   lab.act("Propose", "P1");
   lab.step_until("proposes its own value");
   lab.act("Propose", "P2");
+  CHECK(lab.app.semantics().text().find("Whenever one proposes its value") != std::string::npos);
   for (const char* preempted : {"P1", "P2", "P1", "P2"}) {
     lab.step_until("proposes its own value");
     lab.act("Time out", preempted);
@@ -130,6 +131,14 @@ TEST_CASE("two proposers: one choice sets up a duel, and Undo brings the previou
   while (!lab.app.run()->journal().empty()) lab.press("Undo the last action");
   lab.press("Undo: restore the previous run");
   CHECK(lab.world().servers.size() == 3);
+}
+
+TEST_CASE("two proposers: another protocol gets a plain lab") {
+  Lab lab;
+  lab.choose_setup("Paxos: 2 proposers, 3 acceptors");
+  lab.choose_setup("Raft");
+  CHECK(lab.world().names.empty());
+  CHECK(lab.find("Notice") == nullptr);
 }
 
 TEST_CASE("two proposers: Setup has the same roles as a preset") {

@@ -128,7 +128,7 @@ Result<std::unique_ptr<Run>> LabRuns::copy(const RunOptions& options) const {
 
 Result<std::string> LabRuns::start_over(RunOptions options, bool replay) {
   std::string notice = drop_foreign_rules(options);
-  auto fresh = Run::create(current()->scenario(), options);
+  auto fresh = Run::create(scenario_for_protocol(current()->scenario(), options.protocol), options);
   if (!fresh) return tl::unexpected<Error>(fresh.error());
   const size_t actions = current()->journal().size();
   if (replay && actions > 0) notice += replay_actions(**fresh, *current());

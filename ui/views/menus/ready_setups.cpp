@@ -94,6 +94,19 @@ void use_two_proposers(WorldConfig& world) {
   world.first_leader = 0;
 }
 
+Scenario scenario_for_protocol(Scenario scenario, const std::string& protocol) {
+  if (scenario.edited_source != two_proposers_source() || protocol == scenario.protocols.front())
+    return scenario;
+  scenario.title = "Empty lab";
+  scenario.protocols = {protocol};
+  scenario.steps.clear();
+  scenario.world.roles = {};
+  scenario.world.names.clear();
+  scenario.world.optimizations.clear();
+  scenario.edited_source = write_scenario(scenario).value_or("");
+  return scenario;
+}
+
 int popup_protocol_menu(Context& context, ImVec2 at, const Rect& view, std::string_view title,
                         const std::vector<std::string>& protocols, std::vector<MenuEntry> entries) {
   const size_t with_roles = position_with_roles(protocols);

@@ -19,6 +19,9 @@ std::string two_proposers_source();
 /// Gives `world` the servers, roles and names of that lab.
 void use_two_proposers(WorldConfig& world);
 
+/// Returns `scenario`, or a plain lab if `scenario` is that lab and `protocol` is another one.
+Scenario scenario_for_protocol(Scenario scenario, const std::string& protocol);
+
 /// Works like popup_menu(), but adds the ready setups, and carries them out itself. `entries` must begin with
 /// one entry for each of `protocols`.
 int popup_protocol_menu(Context& context, ImVec2 at, const Rect& view, std::string_view title,
