@@ -17,7 +17,7 @@
 #include "ui/views/algorithm/code_listing.h"
 #include "ui/views/live/live_view.h"
 #include "ui/views/menus/cluster_sizes.h"
-#include "ui/views/menus/ready_setups.h"
+#include "ui/views/setup/ready_setups.h"
 #include "ui/views/script/steps.h"
 
 namespace paxoscope::ui {

@@ -29,6 +29,7 @@ TEST_CASE("answers tool: it opens after logs are typed, and plays each proof as 
   CHECK(lab.value("Reason for S4") == "S1 refuses: its last term is 4, and S4's is 1.");
 
   lab.press("Show that S5 can win");
+  CHECK(lab.value("Proof") == "This branch shows that S5 can win.");
   CHECK(run.world().host(5)->facts.leads.number == 5);
   CHECK(run.branches().size() == 2);
   CHECK(lab.value("Moment of the answers") == "For the initial state");

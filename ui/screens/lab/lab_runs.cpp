@@ -12,7 +12,7 @@
 #include "scenarios/file/writer.h"
 #include "ui/kit/view.h"
 #include "ui/screens/common/simulated_source.h"
-#include "ui/views/menus/ready_setups.h"
+#include "ui/views/setup/ready_setups.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -109,10 +109,15 @@ class AnswersColumn {
  private:
   static float button_height() { return px(phone() ? 44 : 26); }
 
+  /// Only a claim's first letter can be a server. A later one is a value.
+  [[nodiscard]] std::string named_claim(const std::string& claim) const {
+    return with_names(context_.frame.observation, claim.substr(0, 1)) + claim.substr(1);
+  }
+
   /// Returns the banner's height.
   float draw_banner() {
     const OpenProof& proof = *kept_.proof;
-    const std::string words = without_markup(concat("This branch shows that ", proof.claim, "."));
+    const std::string words = without_markup(concat("This branch shows that ", named_claim(proof.claim), "."));
     const float width = px(72), room = right_ - left_ - width - px(12);
     const float text_height = paragraph(nullptr, {0, 0}, room, 13, 18, 0, words);
     const float height = std::max(text_height, button_height()) + px(phone() ? 8 : 16);
@@ -244,7 +249,7 @@ class AnswersColumn {
     }
     for (const ProofOffer& offer : row.proofs) {
       const bool is_open = kept_.proof && kept_.proof->claim == offer.claim;
-      if (press(with_names(context_.frame.observation, "Show that " + offer.claim), place(offer.label), offer.label, icon::play, is_open))
+      if (press("Show that " + named_claim(offer.claim), place(offer.label), offer.label, icon::play, is_open))
         want(offer.claim);
     }
     if (x > indent) y_ += button_height() + px(6);

@@ -12,10 +12,10 @@
 #include "scenarios/file/setup_reader.h"
 #include "scenarios/run/run.h"
 #include "ui/kit/values.h"
-#include "ui/views/menus/ready_setups.h"
 #include "ui/views/setup/byzantine_fields.h"
 #include "ui/views/setup/paper_fields.h"
 #include "ui/views/setup/presets.h"
+#include "ui/views/setup/ready_setups.h"
 #include "ui/views/setup/typed_logs.h"
 #include "view/server_names.h"
 

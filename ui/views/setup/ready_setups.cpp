@@ -1,4 +1,4 @@
-#include "ui/views/menus/ready_setups.h"
+#include "ui/views/setup/ready_setups.h"
 
 #include <algorithm>
 #include <utility>
@@ -9,7 +9,6 @@
 #include "scenarios/file/setup_edit.h"
 #include "scenarios/file/writer.h"
 #include "scenarios/run/run.h"
-#include "view/server_names.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -39,8 +38,9 @@ void restore_lettered_narration(Scenario& scenario) {
 
 void toggle_numbered_names(Context& context) {
   const Scenario& scenario = context.frame.scenario;
-  const char* typed = scenario.world.names.empty() ? "S1" : "";
-  const auto source = renamed_source(scenario, *parse_server_names(typed, scenario.world.servers.back()));
+  std::vector<std::string> names(scenario.world.names.empty() ? scenario.world.servers.back() : 0);
+  for (size_t i = 0; i < names.size(); ++i) names[i] = concat("S", i + 1);
+  const auto source = renamed_source(scenario, std::move(names));
   if (source)
     ask(context, cmd::ApplySetup{*source});
   else
@@ -65,7 +65,7 @@ title = "Two proposers"
 duration = "1min"
 [cluster]
 servers = 5
-names = ["P1", "P2", "A1", "A2", "A3"]
+names = "P1 P2 A1 A2 A3"
 proposers = ["A", "B"]
 acceptors = ["C", "D", "E"]
 learners = []
