@@ -103,14 +103,12 @@ TEST_CASE("layout: every panel, maximized") {
 TEST_CASE("layout: maximized panels with other protocols, and with 16 servers") {
   Lab lab;
   for (const char* id : {"raft-snapshot", "paxos-roles", "byzantine-commit", "two-phase-commit",
-                         "register-inversion", "lab"}) {
+                         "register-inversion", "figure-7", "lab"}) {
     INFO(std::string(id));
     lab.load(id, 0);
     if (std::string_view(id) == "lab") lab.app.lab_screen().apply(cmd::SetServers{16});
     lab.to(400'000);
     lab.checked.clear();
-    // The marks of this script's steps lie so close that they overlap on the time axis.
-    if (std::string_view(id) == "two-phase-commit") lab.checked.push_back(PanelId::timeline);
     lab.check_parts();
   }
 }
@@ -123,6 +121,11 @@ TEST_CASE("layout: every panel of a comparison, maximized") {
     lab.to(500'000);
     lab.check_parts();
     CHECK(lab.checked.size() >= 18);
+    if (phone()) continue;
+    lab.app.lab_screen().apply(cmd::ShowPanel{PanelId::metrics});
+    lab.settle();
+    lab.check_layout("Metrics");
+    CHECK(lab.text_size("Leader changes so far") > 16);
   }
 }
 

@@ -101,12 +101,12 @@ test('keys that mean nothing in the frame go to the page around it, and no other
     await frame.locator('#stage').click({position: {x: 5, y: 400}});
     await rest();
     const before = await shown();
-    const unused = ['ArrowUp', 'ArrowDown', 'PageUp', 'PageDown', 'Enter', 'Backspace', 'F8', ...'jkszJ.,;:/#*!'];
+    const unused = ['ArrowUp', 'ArrowDown', 'PageUp', 'PageDown', 'Enter', 'Backspace', 'F8', ...'jksJ.,;:/#*!'];
     for (const key of unused) await page.keyboard.press(key);
     await rest();
     assert.deepEqual(await handedOn(), unused);
     assert.equal(await shown(), before);
-    const used = ['ArrowRight', 'ArrowLeft', 'Home', 'Space', 'Space', 'q', 'Escape', 'Control+z', ...'abcdefghilmnprtuvwxy0123456789[]+=-?o'];
+    const used = ['ArrowRight', 'ArrowLeft', 'Home', 'Space', 'Space', 'q', 'Escape', 'Control+z', ...'abcdefghilmnprtuvwxyz0123456789[]+=-?o'];
     for (const key of used) await page.keyboard.press(key);
     await rest();
     assert.deepEqual(await handedOn(), unused);

@@ -81,6 +81,10 @@ void BesideLab::draw_tool(Context& context, const Rect& area, const Panel& panel
       rest.min.x += px(320);
       draw_standings(context, {area.min, {rest.min.x, area.max.y}}, standings_, names_);
       hairline(canvas(), rest.min, {rest.min.x, rest.max.y}, ink.line);
+    } else if (panel.id == PanelId::metrics && magnification() > 1) {
+      rest.min.y += px(56);
+      draw_standings(context, {area.min, {area.max.x, rest.min.y}}, standings_, names_);
+      hairline(canvas(), rest.min, {rest.max.x, rest.min.y}, ink.line);
     }
     return panel.draw(context, rest);
   }

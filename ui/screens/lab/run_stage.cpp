@@ -65,7 +65,7 @@ float draw_run_stage(Context& context, const RunLayout& layout, const Observatio
   if (!maximized && std::any_of(commands, end, is_command<cmd::SelectServer>) &&
       std::none_of(commands, end, is_command<cmd::ShowPanel>))
     ask(context, cmd::ShowPanel{PanelId::state});
-  return zoom;
+  return magnification();
 }
 
 }  // namespace paxoscope::ui

@@ -106,12 +106,15 @@ void draw_standings(Context& context, const Rect& area, const std::array<Standin
   if (standings[0].has_log && standings[1].has_log)
     measures.push_back(count("Leader changes", "How often leadership moved to a different server.",
                              left.leader_changes, right.leader_changes, false));
-  const float pitch = std::clamp(std::floor((area.height() - px(4)) / 3), px(45), px(72));
-  float top = area.min.y + px(2);
+  const bool in_row = area.width() > px(600);
+  const float width = std::floor(area.width() / (in_row ? 3.0f : 1.0f));
+  const float height =
+      std::clamp(std::floor((area.height() - px(4)) / (in_row ? 1.0f : 3.0f)), px(45), px(72));
+  ImVec2 corner{area.min.x, area.min.y + px(2)};
   for (const Measure& measure : measures) {
-    if (top + pitch > area.max.y) break;
-    draw_measure(context, {{area.min.x, top}, {area.max.x, top + pitch}}, measure, names);
-    top += pitch;
+    if (corner.y + height > area.max.y) break;
+    draw_measure(context, {corner, {corner.x + width, corner.y + height}}, measure, names);
+    (in_row ? corner.x : corner.y) += in_row ? width : height;
   }
 }
 

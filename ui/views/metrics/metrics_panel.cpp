@@ -50,7 +50,9 @@ void draw_both_plots(Context& context, const Rect& area, std::span<const Metrics
   const float split = area.min.y + std::round((area.height() - px(kTimeAxisHeight - 6)) / 2);
   draw_metrics_plot(context, {area.min, {area.max.x, split}}, series, {PlotKind::latency, true, false});
   draw_metrics_plot(context, {{area.min.x, split}, area.max}, series, {PlotKind::throughput, false, true});
-  draw_metrics_legend(area.min.x + px(210), area.max.x - px(12), area.min.y + px(16), series);
+  // The two title rows share the legend, because one may be too short for all of it.
+  draw_metrics_legend(area.min.x + px(210), area.max.x - px(12), area.min.y + px(16), {});
+  draw_metrics_legend(area.min.x + px(286), area.max.x - px(12), split + px(16), series, false);
 }
 
 void draw_one_plot(Context& context, const Rect& area, std::span<const MetricsSeries> series,

@@ -289,6 +289,10 @@ void draw_metrics_legend(float left, float right, float middle, std::span<const 
   if (percentiles && place("p99"))
     dashed_line(canvas(), sample(0), sample(22), ink.text2, line_width(1), px(4), px(3));
   if (percentiles && place("p50")) canvas().AddLine(sample(0), sample(22), ink.text2, line_width(1.5f));
+  float names_width = -px(14);
+  for (const MetricsSeries& side : series)
+    names_width += text_width(Font::regular, 12, series_name(side)) + px(44);
+  if (right - names_width < left) return;  // A single name would seem to label both lines.
   for (size_t side = series.size(); side-- > 0 && place(series_name(series[side]));) {
     canvas().AddLine(sample(0), sample(22), series_colour(side), line_width(side == 0 ? 2.5f : 1.5f));
     draw_series_marker(sample(11), side);
