@@ -45,14 +45,16 @@ bool plots_replace_timeline(const Panel& panel, const Layout& layout) {
 }
 
 /// Returns how much a tool is magnified when it is maximized.
-float tool_zoom(const Panel& panel, const MaximizeButtons& buttons) {
+float tool_zoom(const Panel& panel, const MaximizeButtons& buttons, bool comparison) {
   // These two adapt to a large area by themselves.
   if (panel.id == PanelId::history || panel.id == PanelId::timeline) return 1;
-  // The pseudo-code is one column, and Setup has two wide ones. The others need room for two narrow columns,
-  // which a comparison gives to its sides.
-  return buttons.zoom(buttons.layout.tool, panel.id == PanelId::algorithm ? ImVec2{680, 300}
-                                           : panel.id == PanelId::setup   ? ImVec2{900, 360}
-                                                                          : ImVec2{820, 360});
+  // Setup has two wide columns. Most others need room for two narrow ones, which a comparison gives to its
+  // sides.
+  const bool is_small_table = panel.id == PanelId::key_value || panel.id == PanelId::epochs;
+  const bool one_column = panel.id == PanelId::algorithm || (is_small_table && !comparison);
+  return buttons.zoom(buttons.layout.tool, one_column
+                                               ? ImVec2{680, 300}
+                                               : ImVec2{panel.id == PanelId::setup ? 900.0f : 820.0f, 360});
 }
 
 }  // namespace
@@ -247,7 +249,7 @@ void Workspace::draw_tool(Context& context, const MaximizeButtons& buttons, cons
   draw_tabs(context, {row.min, {tabs_right, row.max.y}}, offered, last_used, &open);
   const Rect body{layout.tool.min, {layout.tool.max.x, layout.tool.max.y - content.notice_height}};
   {
-    const Magnified magnified(tool_zoom(open, buttons));
+    const Magnified magnified(tool_zoom(open, buttons, content.comparison != nullptr));
     if (content.comparison != nullptr)
       content.comparison->draw_tool(context, body, open);
     else
