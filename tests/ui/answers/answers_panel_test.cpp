@@ -47,6 +47,15 @@ TEST_CASE("answers tool: it opens after logs are typed, and plays each proof as 
   CHECK(lab.value("Moment of the answers") == concat("For event ", run.event()));
 }
 
+TEST_CASE("answers tool: nothing says that the logs are impossible until an answer is revealed") {
+  Shown lab("empty-lab", 0, 1440);
+  type_logs(lab, "A: 1 2, B: 2 2");
+  lab.press("Apply and rerun");
+  CHECK(lab.app.semantics().text().find("typed state") == std::string::npos);
+  lab.press("Reveal: Who can win an election?");
+  CHECK(lab.value("Warning").starts_with("No run can produce the typed state"));
+}
+
 TEST_CASE("answers tool: it fits every window, and is offered only where it applies") {
   Shown lab("empty-lab", 0, 1440);
   lab.press("Setup");

@@ -1,5 +1,6 @@
 // The timeline's Clocks mode, and the same diagram in a lesson.
 #include "base/text.h"
+#include "tests/ui/input.h"
 #include "tests/ui/layout/layout_faults_of.h"
 #include "ui/app/open_files.h"
 
@@ -50,7 +51,7 @@ TEST_CASE("clock timeline: selecting an event tells its past, its future and wha
 TEST_CASE("clock timeline: the example asks about a first election, and another event hides the answer") {
   Shown lab("lab", 0, 1440);
   for (const char* name : {"Logical clocks", "Both clocks", "Show an example"}) lab.press(name);
-  CHECK(lab.value("Event C2").ends_with("[1,0,2]; selected"));
+  CHECK(lab.value("Event C2").ends_with("L=3 [1,0,2]; selected"));
   lab.press("Reveal: Which events are concurrent with C2?");
   CHECK(lab.value("Which events are concurrent with C2?") == "Of the events shown: A2, A3, B1–B4.");
   for (const char* name : {"Event B1", "Event C2", "Show timestamps"}) lab.press(name);
@@ -58,6 +59,50 @@ TEST_CASE("clock timeline: the example asks about a first election, and another 
   CHECK(lab.value("Event C2").find("timestamp") == std::string::npos);
   lab.press("Undo: restore the previous run");
   CHECK(lab.app.run()->scenario().world.servers.size() == 5);
+}
+
+TEST_CASE(
+    "clock timeline: the search opens the example, maximized, and an export hides what the screen does") {
+  for (const int width : {1280, 390}) {
+    Shown lab(App::Fixed(), width, width == 390 ? 844 : 720);
+    lab.app.load(nullptr);
+    lab.settle();
+    for (const char character : std::string("/vector clocks")) lab.type(character);
+    lab.press("Vector clocks in the lab");
+    CHECK(lab.find("Restore") != nullptr);
+    CHECK(lab.value("Event C2").ends_with("timestamp [1,0,2]; selected"));
+    CHECK(layout_faults_of(lab) == "");
+
+    std::string svg;
+    lab.app.platform().share = [&](const ShareRequest& request) { svg = request.text; };
+    const auto exports = [&](const char* words) {
+      lab.app.lab_screen().apply(cmd::Share{ShareKind::timeline_svg});
+      return svg.find(words) != std::string::npos;
+    };
+    lab.press("Event B1");
+    CHECK(exports("concurrent with B1?"));
+    CHECK_FALSE(exports("; past"));
+    CHECK(exports("[1,1,0]"));
+    for (const char* name : {"Reveal: Which events are concurrent with B1?", "Show timestamps"})
+      lab.press(name);
+    CHECK(exports("; past"));
+    CHECK_FALSE(exports("[1,1,0]"));
+  }
+}
+
+TEST_CASE("layout: the timeline's marks and the history's writes, where they are crowded") {
+  for (const char* id : {"two-phase-commit", "figure-7"}) {
+    Shown lab(App::Fixed(), 1280, 720);
+    REQUIRE(lab.app.load_scenario_by_id(id));
+    lab.to(400'000);
+    lab.press("Maximize the tool");
+    for (const PanelId panel : {PanelId::history, PanelId::timeline}) {
+      lab.app.lab_screen().apply(cmd::ShowPanel{panel});
+      lab.refresh();
+      const std::string faults = layout_faults_of(lab);
+      CHECK_MESSAGE(faults.empty(), concat(id, "\n", faults));
+    }
+  }
 }
 
 TEST_CASE("layout: the clocks' discs, where the timeline is large") {

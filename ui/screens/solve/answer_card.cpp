@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "ui/chrome/wrapped_text.h"
+#include "ui/kit/reveal.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -51,7 +52,7 @@ class CardContent {
  private:
   void add_heading(bool is_revealed) {
     const float height = px(phone() ? 44 : 36), size = phone() ? 16 : 18;
-    const Rect toggle{{right_ - px(phone() ? 76 : 96), y_}, {right_, y_ + height}};
+    const Rect toggle{{right_ - px(phone() ? 77 : 88), y_}, {right_, y_ + height}};
     const bool is_folded = is_revealed && state_.selected() != index_;
     const float why_width = is_folded ? px(48) : 0;
     const float room = toggle.min.x - px(8) - left_ - why_width, top = y_ + (height - px(24)) / 2;
@@ -75,10 +76,10 @@ class CardContent {
                           state_.selected() == index_ ? 1 : 0);
     else
       context_.semantics.add(key, SemanticRole::text, answer_.question, "", heading);
-    const char* word = is_revealed ? "Hide" : "Reveal";
     form_.follow_focus(toggle_key, toggle);
-    toggled = button(context_, toggle_key, toggle, is_revealed ? ButtonStyle::plain : ButtonStyle::outline,
-                     concat(word, ": ", answer_.question), word, nullptr);
+    bool wanted = is_revealed;
+    reveal_button(context_, toggle_key, toggle, answer_.question, wanted, phone() ? 14 : 16);
+    toggled = wanted != is_revealed;
   }
 
   void add_details(const DrawnDiagram& drawn) {

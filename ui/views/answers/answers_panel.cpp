@@ -143,10 +143,11 @@ class AnswersColumn {
       return say("none", "No answers", concat("No answers: ", kept_.answers.error().text, "."), left_, 13,
                  ink.body);
     int number = 0;
-    for (const std::string& warning : kept_.sheet.warnings)
-      say(concat("warning ", ++number), "Warning", warning, left_, 13, ink.danger);
     const std::vector<AnswerSection>& sections = kept_.sheet.sections;
     for (size_t i = 0; i < sections.size(); ++i) draw_question(sections[i], 1U << i);
+    // That the typed state is impossible is an answer too, so the warnings wait for the first one.
+    for (const std::string& warning : kept_.sheet.warnings)
+      if (kept_.revealed != 0) say(concat("warning ", ++number), "Warning", warning, left_, 13, ink.danger);
     // The short answers come first, so that all of them are in view.
     for (size_t i = 0; i < sections.size(); ++i) {
       if ((kept_.revealed >> i & 1U) == 0 || sections[i].rows.empty()) continue;

@@ -46,15 +46,15 @@ float ConcurrencyCard::draw_detail(Font face, float css_size, ImU32 colour, cons
 }
 
 void ConcurrencyCard::draw_question(const std::string& event, const std::string& answer, bool& revealed) {
-  constexpr std::string_view kAsking = "Which events are concurrent with ";
-  const std::string question = concat(kAsking, event, "?");
+  const std::string question = concat(kConcurrencyQuestion, event, "?");
   const bool was_revealed = revealed;
   context_.semantics.add("clock question", SemanticRole::text, question, revealed ? answer : "", inner_);
-  const float right =
-      reveal_button(context_, buttons_, question, revealed, std::max(13.0f, std::round(11 * zoom_))) - px(8);
+  const float right = reveal_button(context_, "reveal concurrency", buttons_, question, revealed,
+                                    std::max(13.0f, std::round(11 * zoom_))) -
+                      px(8);
   const float size = fitting_size(Font::semibold, std::round(15 * zoom_), 11, question, right - inner_.min.x);
   float x = inner_.min.x;
-  x += text({x, heading_y_}, Font::semibold, size, ink.text, kAsking);
+  x += text({x, heading_y_}, Font::semibold, size, ink.text, kConcurrencyQuestion);
   x += text({x, heading_y_}, Font::semibold, size, ink.accent, event);
   x += text({x, heading_y_}, Font::semibold, size, ink.text, "?");
   if (!was_revealed) {

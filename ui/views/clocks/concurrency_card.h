@@ -7,6 +7,9 @@
 
 namespace paxoscope::ui {
 
+/// The event's name and a question mark complete it.
+inline constexpr char kConcurrencyQuestion[] = "Which events are concurrent with ";
+
 /// A card has one line if it is low, and otherwise a heading with a line below it.
 class ConcurrencyCard {
  public:

@@ -149,8 +149,10 @@ void draw_history_lanes(Context& context, const Rect& area) {
   const SequentialVerdict* sequential = sequential_verdict(context);
   const bool revealed = shows_history_verdict(context), has_zones = revealed && sequential == nullptr;
   HistoryStyle style{.shows_violations = revealed, .sequential = sequential};
-  if (magnification() > 1 && context.frame.observation.operations.size() <= kMaxCaptionedOperations)
-    style = {58, 24, 13, false, revealed, false, sequential, true};
+  const HistoryStyle captioned{58, 24, 13, false, revealed, false, sequential, true};
+  if (magnification() > 1 && context.frame.observation.operations.size() <= kMaxCaptionedOperations &&
+      HistoryView(context, captioned).height() <= px(kHistoryHeight))
+    style = captioned;
   HistoryView view(context, style);
   const float zones = !has_zones ? 0 : ZonesView::height(context.frame.observation.zones), height = zones + view.height();
   // A low view needs its height for the lanes.

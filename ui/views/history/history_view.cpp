@@ -15,7 +15,7 @@ namespace paxoscope::ui {
 namespace {
 
 constexpr float kPendingFade = 28;
-constexpr size_t kMaxLaneRows = 6;
+constexpr size_t kMaxLaneRows = 24;
 constexpr size_t kMaxOfferedBars = 300;
 
 bool is_read(const OperationView& operation) {

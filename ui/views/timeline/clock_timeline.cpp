@@ -23,20 +23,10 @@ struct ClockTimelineMemory {
   size_t arrows = 0;
   bool separate_events = false;
   LogicalClocks clocks;
-  EventName pressed;               ///< Tells apart the clock events of one run event.
   std::optional<size_t> followed;  ///< The selected event when the view last followed it.
   float followed_width = 0;        ///< With `followed_clock`, what decided then how many events fit.
   Timestamps followed_clock = Timestamps::none;
-  float scrolled = 0;     ///< Scrolling that does not yet amount to a whole event.
-  bool revealed = false;  ///< The answer about `followed` is shown.
-};
-
-/// The choices that TimelineView does not hold. They outlast the user's actions, unlike the clocks.
-struct ClockChoices {
-  bool both = false;
-  bool hides_timestamps = false;
-
-  static ClockChoices& of(Context& context) { return context.memory.of<ClockChoices>("clock choices"); }
+  float scrolled = 0;  ///< Scrolling that does not yet amount to a whole event.
 };
 
 ClockTimelineMemory& updated_clocks(Context& context) {
@@ -58,16 +48,15 @@ ClockTimelineMemory& updated_clocks(Context& context) {
 }
 
 /// Returns the clock event at the playhead, or else the latest one before it.
-std::optional<size_t> clock_event_at(const ClockTimelineMemory& kept, uint64_t run_event) {
-  const std::optional<size_t> pressed_event = kept.clocks.find(kept.pressed);
-  if (pressed_event && kept.clocks[*pressed_event].run_event == run_event) return pressed_event;
-  const size_t count = kept.clocks.count_until(run_event);
+std::optional<size_t> clock_event_at(const LogicalClocks& clocks, uint64_t run_event, size_t pressed_event) {
+  if (pressed_event < clocks.size() && clocks[pressed_event].run_event == run_event) return pressed_event;
+  const size_t count = clocks.count_until(run_event);
   return count == 0 ? std::nullopt : std::optional(count - 1);
 }
 
-Timestamps chosen_timestamps(Context& context) {
-  if (!context.timeline_view.vector_clocks) return Timestamps::lamport;
-  return ClockChoices::of(context).both ? Timestamps::both : Timestamps::vector;
+Timestamps chosen_timestamps(const TimelineView& view) {
+  if (!view.vector_clocks) return Timestamps::lamport;
+  return view.both_clocks ? Timestamps::both : Timestamps::vector;
 }
 
 /// The example replaces only a run that has no script and none of the user's actions.
@@ -137,23 +126,25 @@ void keep_clock_mode(const TimelineView& before, TimelineView& view) {
   if (!before.clocks) return;
   view.clocks = view.event_order = view.order_chosen = true;
   view.vector_clocks = before.vector_clocks;
+  view.both_clocks = before.both_clocks;
+  view.hides_timestamps = before.hides_timestamps;
 }
 
 float draw_clock_options(Context& context, const Rect& row) {
-  ClockChoices& choices = ClockChoices::of(context);
-  const Timestamps shown = chosen_timestamps(context);
+  TimelineView& view = context.timeline_view;
+  const Timestamps shown = chosen_timestamps(view);
   ModeSwitch clocks(context, {row.min.x, row.middle().y});
   const bool lamport = clocks.add("Lamport", "Lamport clocks", 76, shown == Timestamps::lamport);
   const bool vector = clocks.add("Vector", "Vector clocks", 64, shown == Timestamps::vector);
   const bool both = clocks.add("Both", "Both clocks", 50, shown == Timestamps::both);
   if (lamport || vector || both) {
-    context.timeline_view.vector_clocks = !lamport;
-    choices.both = both;
+    view.vector_clocks = !lamport;
+    view.both_clocks = both;
   }
   constexpr char kShowTimestamps[] = "Show timestamps";
   const float left = clocks.finish() + px(8), right = left + checkbox_width(kShowTimestamps);
-  choices.hides_timestamps ^= checkbox(context, kShowTimestamps, {{left, row.min.y}, {right, row.max.y}},
-                                       kShowTimestamps, !choices.hides_timestamps);
+  view.hides_timestamps ^= checkbox(context, kShowTimestamps, {{left, row.min.y}, {right, row.max.y}},
+                                    kShowTimestamps, !view.hides_timestamps);
 
   // Until the run has started, the card offers the example.
   const BarButton look{.word = "Example", .label = "Show an example", .style = ButtonStyle::plain};
@@ -169,7 +160,7 @@ void draw_clock_timeline(Context& context, const Rect& area) {
   ClockTimelineMemory& kept = updated_clocks(context);
   const LogicalClocks& clocks = kept.clocks;
   canvas().AddRectFilled(area.min, area.max, ink.bg1);
-  // An exported figure cannot be asked, so it has the shading and its legend in place of the card.
+  // An exported figure has only the question, or the shading's legend, in place of the card.
   const bool asks = drawing_on_screen();
   const float card_zoom =
       is_large_timeline(area) ? std::min(area.width() / px(740), area.height() / px(330)) : 1;
@@ -187,12 +178,13 @@ void draw_clock_timeline(Context& context, const Rect& area) {
     body.max.y -= spare;
   }
 
-  const std::optional<size_t> selected = clock_event_at(kept, context.frame.observation.event.number);
+  const std::optional<size_t> selected =
+      clock_event_at(clocks, context.frame.observation.event.number, view.pressed_clock_event);
   bool follows = std::exchange(kept.followed, selected.value_or(0)) != selected.value_or(0);
-  kept.revealed &= !follows;
-  style.timestamps = chosen_timestamps(context);
-  style.hides_timestamps = ClockChoices::of(context).hides_timestamps;
-  style.shades = kept.revealed || !asks;
+  if (follows && asks) view.clocks_revealed = false;
+  style.timestamps = chosen_timestamps(view);
+  style.hides_timestamps = view.hides_timestamps;
+  style.shades = view.clocks_revealed;
   follows |= std::exchange(kept.followed_clock, style.timestamps) != style.timestamps;
   follows |= std::exchange(kept.followed_width, body.width()) != body.width();
   ClockDiagram diagram(context, clocks, body, style);
@@ -204,13 +196,17 @@ void draw_clock_timeline(Context& context, const Rect& area) {
                                                follows ? kept.followed : std::nullopt);
   }
   if (const std::optional<size_t> chosen = diagram.draw(selected)) {
-    kept.pressed = clocks[*chosen].name;
+    view.pressed_clock_event = *chosen;
     ask(context, cmd::SeekEvent{clocks[*chosen].run_event});
     context.animating = true;
   }
 
   if (!asks) {
-    if (selected) draw_causal_legend(context, card, diagram.name_of(*selected), 1);
+    if (selected && style.shades)
+      draw_causal_legend(context, card, diagram.name_of(*selected), 1);
+    else if (selected)
+      text({card.min.x, card.middle().y}, Font::semibold, 14, ink.text,
+           concat(kConcurrencyQuestion, diagram.name_of(*selected), "?"));
     return;
   }
   ConcurrencyCard question(context, card, card_zoom);
@@ -224,8 +220,8 @@ void draw_clock_timeline(Context& context, const Rect& area) {
     const std::string names = diagram.concurrent_with(*selected);
     return names.empty() ? "None of the events shown." : concat("Of the events shown: ", names, ".");
   };
-  question.draw_question(diagram.name_of(*selected), style.shades ? answer() : "", kept.revealed);
-  if (kept.revealed && !style.shades) context.semantics.say(answer());
+  question.draw_question(diagram.name_of(*selected), style.shades ? answer() : "", view.clocks_revealed);
+  if (view.clocks_revealed && !style.shades) context.semantics.say(answer());
 }
 
 }  // namespace paxoscope::ui

@@ -25,6 +25,10 @@ struct TimelineView {
   bool clocks = false;           ///< It shows each event's logical timestamp instead.
   bool vector_clocks = false;    ///< Those timestamps are vectors, not Lamport's.
   size_t last_clock_event = 0;   ///< The position in LogicalClocks of the rightmost event that is shown.
+  bool both_clocks = false;      ///< Lamport's timestamps stand beside the vectors.
+  bool hides_timestamps = false;
+  bool clocks_revealed = false;  ///< The events that are concurrent with the selected one are shown.
+  size_t pressed_clock_event = SIZE_MAX;  ///< Tells apart the clock events of one run event.
   TimeUs length_us() const { return to_us - from_us; }
 };
 

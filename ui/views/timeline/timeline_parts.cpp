@@ -123,7 +123,7 @@ void draw_marks(Context& context, const Lanes& lanes, Places& places) {
     const float x = lanes.x_of(mark.time_us);
     if (x < lanes.left || x > lanes.right || !places.take(x - px(6), x + px(6))) continue;
     draw_mark_shape(mark, {x, middle});
-    const Rect spot{{x - px(8), middle - px(10)}, {x + px(8), middle + px(10)}};
+    const Rect spot{{x - px(6), middle - px(10)}, {x + px(6), middle + px(10)}};
     if (hovered(spot)) tooltip(mark.label);
     hairline(canvas(), {x, lanes.top}, {x, lanes.bottom}, with_alpha(mark_colour(mark.kind), 0.3f));
     const float width = text_width(Font::regular, 11, mark.label);
@@ -155,7 +155,7 @@ void draw_forks(Context& context, const Lanes& lanes, Places& places) {
     canvas().AddConvexPolyFilled(diamond, 4, ink.accent);
     const bool room = x + px(14) + width < lanes.right && places.take(x + px(6), x + px(14) + width);
     if (room) text({x + px(10), middle}, Font::regular, 11, ink.text, words);
-    const Rect spot{{x - px(8), middle - px(10)}, {x + (room ? px(14) + width : px(8)), middle + px(10)}};
+    const Rect spot{{x - px(6), middle - px(10)}, {x + (room ? px(14) + width : px(6)), middle + px(10)}};
     if (hovered(spot)) tooltip(words);
     if (hot_area(context, concat("fork ", i), spot, words, "at " + time_label(branch.fork_us)))
       ask(context, cmd::GoToBranch{i});
