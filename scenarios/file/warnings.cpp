@@ -31,7 +31,7 @@ class SupportCheck {
       bounds_ = support->bounds(set_of(world_.servers), world_.byzantine);
   }
 
-  void check_side(Side side) {
+  void check_side(Side side, bool judges_logs) {
     check_membership();
     check_quorums();
     check_fault_bounds();
@@ -40,7 +40,7 @@ class SupportCheck {
     check_clients();
     check_disk();
     check_server_settings();
-    check_initial_logs();
+    check_initial_logs(judges_logs);
     check_disabled_rules(scenario_.switches_off);
     if (side == Side::right && scenario_.right) check_disabled_rules(scenario_.right->switches_off);
     for (const ScenarioStep& step : scenario_.steps) {
@@ -234,9 +234,10 @@ class SupportCheck {
   }
 
   /// A protocol that cannot start from initial logs refuses to run, so it needs no warning.
-  void check_initial_logs() {
+  void check_initial_logs(bool judges_logs) {
     if (!has_initial_state(world_) || !check_initial_state(world_, protocol_)) return;
     if (const std::string ignored = ignored_initial_state(world_, protocol_); !ignored.empty()) warn(ignored);
+    if (!judges_logs) return;
     if (const LogVerdict verdict = judge_initial_logs(world_, protocol_);
         verdict.kind == LogVerdict::Kind::impossible)
       warn(concat("the typed state is impossible in ", protocol_.name, ", because ",
@@ -356,16 +357,17 @@ void check_optimizations(const WorldConfig& world, const ProtocolInfo& left, con
 
 }  // namespace
 
-std::vector<std::string> scenario_warnings(const Scenario& scenario, std::string_view protocol_id) {
+std::vector<std::string> scenario_warnings(const Scenario& scenario, std::string_view protocol_id,
+                                           bool judges_logs) {
   std::vector<std::string> warnings;
   const Protocol<Command>* left = find_protocol(protocol_id);
   if (left == nullptr) return warnings;
   if (!scenario.logs_warning.empty()) warnings.push_back(scenario.logs_warning);
-  SupportCheck(scenario, *left, warnings).check_side(Side::left);
+  SupportCheck(scenario, *left, warnings).check_side(Side::left, judges_logs);
   const Protocol<Command>* right = nullptr;
   if (scenario.right)
     right = scenario.right->protocol.empty() ? left : find_protocol(scenario.right->protocol);
-  if (right != nullptr) SupportCheck(scenario, *right, warnings).check_side(Side::right);
+  if (right != nullptr) SupportCheck(scenario, *right, warnings).check_side(Side::right, judges_logs);
   check_optimizations(scenario.world, left->info(), (right != nullptr ? right : left)->info(), warnings);
   return warnings;
 }

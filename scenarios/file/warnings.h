@@ -15,7 +15,9 @@ namespace paxoscope {
 /// too. Initial logs that could have another meaning also get a message.
 ///
 /// A key that is set to its default is not reported, and neither is an action that the simulator refuses,
-/// because that fails the run. An unknown `protocol_id` gives no warnings.
-std::vector<std::string> scenario_warnings(const Scenario& scenario, std::string_view protocol_id);
+/// because that fails the run. An unknown `protocol_id` gives no warnings. Initial logs that no run can
+/// produce are reported only if `judges_logs`.
+std::vector<std::string> scenario_warnings(const Scenario& scenario, std::string_view protocol_id,
+                                           bool judges_logs = true);
 
 }  // namespace paxoscope

@@ -41,6 +41,7 @@ enum class TargetScreen : uint8_t {
   solve_paxos,
   solve_history,
   solve_clocks,
+  clock_example,  ///< The lab, with its example of vector clocks.
 };
 
 /// What a search result opens: a page of the reference, or else a scenario, or else a screen.

@@ -7,11 +7,13 @@
 #include "base/text.h"
 #include "scenarios/builtin.h"
 #include "scenarios/exam/question_text.h"
+#include "scenarios/file/setup_edit.h"
 #include "scenarios/solve/question_link.h"
 #include "ui/app/run_memo.h"
 #include "ui/chrome/lab_menu.h"
 #include "ui/chrome/navigation.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/clocks/clock_example.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -424,6 +426,9 @@ bool App::draw_with_search() {
     navigate(context, Section::reference);
   } else if (!target->scenario.empty()) {
     ask(context, cmd::LoadScenario{target->scenario, target->step});
+  } else if (target->screen == reference::TargetScreen::clock_example) {
+    open(std::move(*Run::create(*load_edited_scenario(kClockExample, kEmptyLab), {})));
+    lab_.present_clock_example();
   } else {
     teachers_.select_tab(target->screen);
     if (const auto kind = question_kind_of(*target)) solve_.open({*kind});

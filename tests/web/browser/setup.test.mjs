@@ -11,10 +11,14 @@ test('five typed logs are checked, elect a leader, and are stored in the link', 
     const typed = ['1 1 2', '1 1 2 3', '1', '1 1 2 2 2', '1 1'];
 
     await press('Setup');
-    await scrollTo('Initial logs as terms', await middle('LAN'));
+    const panel = await middle('LAN');
+    await scrollTo('Initial logs as terms', panel);
     await press('Initial logs as terms');
     await page.keyboard.type('A 1 1 2, B 1 1 2 3, C 1, D 1 1 2 2 2, E 1 1');
     await settled();
+    const reveal = 'Reveal: Can a real run produce this state?';
+    await scrollTo(reveal, panel);
+    await press(reveal);
     assert.match(await page.locator('#mirror').innerHTML(), /Valid: a real run can produce these logs/);
     await press('Apply and rerun');
     assert.deepEqual(await logs(), typed);

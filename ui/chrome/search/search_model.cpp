@@ -19,6 +19,10 @@ std::vector<reference::SearchDocument> tool_documents() {
         concat("The lab has ", panel.name, panel.place == PanelPlace::tab ? " as a tab" : " under More",
                panel.applies == nullptr ? "." : ", where it applies.")));
   }
+  documents.push_back(reference::feature_document(
+      "Vector clocks in the lab", reference::TargetScreen::clock_example,
+      "Show a class the vector clocks or Lamport clocks of a Raft election, and ask which events are "
+      "concurrent. For any other run, maximize the timeline and choose Clocks."));
   return documents;
 }
 

@@ -121,7 +121,8 @@ Section section_of(const reference::SearchTarget& target) {
 
 std::optional<solve::QuestionKind> question_kind_of(const reference::SearchTarget& target) {
   const int kind = static_cast<int>(target.screen) - static_cast<int>(reference::TargetScreen::solve_logs);
-  return kind < 0 ? std::nullopt : std::optional(static_cast<solve::QuestionKind>(kind));
+  if (kind < 0 || target.screen > reference::TargetScreen::solve_clocks) return std::nullopt;
+  return static_cast<solve::QuestionKind>(kind);
 }
 
 void SearchPanel::open() {

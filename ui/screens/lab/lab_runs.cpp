@@ -228,7 +228,8 @@ std::string run_warnings(const Run& run) {
   }
   scenario.right.reset();
   if (right != nullptr) scenario.right = RightSide{right->options().protocol, right->options().switches_off};
-  const std::vector<std::string> warnings = scenario_warnings(scenario, run.options().protocol);
+  // Whether the initial logs are possible is a question, whose answer Setup and Answers reveal.
+  const std::vector<std::string> warnings = scenario_warnings(scenario, run.options().protocol, false);
   std::string message;
   for (size_t i = 0; i < std::min(warnings.size(), kMaxListed); ++i)
     message += concat(i == 0 ? "" : " ", "Warning: ", warnings[i], ".");

@@ -18,6 +18,7 @@
 #include "ui/screens/lab/lab_export.h"
 #include "ui/screens/lab/lab_keys.h"
 #include "ui/screens/lesson/look.h"
+#include "ui/views/clocks/clock_example.h"
 #include "ui/views/following/server_following.h"
 #include "ui/views/legend/lab_legend.h"
 #include "ui/views/menus/cluster_sizes.h"
@@ -85,6 +86,13 @@ void LabScreen::replay_actions() {
   player_.play(true);
   timeline_view_.order_chosen = timeline_view_.event_order = true;
   shell_.notice.add_notice("Choose Solve to return to your question.");
+}
+
+void LabScreen::present_clock_example() {
+  timeline_view_.order_chosen = timeline_view_.event_order = true;
+  timeline_view_.clocks = timeline_view_.vector_clocks = true;
+  workspace_.maximized = LabPart::timeline;
+  for (const uint64_t event : {kClockExampleEnd, kClockExampleQuestion}) apply(cmd::SeekEvent{event});
 }
 
 void LabScreen::show_source(std::unique_ptr<RunSource> source) {

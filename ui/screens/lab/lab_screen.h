@@ -31,6 +31,8 @@ class LabScreen final : public AppScreen {
   void show_copy(std::unique_ptr<Run> run);
   /// Plays the simulation again from its start, one action at a time, and stops where it is now.
   void replay_actions();
+  /// Fills the stage with vector clocks, and asks the question of kClockExample, which must be the run.
+  void present_clock_example();
   void borrow(BorrowedRun lesson);
   /// Must be called before the lender's run is destroyed.
   void end_borrowing(bool keep_actions);
