@@ -58,7 +58,9 @@ export function createLecture(app, simulation, wake) {
   function fillScreen() {
     lostFullScreen = false;
     // With the lock, which only some browsers have, Esc reaches the app and does not leave the full screen.
-    document.documentElement.requestFullscreen?.().then(() => navigator.keyboard?.lock(['Escape'])).catch(() => {});
+    // The key or click that restores the full screen may also be the one that ends the lecture.
+    document.documentElement.requestFullscreen?.()
+      .then(() => (lecturing ? navigator.keyboard?.lock(['Escape']) : document.exitFullscreen())).catch(() => {});
   }
 
   // Other browsers take Esc for themselves. The app gets it from here, so that it still closes one thing at a time.

@@ -24,7 +24,7 @@ class WhatIf {
 
   /// Performs `action` on each side that allows it. If none does, it fails and changes nothing. A `fire`
   /// action without a timer's ID fires the server's election timer, or else whichever of its timers is
-  /// running.
+  /// running. A partition into two groups only cuts links, and heals none.
   Result<void> act(const Action& action);
   /// Moves to the next event worth narrating. Returns false, and stays, if only idle events follow.
   bool step();

@@ -154,6 +154,17 @@ TEST_CASE("what if: a leader's retries to a crashed follower are not narrated") 
   CHECK(what_if.run(0).world().host(2)->facts.decided == 1);
 }
 
+TEST_CASE("what if: a partition heals no link that is cut already") {
+  const auto lesson = open_lesson("raft-leader-gone");
+  REQUIRE(lesson->go_to(0));
+  WhatIf what_if(lesson->run());
+  REQUIRE(what_if.act(action("cut A>B")).has_value());
+  REQUIRE(what_if.act(action("partition C|A,B")).has_value());
+  const Observation seen = what_if.run(0).observe({1, 1});
+  REQUIRE(seen.links.size() == 6);
+  for (const LinkView& link : seen.links) CHECK(link.up == (link.from == 2 && link.to == 1));
+}
+
 TEST_CASE("what if: the script no longer delays messages or holds them in a tray") {
   const auto run = start(load(R"(title = "Held"
 protocols = ["raft"]

@@ -125,6 +125,13 @@ TEST_CASE("what if: an action applies to both sides of a comparison") {
   CHECK(lecturer.value("Right: Server B").starts_with("down"));
 }
 
+TEST_CASE("what if: the slide keeps the step's certificates, and says who still lies") {
+  Lecturer lecturer("byzantine-traitor", 4);
+  lecturer.type('w');
+  CHECK(lecturer.read().find("keeps withholding messages.") != std::string::npos);
+  CHECK(lecturer.read().find("certificate") != std::string::npos);
+}
+
 TEST_CASE("what if: the layout is sound at three sizes") {
   // A comparison, seven servers, one value, registers, signed messages and a transaction.
   std::vector<std::string_view> lessons = {"raft-one-way",          "raft-figure-7",

@@ -6,6 +6,7 @@
 #include "base/ascii.h"
 #include "base/text.h"
 #include "ui/kit/widgets.h"
+#include "ui/screens/lesson/focus_layout.h"
 #include "ui/screens/lesson/traitor_tools.h"
 #include "ui/screens/lesson/what_if_screen.h"
 
@@ -87,7 +88,9 @@ void LessonScreen::begin_what_if() {
   paused.at_step = told_.place == LessonPlace::step || told_.place == LessonPlace::question;
   paused.sentence = spoken(asked_.open || told_.text.empty() || told_.place == LessonPlace::recall ? heading() : told_.text);
   if (const size_t end = paused.sentence.find(". "); end != std::string::npos && !asked_.open) paused.sentence.resize(end + 1);
-  paused.hides = look_in(LessonForm::lecture).hides;
+  const LessonLook look = look_in(LessonForm::lecture);
+  paused.hides = look.hides;
+  paused.shows_certificates = uses_tray(tools_) || focus_style_of(*play_, look).focus.view == StepView::certificates;
   if (beside_) paused.side_names = names_of_sides();
   asked_.typing = SIZE_MAX;
   what_if_ = std::make_unique<WhatIfScreen>(play_->run(), std::move(paused));

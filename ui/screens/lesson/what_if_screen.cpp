@@ -6,8 +6,11 @@
 
 #include "base/text.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/certificates/certificate_rows.h"
+#include "ui/views/certificates/certificate_view.h"
 #include "ui/views/cluster/armed_action.h"
 #include "view/describe_text.h"
+#include "view/spoken.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -48,10 +51,25 @@ std::string change_text(const Action& action, const Observation& seen) {
   if (action.kind != ActionKind::partition)
     return concat(action.kind == ActionKind::crash ? "crash " : "restart ", server);
   const InstanceSet side{action.groups[0], action.twin_groups.empty() ? 0 : action.twin_groups[0]};
-  std::string names;
+  std::vector<std::string> names;
   for (const ServerView& one : seen.servers)
-    if (side.has(one.id)) append_item(names, " and ", server_name(seen, one.id));
-  return concat("cut off ", names);
+    if (side.has(one.id)) names.push_back(server_name(seen, one.id));
+  return concat("cut off ", list_in_words(names));
+}
+
+/// Returns what the script has left in force although no button here can end it, or "".
+std::string lasting_faults(const Observation& seen) {
+  std::vector<std::string> traitors;
+  for (const ServerView& server : seen.servers) {
+    const char* habit = nullptr;
+    for (const StandingLie& standing : seen.byzantine.standing_lies)
+      if (standing.from == server.id) habit = standing.lie.kind == LieKind::none ? "withholding messages" : "lying";
+    if (habit != nullptr) traitors.push_back(concat("**", server_name(seen, server.id), "** keeps ", habit));
+  }
+  if (!traitors.empty()) return concat(" As in the script, ", list_in_words(traitors), ".");
+  for (const LinkView& link : seen.links)
+    if (link.slow) return " Links that the script has slowed down stay slow.";
+  return {};
 }
 
 }  // namespace
@@ -76,7 +94,10 @@ void WhatIfScreen::refresh() {
       if (server.support.empty() && server.epoch && server.status != ServerStatus::down && !one_value(seen))
         server.support = concat(seen.words.epoch, " ", epoch_name(seen, server.epoch));
     }
-    if (side == 0) next_write_ = next_write(seen);
+    if (side == 0) {
+      next_write_ = next_write(seen);
+      reasons_ += lasting_faults(seen);
+    }
     // Requests that ended during the script would crowd the picture. A comparison shows only the latest
     // anyway.
     if (what_if_.sides() == 1 && !seen.byzantine.is_signed)
@@ -252,7 +273,16 @@ ServerId WhatIfScreen::draw_picture(Context& context, const Rect& area, bool nar
     style.cell_count = 0;
     draw_lesson_cluster(context, first, style, look);
     const float split = second.max.y - slide_px(72);
-    draw_lesson_logs(context, {{second.min.x, second.min.y + slide_px(12)}, {second.max.x, split}}, look);
+    const Rect logs{{second.min.x, second.min.y + slide_px(12)}, {second.max.x, split}};
+    if (lesson_.shows_certificates && has_certificates(look.seen)) {
+      const Frame frame = frame_of(context, look);
+      Context of_look = context.with(frame);
+      // With an index of its own, the view leaves alone the one that the paused step shows.
+      const LogIndex index = std::max<LogIndex>(newest_certificate_index(look.seen), 1);
+      draw_certificates(of_look, logs, {.index = index, .zoom = 7.0f / 6, .notes = !look.hides});
+    } else {
+      draw_lesson_logs(context, logs, look);
+    }
     draw_changes(context, {{second.min.x + slide_px(12), split}, second.max}, false);
     return look.picked ? look.picked->a : 0;
   }
