@@ -66,7 +66,8 @@ Action without_healing(const Run& run, const Action& partition) {
   Action cut{.kind = ActionKind::cut};
   bool heals = false;
   for (const LinkView& link : seen.links) {
-    if (is_client(link.from) || is_client(link.to) || identity_of(link.from) == identity_of(link.to)) continue;
+    if (is_client(link.from) || is_client(link.to) || identity_of(link.from) == identity_of(link.to))
+      continue;
     if (side.has(link.from) == side.has(link.to))
       heals |= !link.up;
     else if (side.has(link.from))
@@ -80,7 +81,8 @@ Action without_healing(const Run& run, const Action& partition) {
 }
 
 Result<void> perform_on_side(Run& run, Action action, TimeUs at_us) {
-  if (action.kind == ActionKind::partition && action.groups.size() == 2) action = without_healing(run, action);
+  if (action.kind == ActionKind::partition && action.groups.size() == 2)
+    action = without_healing(run, action);
   if (action.kind == ActionKind::fire && action.text.empty()) {
     action.text = timer_to_expire(run, action.a);
     const World::Host* host = run.world().host(action.a);

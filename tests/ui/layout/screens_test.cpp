@@ -78,6 +78,9 @@ void open_lesson(Shown& shown, const BuiltinScenario& lesson, bool lecture) {
   shown.app.open(required(Run::create(scenario, {})));
   shown.settle();
   if (lecture && !shown.app.lesson_screen().lecture()) shown.type('q');
+  if (fonts_scale() == scale()) return;
+  build_fonts();  // A lecture has its own scale, and the platform rebuilds the fonts for it.
+  shown.refresh();
 }
 
 /// Runs `check` in one subcase for each viewport, named by its width.

@@ -129,7 +129,13 @@ TEST_CASE("what if: the slide keeps the step's certificates, and says who still 
   Lecturer lecturer("byzantine-traitor", 4);
   lecturer.type('w');
   CHECK(lecturer.read().find("keeps withholding messages.") != std::string::npos);
-  CHECK(lecturer.read().find("certificate") != std::string::npos);
+  CHECK(lecturer.value("B's log").find("signed by") != std::string::npos);
+}
+
+TEST_CASE("what if: Propose writes to the register that the slide shows") {
+  Lecturer lecturer("register-two-readers", 2);
+  type_text(lecturer, "wvb");
+  CHECK(lecturer.value("Your changes") == "Propose x=3 at B");
 }
 
 TEST_CASE("what if: the layout is sound at three sizes") {

@@ -57,13 +57,25 @@ std::string change_text(const Action& action, const Observation& seen) {
   return concat("cut off ", list_in_words(names));
 }
 
+/// Returns what Propose sends. A register's picture shows a single key, so the write goes to that one.
+std::string visible_write(const Observation& seen) {
+  std::string write = next_write(seen);
+  if (!one_value(seen) || seen.decides_one_value) return write;
+  for (const ServerView& server : seen.servers)
+    for (const LogCell& cell : server.cells)
+      if (const size_t end = cell.label.find('='); end != std::string::npos)
+        return write.replace(0, write.find('='), cell.label, 0, end);
+  return write;
+}
+
 /// Returns what the script has left in force although no button here can end it, or "".
 std::string lasting_faults(const Observation& seen) {
   std::vector<std::string> traitors;
   for (const ServerView& server : seen.servers) {
     const char* habit = nullptr;
     for (const StandingLie& standing : seen.byzantine.standing_lies)
-      if (standing.from == server.id) habit = standing.lie.kind == LieKind::none ? "withholding messages" : "lying";
+      if (standing.from == server.id)
+        habit = standing.lie.kind == LieKind::none ? "withholding messages" : "lying";
     if (habit != nullptr) traitors.push_back(concat("**", server_name(seen, server.id), "** keeps ", habit));
   }
   if (!traitors.empty()) return concat(" As in the script, ", list_in_words(traitors), ".");
@@ -95,7 +107,7 @@ void WhatIfScreen::refresh() {
         server.support = concat(seen.words.epoch, " ", epoch_name(seen, server.epoch));
     }
     if (side == 0) {
-      next_write_ = next_write(seen);
+      next_write_ = visible_write(seen);
       reasons_ += lasting_faults(seen);
     }
     // Requests that ended during the script would crowd the picture. A comparison shows only the latest
@@ -354,7 +366,7 @@ WhatIfScreen::Control WhatIfScreen::draw_controls(Context& context, const Rect& 
       button.word = "Pause";
       button.shape = icon::pause;
     }
-    if (i < kStep && button.enabled) rounded_rect(canvas(), rect, px(8), ink.bg1, 0, 0);
+    if (i < kStep && button.enabled) rounded_rect(canvas(), rect, px(8), mix(ink.bg0, ink.text, 0.07f), 0, 0);
     if (hovered(rect))
       tooltip(concat(i == kStep     ? "Keys: Space, → or "
                      : i == kReturn ? "Keys: Esc or "
