@@ -48,6 +48,7 @@ export async function openEmbedDialog(hash, title) {
   const code = `<iframe src="${escapeAttribute(address.href)}" title="${escapeAttribute(title ? `Paxoscope: ${title}` : 'Paxoscope')}" ` +
     'width="100%" height="720" style="border: 0" allow="fullscreen; clipboard-write" loading="lazy"></iframe>';
   const dialog = append(document.body, 'dialog', {id: 'embed', ariaLabel: 'Embed code', onclose: () => dialog.remove()});
+  dialog.addEventListener('keydown', (event) => event.stopPropagation());  // A slide show around the page must not move.
   append(dialog, 'h2', {textContent: 'Embed code'});
   const status = append(dialog, 'p', {role: 'status'});
   const field = append(dialog, 'textarea', {value: code, readOnly: true, rows: 5, ariaLabel: 'HTML code'});

@@ -231,7 +231,7 @@ std::optional<DraftGap> Draft::first_gap(const Run& run) const {
     const DraftCard& card = cards[i];
     if (!comes(card, run)) continue;
     const auto gap = [&](const char* what) { return DraftGap{i, concat("Step ", i + 1, " needs ", what)}; };
-    if (card.title.empty()) return gap("a title. Type one, or remove the step.");
+    if (trim_spaces(card.title).empty()) return gap("a title. Type one, or remove the step.");
     if (card.question.empty()) continue;
     if (std::any_of(card.answers.begin(), card.answers.end(), is_blank_answer)) return gap("text in each of its answers.");
     const auto settles = [&](const DraftAnswer& answer) { return card.marks_answer ? answer.marked : !answer.meaning.claim.empty(); };

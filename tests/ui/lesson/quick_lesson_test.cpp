@@ -3,8 +3,10 @@
 #include <string>
 
 #include "base/text.h"
+#include "scenarios/builtin.h"
 #include "tests/ui/input.h"
 #include "tests/ui/layout/layout_faults_of.h"
+#include "ui/chrome/lms_package.h"
 
 namespace paxoscope::ui::quick_lesson_test {
 
@@ -72,7 +74,7 @@ TEST_CASE("editor: three steps and a marked answer lead from the home screen to 
   const std::string lesson = teacher.link_text();
   CHECK(layout_faults_of(teacher) == "");
 
-  teacher.press("Back to the lab");
+  for (const char* control : {"Back to the lab", "Discard the draft and leave"}) teacher.press(control);
   Teacher& student = teacher;
   student.open(lesson);
   for (const char* control : {"Next", "Next", "Answer: B / C"}) student.press(control);
@@ -88,6 +90,55 @@ TEST_CASE("editor: three steps and a marked answer lead from the home screen to 
 
   teacher.choose("Create a lesson from this run");
   CHECK(teacher.link_text().find("Only A | right") != std::string::npos);
+}
+
+TEST_CASE("editor: Back to the lab asks before it discards a draft") {
+  Teacher teacher;
+  teacher.edit(lab_of("raft", 3));
+  teacher.press("Back to the lab");  // There is nothing to lose yet.
+  teacher.choose("Create a lesson from this run");
+  teacher.add_step("Mine");
+  for (const char* choice : {"Keep editing", "Save the lesson"}) {
+    teacher.press("Back to the lab");
+    teacher.press(choice);
+    CHECK(teacher.value("Step 1") == "Mine");
+  }
+  CHECK(teacher.shared.value_or(ShareRequest()).text.find("say = \"Mine\"") != std::string::npos);
+  teacher.press("Back to the lab");
+  teacher.press("Discard the draft and leave");
+  CHECK(teacher.find("Add a step") == nullptr);
+}
+
+TEST_CASE(
+    "editor: Write a lesson waits for the scenario that the platform fetches, and later returns to the "
+    "draft") {
+  Teacher teacher;
+  std::string fetched;
+  teacher.app.platform().open_scenario = [&](const std::string& id) { return !(fetched = id).empty(); };
+  const auto write_lesson = [&] {
+    teacher.app.navigate_to(Section::teachers);
+    teacher.settle();
+    teacher.press("Write a lesson");
+  };
+  write_lesson();
+  const BuiltinScenario* lab = find_builtin(fetched);
+  REQUIRE(lab != nullptr);
+  teacher.app.open(required(Run::create(required(load_scenario({lab->toml, lab->size}, lab->id)), {})));
+  teacher.app.run_changed();
+  teacher.settle();
+  teacher.add_step("Mine");
+  write_lesson();
+  CHECK(teacher.value("Step 1") == "Mine");
+}
+
+TEST_CASE("editor: an LMS package does not offer it, because it shows the correct answers") {
+  Teacher student;
+  student.open(lab_of("raft", 3));
+  use_lms_package(true);
+  student.press("Menu");
+  CHECK(student.find("Text-only view") != nullptr);
+  CHECK(student.find("Create a lesson from this run") == nullptr);
+  use_lms_package(false);
 }
 
 TEST_CASE("editor: a click on a step's diamond goes to that step and does not move it") {

@@ -83,7 +83,7 @@ bool AuthorScreen::draw_cards(Context& context, const Rect& row, const Run& run)
   rounded_rect(canvas(), more, px(8), mix(ink.bg1, ink.accent, hovered(more) ? 0.14f : 0.06f), 0, 0);
   dashed_rect(canvas(), more, px(8), ink.accent, px(2), px(6), px(5));
   const float middle = more.middle().x, height = more.height();
-  const char* when = present_ ? "at the next event" : "at this moment";
+  const char* when = !present_ ? "at this moment" : *present_ + 1 == draft_->cards.size() ? "at the next event" : "after the last step";
   text(canvas(), {middle, more.min.y + height * 0.28f}, Align::centre, Font::icon, 20, ink.accent, icon::plus);
   text(canvas(), {middle, more.min.y + height * 0.56f}, Align::centre, Font::semibold, 13, ink.text, "Add a step");
   text(canvas(), {middle, more.min.y + height * 0.8f}, Align::centre, Font::regular, 12, ink.text2, concat(when, " (Enter)"));

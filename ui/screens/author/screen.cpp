@@ -122,7 +122,7 @@ AuthorScreen::Wish AuthorScreen::draw(Context& context, const Rect& view, const 
   if (const auto dragged = dragged_card(context)) present_ = dragged;
   show_whole_run(context, *draft_, run);
   focused_now_ = std::exchange(field_to_focus_, CardField::none);
-  bool adds_step = key_pressed(ImGuiKey_Enter) && !ImGui::GetIO().KeyCtrl && bar.menu == TopMenu::none;
+  bool adds_step = key_pressed(ImGuiKey_Enter) && !ImGui::GetIO().KeyCtrl && bar.menu == TopMenu::none && !menu_;
   if (key_pressed(ImGuiKey_Escape)) hand_.reset();
   const Parts parts = lay_out(view, seen_.servers.size());
   canvas().AddRectFilled(view.min, view.max, ink.bg0);
