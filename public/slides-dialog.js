@@ -13,6 +13,7 @@ import {DefaultedText, StripEditor} from './slides-strip.js';
  * @property {(kind: number, first: number, last: number, speed: number) => Plan | {error: string}} plan
  * @property {(shot: number, captions: boolean, dark: boolean, title: string) => string} draw
  * @property {(event: number) => string} time
+ * @property {() => string} key
  * @property {() => string} names
  * @property {(typed: string) => string} rename
  * @property {(kind: string, shown: boolean) => void} show
@@ -21,6 +22,14 @@ import {DefaultedText, StripEditor} from './slides-strip.js';
  * @typedef {{frames: number[], frameRate: number, maxMinutes: number, title: string, kinds: {name: string, shown: boolean}[]}} Plan
  * @typedef {(ending: string, file: Blob) => string} Save saves a file, and returns a confirmation
  * @typedef {import('./slides-encoding.js').VideoFormat} VideoFormat
+ *
+ * @typedef {object} Edits
+ * @property {string} [title]
+ * @property {{of: string, typed: string}} [names] what the user typed in place of the scenario's names
+ * @property {boolean} [captions]
+ * @property {boolean} [dark]
+ * @property {Plan['kinds']} [kinds]
+ * @property {import('./slides-strip.js').SavedMoment[]} [moments]
  */
 
 /** In the order of ui::SlideKind. `unit` is what the figure's range counts, and `named` means that the user can rename its servers. */
@@ -37,6 +46,9 @@ const kSvgWidth = 1280;
 const kPngWidth = 2560;
 const kNoVideo = 'Video needs a browser with a WebCodecs encoder, and a page on HTTPS or localhost. You can still save a GIF.';
 const kNoMp4 = 'This browser could not encode MP4, so the video is WebM. If your slide program does not play it, save a GIF.';
+
+/** The user's edits to each run's figures. They last until the page is closed. @type {Map<string, Edits>} */
+const editsByRun = new Map();
 
 const frameCount = (/** @type {Plan} */ plan) => plan.frames.reduce((sum, frames) => sum + frames, 0);
 
@@ -72,6 +84,8 @@ class SlidesDialog {
     this.save = save;
     const {dialog, options, moments, names, figure, position, saves, close} = this.form;
     names.defaultValue = session.names();
+    this.edits = editsByRun.get(session.key()) ?? {};
+    this.restoreEdits();
     figure.addEventListener('input', () => this.suggestRange());
     for (const controls of [options, moments]) controls.addEventListener('input', () => this.replan());
     position.addEventListener('input', () => this.showPreview());
@@ -87,8 +101,30 @@ class SlidesDialog {
     dialog.addEventListener('keydown', (event) => event.stopPropagation());
     dialog.addEventListener('close', () => {
       this.work.abort();
+      this.saveEdits();
       dialog.remove();
       session.delete();
+    });
+  }
+
+  restoreEdits() {
+    const {form, edits: {title, names, captions = true, dark = false, kinds = []}} = this;
+    this.title.edit = title;
+    if (names?.of === form.names.defaultValue) form.names.value = names.typed;
+    form.captions.checked = captions;
+    form.dark.checked = dark;
+    for (const {name, shown} of kinds) this.session.show(name, shown);
+  }
+
+  saveEdits() {
+    const {names, captions, dark} = this.form;
+    editsByRun.set(this.session.key(), {
+      title: this.title.edit,
+      names: {of: names.defaultValue, typed: names.value},
+      captions: captions.checked,
+      dark: dark.checked,
+      kinds: this.edits.kinds,
+      moments: this.strip ? this.strip.save() : this.edits.moments,
     });
   }
 
@@ -164,7 +200,7 @@ class SlidesDialog {
       if (signal.aborted) return;
     }
     if (id === 'strip') {
-      this.strip ??= new StripEditor(session, form.moments);
+      this.strip ??= new StripEditor(session, form.moments, this.edits.moments);
       const error = this.strip.apply();
       if (error) return this.update(error);
     }
@@ -191,6 +227,8 @@ class SlidesDialog {
         const box = element('input', {type: 'checkbox'});
         box.addEventListener('input', () => {
           this.session.show(name, box.checked);
+          const shown = [...list.querySelectorAll('input')].map((input, i) => ({name: kinds[i].name, shown: input.checked}));
+          this.edits.kinds = [...(this.edits.kinds ?? []).filter((old) => !shown.some((kind) => kind.name === old.name)), ...shown];
           this.replan();
         });
         return element('label', {}, box, name);
@@ -202,7 +240,8 @@ class SlidesDialog {
   /** @param {Plan} plan */
   describe(plan) {
     const {id, animated, unit} = kFigures[this.kind];
-    if (id === 'strip') return 'In a caption, write **bold** and `code` like this.';
+    if (id === 'strip' && this.strip?.lost) return `This run no longer has ${this.strip.lost} of the moments that you had chosen.`;
+    if (id === 'strip') return 'Captions can contain **bold** and `code`. To add a moment from elsewhere in the run, close this dialog and go there: your edits are kept.';
     if (!animated) return unit ? 'Messages are named where there is room. Choose a shorter range or fewer kinds of message to name more of them.' : '';
     const length = `${(frameCount(plan) / plan.frameRate).toFixed(1)} seconds, ${frameCount(plan)} frames. The limit is ${plan.maxMinutes} minutes.`;
     return this.videoFormat ? length : `${length} ${kNoVideo}`;

@@ -3,15 +3,19 @@ import {element} from './slides-form.js';
 
 /**
  * @typedef {{branch: number, event: number}} Moment
- * @typedef {object} Moments what a strip can be made from; see web/app/slides.cpp
+ * @typedef {object} Moments what a strip can be made from; see ui/app/slides/slide_export.cpp
  * @property {number} limit
  * @property {{name: string, last: number}[]} branches
  * @property {(Moment & {label: string})[]} choices
  * @property {Moment[]} suggestion
+ * @property {Moment} current the one that the user is looking at
+ *
+ * @typedef {{heading: string, caption: string, state: string}} Description a moment's default texts, and its fingerprint
+ * @typedef {Moment & {state: string, heading?: string, caption?: string}} SavedMoment has only the texts that the user edited
  *
  * @typedef {object} StripSession
- * @property {() => Moments} moments
- * @property {(branch: number, event: number) => {heading: string, caption: string}} describe
+ * @property {() => string} moments returns Moments as JSON
+ * @property {(branch: number, event: number) => string} describe returns a Description as JSON
  * @property {() => void} clearMoments
  * @property {(branch: number, event: number, heading: string, caption: string) => void} addMoment
  */
@@ -32,6 +36,16 @@ export class DefaultedText {
   setDefault(text) {
     if (!this.edited) this.input.value = text;
   }
+
+  /** The user's text, or undefined while the field follows its default. */
+  get edit() {
+    return this.edited ? this.input.value : undefined;
+  }
+
+  set edit(text) {
+    this.edited = text !== undefined;
+    this.input.value = text ?? '';
+  }
 }
 
 class MomentRow {
@@ -43,11 +57,15 @@ class MomentRow {
   remove = element('button', {type: 'button'}, 'Remove');
 
   /**
-   * @param {Moment} moment
+   * @param {Moment & Partial<SavedMoment>} moment
    * @param {Moments['branches'][number]} source its branch
    */
-  constructor({branch, event}, source) {
+  constructor({branch, event, heading, caption, state = ''}, source) {
     this.branch = branch;
+    /** The last valid event that the user chose, and its fingerprint. */
+    this.shown = {event, state};
+    this.heading.edit = heading;
+    this.caption.edit = caption;
     this.event = element('input', {type: 'number', required: true, min: '0', max: `${source.last}`, value: `${event}`, title: source.name});
     this.element = element('div', {className: 'moment'},
       this.letter, this.heading.input, this.caption.input, this.event, this.earlier, this.later, this.remove);
@@ -78,27 +96,66 @@ export class StripEditor {
   choice = element('select', {ariaLabel: 'Moment to add'});
   add = element('button', {type: 'button'}, 'Add this moment');
   count = element('span', {});
+  reset = element('button', {type: 'button'}, 'Reset moments');
 
   /**
    * Fills `container`, and sends it an input event after each change.
    * @param {StripSession} session whose strip has been prepared
    * @param {HTMLElement} container
+   * @param {SavedMoment[] | undefined} saved from the last time that the dialog was open on this run
    */
-  constructor(session, container) {
+  constructor(session, container, saved) {
     this.session = session;
     this.container = container;
-    this.moments = session.moments();
-    const {branches, choices, suggestion} = this.moments;
+    /** @type {Moments} */
+    this.moments = JSON.parse(session.moments());
+    const {branches, choices, suggestion, current} = this.moments;
     const groups = branches.map(({name}) => element('optgroup', {label: name}));
-    for (const [i, {branch, label, event}] of choices.entries()) groups[branch].append(new Option(`${label} (event ${event})`, `${i}`));
+    for (const [i, {branch, label, event}] of choices.entries()) {
+      groups[branch].append(new Option(`${label} (event ${event})`, `${i}`, branch === current.branch && event === current.event));
+    }
     this.choice.append(...groups);
     this.choice.addEventListener('input', (event) => event.stopPropagation());
     this.add.onclick = () => this.insert(choices[Number(this.choice.value)]);
     const titles = element('div', {className: 'moment', ariaHidden: 'true'},
       ...['', 'Heading', 'Caption', 'After event'].map((title) => element('span', {}, title)));
-    container.append(titles, this.list, element('div', {className: 'add'}, this.choice, this.add, this.count));
-    this.rows = suggestion.map((moment) => this.createRow(moment));
+    container.append(titles, this.list, element('div', {className: 'add'}, this.choice, this.add, this.count, this.reset));
+
+    const kept = (saved ?? []).flatMap((moment) => this.locate(moment) ?? []);
+    /** How many saved moments the run no longer has. */
+    this.lost = (saved?.length ?? 0) - kept.length;
+    // The button is hidden for as long as the strip is the suggested one.
+    this.reset.hidden = !saved || (this.lost > 0 && kept.length === 0);
+    container.addEventListener('input', () => {
+      this.reset.hidden = false;
+      this.lost = 0;
+    }, {capture: true});
+    this.reset.onclick = () => {
+      this.rows = suggestion.map((moment) => this.createRow(moment));
+      this.changed(this.choice);
+      this.reset.hidden = true;
+    };
+    this.rows = (this.reset.hidden ? suggestion : kept).map((moment) => this.createRow(moment));
     this.showRows();
+  }
+
+  /** @type {(branch: number, event: number) => Description} */
+  describe(branch, event) {
+    return JSON.parse(this.session.describe(branch, event));
+  }
+
+  /** Finds a saved moment by its fingerprint, because branches may have been added or deleted since. @param {SavedMoment} moment */
+  locate(moment) {
+    const {branches} = this.moments;
+    const branch = [moment.branch, ...branches.keys()].find((candidate) =>
+      moment.event <= branches[candidate]?.last && this.describe(candidate, moment.event).state === moment.state);
+    return branch === undefined ? undefined : {...moment, branch};
+  }
+
+  /** Returns nothing if the strip is the suggested one, which then follows the run. @returns {SavedMoment[] | undefined} */
+  save() {
+    if (this.reset.hidden) return undefined;
+    return this.rows.map(({branch, shown, heading, caption}) => ({branch, ...shown, heading: heading.edit, caption: caption.edit}));
   }
 
   /** @param {Moment} moment */
@@ -153,13 +210,16 @@ export class StripEditor {
   /** Refreshes the default texts, and hands the moments to the session. Returns an error message, or ''. */
   apply() {
     this.session.clearMoments();
-    for (const [position, {branch, event, heading, caption}] of this.rows.entries()) {
-      if (!event.validity.valid) return `Choose an event from 0 to ${event.max} for ${letterOf(position)}.`;
-      const defaults = this.session.describe(branch, event.valueAsNumber);
+    let error = '';
+    for (const [position, {branch, event, shown, heading, caption}] of this.rows.entries()) {
+      if (event.validity.valid) shown.event = event.valueAsNumber;
+      else error ||= `Choose an event from 0 to ${event.max} for ${letterOf(position)}.`;
+      const defaults = this.describe(branch, shown.event);
+      shown.state = defaults.state;
       heading.setDefault(defaults.heading);
       caption.setDefault(defaults.caption);
-      this.session.addMoment(branch, event.valueAsNumber, heading.input.value, caption.input.value);
+      this.session.addMoment(branch, shown.event, heading.input.value, caption.input.value);
     }
-    return '';
+    return error;
   }
 }

@@ -89,7 +89,8 @@ void draw_lab_menu(Context& context, const Rect& whole, float top, TopBarView& v
   if (phone()) {
     menu.add_command({.label = "Search", .icon = icon::book}, cmd::OpenSearch{});
     menu.add({.label = "Legend", .icon = icon::question_circle}, [&] { context.selection.legend = 1; });
-  } else if (!context.frame.read_only && !in_lms_package()) {  // The editor shows the answers that an LMS scores.
+  } else if (!context.frame.read_only &&
+             !in_lms_package()) {  // The editor shows the answers that an LMS scores.
     menu.add_command({.label = "Create a lesson from this run", .icon = icon::pencil}, cmd::MakeLesson{});
   }
   menu.add({.label = "Help and shortcuts", .hint = key("?"), .icon = icon::question},

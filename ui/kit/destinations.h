@@ -40,14 +40,14 @@ enum class ShareKind : uint8_t {
   history_html,        ///< Text: the picture of a recorded history.
   state_trace,         ///< Text: a trace that reopens with the servers' state.
   command_line,        ///< Text: a command to copy.
-  slides,              ///< Export figures of the open lesson or run for slides. Text: the first figure, or "".
-  metrics_slide,       ///< The same, beginning with the metrics plots.
-  task_link,           ///< Copy a link to an assignment that is solved in the lab. Text: its text form.
-  task_package,        ///< Save such an assignment as a SCORM package. Text: its text form.
-  hand_in_file,        ///< Text: a student's hand-in code.
-  book,                ///< Open the book. Text: the name of a page, such as "index" or a lesson's id.
-  question_link,       ///< Copy a link to a typed exam question. Text: the URL fragment.
-  embed_code,          ///< Copy HTML that embeds the current moment in another page.
+  slides,         ///< Export figures of the open lesson or run for slides. Text: the first figure, or "".
+  metrics_slide,  ///< The same, beginning with the metrics plots.
+  task_link,      ///< Copy a link to an assignment that is solved in the lab. Text: its text form.
+  task_package,   ///< Save such an assignment as a SCORM package. Text: its text form.
+  hand_in_file,   ///< Text: a student's hand-in code.
+  book,           ///< Open the book. Text: the name of a page, such as "index" or a lesson's id.
+  question_link,  ///< Copy a link to a typed exam question. Text: the URL fragment.
+  embed_code,     ///< Copy HTML that embeds the current moment in another page.
 };
 
 }  // namespace paxoscope::ui

@@ -2,20 +2,10 @@
 #include <emscripten/bind.h>
 
 #include "ui/app/slides/slide_export.h"
-#include "ui/app/slides/strip_slide.h"
 #include "web/app/screen.h"
 
 namespace paxoscope::web {
 namespace {
-
-emscripten::val moment_value(const ui::StripMoment& moment) {
-  emscripten::val value = emscripten::val::object();
-  value.set("branch", static_cast<unsigned>(moment.branch));
-  value.set("event", static_cast<unsigned>(moment.event));
-  value.set("heading", moment.heading);
-  value.set("caption", moment.caption);
-  return value;
-}
 
 /// A copy of the open lesson or run. `kind` is the number of a ui::SlideKind.
 class SlideSession {
@@ -44,6 +34,7 @@ class SlideSession {
 
   std::string time(unsigned event) const { return time_label(slides_->time_of(event)); }
 
+  std::string key() const { return slides_->run_key(); }
   std::string names() const { return slides_->typed_names(); }
 
   /// Returns an error message, or "".
@@ -54,38 +45,9 @@ class SlideSession {
 
   void show(const std::string& kind, bool shown) { slides_->show(kind, shown); }
 
-  /// Returns {limit, branches: [{name, last}], choices: [{branch, event, label}], suggestion: [{branch,
-  /// event}]}. The strip must have been prepared.
-  emscripten::val moments() const {
-    const ui::StripMoments& source = slides_->moments();
-    emscripten::val value = emscripten::val::object(), branches = emscripten::val::array(),
-                    choices = emscripten::val::array(), suggestion = emscripten::val::array();
-    unsigned count = 0;
-    for (const ui::StripMoments::Source& branch : source.branches()) {
-      emscripten::val item = emscripten::val::object();
-      item.set("name", slides_->named(branch.name));
-      item.set("last", static_cast<unsigned>(branch.last_event));
-      branches.set(count++, item);
-    }
-    count = 0;
-    for (const ui::StripMoments::Choice& choice : source.choices()) {
-      emscripten::val item = moment_value(choice.moment);
-      item.set("label", slides_->named(choice.label));
-      choices.set(count++, item);
-    }
-    count = 0;
-    for (const ui::StripMoment& moment : source.suggestion()) suggestion.set(count++, moment_value(moment));
-    value.set("limit", static_cast<unsigned>(ui::kMaxStripMoments));
-    value.set("branches", branches);
-    value.set("choices", choices);
-    value.set("suggestion", suggestion);
-    return value;
-  }
-
-  /// Returns {branch, event, heading, caption} with the default texts of a moment, which must exist.
-  emscripten::val describe(unsigned branch, unsigned event) {
-    return moment_value(slides_->described({branch, event}));
-  }
+  /// These two return JSON. The strip must have been prepared, and the moment must exist.
+  std::string moments() const { return slides_->moments_json(); }
+  std::string describe(unsigned branch, unsigned event) { return slides_->description_json({branch, event}); }
 
   void clear_moments() { slides_->strip().clear(); }
   void add_moment(unsigned branch, unsigned event, const std::string& heading, const std::string& caption) {
@@ -144,6 +106,7 @@ EMSCRIPTEN_BINDINGS(paxoscope_slides) {
       .function("range", &SlideSession::range)
       .function("prepare", &SlideSession::prepare)
       .function("time", &SlideSession::time)
+      .function("key", &SlideSession::key)
       .function("names", &SlideSession::names)
       .function("rename", &SlideSession::rename)
       .function("show", &SlideSession::show)

@@ -131,6 +131,67 @@ TEST_CASE("strip: the scenario's names are the default, and other names replace 
   CHECK(has_text(strip_of(*slides, {{}}), "S5"));
   REQUIRE(slides->rename_servers("S0").has_value());
   CHECK(slides->named("**S1** tells S2 and C of S11") == "**S0** tells S1 and S2 of S11");
+
+  REQUIRE(shown.app.run()->perform(required(parse_action("propose E x=S2"))).has_value());
+  const auto acted = required(SlideExport::create(shown.app));
+  REQUIRE(acted->rename_servers("n1").has_value());
+  CHECK(says(required(acted->still_svg(SlideKind::diagram, {})), "x=S2 to n5"));
+}
+
+TEST_CASE("strip: a deposed leader's entry gets no bar from a snapshot that covers its index") {
+  Shown shown("lab", 0, 1440);
+  shown.app.load(required(Run::create(shown.app.run()->scenario(), {"raft", 1, {}})));
+  Run& run = *shown.app.run();
+  const auto leader = [&] {
+    for (const ServerView& server : run.observe({1, 1}).servers)
+      if (server.role == Role::leader) return server.id;
+    return ServerId{0};
+  };
+  const auto act = [&](const char* verb, ServerId server, const char* rest = "") {
+    REQUIRE(run.perform(required(parse_action(concat(verb, " ", server_label(server), rest)))).has_value());
+  };
+  run.seek_time(1'500'000);
+  const ServerId deposed = leader();
+  act("isolate", deposed);
+  act("propose", deposed, " x=1");
+  run.seek_time(3'000'000);
+  act("propose", leader(), " x=2");
+  run.seek_time(3'500'000);
+  for (ServerId server = 1; server <= 5; ++server)
+    if (server != deposed) act("snapshot", server);
+  run.seek_time(3'600'000);
+
+  const auto slides = prepared(shown);
+  const StripMoment now = slides->moments().current();
+  const Observation seen = slides->moments().observe(now);
+  const ServerView& stale = seen.servers[deposed - 1];
+  REQUIRE(stale.cells.back().label == "x=1");
+  REQUIRE(seen.servers[leader() - 1].snapshot_to >= stale.cells.back().index);
+  CHECK_FALSE(is_decided(stale, stale.cells.back()));
+  CHECK(slides->described(now).caption == "`x=1` is on 1 of 5 servers, and is not committed.");
+}
+
+TEST_CASE("strip: a comparison's narration is left out, because the strip shows one side") {
+  Shown shown("paxos-figure-8", 0, 1440);
+  const std::string svg = required(prepared(shown)->still_svg(SlideKind::strip, {}));
+  CHECK_FALSE(says(svg, "Raft"));
+  CHECK(says(svg, "x=2 is on 2 of 5 servers, and is not decided."));
+}
+
+TEST_CASE("strip: a moment keeps its fingerprint when its branch moves up the list") {
+  Shown shown("lab", 0, 1440);
+  Run& run = *shown.app.run();
+  for (const char* action : {"crash A", "crash B", "crash C"}) {
+    run.seek(0);
+    REQUIRE(run.perform(required(parse_action(action))).has_value());
+  }
+  const std::string description = prepared(shown)->description_json({2, 1});
+  CHECK(description.find(R"("caption":"**C** is down. The logs are empty.","state":")") != std::string::npos);
+  REQUIRE(run.branches().remove(1));
+  const auto slides = prepared(shown);
+  CHECK(slides->description_json({1, 1}) == description);
+  CHECK(slides->moments().fingerprint({0, 1}) != slides->moments().fingerprint({1, 1}));
+  CHECK(slides->moments_json().ends_with(R"("current":{"branch":1,"event":1}})"));
 }
 
 TEST_CASE("strip: a long log shows where a server fell behind, and where the log ends") {
@@ -198,6 +259,15 @@ TEST_CASE("slides: a crowded diagram starts without replies, and then shows what
   slides->show(kActionLabels, true);
   CHECK(has_text(diagram(), "S5"));
   CHECK(says(required(slides->plan(SlideKind::diagram, {0, 24}, 1)).draw({}, {}), "x=1 to S3"));
+}
+
+TEST_CASE("slides: the ballots on a diagram's arrows have the servers' names") {
+  Shown shown("paxos-one-value", 0, 1440);
+  const auto slides = required(SlideExport::create(shown.app));
+  REQUIRE(slides->rename_servers("S1").has_value());
+  const std::string svg = required(slides->still_svg(SlideKind::diagram, {}));
+  CHECK(says(svg, "Prepare ballot 1·S1"));
+  CHECK_FALSE(says(svg, "·A"));
 }
 
 TEST_CASE("slides: no figure is titled after the empty lab, and a title can be replaced") {

@@ -55,6 +55,15 @@ test('Figure 8 becomes a strip with S1 to S5, whose moments and texts can be cha
     assert.match(await savedWords(page), /Not shown: RequestVote[,.]/);
 
     await dialog.getByRole('combobox', {name: 'Figure'}).selectOption('Figure strip of logs');
+    await field('Caption of (a)').fill('Kept');
+    await page.keyboard.press('Escape');
+    await page.locator('#slides').waitFor({state: 'detached'});
+    await pressAll('Export a figure', 'Export a figure strip');
+    await dialog.getByText('6 of at most 6 moments').waitFor();
+    assert.match(await savedWords(page), /^Week 3 .* S5 .* Kept /);
+    await dialog.getByRole('button', {name: 'Reset moments'}).click();
+    assert.equal(await field('Heading of (a)').inputValue(), 'Two replicas');
+
     await page.setViewportSize({width: 390, height: 844});
     assert.ok(await dialog.evaluate((element) => element.scrollWidth <= element.clientWidth));
   });

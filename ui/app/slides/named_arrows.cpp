@@ -61,8 +61,9 @@ std::optional<Rect> take_room_on(const NamedArrow& arrow, const std::vector<Name
   return std::nullopt;
 }
 
-std::vector<ArrowName> place_arrow_names(const Observation& seen, const std::vector<NamedArrow>& arrows,
-                                         bool values, LabelRoom& room) {
+std::vector<ArrowName> place_arrow_names(const std::vector<NamedArrow>& arrows,
+                                         const std::vector<std::string>& servers, bool values,
+                                         LabelRoom& room) {
   std::vector<ArrowName> names;
   for (const NamedArrow& arrow : arrows) {
     const auto shares = [&](const ArrowName& name) {
@@ -72,10 +73,10 @@ std::vector<ArrowName> place_arrow_names(const Observation& seen, const std::vec
               type_of(named) == type_of(own));
     };
     if (std::any_of(names.begin(), names.end(), shares)) continue;
-    // A positive reply's value mostly repeats its name.
-    std::string value =
-        values && arrow.message->traits.reply != ReplyKind::positive ? brief_text(*arrow.message) : "";
-    value = with_server_names(value, seen.names, ~ServerSet{0});  // Only a ballot names a server.
+    // A positive reply's value mostly repeats its name. Only a ballot in it names a server.
+    std::string value = values && arrow.message->traits.reply != ReplyKind::positive
+                            ? with_server_names(brief_text(*arrow.message), servers, ~ServerSet{0})
+                            : "";
     if (const auto box = take_room_on(arrow, arrows, value, room))
       names.push_back({arrow.message, std::move(value), *box});
   }
@@ -132,12 +133,13 @@ void draw_arrow_names(const Frame& frame, const std::vector<NamedArrow>& arrows,
   sort_items(ordered, [&](const NamedArrow& a, const NamedArrow& b) { return rank(a) < rank(b); });
   const auto count_names = [&](bool values) {
     LabelRoom trial = room;
-    return place_arrow_names(frame.observation, ordered, values, trial).size();
+    return place_arrow_names(ordered, frame.observation.names, values, trial).size();
   };
   const bool values = arrows.size() <= kMaxLegibleMessages && count_names(true) >= count_names(false);
 
   const RequestColours palette(frame.observation, frame.timeline);
-  for (const auto& [message, value, box] : place_arrow_names(frame.observation, ordered, values, room)) {
+  for (const auto& [message, value, box] :
+       place_arrow_names(ordered, frame.observation.names, values, room)) {
     const EpochColours colours = palette.of(message->slot.request, message->epoch);
     const bool reply = message->traits.is_reply(), refuses = message->traits.reply == ReplyKind::negative;
     const ImU32 colour = refuses ? ink.danger : reply ? ink.text : colours.text;

@@ -3,7 +3,8 @@
 #include <algorithm>
 
 #include "base/address.h"
-#include "base/ascii.h"
+#include "base/hash.h"
+#include "base/plain_line.h"
 #include "base/text.h"
 #include "ui/app/slides/metrics_slide.h"
 #include "ui/app/slides/strip_slide.h"
@@ -108,18 +109,7 @@ Result<void> SlideExport::rename_servers(std::string_view typed) {
 }
 
 std::string SlideExport::named(std::string_view text) const {
-  // A scenario's own names are in its authored text already. Those without a letter look like numbers.
-  const std::vector<std::string>& own = scenario_.world.names;
-  std::string renamed;
-  for (size_t begin = 0, end = 0; begin < text.size(); begin = end) {
-    while (end < text.size() && is_ascii_alphanumeric(text[end])) ++end;
-    end = std::max(end, begin + 1);
-    const std::string_view word = text.substr(begin, end - begin);
-    const auto id = static_cast<ServerId>(std::find(own.begin(), own.end(), word) - own.begin() + 1);
-    const bool is_name = id <= own.size() && word.size() > 1 && is_ascii_letter(word[0]);
-    renamed += is_name ? server_name(names_, id) : std::string(word);
-  }
-  return with_server_names(renamed, names_);
+  return renamed_for_slide(text, scenario_.world.names, names_);
 }
 
 bool SlideExport::shows(const std::string& kind) const {
@@ -135,6 +125,34 @@ void SlideExport::show(const std::string& kind, bool shown) {
 StripMoment SlideExport::described(const StripMoment& moment) {
   const StripMoment lettered = moments_->described(moment);
   return {moment.branch, moment.event, named(lettered.heading), named(lettered.caption)};
+}
+
+std::string SlideExport::run_key() const {
+  return concat(scenario_.id, " ", scenario_.title, " ", seen_.protocol, " ",
+                run_ ? run_->options().seed : 0);
+}
+
+std::string SlideExport::moments_json() const {
+  std::string branches, choices, suggested;
+  const auto position = [](const StripMoment& moment) {
+    return concat("{\"branch\":", moment.branch, ",\"event\":", moment.event);
+  };
+  for (const StripMoments::Source& branch : moments_->branches())
+    append_item(branches, ",", "{\"name\":", json_string_literal(named(branch.name)),
+                ",\"last\":", branch.last_event, "}");
+  for (const StripMoments::Choice& choice : moments_->choices())
+    append_item(choices, ",", position(choice.moment),
+                ",\"label\":", json_string_literal(named(choice.label)), "}");
+  for (const StripMoment& moment : moments_->suggestion()) append_item(suggested, ",", position(moment), "}");
+  return concat("{\"limit\":", kMaxStripMoments, ",\"branches\":[", branches, "],\"choices\":[", choices,
+                "],\"suggestion\":[", suggested, "],\"current\":", position(moments_->current()), "}}");
+}
+
+std::string SlideExport::description_json(const StripMoment& moment) {
+  const StripMoment texts = described(moment);
+  return concat("{\"heading\":", json_string_literal(texts.heading),
+                ",\"caption\":", json_string_literal(texts.caption), ",\"state\":\"",
+                hex16(moments_->fingerprint(moment)), "\"}");
 }
 
 bool SlideExport::prepare(SlideKind kind) {

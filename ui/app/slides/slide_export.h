@@ -22,6 +22,9 @@ class SlideExport {
  public:
   static Result<std::unique_ptr<SlideExport>> create(App& app);
 
+  /// Identifies the scenario, the protocol and the seed, under which the dialog remembers the user's edits.
+  [[nodiscard]] std::string run_key() const;
+
   [[nodiscard]] bool offers(SlideKind kind) const;
   /// Returns the lesson steps or the events from which the user can choose.
   [[nodiscard]] SlideRange bounds(SlideKind kind) const;
@@ -49,6 +52,9 @@ class SlideExport {
   StripMoments& moments() { return *moments_; }
   /// Returns a moment with its default heading and caption, under the servers' names.
   StripMoment described(const StripMoment& moment);
+  /// Return the Moments and the Description of public/slides-strip.js.
+  [[nodiscard]] std::string moments_json() const;
+  std::string description_json(const StripMoment& moment);
   /// The moments that plan() puts into a strip.
   std::vector<StripMoment>& strip() { return strip_; }
 

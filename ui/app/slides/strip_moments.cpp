@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/hash.h"
 #include "base/sort_items.h"
 #include "base/text.h"
 #include "kinds/kinds.h"
@@ -24,14 +25,25 @@ bool has_panel_letter(std::string_view title) {
   return title.size() > 4 && title[0] == '(' && title.substr(2, 2) == ") ";
 }
 
+/// A snapshot or a trimmed prefix no longer says which entry was at an index.
+bool is_compacted_cell(const LogCell& cell) {
+  return cell.state == CellState::trimmed || cell.state == CellState::snapshot;
+}
+
+bool is_copy_of(const LogCell* copy, const LogCell& cell) {
+  return copy != nullptr && !is_compacted_cell(*copy) && !entries_differ(*copy, cell);
+}
+
 /// Returns whether any correct server, or the simulator's global view, knows that `cell` is committed.
 bool is_committed_anywhere(const Observation& seen, const LogCell& cell) {
+  // A leader proposes one entry for each index, so the ballot identifies an entry that has been compacted.
   for (const ChosenView& chosen : seen.chosen)
-    if (chosen.cell.index == cell.index && !entries_differ(chosen.cell, cell)) return true;
+    if (chosen.cell.index == cell.index &&
+        (is_compacted_cell(chosen.cell) ? chosen.epoch == cell.epoch : is_copy_of(&chosen.cell, cell)))
+      return true;
   return std::any_of(seen.servers.begin(), seen.servers.end(), [&](const ServerView& server) {
     const LogCell* own = cell_at(server, cell.index);
-    return own != nullptr && !is_byzantine(seen, server.id) && is_decided(server, *own) &&
-           !entries_differ(*own, cell);
+    return is_copy_of(own, cell) && !is_byzantine(seen, server.id) && is_decided(server, *own);
   });
 }
 
@@ -51,7 +63,7 @@ std::string state_caption(const Observation& seen) {
       append_item(caption, ", ", "**", server_label(server.id), "**");
       ++down;
     }
-    if (server.cells.empty() || server.cells.back().removed) continue;
+    if (server.cells.empty() || is_compacted_cell(server.cells.back())) continue;
     const LogCell& last = server.cells.back();
     if (newest == nullptr || last.epoch > newest->epoch ||
         (last.epoch == newest->epoch && last.index > newest->index))
@@ -59,16 +71,19 @@ std::string state_caption(const Observation& seen) {
   }
   if (down > 1) caption.replace(caption.rfind(','), 1, " and");
   if (down > 0) caption += down == 1 ? " is down. " : " are down. ";
-  if (newest == nullptr) return caption + "Nothing is stored yet.";
+  if (kind_of(seen).state_table != nullptr) return caption;
+  if (newest == nullptr)
+    return caption + (seen.has_log && longest_log(seen) == 0 ? "The logs are empty." : "");
+  const bool committed = is_committed_anywhere(seen, *newest);
   size_t copies = 0;
   for (const ServerView& server : seen.servers)
     if (const LogCell* cell = cell_at(server, newest->index))
-      copies += entries_differ(*cell, *newest) ? 0 : 1;
+      copies += (is_compacted_cell(*cell) ? committed : is_copy_of(cell, *newest)) ? 1 : 0;
   return concat(caption,
                 newest->content == CellContent::command ? concat("`", newest->label, "`")
                                                         : concat("Entry ", newest->index),
-                " is on ", copies, " of ", seen.servers.size(), " servers, and is ",
-                is_committed_anywhere(seen, *newest) ? "" : "not ", seen.words.final, ".");
+                " is on ", copies, " of ", seen.servers.size(), " servers, and is ", committed ? "" : "not ",
+                seen.words.final, ".");
 }
 
 }  // namespace
@@ -276,10 +291,19 @@ Observation StripMoments::observe(const StripMoment& moment) {
   return seen;
 }
 
+uint64_t StripMoments::fingerprint(const StripMoment& moment) {
+  const Run& run = run_at(moment.branch, moment.event);
+  Hasher hasher;
+  hasher.add(run.state_hash());
+  for (const std::string& rule : run.options().switches_off) hasher.add(rule);
+  return hasher.value();
+}
+
 StripMoment StripMoments::described(StripMoment moment) {
+  // A comparison's narration is about both sides, and a strip shows only the left one.
   for (const Choice& choice : choices_)
     if (choice.moment.branch == moment.branch && choice.moment.event == moment.event &&
-        !choice.moment.caption.empty())
+        !branches_[moment.branch].scenario.right)
       moment = choice.moment;
   const Observation seen = observe(moment);
   if (moment.caption.empty()) moment.caption = state_caption(seen);

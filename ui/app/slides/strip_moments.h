@@ -50,6 +50,8 @@ class StripMoments {
   [[nodiscard]] const std::vector<Source>& branches() const { return branches_; }
   /// Returns the notable moments, by branch and then by event.
   [[nodiscard]] const std::vector<Choice>& choices() const { return choices_; }
+  /// Returns the moment that the user is looking at.
+  [[nodiscard]] const StripMoment& current() const { return current_; }
   /// Returns the moments with which a strip starts, without their texts.
   [[nodiscard]] std::vector<StripMoment> suggestion() const;
 
@@ -62,7 +64,10 @@ class StripMoments {
   void keep_only(const std::vector<StripMoment>& moments);
   /// Returns a moment's observation, in which every copy of a committed entry has CellState::decided.
   Observation observe(const StripMoment& moment);
-  /// Returns `moment` with its default heading and caption.
+  /// Identifies a moment's state and rules. Unlike its branch's position, this outlasts new and deleted
+  /// branches.
+  uint64_t fingerprint(const StripMoment& moment);
+  /// Returns `moment`, whose texts must be empty, with its default heading and caption.
   StripMoment described(StripMoment moment);
 
  private:

@@ -142,7 +142,7 @@ void draw_strip_server(const Frame& frame, const ServerView& server, ImVec2 cent
   const EpochColours colours = RequestColours(seen, frame.timeline).of(0, server.epoch);
   if (byzantine) draw_horns(centre, radius);
   if (leads) canvas().AddCircleFilled(centre, radius, colours.fill);
-  const ImU32 ring = byzantine ? ink.danger : leads ? colours.stroke : ink.line2;
+  const ImU32 ring = byzantine ? ink.danger : leads ? colours.stroke : down ? ink.text3 : ink.line2;
   if (down)
     dashed_circle(canvas(), centre, radius, ring, px(1.5f), px(4), px(3));
   else
@@ -161,10 +161,13 @@ float draw_strip_logs(const Context& context, const StripPanel& panel, ImVec2 at
                       SymbolSet& symbols) {
   const Observation& seen = panel.seen;
   const RequestColours colours(seen, context.frame.timeline);
-  const CellStyle style{.text_size = 16, .shows_overwritten = false, .details = false, .colours = &colours};
+  CellStyle style{.text_size = 16, .shows_overwritten = false, .details = false, .colours = &colours};
   const float pitch =
       px(std::min(kMaxStripPitch, std::floor(room / static_cast<float>(panel.columns.size()))));
   const float height = px(seen.servers.size() > 7 ? 36 : 47), half = (pitch - px(kStripCellGap)) / 2;
+  // A ballot such as 1·S1 would be tiny beside its command, so it stands above it.
+  style.large_epoch =
+      !seen.names.empty() && !seen.servers.front().epoch.is_term && pitch < px(kMaxStripPitch);
   const float left = at.x + px(kStripHeadWidth), disc_x = at.x + px(44);
   text(canvas(), {disc_x, at.y + px(12)}, Align::centre, Font::regular, 16, ink.text2, "index");
   float x = left + half, y = at.y + px(kStripIndexRow) + height / 2;

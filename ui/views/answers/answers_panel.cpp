@@ -117,7 +117,8 @@ class AnswersColumn {
   /// Returns the banner's height.
   float draw_banner() {
     const OpenProof& proof = *kept_.proof;
-    const std::string words = without_markup(concat("This branch shows that ", named_claim(proof.claim), "."));
+    const std::string words =
+        without_markup(concat("This branch shows that ", named_claim(proof.claim), "."));
     const float width = px(72), room = right_ - left_ - width - px(12);
     const float text_height = paragraph(nullptr, {0, 0}, room, 13, 18, 0, words);
     const float height = std::max(text_height, button_height()) + px(phone() ? 8 : 16);
@@ -250,7 +251,8 @@ class AnswersColumn {
     }
     for (const ProofOffer& offer : row.proofs) {
       const bool is_open = kept_.proof && kept_.proof->claim == offer.claim;
-      if (press("Show that " + named_claim(offer.claim), place(offer.label), offer.label, icon::play, is_open))
+      if (press("Show that " + named_claim(offer.claim), place(offer.label), offer.label, icon::play,
+                is_open))
         want(offer.claim);
     }
     if (x > indent) y_ += button_height() + px(6);

@@ -259,7 +259,7 @@ LegendItem legend_item(Symbol symbol, const Frame& frame, const Epoch& epoch) {
     case Symbol::delayed:
       return item("delayed message", 2.3f);
     case Symbol::old_leader:
-      return item(meaning(&KindLegend::hollow_crown), 1.2f);
+      return item(concat("old ", seen.words.leader), 1.2f);
     case Symbol::message_run:
       return item("group of messages (timeline)", 2.3f);
     case Symbol::unpersisted:

@@ -19,7 +19,8 @@ std::string focus_description(const Observation& seen, const StepFocus& focus) {
   if (const FutureLife* life = focus.view == StepView::shadow_log ? focused_life(seen, focus) : nullptr)
     for (const LifeAttempt& attempt : life->attempts)
       for (const LifeStage& stage : attempt.stages)
-        words += concat(with_names(seen, shadow_name(attempt.entry)), ": ", stage.title, ", ", stage.detail, ". ");
+        words +=
+            concat(with_names(seen, shadow_name(attempt.entry)), ": ", stage.title, ", ", stage.detail, ". ");
   return words;
 }
 

@@ -55,7 +55,7 @@ class TypedLogs {
   Status status_ = Status::empty;
   std::string message_;
   size_t marked_line_ = 0;
-  bool revealed_ = false;  ///< It lasts until the text or the protocol changes.
+  bool revealed_ = false;       ///< It lasts until the text or the protocol changes.
   bool has_acceptors_ = false;  ///< The protocol takes acceptors' states instead of logs.
 };
 

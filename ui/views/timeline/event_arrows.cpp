@@ -45,7 +45,8 @@ struct ArrowLabel {
 };
 
 /// A reply goes without its name, which its request gives.
-ArrowLabel label_of_arrow(const std::vector<std::string>& names, const ArrowRecord& arrow, size_t lane_count) {
+ArrowLabel label_of_arrow(const std::vector<std::string>& names, const ArrowRecord& arrow,
+                          size_t lane_count) {
   const ReplyKind reply = arrow.traits.reply;
   std::string value = with_server_names(brief_text(arrow), names, ~ServerSet{0});
   if (arrow.held) append_item(value, ", ", traces::held_text(arrow));
