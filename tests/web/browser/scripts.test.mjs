@@ -50,7 +50,7 @@ test('captions show European scripts in our fonts, and other characters in the b
 
 test('the browser draws European letters if our fonts for them cannot be fetched', async () => {
   const before = (page) => page.route('**/fonts.json*', (route) => route.abort());
-  await withPage({serviceWorkers: 'block', faults: true, before, size: [1000, 600]}, async (page, tools) => {
+  await withPage({pixels: true, serviceWorkers: 'block', faults: true, before, size: [1000, 600]}, async (page, tools) => {
     await watchGlyphs(page);
     await pictureOfCaption(page, tools, 'Жé');
     assert.deepEqual(await drawnByBrowser(page), ['Ж']);
