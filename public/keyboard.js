@@ -2,7 +2,7 @@
 
 /** Numbers of web/app/input_queue.h. */
 export const kKeys = {
-  ArrowLeft: 2, ArrowRight: 3, ArrowUp: 4, ArrowDown: 5, PageUp: 6, PageDown: 7, Home: 8, End: 9, Insert: 10,
+  Tab: 1, ArrowLeft: 2, ArrowRight: 3, ArrowUp: 4, ArrowDown: 5, PageUp: 6, PageDown: 7, Home: 8, End: 9, Insert: 10,
   Delete: 11, Backspace: 12, ' ': 13, Enter: 14, Escape: 15, a: 16, c: 17, v: 18, x: 19, y: 20, z: 21,
 };
 // What the app gives a meaning. All else is left to the browser, and to a page around this one.

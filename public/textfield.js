@@ -5,11 +5,16 @@ const kEditing = new Set(['Backspace', 'Delete', 'ArrowLeft', 'ArrowRight', 'Arr
 const kEditingWithControl = new Set(['a', 'c', 'x', 'z', 'y']);
 // The key code of a key that an input method has consumed. Safari sends the Enter that ends a composition after its end.
 const kInputMethodKey = 229;
+// The app needs so many frames after Tab to end the editing, or to move it to its next field.
+const kFramesAfterTab = 6;
+const kFocusable = '#mirror > :is(button, textarea, [tabindex])';
 
 export function createTextField(app, canvas, wake) {
   const field = document.getElementById('field');
   let wasWanted = false;
   let opener = canvas;  // What had the focus before the field, and gets it back.
+  /** @type {{from: Element | undefined, step: number, frames: number} | null} A press of Tab that the app is handling. */
+  let tab = null;
 
   function type(text) {
     for (const character of text.normalize('NFC')) app._ui_char(character.codePointAt(0));
@@ -32,6 +37,27 @@ export function createTextField(app, canvas, wake) {
     field.style.setProperty('--caret-y', `${app._ui_caret_y() * scale}px`);
   }
 
+  /** Returns the mirrored item in which the app's caret is. */
+  function editedItem() {
+    const {left, top, width} = canvas.getBoundingClientRect();
+    const x = left + app._ui_caret_x() * width / canvas.width, y = top + app._ui_caret_y() * width / canvas.width;
+    return [...document.querySelectorAll('#mirror > :is(button, p)')].findLast((item) => {
+      const box = item.getBoundingClientRect();
+      return x >= box.left - 2 && x <= box.right && y + 4 >= box.top && y + 4 <= box.bottom;
+    });
+  }
+  /** Unless the app has gone on to another field, Tab leads to the control beside the one that was edited. */
+  function finishTab(wanted) {
+    wake();
+    if (--tab.frames > 0) return;
+    const {from, step} = tab;
+    tab = null;
+    if (wanted && editedItem() !== from) return;
+    let next = from;
+    do next = step > 0 ? next?.nextElementSibling : next?.previousElementSibling; while (next && !next.matches(kFocusable));
+    moveFocus(next ?? document.querySelector(kFocusable) ?? canvas);
+  }
+
   field.addEventListener('input', (event) => {
     if (!event.isComposing) takeTyped();
   });
@@ -42,7 +68,11 @@ export function createTextField(app, canvas, wake) {
     takeTyped();
   });
   field.addEventListener('keydown', (event) => {
-    if (event.isComposing || event.keyCode === kInputMethodKey || event.key === 'Tab') return;
+    if (event.isComposing || event.keyCode === kInputMethodKey) return;
+    if (event.key === 'Tab') {
+      event.preventDefault();
+      tab = {from: editedItem(), step: event.shiftKey ? -1 : 1, frames: kFramesAfterTab};
+    }
     const control = event.ctrlKey || event.metaKey;
     const letter = event.key.toLowerCase();
     if (event.key.length > 1 || (control && kEditingWithControl.has(letter))) press(event);
@@ -69,8 +99,9 @@ export function createTextField(app, canvas, wake) {
       } else if (!wanted && !field.hidden) {
         const focused = document.activeElement === field || document.activeElement === document.body;
         field.hidden = true;
-        if (focused) moveFocus(opener.isConnected ? opener : canvas);
+        if (focused) moveFocus(opener.isConnected && !tab ? opener : canvas);
       }
+      if (tab) finishTab(wanted);
     },
   };
 }

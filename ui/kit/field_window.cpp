@@ -1,5 +1,6 @@
 #include "ui/kit/field_window.h"
 
+#include "imgui_internal.h"
 #include "ui/kit/theme.h"
 
 namespace paxoscope::ui {
@@ -19,9 +20,12 @@ FieldWindow::FieldWindow(const char* name, const Rect& rect, ImVec2 padding, boo
                                       ImGuiWindowFlags_NoBackground;
   visible_ =
       ImGui::Begin(name, nullptr, focus_on_appearing ? kFlags : kFlags | ImGuiWindowFlags_NoFocusOnAppearing);
+  tabbed_ = GImGui->ActiveId != 0 && GImGui->ActiveIdWindow == GImGui->CurrentWindow &&
+            ImGui::IsKeyPressed(ImGui::GetKeyIndex(ImGuiKey_Tab), false);
 }
 
 FieldWindow::~FieldWindow() {
+  if (tabbed_) ImGui::ClearActiveID();
   ImGui::End();
   ImGui::PopStyleColor(2);
   ImGui::PopStyleVar(5);

@@ -6,7 +6,7 @@
 namespace paxoscope::ui {
 
 /// A window over `rect` without a background or border, which ends with its scope. `padding` surrounds the
-/// field's text.
+/// field's text. Tab ends the editing.
 class FieldWindow {
  public:
   FieldWindow(const char* name, const Rect& rect, ImVec2 padding, bool focus_on_appearing = false);
@@ -15,9 +15,12 @@ class FieldWindow {
   ~FieldWindow();
 
   [[nodiscard]] bool visible() const { return visible_; }
+  /// Returns whether Tab ends the editing in this frame.
+  [[nodiscard]] bool tabbed() const { return tabbed_; }
 
  private:
   bool visible_;
+  bool tabbed_;
 };
 
 /// An input callback. ImGui selects all text when code focuses a field, so the next key would replace it.

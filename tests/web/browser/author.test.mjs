@@ -90,3 +90,18 @@ test('"Write a lesson" opens the editor once its scenario has arrived', async ()
     assert.match(await read(page), /An election begins/);
   });
 });
+
+test('Tab goes on to the next field of a step, and from the last one to the next control', async () => {
+  await withPage({hash: '#v1/empty-lab/raft'}, async (page, {button, pressAll, settled}) => {
+    await pressAll('Menu', 'Create a lesson from this run', 'Add a step');
+    const fields = {'Title of step 1': 'A title', 'Text of step 1': 'Some text', 'Question': 'Why?', 'Answer 1': 'One', 'Answer 2': 'Two'};
+    for (const words of Object.values(fields)) {
+      await page.keyboard.insertText(words);
+      await settled();
+      await page.keyboard.press('Tab');
+      await settled();
+    }
+    for (const [name, words] of Object.entries(fields)) assert.equal(await button(name).getAttribute('aria-description'), words);
+    assert.ok(await page.evaluate(() => document.activeElement.matches('#mirror > button')));
+  });
+});

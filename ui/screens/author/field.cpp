@@ -95,6 +95,7 @@ bool text_field(Context& context, std::string_view key, const Rect& rect, std::s
       ImGui::SetNextItemWidth(rect.width());
       entered = ImGui::InputText("##text", typed.data(), typed.size(), ImGuiInputTextFlags_EnterReturnsTrue);
     }
+    entered |= window.tabbed() && !ImGui::GetIO().KeyShift;
     use_letters(typed.data());
     ImGui::PopFont();
   }

@@ -17,7 +17,7 @@ struct FieldLook {
   bool takes_focus = false;    ///< Gives the field the keyboard, as a click on it would.
 };
 
-/// `key` names it in the semantic layer, `label` for readers. Returns whether Enter was pressed in it.
+/// `key` names it in the semantic layer, `label` for readers. Returns whether Enter or Tab was pressed in it.
 bool text_field(Context& context, std::string_view key, const Rect& rect, std::string_view label, std::string& value, const FieldLook& look);
 
 }  // namespace paxoscope::ui

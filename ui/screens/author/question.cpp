@@ -47,7 +47,7 @@ void AuthorScreen::draw_question(Context& context, const Rect& area, const Run& 
   const Rect box{{left, y}, {right, y + px(40)}};
   rounded_rect(canvas(), box, px(6), ink.bg0, ink.line2, px(1));
   const bool entered = text_field(context, concat("question ", card.event), {{box.min.x + px(8), box.min.y + px(6)}, box.max}, "Question", card.question,
-                                  {Font::regular, 14, "Type a question (optional)"});
+                                  {.hint = "Type a question (optional)", .takes_focus = focused_now_ == CardField::question});
   y = box.max.y + px(10);
   if (card.question.empty()) {
     text({left, y + px(12)}, Font::regular, 13, ink.text2, "Its answers appear here as you type.", right - left);

@@ -55,7 +55,7 @@ class AuthorScreen {
   void draw_card(Context& context, const Rect& place, size_t number, const Run& run);
   void judge(const Run& run);
 
-  enum class CardField : uint8_t { none, title, text, answer };
+  enum class CardField : uint8_t { none, title, text, question, answer };
   void focus(CardField field, size_t answer = 0);
 
   std::optional<Draft> draft_;

@@ -29,8 +29,11 @@ bool edit_text_box(std::string& value, const TextBoxOptions& options, ImVec2 siz
     value.resize(options.max_bytes);
   bool entered = false;
   if (options.lines > 1) {
-    ImGui::InputTextMultiline("##text", value.data(), value.size() + 1, size,
-                              flags | ImGuiInputTextFlags_AllowTabInput, resize_text_box, &value);
+    // Pasted tabs are kept, but the Tab key leaves the box.
+    const int tabs =
+        ImGui::IsKeyDown(ImGui::GetKeyIndex(ImGuiKey_Tab)) ? 0 : ImGuiInputTextFlags_AllowTabInput;
+    ImGui::InputTextMultiline("##text", value.data(), value.size() + 1, size, flags | tabs, resize_text_box,
+                              &value);
   } else {
     ImGui::SetNextItemWidth(size.x);
     entered = ImGui::InputText("##text", value.data(), value.size() + 1,
