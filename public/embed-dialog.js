@@ -61,7 +61,8 @@ export async function openEmbedDialog(hash, title) {
     field.scrollTop = 0;
     // The clipboard API needs HTTPS or loopback, but the older command also works on a classroom's network.
     const copied = await navigator.clipboard?.writeText(code).then(() => true, () => false) || document.execCommand('copy');
-    status.textContent = `${copied ? 'Copied.' : 'Copy the selected code.'} Paste it into the HTML of your course's web page or LMS.`;
+    status.textContent = `${copied ? 'Copied.' : 'Copy the selected code.'} Paste it into the HTML of your course's web page or LMS. ` +
+      'It opens where you are now, so go back to the start first if students should begin there.';
   }
 
   append(dialog, 'button', {type: 'button', textContent: 'Copy', onclick: copy});

@@ -41,7 +41,8 @@ void TeachersScreen::draw_teaching(Context& context, Form& form) {
   form.heading("Lecture mode");
   form.paragraph(
       "In any lesson, choose Lecture or press Q to present it full screen. A presentation remote moves "
-      "between steps, the number keys count a show of hands, and K shows a QR code for students' phones.");
+      "between steps, the number keys count a show of hands, and K shows a QR code for students' phones. "
+      "What if… lets you try out a student's question, and then returns to the step.");
   if (form.action("Choose a lesson to present")) navigate(context, Section::course);
   form.heading("Figures");
   form.paragraph(
@@ -54,7 +55,8 @@ void TeachersScreen::draw_teaching(Context& context, Form& form) {
   form.heading("Homework");
   form.paragraph(
       "Send students a link to an exam and collect their result codes. You can export a lesson as a handout "
-      "or an LMS package from its last screen, and turn any run in the lab into a lesson of your own.");
+      "or an LMS package from its last screen, and turn any run in the lab into a lesson of your own. "
+      "Share also copies embed code for your course's web page.");
   if (form.action("Set homework")) tab_ = Tab::exam;
   if (form.action("Read about writing lessons")) ask_share(context, ShareKind::manual, "authoring");
   form.heading("Course plans");
