@@ -35,7 +35,7 @@ constexpr const char* kMayNameProtocols[] = {
     "scenarios/reference/sheet_pbft.cpp", "scenarios/file/glossary.cpp", "scenarios/file/lesson_text.cpp",
     "scenarios/exam/", "scenarios/measure/survival.cpp", "ui/screens/course/topic_cards.cpp",
     "ui/chrome/search/search_panel.cpp", "scenarios/assignment/ready_made.cpp",
-    "ui/views/clocks/clock_example.h",
+    "ui/views/clocks/clock_example.h", "ui/views/setup/two_proposers_lab.h",
     // Traces of other systems' implementations of Raft.
     "core/trace/etcd_events.cpp", "core/trace/line_decoder.cpp", "scenarios/recording/safety_checks.cpp",
     // The tests of an outside Raft, which name our rules for its bugs and the lab's package.

@@ -14,6 +14,7 @@
 #include "ui/chrome/navigation.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/clocks/clock_example.h"
+#include "ui/views/setup/ready_setups.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -429,6 +430,10 @@ bool App::draw_with_search() {
   } else if (target->screen == reference::TargetScreen::clock_example) {
     open(std::move(*Run::create(*load_edited_scenario(kClockExample, kEmptyLab), {})));
     lab_.present_clock_example();
+  } else if (target->screen == reference::TargetScreen::two_proposers) {
+    open(std::move(*Run::create(*load_edited_scenario(two_proposers_source(), kEmptyLab), {})));
+    lab_.apply(cmd::SeekEvent{kTwoProposersStart});
+    lab_.apply(cmd::ShowPanel{PanelId::script});
   } else {
     teachers_.select_tab(target->screen);
     if (const auto kind = question_kind_of(*target)) solve_.open({*kind});

@@ -1,4 +1,6 @@
 // Naming the servers, and Paxos with two proposers and three acceptors.
+#include "ui/views/setup/ready_setups.h"
+
 #include <string>
 #include <vector>
 
@@ -117,20 +119,26 @@ TEST_CASE("two proposers: one choice sets up a duel, and Undo brings the previou
   CHECK(lab.find("Server P1")->x < lab.find("Server P2")->x);
   CHECK(lab.find("Server A1")->x < lab.find("Server A3")->x);
   lab.act("Propose", "P1");
-  lab.step_until("proposes its own value");
   lab.act("Propose", "P2");
-  CHECK(lab.app.semantics().text().find("Whenever one proposes its value") != std::string::npos);
-  for (const char* preempted : {"P1", "P2", "P1", "P2"}) {
+  CHECK(lab.app.semantics().text().find("each proposer retries") != std::string::npos);
+  for (const char* ballot : {"1·P1", "1·P2", "2·P1", "3·P2"}) {
+    lab.step_until("refuses to accept");
+    CHECK(lab.app.run()->observe({1, 1}).event.title.find(ballot) != std::string::npos);
     lab.step_until("proposes its own value");
-    lab.act("Time out", preempted);
   }
-  const Observation seen = lab.app.run()->observe({1, 1});
-  CHECK(seen.chosen.empty());
-  CHECK(lab.app.semantics().text().find("whenever one proposes its value") != std::string::npos);
-  CHECK(seen.servers[1].epoch.number >= 3);
+  CHECK(lab.app.run()->observe({1, 1}).chosen.empty());
   while (!lab.app.run()->journal().empty()) lab.press("Undo the last action");
   lab.press("Undo: restore the previous run");
   CHECK(lab.world().servers.size() == 3);
+}
+
+TEST_CASE("two proposers: a search for a duel leads there") {
+  Lab lab;
+  lab.press("Search");
+  type_text(lab, "duel");
+  lab.press("Two Paxos proposers in the lab");
+  CHECK(lab.app.run()->event() == kTwoProposersStart);
+  CHECK(lab.app.semantics().text().find("each proposer retries") != std::string::npos);
 }
 
 TEST_CASE("two proposers: another protocol gets a plain lab") {

@@ -23,6 +23,9 @@ std::vector<reference::SearchDocument> tool_documents() {
       "Vector clocks in the lab", reference::TargetScreen::clock_example,
       "Show a class the vector clocks or Lamport clocks of a Raft election, and ask which events are "
       "concurrent. For any other run, maximize the timeline and choose Clocks."));
+  documents.push_back(reference::feature_document("Two Paxos proposers in the lab",
+                                                  reference::TargetScreen::two_proposers,
+                                                  "Stage a duel between 2 proposers, with 3 acceptors."));
   return documents;
 }
 

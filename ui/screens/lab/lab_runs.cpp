@@ -144,7 +144,7 @@ Result<std::string> LabRuns::apply_setup(const std::string& source) {
   if (source == two_proposers_source()) {
     auto lab = Run::create(*scenario, {});
     if (!lab) return tl::unexpected<Error>(lab.error());
-    (*lab)->seek(1);  // This event delays the Accept messages, and its step says how to stage a duel.
+    (*lab)->seek(kTwoProposersStart);
     replace_undoably(std::move(*lab));
     return "";
   }

@@ -9,6 +9,7 @@
 #include "scenarios/file/setup_edit.h"
 #include "scenarios/file/writer.h"
 #include "scenarios/run/run.h"
+#include "ui/views/setup/two_proposers_lab.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -59,30 +60,7 @@ Result<std::string> renamed_source(Scenario scenario, std::vector<std::string> n
 }
 
 std::string two_proposers_source() {
-  const std::vector<std::string> ids = known_protocols();
-  return concat("protocols = [\"", ids[position_with_roles(ids)], R"("]
-title = "Two proposers"
-duration = "1min"
-[cluster]
-servers = 5
-names = "P1 P2 A1 A2 A3"
-proposers = ["A", "B"]
-acceptors = ["C", "D", "E"]
-learners = []
-election_timeout = "400ms"
-[network]
-latency = "10ms"
-[options]
-textbook = true
-[optimizations]
-refusal_replies = true
-[[step]]
-at = "0s"
-do = "delay Accept 30ms"
-say = "Stage a duel"
-text = """**Propose** at P1, and **Step** until it proposes its value. Then **Propose** at P2, and step on. \
-From now on, whenever one proposes its value, **Time out** the other."""
-)");
+  return kTwoProposersLab;
 }
 
 void use_two_proposers(WorldConfig& world) {
@@ -100,6 +78,7 @@ Scenario scenario_for_protocol(Scenario scenario, const std::string& protocol) {
   scenario.title = "Empty lab";
   scenario.protocols = {protocol};
   scenario.steps.clear();
+  scenario.switches_off.clear();
   scenario.world.roles = {};
   scenario.world.names.clear();
   scenario.world.optimizations.clear();

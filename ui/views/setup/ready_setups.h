@@ -14,8 +14,10 @@ namespace paxoscope::ui {
 Result<std::string> renamed_source(Scenario scenario, std::vector<std::string> names);
 
 /// Returns the TOML of an empty lab with the proposers P1 and P2 and the acceptors A1 to A3. Its Accept
-/// messages are slow, so that the user has time to preempt one.
+/// messages are slow and backoff is disabled, so that two proposals start a duel.
 std::string two_proposers_source();
+/// The event by which that scenario has slowed its messages, and says how to stage a duel.
+inline constexpr uint64_t kTwoProposersStart = 2;
 /// Gives `world` the servers, roles and names of that lab.
 void use_two_proposers(WorldConfig& world);
 

@@ -1,0 +1,32 @@
+// The lab in which two Paxos proposers duel.
+#pragma once
+
+namespace paxoscope::ui {
+
+/// P2 is just slow enough for P1's retry to overtake P2's first Accept, even if both propose at once.
+inline constexpr char kTwoProposersLab[] = R"(protocols = ["paxos"]
+title = "Two proposers"
+duration = "1min"
+without = ["S6.backoff"]
+[cluster]
+servers = 5
+names = "P1 P2 A1 A2 A3"
+proposers = ["A", "B"]
+acceptors = ["C", "D", "E"]
+learners = []
+election_timeout = "400ms"
+[network]
+latency = "10ms"
+[options]
+textbook = true
+[optimizations]
+refusal_replies = true
+[[step]]
+at = "0s"
+do = ["delay Accept 150ms", "latency B>C,B>D,B>E 21ms"]
+say = "Stage a duel"
+text = """**Propose** at P1 and at P2, then press **Play**. Accepts are slow, and backoff is disabled, \
+so each proposer retries as soon as it is refused, and preempts the other. The duel ends only by luck."""
+)";
+
+}  // namespace paxoscope::ui
