@@ -68,8 +68,8 @@ class Lecturer {
       if (!this.#places.has(part)) this.#places.set(part, place);
       assert.deepEqual(place, this.#places.get(part), `${part} has moved ${when}`);
     };
-    const [heading, view, play] = [/^Logs$/, /^View$/, /^Play$/].map((pattern) => this.#find(pattern));
-    const logs = {left: heading.left - 16, top: heading.top, right: view.right + 16, bottom: play.top};
+    const [heading, corner, play] = [/^Logs$/, /^Maximize the logs$/, /^Play$/].map((pattern) => this.#find(pattern));
+    const logs = {left: heading.left - 16, top: heading.top, right: corner.right + 8, bottom: play.top};
     stays('the log area', logs);
     for (const server of servers) {
       const node = this.#find(new RegExp(`^Server ${server}$`));
