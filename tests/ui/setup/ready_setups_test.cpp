@@ -121,11 +121,9 @@ TEST_CASE("two proposers: one choice sets up a duel, and Undo brings the previou
   lab.act("Propose", "P1");
   lab.act("Propose", "P2");
   CHECK(lab.app.semantics().text().find("each proposer retries") != std::string::npos);
-  for (const char* ballot : {"1·P1", "1·P2", "2·P1", "3·P2"}) {
-    lab.step_until("refuses to accept");
-    CHECK(lab.app.run()->observe({1, 1}).event.title.find(ballot) != std::string::npos);
-    lab.step_until("proposes its own value");
-  }
+  for (const char* proposal :
+       {"x=1 in ballot 1·P1", "x=2 in ballot 1·P2", "x=1 in ballot 2·P1", "x=2 in ballot 3·P2"})
+    lab.step_until(concat("refuses to accept ", proposal));
   CHECK(lab.app.run()->observe({1, 1}).chosen.empty());
   while (!lab.app.run()->journal().empty()) lab.press("Undo the last action");
   lab.press("Undo: restore the previous run");
