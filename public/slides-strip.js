@@ -112,7 +112,8 @@ export class StripEditor {
     const {branches, choices, suggestion, current} = this.moments;
     const groups = branches.map(({name}) => element('optgroup', {label: name}));
     for (const [i, {branch, label, event}] of choices.entries()) {
-      groups[branch].append(new Option(`${label} (event ${event})`, `${i}`, branch === current.branch && event === current.event));
+      const isCurrent = branch === current.branch && event === current.event;
+      groups[branch].append(new Option(`${label} (event ${event})`, `${i}`, isCurrent, isCurrent));
     }
     this.choice.append(...groups);
     this.choice.addEventListener('input', (event) => event.stopPropagation());
@@ -126,7 +127,8 @@ export class StripEditor {
     this.lost = (saved?.length ?? 0) - kept.length;
     // The button is hidden for as long as the strip is the suggested one.
     this.reset.hidden = !saved || (this.lost > 0 && kept.length === 0);
-    container.addEventListener('input', () => {
+    container.addEventListener('input', (event) => {
+      if (event.target === this.choice) return;  // Browsing the moments changes nothing.
       this.reset.hidden = false;
       this.lost = 0;
     }, {capture: true});

@@ -68,3 +68,13 @@ test('Figure 8 becomes a strip with S1 to S5, whose moments and texts can be cha
     assert.ok(await dialog.evaluate((element) => element.scrollWidth <= element.clientWidth));
   });
 });
+
+test('the moment to add is the current one at first, and browsing the others is no edit', async () => {
+  await withPage({hash: `${kFigure8}?at=41`}, async (page, {pressAll}) => {
+    await pressAll('Share', 'Export a figure strip');
+    const choice = page.getByLabel('Moment to add');
+    assert.match(await choice.locator(':checked').textContent(), /\(event 41\)$/);
+    await choice.selectOption({index: 0});
+    assert.ok(await page.getByRole('button', {name: 'Reset moments'}).isHidden());
+  });
+});
