@@ -113,7 +113,8 @@ int text_card(Context& context, ImVec2 at, std::string_view title, const char* h
   const bool beside = (io.MouseReleased[0] || io.MouseReleased[1]) && !card.contains(io.MousePos) &&
                       !card.contains(io.MouseClickedPos[0]);
   if (done && words[0] != 0) return 0;
-  const bool closed = (beside && !fresh) || ImGui::IsKeyPressed(ImGui::GetKeyIndex(ImGuiKey_Escape), false);
+  const bool closed = (beside && !fresh) || ImGui::IsKeyPressed(ImGui::GetKeyIndex(ImGuiKey_Escape), false) ||
+                      ImGui::IsKeyPressed(ImGui::GetKeyIndex(ImGuiKey_Tab), false);
   return closed ? kMenuClosed : kMenuOpen;
 }
 

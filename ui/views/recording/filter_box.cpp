@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "ui/kit/field_window.h"
 #include "ui/kit/fonts.h"
 #include "ui/kit/widgets.h"
 
@@ -22,20 +23,9 @@ void draw_filter_box(Context& context, const Rect& box, const char* label, Filte
                 field.width());
     return;
   }
-  ImGui::SetNextWindowPos(field.min);
-  ImGui::SetNextWindowSize({field.width(), field.height()});
-  ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {0, 0});
-  ImGui::PushStyleVar(ImGuiStyleVar_WindowBorderSize, 0);
-  ImGui::PushStyleVar(ImGuiStyleVar_WindowMinSize, {1, 1});
-  ImGui::PushStyleColor(ImGuiCol_FrameBg, 0U);
-  ImGui::PushStyleColor(ImGuiCol_Text, ink.text);
   ImGui::PushFont(font(Font::regular, 13));
-  ImGui::PushStyleVar(ImGuiStyleVar_FramePadding,
-                      {0, std::floor((field.height() - ImGui::GetFontSize()) / 2)});
-  constexpr ImGuiWindowFlags kFlags = ImGuiWindowFlags_NoDecoration | ImGuiWindowFlags_NoMove |
-                                      ImGuiWindowFlags_NoSavedSettings | ImGuiWindowFlags_NoNav |
-                                      ImGuiWindowFlags_NoBackground | ImGuiWindowFlags_NoFocusOnAppearing;
-  if (ImGui::Begin("##filter box", nullptr, kFlags)) {
+  const ImVec2 padding{0, std::floor((field.height() - ImGui::GetFontSize()) / 2)};
+  if (const FieldWindow window("##filter box", field, padding); window.visible()) {
     if (state.focus_frames > 0 && !state.editing) ImGui::SetKeyboardFocusHere();
     ImGui::SetNextItemWidth(field.width());
     state.entered = ImGui::InputText("##query", state.query.data(), state.query.size(),
@@ -43,10 +33,7 @@ void draw_filter_box(Context& context, const Rect& box, const char* label, Filte
     state.editing = ImGui::IsItemActive();
     use_letters(state.query.data());
   }
-  ImGui::End();
   ImGui::PopFont();
-  ImGui::PopStyleColor(2);
-  ImGui::PopStyleVar(4);
 }
 
 }  // namespace paxoscope::ui
