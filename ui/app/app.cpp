@@ -14,7 +14,7 @@
 #include "ui/chrome/navigation.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/clocks/clock_example.h"
-#include "ui/views/setup/ready_setups.h"
+#include "ui/views/setup/two_proposers_lab.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -431,9 +431,9 @@ bool App::draw_with_search() {
     open(std::move(*Run::create(*load_edited_scenario(kClockExample, kEmptyLab), {})));
     lab_.present_clock_example();
   } else if (target->screen == reference::TargetScreen::two_proposers) {
-    open(std::move(*Run::create(*load_edited_scenario(two_proposers_source(), kEmptyLab), {})));
+    open(std::move(*Run::create(*load_edited_scenario(kTwoProposersLab, kEmptyLab), {})));
     lab_.apply(cmd::SeekEvent{kTwoProposersStart});
-    lab_.apply(cmd::ShowPanel{PanelId::script});
+    if (!phone()) lab_.apply(cmd::ShowPanel{PanelId::script});
   } else {
     teachers_.select_tab(target->screen);
     if (const auto kind = question_kind_of(*target)) solve_.open({*kind});

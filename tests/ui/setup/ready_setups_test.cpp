@@ -142,6 +142,10 @@ TEST_CASE("two proposers: a search for a duel leads there") {
 TEST_CASE("two proposers: another protocol gets a plain lab") {
   Lab lab;
   lab.choose_setup("Paxos: 2 proposers, 3 acceptors");
+  SUBCASE("at once") {}
+  SUBCASE("after renaming") {
+    lab.choose_setup("Name the servers A, B…");
+  }
   lab.choose_setup("Raft");
   CHECK(lab.world().names.empty());
   CHECK(lab.find("Notice") == nullptr);

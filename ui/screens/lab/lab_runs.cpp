@@ -141,7 +141,7 @@ Result<std::string> LabRuns::start_over(RunOptions options, bool replay) {
 Result<std::string> LabRuns::apply_setup(const std::string& source) {
   const auto scenario = load_edited_scenario(source, current()->scenario().id);
   if (!scenario) return tl::unexpected<Error>(scenario.error());
-  if (source == two_proposers_source()) {
+  if (source == kTwoProposersLab) {
     auto lab = Run::create(*scenario, {});
     if (!lab) return tl::unexpected<Error>(lab.error());
     (*lab)->seek(kTwoProposersStart);

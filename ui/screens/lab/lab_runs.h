@@ -48,7 +48,7 @@ class LabRuns {
   /// Runs the scenario in `source`, which rewrite_setup() has made, from its start and with the user's
   /// actions, unless it has new initial logs. Undo returns to the current run. Returns what the user should
   /// be told. A source from renamed_source() only renames the servers of the current run, and
-  /// two_proposers_source() starts without the user's actions.
+  /// kTwoProposersLab starts without the user's actions.
   Result<std::string> apply_setup(const std::string& source);
   /// Doubles the scenario's duration, up to the limit, and stays at the current event.
   Result<void> extend();

@@ -25,7 +25,6 @@
 #include "ui/views/menus/menus.h"
 #include "ui/views/recording/tested_frame.h"
 #include "ui/views/script/steps.h"
-#include "ui/views/setup/ready_setups.h"
 #include "ui/views/state_area/log_area.h"
 #include "ui/views/timeline/clock_timeline.h"
 #include "ui/views/traitor/tray_model.h"
@@ -514,7 +513,6 @@ void LabScreen::apply_to_simulation(const SimulationCommand& command, Run& run) 
                    start(runs_.source());
                    if (has_new_logs(before, player_.simulator()->scenario().world))
                      workspace_.choose_panel(PanelId::exam_answers);
-                   if (setup.toml == two_proposers_source()) workspace_.choose_panel(PanelId::script);
                    add_brief_notice(*notice);
                    show_warnings();
                  },

@@ -9,7 +9,6 @@
 #include "scenarios/file/setup_edit.h"
 #include "scenarios/file/writer.h"
 #include "scenarios/run/run.h"
-#include "ui/views/setup/two_proposers_lab.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -22,6 +21,12 @@ size_t position_with_roles(const std::vector<std::string>& ids) {
   });
   PAXO_ASSERT(found != ids.end());
   return static_cast<size_t>(found - ids.begin());
+}
+
+Scenario two_proposers_scenario() {
+  Result<Scenario> scenario = load_scenario(kTwoProposersLab, "");
+  PAXO_ASSERT(scenario.has_value());
+  return std::move(*scenario);
 }
 
 /// The loader writes the servers' names into the narration. This reads the narration again without them.
@@ -59,21 +64,18 @@ Result<std::string> renamed_source(Scenario scenario, std::vector<std::string> n
   return write_scenario(scenario);
 }
 
-std::string two_proposers_source() {
-  return kTwoProposersLab;
-}
-
 void use_two_proposers(WorldConfig& world) {
-  const Result<Scenario> model = load_scenario(two_proposers_source(), "");
-  PAXO_ASSERT(model.has_value());
-  set_cluster_size(world, static_cast<uint32_t>(model->world.servers.size()), 0);
-  world.roles = model->world.roles;
-  world.names = model->world.names;
+  const WorldConfig model = two_proposers_scenario().world;
+  set_cluster_size(world, static_cast<uint32_t>(model.servers.size()), 0);
+  world.roles = model.roles;
+  world.names = model.names;
   world.first_leader = 0;
 }
 
 Scenario scenario_for_protocol(Scenario scenario, const std::string& protocol) {
-  if (scenario.edited_source != two_proposers_source() || protocol == scenario.protocols.front())
+  const Scenario model = two_proposers_scenario();
+  if (scenario.world.roles != model.world.roles || scenario.switches_off != model.switches_off ||
+      protocol == scenario.protocols.front())
     return scenario;
   scenario.title = "Empty lab";
   scenario.protocols = {protocol};
@@ -98,7 +100,7 @@ int popup_protocol_menu(Context& context, ImVec2 at, const Rect& view, std::stri
                      .icon = icon::pencil});
   const int chosen = popup_menu(context, "protocol", at, view, title, entries, 208);
   if (chosen == proposers_entry) {
-    ask(context, cmd::ApplySetup{two_proposers_source()});
+    ask(context, cmd::ApplySetup{kTwoProposersLab});
     if (!phone()) ask(context, cmd::ShowPanel{PanelId::script});  // It says how to stage a duel.
   } else if (chosen == names_entry) {
     toggle_numbered_names(context);

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "ui/kit/widgets.h"
+#include "ui/views/setup/two_proposers_lab.h"
 
 namespace paxoscope::ui {
 
@@ -13,12 +14,7 @@ namespace paxoscope::ui {
 /// narration. The lab recognizes such a setup, and stays at the same moment of the run.
 Result<std::string> renamed_source(Scenario scenario, std::vector<std::string> names);
 
-/// Returns the TOML of an empty lab with the proposers P1 and P2 and the acceptors A1 to A3. Its Accept
-/// messages are slow and backoff is disabled, so that two proposals start a duel.
-std::string two_proposers_source();
-/// The event by which that scenario has slowed its messages, and says how to stage a duel.
-inline constexpr uint64_t kTwoProposersStart = 2;
-/// Gives `world` the servers, roles and names of that lab.
+/// Gives `world` the servers, roles and names of kTwoProposersLab.
 void use_two_proposers(WorldConfig& world);
 
 /// Returns `scenario`, or a plain lab if `scenario` is that lab and `protocol` is another one.

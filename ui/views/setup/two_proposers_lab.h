@@ -1,9 +1,12 @@
 // The lab in which two Paxos proposers duel.
 #pragma once
 
+#include <cstdint>
+
 namespace paxoscope::ui {
 
-/// P2 is just slow enough for P1's retry to overtake P2's first Accept, even if both propose at once.
+/// Accepts are slow and backoff is disabled, so that two proposals start a duel. P2 is just slow enough for
+/// P1's retry to overtake P2's first Accept, even if both propose at once.
 inline constexpr char kTwoProposersLab[] = R"(protocols = ["paxos"]
 title = "Two proposers"
 duration = "1min"
@@ -26,7 +29,9 @@ at = "0s"
 do = ["delay Accept 150ms", "latency B>C,B>D,B>E 21ms"]
 say = "Stage a duel"
 text = """**Propose** at P1 and at P2, then press **Play**. Accepts are slow, and backoff is disabled, \
-so each proposer retries as soon as it is refused, and preempts the other. The duel ends only by luck."""
+so each proposer retries as soon as it is refused, and preempts the other. P2 is a little slower, so the duel ends after several rounds."""
 )";
+/// The event by which that lab has slowed its messages, and says how to stage a duel.
+inline constexpr uint64_t kTwoProposersStart = 2;
 
 }  // namespace paxoscope::ui
