@@ -4,6 +4,9 @@ import {kSampleFailure, kServedFiles, openSampleFailure, openServedFiles} from '
 import {lessonLink} from './keep.js';
 import {decodeLink, encodeLink, kLinkStart, kLinkVersion, meansReleased} from './link.js';
 
+/** Whether the page's address works only on this computer. */
+export const kIsLoopback = /^((.+\.)?localhost|127(\.\d+){3}|0\.0\.0\.0|\[::1\])$/.test(location.hostname);
+
 const kSettleMs = 300;
 const kStride = 20_000;
 const kProgress = '#progress/';

@@ -1,6 +1,5 @@
 // "Copy embed code": the HTML that shows Paxoscope in another page. This module is loaded on first use.
-
-const kLoopback = /^((.+\.)?localhost|127(\.\d+){3}|0\.0\.0\.0|\[::1\])$/;
+import {kIsLoopback} from './address.js';
 
 /** @param {string} text */
 const escapeAttribute = (text) => text.replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`).replaceAll('&#38;', '&amp;');
@@ -18,15 +17,12 @@ export function scenarioTitle(toml) {
   }
 }
 
-/**
- * Returns why students may not see the iframe, or ''.
- * @param {URL} address
- */
-function reachWarning({hostname, protocol}) {
-  if (kLoopback.test(hostname)) {
+/** Returns why students may not see the iframe, or ''. */
+function reachWarning() {
+  if (kIsLoopback) {
     return 'This address works only on this computer. For students, open Paxoscope from a site that they can reach, and copy the code there.';
   }
-  return protocol === 'http:' ? 'This address uses HTTP, so browsers will block it inside a page or LMS that uses HTTPS.' : '';
+  return location.protocol === 'http:' ? 'This address uses HTTP, so browsers will block it inside a page or LMS that uses HTTPS.' : '';
 }
 
 /**
@@ -34,6 +30,7 @@ function reachWarning({hostname, protocol}) {
  * @param {HTMLElement} parent
  * @param {Tag} tag
  * @param {Partial<HTMLElementTagNameMap[Tag]>} properties
+ * @returns {HTMLElementTagNameMap[Tag]}
  */
 const append = (parent, tag, properties) => parent.appendChild(Object.assign(document.createElement(tag), properties));
 
@@ -52,8 +49,8 @@ export async function openEmbedDialog(hash, title) {
   append(dialog, 'h2', {textContent: 'Embed code'});
   const status = append(dialog, 'p', {role: 'status'});
   const field = append(dialog, 'textarea', {value: code, readOnly: true, rows: 5, ariaLabel: 'HTML code'});
-  const warning = reachWarning(address);
-  append(append(dialog, 'p', {}), 'strong', {textContent: warning});
+  const warning = append(dialog, 'p', {});
+  append(warning, 'strong', {textContent: reachWarning()});
 
   async function copy() {
     field.focus();

@@ -1,4 +1,5 @@
 // A lecture fills the whole screen, and shows a code that opens its present step on students' phones.
+import {kIsLoopback} from './address.js';
 import {say} from './cards.js';
 import {lessonLink} from './keep.js';
 import {kKeys} from './keyboard.js';
@@ -7,7 +8,6 @@ import {encodeLink} from './link.js';
 const kQuiet = 4;  // white modules around a code, as readers need them
 const kMaxCodeBytes = 2331;  // the capacity of the largest QR code at error correction level M
 const kSameEscapeMs = 500;  // Leaving the full screen this soon after Esc is the effect of that key press.
-const kHere = /^(localhost|127\.|\[::1\])/;
 
 /** The code's squares as one path, a unit each. */
 function pathOf(code) {
@@ -31,7 +31,7 @@ export function createLecture(app, simulation, wake) {
   }
 
   async function show() {
-    if (kHere.test(location.hostname))
+    if (kIsLoopback)
       return say('Phones cannot reach a loopback URL. Run web/run.sh --host ADDRESS with this machine\'s network address.', 10_000);
     const lesson = lessonLink(simulation, app);
     if (!lesson) return say('A draft has no link yet. Choose Share in the editor, and present the lesson from that link.', 10_000);

@@ -1,5 +1,6 @@
 // What a person takes along: a link, a report, pictures and texts for other tools.
 import {writeSheets} from './workers.js';
+import {kIsLoopback} from './address.js';
 import {say} from './cards.js';
 import {acceptFiles} from './files.js';
 import {lessonLink} from './keep.js';
@@ -40,7 +41,8 @@ const save = (name, blob) => say(download(name, blob), kSayMs);
 async function copy(text, what) {
   try {
     await navigator.clipboard.writeText(text);
-    say(`${what} copied`, kSayMs);
+    if (kIsLoopback && text.startsWith(location.origin)) say(`${what} copied. It works only on this computer.`, 2 * kSayMs);
+    else say(`${what} copied`, kSayMs);
   } catch {
     say(`The browser blocked access to the clipboard. ${what}: ${text}`, 10 * kSayMs);
   }

@@ -67,6 +67,7 @@ test('a link and a report are copied', async () => {
       await until(() => page.evaluate(async () => (await navigator.clipboard.readText()).includes('#v1/chained/')), 'a link');
       const link = await page.evaluate(() => navigator.clipboard.readText());
       assert.match(link, /^http.*#v1\/chained\/omnipaxos\?seed=7&at=50$/);
+      await page.getByText('Link copied. It works only on this computer.').first().waitFor();
       await press('Share');
       await press('Copy a bug report');
       await until(() => page.evaluate(async () => (await navigator.clipboard.readText()).includes('Seed: 7')), 'a report');
