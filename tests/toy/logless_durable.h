@@ -3,6 +3,7 @@
 
 #include "replica/coded.h"
 #include "replica/key_value.h"
+#include "view/futures.h"
 
 namespace paxoscope {
 
