@@ -63,7 +63,7 @@ async function visitIn(context, address, slowdown) {
       };
     });
   });
-  await page.goto(address, {waitUntil: 'commit'});
+  await page.goto(address, {waitUntil: 'domcontentloaded'});  // Any earlier, the script above may not have run.
   const ms = await page.evaluate(() => Promise.race([globalThis.firstPicture, new Promise((resolve) => setTimeout(resolve, 60_000))]));
   assert.ok(ms, `${address} draws nothing`);
   return {page, ms, bytes, cpuMs: await cpuTime()};
