@@ -122,7 +122,7 @@ TEST_CASE("two proposers: one choice sets up a duel, and Undo brings the previou
   lab.act("Propose", "P2");
   CHECK(lab.app.semantics().text().find("each proposer retries") != std::string::npos);
   for (const char* proposal :
-       {"x=1 in ballot 1·P1", "x=2 in ballot 1·P2", "x=1 in ballot 2·P1", "x=2 in ballot 3·P2"})
+       {"x=1 in ballot 1·P1", "y=2 in ballot 1·P2", "x=1 in ballot 2·P1", "y=2 in ballot 3·P2"})
     lab.step_until(concat("refuses to accept ", proposal));
   CHECK(lab.app.run()->observe({1, 1}).chosen.empty());
   while (!lab.app.run()->journal().empty()) lab.press("Undo the last action");
