@@ -142,7 +142,7 @@ bool press_and_wait(App& app, std::string_view control, std::string_view awaited
   app.frame(0);
   const uint32_t id = item_named(app, control);
   app.semantics().activate(id);
-  while (app.frame(0)) continue;
+  for (int frame = 1; app.frame(frame / 60.0); ++frame) continue;  // Transitions end only if time passes.
   return id != 0 && item_named(app, awaited) != 0;
 }
 
