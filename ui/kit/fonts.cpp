@@ -116,8 +116,8 @@ ImFont* built(Face& face, int wanted) {
 
 int nearest_size(const Face& face, float css_size) {
   int best = 0;
-  for (int i = 1; i < kMaxSizes && face.css_sizes[i] > 0; ++i)
-    if (std::fabs(face.css_sizes[i] - css_size) < std::fabs(face.css_sizes[best] - css_size)) best = i;
+  const float* sizes = face.css_sizes;
+  while (best + 1 < kMaxSizes && sizes[best + 1] > 0 && sizes[best + 1] - css_size < css_size - sizes[best]) ++best;
   return best;
 }
 
