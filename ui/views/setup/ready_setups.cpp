@@ -73,9 +73,10 @@ void use_two_proposers(WorldConfig& world) {
 }
 
 Scenario scenario_for_protocol(Scenario scenario, const std::string& protocol) {
+  if (protocol == scenario.protocols.front()) return scenario;
   const Scenario model = two_proposers_scenario();
-  if (scenario.world.roles != model.world.roles || scenario.switches_off != model.switches_off ||
-      protocol == scenario.protocols.front())
+  if (scenario.title != model.title || scenario.world.roles != model.world.roles ||
+      scenario.switches_off != model.switches_off)
     return scenario;
   scenario.title = "Empty lab";
   scenario.protocols = {protocol};
