@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-
 namespace paxoscope::leader_search {
 
 uint32_t History::common_length(LogEnd one, LogEnd other) const {
