@@ -132,6 +132,39 @@ TEST_CASE("what if: the slide keeps the step's certificates, and says who still 
   CHECK(lecturer.value("B's log").find("signed by") != std::string::npos);
 }
 
+TEST_CASE("what if: the slide keeps the step's clocks, and they follow the lecturer's events") {
+  Lecturer lecturer("vector-clocks", 2);
+  lecturer.type('w');
+  CHECK(lecturer.value("Event B4").find("timestamp [1,4,1]") != std::string::npos);
+  CHECK(lecturer.find("Event B5") == nullptr);
+  type_text(lecturer, "vb");
+  CHECK(lecturer.value("Event B5").find("timestamp [1,5,1]") != std::string::npos);
+}
+
+TEST_CASE("what if: the slide keeps a history's finished operations") {
+  Lecturer lecturer("sequential-consistency", 3);
+  const auto count_operations = [&] {
+    const std::string text = lecturer.read();
+    size_t count = 0;
+    for (size_t at = 0; (at = text.find("invoked at", at + 1)) != std::string::npos;) ++count;
+    return count;
+  };
+  const size_t on_slide = count_operations();
+  REQUIRE(on_slide > 1);
+  lecturer.type('w');
+  CHECK(count_operations() == on_slide);
+}
+
+TEST_CASE("what if: a server can be clicked even if the step's view fills the slide") {
+  for (const char* id : {"omni-shadow-log", "members-replace", "omni-election", "failure-detectors"}) {
+    CAPTURE(id);
+    Lecturer lecturer(id, 2);
+    lecturer.press_all({"What if…", "Crash"});
+    click_item(lecturer, "Server B");
+    CHECK(lecturer.value("Your changes") == "Crash B");
+  }
+}
+
 TEST_CASE("what if: Propose writes to the register that the slide shows") {
   Lecturer lecturer("register-two-readers", 2);
   type_text(lecturer, "wvb");
@@ -139,10 +172,10 @@ TEST_CASE("what if: Propose writes to the register that the slide shows") {
 }
 
 TEST_CASE("what if: the layout is sound at three sizes") {
-  // A comparison, seven servers, one value, registers, signed messages and a transaction.
-  std::vector<std::string_view> lessons = {"raft-one-way",          "raft-figure-7",
-                                           "paxos-second-proposer", "register-two-readers",
-                                           "byzantine-commit",      "two-phase-commit"};
+  // A comparison, seven servers, one value, registers, signed messages, a transaction and two views.
+  std::vector<std::string_view> lessons = {
+      "raft-one-way",     "raft-figure-7",    "paxos-second-proposer", "register-two-readers",
+      "byzantine-commit", "two-phase-commit", "vector-clocks",         "omni-shadow-log"};
   if (effort(1, 0, 0) != 0) {
     lessons.clear();
     for (const BuiltinScenario& builtin : all_builtins())
@@ -152,12 +185,15 @@ TEST_CASE("what if: the layout is sound at three sizes") {
     Lecturer lecturer("raft-one-entry", 1, width, height);
     build_fonts();  // A lecture has its own scale, and the platform rebuilds the fonts for it.
     for (const std::string_view id : lessons) {
-      lecturer.open(id, 2);
-      for (const char* keys : {"w", "ca", "vb", "  ", "xc"}) {
-        type_text(lecturer, keys);
-        REQUIRE(lecturer.in_what_if());
-        const std::string faults = layout_faults_of(lecturer, {width < 600 ? 240.0f : 380.0f, 11});
-        CHECK_MESSAGE(faults.empty(), concat(id, " at ", width, " after '", keys, "'\n", faults));
+      for (size_t step = 2; step <= (effort(1, 0, 0) != 0 ? 4U : 2U); step += 2) {
+        lecturer.open(id, step);
+        for (const char* keys : {"w", "ca", "vb", "  ", "xc"}) {
+          type_text(lecturer, keys);
+          REQUIRE(lecturer.in_what_if());
+          const std::string faults = layout_faults_of(lecturer, {width < 600 ? 240.0f : 380.0f, 11});
+          CHECK_MESSAGE(faults.empty(),
+                        concat(id, ", step ", step, ", at ", width, " after '", keys, "'\n", faults));
+        }
       }
     }
   }

@@ -124,6 +124,10 @@ Rect draw_focused_picture(Context& context, const Rect& body, float side_height,
   // In a lecture the step's own text says why, and the room goes to larger type.
   style.verdict = style.verdict && !lecture;
   const FocusPlan plan = choose_plan(of_look, body, side_height, look.form, style);
+  if (plan.cluster == Cluster::hidden && side_height == 0 && look.aim != Aim::nothing) {
+    draw_focus_cluster(context, body, look);
+    return {};
+  }
 
   const float height = focus_view_height(of_look, plan.room.width(), style);
   const float spare = std::max(0.0f, plan.room.height() - height);

@@ -90,7 +90,7 @@ void LessonScreen::begin_what_if() {
   if (const size_t end = paused.sentence.find(". "); end != std::string::npos && !asked_.open) paused.sentence.resize(end + 1);
   const LessonLook look = look_in(LessonForm::lecture);
   paused.hides = look.hides;
-  paused.shows_certificates = uses_tray(tools_) || focus_style_of(*play_, look).focus.view == StepView::certificates;
+  paused.focus = uses_tray(tools_) ? StepFocus{.view = StepView::certificates} : focus_style_of(*play_, look).focus;
   if (beside_) paused.side_names = names_of_sides();
   asked_.typing = SIZE_MAX;
   what_if_ = std::make_unique<WhatIfScreen>(play_->run(), std::move(paused));

@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "ui/kit/widgets.h"
+#include "ui/screens/lesson/focus_layout.h"
 #include "ui/views/certificates/certificate_rows.h"
 #include "ui/views/certificates/certificate_view.h"
 #include "ui/views/cluster/armed_action.h"
@@ -111,8 +112,8 @@ void WhatIfScreen::refresh() {
       reasons_ += lasting_faults(seen);
     }
     // Requests that ended during the script would crowd the picture. A comparison shows only the latest
-    // anyway.
-    if (what_if_.sides() == 1 && !seen.byzantine.is_signed)
+    // anyway, and a history needs them all.
+    if (what_if_.sides() == 1 && !seen.byzantine.is_signed && lesson_.focus.view != StepView::history)
       std::erase_if(seen.operations, [&](const OperationView& operation) {
         return operation.end != OperationEnd::open && operation.returned_event <= first_event_;
       });
@@ -280,13 +281,23 @@ ServerId WhatIfScreen::draw_picture(Context& context, const Rect& area, bool nar
   else
     first.max.x = second.min.x = std::round(area.min.x + area.width() * (alone ? 0.55f : 0.5f));
   LessonLook look = look_of(0);
+  const bool shows_certificates = lesson_.focus.view == StepView::certificates;
+  const float last_line = area.max.y - slide_px(30);
+  const Rect one_line{{area.min.x + slide_px(12), last_line}, area.max};
+  if (alone && !shows_certificates && has_focus_view(look.seen, lesson_.focus)) {
+    look.clients = false;  // The cluster is too narrow for them beside the view.
+    draw_focused_picture(context, {area.min, {area.max.x, last_line}}, 0,
+                         {.focus = lesson_.focus, .hides = look.hides}, look);
+    draw_changes(context, one_line, true);
+    return look.picked ? look.picked->a : 0;
+  }
   if (alone) {
     ClusterStyle style = cluster_style_of(look);
     style.cell_count = 0;
     draw_lesson_cluster(context, first, style, look);
     const float split = second.max.y - slide_px(72);
     const Rect logs{{second.min.x, second.min.y + slide_px(12)}, {second.max.x, split}};
-    if (lesson_.shows_certificates && has_certificates(look.seen)) {
+    if (shows_certificates && has_certificates(look.seen)) {
       const Frame frame = frame_of(context, look);
       Context of_look = context.with(frame);
       // With an index of its own, the view leaves alone the one that the paused step shows.
@@ -298,13 +309,12 @@ ServerId WhatIfScreen::draw_picture(Context& context, const Rect& area, bool nar
     draw_changes(context, {{second.min.x + slide_px(12), split}, second.max}, false);
     return look.picked ? look.picked->a : 0;
   }
-  const float split = area.max.y - slide_px(30);
-  second.max.y = split;
-  first.max.y = std::min(first.max.y, split);
+  second.max.y = last_line;
+  first.max.y = std::min(first.max.y, last_line);
   hairline(canvas(), second.min, first.max, ink.line);
   LessonLook right = look_of(1);
   draw_bare_sides(context, {first, second}, lesson_.side_names, {&look, &right}, nullptr);
-  draw_changes(context, {{area.min.x + slide_px(12), split}, area.max}, true);
+  draw_changes(context, one_line, true);
   return look.picked ? look.picked->a : right.picked ? right.picked->a : 0;
 }
 

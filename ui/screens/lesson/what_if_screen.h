@@ -18,7 +18,7 @@ struct PausedLesson {
   std::string sentence;
   bool hides = false;  ///< A question is open, so the picture shows only what the servers know.
   std::array<SideName, 2> side_names;
-  bool shows_certificates = false;  ///< They stand in place of the logs.
+  StepFocus focus;  ///< The view that stands in place of the logs.
 };
 
 class WhatIfScreen {
