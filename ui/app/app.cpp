@@ -277,6 +277,13 @@ void App::open(std::unique_ptr<Run> run) {
     return start_authoring();
   }
   if (run && run->scenario().lesson && run->event() == 0 && run->journal().empty()) {
+    // With another protocol, the lesson's sentences and answers would be false.
+    const std::vector<std::string>& written_for = run->scenario().protocols;
+    const std::string protocol = run->options().protocol;
+    if (!written_for.empty() && std::find(written_for.begin(), written_for.end(), protocol) == written_for.end()) {
+      load(std::move(run));
+      return shell_.notice.add_notice(concat("This lesson was not written for ", protocol_name(protocol), ", so it opens in the lab."));
+    }
     if (auto play = LessonPlay::create(run->scenario(), run->options())) {
       if (step) (*play)->go_to(*step);
       start_lesson(std::move(*play), false);

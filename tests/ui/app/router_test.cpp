@@ -63,6 +63,16 @@ TEST_CASE("router: every topic card opens a lesson") {
   }
 }
 
+TEST_CASE("router: a lesson with a protocol that it was not written for opens in the lab") {
+  Visit visit;
+  const Scenario lesson = required(load_scenario(find_builtin("vector-clocks")->toml, "vector-clocks"));
+  visit.app.open(required(Run::create(lesson, {"raft", 1, {}})));
+  visit.settle();
+  CHECK_FALSE(visit.app.lesson_screen().in_front());
+  CHECK(visit.app.run()->options().protocol == "raft");
+  CHECK(visit.value("Notice").find("was not written for Raft") != std::string::npos);
+}
+
 TEST_CASE("router: the lab, a lesson and practice all keep their state while other sections are shown") {
   Visit visit;
   visit.press("Show: Lab");
