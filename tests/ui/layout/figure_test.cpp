@@ -45,6 +45,14 @@ TEST_CASE("a figure of the cluster has the labels that the screen shows beside t
   CHECK(terms == 5);
 }
 
+TEST_CASE("a slow link's latency is drawn over the tails of messages") {
+  Shown shown("raft-one-entry", 2, 1440);
+  const std::string svg = export_figure(shown, [](const Frame& frame) { return cluster_figure(frame); });
+  REQUIRE(has_text(svg, "40 ms"));
+  REQUIRE(has_text(svg, "AppendEntries"));
+  CHECK(svg.find(">40 ms</text>") > svg.rfind(">AppendEntries</text>"));
+}
+
 TEST_CASE("the lab's log cells show their ballot and their command, on screen and in a figure") {
   Shown shown("quorum-loss", 1, 1440);
   const LogCell cell = shown.app.run()->observe({1, 1}).servers.front().cells.at(0);

@@ -292,7 +292,7 @@ class ClusterPainter {
       layout_.has_regions ? draw_regions(context_, regions_) : draw_configurations(configurations_);
       describe_configurations(context_, configurations_, area_);
     }
-    draw_links(context_, layout_, memory_.drawn_pairs, memory_.capsules, style_, obstacles_, result_.symbols);
+    draw_links(context_, layout_, memory_.drawn_pairs, memory_.capsules, style_, result_.symbols);
     if (style_.messages) draw_client_links(context_.frame, layout_);
     if (interactive_) {
       light_gesture(context_, layout_);
@@ -303,6 +303,7 @@ class ClusterPainter {
     if (layout_.clients.width() > 0) draw_client_box(context_, layout_, style_);
     for (const ByzantineTag& tag : byzantine_tags_) draw_byzantine_tag(tag);
     draw_messages(context_, layout_, memory_.capsules, style_, colours_, result_.symbols);
+    draw_link_tags(context_, layout_, memory_.drawn_pairs, memory_.capsules, style_, obstacles_);
     draw_region_latencies(seen_, regions_);
     for (const ServerView& server : seen_.servers) {
       const NodePlace* place = layout_.node(server.id);

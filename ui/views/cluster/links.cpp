@@ -102,6 +102,10 @@ float kinship(const Observation& observation, ServerId a, ServerId b) {
   return best;
 }
 
+bool are_most_cut(const std::vector<LinkPair>& pairs) {
+  return 2 * std::count_if(pairs.begin(), pairs.end(), [](const LinkPair& pair) { return pair.cut(); }) > std::ssize(pairs);
+}
+
 /// How strongly a working link is drawn, from 0 to 1. `most_cut`: what is left is what matters.
 float strength_of(const Observation& seen, const StageLayout& layout, const LinkPair& pair, const ClusterStyle& style, bool most_cut) {
   const bool dead = !is_up(seen, pair.a) || !is_up(seen, pair.b);
@@ -182,19 +186,23 @@ std::string link_state(const Observation& seen, const LinkPair& pair) {
 }
 
 void draw_links(const Context& context, const StageLayout& layout, const std::vector<LinkPair>& pairs,
-                const std::vector<Capsule>& capsules, const ClusterStyle& style, const std::vector<Rect>& obstacles, SymbolSet& symbols) {
-  const bool still = !context.frame.playing;
-  const auto cut_count = static_cast<size_t>(std::count_if(pairs.begin(), pairs.end(), [](const LinkPair& pair) { return pair.cut(); }));
-  const bool most_cut = cut_count * 2 > pairs.size();
+                const std::vector<Capsule>& capsules, const ClusterStyle& style, SymbolSet& symbols) {
+  const bool still = !context.frame.playing, most_cut = are_most_cut(pairs);
+  const bool any_cut = std::any_of(pairs.begin(), pairs.end(), [](const LinkPair& pair) { return pair.cut(); });
   // Cut links first: what still works lies on top.
   for (const bool cut : {true, false})
     for (const LinkPair& pair : pairs) {
       const LinkPlace* place = layout.link(pair.a, pair.b);
       if (place == nullptr || pair.cut() != cut || (cut && style.links == ClusterStyle::Links::only_working)) continue;
       symbols.add(Symbol::cut_link, cut || pair.one_way());
-      symbols.add(Symbol::working_link, !cut && cut_count > 0 && style.links == ClusterStyle::Links::bold);
+      symbols.add(Symbol::working_link, !cut && any_cut && style.links == ClusterStyle::Links::bold);
       draw_link(context, layout, *place, pair, cut ? free_share(layout, *place, pair, capsules, still) : 0, style, most_cut);
     }
+}
+
+void draw_link_tags(const Context& context, const StageLayout& layout, const std::vector<LinkPair>& pairs,
+                    const std::vector<Capsule>& capsules, const ClusterStyle& style, const std::vector<Rect>& obstacles) {
+  const bool still = !context.frame.playing, most_cut = are_most_cut(pairs);
   // Tags lie on all lines. One that would lie on another, under a label or under a dot at rest is left out: the pointer finds it.
   std::vector<Rect> tags;
   const float size = std::max(12.0f, style.message_size);
