@@ -244,3 +244,10 @@ test('an assignment in an LMS knows the student, resumes, and reports its result
     assert.deepEqual([core.lesson_status, core.score.raw], ['passed', '100']);
   }));
 });
+
+test('a lesson\'s package opens the lesson, even if the lab ran it with another protocol', async () => {
+  const make = (_, {pressAll}) => pressAll('Share', 'Give this lesson to a class…', 'Export an LMS package');
+  await withScormFile('#v1/raft-one-entry/omnipaxos', make, (folder) => withCourseSystem(folder, async (open) => {
+    assert.match(await (await open()).words(), /Opening example, then \d+ steps/);
+  }));
+});
