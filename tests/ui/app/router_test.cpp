@@ -65,12 +65,17 @@ TEST_CASE("router: every topic card opens a lesson") {
 
 TEST_CASE("router: a lesson with a protocol that it was not written for opens in the lab") {
   Visit visit;
-  const Scenario lesson = required(load_scenario(find_builtin("vector-clocks")->toml, "vector-clocks"));
-  visit.app.open(required(Run::create(lesson, {"raft", 1, {}})));
-  visit.settle();
-  CHECK_FALSE(visit.app.lesson_screen().in_front());
-  CHECK(visit.app.run()->options().protocol == "raft");
-  CHECK(visit.value("Notice").find("was not written for Raft") != std::string::npos);
+  const auto opens_as_lesson = [&](const char* id, const RunOptions& options) {
+    visit.app.open(required(Run::create(required(load_scenario(find_builtin(id)->toml, id)), options)));
+    visit.settle();
+    return visit.app.lesson_screen().in_front();
+  };
+  CHECK_FALSE(opens_as_lesson("vector-clocks", {"raft", 1, {}}));
+  CHECK(visit.app.semantics().text().find("This scenario was written for Paxos.") != std::string::npos);
+  CHECK(opens_as_lesson("two-phase-commit", {"2pc", 1, {}}));
+  CHECK_FALSE(opens_as_lesson("two-phase-commit", {"raft", 1, {}}));
+  CHECK_FALSE(opens_as_lesson("two-phase-commit",
+                              {.protocol = "2pc", .switches_off = {}, .right = RightSide{"3pc"}}));
 }
 
 TEST_CASE("router: the lab, a lesson and practice all keep their state while other sections are shown") {
