@@ -45,12 +45,13 @@ TEST_CASE("a figure of the cluster has the labels that the screen shows beside t
   CHECK(terms == 5);
 }
 
-TEST_CASE("a slow link's latency is drawn over the tails of messages") {
+TEST_CASE("a slow link's latency is drawn over the tails of messages, and under their labels") {
   Shown shown("raft-one-entry", 2, 1440);
   const std::string svg = export_figure(shown, [](const Frame& frame) { return cluster_figure(frame); });
-  REQUIRE(has_text(svg, "40 ms"));
-  REQUIRE(has_text(svg, "AppendEntries"));
-  CHECK(svg.find(">40 ms</text>") > svg.rfind(">AppendEntries</text>"));
+  const size_t tag = svg.find(">40 ms</text>"), label = svg.find(">AppendEntries</text>");
+  REQUIRE(label != std::string::npos);
+  CHECK(tag < label);
+  CHECK(svg.rfind("<polygon", label) < tag);  // Tails and arrowheads are polygons.
 }
 
 TEST_CASE("the lab's log cells show their ballot and their command, on screen and in a figure") {

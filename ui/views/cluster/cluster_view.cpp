@@ -302,8 +302,9 @@ class ClusterPainter {
     for (const ClientPill& client : clients_) draw_client(context_, client, layout_);
     if (layout_.clients.width() > 0) draw_client_box(context_, layout_, style_);
     for (const ByzantineTag& tag : byzantine_tags_) draw_byzantine_tag(tag);
-    draw_messages(context_, layout_, memory_.capsules, style_, colours_, result_.symbols);
+    draw_trails(context_, memory_.capsules, style_, colours_);
     draw_link_tags(context_, layout_, memory_.drawn_pairs, memory_.capsules, style_, obstacles_);
+    draw_messages(context_, layout_, memory_.capsules, style_, colours_, result_.symbols);
     draw_region_latencies(seen_, regions_);
     for (const ServerView& server : seen_.servers) {
       const NodePlace* place = layout_.node(server.id);

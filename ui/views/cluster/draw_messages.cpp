@@ -149,6 +149,14 @@ void draw_lost(const Context& context, const StageLayout& layout, const RequestC
 
 }  // namespace
 
+void draw_trails(const Context& context, const std::vector<Capsule>& capsules, const ClusterStyle& style, const RequestColours& colours) {
+  for (const Capsule& capsule : capsules) {
+    const MessageView& message = context.frame.observation.messages[capsule.message];
+    if (capsule.form != CapsuleForm::heartbeat && !is_in_tray(message))
+      draw_trail(canvas(), capsule, message_colours(message, colours).stroke, style.message_size / 12 * scale());
+  }
+}
+
 void draw_messages(const Context& context, const StageLayout& layout, const std::vector<Capsule>& capsules, const ClusterStyle& style,
                    const RequestColours& colours, SymbolSet& symbols) {
   const std::vector<MessageView>& messages = context.frame.observation.messages;
@@ -164,8 +172,6 @@ void draw_messages(const Context& context, const StageLayout& layout, const std:
     }
     symbols.add(is_in_tray(message) ? Symbol::in_tray : is_reply(message.family) ? Symbol::reply : Symbol::request);
     symbols.add(Symbol::altered, message.lie != LieKind::none);
-    if (is_in_tray(message)) continue;
-    draw_trail(canvas(), capsule, message_colours(message, colours).stroke, style.message_size / 12 * scale());
   }
   if (style.input != ClusterStyle::Input::all) {
     symbols.unlabelled_requests = unlabelled_names(messages, capsules, false);

@@ -65,7 +65,10 @@ Rect capsule_rect(const Capsule& capsule);
 /// it.
 float exit_distance(const Capsule& capsule, ImVec2 unit);
 
-/// Draws the capsules with their trails and arrowheads, and a cross for each message that was just lost.
+/// Draws the capsules' tails and arrowheads.
+void draw_trails(const Context& context, const std::vector<Capsule>& capsules, const ClusterStyle& style,
+                 const RequestColours& colours);
+/// Draws the capsules, and a cross for each message that was just lost.
 void draw_messages(const Context& context, const StageLayout& layout, const std::vector<Capsule>& capsules,
                    const ClusterStyle& style, const RequestColours& colours, SymbolSet& symbols);
 /// Registers the messages and handles the pointer. Returns whether it is on one. `taken`: it is on a server.
