@@ -44,7 +44,7 @@ constexpr RuleTitle kPaxosRuleTitles[] = {
     {"S3", "Picking the value to propose"},
     {"S4", "Accepting a proposal", "Phase 2"},
     {"S5", "When a value is chosen"},
-    {"S6", "Retrying after a backoff"},
+    {"S6", "Retry timing"},
     {"S7", "Learning and reading the value"},
 };
 
