@@ -176,7 +176,9 @@ TEST_CASE("what if: the layout is sound at three sizes") {
   std::vector<std::string_view> lessons = {
       "raft-one-way",     "raft-figure-7",    "paxos-second-proposer", "register-two-readers",
       "byzantine-commit", "two-phase-commit", "vector-clocks",         "omni-shadow-log"};
+  std::vector<size_t> steps = {2};
   if (effort(1, 0, 0) != 0) {
+    steps.push_back(4);
     lessons.clear();
     for (const BuiltinScenario& builtin : all_builtins())
       if (builtin.minutes != 0) lessons.emplace_back(builtin.id);
@@ -185,7 +187,7 @@ TEST_CASE("what if: the layout is sound at three sizes") {
     Lecturer lecturer("raft-one-entry", 1, width, height);
     build_fonts();  // A lecture has its own scale, and the platform rebuilds the fonts for it.
     for (const std::string_view id : lessons) {
-      for (size_t step = 2; step <= (effort(1, 0, 0) != 0 ? 4U : 2U); step += 2) {
+      for (const size_t step : steps) {
         lecturer.open(id, step);
         for (const char* keys : {"w", "ca", "vb", "  ", "xc"}) {
           type_text(lecturer, keys);

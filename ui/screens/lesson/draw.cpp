@@ -436,6 +436,7 @@ LessonScreen::Wish LessonScreen::draw(Context& outer, const Rect& view, TopBarVi
   if (black_) return draw_black(context, view), Wish::none;
   if (what_if_) {
     if (what_if_->draw(context, view)) end_what_if();
+    else scrolling_ = what_if_->scrolling();
     return Wish::none;
   }
   const LessonForm form = form_of(view.width() / scale(), view.height() / scale(), lecture_);

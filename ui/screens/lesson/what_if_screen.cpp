@@ -273,7 +273,7 @@ void WhatIfScreen::draw_head(Context& context, const Rect& area) const {
   context.semantics.add("lesson text", SemanticRole::text, spoken(reasons_), "", room);
 }
 
-ServerId WhatIfScreen::draw_picture(Context& context, const Rect& area, bool narrow) const {
+ServerId WhatIfScreen::draw_picture(Context& context, const Rect& area, bool narrow) {
   const bool alone = what_if_.sides() == 1;
   Rect first = area, second = area;
   if (narrow)
@@ -281,13 +281,16 @@ ServerId WhatIfScreen::draw_picture(Context& context, const Rect& area, bool nar
   else
     first.max.x = second.min.x = std::round(area.min.x + area.width() * (alone ? 0.55f : 0.5f));
   LessonLook look = look_of(0);
+  scrolling_ = {};
   const bool shows_certificates = lesson_.focus.view == StepView::certificates;
   const float last_line = area.max.y - slide_px(30);
   const Rect one_line{{area.min.x + slide_px(12), last_line}, area.max};
   if (alone && !shows_certificates && has_focus_view(look.seen, lesson_.focus)) {
-    look.clients = false;  // The cluster is too narrow for them beside the view.
+    // Clients would crowd the narrow cluster, so they stay only if the view shows nothing of a write.
+    look.clients = lesson_.focus.view == StepView::election || lesson_.focus.view == StepView::suspicions;
     draw_focused_picture(context, {area.min, {area.max.x, last_line}}, 0,
                          {.focus = lesson_.focus, .hides = look.hides}, look);
+    scrolling_ = look.scrolling;
     draw_changes(context, one_line, true);
     return look.picked ? look.picked->a : 0;
   }

@@ -33,6 +33,8 @@ class WhatIfScreen {
   bool take_character(unsigned character, bool letters);
   /// Cancels the action that waits for a server. Returns false if none does.
   bool disarm();
+  /// Returns the part of the last frame that the wheel scrolls, if any.
+  [[nodiscard]] Rect scrolling() const { return scrolling_; }
 
  private:
   /// The buttons, from left to right.
@@ -63,7 +65,7 @@ class WhatIfScreen {
   [[nodiscard]] LessonLook look_of(size_t side) const;
   void draw_head(Context& context, const Rect& area) const;
   /// Returns the server that was clicked, or 0.
-  ServerId draw_picture(Context& context, const Rect& area, bool narrow) const;
+  ServerId draw_picture(Context& context, const Rect& area, bool narrow);
   void draw_changes(Context& context, const Rect& area, bool one_line) const;
   void draw_status(Context& context, const Rect& row) const;
   [[nodiscard]] Control draw_controls(Context& context, const Rect& row, Control first, Control last) const;
@@ -81,6 +83,7 @@ class WhatIfScreen {
   InstanceSet cut_off_;  ///< While Partition is armed: the servers that the latest action has cut off.
   bool playing_ = false;
   double next_step_s_ = 0;
+  Rect scrolling_;
 };
 
 }  // namespace paxoscope::ui
