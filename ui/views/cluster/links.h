@@ -37,7 +37,8 @@ std::string link_name(const Observation& seen, ServerId a, ServerId b);
 /// Lines and marks, below the messages; while nothing moves marks keep clear of capsules.
 void draw_links(const Context& context, const StageLayout& layout, const std::vector<LinkPair>& pairs,
                 const std::vector<Capsule>& capsules, const ClusterStyle& style, SymbolSet& symbols);
-/// Draws the latencies and loss rates of unusual links. Call it after the messages' tails, which would hide them.
+/// Draws the latencies and loss rates of unusual links. Call it after draw_trails(), which would hide them, and before
+/// draw_messages(), whose crosses they would hide.
 void draw_link_tags(const Context& context, const StageLayout& layout, const std::vector<LinkPair>& pairs,
                     const std::vector<Capsule>& capsules, const ClusterStyle& style, const std::vector<Rect>& obstacles);
 /// Registers the links and reacts: a click cuts or heals, a right click opens the menu if `has_menu`. `taken`: the pointer
