@@ -91,7 +91,7 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
       const {makeScormFile} = await import('./scorm-file.js');
       const {scenario} = exam ? {} : simulation.position();
       // The lab or a task may be running another protocol than the lesson's.
-      const protocol = app.standing()?.protocol ?? '';
+      const protocol = app.standing()?.protocol ?? app.lessonProtocol();
       const edition = !exam && simulation.edition() === kReleasedEdition ? kReleasedEdition : 0;
       const opens = exam ? kLinkStart + exam : await encodeLink({scenario, protocol, edition, source: simulation.ownSource()});
       save(`${exam || scenario || 'lesson'}.zip`, await makeScormFile({title, opens, exam: exam !== ''}));

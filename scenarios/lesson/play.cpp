@@ -371,4 +371,15 @@ void LessonPlay::answer(size_t choice) {
   settle(asked_slot(), choice);
 }
 
+bool has_narrated_protocols(const Run& run) {
+  const Scenario& scenario = run.scenario();
+  const std::string& left = run.options().protocol;
+  if (std::find(scenario.protocols.begin(), scenario.protocols.end(), left) == scenario.protocols.end()) return false;
+  if (!scenario.right || scenario.right->protocol == kNobody) return true;
+  // A comparison's list also has the right side's protocol.
+  const std::string& right = scenario.right->protocol;
+  if (left == right && left != scenario.protocols.front()) return false;
+  return run.beside() != nullptr && run.beside()->options().protocol == (right.empty() ? left : right);
+}
+
 }  // namespace paxoscope

@@ -181,4 +181,7 @@ bool play_past(Run& run, TimeUs until_us, const std::string& check = {});
 /// Likewise up to a told step, from the last event that was computed on; false: it never comes.
 bool play_to_step(Run& run, size_t step);
 
+/// Returns whether the run has the protocols that its scenario narrates. With others, a lesson's sentences and answers would be false.
+bool has_narrated_protocols(const Run& run);
+
 }  // namespace paxoscope

@@ -21,17 +21,6 @@ namespace {
 
 constexpr char kNewLessonScenario[] = "empty-lab";
 
-/// Returns whether the run has the protocols that its lesson narrates. With others, its sentences and answers would be false.
-bool has_lesson_protocols(const Run& run) {
-  const Scenario& lesson = run.scenario();
-  const std::string& left = run.options().protocol;
-  if (!lesson.right || lesson.right->protocol.empty())
-    return std::find(lesson.protocols.begin(), lesson.protocols.end(), left) != lesson.protocols.end();
-  // A comparison lists the protocols of both sides.
-  const Run* right = run.beside();
-  return left == lesson.protocols.front() && (right == nullptr || right->options().protocol == lesson.right->protocol);
-}
-
 bool input_arrived(ImVec2& last_pointer) {
   const ImGuiIO& io = ImGui::GetIO();
   bool arrived = io.MouseWheel != 0 || io.MouseWheelH != 0 || !io.InputQueueCharacters.empty();
@@ -287,7 +276,7 @@ void App::open(std::unique_ptr<Run> run) {
     load(std::move(run));
     return start_authoring();
   }
-  if (run && run->scenario().lesson && run->event() == 0 && run->journal().empty() && has_lesson_protocols(*run)) {
+  if (run && run->scenario().lesson && run->event() == 0 && run->journal().empty() && has_narrated_protocols(*run)) {
     if (auto play = LessonPlay::create(run->scenario(), run->options())) {
       if (step) (*play)->go_to(*step);
       start_lesson(std::move(*play), false);

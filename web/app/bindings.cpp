@@ -1,6 +1,7 @@
 // What the app module adds: an Engine over the run that is on screen, and the App's error card.
 #include <emscripten/bind.h>
 
+#include "scenarios/lesson/play.h"
 #include "scenarios/solve/question_link.h"
 #include "scenarios/run/run_inputs.h"
 #include "ui/kit/fonts.h"
@@ -32,6 +33,11 @@ unsigned lesson_step() {
   return lesson.in_front() ? static_cast<unsigned>(lesson.step()) + 1 : 0;
 }
 void go_to_step(unsigned step) { Screen::instance().app().lesson_screen().go_to(step); }
+/// Returns the protocol of the run on screen if its lesson was written for it, or else nothing, which selects the default.
+std::string lesson_protocol() {
+  const Run* run = Screen::instance().app().run();
+  return run != nullptr && has_narrated_protocols(*run) ? run->options().protocol : "";
+}
 bool lecturing() { return Screen::instance().app().presenting(); }
 void show_home() { Screen::instance().app().show_home(); }
 /// `section` is a ui::Section.
@@ -113,6 +119,7 @@ EMSCRIPTEN_BINDINGS(paxoscope_app) {
   emscripten::function("replaceFace", &replace_face);
   emscripten::function("teaching", &teaching);
   emscripten::function("lessonStep", &lesson_step);
+  emscripten::function("lessonProtocol", &lesson_protocol);
   emscripten::function("goToStep", &go_to_step);
   emscripten::function("standing", &standing);
   emscripten::function("recall", &recall);

@@ -76,6 +76,11 @@ TEST_CASE("router: a lesson with a protocol that it was not written for opens in
   CHECK_FALSE(opens_as_lesson("two-phase-commit", {"raft", 1, {}}));
   CHECK_FALSE(opens_as_lesson("two-phase-commit",
                               {.protocol = "2pc", .switches_off = {}, .right = RightSide{"3pc"}}));
+  CHECK(visit.app.semantics().text().find("written for another comparison") != std::string::npos);
+  CHECK(opens_as_lesson("raft-timing", {"raft", 1, {}}));
+  for (const char* right : {"omnipaxos", kNobody})
+    CHECK_FALSE(
+        opens_as_lesson("raft-timing", {.protocol = "raft", .switches_off = {}, .right = RightSide{right}}));
 }
 
 TEST_CASE("router: the lab, a lesson and practice all keep their state while other sections are shown") {

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "scenarios/debug/diagnosis.h"
 #include "scenarios/file/setup_edit.h"
+#include "scenarios/lesson/play.h"
 #include "scenarios/run/run.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/scroll.h"
@@ -55,7 +56,11 @@ std::string off_script(const Frame& frame) {
     return "**Off script.** Your actions have changed the run, so some steps may never be reached.";
   const std::vector<std::string>& own = frame.scenario.protocols;
   const std::string& running = frame.observation.protocol;
-  if (frame.lesson.empty() || own.empty() || running.empty() || std::find(own.begin(), own.end(), running) != own.end()) return {};
+  if (frame.lesson.empty() || own.empty() || running.empty()) return {};
+  if (std::find(own.begin(), own.end(), running) != own.end()) {
+    if (!frame.scenario.lesson || frame.run == nullptr || has_narrated_protocols(*frame.run)) return {};
+    return "**Off script.** This lesson was written for another comparison, so its steps may not describe this one.";
+  }
   std::vector<std::string> names;
   for (const std::string& id : own) names.push_back(protocol_name(id));
   return concat("**Off script.** This scenario was written for ", list_in_words(names), ". With ", protocol_name(running),
