@@ -375,8 +375,8 @@ bool has_narrated_protocols(const Run& run) {
   const Scenario& scenario = run.scenario();
   const std::string& left = run.options().protocol;
   if (std::find(scenario.protocols.begin(), scenario.protocols.end(), left) == scenario.protocols.end()) return false;
-  if (!scenario.right || scenario.right->protocol == kNobody) return true;
-  // A comparison's list also has the right side's protocol.
+  if (!scenario.right) return true;
+  // The right side's protocol is listed too, but is not narrated on the left unless it comes first.
   const std::string& right = scenario.right->protocol;
   if (left == right && left != scenario.protocols.front()) return false;
   return run.beside() != nullptr && run.beside()->options().protocol == (right.empty() ? left : right);

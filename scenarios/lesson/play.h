@@ -182,6 +182,7 @@ bool play_past(Run& run, TimeUs until_us, const std::string& check = {});
 bool play_to_step(Run& run, size_t step);
 
 /// Returns whether the run has the protocols that its scenario narrates. With others, a lesson's sentences and answers would be false.
+/// A comparison needs both sides, so this is false for its task and its opening example.
 bool has_narrated_protocols(const Run& run);
 
 }  // namespace paxoscope

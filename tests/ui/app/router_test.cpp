@@ -83,6 +83,16 @@ TEST_CASE("router: a lesson with a protocol that it was not written for opens in
         opens_as_lesson("raft-timing", {.protocol = "raft", .switches_off = {}, .right = RightSide{right}}));
 }
 
+TEST_CASE("router: the one side that a comparison's opening example shows is not off script in the lab") {
+  Visit visit;
+  visit.app.open(required(Run::create(
+      required(load_scenario(find_builtin("byzantine-quorums")->toml, "byzantine-quorums")), {})));
+  visit.settle();
+  visit.press("Open the lab");
+  REQUIRE(visit.app.run()->beside() == nullptr);
+  CHECK(visit.app.semantics().text().find("Off script") == std::string::npos);
+}
+
 TEST_CASE("router: the lab, a lesson and practice all keep their state while other sections are shown") {
   Visit visit;
   visit.press("Show: Lab");

@@ -286,7 +286,8 @@ ServerId WhatIfScreen::draw_picture(Context& context, const Rect& area, bool nar
   const float last_line = area.max.y - slide_px(30);
   const Rect one_line{{area.min.x + slide_px(12), last_line}, area.max};
   if (alone && !shows_certificates && has_focus_view(look.seen, lesson_.focus)) {
-    // Clients would crowd the narrow cluster, so they stay only where the view does not show a write's fate.
+    // Clients would crowd the narrow cluster, so they stay only where the view does not show a write's
+    // result.
     look.clients = lesson_.focus.view == StepView::election || lesson_.focus.view == StepView::suspicions;
     draw_focused_picture(context, {area.min, {area.max.x, last_line}}, 0,
                          {.focus = lesson_.focus, .hides = look.hides}, look);
