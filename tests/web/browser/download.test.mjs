@@ -14,8 +14,8 @@ const kBudgetBytes = 1_755_300;
 // The quality of web/run.sh's site. An installed site is 13% smaller, but compressing that well takes 30 times as long.
 const kBrotliQuality = 5;
 const kEntryPoints = ['', kFirstLesson, '#v1/exam-9-1-2'];
-// The browser asks for these when it likes, and the page does not wait for them.
-const kNotAwaited = ['service-worker.js', 'manifest.webmanifest'];
+// The browser asks for these when it likes, and the page does not wait for them. The favicon is for the test's blank page.
+const kNotAwaited = ['service-worker.js', 'manifest.webmanifest', 'favicon.ico'];
 
 /** Returns the names of the files that the entry points request until they are at rest. */
 async function startUpFiles() {
