@@ -8,6 +8,7 @@ import {parseArgs} from 'node:util';
 import {deflateSync} from 'node:zlib';
 import {serve} from '../../web/serve.mjs';
 import {kFirstLesson, start, stop, withPage} from '../web/browser/page.mjs';
+import {slowLink} from './slow_link.mjs';
 
 const kLab = '#v1/steady-replication/omnipaxos';
 const kEntryPoints = [
@@ -19,7 +20,7 @@ const kEntryPoints = [
   ['the lab, CPU 4 times slower', kLab, {slowdown: 4}],
   ['the first lesson, second visit', kFirstLesson, {returning: true}],
 ];
-const kNetwork = {offline: false, latency: 20, downloadThroughput: 10e6 / 8, uploadThroughput: 10e6 / 8};
+const kNetwork = {latencyMs: 20, bitsPerSecond: 10e6};
 
 const {values: options, positionals: folders} = parseArgs({
   allowPositionals: true, options: {visits: {type: 'string', default: '5'}, only: {type: 'string'}},
@@ -49,7 +50,6 @@ async function visitIn(context, address, slowdown) {
   let bytes = 0;
   devtools.on('Network.loadingFinished', ({encodedDataLength}) => { bytes += encodedDataLength; });
   await devtools.send('Network.enable');
-  await devtools.send('Network.emulateNetworkConditions', kNetwork);
   await devtools.send('Emulation.setCPUThrottlingRate', {rate: slowdown});
   const cpuTime = await mainThreadClock(devtools);
   await page.addInitScript(() => {
@@ -90,9 +90,6 @@ async function firstText(address) {
   const context = await browser.newContext({viewport: {width: 1440, height: 900}});
   try {
     const page = await context.newPage();
-    const devtools = await context.newCDPSession(page);
-    await devtools.send('Network.enable');
-    await devtools.send('Network.emulateNetworkConditions', kNetwork);
     if (!(await page.goto(address, {waitUntil: 'commit'})).ok()) return NaN;
     return await page.evaluate(() => new Promise((resolve) => new PerformanceObserver((list) => {
       for (const paint of list.getEntriesByName('first-contentful-paint')) resolve(paint.startTime);
@@ -242,11 +239,12 @@ async function benchmarkFrames(sites) {
 }
 
 const sites = await Promise.all(folders.map((folder) => serve(folder)));
+const links = await Promise.all(sites.map(({address}) => slowLink(address, kNetwork)));
 try {
   printRow('medians', folders);
-  if (options.only !== 'frames') await benchmarkStart(sites);
+  if (options.only !== 'frames') await benchmarkStart(links);
   if (options.only !== 'start') await benchmarkFrames(sites);
 } finally {
   await stop();
-  for (const site of sites) await site.close();
+  for (const server of [...links, ...sites]) await server.close();
 }
