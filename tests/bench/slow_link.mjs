@@ -1,4 +1,4 @@
-// A slow link in front of a local server. Chromium's own network emulation sometimes stalls all requests for good on a busy machine.
+// A slow link in front of a local server. Chromium's own network emulation sometimes stalls all requests permanently on a busy machine.
 import {connect, createServer} from 'node:net';
 import {pipeline} from 'node:stream';
 import {setTimeout as sleep} from 'node:timers/promises';
@@ -14,6 +14,7 @@ const kLateTimerMs = 5;  // A timer that fires late by up to this much costs no 
  */
 export async function slowLink(address, {latencyMs, bitsPerSecond}) {
   const {hostname, port} = new URL(address);
+  const bytesPerMs = bitsPerSecond / 8 / 1000;
   let freeAtMs = 0;
 
   async function* delay(requests) {
@@ -24,7 +25,7 @@ export async function slowLink(address, {latencyMs, bitsPerSecond}) {
     for await (const chunk of responses) {
       for (let start = 0; start < chunk.length; start += kSliceBytes) {
         const slice = chunk.subarray(start, start + kSliceBytes);
-        freeAtMs = Math.max(freeAtMs, performance.now() - kLateTimerMs) + 8000 * slice.length / bitsPerSecond;
+        freeAtMs = Math.max(freeAtMs, performance.now() - kLateTimerMs) + slice.length / bytesPerMs;
         const waitMs = freeAtMs - performance.now();
         if (waitMs > 0) await sleep(waitMs);
         yield slice;
