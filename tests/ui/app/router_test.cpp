@@ -90,6 +90,7 @@ TEST_CASE("router: the one side that a comparison's opening example shows is not
   visit.settle();
   visit.press("Open the lab");
   REQUIRE(visit.app.run()->beside() == nullptr);
+  REQUIRE(visit.find("Next step") != nullptr);  // The Script panel is open.
   CHECK(visit.app.semantics().text().find("Off script") == std::string::npos);
 }
 

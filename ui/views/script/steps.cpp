@@ -58,7 +58,7 @@ std::string off_script(const Frame& frame) {
   const std::string& running = frame.observation.protocol;
   if (frame.lesson.empty() || own.empty() || running.empty()) return {};
   if (std::find(own.begin(), own.end(), running) != own.end()) {
-    // A comparison's own task and opening example run one side alone.
+    // A side that runs alone gets no note, because a comparison's own task and opening example do that.
     if (!frame.scenario.lesson || frame.run == nullptr || frame.run->beside() == nullptr || has_narrated_protocols(*frame.run)) return {};
     return "**Off script.** This lesson was written for another comparison, so its steps may not describe this one.";
   }
