@@ -8,6 +8,7 @@
 #include <array>
 #include <cstdio>
 #include <cstdlib>
+#include <ctime>
 #include <string>
 
 #ifdef __APPLE__
@@ -22,6 +23,8 @@ namespace paxoscope::testing {
 namespace {
 
 constexpr size_t kMaxTreeProcesses = 4096, kMaxChildListBytes = 4096;
+
+thread_local int64_t reaped_children_us = 0;
 
 std::optional<ThreadUsage> read_thread_usage(const std::string& directory) {
   const std::string text = read_proc_file(directory + "/stat");
@@ -142,6 +145,18 @@ bool has_ready_thread(pid_t process) {
 
 int64_t own_run_queue_delay_us() {
   return read_thread_usage("/proc/thread-self").value_or(ThreadUsage{}).run_queue_delay_us;
+}
+
+void charge_reaped_child(const rusage& usage) {
+  for (const timeval& used : {usage.ru_utime, usage.ru_stime})
+    reaped_children_us += int64_t{used.tv_sec} * 1'000'000 + used.tv_usec;
+}
+
+std::chrono::microseconds own_processor_time() {
+  timespec used = {};
+  clock_gettime(CLOCK_THREAD_CPUTIME_ID, &used);
+  return std::chrono::seconds(used.tv_sec) +
+         std::chrono::microseconds(used.tv_nsec / 1000 + reaped_children_us);
 }
 
 }  // namespace paxoscope::testing

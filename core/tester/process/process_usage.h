@@ -1,8 +1,10 @@
 // What the operating system says about running processes. Other systems than Linux and macOS say nothing.
 #pragma once
 
+#include <sys/resource.h>
 #include <sys/types.h>
 
+#include <chrono>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -43,5 +45,12 @@ bool has_ready_thread(pid_t process);
 
 /// Returns for how long the calling thread has waited for a processor. Only Linux counts that.
 int64_t own_run_queue_delay_us();
+
+/// Charges the calling thread for a child that it has reaped. `usage` comes from wait4().
+void charge_reaped_child(const rusage& usage);
+
+/// Returns the processor time of the calling thread and of the children that it was charged for. Unlike
+/// getrusage(), it leaves out the runs that other threads play meanwhile.
+std::chrono::microseconds own_processor_time();
 
 }  // namespace paxoscope::testing

@@ -171,7 +171,9 @@ void Subprocess::signal(int number) const {
 int Subprocess::wait() {
   if (!status_) {
     int status = 0;
-    while (waitpid(id_, &status, 0) < 0 && errno == EINTR) continue;
+    rusage used = {};
+    while (wait4(id_, &status, 0, &used) < 0 && errno == EINTR) continue;
+    charge_reaped_child(used);
     status_ = status;
   }
   return *status_;

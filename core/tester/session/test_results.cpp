@@ -11,7 +11,7 @@ std::string shrinking_remark(Shrinking shrinking) {
     case Shrinking::run_limit:
       return "; shrinking stopped at its limit of runs";
     case Shrinking::time_limit:
-      return concat("; shrinking stopped at its limit of ", kShrinkTime.count(), " s");
+      return "; shrinking stopped at its time limit";
     case Shrinking::time_budget:
       return "; the time budget cut shrinking short";
     case Shrinking::interrupted:

@@ -14,6 +14,8 @@
 
 namespace paxoscope::testing {
 
+/// Shrinking starts no run after this much work: processor time, or in real time the time on the runs'
+/// clocks. Elapsed time would give a larger case on a busy machine.
 inline constexpr std::chrono::seconds kShrinkTime(25);
 
 /// How the search for a smaller case has ended.

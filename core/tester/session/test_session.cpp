@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "fuzzing/ordered_jobs.h"
 #include "tester/model/trace_export.h"
+#include "tester/process/process_usage.h"
 #include "tester/session/case_store.h"
 
 namespace paxoscope::testing {
@@ -15,8 +16,10 @@ namespace {
 constexpr uint32_t kInexactAttempts = 3;
 /// A survey ends once this many seeds have run into a limit, because each of them takes seconds.
 constexpr uint64_t kMaxSlowSurveyFailures = 3;
-/// This applies only to runs in real time. In virtual time, the counts must not depend on the machine.
-constexpr auto kSurveyTime = std::chrono::seconds(20);
+/// In real time, a survey ends once the runs' clocks add up to this much for each job.
+constexpr TimeUs kSurveyUsPerJob = 20'000'000;
+/// Ends shrinking if its runs keep blocking in a system call, which uses no processor time.
+constexpr auto kShrinkHangGuard = std::chrono::minutes(10);
 
 /// Returns whether a smaller case would help. It does not if the failure is a line of output, or if each run
 /// takes seconds of real time because it ends only at a limit.
@@ -30,6 +33,13 @@ std::vector<Result<Outcome>> play_together(const std::vector<TestCase>& cases, c
   std::vector<Result<Outcome>> outcomes;
   while (outcomes.size() < cases.size()) outcomes.push_back(runs.next());
   return outcomes;
+}
+
+std::chrono::microseconds longest_run_length(const std::vector<Result<Outcome>>& outcomes) {
+  TimeUs longest_us = 0;
+  for (const Result<Outcome>& outcome : outcomes)
+    if (outcome) longest_us = std::max(longest_us, outcome->simulated_us);
+  return std::chrono::microseconds(longest_us);
 }
 
 }  // namespace
@@ -116,14 +126,14 @@ void TestSession::survey(uint64_t max_seeds) {
   const uint64_t block = setting_.program.command.empty() ? kSurveyTestSeeds : kSurveyNodeSeeds;
   const uint64_t length = std::min(max_seeds, survey_length(counts.seeds, block));
   if (interrupted_ || length == counts.seeds) return;
-  const Deadline deadline =
-      subject_.front_end.exact ? deadline_ : std::min(deadline_, Clock::now() + kSurveyTime);
+  const TimeUs end_us = counts.simulated_us + kSurveyUsPerJob * jobs_;
   observer_.show_survey(counts.seeds, length);
   // The verdict is already known, so an error only makes the survey shorter.
-  std::ignore = play_range(counts.seeds, length, deadline, [&](const PlayedSeed& played) {
+  std::ignore = play_range(counts.seeds, length, deadline_, [&](const PlayedSeed& played) {
     counts.add(played.test_case.seed, played.outcome);
     observer_.show_survey(counts.seeds, length);
-    return counts.slow_failures < kMaxSlowSurveyFailures;
+    return counts.slow_failures < kMaxSlowSurveyFailures &&
+           (subject_.front_end.exact || counts.simulated_us < end_us);
   });
 }
 
@@ -134,14 +144,22 @@ Subject TestSession::subject_until(Deadline deadline) const {
 }
 
 void TestSession::shrink_finding(Finding& finding) {
-  const Deadline time_limit = Clock::now() + kShrinkTime;
-  const Subject subject = subject_until(std::min(time_limit, deadline_));
+  const Subject subject = subject_until(std::min(Clock::now() + kShrinkHangGuard, deadline_));
+  const std::chrono::microseconds used_before = own_processor_time();
+  std::chrono::microseconds rounds_length(0);
+  const auto work = [&] {
+    return subject.front_end.exact ? own_processor_time() - used_before : rounds_length;
+  };
   observer_.show_shrinking(finding.seed, kShrinkTime);
   ShrinkOptions shrinking{.attempts = setting_.program.exact ? 1 : kInexactAttempts,
                           .keeps_servers = options_.servers != 0,
-                          .cancelled = subject.cancelled};
+                          .cancelled = [&] { return subject.cancelled() || work() >= kShrinkTime; }};
   if (!subject.front_end.exact) {
-    shrinking.play_together = [&subject](const auto& cases) { return play_together(cases, subject); };
+    shrinking.play_together = [&](const std::vector<TestCase>& cases) {
+      std::vector<Result<Outcome>> outcomes = play_together(cases, subject);
+      rounds_length += longest_run_length(outcomes);
+      return outcomes;
+    };
     shrinking.max_together = std::max(jobs_, kInexactAttempts);
   }
   ShrunkCase shrunk = shrink({std::move(finding.test_case), std::move(finding.outcome)}, subject, shrinking);
@@ -150,7 +168,7 @@ void TestSession::shrink_finding(Finding& finding) {
   finding.shrinking = shrunk.end == ShrunkCase::End::finished    ? Shrinking::finished
                       : shrunk.end == ShrunkCase::End::run_limit ? Shrinking::run_limit
                       : interrupted_                             ? Shrinking::interrupted
-                      : deadline_ < time_limit                   ? Shrinking::time_budget
+                      : has_passed(deadline_)                    ? Shrinking::time_budget
                                                                  : Shrinking::time_limit;
 }
 

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "base/assert.h"
+#include "tester/process/process_usage.h"
 #include "tester/supervisor/lifecycle.h"
 #include "tester/supervisor/signals.h"
 #include "tester/supervisor/step_aborted.h"
@@ -118,7 +119,10 @@ void end_thread(NodeState& node, Thread& thread) {
 }
 
 void end_process(NodeState& node, Process& process) {
-  reap_process(process.real_id);
+  rusage usage = {};
+  reap_process(process.real_id, &usage);
+  // A parent's usage will include that of its children.
+  if (node.tasks.find_process(process.parent) == nullptr) charge_reaped_child(usage);
   while (!process.threads.empty()) forget_thread(node, *process.threads.back());
   for (const auto kind : {TimerKey::Kind::alarm, TimerKey::Kind::posix, TimerKey::Kind::descriptor})
     node.timers.remove_all(process.id, kind);

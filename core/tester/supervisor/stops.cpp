@@ -36,9 +36,9 @@ Stop classify_status(int status) {
 }
 
 /// Returns nothing if a signal interrupted the wait, or if WNOHANG found the thread running.
-std::optional<Stop> try_wait(pid_t thread, int flags) {
+std::optional<Stop> try_wait(pid_t thread, int flags, rusage* usage = nullptr) {
   int status = 0;
-  const pid_t result = waitpid(thread, &status, __WALL | flags);
+  const pid_t result = wait4(thread, &status, __WALL | flags, usage);
   if (result == thread) return classify_status(status);
   if (result == 0 || errno == EINTR) return std::nullopt;
   return Stop{Stop::Kind::gone, SIGKILL};
@@ -81,18 +81,18 @@ Stop StopWaiter::wait_for_exec(pid_t caller, const std::vector<pid_t>& threads) 
   }
 }
 
-void reap_thread(pid_t thread) {
+void reap_thread(pid_t thread, rusage* usage) {
   for (;;) {
     ptrace(PTRACE_CONT, thread, 0L, 0L);
-    const std::optional<Stop> stop = try_wait(thread, 0);
+    const std::optional<Stop> stop = try_wait(thread, 0, usage);
     if (stop && stop->kind == Stop::Kind::gone) return;
   }
 }
 
-void reap_process(pid_t process) {
+void reap_process(pid_t process, rusage* usage) {
   for (const pid_t thread : list_threads(process))
     if (thread != process) reap_thread(thread);
-  reap_thread(process);
+  reap_thread(process, usage);
 }
 
 }  // namespace paxoscope::testing::supervisor

@@ -1,6 +1,7 @@
 // Waits for traced threads to stop or end. Only given IDs are awaited, since other runs have children too.
 #pragma once
 
+#include <sys/resource.h>
 #include <sys/types.h>
 
 #include <cstdint>
@@ -44,8 +45,9 @@ class StopWaiter {
 
 /// Lets a thread that is exiting or has been killed finish, and reaps it. A leader must be its process's
 /// last.
-void reap_thread(pid_t thread);
+void reap_thread(pid_t thread, rusage* usage = nullptr);
 /// Reaps all threads of a process that is exiting or has been killed. Its parent can then wait for it.
-void reap_process(pid_t process);
+/// `usage` receives what the process and the children that it has waited for have used.
+void reap_process(pid_t process, rusage* usage);
 
 }  // namespace paxoscope::testing::supervisor

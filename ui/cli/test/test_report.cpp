@@ -13,8 +13,8 @@ void TestReport::show_seeds(const testing::TestTotals& totals, uint64_t planned,
 }
 
 void TestReport::show_shrinking(uint64_t seed, std::chrono::seconds limit) {
-  status_.show(
-      concat("Seed ", seed, " fails. Searching for a smaller case, for up to ", limit.count(), " s…"));
+  status_.show(concat("Seed ", seed, " fails. Searching for a smaller case, for up to ", limit.count(),
+                      " s of work…"));
 }
 
 void TestReport::show_survey(uint64_t played, uint64_t planned) {
