@@ -1,6 +1,8 @@
 // Reading files, and temporary directories, for all test programs.
 #pragma once
 
+#include <unistd.h>
+
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>

@@ -3,11 +3,11 @@
 #include "scenarios/recording/recording.h"
 
 #include <benchmark/benchmark.h>
-#include <malloc.h>
 
 #include <array>
 
 #include "base/text.h"
+#include "tests/bench/heap.h"
 
 namespace {
 
@@ -52,8 +52,7 @@ std::vector<NamedText> replication_traces(int64_t events) {
 }
 
 double heap_in_use() {
-  const struct mallinfo2 heap = mallinfo2();
-  return static_cast<double>(heap.uordblks + heap.hblkhd);
+  return static_cast<double>(test::allocated_bytes());
 }
 
 void recording_open(benchmark::State& state) {

@@ -1,6 +1,5 @@
 // The heap memory of the shadow log after N settled entries from alternating proposers, without trimming.
 #include <benchmark/benchmark.h>
-#include <malloc.h>
 
 #include <algorithm>
 #include <optional>
@@ -8,6 +7,7 @@
 #include <vector>
 
 #include "omnipaxos/omnipaxos.h"
+#include "tests/bench/heap.h"
 
 namespace {
 
@@ -46,10 +46,10 @@ class AlternatingProposers {
 
 /// Returns what the allocator hands out for a copy of `log` that shares nothing with it.
 size_t heap_bytes(const omnipaxos::AttemptLog& log) {
-  const size_t before = mallinfo2().uordblks;
+  const size_t before = test::allocated_bytes();
   omnipaxos::AttemptLog copy;
   log.each(1, log.length() + 1, [&](const omnipaxos::AttemptRun& run) { copy.append(run); });
-  return mallinfo2().uordblks - before;
+  return test::allocated_bytes() - before;
 }
 
 /// Memory rises and falls with each clean-up, so the figures are peaks over the whole run.

@@ -378,7 +378,7 @@ class EtcdRules {
     const bool stale = text["term"] < server.state.term;
     const uint64_t index = text["index"], end = index + text["entries"].get<uint64_t>(), commit = server.state.commit;
     if (type == "MsgVote") {
-      const bool grants = !stale && good && (server.state.vote == "0" || server.state.vote == text["from"]);
+      const bool grants = !stale && good && (server.state.vote == "0" || server.state.vote == text["from"].get<std::string>());
       owe(server, text, "MsgVoteResp", !grants);
       if (grants) server.state.vote = text["from"];
     } else if (type == "MsgHeartbeat") {

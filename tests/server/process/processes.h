@@ -41,6 +41,7 @@ bool eventually(Condition condition) {
   return true;
 }
 
+#ifdef __linux__
 /// A file system of its own, which can be filled. Only root can make one: for others it is an ordinary folder, and false.
 class SmallDisk {
  public:
@@ -61,6 +62,25 @@ class SmallDisk {
   Scratch scratch_;
   bool mounted_;
 };
+#else
+/// Only Linux has a tmpfs that can be resized, so this is an ordinary directory, and false.
+class SmallDisk : public Scratch {
+ public:
+  explicit SmallDisk(int /*mebibytes*/) { MESSAGE("# | a full disk was not tried: it needs Linux"); }
+  explicit operator bool() const { return false; }
+  void leave_room(int /*mebibytes*/) const {}
+};
+#endif
+
+/// Keeps child processes from inheriting `descriptor`, and returns it. macOS has neither SOCK_CLOEXEC nor pipe2().
+inline int close_on_exec(int descriptor) {
+  ::fcntl(descriptor, F_SETFD, FD_CLOEXEC);
+  return descriptor;
+}
+
+inline int tcp_socket() {
+  return close_on_exec(::socket(AF_INET, SOCK_STREAM, 0));
+}
 
 inline sockaddr_in loopback(int port) {
   sockaddr_in address{};
@@ -71,7 +91,7 @@ inline sockaddr_in loopback(int port) {
 }
 
 inline int connected_to(int port) {
-  const int socket = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+  const int socket = tcp_socket();
   const sockaddr_in address = loopback(port);
   REQUIRE(::connect(socket, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0);
   return socket;
@@ -80,11 +100,15 @@ inline int connected_to(int port) {
 /// Returns ports that nobody listens on. Each stays bound to a socket that does not listen. A server can still take it, because both
 /// set SO_REUSEADDR, but the system gives it to no other test and to no outgoing connection, even while its server is down.
 inline std::vector<int> free_ports(size_t count) {
+#ifdef __linux__
   constexpr size_t kMaxReserved = 64;  // More than any test uses at once.
+#else
+  constexpr size_t kMaxReserved = 0;  // With BSD sockets, a reservation would keep the server out too.
+#endif
   static std::deque<int> reserved;
   std::vector<int> ports;
   while (ports.size() < count) {
-    const int socket = reserved.emplace_back(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)), yes = 1;
+    const int socket = reserved.emplace_back(tcp_socket()), yes = 1;
     ::setsockopt(socket, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes);
     sockaddr_in address = loopback(0);
     socklen_t size = sizeof address;
@@ -117,19 +141,29 @@ class Process {
   /// With `with_errors`, line() also returns what the child writes to standard error. `program` runs in place of `paxoscope`.
   explicit Process(std::vector<std::string> arguments, bool with_errors = false, const std::string& program = command_path()) {
     int ends[2];
-    REQUIRE(::pipe2(ends, O_CLOEXEC) == 0);
+    REQUIRE(::pipe(ends) == 0);
+    for (const int descriptor : ends) close_on_exec(descriptor);
     out_ = ends[0];
     posix_spawn_file_actions_t actions;
     posix_spawn_file_actions_init(&actions);
     posix_spawn_file_actions_adddup2(&actions, ends[1], 1);
     posix_spawn_file_actions_addopen(&actions, 2, "/dev/null", O_WRONLY, 0);
     if (with_errors) posix_spawn_file_actions_adddup2(&actions, ends[1], 2);
-    posix_spawn_file_actions_addclosefrom_np(&actions, 3);  // it must not keep a test's connections open
+    posix_spawnattr_t attributes;
+    posix_spawnattr_init(&attributes);
+    // The child must not keep a test's connections open.
+#ifdef __APPLE__
+    posix_spawnattr_setflags(&attributes, POSIX_SPAWN_CLOEXEC_DEFAULT);
+    posix_spawn_file_actions_addinherit_np(&actions, 0);
+#else
+    posix_spawn_file_actions_addclosefrom_np(&actions, 3);
+#endif
     arguments.insert(arguments.begin(), program);
     std::vector<char*> pointers;
     for (std::string& argument : arguments) pointers.push_back(argument.data());
     pointers.push_back(nullptr);
-    REQUIRE(::posix_spawnp(&child_, program.c_str(), &actions, nullptr, pointers.data(), environ) == 0);
+    REQUIRE(::posix_spawnp(&child_, program.c_str(), &actions, &attributes, pointers.data(), environ) == 0);
+    posix_spawnattr_destroy(&attributes);
     posix_spawn_file_actions_destroy(&actions);
     ::close(ends[1]);
   }

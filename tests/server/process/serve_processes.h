@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <cerrno>
 #include <memory>
 #include <optional>
 #include <string>
@@ -13,10 +14,21 @@
 
 namespace paxoscope::test {
 
-/// Returns false if the connection ends first. A call on a socket returns early when this process is suspended and continued.
+/// Repeats `call` while it fails with EINTR, as a call on a socket does when this process is suspended and continued.
+template <class Call>
+ssize_t retry_interrupted(Call call) {
+  for (;;)
+    if (const ssize_t result = call(); result >= 0 || errno != EINTR) return result;
+}
+
+inline ssize_t receive_some(int socket, char* buffer, size_t size) {
+  return retry_interrupted([&] { return ::recv(socket, buffer, size, 0); });
+}
+
+/// Returns false if the connection ends first.
 inline bool send_all(int socket, std::string_view bytes) {
   for (ssize_t sent = 0; !bytes.empty(); bytes.remove_prefix(static_cast<size_t>(sent)))
-    if ((sent = TEMP_FAILURE_RETRY(::send(socket, bytes.data(), bytes.size(), MSG_NOSIGNAL))) < 0) return false;
+    if ((sent = retry_interrupted([&] { return ::send(socket, bytes.data(), bytes.size(), MSG_NOSIGNAL); })) < 0) return false;
   return true;
 }
 
@@ -24,7 +36,7 @@ inline bool send_all(int socket, std::string_view bytes) {
 class RedisClient {
  public:
   explicit RedisClient(int port, std::chrono::seconds patience_s = kBound) {
-    socket_ = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    socket_ = tcp_socket();
     const sockaddr_in address = loopback(port);
     const timeval patience{patience_s.count(), 0};
     ::setsockopt(socket_, SOL_SOCKET, SO_RCVTIMEO, &patience, sizeof patience);
@@ -69,7 +81,7 @@ class RedisClient {
   }
   bool receive() {
     char bytes[4096];
-    const ssize_t got = connected() ? TEMP_FAILURE_RETRY(::recv(socket_, bytes, sizeof bytes, 0)) : 0;
+    const ssize_t got = connected() ? receive_some(socket_, bytes, sizeof bytes) : 0;
     if (got <= 0) close();
     if (got > 0) in_.append(bytes, static_cast<size_t>(got));
     return got > 0;

@@ -18,6 +18,12 @@ using namespace paxoscope;
 using namespace paxoscope::native;
 using namespace paxoscope::test;
 
+#ifdef __APPLE__
+constexpr int kIdleOption = TCP_KEEPALIVE;
+#else
+constexpr int kIdleOption = TCP_KEEPIDLE;
+#endif
+
 /// Returns after how many seconds this process probes the idle connection that it has accepted from
 /// `client`: 0 if it never does, and -1 if there is no such connection.
 int keepalive_seconds(int client) {
@@ -32,7 +38,7 @@ int keepalive_seconds(int client) {
     int enabled = 0, seconds = 0;
     size = sizeof enabled;
     ::getsockopt(socket, SOL_SOCKET, SO_KEEPALIVE, &enabled, &size);
-    ::getsockopt(socket, IPPROTO_TCP, TCP_KEEPIDLE, &seconds, &size);
+    ::getsockopt(socket, IPPROTO_TCP, kIdleOption, &seconds, &size);
     return enabled != 0 ? seconds : 0;
   }
   return -1;

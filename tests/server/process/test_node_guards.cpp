@@ -1,8 +1,8 @@
 // What a Node refuses or guarantees at its limits: entry sizes, futures at shutdown, quorums and restores.
 #ifdef PAXOSCOPE_SERVERS
 
+#include <future>
 #include <stdexcept>
-#include <thread>
 
 #include "node/files/state_files.h"
 #include "node/host/restored_positions.h"
@@ -39,13 +39,13 @@ struct Server {
     if (node) node->stop();
   }
   void start() {
-    thread = std::jthread([this] { (void)node->run(); });
+    running = std::async(std::launch::async, [this] { (void)node->run(); });
   }
 
   Scratch scratch;
   Sizes machine;
   std::unique_ptr<Node<std::string>> node;
-  std::jthread thread;
+  std::future<void> running;  ///< Its destructor waits for the node to stop.
 };
 
 /// The longest string whose encoding, with its length, is within the limit.

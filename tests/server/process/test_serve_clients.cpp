@@ -22,7 +22,7 @@ std::string converse(int port, const std::string& bytes) {
   REQUIRE(send_all(socket, bytes));
   ::shutdown(socket, SHUT_WR);
   std::string received, chunk(size_t{1} << 16, '\0');
-  for (ssize_t size = 0; (size = TEMP_FAILURE_RETRY(::recv(socket, chunk.data(), chunk.size(), 0))) > 0;)
+  for (ssize_t size = 0; (size = receive_some(socket, chunk.data(), chunk.size())) > 0;)
     received.append(chunk, 0, static_cast<size_t>(size));
   ::close(socket);
   return received;
@@ -75,10 +75,12 @@ class LimitedServer {
   }
   int port() const { return ports_[1]; }
   int page() const { return ports_[2]; }
+#ifdef __linux__
   void set_soft_limit(rlim_t descriptors) const {
     const rlimit limit{descriptors, 128};
     REQUIRE(::prlimit(pid_, RLIMIT_NOFILE, &limit, nullptr) == 0);
   }
+#endif
 
  private:
   Scratch scratch_;
@@ -242,6 +244,7 @@ TEST_SUITE("serve clients") {
     CHECK(info_number(first, "rejected_connections") == 150);
   }
 
+#ifdef __linux__  // Only Linux can change another process's limits.
   TEST_CASE("a connection that could not be accepted is served once descriptors are available") {
     const LimitedServer server;
     RedisClient first(server.port());
@@ -252,6 +255,7 @@ TEST_SUITE("serve clients") {
     server.set_soft_limit(128);
     CHECK(second.ask({"GET", "x"}) == "1");
   }
+#endif
 
   TEST_CASE("HTTP: HEAD, Allow, queries, Host and Expect") {
     const Cluster servers(1);

@@ -18,7 +18,8 @@ std::string said(const std::string& arguments) {
   REQUIRE(command != nullptr);
   std::string text;
   for (int c; (c = std::fgetc(command)) != EOF;) text += static_cast<char>(c);
-  return std::to_string(WEXITSTATUS(::pclose(command))) + " " + text;
+  const int status = ::pclose(command);
+  return std::to_string(WEXITSTATUS(status)) + " " + text;
 }
 
 }  // namespace

@@ -63,9 +63,9 @@ struct Ends {
   }
   void open_pipe() {
     std::array<int, 2> ends{};
-    REQUIRE(::pipe2(ends.data(), O_CLOEXEC) == 0);
-    reader = ends[0];
-    writer = ends[1];
+    REQUIRE(::pipe(ends.data()) == 0);
+    reader = close_on_exec(ends[0]);
+    writer = close_on_exec(ends[1]);
   }
   void open_fifo(const std::string& path) {
     REQUIRE(::mkfifo(path.c_str(), 0600) == 0);
@@ -112,9 +112,9 @@ TEST_SUITE("server log") {
     }
     SUBCASE("a socket") {
       std::array<int, 2> pair{};
-      REQUIRE(::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, pair.data()) == 0);
-      ends.reader = pair[0];
-      ends.writer = pair[1];
+      REQUIRE(::socketpair(AF_UNIX, SOCK_STREAM, 0, pair.data()) == 0);
+      ends.reader = close_on_exec(pair[0]);
+      ends.writer = close_on_exec(pair[1]);
       ends.fill();
     }
     SUBCASE("a terminal after Ctrl-S") {

@@ -3,7 +3,9 @@
 #include <signal.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
+#ifdef __linux__
 #include <sys/syscall.h>
+#endif
 #include <unistd.h>
 
 #include <atomic>
@@ -19,6 +21,7 @@ using namespace paxoscope;
 using File = native::StorageFile<char>;
 using FileServer = omnipaxos::OmniPaxos<char>;
 
+#ifdef __linux__  // macOS syncs with fcntl instead.
 namespace {
 
 std::atomic<uint32_t> folders_synced = 0;  // the disk threads of other tests call fsync too
@@ -31,6 +34,7 @@ extern "C" int fsync(int descriptor) {
   if (::fstat(descriptor, &about) == 0 && S_ISDIR(about.st_mode)) ++folders_synced;
   return static_cast<int>(::syscall(SYS_fsync, descriptor));
 }
+#endif
 
 namespace {
 
@@ -174,6 +178,7 @@ TEST_CASE("after a failed write every later one is refused, and the file keeps w
   CHECK(Alone(scratch.path).decided() == "ab");
 }
 
+#ifdef __linux__
 TEST_CASE("the name of a new file is on the disk before anything is promised") {
   ScratchFile scratch;
   const uint32_t before = folders_synced;
@@ -181,6 +186,7 @@ TEST_CASE("the name of a new file is on the disk before anything is promised") {
   REQUIRE(file.has_value());
   CHECK(folders_synced > before);
 }
+#endif
 
 namespace {
 

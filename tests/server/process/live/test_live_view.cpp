@@ -96,7 +96,7 @@ class ClusterPorts {
   [[nodiscard]] int first() const { return first_; }
 
  private:
-  int claim_ = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+  int claim_ = tcp_socket();
   int first_ = 29'301;
 };
 
