@@ -14,7 +14,7 @@ namespace paxoscope {
 namespace {
 
 using Kind = Expectation::Kind;
-constexpr uint64_t kMaxCount = 1'000'000'000;
+constexpr uint64_t kMaxExpectedCount = 1'000'000'000;
 
 /// What stands behind an expectation's first words.
 enum class Rest : uint8_t { nothing, check, count, count_at, length, server, members };
@@ -56,7 +56,7 @@ constexpr Form kForms[] = {
 
 Result<void> read_count(WordReader& words, Expectation& expectation) {
   const std::string_view word = words.take();
-  const auto count = read_number(word, kMaxCount);
+  const auto count = read_number(word, kMaxExpectedCount);
   if (!count) return fail(quote(word) + " is not a count");
   expectation.value = static_cast<int64_t>(*count);
   return {};

@@ -17,7 +17,7 @@ void put(char* to, uint64_t value, size_t size) {
 #pragma GCC unroll 8
   for (size_t i = 0; i < size; ++i) to[i] = static_cast<char>(value >> 8 * i & 0xff);
 }
-uint64_t get(const char* from, size_t size) {
+uint64_t read_integer(const char* from, size_t size) {
   uint64_t value = 0;
 #pragma GCC unroll 8
   for (size_t i = 0; i < size; ++i) value |= uint64_t{static_cast<unsigned char>(from[i])} << 8 * i;
@@ -55,13 +55,13 @@ void append_record(std::string& to, uint64_t seed, const Record& record) {
 FoundRecord find_record(std::string_view bytes, uint64_t seed, size_t most) {
   using State = FoundRecord::State;
   if (bytes.size() < kRecordHeadBytes) return {State::unfinished, kRecordHeadBytes, {}};
-  const uint64_t number = masked(get(bytes.data() + 8, 8), seed);
-  const size_t size = get(bytes.data() + 16, 4);
+  const uint64_t number = masked(read_integer(bytes.data() + 8, 8), seed);
+  const size_t size = read_integer(bytes.data() + 16, 4);
   if (number == 0 || number > kMostRecords || size > most) return {State::wrong, 0, {}};
   if (bytes.size() < record_bytes(size)) return {State::unfinished, record_bytes(size), {}};
-  if (XXH3_64bits_withSeed(bytes.data() + kSumBytes, kRecordHeadBytes - kSumBytes + size, seed) != get(bytes.data(), kSumBytes))
+  if (XXH3_64bits_withSeed(bytes.data() + kSumBytes, kRecordHeadBytes - kSumBytes + size, seed) != read_integer(bytes.data(), kSumBytes))
     return {State::wrong, 0, {}};
-  const auto kind = static_cast<RecordKind>(get(bytes.data() + 20, 4));
+  const auto kind = static_cast<RecordKind>(read_integer(bytes.data() + 20, 4));
   return {State::whole, record_bytes(size), {number, kind, bytes.substr(kRecordHeadBytes, size)}};
 }
 

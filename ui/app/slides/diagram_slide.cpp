@@ -33,7 +33,7 @@ bool never_arrives(const ArrowRecord& arrow) {
 }
 
 /// Decides which messages a diagram shows, and how much room each event gets.
-struct DiagramContent {
+struct SlideDiagram {
   const Frame& frame;
   const TimelineView& view;
   bool heartbeats = true;  ///< False leaves them out, even if the frame does not hide them.
@@ -138,7 +138,7 @@ void draw_slide_marks(const Frame& frame, const EventPlane& plane, LabelRoom& ro
   }
 }
 
-SymbolSet draw_slide_diagram(Context& context, const Rect& area, const DiagramContent& content,
+SymbolSet draw_slide_diagram(Context& context, const Rect& area, const SlideDiagram& content,
                              SlideRange events) {
   const Frame& frame = context.frame;
   const Rect lanes{{area.min.x + px(36), area.min.y}, area.max};
@@ -201,7 +201,7 @@ std::vector<std::string> diagram_kinds(const Frame& frame, const TimelineView& v
   Frame whole = frame;
   whole.hidden = nullptr;
   bool loses = false;
-  for (const ArrowRecord* arrow : DiagramContent{whole, view}.messages(events)) {
+  for (const ArrowRecord* arrow : SlideDiagram{whole, view}.messages(events)) {
     add_diagram_kind(kinds, diagram_kind(*arrow));
     loses |= never_arrives(*arrow);
   }
@@ -216,7 +216,7 @@ std::vector<std::string> suggested_hidden_kinds(const Frame& frame, SlideRange e
   std::vector<std::string> hidden;
   if (frame.hidden != nullptr) hidden = *frame.hidden;
   const TimelineView view;
-  const std::vector<const ArrowRecord*> messages = DiagramContent{frame, view, false}.messages(events);
+  const std::vector<const ArrowRecord*> messages = SlideDiagram{frame, view, false}.messages(events);
   if (!messages.empty()) add_diagram_kind(hidden, kHeartbeats);
   if (messages.size() <= kMaxLegibleMessages) return hidden;
   add_diagram_kind(hidden, kActionLabels);
@@ -227,7 +227,7 @@ std::vector<std::string> suggested_hidden_kinds(const Frame& frame, SlideRange e
 }
 
 SlideRange legible_events(const Frame& frame, const TimelineView& view, uint64_t event) {
-  const DiagramContent content{frame, view, false};
+  const SlideDiagram content{frame, view, false};
   SlideRange range{event, event};
   float length = 0;
   const auto has_room = [&] {

@@ -13,7 +13,7 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr float kHead = 52, kChoiceGap = 8;
+constexpr float kEmptyLabHead = 52, kChoiceGap = 8;
 
 float chip_height() { return px(phone() ? 44 : 32); }
 float chip_width(const std::string& words) { return std::ceil(text_width(Font::semibold, 13, words)) + px(24); }
@@ -35,7 +35,7 @@ float lay_out_chips(float left, float right, float top, Place&& place) {
 
 float EmptyLabCard::height(float width) const {
   const float chips = lay_out_chips(px(16), width - px(16), 0, [](const std::string&, const Rect&) {});
-  return px(kHead) + chips + px(12) + chip_height() + px(16);
+  return px(kEmptyLabHead) + chips + px(12) + chip_height() + px(16);
 }
 
 void EmptyLabCard::choose_protocol(const std::string& id) {
@@ -61,7 +61,7 @@ void EmptyLabCard::draw(Context& context, const Rect& card, const Scroll& scroll
   };
   if (press("open file", open_file, ButtonStyle::outline, "Open a scenario, trace or history file", "Open a file\u2026"))
     ask(context, cmd::ChooseFiles{});
-  float y = lay_out_chips(left, right, card.min.y + px(kHead), [&](const std::string& id, const Rect& chip) {
+  float y = lay_out_chips(left, right, card.min.y + px(kEmptyLabHead), [&](const std::string& id, const Rect& chip) {
     const std::string name = protocol_name(id);
     if (press("empty " + id, chip, ButtonStyle::outline, "Empty lab with " + name, name, nullptr, true, id == protocol_)) choose_protocol(id);
   });

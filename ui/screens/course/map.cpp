@@ -15,11 +15,11 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr float kCardGap = 14;
+constexpr float kCourseCardGap = 14;
 constexpr size_t kNotCompleted = std::size(kFilters) - 1;
 
 size_t column_count(float width, float css_min_column) {
-  return std::clamp<size_t>(static_cast<size_t>((width + px(kCardGap)) / px(css_min_column + kCardGap)), 1,
+  return std::clamp<size_t>(static_cast<size_t>((width + px(kCourseCardGap)) / px(css_min_column + kCourseCardGap)), 1,
                             3);
 }
 
@@ -47,7 +47,7 @@ void CourseMap::draw_page(Context& context, const Rect& area) {
   const Within within(context, area);
   scroll_.begin(context, area);
   const float width = std::min(area.width() - px(phone() ? 32 : 48), px(1680));
-  const float left = std::round(area.middle().x - width / 2), top = scroll_.top(), gap = px(kCardGap);
+  const float left = std::round(area.middle().x - width / 2), top = scroll_.top(), gap = px(kCourseCardGap);
   float y = top + px(16);
   if (page_ == CoursePage::lessons) y = draw_lessons(context, {left, y}, width, progress, today);
   if (page_ != CoursePage::practice) {
@@ -79,7 +79,7 @@ std::vector<const BuiltinScenario*> CourseMap::entries(bool lessons, const Progr
 
 float CourseMap::draw_lessons(Context& context, ImVec2 at, float width, Progress& progress, uint32_t today) {
   const bool has_side_column = width >= px(1152);
-  const float gap = px(kCardGap),
+  const float gap = px(kCourseCardGap),
               side = has_side_column ? std::clamp(width - px(992), px(256), px(400)) : width;
   const float main = has_side_column ? width - side - gap : width;
   float y = draw_header(context, at, main, progress) + gap;

@@ -13,7 +13,7 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr double kPlayedPerSecondUs = 12'500;  ///< a message that flies 10 ms takes 0.8 s
+constexpr double kLessonUsPerSecond = 12'500;  ///< a message that flies 10 ms takes 0.8 s
 constexpr double kLeastSeconds = 0.6, kMostSeconds = 4;
 
 /// The moment of the run when this share of the way is behind.
@@ -149,7 +149,7 @@ void LessonScreen::move_here() {
   TimeUs length = 0;
   for (const LessonPlay::Stretch& part : way) length += part.to_us - part.from_us;
   if (still_ || length <= 0) return arrive();
-  movement_ = {way, -1, std::clamp(static_cast<double>(length) / kPlayedPerSecondUs, kLeastSeconds, kMostSeconds)};
+  movement_ = {way, -1, std::clamp(static_cast<double>(length) / kLessonUsPerSecond, kLeastSeconds, kMostSeconds)};
 }
 
 bool LessonScreen::advance(double now_s, bool still) {

@@ -9,25 +9,25 @@
 namespace paxoscope::ui {
 namespace {
 
-struct Piece {
+struct SentencePiece {
   Font face;
   bool cell;  ///< drawn as a log cell
   std::string_view what;
   float width;
 };
 struct Word {
-  std::vector<Piece> pieces;
+  std::vector<SentencePiece> pieces;
   float width = 0;
   bool spaced = true;  ///< False if it follows the previous word directly, as in Chinese.
 };
 
-float size_of(const Piece& piece, const SentenceStyle& style) {
+float size_of(const SentencePiece& piece, const SentenceStyle& style) {
   return piece.cell ? style.css_size * 0.72f : piece.face == Font::mono ? style.css_size * 0.94f : style.css_size;
 }
 
 void add_piece(Word& word, Font face, std::string_view what, const SentenceStyle& style) {
   if (what.empty()) return;
-  Piece piece{face, style.title && face == Font::mono, what, 0};
+  SentencePiece piece{face, style.title && face == Font::mono, what, 0};
   piece.width = text_width(face, size_of(piece, style), what) + (piece.cell ? px(style.css_size * 0.62f) : 0);
   word.width += piece.width;
   word.pieces.push_back(piece);
@@ -102,7 +102,7 @@ void break_at_sentence(const std::vector<Word>& words, float space, float width,
   }
 }
 
-void draw_piece(Canvas& list, float x, float middle, const Piece& piece, const SentenceStyle& style) {
+void draw_piece(Canvas& list, float x, float middle, const SentencePiece& piece, const SentenceStyle& style) {
   const float shown = style.stale ? 0.4f : 1;
   if (!piece.cell) {
     const ImU32 colour = with_alpha(piece.face == Font::regular ? style.colour : ink.text, shown);
@@ -118,7 +118,7 @@ void draw_piece(Canvas& list, float x, float middle, const Piece& piece, const S
 
 /// A plain word; commands and names of servers are none.
 void note_spot(const Word& word, float x, float middle, const SentenceStyle& style, std::vector<WordSpot>& spots) {
-  const Piece& piece = word.pieces.front();
+  const SentencePiece& piece = word.pieces.front();
   const auto is_part = [](char c) { return is_ascii_letter(c) || c == '-'; };
   const auto end = std::find_if_not(piece.what.begin(), piece.what.end(), is_part);
   if (piece.face == Font::mono || end == piece.what.begin()) return;
@@ -159,7 +159,7 @@ float sentence(Canvas* list, ImVec2 top_left, float width, const SentenceStyle& 
     float x = top_left.x + (style.align == Align::centre ? (width - used) / 2 : 0);
     for (; at < end; ++at) {
       if (spots != nullptr) note_spot(all[at], x, middle, style, *spots);
-      for (const Piece& piece : all[at].pieces) {
+      for (const SentencePiece& piece : all[at].pieces) {
         draw_piece(*list, x, middle, piece, style);
         x += piece.width;
       }

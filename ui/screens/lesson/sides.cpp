@@ -20,7 +20,7 @@ const LessonSizes kTight = {24, 32, 16, 22,             28, 14,  //
                                 22, {58, 26},         13, 11, 24, 26,            //
                                 12, 30,   44, 52, 16,       64, 40, 16};
 
-constexpr const char* kPlaces[] = {"Left", "Right"};
+constexpr const char* kSideNames[] = {"Left", "Right"};
 
 /// What was asked last, and what has become of it.
 const OperationView* asked_last(const LessonLook& look) {
@@ -45,12 +45,12 @@ std::string client_place(const OperationView& operation, const Observation& seen
   return seen.byzantine.is_signed ? std::string() : concat(" at ", server_name(seen, operation.server));
 }
 
-struct Answer {
+struct SideAnswer {
   std::string word, time;
   ImU32 colour;
 };
 
-Answer answer_of(const OperationView& operation, const LessonLook& look) {
+SideAnswer answer_of(const OperationView& operation, const LessonLook& look) {
   const bool ended = operation.end != OperationEnd::open && operation.returned_us <= look.shown_us;
   if (!ended) return {"Waiting", "for " + seconds(look.shown_us - operation.invoked_us), ink.line2};
   const std::string after = "after " + seconds(operation.returned_us - operation.invoked_us);
@@ -68,7 +68,7 @@ void waiting_mark(ImVec2 centre, float radius) {
 void draw_band(Context& context, const Rect& band, const std::string& name, const LessonLook& look) {
   const OperationView* operation = asked_last(look);
   const float unit = band.height() / px(52), middle = band.middle().y;
-  const Answer answer = operation != nullptr ? answer_of(*operation, look) : Answer{"", "", ink.line2};
+  const SideAnswer answer = operation != nullptr ? answer_of(*operation, look) : SideAnswer{"", "", ink.line2};
   const bool done = answer.colour == ink.ok, ended = answer.colour != ink.line2;
   rounded_rect(canvas(), band, px(8), done ? mix(ink.bg0, ink.ok, 0.2f) : ink.bg1, ended ? answer.colour : ink.line2,
                line_width(ended ? 2 : 1));
@@ -150,7 +150,7 @@ class Corner {
     else sentence(&canvas(), {at_.x, at_.y + title_line}, width_, style(), addition_);
     std::string status;
     if (operation != nullptr) {
-      const Answer answer = answer_of(*operation, look);
+      const SideAnswer answer = answer_of(*operation, look);
       const float radius = size_ * 0.45f, left = at_.x + px(2 * radius + 6);
       const ImVec2 mark{at_.x + px(radius), rect().max.y - line_ / 2};
       if (answer.colour == ink.line2) waiting_mark(mark, px(radius - 1));
@@ -253,7 +253,7 @@ void draw_sides(Context& context, const SidesLayout& layout, const std::array<Si
   for (size_t i = 0; i < 2; ++i) {
     LessonLook& look = *looks[i];
     const SidesLayout::Part& part = layout.parts[i];
-    context.semantics.name_side(kPlaces[i]);
+    context.semantics.name_side(kSideNames[i]);
     draw_band(context, part.band, names[i].whole(), look);
     ClusterStyle style = cluster_style_of(look);
     style.instance = static_cast<int>(i) + 1;
@@ -290,7 +290,7 @@ bool draw_bare_sides(Context& context, const std::array<Rect, 2>& areas, const s
     style.cell = {style.label_size * 4.6f, std::round(style.label_size * 1.6f)};
     if (lecture) style.links = ClusterStyle::Links::bold;
     if (question != nullptr) focus_on_question(*question, look.seen, style);
-    context.semantics.name_side(kPlaces[i]);
+    context.semantics.name_side(kSideNames[i]);
     corners[i].draw(context, with_status ? asked_last(look) : nullptr, look);
     draw_lesson_cluster(context, areas[i], style, look);
   }

@@ -21,7 +21,7 @@ namespace paxoscope::ui {
 namespace {
 
 constexpr LogWindow kWindow{1, 24};
-constexpr double kPlayedPerSecondUs = 12'500, kLeastSeconds = 1, kMostSeconds = 7;
+constexpr double kReplayUsPerSecond = 12'500, kMinReplaySeconds = 1, kMaxReplaySeconds = 7;
 constexpr uint32_t kElections = 1, kReads = 3, kHistories = 6, kLogs = 7, kNewViews = exam::kNewViewKind;
 /// Precedes a result code in the memo of a named student who has not finished.
 constexpr std::string_view kUnfinishedMemo = "open:";
@@ -237,7 +237,7 @@ void ExamScreen::play_proof(size_t proof) {
   const uint64_t from = question.proofs[proof_].from;
   run_->seek(from != 0 ? from : until.event == question.at.event ? 0 : question.at.event);
   const TimeUs length_us = end_us - run_->now_us();
-  movement_ = {run_->now_us(), end_us, -1, std::clamp(static_cast<double>(length_us) / kPlayedPerSecondUs, kLeastSeconds, kMostSeconds)};
+  movement_ = {run_->now_us(), end_us, -1, std::clamp(static_cast<double>(length_us) / kReplayUsPerSecond, kMinReplaySeconds, kMaxReplaySeconds)};
 }
 
 exam::Moment ExamScreen::moment() const {

@@ -11,7 +11,7 @@ namespace paxoscope::ui {
 namespace {
 
 /// In CSS pixels: the height of a row of the key, and the room for its sample.
-constexpr float kKeyRow = 18;
+constexpr float kConfigurationKeyRow = 18;
 constexpr float kKeySample = 24;
 
 /// Returns the newest configuration, after the one before it unless only the learners differ.
@@ -76,10 +76,10 @@ bool try_key(std::vector<ShownConfiguration>& shown, const StageLayout& layout, 
     width = std::max(width, px(kKeySample) +
                                 text_width(Font::semibold, 12, configuration_name(*one.configuration)) +
                                 (one.state.empty() ? 0 : px(6) + text_width(Font::regular, 12, one.state)));
-  if (centred) corner = {std::round(corner.x - width / 2), std::round(corner.y - px(kKeyRow))};
+  if (centred) corner = {std::round(corner.x - width / 2), std::round(corner.y - px(kConfigurationKeyRow))};
   bool free = true;
   for (ShownConfiguration& one : shown) {
-    one.key = {corner, {corner.x + width, corner.y + px(kKeyRow)}};
+    one.key = {corner, {corner.x + width, corner.y + px(kConfigurationKeyRow)}};
     corner.y = one.key.max.y;
     for (const NodePlace& node : layout.nodes)
       free &= distance(node.centre, one.key) >= layout.radius * 1.7f &&

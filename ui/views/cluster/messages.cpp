@@ -28,7 +28,7 @@ constexpr size_t kMaxEqualLabels = 4;
 constexpr size_t kMaxMovedDots = 128;
 
 /// A message's latency is drawn from a range around its link's, and never reaches twice that.
-bool is_held(const Observation& observation, const MessageView& message) {
+bool is_message_held(const Observation& observation, const MessageView& message) {
   if (is_in_tray(message)) return false;
   if (message.held) return true;
   for (const LinkView& link : observation.links)
@@ -184,7 +184,7 @@ class MessagePlacer {
     if (style_.explains_messages || capsules_.size() > kMaxMovedDots) return;
     // In an assignment, every message waits for the student.
     for (Capsule& capsule : capsules_)
-      capsule.held = frame_.task == nullptr && is_held(frame_.observation, message_of(capsule));
+      capsule.held = frame_.task == nullptr && is_message_held(frame_.observation, message_of(capsule));
   }
 
  private:

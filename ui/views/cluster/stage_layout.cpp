@@ -7,7 +7,7 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr float kPi = 3.14159265f;
+constexpr float kHalfTurn = 3.14159265f;
 
 /// One way to place everything; the cheapest one that fits is taken.
 struct Attempt {
@@ -97,7 +97,7 @@ class Placer {
     const float bottom = room_.max.y - clearance() - below;
     const float side = attempt_.margin == Attempt::Margin::sides ? facts_gap(clearance()) + css(facts.x) : std::max(clearance(), css(facts.x / 2));
     const float room = (room_.width() / 2 - side - css(2)) * (attempt_.margin == Attempt::Margin::slim ? 0.88f : 1);
-    const float lowest = n == 1 ? -1 : -std::cos(2 * kPi * static_cast<float>(n / 2) / static_cast<float>(n));
+    const float lowest = n == 1 ? -1 : -std::cos(2 * kHalfTurn * static_cast<float>(n / 2) / static_cast<float>(n));
     const float depth = 1 + std::max(lowest, 0.0f), widest = n == 3 ? std::pow(0.866f, attempt_.widen) : 1;
     const float height = n == 1 ? 0 : std::min({(bottom - top) / depth, room * 1.25f, css(340)});
     if (bottom < top || room < css(20)) return false;
@@ -109,7 +109,7 @@ class Placer {
   void place_node(uint32_t i, const Polygon& polygon) {
     const auto n = static_cast<uint32_t>(servers_.size());
     const float turn = static_cast<float>(i) / static_cast<float>(n);
-    const float sine = std::sin(2 * kPi * turn), cosine = std::cos(2 * kPi * turn);
+    const float sine = std::sin(2 * kHalfTurn * turn), cosine = std::cos(2 * kHalfTurn * turn);
     const float x =
         std::copysign(std::pow(std::fabs(sine), attempt_.widen), sine) * (std::fabs(sine) > 1e-4f);
     const float step = static_cast<float>(std::min(i, n - i)) / static_cast<float>(std::max(n / 2, 1u));

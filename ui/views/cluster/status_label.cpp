@@ -16,7 +16,7 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr float kCardPadding = 4;
+constexpr float kStatusPadding = 4;
 
 /// Returns the value of the register that the server stored last, or its progress while it serves a client.
 std::string register_status(const ServerView& server) {
@@ -179,7 +179,7 @@ std::vector<NodePlace> place_inner_labels(const Observation& seen, const StageLa
                                           ServerId selected) {
   std::vector<NodePlace> labels;
   if (!layout.crowded) return labels;
-  const ImVec2 half{px(42), px(kStatusLabelHeight) / 2 + px(kCardPadding)};
+  const ImVec2 half{px(42), px(kStatusLabelHeight) / 2 + px(kStatusPadding)};
   const float clearance = layout.radius * layout.ring;
   const auto is_free = [&](const Rect& rect) {
     const auto hits_server = [&](const NodePlace& node) { return distance(node.centre, rect) < clearance; };
@@ -209,7 +209,7 @@ void draw_inner_label(const Context& context, const NodePlace& place, float radi
   canvas().AddLine(along(place.centre, direction(place.centre, middle), radius), middle, ink.text2,
                    line_width(2));
   rounded_rect(canvas(), place.facts, px(6), ink.bg0, ink.text2, px(1));
-  draw_status_label(context, {place.id, middle, grown(place.facts, -px(kCardPadding)), place.side}, radius,
+  draw_status_label(context, {place.id, middle, grown(place.facts, -px(kStatusPadding)), place.side}, radius,
                     server, quorum_marks, colours);
 }
 

@@ -78,7 +78,7 @@ Choices server_choices(const Observation& observation, const ServerView& server)
 }
 
 /// Every server with a tick when it is chosen, who leads first, and what proposes it.
-Choices member_choices(const Observation& observation, const Draft& draft) {
+Choices member_choices(const Observation& observation, const MenuDraft& draft) {
   Choices choices;
   for (const ServerView& server : observation.servers) {
     if (is_twin(server.id)) continue;
@@ -302,7 +302,7 @@ Choices one_way_choices(const Observation& observation, ServerId from) {
 }
 
 /// Returns a page of the menus that concern the whole cluster.
-Choices cluster_choices(const Observation& observation, const Item& item, Page page, const Draft& draft, std::string& title) {
+Choices cluster_choices(const Observation& observation, const Item& item, Page page, const MenuDraft& draft, std::string& title) {
   const auto titled = [&](const char* words, Choices choices) { return title = words, choices; };
   switch (page) {
     case Page::members: return titled("Next configuration", member_choices(observation, draft));
@@ -333,7 +333,7 @@ ServerId next_lead(ServerSet members, ServerId lead) {
   return first_of(members & ~(server_bit(lead + 1) - 1));
 }
 
-Choices choices_of(const Observation& observation, const Item& item, Page page, const Draft& draft,
+Choices choices_of(const Observation& observation, const Item& item, Page page, const MenuDraft& draft,
                    std::string& title) {
   if (page == Page::proposers) {
     title = "Propose " + next_write(observation);

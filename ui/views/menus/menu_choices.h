@@ -12,7 +12,7 @@ namespace paxoscope::ui {
 enum class Page : uint8_t { main, delay, propose, isolate, crash, members, snapshot, disk, network, sides, clients, client_kind, proposers, pause, clock, one_way, play_as, byzantine };
 
 /// A configuration while a person puts it together.
-struct Draft {
+struct MenuDraft {
   ServerSet members = 0;
   ServerId lead = 0;  ///< who leads it first; 0: an election
   ServerId proposer = 0;  ///< On the page of proposers: the server for which a command can be typed.
@@ -33,7 +33,7 @@ struct Choice {
 using Choices = std::vector<Choice>;
 
 /// The menu's title and rows; no rows: the item is gone.
-Choices choices_of(const Observation& observation, const Item& item, Page page, const Draft& draft,
+Choices choices_of(const Observation& observation, const Item& item, Page page, const MenuDraft& draft,
                    std::string& title);
 /// Returns whether the protocol neither changes its members nor takes snapshots on request.
 bool manages_only_clients(const Observation& observation);

@@ -19,7 +19,7 @@ namespace {
 struct MenuPlace {
   ImVec2 at;
   Page page = Page::main;
-  Draft draft;
+  MenuDraft draft;
   InstanceSet away;  ///< on the other side of a partition
   bool fresh = false;  ///< opened in this frame: the click that opened it must not close it
   char words[64] = "x=1";
@@ -28,7 +28,7 @@ struct MenuPlace {
 MenuPlace& place(Memory& memory) { return memory.of<MenuPlace>("menu"); }
 
 /// The newest configuration's members are chosen at first.
-void start_members(const Observation& observation, Draft& draft) {
+void start_members(const Observation& observation, MenuDraft& draft) {
   draft = {};
   if (observation.configurations.empty()) return;
   draft.members = set_of(observation.configurations.back().members);

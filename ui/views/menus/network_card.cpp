@@ -49,7 +49,7 @@ Card open_card(Context& context, ImVec2 at, float body, std::string_view title, 
 }
 
 /// What one quantity is on the links that the card is about.
-struct Spread {
+struct LinkSpread {
   int64_t least = INT64_MAX, most = INT64_MIN;
   void add(int64_t value) { least = std::min(least, value), most = std::max(most, value); }
 };
@@ -75,18 +75,18 @@ std::string offset_words(int64_t us) {
   return duration_value(std::abs(us)).text + (us > 0 ? " ahead" : " behind");
 }
 
-const std::vector<int64_t> kShares = {0, 10, 20, 50, 100, 200, 300, 500, 750, 900, 1000};
+const std::vector<int64_t> kPerMilleSteps = {0, 10, 20, 50, 100, 200, 300, 500, 750, 900, 1000};
 const Scale kLatency{"Latency", ActionKind::set_latency,
                      {500, 1'000, 2'000, 5'000, 10'000, 20'000, 50'000, 100'000, 200'000, 500'000, 1'000'000}, latency_words};
-const Scale kLoss{"Loss", ActionKind::set_loss, kShares, share_words};
-const Scale kDuplication{"Duplication", ActionKind::set_duplication, kShares, share_words};
+const Scale kLoss{"Loss", ActionKind::set_loss, kPerMilleSteps, share_words};
+const Scale kDuplication{"Duplication", ActionKind::set_duplication, kPerMilleSteps, share_words};
 const Scale kRate{"Clock rate", ActionKind::set_rate,
                   {-500'000, -200'000, -100'000, -50'000, -10'000, 0, 10'000, 50'000, 100'000, 200'000, 500'000}, rate_words};
 const Scale kOffset{"Clock offset", ActionKind::set_clock,
                     {-200'000, -100'000, -50'000, -20'000, 0, 20'000, 50'000, 100'000, 200'000}, offset_words};
 
 /// One slider; letting it go changes what `item` names.
-void draw_scale(Context& context, const Rect& row, const Scale& scale, const Spread& now, const Item& item) {
+void draw_scale(Context& context, const Rect& row, const Scale& scale, const LinkSpread& now, const Item& item) {
   std::vector<std::string> words;
   int at = 0;
   for (size_t i = 0; i < scale.places.size(); ++i) {
@@ -124,7 +124,7 @@ bool draw_network_card(Context& context, const Item& item, ImVec2 at, bool fresh
     return !card.closes;
   }
   const bool all = item.kind != Item::Kind::link;
-  Spread latency, loss, duplication;
+  LinkSpread latency, loss, duplication;
   for (const LinkView& link : seen.links) {
     if (!all && !(link.from == item.a && link.to == item.b) && !(link.from == item.b && link.to == item.a)) continue;
     latency.add(link.latency_us);

@@ -11,7 +11,7 @@ namespace paxoscope::ui {
 namespace {
 
 constexpr uint32_t kSummarySeeds = 100;
-constexpr float kCardHead = 58, kMinCardRow = 30, kMetricNameWidth = 96;
+constexpr float kSummaryHead = 58, kMinCardRow = 30, kMetricNameWidth = 96;
 
 float card_button_height() {
   return px(phone() ? 44 : 30);
@@ -120,14 +120,14 @@ void draw_card_buttons(Context& context, const Rect& row, Experiment& experiment
 }  // namespace
 
 float summary_card_height() {
-  return px(kCardHead) + px(kMinCardRow) * static_cast<float>(metric_definitions().size()) +
+  return px(kSummaryHead) + px(kMinCardRow) * static_cast<float>(metric_definitions().size()) +
          card_foot_height();
 }
 
 void draw_summary_card(Context& context, const Rect& card, Experiment& experiment) {
   rounded_rect(canvas(), card, px(8), ink.bg1, ink.line, px(1));
   const float left = card.min.x + px(14), right = card.max.x - px(14);
-  float y = card.min.y + px(kCardHead);
+  float y = card.min.y + px(kSummaryHead);
   draw_card_head(context, {{left, card.min.y}, {right, y}}, experiment);
   for (const MetricDefinition& metric : metric_definitions()) {
     draw_metric_row(context, {{left, y}, {right, y + px(kMinCardRow)}}, metric, experiment);

@@ -20,8 +20,8 @@ constexpr float kCompareHead = 60, kCompareRow = 24, kLetter = 44, kCellPitch = 
 Scroll& compare_scroll(const Context& context) { return context.memory.of<Scroll>("compare"); }
 
 /// Where the columns stand: names, the marked moment, the present one.
-struct Columns {
-  explicit Columns(const Rect& body) {
+struct CompareColumns {
+  explicit CompareColumns(const Rect& body) {
     const float free = body.width() - px(kLetter + 16);
     name = body.min.x + px(kLetter);
     then = name + std::floor(free * 0.34f);
@@ -39,7 +39,7 @@ std::string present_words(const Frame& frame) {
   return moment_words(frame.run != nullptr ? frame.run->branches()[frame.run->branches().current()].name : "now", *frame.compared);
 }
 
-void draw_head(Context& context, const Rect& body, const Columns& columns) {
+void draw_head(Context& context, const Rect& body, const CompareColumns& columns) {
   const Frame& frame = context.frame;
   const float middle = body.min.y + px(kCompareHead / 2), half = px(phone() ? 22 : 14), left = body.min.x + px(16);
   const std::string then = moment_words(frame.marked->branch, frame.marked->seen), now = present_words(frame);
@@ -53,7 +53,7 @@ void draw_head(Context& context, const Rect& body, const Columns& columns) {
   hairline(canvas(), {body.min.x, body.min.y + px(kCompareHead)}, {body.max.x, body.min.y + px(kCompareHead)}, ink.line);
 }
 
-void draw_row(Context& context, const Columns& columns, float top, const Difference& one, bool first_of_server) {
+void draw_row(Context& context, const CompareColumns& columns, float top, const Difference& one, bool first_of_server) {
   const float middle = top + px(kCompareRow / 2);
   if (first_of_server && one.server != 0) server_badge(&canvas(), columns.name - px(28), middle, server_name(context.frame.observation, one.server));
   elided_text({columns.name, middle}, Font::regular, 13, ink.text2, one.name, columns.then - columns.name - px(12));
@@ -66,7 +66,7 @@ void draw_row(Context& context, const Columns& columns, float top, const Differe
 }
 
 /// One log over the other, the entries of one index in one column; those that differ have the bar of a change.
-float draw_log_rows(Context& context, const Columns& columns, float top, const ServerView& then, const ServerView& now) {
+float draw_log_rows(Context& context, const CompareColumns& columns, float top, const ServerView& then, const ServerView& now) {
   const LogDifference range = log_difference(then, now);
   if (range.first == 0) return 0;
   const float x0 = columns.name + px(88);
@@ -102,7 +102,7 @@ float draw_log_rows(Context& context, const Columns& columns, float top, const S
   return px(18) + 2 * pitch + px(4);
 }
 
-float draw_server(Context& context, const Columns& columns, float top, const std::vector<Difference>& all, ServerId id) {
+float draw_server(Context& context, const CompareColumns& columns, float top, const std::vector<Difference>& all, ServerId id) {
   const Frame& frame = context.frame;
   float y = top;
   for (const Difference& one : all) {
@@ -133,7 +133,7 @@ void draw_compare(Context& context, const Rect& area) {
     if (button(context, "mark moment", mark, ButtonStyle::primary, "Mark this moment", "Mark this moment", nullptr)) ask(context, cmd::MarkMoment{});
     return;
   }
-  const Columns columns(area);
+  const CompareColumns columns(area);
   draw_head(context, area, columns);
   const std::vector<Difference> all = differences(frame.marked->seen, *frame.compared);
   Scroll& rows = compare_scroll(context);

@@ -21,7 +21,7 @@ namespace {
 
 constexpr auto kPerFrame = std::chrono::milliseconds(10);
 constexpr uint64_t kLeastStride = 16;
-constexpr size_t kMostEntries = 3;
+constexpr size_t kMaxSearchEntries = 3;
 
 struct Sought {
   std::string words;  ///< "there are two leaders"
@@ -53,7 +53,7 @@ std::vector<Sought> sought_in(const Observation& seen) {
       const std::string& label = server.cells[i].label;
       if (server.cells[i].content != CellContent::no_op && std::find(labels.begin(), labels.end(), label) == labels.end()) labels.push_back(label);
     }
-  labels.resize(std::min(labels.size(), kMostEntries));
+  labels.resize(std::min(labels.size(), kMaxSearchEntries));
   for (const std::string& label : labels) aims.push_back({label + " is lost", "nowhere " + label});
   return aims;
 }

@@ -12,7 +12,7 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr LogWindow kWindow{1, 24};
+constexpr LogWindow kPrintedWindow{1, 24};
 constexpr char kStyle[] =
     "@page{margin:14mm}body{font:11pt/1.45 Inter,system-ui,sans-serif;color:#111;max-width:190mm;margin:auto}"
     "h1{font-size:20pt;margin:0}h2{font-size:13pt;margin:0 0 1mm}p{margin:0 0 2mm}code{font-size:95%}"
@@ -21,9 +21,9 @@ constexpr char kStyle[] =
     ".question{font-weight:600;margin-top:3mm}ul{list-style:none;padding:0;margin:0}li{margin:1mm 0}li::before{content:'\\2610\\a0'}"
     ".answers{break-before:page}.answers li::before,.summary li::before{content:none}.summary ul{list-style:disc;padding-left:5mm}";
 
-class Sheet {
+class PrintedSheet {
  public:
-  explicit Sheet(Run& run) : run_(run), scenario_(run.scenario()), lesson_(run.lesson()) {}
+  explicit PrintedSheet(Run& run) : run_(run), scenario_(run.scenario()), lesson_(run.lesson()) {}
 
   Result<std::string> write() {
     const Lesson& about = *scenario_.lesson;
@@ -61,7 +61,7 @@ class Sheet {
     std::string html = "<div class=\"pictures\">";
     for (const Run* side : {static_cast<const Run*>(&run_), run_.beside()}) {
       if (side == nullptr) continue;
-      Observation seen = side->observe(kWindow);
+      Observation seen = side->observe(kPrintedWindow);
       show_registers(seen);
       const Frame frame{{scenario_, lesson_, run_.now_us(), run_.end_us()}, seen, side->timeline()};
       if (run_.beside() == nullptr && uses_shop_view(scenario_, seen)) return drawing(frame, shop_figure({}));
@@ -107,7 +107,7 @@ Result<std::string> lesson_sheet(const Scenario& lesson, const RunOptions& optio
   if (!run) return tl::unexpected<Error>(run.error());
   const ThemeName shown = ink.name;
   use_theme(ThemeName::light);
-  auto sheet = Sheet(**run).write();
+  auto sheet = PrintedSheet(**run).write();
   use_theme(shown);
   return sheet;
 }

@@ -10,7 +10,7 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr float kButton = 40, kGap = 8, kFoot = 12;
+constexpr float kButton = 40, kPredictGap = 8, kPredictFoot = 12;
 
 /// Above the question. A phone has no room for a row of its own: the mark stands before the question there.
 float head() { return px(phone() ? 12 : 36); }
@@ -30,7 +30,7 @@ size_t columns(const Question& question, float width) {
     widest = std::max(widest, text_width(Font::semibold, 14, answer.words));
   const float room = width - px(24);
   for (size_t each = count; each > 1; --each) {
-    const float cell = (room - px(kGap) * static_cast<float>(each - 1)) / static_cast<float>(each);
+    const float cell = (room - px(kPredictGap) * static_cast<float>(each - 1)) / static_cast<float>(each);
     if (cell >= widest + px(20) && (each == count || each * 2 >= count)) return each;
   }
   return 1;
@@ -39,7 +39,7 @@ size_t columns(const Question& question, float width) {
 float buttons_height(const Question& question, float width) {
   const size_t across = columns(question, width);
   const auto rows = static_cast<float>((question.answers.size() + across - 1) / across);
-  return px(kButton) * rows + px(kGap) * (rows - 1);
+  return px(kButton) * rows + px(kPredictGap) * (rows - 1);
 }
 
 /// Returns a scenario's explanation, which may be a bare clause, as a sentence.
@@ -61,7 +61,7 @@ std::string outcome(const Question& question, const GivenAnswer* mine) {
 }
 
 float outcome_height(const std::string& words, float width) {
-  return words.empty() ? 0 : px(kFoot) + paragraph(nullptr, {0, 0}, width - px(24 + 24), 13, 20, 0, words);
+  return words.empty() ? 0 : px(kPredictFoot) + paragraph(nullptr, {0, 0}, width - px(24 + 24), 13, 20, 0, words);
 }
 
 void draw_score(Context& context, const Rect& card) {
@@ -108,7 +108,7 @@ bool asks(const Frame& frame, int step) {
 float question_height(const Frame& frame, size_t step, float width) {
   const Question& question = *frame.lesson[step].question;
   return head() + paragraph(nullptr, {0, 0}, width - px(24) - indent(), 14, 20, 0, concat("**", question.words, "**")) + px(10) +
-         buttons_height(question, width) + outcome_height(outcome(question, given(frame, step)), width) + px(kFoot);
+         buttons_height(question, width) + outcome_height(outcome(question, given(frame, step)), width) + px(kPredictFoot);
 }
 
 void draw_question(Context& context, size_t step, const Rect& card) {
@@ -124,13 +124,13 @@ void draw_question(Context& context, size_t step, const Rect& card) {
   context.semantics.add("question", SemanticRole::text, "Question", question.words, {left, y}, {card.max.x, y + asked});
   y += asked + px(10);
   const size_t across = columns(question, card.width());
-  const float cell = (card.width() - px(24) - px(kGap) * static_cast<float>(across - 1)) / static_cast<float>(across);
+  const float cell = (card.width() - px(24) - px(kPredictGap) * static_cast<float>(across - 1)) / static_cast<float>(across);
   for (size_t i = 0; i < question.answers.size(); ++i) {
-    const ImVec2 at{left + static_cast<float>(i % across) * (cell + px(kGap)),
-                    y + static_cast<float>(i / across) * px(kButton + kGap)};
+    const ImVec2 at{left + static_cast<float>(i % across) * (cell + px(kPredictGap)),
+                    y + static_cast<float>(i / across) * px(kButton + kPredictGap)};
     draw_answer(context, step, i, {at, {at.x + cell, at.y + px(kButton)}}, question, mine);
   }
-  y += buttons_height(question, card.width()) + px(kFoot);
+  y += buttons_height(question, card.width()) + px(kPredictFoot);
   const std::string words = outcome(question, mine);
   if (words.empty()) return;
   if (mine->right) quorum_mark(canvas(), {left + px(8), y + px(10)}, 7, mine->right == mine->chosen);

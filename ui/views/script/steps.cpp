@@ -90,7 +90,7 @@ void draw_segments(const Rect& row, const std::vector<LessonStep>& steps) {
 }
 
 /// Returns where it ends.
-float draw_head(Context& context, const Rect& area) {
+float draw_steps_head(Context& context, const Rect& area) {
   const std::string caption = lesson_caption(context.frame);
   const float x = area.min.x + px(16);
   if (area.height() < px(320)) {  // A low tool leaves the scenario's title to the top bar.
@@ -354,7 +354,7 @@ bool has_script(const Frame& frame) {
 }
 
 void draw_script(Context& context, const Rect& area) {
-  const float top = draw_head(context, area);
+  const float top = draw_steps_head(context, area);
   draw_all_steps(context, {{area.min.x, top}, area.max});
 }
 

@@ -30,7 +30,7 @@ constexpr float kTwoLineRow = 54;      ///< From this height on, they may stand 
 constexpr float kLeastRounds = 250;    ///< The width that operations keep beside many registers.
 
 /// What a round's quorum is coloured by: the timestamp that it stores, or the newest that it has heard of.
-EpochColours colours_of(const RoundView& round, const Timeline& timeline) {
+EpochColours round_colours(const RoundView& round, const Timeline& timeline) {
   return ui::colours_of(round.stamp, timeline);
 }
 
@@ -226,7 +226,7 @@ class RegistersView {
         round.stamp && !waits ? epoch_chip(&canvas(), x, middle, round.stamp, context_.frame) : 0;
     x += std::max(px(kRoundChip), chip);
     if (waits) return;
-    const EpochColours colours = colours_of(round, context_.frame.timeline);
+    const EpochColours colours = round_colours(round, context_.frame.timeline);
     for (const ServerView& other : seen_.servers) {
       if (is_twin(other.id)) continue;  // A quorum counts identities.
       draw_slot({x + px(kRoundSlot / 2), middle}, server_name(seen_, other.id),
