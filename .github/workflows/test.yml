@@ -15,6 +15,8 @@ jobs:
       image: debian:12
       # The tests need orphans to be reaped, system calls that Docker's default filter forbids, and shared memory for Chromium.
       options: --init --security-opt seccomp=unconfined --shm-size=1g
+    env:
+      LANG: C.UTF-8  # The image sets no locale.
     timeout-minutes: 240
     steps:
       - name: Install Git, so that the checkout is a repository

@@ -16,7 +16,16 @@ choose_test_python() {
 # suites that need it are skipped.
 provide_packages() {
   [ "$package_source" = apt ] || return 0
-  if grep -qs '^VERSION_CODENAME=bookworm$' /etc/os-release; then install_packages "$@"; else install_offered_packages "$@"; fi
+  if grep -qs '^VERSION_CODENAME=bookworm$' /etc/os-release; then
+    install_packages "$@" && return
+    case " $* " in
+      *" clang-tidy-22 "*) apt_offers clang-tidy-22 || echo "clang-tidy-22 needs bookworm-security among apt's sources." >&2 ;;
+    esac
+    return 1
+  fi
+  # A new container has no package lists, so it would seem to offer nothing.
+  [ -z "$(not_installed "$@")" ] || [ -n "$(apt-get indextargets)" ] || as_root apt-get -qq update
+  install_offered_packages "$@"
 }
 
 provide_test_compiler() {

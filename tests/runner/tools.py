@@ -33,16 +33,17 @@ TOOLS = {
     "ffmpeg": Tool("ffmpeg", commands="ffmpeg ffprobe"),
     "xvfb": Tool("xvfb xauth libgl1-mesa-dri", commands="xvfb-run"),
     "chromium": Tool(
-        "chromium chromium-headless-shell libgl1-mesa-dri libegl1 libegl-mesa0 libgles2",
+        "chromium chromium-headless-shell libgl1-mesa-dri libegl1 libegl-mesa0 libgles2 fonts-dejavu-core",
         commands="{PAXOSCOPE_CHROMIUM}|/usr/bin/chromium|/usr/bin/chromium-browser|/usr/bin/google-chrome",
     ),
     "other-browsers": Tool("firefox-esr webkit2gtk-driver"),
-    "go": Tool(recipes="provide_go", commands="{PAXOSCOPE_GO_BIN}/go"),
-    "old-go": Tool("golang-go", "provide_old_go", "{PAXOSCOPE_OLD_GO_BIN}/go"),
+    "go": Tool("procps", "provide_go", "{PAXOSCOPE_GO_BIN}/go"),
+    "old-go": Tool("golang-go procps", "provide_old_go", "{PAXOSCOPE_OLD_GO_BIN}/go"),
     "ruby": Tool("ruby"),
     "java": Tool("default-jdk-headless"),
     "linters": Tool(
-        "clang-format-14 clang-tidy-22 shellcheck mypy", commands="clang-format-14 clang-tidy-22 shellcheck mypy"
+        "clang-format-14 clang-tidy-22 shellcheck mypy libbenchmark-dev",  # clang-tidy parses the benchmarks too.
+        commands="clang-format-14 clang-tidy-22 shellcheck mypy",
     ),
     "packaging": Tool(
         "git dpkg-dev file lintian desktop-file-utils", commands="git dpkg-deb lintian desktop-file-validate"
