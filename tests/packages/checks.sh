@@ -46,9 +46,23 @@ make_repository() {
     git -C "$1" -c user.name=test -c user.email=test@example.invalid -c commit.gpgsign=false commit --quiet --message=Snapshot
 }
 
-# in_root ROOT COMMAND…: the mounts exist only in a private namespace, so they end with the command.
+# make_root RELEASE ROOT [DEBOOTSTRAP_OPTION…]: makes a minimal Debian system, unless an earlier run has. debootstrap mounts /proc
+# and /sys, so it runs in a private namespace too.
+make_root() {
+  [ -d "$2/src" ] ||
+    { unshare --mount --propagation private debootstrap --variant=minbase "${@:3}" "$1" "$2" >/dev/null && mkdir "$2/src"; }
+}
+
+# in_root ROOT COMMAND…: the mounts exist only in a private namespace, so they end with the command, and deleting ROOT cannot
+# reach the host's /dev or /proc.
 in_root() {
+  local variables=(HOME=/root LANG=C.UTF-8 PATH=/usr/sbin:/usr/bin:/sbin:/bin ${http_proxy:+"http_proxy=$http_proxy"})
+  # Behind a proxy that inspects TLS, npm must trust the same authorities as it does outside the root.
+  if [ -f "${NODE_EXTRA_CA_CERTS:-}" ]; then
+    install -m 644 "$NODE_EXTRA_CA_CERTS" "$1/authorities.pem" || return
+    variables+=(NODE_EXTRA_CA_CERTS=/authorities.pem)
+  fi
   # shellcheck disable=SC2016
-  unshare --mount sh -ec 'mount -t proc proc "$1/proc"; mount --rbind /dev "$1/dev"; exec chroot "$@"' sh "$1" \
-    env -i -C /src HOME=/root LANG=C.UTF-8 PATH=/usr/sbin:/usr/bin:/sbin:/bin ${http_proxy:+"http_proxy=$http_proxy"} "${@:2}"
+  unshare --mount --propagation private sh -ec 'mount -t proc proc "$1/proc"; mount --rbind /dev "$1/dev"; exec chroot "$@"' sh "$1" \
+    env -i -C /src "${variables[@]}" "${@:2}"
 }

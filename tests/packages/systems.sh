@@ -11,10 +11,7 @@ systems=("$@")
 
 build_in_root() {
   local root=$scratch/$1
-  [ -d "$root/src" ] || [ -x "$root/usr/bin/apt-get" ] || debootstrap --variant=minbase "$1" "$root" >/dev/null || return
-  # Behind a proxy that inspects TLS, npm must trust the same authorities as it does outside the root.
-  [ ! -f "${NODE_EXTRA_CA_CERTS:-}" ] || cp "$NODE_EXTRA_CA_CERTS" "$root/authorities.pem" || return
-  copy_source "$root/src" && in_root "$root" ${NODE_EXTRA_CA_CERTS:+NODE_EXTRA_CA_CERTS=/authorities.pem} web/run.sh --build
+  make_root "$1" "$root" && copy_source "$root/src" && in_root "$root" web/run.sh --build
 }
 
 build_with_conda() {
