@@ -17,10 +17,11 @@ import sys
 
 from fontTools import subset
 from fontTools.cffLib import cffStandardStrings
+from fontTools.misc.psCharStrings import T2CharString
 from fontTools.pens.t2CharStringPen import T2CharStringPen
 from fontTools.pens.transformPen import TransformPen
 from fontTools.ttLib import TTFont
-from fontTools.ttLib.scaleUpem import scale_upem
+from fontTools.ttLib.scaleUpem import ScalerVisitor
 
 LATIN = [*range(0x20, 0x7F), *range(0xA0, 0x180), *map(ord, "ȘșȚțƏəẞ")]
 GREEK = [0x37E, *range(0x384, 0x3CF)]
@@ -63,6 +64,14 @@ def icons_of(theme_header):
     return sorted(points)
 
 
+class Scaler(ScalerVisitor):
+    """Scales a font without entering its glyphs' programs a second time, each of which leads to the whole font's subroutine index."""
+
+    def visitObject(self, obj: object, *args: object, **kwargs: object) -> None:
+        if not isinstance(obj, T2CharString):
+            super().visitObject(obj, *args, **kwargs)
+
+
 def round_outlines(font, units_per_em):
     """Puts every point on the coarser grid. fontTools would round each step of a CFF outline, and the errors add up; and it
     leaves the boxes of composite glyphs as they were."""
@@ -74,7 +83,7 @@ def round_outlines(font, units_per_em):
             pen = T2CharStringPen(None, glyphs)
             glyphs[name].draw(TransformPen(pen, (factor, 0, 0, factor, 0, 0)))
             drawn[name] = pen
-    scale_upem(font, units_per_em)
+    Scaler(factor).visit(font)
     if "CFF " in font:
         top = font["CFF "].cff.topDictIndex[0]
         for name, pen in drawn.items():
