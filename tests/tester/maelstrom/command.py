@@ -63,7 +63,7 @@ class NodeTest(TesterTest):
         path.chmod(0o755)
         return path
 
-    def start(self, command, *flags, directory=None, **variables):
+    def start(self, command, *flags, directory=None, stderr=subprocess.PIPE, **variables):
         """Returns the process, and the directory in which it keeps its temporary files."""
         temporary = self.new_directory()
         arguments = [PROGRAM, "test", "--out", self.new_directory(), *flags, *(["--", *command] if command else [])]
@@ -72,7 +72,7 @@ class NodeTest(TesterTest):
             cwd=directory or self.new_directory(),
             env=os.environ | {"TMPDIR": str(temporary)} | variables,
             stdout=subprocess.PIPE,
-            stderr=subprocess.PIPE,
+            stderr=stderr,
             text=True,
             process_group=0,
         )

@@ -1,15 +1,17 @@
-"""In real time, a node that gets no processor is not blamed for it. SIGSTOP imitates a machine that is too busy."""
+"""Waiting for a processor changes no result. SIGSTOP imitates a machine that is too busy."""
 
 import contextlib
 import os
+import select
 import signal
 import sys
 import time
 import unittest
 
-from command import EXITS, MISFIT, REAL_TIME, NodeTest
+from command import EXITS, MISFIT, REAL_TIME, TIMES, NodeTest
 
 STARVATION_S = 13  # Longer than the 10 s in which a node must answer init or read its input.
+PAUSE_S = 26  # Longer than the 25 s of work that shrinking may do, and the survey's 20 s.
 
 
 @unittest.skipUnless(sys.platform == "linux", "only Linux reports the state of each thread")
@@ -42,3 +44,39 @@ class StarvationTest(NodeTest):
     def test_a_node_that_stays_stopped_fails(self):
         failure = self.failure([*MISFIT, "request", "is_starved", self.new_directory()], *REAL_TIME)
         self.assertIn("n0 has not read its standard input", failure["text"])
+
+
+class PausedCommandTest(NodeTest):
+    def play_paused(self, status, *flags):
+        """Pauses the command once its status line, which needs a terminal, shows this text."""
+        screen, terminal = os.openpty()
+        self.addCleanup(os.close, screen)
+        self.addCleanup(os.close, terminal)
+        process, temporary = self.start([*MISFIT, "init", "exits"], "--json", *flags, stderr=terminal)
+        self.addCleanup(process.kill)
+        shown = bytearray()
+
+        def shows_status():
+            has_ended = process.poll() is not None
+            while select.select([screen], [], [], 0)[0]:
+                shown.extend(os.read(screen, 4096))
+            return status in shown or has_ended
+
+        self.wait_until(shows_status, "the status line did not appear")
+        self.assertIn(status, shown)
+        process.send_signal(signal.SIGSTOP)
+        time.sleep(PAUSE_S)
+        process.send_signal(signal.SIGCONT)
+        return self.finish(process, temporary)
+
+    def test_a_pause_cuts_neither_shrinking_nor_the_survey_short(self):
+        def check(case):
+            phase, flags = case
+            if phase == "shrinking":
+                outcome = self.play_paused(b"Searching for a smaller case", "--seed", 1, *flags)
+                self.assertEqual(outcome.failures[0]["shrinking"], "finished")
+            else:
+                outcome = self.play_paused(b"Counting the kinds", "--no-shrink", "--seeds", 6, "--jobs", 2, *flags)
+                self.assertEqual(outcome.summary["survey"]["seeds"], 6)
+
+        self.for_each([("survey", REAL_TIME), *(("shrinking", flags) for flags in TIMES)], check, at_once=3)
