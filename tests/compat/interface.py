@@ -32,7 +32,15 @@ JSON_COMMANDS = (
     "check-history --model kv --consistency sequential --json SOURCE/tests/fuzz/corpus/history/kv.jsonl",
     "fuzz --target server --seeds 1 --json",
     "test --replay node.toml --no-shrink --out . --json",
+    "solve logs logs.txt --json",
+    "solve history history.txt --json",
+    "solve clocks clocks.txt --json",
 )
+QUESTION_FILES = {
+    "logs.txt": "A: 1 1\nB: 1\nC: 1",
+    "history.txt": "P1: W(x)1 R(y)0\nP2: W(y)1 R(x)0",
+    "clocks.txt": "P1: a b\nP2: c d\na -> d",
+}
 # A Maelstrom node that answers `init` and then exits, so that its test fails at once.
 EXITING_NODE = """import json
 init = json.loads(input())
@@ -99,6 +107,8 @@ def json_keys(source: Path, build: Path):
     items = set()
     with tempfile.TemporaryDirectory() as scratch:
         Path(scratch, "node.toml").write_text(NODE_CASE)
+        for name, text in QUESTION_FILES.items():
+            Path(scratch, name).write_text(text)
         for command in JSON_COMMANDS:
             words = [word.replace("SOURCE", str(source)) for word in command.split()]
             paths = json_line_keys(output_of(build / "paxoscope", *words, cwd=scratch))

@@ -23,13 +23,15 @@ function actAt(run, event, actions) {
   }
 }
 
-/** Returns the position after the last action, and the ending, of a run of each lesson. */
+/** Returns the position after the last action, and the ending, of a run of each edition of each lesson. */
 async function recordJournals(site) {
   const {default: createPaxoscope} = await import(pathToFileURL(path.join(site, 'paxoscope.js')).href);
   const {Simulation} = await createPaxoscope();
   const lessons = Simulation.builtin().filter(({toml}) => /^\[lesson\]/m.test(toml)).map(({id}) => id).sort();
-  return lessons.map((id, index) => {
-    const run = Simulation.fromBuiltin(id, {seed: 1 + index % 3});
+  const revised = Simulation.builtin().filter(({released}) => released !== undefined).map(({id}) => id).sort();
+  const editions = [...lessons.map((id) => ({id})), ...revised.map((id) => ({id, edition: 1}))];
+  return editions.map(({id, edition}, index) => {
+    const run = Simulation.fromBuiltin(id, {seed: 1 + index % 3, edition});
     const pending = () => run.pending().map(({action}) => action).filter(Boolean);
     actAt(run, 6, () => ['cut A-B']);
     // A message's number fits few runs, whereas a crash fits nearly all.

@@ -1,5 +1,5 @@
-// Writes the fixtures of the formats that exist since release 0.2.0: a compacted storage file, StorageChanges
-// records, a store's snapshot parts, test cases, a server case, and assignments with hand-ins.
+// Writes the fixtures of the formats that 0.2.0 and 0.3.0 added: a compacted storage file, StorageChanges
+// records, a store's snapshot parts, test cases, server cases, Solve links, and assignments with hand-ins.
 // record_release.py builds and runs it: record_formats OUTPUT_DIRECTORY
 #define DOCTEST_CONFIG_IMPLEMENT  // solutions.h uses its assertions.
 #include <doctest/doctest.h>
@@ -14,6 +14,8 @@
 #include "node/store/key_values.h"
 #include "protocols.h"
 #include "sample_cases.h"
+#include "sample_questions.h"
+#include "scenarios/solve/question_link.h"
 #include "server_sim/workload/case_file.h"
 #include "tests/library/key_value.h"
 #include "tests/scenarios/assignment/solutions.h"
@@ -74,10 +76,12 @@ void write_store_parts(const std::string& path) {
   write_file(path, to_bytes(parts));
 }
 
-/// Writes a case that has every action, fault, trigger, victim and read mode.
-void write_server_case(const std::string& path) {
+/// Writes a case that has every action, fault, trigger, victim and read mode. It has format 2 if it limits a
+/// bandwidth, and format 1 otherwise.
+void write_server_case(const std::string& path, native::sim::Bandwidth bandwidth) {
   using namespace native::sim;
   workload::ServerCase saved{.seed = UINT64_MAX, .leases = true, .warm_up = false, .duration = 2'000'000};
+  saved.bandwidth = bandwidth;
   for (const auto* protocol : server_protocols())
     if (protocol->info().id == std::string_view("raft-both")) saved.protocol = protocol;
   saved.servers = {{100, 500, ReadPath::read_index, false, 2'000, 600, 64'000},
@@ -110,6 +114,12 @@ void write_assignments(const std::string& path) {
   }
 }
 
+void write_solve_links(const std::string& path) {
+  std::ofstream file(path);
+  for (const solve::Question& question : solve::sample_linked_questions())
+    file << solve::question_link(question) << '\n';
+}
+
 std::string output_directory;
 
 TEST_CASE("record") {
@@ -118,7 +128,10 @@ TEST_CASE("record") {
   write_store_parts(directory + "/store-parts.bin");
   write_file(directory + "/lab.case", testing::write_case_file(testing::sample_lab_case()));
   write_file(directory + "/node.case", testing::write_case_file(testing::sample_node_case()));
-  write_server_case(directory + "/server.case");
+  write_file(directory + "/key-value.case", testing::write_case_file(testing::sample_key_value_case()));
+  write_server_case(directory + "/server.case", {});
+  write_server_case(directory + "/server-bandwidth.case", {.disk = 1'000'000, .link = 5'000'000});
+  write_solve_links(directory + "/solve-links.txt");
   write_assignments(directory + "/assignments.txt");
 }
 

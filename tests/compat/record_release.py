@@ -106,8 +106,27 @@ def record_servers(program, output):
     return replies
 
 
-def record_links(program, source):
-    """Returns links to built-in scenarios, to a scenario of one's own and to practice runs, and where each leads."""
+def solution(program, link):
+    """Returns what `paxoscope solve` reports for the question in a Solve link."""
+    _, heading, _, encoded = link.split("/")
+    kind, _, protocol = heading.partition(".")
+    command = [program, "solve", kind, "-", "--json", *(("--protocol", protocol) if protocol else ())]
+    return json.loads(subprocess.check_output(command, input=base64.urlsafe_b64decode(encoded + "==")))
+
+
+def solution_summary(report):
+    """Returns how Solve read a question and what it answered, without the explanations and the choice of evidence."""
+    diagram = report["diagram"]
+    return {
+        "rows": [row["name"] + (" down" if row["down"] else "") for row in diagram["rows"]],
+        "items": [f"{item['row']}: {item['label']}" for item in diagram["items"]],
+        "messages": [f"{message['from']} -> {message['to']}" for message in diagram["messages"]],
+        "answers": {answer["topic"]: answer["tone"] for answer in report["answers"]},
+    }
+
+
+def record_links(program, source, solutions):
+    """Returns links to built-in scenarios, a scenario of one's own, practice runs and proofs, and where each leads."""
     def json_lines(*arguments):
         lines = interface.output_of(program, *arguments, "--json").splitlines()
         return [json.loads(line) for line in lines if line.startswith("{")]
@@ -116,6 +135,8 @@ def record_links(program, source):
     links += [json_lines("run", "--link", link, "--print-link")[0]["link"] for link in EDITION_LINKS]
     for mode in ((), ("--textbook",)):
         links += [question["link"] for question in json_lines("exam", "--count", "4", *mode) if question.get("link")]
+    for report in solutions:
+        links += [run["link"] for answer in report["answers"] for run in answer["runs"]][:1]
     return {link: run_summary(program, "--link", link) for link in links}
 
 
@@ -209,13 +230,16 @@ def main(source, output):
     run_against_release(source, "record_formats.cpp", output)
     javascript = subprocess.check_output(["node", HERE / "javascript.mjs", source / "build/web"])
     journals = subprocess.check_output(["node", HERE / "journals.mjs", source / "build/web"])
+    questions = [link for link in (output / "solve-links.txt").read_text().split() if link.count("/") > 1]
+    solutions = {link: solution(program, link) for link in questions}
     files = {
         "interface": interface.describe(source, source / "build/native"),
         "declarations": declarations.describe(source),
         "javascript": json.loads(javascript),
         "journals": json.loads(journals),
         "layout": layout.describe(source),
-        "links": record_links(program, source),
+        "links": record_links(program, source, solutions.values()),
+        "solve-answers": {link: solution_summary(report) for link, report in solutions.items()},
         "scenario-endings": record_scenarios(program, source, output),
         "exam-codes": {code: exam_score(exam_report(program, code)) for code in codes},
         "marks": [marks(program, line) for line in (output / "assignments.txt").read_text().splitlines()],

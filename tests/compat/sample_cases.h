@@ -6,7 +6,7 @@
 
 namespace paxoscope::testing {
 
-/// Returns a case of a lab solution, which is saved in format 1.
+/// Returns a case of a lab solution, with the keys of format 1.
 inline SavedCase sample_lab_case() {
   return {.program = "/home/zoë/\"lab\"/src/raft1",
           .found_by_seed = UINT64_MAX,
@@ -37,7 +37,7 @@ inline SavedCase sample_lab_case() {
                         .message_faults = {{1, 3, 17, 0}, {3, 2, 1, 640'000}}}};
 }
 
-/// Returns a case of a Maelstrom node, which is saved in format 2.
+/// Returns a case of a Maelstrom node, with the keys that format 2 added.
 inline SavedCase sample_node_case() {
   SavedCase saved = sample_lab_case();
   saved.command = {"python3", "my raft.py"};
@@ -47,6 +47,17 @@ inline SavedCase sample_node_case() {
   saved.test_case.duplicate_permille = 50;
   saved.test_case.init_delay_us = 70'000;
   saved.test_case.message_faults.push_back({2, 5, 4, 90'000, true});
+  return saved;
+}
+
+/// Returns a case of a key/value lab, with the keys that format 3 added.
+inline SavedCase sample_key_value_case() {
+  SavedCase saved = sample_lab_case();
+  saved.program = "src/kvraft1";
+  saved.architecture = "arm64";
+  saved.go_version = "go1.26.3";
+  saved.test_case.schedule = "submit-during-replay";
+  saved.test_case.speeds_up = true;
   return saved;
 }
 

@@ -12,7 +12,7 @@ import declarations
 import interface
 import layout
 import record_release
-from cluster import SERVER_IDS, Cluster, unpack_directory, wait_until
+from cluster import PATIENCE_SECONDS, SERVER_IDS, Cluster, free_ports, unpack_directory, wait_until
 from record_release import STUDENT_NAME, STUDENT_NUMBER, VALUES_BEFORE_SNAPSHOT
 
 HERE = Path(__file__).resolve().parent
@@ -33,6 +33,15 @@ def released_part(current, released):
     if isinstance(current, list) and isinstance(released, list) and len(current) == len(released):
         return list(map(released_part, current, released))
     return current
+
+
+def erase_wal_after_checkpoint(path):
+    """Zeroes all but a WAL file's first two records, as if the others had never reached the disk."""
+    content, end = path.read_bytes(), 0
+    for _ in range(2):  # core/node/files/records.h describes the framing.
+        payload_size = int.from_bytes(content[end + 16 : end + 20], "little")
+        end += (24 + payload_size + 7) // 8 * 8
+    path.write_bytes(content[:end].ljust(len(content), b"\0"))
 
 
 class ReleaseChecks:
@@ -120,9 +129,33 @@ class ChecksSince020(ChecksSince010):
             self.assertEqual(released_part(record_release.marks(PROGRAM, line), released), released)
 
     def test_a_server_case_still_passes(self):
+        self.assert_server_case_passes("server.case")
+
+    def assert_server_case_passes(self, name):
         with tempfile.TemporaryDirectory() as scratch:
-            case = self.directory / "server.case"
-            self.assert_succeeds("fuzz", "--target", "server", "--replay", case, "--out", scratch)
+            self.assert_succeeds("fuzz", "--target", "server", "--replay", self.directory / name, "--out", scratch)
+
+
+class ChecksSince030(ChecksSince020):
+    def test_a_sync_mark_still_reveals_lost_records(self):
+        # A server ignores a mark that it cannot read, so opening an intact data directory does not test the mark.
+        data = self.unpack("data-raft") / "d1"
+        erase_wal_after_checkpoint(max(data.glob("*.synced")).with_suffix(".log"))
+        clients, page, *ports = map(str, free_ports(2 + len(SERVER_IDS)))
+        peers = ",".join(f"{server}={port}" for server, port in zip(SERVER_IDS, ports, strict=True))
+        command = [PROGRAM, "serve", "--id", "1", "--peers", peers, "--protocol", "raft", "--data", data]
+        command += ["--clients", clients, "--page", page]
+        result = subprocess.run(command, capture_output=True, text=True, timeout=PATIENCE_SECONDS)
+        self.assertNotEqual(result.returncode, 0)
+        self.assertIn("records were synced to it, but only the first 2 are intact", result.stderr)
+
+    def test_a_server_case_with_bandwidths_still_passes(self):
+        self.assert_server_case_passes("server-bandwidth.case")
+
+    def test_linked_questions_keep_their_answers(self):
+        for link, released in self.fixture("solve-answers").items():
+            current = record_release.solution_summary(record_release.solution(PROGRAM, link))
+            self.assertEqual(released_part(current, released), released, link)
 
 
 class Release002Test(ReleaseChecks, unittest.TestCase):
@@ -135,3 +168,7 @@ class Release010Test(ChecksSince010, unittest.TestCase):
 
 class Release020Test(ChecksSince020, unittest.TestCase):
     directory = HERE / "a6b796cd"
+
+
+class Release030Test(ChecksSince030, unittest.TestCase):
+    directory = HERE / "4b5bd5d4"

@@ -21,7 +21,7 @@ namespace fs = std::filesystem;
 using CharFile = native::StorageFile<char>;
 using test_library::KeyValue;
 
-constexpr const char* kReleases[] = {"9676fd3", "94a3fe2", "6f9e6d80", "a6b796cd"};
+constexpr const char* kReleases[] = {"9676fd3", "94a3fe2", "6f9e6d80", "a6b796cd", "4b5bd5d4"};
 
 std::string fixture(const std::string& release) {
   return read_file(source_path("tests/compat/" + release + "/storage-reconfigured.bin"));
@@ -118,9 +118,12 @@ TEST_SUITE("library") {
     }
   }
 
-  TEST_CASE("a compacted storage file of 0.2.0 opens whole, and still belongs to its cluster") {
+  TEST_CASE("a compacted storage file of 0.2.0 or later opens whole, and still belongs to its cluster") {
     using File = native::StorageFile<KeyValue>;
-    const StoredFile stored(read_file(source_path("tests/compat/a6b796cd/storage-compacted.bin")));
+    std::string release;
+    SUBCASE("0.2.0") release = "a6b796cd";
+    SUBCASE("0.3.0") release = "4b5bd5d4";
+    const StoredFile stored(source_text("tests/compat/" + release + "/storage-compacted.bin"));
     CHECK_FALSE(File::open(stored.path, "green"));
     const auto file = File::open(stored.path, "blue");
     REQUIRE_MESSAGE(file, file.error().text);
@@ -135,6 +138,19 @@ TEST_SUITE("library") {
     for (const std::string& record : records) {
       const auto changes = from_bytes<omnipaxos::StorageChanges<KeyValue>>(record).value();
       CHECK(to_bytes(changes) == "PSC\2" + record);
+      REQUIRE(changes.apply_to(storage));
+    }
+    check_compacted(storage);
+  }
+
+  TEST_CASE("marked StorageChanges records of 0.3.0 add up to the same storage, and keep their bytes") {
+    const std::string journal = source_text("tests/compat/4b5bd5d4/storage-changes.bin");
+    const auto records = from_bytes<std::vector<std::string>>(journal).value();
+    omnipaxos::Storage<KeyValue> storage;
+    for (const std::string& record : records) {
+      CHECK(record.starts_with("PSC\2"));
+      const auto changes = from_bytes<omnipaxos::StorageChanges<KeyValue>>(record).value();
+      CHECK(to_bytes(changes) == record);
       REQUIRE(changes.apply_to(storage));
     }
     check_compacted(storage);

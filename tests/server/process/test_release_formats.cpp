@@ -30,7 +30,16 @@ std::string fixture_path(const std::string& name) {
   SUBCASE("0.0.2") release = "94a3fe2";
   SUBCASE("0.1.0") release = "6f9e6d80";
   SUBCASE("0.2.0") release = "a6b796cd";
+  SUBCASE("0.3.0") release = "4b5bd5d4";
   return source_path("tests/compat/" + release + "/" + name);
+}
+
+/// Makes the calling test case run once for each release from 0.2.0 on, and returns the fixture's bytes.
+std::string fixture_since_020(const std::string& name) {
+  std::string release;
+  SUBCASE("0.2.0") release = "a6b796cd";
+  SUBCASE("0.3.0") release = "4b5bd5d4";
+  return source_text("tests/compat/" + release + "/" + name);
 }
 
 std::string from_hexadecimal(const std::string& text) {
@@ -91,7 +100,7 @@ TEST_SUITE("release formats") {
       std::vector<std::string> parts;
       size_t taken = 0;
     } stored;
-    const std::string bytes = read_file(source_path("tests/compat/a6b796cd/store-parts.bin"));
+    const std::string bytes = fixture_since_020("store-parts.bin");
     stored.parts = from_bytes<std::vector<std::string>>(bytes).value();
     native::KeyValues store;
     REQUIRE(store.restore(stored));
@@ -118,7 +127,7 @@ TEST_SUITE("release formats") {
 
   TEST_CASE("a server case in format 1 keeps every setting, request, task and fault") {
     using namespace native::sim;
-    const std::string text = read_file(source_path("tests/compat/a6b796cd/server.case"));
+    const std::string text = fixture_since_020("server.case");
     const auto saved = workload::read_server_case(text, server_protocols());
     REQUIRE_MESSAGE(saved, saved.error().text);
     CHECK(workload::write_server_case(*saved) == text);
@@ -135,6 +144,19 @@ TEST_SUITE("release formats") {
     CHECK(saved->tasks.at(0) == workload::CaseStep{900'000, workload::Action::move, 0, 19, 20});
     CHECK(saved->faults.at(2) ==
           Fault{FaultKind::kill, 120'000, 20'002, Trigger::wal_rotation, Victim::follower, 3, 4});
+  }
+
+  TEST_CASE("a server case in format 2 also keeps its bandwidths") {
+    namespace workload = native::sim::workload;
+    const std::string text = source_text("tests/compat/4b5bd5d4/server-bandwidth.case");
+    CHECK(text.find("server_case = 2\n") != std::string::npos);
+    auto saved = workload::read_server_case(text, server_protocols());
+    REQUIRE_MESSAGE(saved, saved.error().text);
+    CHECK(workload::write_server_case(*saved) == text);
+    CHECK(saved->bandwidth.disk == 1'000'000);
+    CHECK(saved->bandwidth.link == 5'000'000);
+    saved->bandwidth = {};
+    CHECK(workload::write_server_case(*saved) == source_text("tests/compat/4b5bd5d4/server.case"));
   }
 #endif
 

@@ -14,15 +14,21 @@ using namespace paxoscope::testing;
 
 SavedCase read_released(const std::string& name) {
   std::ostringstream text;
-  text << std::ifstream(source_path("tests/compat/a6b796cd/" + name)).rdbuf();
+  text << std::ifstream(source_path("tests/compat/" + name)).rdbuf();
   const Result<SavedCase> saved = read_case_file(text.str(), name);
   REQUIRE_MESSAGE(saved.has_value(), saved.error().text);
   return *saved;
 }
 
 TEST_CASE("cases that release 0.2.0 saved in formats 1 and 2 keep every value") {
-  CHECK(read_released("lab.case") == sample_lab_case());
-  CHECK(read_released("node.case") == sample_node_case());
+  CHECK(read_released("a6b796cd/lab.case") == sample_lab_case());
+  CHECK(read_released("a6b796cd/node.case") == sample_node_case());
+}
+
+TEST_CASE("cases that release 0.3.0 saved in format 3 keep every value") {
+  CHECK(read_released("4b5bd5d4/lab.case") == sample_lab_case());
+  CHECK(read_released("4b5bd5d4/node.case") == sample_node_case());
+  CHECK(read_released("4b5bd5d4/key-value.case") == sample_key_value_case());
 }
 
 }  // namespace released_case_tests

@@ -1,0 +1,29 @@
+// The Solve questions whose links record_formats.cpp writes with a release's code, and that a later version
+// must read back.
+#pragma once
+
+#include <vector>
+
+#include "scenarios/solve/solution.h"
+
+namespace paxoscope::solve {
+
+/// Returns questions of every kind and protocol, in the order of the lines of solve-links.txt.
+inline std::vector<Question> sample_linked_questions() {
+  return {
+      {QuestionKind::logs, "S1: 1 1 2\nS2: 1 1\nS3: 1 1 2 down"},
+      {QuestionKind::logs, "A: 1.1 2.2\nB: 1.1 term 3 voted C\nC: 1.1 2.3\n", "raft"},
+      {QuestionKind::logs, "A: 1 2 accepted 4\nB: 1 2\nC: 1", "omnipaxos"},
+      {QuestionKind::logs, "A: 1 - 1\nB: 1\nC: 1", "multipaxos"},
+      {QuestionKind::logs, "A: 1 1\nB: 1\nC: 1", "vr"},
+      {QuestionKind::paxos, "A1: ⟨20, x⟩\nA2: promised 22\nA3: (22, y)"},
+      {QuestionKind::paxos, "(1, x), (2, x), (3, y)"},
+      {QuestionKind::history, "P1: write(x,1) 0-2\nP2: read(x)=0 4-6"},
+      // The comment makes the link use both of base64url's special digits.
+      {QuestionKind::history, "P1: W(x)1 R(y)0\nP2: W(y)1 R(x)0 # >>> ???"},
+      {QuestionKind::clocks, "P1: a b c\nP2: d e f\na -> e\nf → c\ncompare b e\ncut a e"},
+      {QuestionKind::clocks},
+  };
+}
+
+}  // namespace paxoscope::solve

@@ -1,0 +1,27 @@
+// Links to Solve that a release wrote (tests/compat/record_formats.cpp) still ask the same questions.
+#include <doctest/doctest.h>
+
+#include <sstream>
+#include <string>
+
+#include "scenarios/solve/question_link.h"
+#include "tests/compat/sample_questions.h"
+#include "tests/files.h"
+
+namespace solve_links_test {
+
+TEST_CASE("Solve links that release 0.3.0 wrote keep their kind, protocol and text") {
+  std::istringstream links(source_text("tests/compat/4b5bd5d4/solve-links.txt"));
+  for (const auto& expected : paxoscope::solve::sample_linked_questions()) {
+    std::string link;
+    std::getline(links, link);
+    CAPTURE(link);
+    const auto question = paxoscope::solve::read_question_link(link);
+    REQUIRE_MESSAGE(question.has_value(), question.error().text);
+    CHECK(question->kind == expected.kind);
+    CHECK(question->protocol == expected.protocol);
+    CHECK(question->text == expected.text);
+  }
+}
+
+}  // namespace solve_links_test
