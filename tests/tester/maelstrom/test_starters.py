@@ -50,8 +50,8 @@ class StarterTest(NodeTest):
         self.check_starter("python")
 
     def test_go(self):
-        if not os.environ.get("PAXOSCOPE_GO_BIN"):
-            self.skipTest("PAXOSCOPE_GO_BIN is not set")
+        if not os.path.isdir(os.environ.get("PAXOSCOPE_GO_BIN", "")):
+            self.skipTest("PAXOSCOPE_GO_BIN names no directory")
         self.check_starter("go")
 
     def test_cpp(self):
