@@ -50,7 +50,7 @@ install_script() {
       check "script: the program works" "$checks/check.sh" "$PWD/.local/bin/paxoscope" "$(expected_results)"
     return
   fi
-  [ -x root/usr/bin/curl ] || check "script: Debian 11" debootstrap --variant=minbase --include=curl,procps bullseye root >/dev/null || return
+  check "script: Debian 11" make_root bullseye root --include=curl,procps || return
   printf 'channels: [conda-forge, nodefaults]\ndependencies: [python=3.11]\n' >python.yml
   check "script: Python" create_conda_environment "$PWD/root/opt/python" python.yml || return
   [ -d root/opt/go ] || cp -RL "$(go env GOROOT)" root/opt/go
