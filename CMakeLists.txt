@@ -24,6 +24,8 @@ option(PAXOSCOPE_INSTALL "Generate install rules" ${PROJECT_IS_TOP_LEVEL})
 
 list(PREPEND CMAKE_MODULE_PATH ${PROJECT_SOURCE_DIR}/core/cmake ${PROJECT_SOURCE_DIR}/ui/cmake)
 include(Settings)  # language level, warnings, ccache
+include(Optimization)
+include(Units)
 include(Packages)  # header-only libraries as targets
 
 # In the order of their dependencies.

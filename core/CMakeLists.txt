@@ -4,35 +4,50 @@ list(FILTER sources EXCLUDE REGEX "/core/(node|examples|tester)/")
 if(EMSCRIPTEN)
   list(FILTER sources EXCLUDE REGEX "/core/(swarm|library)/")
 endif()
-paxoscope_join(sources core_log_syntax "/core/world/initial_log_[a-z]+\\.cpp$")
-if(EMSCRIPTEN)
+# A protocol's view imports the protocol's namespace, so a unit has at most one such file, after all other protocols.
+# The tables of protocols are in no unit, because a program may bring its own.
+if(PAXOSCOPE_PUBLISHING)
   # These label and describe things, carry out the user's actions or check on request. That is little of a run's time, so the page
   # compiles them for size.
-  paxoscope_join(sources core_world_text "/core/world/(action|action_text|initial_logs|mix|optimizations|traitor_control|world_actions|world_config|lie_text|narration|step_facts|describe|describe_[a-z]+|state_changes|toml_reader)\\.cpp$")
-  paxoscope_join(sources core_view_text "/core/(base/(toml_[a-z]+|words)|view/[a-z_]+|kinds/(atomic_commit|single_value)|replica/(configurations|protocol_words)|history/([a-z]+_consistency|sequential_search)|check/(invariant_text|[a-z]+_feasibility))\\.cpp$")
-  paxoscope_join(sources core_protocol_text "/core/(pbft/([a-z]+_view|lies)|paxos/paxos_view|two_phase_commit/(three_phase_)?views)\\.cpp$")
+  paxoscope_join(sources core_text
+    base/toml_document.cpp base/toml_words.cpp base/words.cpp
+    check/acceptor_feasibility.cpp check/ballot_feasibility.cpp check/invariant_text.cpp check/log_feasibility.cpp check/slot_feasibility.cpp
+    history/causal_consistency.cpp history/run_consistency.cpp history/sequential_consistency.cpp history/sequential_search.cpp
+    kinds/atomic_commit.cpp kinds/single_value.cpp replica/configurations.cpp replica/protocol_words.cpp trace view
+    world/action.cpp world/action_text.cpp world/describe.cpp world/describe_byzantine.cpp world/describe_clients.cpp
+    world/describe_lives.cpp world/describe_names.cpp world/initial_log_layout.cpp world/initial_log_names.cpp world/initial_log_pairs.cpp
+    world/initial_log_parser.cpp world/initial_log_steps.cpp world/initial_log_table.cpp world/initial_log_tokens.cpp
+    world/initial_log_tuples.cpp world/initial_logs.cpp world/lie_text.cpp world/mix.cpp world/narration.cpp world/optimizations.cpp
+    world/state_changes.cpp world/step_facts.cpp world/toml_reader.cpp world/traitor_control.cpp world/world_actions.cpp world/world_config.cpp
+    OPTIMIZE ${PAXOSCOPE_FOR_SIZE})
+  paxoscope_join(sources core_protocol_text
+    pbft/certificate_view.cpp pbft/lies.cpp pbft/message_view.cpp pbft/server_view.cpp
+    two_phase_commit/three_phase_views.cpp two_phase_commit/views.cpp paxos/paxos_view.cpp
+    OPTIMIZE ${PAXOSCOPE_FOR_SIZE})
+  paxoscope_join(sources core_pbft pbft OPTIMIZE -O2)  # With -Os, it would lose more than a tenth of its speed.
+  paxoscope_join(sources core_simulator base replica kinds check explore history world)
+  paxoscope_join(sources core_single_value two_phase_commit paxos)
+elseif(EMSCRIPTEN)
+  paxoscope_join(sources core_simulator base replica view kinds trace check explore history world pbft two_phase_commit paxos)
+else()
+  # A server writes and decodes a trace's lines, but must not link the file reader, which needs the simulator's protocols.
+  paxoscope_join(sources core_simulator check explore history swarm world
+                 trace/etcd_events.cpp trace/event_list.cpp trace/trace_merge.cpp trace/trace_reader.cpp)
+  paxoscope_join(sources core_base base replica view kinds library trace)
+  paxoscope_join(sources core_other_protocols pbft two_phase_commit paxos)
 endif()
-paxoscope_join_folders(sources base+replica+view+kinds quorum_register paxos multipaxos vr pbft two_phase_commit world history+check explore swarm)
-# A server writes and decodes lines, and must not link the file reader, which needs the simulator's protocols.
-paxoscope_join(sources core_trace_files "/core/trace/(trace_reader|trace_merge|etcd_events|event_list)\\.cpp$")
-paxoscope_join(sources core_trace_lines "/core/trace/")
-if(EMSCRIPTEN)
-  set_source_files_properties(${PROJECT_BINARY_DIR}/joined/core_trace_files.cpp ${PROJECT_BINARY_DIR}/joined/core_trace_lines.cpp
-                              ${PROJECT_BINARY_DIR}/joined/core_log_syntax.cpp ${PROJECT_BINARY_DIR}/joined/core_world_text.cpp
-                              ${PROJECT_BINARY_DIR}/joined/core_view_text.cpp ${PROJECT_BINARY_DIR}/joined/core_protocol_text.cpp
-                              raft/raft_message_view.cpp omnipaxos/omnipaxos_message_view.cpp
-                              PROPERTIES COMPILE_OPTIONS "-Oz;-finline-functions" SKIP_PRECOMPILE_HEADERS ON)
-endif()
-# The views of these make the protocol's templates, each a part of them: they stay apart.
-foreach(protocol omnipaxos raft)
-  paxoscope_join(sources core_${protocol} "/core/${protocol}/([a-z]+|pseudo_code|ballot_.*|${protocol}_view)\\.cpp$")
+# These instantiate members of class templates that the protocols' other views instantiate whole.
+paxoscope_join(sources core_omnipaxos_text omnipaxos/omnipaxos_message_view.cpp OPTIMIZE ${PAXOSCOPE_FOR_SIZE})
+paxoscope_join(sources core_raft_text raft/raft_message_view.cpp OPTIMIZE ${PAXOSCOPE_FOR_SIZE})
+foreach(protocol quorum_register multipaxos vr omnipaxos raft)
+  paxoscope_join(sources core_${protocol} ${protocol})
 endforeach()
 paxoscope_library(paxoscope_core ${sources})
-if(EMSCRIPTEN)
+if(PAXOSCOPE_PUBLISHING)
   # -Os still inlines the handlers' small helpers. -Oz would slow the simulator by a quarter.
-  target_compile_options(paxoscope_core PRIVATE -Os -finline-functions)
-  # PBFT would lose more than a tenth of its speed.
-  set_source_files_properties(${PROJECT_BINARY_DIR}/joined/core_pbft.cpp PROPERTIES COMPILE_OPTIONS -O2 SKIP_PRECOMPILE_HEADERS ON)
+  paxoscope_optimize(paxoscope_core -Os -finline-functions)
+elseif(EMSCRIPTEN)
+  paxoscope_small(paxoscope_core)
 endif()
 paxoscope_without_exceptions(paxoscope_core)
 paxoscope_precompile(paxoscope_core replica/protocol_kind.h replica/replica.h view/observation.h)
@@ -48,7 +63,7 @@ endif()
 if(NOT PAXOSCOPE_PARTS STREQUAL "library")
   paxoscope_require_headers(header_json nlohmann-json nlohmann-json3-dev nlohmann_json)
   file(GLOB reader_sources CONFIGURE_DEPENDS history/readers/*.cpp)
-  paxoscope_join_folders(reader_sources history/readers)
+  paxoscope_join(reader_sources core_history_readers)
   paxoscope_library(paxoscope_history_readers ${reader_sources})
   set_target_properties(paxoscope_history_readers PROPERTIES EXCLUDE_FROM_ALL ON)
   target_link_libraries(paxoscope_history_readers PUBLIC paxoscope_core PRIVATE header_json)

@@ -61,12 +61,11 @@ file(GLOB sources CONFIGURE_DEPENDS answers/*.cpp assignment/*.cpp debug/*.cpp f
 if(EMSCRIPTEN)  # only the command writes it
   list(FILTER sources EXCLUDE REGEX "/export/etcd_[a-z]+\\.cpp$")
 endif()
-list(APPEND sources link/url_text.cpp)  # The page needs base64url for assignments, but not the rest of link/.
-if(EMSCRIPTEN)  # These record every event of a run, so the page does not compile them for size alone.
-  paxoscope_join(sources scenarios_each_event "/scenarios/run/(run_state|timeline_builder)\\.cpp$")
-  set_source_files_properties(${PROJECT_BINARY_DIR}/joined/scenarios_each_event.cpp PROPERTIES COMPILE_OPTIONS -O2 SKIP_PRECOMPILE_HEADERS ON)
+list(APPEND sources ${CMAKE_CURRENT_SOURCE_DIR}/link/url_text.cpp)  # The page needs base64url for assignments, but not the rest of link/.
+if(PAXOSCOPE_PUBLISHING)  # These record or measure every event of a run, so the page does not compile them for size alone.
+  paxoscope_join(sources scenarios_each_event measure run/run_state.cpp run/timeline_builder.cpp OPTIMIZE -O2)
 endif()
-paxoscope_join_folders(sources answers assignment run+export run/analysis+metrics+debug file+lesson measure exam+grading+reference recording solve)
+paxoscope_join(sources scenarios)
 paxoscope_library(paxoscope_scenarios ${sources} ${generated}/known_counterexamples.cpp ${generated}/builtin.cpp ${generated}/builtin.h)
 add_dependencies(paxoscope_scenarios scenario-sources)
 paxoscope_without_exceptions(paxoscope_scenarios)
@@ -75,7 +74,7 @@ target_link_libraries(paxoscope_scenarios PUBLIC paxoscope_core)
 
 # The picture of a recorded client history. Built only for the programs that link it.
 file(GLOB history_sources CONFIGURE_DEPENDS history/*.cpp)
-paxoscope_join_folders(history_sources history)
+paxoscope_join(history_sources scenarios_history)
 paxoscope_library(paxoscope_histories ${history_sources})
 set_target_properties(paxoscope_histories PROPERTIES EXCLUDE_FROM_ALL ON)
 target_include_directories(paxoscope_histories PUBLIC ${PROJECT_SOURCE_DIR})
@@ -83,7 +82,6 @@ target_link_libraries(paxoscope_histories PUBLIC paxoscope_scenarios paxoscope_h
 
 if(EMSCRIPTEN)
   paxoscope_small(paxoscope_scenarios paxoscope_histories)  # not natively, where `paxoscope bench` would lose a tenth
-  set_source_files_properties(${PROJECT_BINARY_DIR}/joined/scenarios_measure.cpp PROPERTIES COMPILE_OPTIONS -O2 SKIP_PRECOMPILE_HEADERS ON)
   return()
 endif()
 find_package(Threads REQUIRED)
@@ -96,6 +94,6 @@ if(NOT ZLIB_FOUND)
 endif()
 file(GLOB link_sources CONFIGURE_DEPENDS link/*.cpp)
 list(FILTER link_sources EXCLUDE REGEX "/url_text\\.cpp$")
-paxoscope_join_folders(link_sources link)
+paxoscope_join(link_sources scenarios_link)
 paxoscope_library(paxoscope_link ${link_sources})
 target_link_libraries(paxoscope_link PUBLIC paxoscope_scenarios PRIVATE ZLIB::ZLIB)

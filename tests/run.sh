@@ -1,11 +1,11 @@
 #!/bin/sh
 # Usage: tests/run.sh [OPTION…] [SUITE…]
 #
-# Installs and builds what the chosen suites need, and runs them. Without arguments, it runs every functional suite, except those
-# that have already passed here with the same inputs. A suite that you name always runs.
+# Installs and builds what the chosen suites need, and runs them. Without arguments, it tests every layer, but leaves out the
+# long suites and those that have already passed here with the same inputs. A suite that you name always runs.
 #
 #   --list       list the suites, and run nothing
-#   --all        run the functional suites, and skip nothing
+#   --all        run the functional suites, including the long ones, and skip nothing
 #   --lint       run the linters and type checkers
 #   --sanitize   run the C++ suites under AddressSanitizer and UBSan, and the threaded ones under ThreadSanitizer
 #   --real-time  of the chosen suites, run only those that start servers, nodes or browsers

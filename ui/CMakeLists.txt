@@ -13,19 +13,7 @@ file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
 list(FILTER sources EXCLUDE REGEX "/ui/(book|cli|desktop|cmake)/")
 # The table of panels stays apart: a program can bring another one.
 list(FILTER sources EXCLUDE REGEX "/panels/panels\\.cpp$")
-# Every unit spends three seconds on the same headers, so folders are compiled in groups. A folder that is in none is a unit by itself.
-set(groups kit+kit/glyphs+kit/svg app+chrome+chrome/search
-    views/cluster+views/regions+views/focus+views/configurations+views/legend+views/log_view+views/election
-    views/panels+views/history+views/print+views/live+views/recording
-    views/timeline+views/clocks+views/menus+views/setup+views/following+views/pending
-    views/shadow+views/metrics+views/algorithm+views/script
-    screens/common+screens/lab+screens/assignment+screens/history+screens/home+screens/course
-    screens/lesson+screens/lesson/host+screens/author
-    screens/practice+screens/teachers+screens/reference+screens/solve)
-set(folders ${sources})
-list(TRANSFORM folders REPLACE "^.*/ui/(.*)/[^/]+$" "\\1")
-list(REMOVE_DUPLICATES folders)
-paxoscope_join_folders(sources ${groups} ${folders})
+paxoscope_join(sources ui)
 paxoscope_library(paxoscope_ui ${sources} views/panels/panels.cpp ${PAXOSCOPE_FONT_SOURCES})
 target_link_libraries(paxoscope_ui PUBLIC paxoscope_scenarios paxoscope_histories imgui)
 add_dependencies(paxoscope_ui font-sources)
@@ -35,7 +23,7 @@ paxoscope_without_exceptions(paxoscope_ui imgui)
 
 # The book is written while the site is built, so the app does not contain its code.
 file(GLOB book_sources CONFIGURE_DEPENDS book/*.cpp)
-paxoscope_join_folders(book_sources book)
+paxoscope_join(book_sources ui_book)
 paxoscope_library(paxoscope_book ${book_sources})
 set_target_properties(paxoscope_book PROPERTIES EXCLUDE_FROM_ALL ON)
 target_link_libraries(paxoscope_book PUBLIC paxoscope_ui)
@@ -58,7 +46,7 @@ if(glfw3_FOUND AND OPENGL_FOUND)
        CONTENT "#pragma once\ninline constexpr char kSampleFailure[] = R\"trace(@sample_trace@)trace\";\n" @ONLY)
   file(GLOB desktop_sources CONFIGURE_DEPENDS desktop/*.cpp)
   list(FILTER desktop_sources EXCLUDE REGEX "/main\\.cpp$")
-  paxoscope_join_folders(desktop_sources desktop)
+  paxoscope_join(desktop_sources ui_desktop)
   paxoscope_library(paxoscope_window ${desktop_sources})
   target_link_libraries(paxoscope_window PUBLIC paxoscope_ui paxoscope_link imgui_gl imgui_glfw OpenGL::GL ZLIB::ZLIB)
   paxoscope_small(paxoscope_window)

@@ -1,16 +1,22 @@
 # The static site: two modules (`app` with the screen, `engine` without), the page, the loader and the typings. All of it
-# lies in the build folder, among the objects; `cmake --install` copies the site alone.
+# lies in the build folder, among the objects; `cmake --install` copies the published site alone.
 set(web_link_options -sMODULARIZE -sEXPORT_ES6 -sENVIRONMENT=web,worker -sDYNAMIC_EXECUTION=0 -sFILESYSTEM=0
   -sALLOW_MEMORY_GROWTH -sEXPORTED_FUNCTIONS=_main,_malloc,_free -lembind
   -sINCOMING_MODULE_JS_API=instantiateWasm -sTEXTDECODER=2  # no glue for settings that nobody passes, or for browsers of 2016
-  -fno-exceptions -fno-rtti  # also picks the matching build of the Embind library
-  # Browsers compile a function when it is first called: one that has swallowed all that only it calls costs a start the most.
-  -sBINARYEN_EXTRA_PASSES=--one-caller-inline-max-function-size=40,--shrink-level=1)
+  -fno-exceptions -fno-rtti)  # also picks the matching build of the Embind library
+# With these, Binaryen does not rewrite the module. WASM_BIGINT changes no type of the API, which passes no 64-bit integer.
+set(quick_link_options -O1 -sWASM_BIGINT -sASSERTIONS=0 $<$<CONFIG:Release>:LINKER:--strip-all>)
 
 function(paxoscope_module name)
   paxoscope_executable(${name} ${ARGN})
   set_target_properties(${name} PROPERTIES SUFFIX ".mjs")
   target_link_options(${name} PRIVATE ${web_link_options})
+  if(NOT PAXOSCOPE_PUBLISHING)
+    target_link_options(${name} PRIVATE ${quick_link_options})
+    return()
+  endif()
+  # Browsers compile a function when it is first called: one that has swallowed all that only it calls costs a start the most.
+  target_link_options(${name} PRIVATE -sBINARYEN_EXTRA_PASSES=--one-caller-inline-max-function-size=40,--shrink-level=1)
   if(EMSCRIPTEN_VERSION VERSION_EQUAL 3.1.6)
     # This version strips the module after Binaryen's last two passes, which discards their work.
     find_program(PAXOSCOPE_WASM_OPT wasm-opt NO_CMAKE_FIND_ROOT_PATH)
@@ -24,8 +30,9 @@ function(paxoscope_module name)
 endfunction()
 
 file(GLOB binding_sources CONFIGURE_DEPENDS *.cpp)
+paxoscope_join(binding_sources web_bindings bindings.cpp engine.cpp metrics.cpp)
 file(GLOB app_sources CONFIGURE_DEPENDS app/*.cpp)
-paxoscope_join_folders(app_sources app)
+paxoscope_join(app_sources web_app)
 file(GLOB engine_sources CONFIGURE_DEPENDS engine/*.cpp)
 
 # Embind's thread-local variable is plain only without -mbulk-memory, which -flto would bring in from the other units.
@@ -51,11 +58,10 @@ set(engine_files ${PROJECT_BINARY_DIR}/engine.wasm ${PROJECT_BINARY_DIR}/engine.
 
 # --- the book. Its module runs once, during the build, so it is linked quickly instead of well.
 set(PAXOSCOPE_SITE_URL "" CACHE STRING "The address at which the site is published, for canonical links and the sitemap")
-paxoscope_executable(book-writer book/main.cpp)
+paxoscope_executable(book-writer EXCLUDE_FROM_ALL book/main.cpp)
 set_target_properties(book-writer PROPERTIES SUFFIX ".mjs")
 target_link_libraries(book-writer PRIVATE paxoscope_book)
-list(FILTER web_link_options EXCLUDE REGEX BINARYEN)
-target_link_options(book-writer PRIVATE ${web_link_options} -O0 -Wl,--lto-O1 -sASSERTIONS=0)
+target_link_options(book-writer PRIVATE ${web_link_options} ${quick_link_options} -Wl,--lto-O0)
 set(book ${PROJECT_BINARY_DIR}/book)
 add_custom_command(
   OUTPUT ${book}/index.html
@@ -153,30 +159,21 @@ list(JOIN all_names ", " all_names)
 file(CONFIGURE OUTPUT ${names} CONTENT "[@all_names@]\n" @ONLY)
 
 set(service_worker ${PROJECT_BINARY_DIR}/service-worker.js)
+set(cached_files ${first_files} --later ${later_files} --book ${book})
+set(book_index ${book}/index.html)
+if(PAXOSCOPE_EDITING)  # A reload must show an edit at once, and unoptimized code takes minutes to write the book.
+  set(cached_files --later --book ${book})
+  set(book_index "")
+endif()
 add_custom_command(
   OUTPUT ${service_worker}
   COMMAND ${PAXOSCOPE_PYTHON} ${CMAKE_CURRENT_LIST_DIR}/cmake/write_service_worker.py
-          ${CMAKE_CURRENT_LIST_DIR}/service-worker.js ${service_worker} ${first_files}
-          --later ${later_files} --book ${book}
-  DEPENDS ${book}/index.html app ${PROJECT_BINARY_DIR}/app.js ${copies} ${minified} ${page} ${notices} ${encoders} ${CMAKE_CURRENT_LIST_DIR}/cmake/write_service_worker.py
+          ${CMAKE_CURRENT_LIST_DIR}/service-worker.js ${service_worker} ${cached_files}
+  DEPENDS ${book_index} app ${PROJECT_BINARY_DIR}/app.js ${copies} ${minified} ${page} ${notices} ${encoders} ${CMAKE_CURRENT_LIST_DIR}/cmake/write_service_worker.py
           ${CMAKE_CURRENT_LIST_DIR}/service-worker.js
   COMMENT "Writing service-worker.js" VERBATIM)
 
-# --- compressed copies. The build makes them quickly; an installation makes them as small as possible, which takes a minute.
-set(site_files ${app_files} ${engine_files} ${copies} ${minified} ${page} ${notices} ${qrcode} ${encoders} ${names} ${service_worker})
-set(compress ${CMAKE_CURRENT_LIST_DIR}/cmake/compress.mjs)
-list(TRANSFORM site_files APPEND .br OUTPUT_VARIABLE compressed)
-list(TRANSFORM site_files APPEND .gz OUTPUT_VARIABLE gzipped)
-list(APPEND compressed ${gzipped})
-set(compress_inputs ${site_files})
-list(REMOVE_ITEM compress_inputs ${app_wasm} ${engine_files})  # the two targets write these
-add_custom_command(
-  OUTPUT ${compressed}
-  COMMAND ${CMAKE_CROSSCOMPILING_EMULATOR} ${compress} ${site_files}
-  DEPENDS app engine ${compress_inputs} ${compress}
-  COMMENT "Compressing the site" VERBATIM)
-
-# --- the manual. It is not among site_files, so the service worker does not cache it and SCORM packages leave it out.
+# --- the manual. The service worker does not cache it, and SCORM packages leave it out.
 set(manual ${PROJECT_BINARY_DIR}/docs)
 set(PAXOSCOPE_RELEASE_URL "" CACHE STRING "The address of the release's files, for the install command in the manual")
 file(GLOB manual_sources CONFIGURE_DEPENDS docs/* ${PROJECT_SOURCE_DIR}/core/rules/*.md ${PROJECT_SOURCE_DIR}/ui/pictures/*)
@@ -191,19 +188,19 @@ add_custom_command(
 # Every step of a target waits for the programs that the target depends on, so the steps that need no program have their own.
 add_custom_target(site-assets DEPENDS ${copies} ${encoders} ${manual}/index.html)
 add_dependencies(site-assets scenario-sources font-sources)
-add_custom_target(site ALL DEPENDS ${compressed})
-add_dependencies(site site-assets book-pages)
-install(FILES ${site_files} ${compressed} DESTINATION .)
-install(CODE "
-  if(NOT \"\$ENV{PAXOSCOPE_COMPRESSION}\" STREQUAL quick)
-    message(STATUS \"Compressing the site at the best quality\")
-    set(files \"${site_files}\")
-    list(TRANSFORM files REPLACE \"^.*/\" \"\$ENV{DESTDIR}\${CMAKE_INSTALL_PREFIX}/\")
-    execute_process(COMMAND ${CMAKE_CROSSCOMPILING_EMULATOR} \"${compress}\" --best \"${PROJECT_BINARY_DIR}/compressed\" \${files}
-                    COMMAND_ERROR_IS_FATAL ANY)
-  endif()")
-install(DIRECTORY ${manual} ${book} DESTINATION .)
-install(FILES ${PROJECT_BINARY_DIR}/sitemap.xml DESTINATION . OPTIONAL)
+add_custom_target(site ALL DEPENDS ${service_worker})
+add_dependencies(site site-assets engine)
+if(PAXOSCOPE_EDITING)
+  install(CODE [[message(FATAL_ERROR "A site for editing cannot be installed. Install the build of the web preset.")]])
+  return()
+endif()
+add_dependencies(site book-pages)
+if(PAXOSCOPE_PUBLISHING)
+  set(site_files ${app_files} ${engine_files} ${copies} ${minified} ${page} ${notices} ${qrcode} ${encoders} ${names} ${service_worker})
+  include(cmake/Install.cmake)
+else()
+  include(cmake/Publish.cmake)
+endif()
 
 # `cmake --build build/web --target package`: the installed site as build/web/paxoscope-site.zip
 set(CPACK_GENERATOR ZIP)

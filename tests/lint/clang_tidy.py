@@ -14,6 +14,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 MAX_UNITS_PER_BATCH = 8
+MAX_FILES_TO_MERGE = 30  # A larger unit gains little, and is costly to check again after a clash.
 ANONYMOUS_NAMESPACE = re.compile(r"^namespace \{$(.*?)^\}  // namespace$", re.MULTILINE | re.DOTALL)
 DECLARED_NAME = re.compile(r"^(?!template)[A-Za-z][^(={;\[\n]*?(\w+)(?: final)?(?: : [^{\n]*)? ?[(={;\[]", re.MULTILINE)
 
@@ -32,7 +33,8 @@ def build_flags(build: Path) -> list[str]:
 def group_into_units(files: list[str], build: Path) -> list[list[str]]:
     """Groups sources as the build joins them. A header goes with a source of its directory, or with other headers."""
     unit_of = {}
-    for joined in build.glob("joined/*.cpp"):
+    for name in (build / "joined/units.txt").read_text().split():
+        joined = build / "joined" / name
         unit_of.update((member, joined.name) for member in re.findall(r'#include "(.*)"', joined.read_text()))
     units: dict[str, list[str]] = {}
     unit_of_directory = {}
@@ -53,9 +55,9 @@ def private_names(members: list[str], root: Path) -> set[str]:
 
 
 def merge_into_batches(units: list[list[str]], root: Path) -> list[list[list[str]]]:
-    """Puts each unit into the first batch of its top-level directory that has room and none of its private names."""
+    """Puts each small unit into the first batch of its top-level directory with room and none of its private names."""
     batches: list[tuple[str, set[str], list[list[str]]]] = []
-    for unit in units:
+    for unit in (unit for unit in units if len(unit) <= MAX_FILES_TO_MERGE):
         directory, names = unit[0].split("/")[0], private_names(unit, root)
         for batch_directory, taken, batch in batches:
             if batch_directory == directory and len(batch) < MAX_UNITS_PER_BATCH and not taken & names:
@@ -64,7 +66,7 @@ def merge_into_batches(units: list[list[str]], root: Path) -> list[list[list[str
                 break
         else:
             batches.append((directory, names, [unit]))
-    return [batch for _, _, batch in batches]
+    return [[unit] for unit in units if len(unit) > MAX_FILES_TO_MERGE] + [batch for _, _, batch in batches]
 
 
 def emscripten_flags() -> list[str]:

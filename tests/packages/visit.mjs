@@ -1,5 +1,6 @@
 // Starts a command that serves the visualizer, opens the URL that it prints in headless Chromium, and steps through a scenario.
 // Usage: node visit.mjs SCENARIO COMMAND [ARGUMENT…]
+// Set PAXOSCOPE_EDITING for a site that was built for editing, which has no book.
 import assert from 'node:assert/strict';
 import {spawn} from 'node:child_process';
 import {createInterface} from 'node:readline';
@@ -25,8 +26,10 @@ try {
     const picture = await page.screenshot({path: process.env.PAXOSCOPE_SCREENSHOT});
     assert.ok(picture.length > 20_000, 'the page is blank');
   });
-  const book = await fetch(`${origin}/book/`);
-  assert.match(await book.text(), /What is consensus\?/);
+  if (!process.env.PAXOSCOPE_EDITING) {
+    const book = await fetch(`${origin}/book/`);
+    assert.match(await book.text(), /What is consensus\?/);
+  }
   const manual = await fetch(`${origin}/docs/`);
   assert.match(await manual.text(), /Paxoscope manual/);
   const notices = await fetch(`${origin}/notices.txt`);

@@ -126,6 +126,10 @@ def module(run: SuiteRun) -> None:
     run.node_test(*matching("tests/web/module/*.test.mjs"))
 
 
+def page(run: SuiteRun) -> None:
+    run.node_test(*(f"tests/web/browser/{name}.test.mjs" for name in ("home", "lesson", "book", "solve")))
+
+
 def browser(run: SuiteRun) -> None:
     """A browser that does not paint waits half of its time, so four run at once. In the deep run they do paint."""
     run.node_test(f"--test-concurrency={2 if run.deep else 4}", *matching("tests/web/browser/shards/*.test.mjs"))

@@ -11,11 +11,13 @@ from suite import Suite
 PRESET_TOOLS = {
     "native": ["compiler"],
     "web": ["emscripten"],
+    "published": ["emscripten"],  # The `web` preset builds this site on request.
     "fuzz": ["compiler", "clang"],
     "tsan": ["compiler"],
     "asan": ["compiler"],
 }
-SITE = ROOT / "build/site"
+# The published site is tested as it is installed.
+SITES = {"web": ROOT / "build/web", "published": ROOT / "build/site"}
 
 
 def plan(suites: list[Suite], deep: bool) -> dict[str, list[str]]:
@@ -26,19 +28,23 @@ def plan(suites: list[Suite], deep: bool) -> dict[str, list[str]]:
 
 
 def build(shell: Shell, preset: str, targets: list[str], deep: bool, jobs: int) -> bool:
-    """Returns whether all targets were built. The site is also installed, so that its tests see no object files."""
+    """Returns whether all targets were built."""
     options = ["-DPAXOSCOPE_WERROR=ON", f"-DPAXOSCOPE_POINTER_CHECKS={deep:d}", f"-DPAXOSCOPE_OPTIMISE_TESTS={deep:d}"]
-    commands = [
-        ["cmake", "--preset", preset, *([] if preset == "web" else options)],  # web/run.sh shares the site's build.
-        ["cmake", "--build", "--preset", preset, "-j", jobs, "--target", *targets, "--", "-k", 0],
-    ]
     if preset == "web":
-        shutil.rmtree(SITE, ignore_errors=True)
-        commands.append(["cmake", "--install", "build/web", "--prefix", SITE])
-    shell.environment["NINJA_STATUS"] = "[%f/%t] "
+        commands = [["web/run.sh", "--build"]]
+    elif preset == "published":
+        shutil.rmtree(SITES[preset], ignore_errors=True)
+        install = ["cmake", "--install", "build/web", "--prefix", SITES[preset]]
+        commands = [["web/run.sh", "--publish", "--build"], install]
+    else:
+        commands = [
+            ["cmake", "--preset", preset, *options],
+            ["cmake", "--build", "--preset", preset, "-j", jobs, "--target", *targets, "--", "-k", 0],
+        ]
+    shell.environment |= {"NINJA_STATUS": "[%f/%t] ", "PAXOSCOPE_JOBS": str(jobs)}
     return all(shell.run(*command)[0] == 0 for command in commands)
 
 
 def steps_done(log: str) -> str:
     """Returns Ninja's latest progress in a build's log, such as "41/160", or an empty string."""
-    return (re.findall(r"^\[(\d+/\d+)\] ", log, re.MULTILINE) or [""])[-1]
+    return (re.findall(r"^\[(\d+/\d+)[],]", log, re.MULTILINE) or [""])[-1]

@@ -12,7 +12,7 @@ from scheduler import Options, Scheduler
 from suite import Stage, Suite
 from suites import SUITES
 
-STAGE_FLAGS = {"--all": Stage.FUNCTIONAL, "--lint": Stage.LINT, "--sanitize": Stage.SANITIZE}
+STAGE_FLAGS = {"--all": {Stage.FUNCTIONAL, Stage.LONG}, "--lint": {Stage.LINT}, "--sanitize": {Stage.SANITIZE}}
 FLAGS = [*STAGE_FLAGS, "--deep", "--list", "--real-time"]
 
 
@@ -35,17 +35,30 @@ def select(arguments: list[str]) -> Selection:
             kind, advice = ("option", "--help") if argument.startswith("-") else ("suite", "--list")
             raise UsageError(f"there is no {kind} {argument!r}.{close} See tests/run.sh {advice}.")
     named = set(arguments) & set(names)
-    stages = {stage for flag, stage in STAGE_FLAGS.items() if flag in arguments}
+    stages = {stage for flag in arguments for stage in STAGE_FLAGS.get(flag, ())}
     if named and "--all" in arguments:  # With names, it only says that nothing is skipped.
-        stages.remove(Stage.FUNCTIONAL)
+        stages -= STAGE_FLAGS["--all"]
     if not named and not stages:
-        stages = set(Stage) if "--deep" in arguments else {Stage.FUNCTIONAL}
+        usual = STAGE_FLAGS["--all"] if "--real-time" in arguments else {Stage.FUNCTIONAL}
+        stages = set(Stage) if "--deep" in arguments else usual
     suites = [suite for suite in SUITES if suite.name in named or suite.stage in stages]
     if "--real-time" in arguments:
         suites = [suite for suite in suites if suite.real_time]
     if not suites:
         raise UsageError("none of these suites runs in real time.")
     return Selection(suites, skip_unchanged=not named and not {"--all", "--deep", "--real-time"} & set(arguments))
+
+
+def omissions(chosen: list[Suite]) -> list[str]:
+    """Returns lines that name the other suites and their commands, unless the user has picked only some suites."""
+    others = [suite for suite in SUITES if suite not in chosen]
+    if any(suite.stage is Stage.FUNCTIONAL for suite in others):
+        return []
+    lines = []
+    for flag, stages in (STAGE_FLAGS | {"--deep": {Stage.DEEP}}).items():
+        if names := [suite.name for suite in others if suite.stage in stages]:
+            lines.append(f"Not run (use tests/run.sh {flag}): {' '.join(names)}")
+    return lines
 
 
 def job_count() -> int:
@@ -81,6 +94,7 @@ def main(arguments: list[str]) -> int:
         Scheduler(options, environment, report).run(selection.suites)
     except KeyboardInterrupt:
         return 130
+    report.say(*omissions(selection.suites))
     return 0 if report.finish() else 1
 
 

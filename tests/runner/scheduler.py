@@ -1,5 +1,6 @@
 """Installs tools, builds and runs suites at the same time, so that no processor is idle."""
 
+import os
 import time
 import traceback
 from collections.abc import Callable
@@ -129,6 +130,9 @@ class Scheduler:
 
     def _run_suite(self, suite: Suite) -> bool:
         deep, start = self._is_deep(suite), time.monotonic()
+        if suite.needs_root and os.geteuid() != 0:
+            self._report.not_run(Result(suite.name, skipped=1), "it needs root privileges")
+            return True
         for tool in suite.needed_tools(deep):
             if missing := tools.missing_command([tool], self._environment):
                 required = tool in tools.REQUIRED
@@ -145,8 +149,9 @@ class Scheduler:
 
         record.unlink(missing_ok=True)
         run = SuiteRun(suite.name, self._shell(suite.name, 0 if suite.real_time else COMPUTE_NICENESS, deep), deep)
-        if ("web", "site") in suite.needed_targets(deep):
-            run.shell.environment["PAXOSCOPE_SITE"] = str(builds.SITE)
+        for preset, _ in suite.needed_targets(deep):
+            if preset in builds.SITES:
+                run.shell.environment["PAXOSCOPE_SITE"] = str(builds.SITES[preset])
         try:
             suite.action(run)
         except Exception:  # One broken suite must not hide the results of the others.

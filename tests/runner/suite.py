@@ -8,9 +8,16 @@ from dataclasses import dataclass
 from counting import SuiteRun
 from process import ROOT
 
+# The files of the targets that are not a single program. The quick site shares its directory with the build's own files.
+SITE_FILES = {
+    "web/site": [f"build/web/{name}" for name in "*.wasm *js *.ts *.json* *.html *.css *.svg book docs".split()],
+    "published/site": ["build/site"],
+}
+
 
 class Stage(enum.Enum):
     FUNCTIONAL = "Functional suites (tests/run.sh)"
+    LONG = "Long functional suites (--all)"
     LINT = "Linters and type checkers (--lint)"
     SANITIZE = "Sanitizers (--sanitize)"
     DEEP = "Only in the deep run (--deep)"
@@ -29,6 +36,7 @@ class Suite:
     deep_tools: str = ""
     reads: str = ""  # Patterns for the files and directories that decide its result, besides the built targets.
     real_time: bool = False  # It starts servers, nodes or browsers, which wait for the clock much of their time.
+    needs_root: bool = False  # Other users skip it.
     repeats: str = ""  # What it counts, if these are repetitions such as seeds. It is then one test case.
     stage: Stage = Stage.FUNCTIONAL
 
@@ -42,7 +50,7 @@ class Suite:
 
     def fingerprint(self) -> str:
         """Returns a hash of everything that decides the suite's result."""
-        patterns = [f"build/{target}" for target in self.targets.replace("web/site", "site").split()]
+        patterns = [name for target in self.targets.split() for name in SITE_FILES.get(target, [f"build/{target}"])]
         patterns += [*self.reads.split(), "tests/runner/*.py"]
         matches = [match for pattern in patterns for match in ROOT.glob(pattern)]
         files = {file for match in matches for file in (match, *match.rglob("*")) if file.is_file()}

@@ -10,6 +10,7 @@ from suite import Stage, Suite
 PROGRAM = "native/paxoscope"
 ALL_CODE = "CMakeLists.txt core scenarios ui web public tests .ci .clang-* eslint.config.mjs ruff.toml package*.json"
 NATIVE_TOOLS = "redis curl npm"
+BROWSER_TESTS = "tests/web/browser tests/web/module/native.mjs web/serve.mjs package-lock.json"
 SIMULATED_PROTOCOLS = "omnipaxos raft raft-prevote raft-checkquorum raft-both paxos register 2pc multipaxos vr pbft"
 SERVED_PROTOCOLS = "raft raft-prevote raft-checkquorum raft-both omnipaxos multipaxos register"
 
@@ -51,6 +52,11 @@ def portable_suites(preset: str) -> dict[str, Suite]:
     return {suite.name: suite for suite in suites}
 
 
+def module_suite(name: str, summary: str, site: str) -> Suite:
+    return Suite(name, summary, actions.module, f"{site}/site {PROGRAM} native/replay", "asan/replay fuzz/replay",
+                 tools="node", reads="tests/web/module tests/compat scenarios web/npm web/serve.mjs", real_time=True)
+
+
 def under_asan(names: str) -> list[Suite]:
     suites = [portable_suites("asan")[name] for name in names.split()]
     summary = "`{}` under AddressSanitizer and UBSan"
@@ -62,31 +68,16 @@ def under_asan(names: str) -> list[Suite]:
 
 NATIVE = portable_suites("native")
 FUNCTIONAL = [
-    Suite("browser", "The page in headless Chromium, and its download budget", actions.browser, f"web/site {PROGRAM}",
-          tools="chromium npm ffmpeg? redis", real_time=True,
-          reads="tests/web/browser tests/web/module/native.mjs web/serve.mjs package-lock.json"),
+    Suite("page", "The home screen, a lesson, the book and Solve in headless Chromium", actions.page,
+          f"web/site {PROGRAM}", tools="chromium npm", real_time=True, reads=BROWSER_TESTS),
     replace(NATIVE.pop("native"), action=actions.servers),
-    Suite("nodes", "`paxoscope test` with Maelstrom nodes", unittest("tests/tester/maelstrom"), PROGRAM,
-          tools="go? old-go? make", reads="tests/tester/*.py tests/tester/maelstrom web/docs/autograders.md",
-          real_time=True),
-    Suite("own-code", "`paxoscope test` with a Go Raft", unittest("tests/tester/go"), PROGRAM,
-          tools="go", reads="tests/tester/*.py tests/tester/go web/docs/autograders.md", real_time=True),
-    Suite("own-code-fallback", "The same with a Go that is too old for virtual time",
-          unittest("tests/tester/go/fallback"), PROGRAM,
-          tools="old-go", reads="tests/tester/*.py tests/tester/go", real_time=True),
-    Suite("runtimes", "Virtual time for each language's runtime", unittest("tests/tester/runtimes"), PROGRAM,
-          tools="go? old-go? node", deep_tools="ruby? java?", reads="tests/tester/runtimes", real_time=True),
-    Suite("library", "The installed library, with the example programs", script("tests/library.sh"), PROGRAM,
-          reads="core tests/library.sh tests/examples tests/compat", real_time=True),
     Suite("compatibility", "What earlier releases offered and stored", unittest("tests/compat"),
           f"{PROGRAM} native/paxoscope-desktop", tools="redis", real_time=True,
           reads="core scenarios public/sample-failure.jsonl tests/compat tests/fuzz/corpus"),
     Suite("manual", "The manual's links, examples and claims", unittest("tests/docs"), f"web/site {PROGRAM}",
           tools="redis curl node", reads="README.md web/docs web/cmake core/cmake core/examples tests", real_time=True),
     *NATIVE.values(),
-    Suite("module", "The JavaScript module", actions.module,
-          f"web/site {PROGRAM} native/replay", "asan/replay fuzz/replay", tools="node",
-          reads="tests/web/module tests/compat scenarios web/npm web/serve.mjs", real_time=True),
+    module_suite("module", "The JavaScript module", "web"),
     Suite("swarm", "Randomized fault testing of each protocol",
           swarm(SIMULATED_PROTOCOLS, seeds=500, deep_seeds=20_000), PROGRAM, repeats="fuzz seeds"),
     Suite("swarm-server", "The same for whole servers",
@@ -111,6 +102,26 @@ FUNCTIONAL = [
     Suite("unique-names", "No name is defined twice", lambda run: run.python_script("tests/unique_names.py"),
           reads="core scenarios ui web tests/unique_names.py"),
 ]
+
+# These start many processes, or need the published site.
+LONG = in_stage(
+    Stage.LONG,
+    Suite("browser", "The whole published page in headless Chromium, and its download budget", actions.browser,
+          f"published/site {PROGRAM}", tools="chromium npm ffmpeg? redis", real_time=True, reads=BROWSER_TESTS),
+    Suite("nodes", "`paxoscope test` with Maelstrom nodes", unittest("tests/tester/maelstrom"), PROGRAM,
+          tools="go? old-go? make", reads="tests/tester/*.py tests/tester/maelstrom web/docs/autograders.md",
+          real_time=True),
+    Suite("own-code", "`paxoscope test` with a Go Raft", unittest("tests/tester/go"), PROGRAM,
+          tools="go", reads="tests/tester/*.py tests/tester/go web/docs/autograders.md", real_time=True),
+    Suite("own-code-fallback", "The same with a Go that is too old for virtual time",
+          unittest("tests/tester/go/fallback"), PROGRAM,
+          tools="old-go", reads="tests/tester/*.py tests/tester/go", real_time=True),
+    Suite("runtimes", "Virtual time for each language's runtime", unittest("tests/tester/runtimes"), PROGRAM,
+          tools="go? old-go? node", deep_tools="ruby? java?", reads="tests/tester/runtimes", real_time=True),
+    Suite("library", "The installed library, with the example programs", script("tests/library.sh"), PROGRAM,
+          reads="core tests/library.sh tests/examples tests/compat", real_time=True),
+    module_suite("module-published", "The published JavaScript module", "published"),
+)
 
 SANITIZE = in_stage(
     Stage.SANITIZE,
@@ -145,17 +156,21 @@ DEEP = in_stage(
           lambda run: run.expect_exit(0, "build/native/paxoscope-bench", "--benchmark_list_tests"),
           "native/paxoscope-bench native/frames-bench", tools="benchmark"),
     Suite("page-benchmark", "The page's benchmark runs",
-          lambda run: run.expect_exit(0, "node", "tests/bench/page.mjs", "build/site"), "web/site",
+          lambda run: run.expect_exit(0, "node", "tests/bench/page.mjs", "build/site"), "published/site",
           tools="chromium npm", real_time=True),
-    Suite("engines", "A lesson in Firefox and WebKit, and a video from Firefox", actions.browser_engines, "web/site",
-          tools="other-browsers? xvfb ffmpeg npm", real_time=True),
-    Suite("installs", "Each package installs and runs", script("tests/packages/installs.sh"), "web/site",
+    Suite("engines", "A lesson in Firefox and WebKit, and a video from Firefox", actions.browser_engines,
+          "published/site", tools="other-browsers? xvfb ffmpeg npm", real_time=True),
+    Suite("installs", "Each package installs and runs", script("tests/packages/installs.sh"), "published/site",
           tools="compiler emscripten packaging chromium xvfb npm curl debootstrap? go? qemu?", real_time=True),
     Suite("unjoined", "Each source file compiles alone", script("tests/packages/unjoined.sh"),
           tools="compiler benchmark?"),
     Suite("other-systems", "The site builds on Debian 12 and 13, and with conda-forge", actions.other_systems,
           tools="debootstrap conda chromium npm"),
+    Suite("minimal-root", "Both commands and the linters install all that they use",
+          script("tests/packages/minimal_root.sh"), tools="debootstrap", needs_root=True),
+    Suite("editing", "The builds for editing work, and gdb shows variables", script("tests/packages/editing.sh"),
+          tools="compiler emscripten gdb chromium xvfb npm"),
     Suite("workflow", "actionlint accepts the hosted workflows", script("tests/packages/workflow.sh"), tools="conda"),
 )
 
-SUITES = FUNCTIONAL + SANITIZE + LINT + DEEP
+SUITES = LONG + FUNCTIONAL + SANITIZE + LINT + DEEP

@@ -3,6 +3,7 @@
 import contextlib
 import io
 import os
+import re
 import subprocess
 import tempfile
 import unittest
@@ -12,7 +13,7 @@ from unittest import mock
 import builds
 import scheduler
 import tools
-from main import UsageError, select
+from main import UsageError, omissions, select
 from process import ROOT
 from report import Report
 from suite import Stage, Suite
@@ -38,6 +39,20 @@ class SelectionTest(unittest.TestCase):
         usual = [suite.name for suite in SUITES if suite.stage is not Stage.DEEP]
         self.assertEqual(chosen("--all", "--lint", "--sanitize"), usual)
         self.assertEqual(len(chosen("--deep")), len(SUITES))
+
+    def test_the_plain_run_does_not_build_the_published_site(self):
+        self.assertEqual(list(builds.plan(select([]).suites, deep=False)), ["native", "web"])
+
+    def test_the_summary_names_every_other_suite_with_a_flag_that_runs_it(self):
+        named = chosen()
+        for line in omissions(select([]).suites):
+            flag, names = re.fullmatch(r"Not run \(use tests/run.sh (\S+)\): (.*)", line).groups()
+            self.assertLessEqual(set(names.split()), set(chosen(flag)))
+            named += names.split()
+        self.assertCountEqual(named, [suite.name for suite in SUITES])
+
+    def test_real_time_includes_the_long_suites(self):
+        self.assertLessEqual({"browser", "nodes", "native"}, set(chosen("--real-time")))
 
     def test_a_misspelled_name_is_refused(self):
         with self.assertRaisesRegex(UsageError, "no suite 'browsr'. Did you mean browser"):
@@ -108,8 +123,8 @@ class UsageTest(unittest.TestCase):
                 self.assertTrue(result.stdout.startswith(f"Usage: {script}"), result.stdout)
 
     def test_the_site_script_refuses_bad_arguments_before_it_builds(self):
-        for argument in ("--biuld", "--host", "65536", "eighty"):
+        for argument in ("--biuld", "--host", "65536", "eighty", "--debug --publish"):
             with self.subTest(argument):
-                result = self.call("web/run.sh", argument)
+                result = self.call("web/run.sh", *argument.split())
                 self.assertEqual(result.returncode, 2)
                 self.assertIn("See web/run.sh --help.", result.stderr)

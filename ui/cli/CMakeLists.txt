@@ -5,10 +5,7 @@ file(GLOB command_sources CONFIGURE_DEPENDS *.cpp */*.cpp test/autograder/*.cpp)
 if(NOT TARGET paxoscope_node)
   list(FILTER command_sources EXCLUDE REGEX "/ui/cli/(serve|live/|fuzz_server)")
 endif()
-# CLI11 takes half of the time to compile, so the files that declare the options are a unit of their own.
-paxoscope_join(command_sources ui_cli_options "/ui/cli/(main|.*/[a-z]+_(options|config))\\.cpp$")
-paxoscope_join(command_sources ui_cli_test "/ui/cli/test/")
-paxoscope_join(command_sources ui_cli "/ui/cli/" 14)
+paxoscope_join(command_sources ui_cli)
 # A library, main() included: the tests link it with a table of protocols of their own.
 paxoscope_library(paxoscope_command ${command_sources})
 paxoscope_small(paxoscope_command)

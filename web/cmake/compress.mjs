@@ -1,15 +1,15 @@
-// Writes FILE.gz and FILE.br beside each file, for servers that send precompressed files.
+// Writes FILE.gz and FILE.br beside each file, for servers that send precompressed files. A directory stands for its files.
 //
 //   node compress.mjs FILE…                 quickly
 //   node compress.mjs --best CACHE FILE…    as small as possible. That takes a minute, so the results are kept in the directory CACHE.
 import {createHash} from 'node:crypto';
-import {mkdir, readFile, rename, writeFile} from 'node:fs/promises';
+import {mkdir, readFile, readdir, rename, stat, writeFile} from 'node:fs/promises';
 import path from 'node:path';
 import {parseArgs, promisify} from 'node:util';
 import {brotliCompress, constants, gzip} from 'node:zlib';
 
 const kQuickQuality = 5;
-const {values: {best: cache}, positionals: files} = parseArgs({allowPositionals: true, options: {best: {type: 'string'}}});
+const {values: {best: cache}, positionals} = parseArgs({allowPositionals: true, options: {best: {type: 'string'}}});
 
 /**
  * @param {Buffer} bytes
@@ -37,6 +37,16 @@ async function bestBrotli(directory, name, bytes) {
   return compressed;
 }
 
+/**
+ * Returns the uncompressed files in a directory, or else the file itself.
+ * @param {string} name
+ */
+async function filesAt(name) {
+  if (!(await stat(name)).isDirectory()) return [name];
+  return (await readdir(name)).filter((file) => !/\.(br|gz)$/.test(file)).map((file) => path.join(name, file));
+}
+
+const files = (await Promise.all(positionals.map(filesAt))).flat();
 await Promise.all(files.map(async (file) => {
   const bytes = await readFile(file);
   await writeFile(`${file}.gz`, await promisify(gzip)(bytes, {level: cache ? 9 : 6}));

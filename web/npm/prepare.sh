@@ -8,7 +8,7 @@ cd "$(dirname "$0")/../.."
 exec >&2
 # shellcheck disable=SC2119
 provide_site_tools
-web/run.sh --build
+web/run.sh --publish --build
 rm -rf build/npm
 PAXOSCOPE_COMPRESSION=quick cmake --install build/web --prefix build/npm >/dev/null
 # Precompressed files would double the package, and gain nothing on loopback.

@@ -1,6 +1,6 @@
 // The budget for what a first visit downloads before the page can be used.
 import assert from 'node:assert/strict';
-import {readFileSync} from 'node:fs';
+import {existsSync, readFileSync} from 'node:fs';
 import path from 'node:path';
 import {after, test} from 'node:test';
 import {brotliCompressSync, constants} from 'node:zlib';
@@ -11,7 +11,7 @@ import {kBlankPage, kFirstLesson, stop, withPage} from './page.mjs';
 after(stop);
 
 const kBudgetBytes = 1_755_300;
-// The quality of web/run.sh's site. An installed site is 13% smaller, but compressing that well takes 30 times as long.
+// The quality of `web/run.sh --publish`. An installed site is 13% smaller, but compressing that well takes 30 times as long.
 const kBrotliQuality = 5;
 const kEntryPoints = ['', kFirstLesson, '#v1/exam-9-1-2'];
 // The browser asks for these when it likes, and the page does not wait for them. The favicon is for the test's blank page.
@@ -48,6 +48,7 @@ function compressedSize(name) {
 }
 
 test('a first visit to the home screen, the first lesson or an exam stays within the download budget', async (t) => {
+  assert.ok(existsSync(path.join(kSite, 'app.wasm.br')), 'The budget is for the published site. Set PAXOSCOPE_SITE=build/web-published.');
   const files = (await startUpFiles()).map((name) => ({name, bytes: compressedSize(name)})).sort((a, b) => b.bytes - a.bytes);
   assert.ok(files.some(({name}) => name === 'app.wasm'), 'the app is among the counted files');
   const total = files.reduce((sum, {bytes}) => sum + bytes, 0);
