@@ -13,6 +13,9 @@ file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
 list(FILTER sources EXCLUDE REGEX "/ui/(book|cli|desktop|cmake)/")
 # The table of panels stays apart: a program can bring another one.
 list(FILTER sources EXCLUDE REGEX "/panels/panels\\.cpp$")
+if(PAXOSCOPE_PUBLISHING)  # In one unit with its many callers, the kit would be inlined, which enlarges the module.
+  paxoscope_join(sources ui_kit kit)
+endif()
 paxoscope_join(sources ui)
 paxoscope_library(paxoscope_ui ${sources} views/panels/panels.cpp ${PAXOSCOPE_FONT_SOURCES})
 target_link_libraries(paxoscope_ui PUBLIC paxoscope_scenarios paxoscope_histories imgui)
