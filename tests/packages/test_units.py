@@ -7,7 +7,7 @@ from test_configure import SOURCE, ScratchTest
 
 
 class UnitsTest(ScratchTest):
-    def configure(self, *options, hot="hot.cpp", succeeds=True):
+    def configure(self, *options, hot="hot.cpp", rest="", succeeds=True):
         for name in ("a", "b", "c", "hot"):
             (self.directory / f"{name}.cpp").touch()
         (self.directory / "CMakeLists.txt").write_text(f"""
@@ -20,14 +20,14 @@ class UnitsTest(ScratchTest):
             include(Units)
             file(GLOB sources *.cpp)
             paxoscope_join(sources hot {hot} OPTIMIZE -O3)
-            paxoscope_join(sources rest)
+            paxoscope_join(sources rest {rest})
             paxoscope_library(small ${{sources}})
             paxoscope_small(small)""")
         return self.output("cmake", "-G", "Ninja", "-B", "build", "-DCMAKE_CXX_FLAGS=", *options, succeeds=succeeds)
 
-    def levels(self, *options):
+    def levels(self, *options, rest=""):
         """Returns each unit's last -O flag and last -g flag, which are the ones that the compiler obeys."""
-        self.configure(*options)
+        self.configure(*options, rest=rest)
         levels = {}
         for entry in json.loads((self.directory / "build/compile_commands.json").read_text()):
             flags = {word[:2]: word for word in entry["command"].split() if word.startswith(("-O", "-g"))}
@@ -38,6 +38,10 @@ class UnitsTest(ScratchTest):
         self.assertEqual(self.levels(), {"hot": "-O3", "rest": "-O1"})
         self.assertEqual(self.levels("-DPAXOSCOPE_FILES_PER_UNIT=2"), {"hot": "-O3", "rest_1": "-O1", "rest_2": "-O1"})
         self.assertEqual(self.levels("-DPAXOSCOPE_JOIN=OFF"), {"hot": "-O3", "a": "-O1", "b": "-O1", "c": "-O1"})
+
+    def test_the_first_list_wins_without_joining_too(self):
+        levels = self.levels("-DPAXOSCOPE_JOIN=OFF", rest=". OPTIMIZE -Os")
+        self.assertEqual(levels, {"hot": "-O3", "a": "-Os", "b": "-Os", "c": "-Os"})
 
     def test_a_listed_file_must_exist(self):
         self.assertIn("renamed.cpp does not exist", self.configure(hot="hot.cpp renamed.cpp", succeeds=False))
