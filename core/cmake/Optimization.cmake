@@ -7,6 +7,7 @@ endif()
 string(TOUPPER "${CMAKE_BUILD_TYPE}" build_type)
 string(COMPARE EQUAL "${build_type}" RELEASE PAXOSCOPE_TUNED)
 if(CMAKE_CXX_FLAGS MATCHES "(^| )-O")
+  message(STATUS "Paxoscope takes its level of optimization from CMAKE_CXX_FLAGS or CXXFLAGS")
   set(PAXOSCOPE_TUNED OFF)
 endif()
 
@@ -44,6 +45,9 @@ option(PAXOSCOPE_EDITING "Build the site quickly, without the book and the offli
 set(PAXOSCOPE_PUBLISHING OFF)
 if(EMSCRIPTEN AND NOT PAXOSCOPE_PUBLISHED_BUILD AND NOT PAXOSCOPE_EDITING)
   set(PAXOSCOPE_PUBLISHING ON)
+  if(NOT PAXOSCOPE_TUNED)
+    message(WARNING "The site is tuned for size only in a Release build without your own -O flag. Check CMAKE_CXX_FLAGS and CXXFLAGS.")
+  endif()
 endif()
 if(PAXOSCOPE_PUBLISHING AND EMSCRIPTEN_VERSION VERSION_LESS 4)
   # WebAssembly's calling convention copies each string_view and point to the stack twice. The linker sees every caller, and
