@@ -47,7 +47,8 @@ configure() {
 }
 if [ ! -f build/$preset/build.ninja ]; then
   configure --fresh
-elif [ -n "$(find CMakePresets.json -newer build/$preset/build.ninja)" ]; then
+elif [ -n "$(find CMakePresets.json -newer build/$preset/build.ninja)" ] ||
+  { [ $preset = web ] && ! grep -q '^PAXOSCOPE_PUBLISHED_BUILD:PATH=.' build/web/CMakeCache.txt; }; then  # It was configured without the preset.
   configure
 fi
 echo "== Building build/$site"
