@@ -9,10 +9,8 @@ from counting import SuiteRun
 from process import ROOT
 
 # The files of the targets that are not a single program. The quick site shares its directory with the build's own files.
-SITE_FILES = {
-    "web/site": [f"build/web/{name}" for name in "*.wasm *js *.ts *.json* *.html *.css *.svg book docs".split()],
-    "published/site": ["build/site"],
-}
+QUICK_SITE = "*.wasm *js *.ts *.json* *.html *.css *.svg *.webmanifest notices.txt book docs"
+SITE_FILES = {"web/site": [f"build/web/{name}" for name in QUICK_SITE.split()], "published/site": ["build/site"]}
 
 
 class Stage(enum.Enum):
