@@ -1,7 +1,7 @@
 # Makes a quick build install and package the published site instead of its own. The two cannot share objects, because the small
 # module needs link-time optimization. The target `published-site` builds it without installing.
 
-# The published build gets every setting of this one that a user can have made.
+# The published build gets this one's project options, toolchain, flags and library locations.
 set(settings "")
 get_cmake_property(variables CACHE_VARIABLES)
 list(FILTER variables INCLUDE REGEX "^(PAXOSCOPE_|CCACHE$|CMAKE_(BUILD_TYPE|TOOLCHAIN_FILE|PREFIX_PATH|CXX_FLAGS|CXX_COMPILER_LAUNCHER|EXE_LINKER_FLAGS))|_DIR$|_dir$")
