@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from counting import SuiteRun
 from process import ROOT
 
-# The files of the targets that are not a single program. The quick site shares its directory with the build's own files.
+# The files of the targets that are not a single program. The quick site lies among the build's own files.
 QUICK_SITE = "*.wasm *js *.ts *.json* *.html *.css *.svg *.webmanifest notices.txt book docs"
 SITE_FILES = {"web/site": [f"build/web/{name}" for name in QUICK_SITE.split()], "published/site": ["build/site"]}
 
