@@ -40,7 +40,7 @@ make_minimal_root() {
   [ ! -f "$root/etc/sudoers.d/$user" ] || return 0
   # The parent directory keeps the host's users away from the root's sudo.
   install -d -m 700 "$scratch/minimal" && make_root bookworm "$root" --include=sudo || return
-  echo 'deb http://deb.debian.org/debian-security bookworm-security main' >"$root/etc/apt/sources.list.d/security.list" &&
+  sed 's|/* bookworm |-security bookworm-security |' "$root/etc/apt/sources.list" >"$root/etc/apt/sources.list.d/security.list" &&
     find "$root/var/lib/apt/lists" -type f -delete &&
     printf '#!/bin/sh\nexit 101\n' >"$root/usr/sbin/policy-rc.d" && chmod +x "$root/usr/sbin/policy-rc.d" &&
     in_root "$root" useradd --create-home "$user" &&
