@@ -163,7 +163,7 @@ DEEP = in_stage(
     Suite("installs", "Each package installs and runs", script("tests/packages/installs.sh"), "published/site",
           tools="compiler emscripten packaging chromium xvfb npm curl debootstrap? go? qemu?", real_time=True),
     Suite("unjoined", "Each source file compiles alone", script("tests/packages/unjoined.sh"),
-          tools="compiler benchmark?"),
+          tools="compiler clang benchmark?"),
     Suite("other-systems", "The site builds on Debian 12 and 13, and with conda-forge", actions.other_systems,
           tools="debootstrap conda chromium npm"),
     Suite("minimal-root", "Both commands and the linters install all that they use",
