@@ -205,7 +205,7 @@ else()
   include(cmake/Publish.cmake)
 endif()
 
-# `cmake --build build/web --target package`: the installed site as build/web/paxoscope-site.zip
+# `cpack --config build/web/CPackConfig.cmake -B build/web`: the installed site as build/web/paxoscope-site.zip
 set(CPACK_GENERATOR ZIP)
 set(CPACK_PACKAGE_FILE_NAME paxoscope-site)
 include(CPack)

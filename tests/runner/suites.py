@@ -97,7 +97,7 @@ FUNCTIONAL = [
           deep_tools="compiler", reads="core tests/mutations", repeats="mutants"),
     Suite("build-scripts", "CMake's packages, web/run.sh and install.sh", unittest("tests/packages"),
           f"{PROGRAM} native/site-alone", tools="npm curl wget?",
-          reads="CMakeLists.txt core ui/cmake web/cmake web/packaging web/run.sh package.json tests/packages"),
+          reads="CMake* core ui/cmake web/cmake web/packaging web/run.sh package.json tests/packages"),
     Suite("runner", "This test runner", unittest("tests/runner"), reads="tests/run.sh web/*.sh core/cmake"),
     Suite("unique-names", "No name is defined twice", lambda run: run.python_script("tests/unique_names.py"),
           reads="core scenarios ui web tests/unique_names.py"),
