@@ -13,6 +13,7 @@ add_custom_command(
   COMMENT "Compressing the site" VERBATIM)
 target_sources(site PRIVATE ${compressed})
 
+file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/compressed)  # Under `sudo cmake --install`, root would create and own it.
 install(FILES ${site_files} ${compressed} DESTINATION .)
 install(CODE "
   if(NOT \"\$ENV{PAXOSCOPE_COMPRESSION}\" STREQUAL quick)
