@@ -11,9 +11,9 @@ if(CMAKE_CXX_FLAGS MATCHES "(^| )-O")
   set(PAXOSCOPE_TUNED OFF)
 endif()
 
-# paxoscope_default_flags(BUILD_TYPE FLAG…): replaces CMake's default flags for a build type, but not the user's.
+# paxoscope_default_flags(BUILD_TYPE FLAG…): replaces CMake's default flags for a build type, but no others.
 function(paxoscope_default_flags type)
-  if(NOT CMAKE_CXX_FLAGS_${type} MATCHES "^(-O3 -DNDEBUG|-g)$")
+  if(NOT "${type} ${CMAKE_CXX_FLAGS_${type}}" MATCHES "^(RELEASE -O3 -DNDEBUG|DEBUG -g)$")
     if(type STREQUAL build_type)
       set(PAXOSCOPE_TUNED OFF PARENT_SCOPE)
     endif()

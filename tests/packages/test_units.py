@@ -49,6 +49,9 @@ class UnitsTest(ScratchTest):
     def test_a_debug_build_is_unoptimized_and_has_full_debug_information(self):
         self.assertEqual(self.levels("-DCMAKE_BUILD_TYPE=Debug"), {"hot": "-g", "rest": "-g"})
 
+    def test_one_build_types_default_is_a_choice_in_another(self):
+        self.assertEqual(self.levels("-DCMAKE_CXX_FLAGS_RELEASE=-g"), {"hot": "-g", "rest": "-g"})
+
     def test_the_users_flags_win(self):
         for options in (
             ["-DCMAKE_CXX_FLAGS=-O0 -g3"],
