@@ -57,6 +57,7 @@ class Player {
                    .transcript = testbed_.take_transcript(),
                    .coverage = checks_.coverage(),
                    .simulated_us = testbed_.now_us(),
+                   .lag_us = std::min(cluster_.lag_us(), testbed_.now_us()),
                    .faults = faults_ + schedule_.faults() + testbed_.clerks().faults() +
                              static_cast<uint32_t>(testbed_.network().injected().size()) +
                              (case_.init_delay_us != 0 ? 1 : 0),

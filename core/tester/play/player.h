@@ -36,6 +36,7 @@ struct Outcome {
   Transcript transcript = {};
   Coverage coverage = {};
   TimeUs simulated_us = 0;
+  TimeUs lag_us = 0;  ///< The part of `simulated_us` in which the servers waited for a processor.
   /// The faults that took effect: each cut, crash, lost or late message, and standing rule of a schedule.
   uint32_t faults = 0;
   std::vector<MessageFault> message_faults = {};  ///< Those among them that affected a single message.

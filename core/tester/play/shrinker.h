@@ -24,7 +24,7 @@ struct ShrinkOptions {
   uint32_t attempts =
       1;  ///< How often a candidate is played. A program that does not repeat exactly needs several.
   bool keeps_servers = false;            ///< The user has chosen the number of servers.
-  std::function<bool()> cancelled = {};  ///< Is asked before each run. It is how the caller limits the work.
+  std::function<bool()> cancelled = {};  ///< The shrinker asks before each run, and stops if it holds.
   /// Plays all the cases at the same time, and returns their outcomes in order. In real time, where a run
   /// mostly sleeps, this lets the shrinker try several candidates at once. It may be null.
   std::function<std::vector<Result<Outcome>>(const std::vector<TestCase>&)> play_together = {};

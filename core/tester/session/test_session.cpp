@@ -16,7 +16,7 @@ namespace {
 constexpr uint32_t kInexactAttempts = 3;
 /// A survey ends once this many seeds have run into a limit, because each of them takes seconds.
 constexpr uint64_t kMaxSlowSurveyFailures = 3;
-/// In real time, a survey ends once the runs' clocks add up to this much for each job.
+/// In real time, a survey ends once the runs' fair lengths add up to this much for each job.
 constexpr TimeUs kSurveyUsPerJob = 20'000'000;
 /// Ends shrinking if its runs keep blocking in a system call, which uses no processor time.
 constexpr auto kShrinkHangGuard = std::chrono::minutes(10);
@@ -35,10 +35,15 @@ std::vector<Result<Outcome>> play_together(const std::vector<TestCase>& cases, c
   return outcomes;
 }
 
+/// Returns a run's length without the time that a busy machine added.
+TimeUs fair_length_us(const Outcome& outcome) {
+  return outcome.simulated_us - outcome.lag_us;
+}
+
 std::chrono::microseconds longest_run_length(const std::vector<Result<Outcome>>& outcomes) {
   TimeUs longest_us = 0;
   for (const Result<Outcome>& outcome : outcomes)
-    if (outcome) longest_us = std::max(longest_us, outcome->simulated_us);
+    if (outcome) longest_us = std::max(longest_us, fair_length_us(*outcome));
   return std::chrono::microseconds(longest_us);
 }
 
@@ -126,14 +131,15 @@ void TestSession::survey(uint64_t max_seeds) {
   const uint64_t block = setting_.program.command.empty() ? kSurveyTestSeeds : kSurveyNodeSeeds;
   const uint64_t length = std::min(max_seeds, survey_length(counts.seeds, block));
   if (interrupted_ || length == counts.seeds) return;
-  const TimeUs end_us = counts.simulated_us + kSurveyUsPerJob * jobs_;
+  TimeUs played_us = 0;
   observer_.show_survey(counts.seeds, length);
   // The verdict is already known, so an error only makes the survey shorter.
   std::ignore = play_range(counts.seeds, length, deadline_, [&](const PlayedSeed& played) {
     counts.add(played.test_case.seed, played.outcome);
     observer_.show_survey(counts.seeds, length);
+    played_us += fair_length_us(played.outcome);
     return counts.slow_failures < kMaxSlowSurveyFailures &&
-           (subject_.front_end.exact || counts.simulated_us < end_us);
+           (subject_.front_end.exact || played_us < kSurveyUsPerJob * jobs_);
   });
 }
 

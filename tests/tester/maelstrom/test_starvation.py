@@ -14,6 +14,12 @@ STARVATION_S = 13  # Longer than the 10 s in which a node must answer init or re
 PAUSE_S = 26  # Longer than the 25 s of work that shrinking may do, and the survey's 20 s.
 
 
+def resume(node_files):
+    for node in node_files:
+        with contextlib.suppress(ProcessLookupError):
+            os.kill(int(node.name), signal.SIGCONT)
+
+
 @unittest.skipUnless(sys.platform == "linux", "only Linux reports the state of each thread")
 class StarvationTest(NodeTest):
     def play_starved(self, when):
@@ -23,9 +29,7 @@ class StarvationTest(NodeTest):
         process, temporary = self.start([], "--json", *self.long_case(command), *REAL_TIME)
 
         def continue_nodes():
-            for node in stopped.iterdir():
-                with contextlib.suppress(ProcessLookupError):
-                    os.kill(int(node.name), signal.SIGCONT)
+            resume(stopped.iterdir())
             return process.poll() is not None
 
         self.wait_until(lambda: any(stopped.iterdir()) or process.poll() is not None, "no node has stopped")
@@ -45,38 +49,46 @@ class StarvationTest(NodeTest):
         failure = self.failure([*MISFIT, "request", "is_starved", self.new_directory()], *REAL_TIME)
         self.assertIn("n0 has not read its standard input", failure["text"])
 
-
-class PausedCommandTest(NodeTest):
-    def play_paused(self, status, *flags):
-        """Pauses the command once its status line, which needs a terminal, shows this text."""
+    def play_paused(self, status, pauses_command, *flags):
+        """Pauses a node, and perhaps the command, once the status line shows this text. That line needs a terminal."""
         screen, terminal = os.openpty()
         self.addCleanup(os.close, screen)
         self.addCleanup(os.close, terminal)
-        process, temporary = self.start([*MISFIT, "init", "exits"], "--json", *flags, stderr=terminal)
+        stopped = self.new_directory()
+        node = [*MISFIT, "init", "is_starved", stopped, "and", "init", "exits"]
+        process, temporary = self.start(node, "--json", *flags, stderr=terminal)
         self.addCleanup(process.kill)
         shown = bytearray()
 
-        def shows_status():
-            has_ended = process.poll() is not None
+        def resume_nodes_unless(text):
+            nodes = list(stopped.iterdir())  # They are listed first, so no node that follows the text is among them.
             while select.select([screen], [], [], 0)[0]:
                 shown.extend(os.read(screen, 4096))
-            return status in shown or has_ended
+            if text and text in shown:
+                return True
+            resume(nodes)
+            return process.poll() is not None
 
-        self.wait_until(shows_status, "the status line did not appear")
-        self.assertIn(status, shown)
-        process.send_signal(signal.SIGSTOP)
+        self.wait_until(lambda: resume_nodes_unless(status), "the status line did not appear")
+        self.assertIsNone(process.poll(), shown)
+        if pauses_command:
+            process.send_signal(signal.SIGSTOP)
         time.sleep(PAUSE_S)
         process.send_signal(signal.SIGCONT)
+        self.wait_until(lambda: resume_nodes_unless(None), "the command did not end")
         return self.finish(process, temporary)
 
     def test_a_pause_cuts_neither_shrinking_nor_the_survey_short(self):
         def check(case):
-            phase, flags = case
+            phase, pauses_command, flags = case
             if phase == "shrinking":
-                outcome = self.play_paused(b"Searching for a smaller case", "--seed", 1, *flags)
+                outcome = self.play_paused(b"Searching for a smaller case", pauses_command, "--seed", 1, *flags)
                 self.assertEqual(outcome.failures[0]["shrinking"], "finished")
             else:
-                outcome = self.play_paused(b"Counting the kinds", "--no-shrink", "--seeds", 6, "--jobs", 2, *flags)
+                flags = ("--no-shrink", "--seeds", 6, "--jobs", 1, *flags)
+                outcome = self.play_paused(b"Counting the kinds", pauses_command, *flags)
                 self.assertEqual(outcome.summary["survey"]["seeds"], 6)
 
-        self.for_each([("survey", REAL_TIME), *(("shrinking", flags) for flags in TIMES)], check, at_once=3)
+        cases = [("shrinking", True, flags) for flags in TIMES]
+        cases += [("shrinking", False, REAL_TIME), ("survey", True, REAL_TIME), ("survey", False, REAL_TIME)]
+        self.for_each(cases, check, at_once=len(cases))
