@@ -5,6 +5,7 @@ import shutil
 from xml.etree import ElementTree
 
 from command import CommandTest, load_tests  # noqa: F401
+from common import PATIENCE_S
 from gradescope import grade_as_in_guide, pack_program, write_program
 from layouts import LAB, lab_files
 
@@ -33,7 +34,7 @@ class AutograderTest(CommandTest):
         self.assertIn("undefinedName", tests[1]["output"])
 
     def test_a_time_budget_ends_a_build(self):
-        go = write_program(self.scratch / "slow-go", "#!/bin/sh\nsleep 20\n")
+        go = write_program(self.scratch / "slow-go", f"#!/bin/sh\nsleep {PATIENCE_S}\n")
         outcome, problems, tests = self.grade(LAB, "--part", "log", "--time-budget", "1s", REAL_GO=str(go))
         self.assertEqual((outcome.code, problems), (2, [["unfinished"], ["unfinished"]]))
         self.assertIn("The time budget ran out", tests[0]["output"])
