@@ -66,7 +66,7 @@ class DiskThread {
   }
 
   JobQueue queue_;
-  std::future<void> worker_ = std::async(std::launch::async, [this] { work(); });
+  std::future<void> worker_ = std::async(std::launch::async, [this]() noexcept { work(); });
 };
 
 }  // namespace

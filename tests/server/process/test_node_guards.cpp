@@ -39,7 +39,7 @@ struct Server {
     if (node) node->stop();
   }
   void start() {
-    running = std::async(std::launch::async, [this] { (void)node->run(); });
+    running = std::async(std::launch::async, [this]() noexcept { (void)node->run(); });
   }
 
   Scratch scratch;

@@ -299,7 +299,8 @@ TEST_SUITE("tls") {
     REQUIRE(node.start(server_protocols()));
     const Monitor monitor(
         node, [](const NodeCore::Done& done) { done({}); }, nullptr);
-    [[maybe_unused]] const auto finished = std::async(std::launch::async, [&] { (void)node.run(); });
+    [[maybe_unused]] const auto finished =
+        std::async(std::launch::async, [&]() noexcept { (void)node.run(); });
     const std::unique_ptr<Loop, void (*)(Loop*)> stopper(&node, [](Loop* running) { running->stop(); });
 
     const auto on_node = [&](const std::function<std::string()>& get) {
