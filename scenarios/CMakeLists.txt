@@ -1,4 +1,5 @@
 # The scenarios: their files as byte arrays, and what loads and plays them.
+paxoscope_thin_archives()
 
 # First the lessons, in the order in which they are taught; then what a newcomer to the lab should meet; then whatever else is there.
 set(first_scenarios what-is-consensus replicated-state-machines majorities-and-quorums safety-liveness-flp cap-theorem

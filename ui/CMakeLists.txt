@@ -1,4 +1,5 @@
 # The command line; the screen, in Dear ImGui; and the native window around it.
+paxoscope_thin_archives()
 if(NOT EMSCRIPTEN)
   add_subdirectory(cli)
 endif()

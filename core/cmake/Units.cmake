@@ -101,6 +101,14 @@ function(paxoscope_precompile target)
   endif()
 endfunction()
 
+# If the units are divided, makes this directory's libraries refer to their objects, because copying them would be a third of an
+# edit's time. Such a library cannot be installed, and Apple's archiver cannot write one.
+function(paxoscope_thin_archives)
+  if(PAXOSCOPE_FILES_PER_UNIT AND CMAKE_SYSTEM_NAME MATCHES "^(Linux|Emscripten)$")
+    set(CMAKE_CXX_CREATE_STATIC_LIBRARY "<CMAKE_COMMAND> -E rm -f <TARGET>" "<CMAKE_AR> qcsT <TARGET> <OBJECTS>" PARENT_SCOPE)
+  endif()
+endfunction()
+
 # Makes Ninja run only as many compilers as fit in the machine's memory, or in its container's.
 function(paxoscope_limit_compilers mib_per_compiler)
   cmake_host_system_information(RESULT memory_mib QUERY TOTAL_PHYSICAL_MEMORY)
