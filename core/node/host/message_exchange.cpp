@@ -64,11 +64,12 @@ size_t MessageExchange::put_leader_first(ServerId busy_leader) {
   const ServerId leader = busy_leader != 0 ? busy_leader : deferred_for_;
   deferred_for_ = 0;
   if (leader == 0) return inbox_.size();
-  const auto others = std::ranges::stable_partition(
-      inbox_, [leader](const ReceivedMessage& received) { return received.message.from == leader; });
-  if (busy_leader == 0 || others.empty()) return inbox_.size();
+  const auto others = std::stable_partition(
+      inbox_.begin(), inbox_.end(),
+      [leader](const ReceivedMessage& received) { return received.message.from == leader; });
+  if (busy_leader == 0 || others == inbox_.end()) return inbox_.size();
   deferred_for_ = leader;
-  return inbox_.size() - others.size();
+  return static_cast<size_t>(others - inbox_.begin());
 }
 
 void MessageExchange::discard() {
