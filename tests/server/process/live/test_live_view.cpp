@@ -32,6 +32,7 @@ class Viewer {
   ~Viewer() { ::close(socket_); }
 
   [[nodiscard]] std::string status() const { return head.substr(9, 3); }
+  void rewind() { read_ = 0; }
   /// Skips to the next line that contains all of `parts`, and returns it.
   std::string line_with(const std::vector<std::string>& parts) {
     const auto end = std::chrono::steady_clock::now() + kBound;
@@ -179,23 +180,27 @@ TEST_CASE("live: a viewer that stops reading holds up no write, and later gets a
   Viewer viewer(cluster.page(1));
   viewer.line_with({"x=1"});
 
-  // About 9 MB of events, which is more than all queues on the way hold.
-  constexpr int kBatches = 30, kBatch = 1'000;
-  const std::string key(40, 'k');
+  constexpr int kBatch = 1'000;
+  const std::string key(40, 'k'), gap = R"("k":"gap")";
   std::string batch;
   for (int i = 0; i < kBatch; ++i) batch += resp::command(std::vector<std::string_view>{"GET", key});
   RedisClient client(cluster.port(1));
-  int answered = 0;
-  for (int i = 0; i < kBatches; ++i) {
-    client.send(batch);
-    for (int j = 0; j < kBatch; ++j) answered += client.reply() == "(none)";
+  // 30 batches are about 9 MB of events. That usually fills all queues on the way, but the kernel may have
+  // enlarged a socket's receive buffer.
+  for (int batches = 30; viewer.text.find(gap) == std::string::npos; batches *= 2) {
+    REQUIRE(batches <= 240);
+    int answered = 0;
+    for (int i = 0; i < batches; ++i) {
+      client.send(batch);
+      for (int j = 0; j < kBatch; ++j) answered += client.reply() == "(none)";
+    }
+    CHECK(answered == batches * kBatch);
+    await_write(cluster.port(1), "y", std::to_string(batches));
+    viewer.line_with({R"("k":"state")", concat("y=", batches)});
   }
-  CHECK(answered == kBatches * kBatch);
-  await_write(cluster.port(1), "y", "2");
-  viewer.line_with({R"("k":"gap")"});
-  // If a busy machine caused an earlier gap, the queues may never have filled, and y=2 is an ordinary event.
-  const std::string state = viewer.line_with({R"("k":"state")", R"("role":"leader")", "x=1"});
-  if (state.find("y=2") == std::string::npos) viewer.line_with({R"("k":"state")", "y=2"});
+  viewer.rewind();
+  viewer.line_with({gap});
+  viewer.line_with({R"("k":"state")", R"("role":"leader")", "x=1"});
 }
 
 TEST_CASE("live: watch needs a certificate of the cluster's authority") {
