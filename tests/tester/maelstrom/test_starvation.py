@@ -8,7 +8,7 @@ import sys
 import time
 import unittest
 
-from command import EXITS, MISFIT, REAL_TIME, TIMES, NodeTest
+from command import DEEP, EXITS, HAS_VIRTUAL_TIME, MISFIT, REAL_TIME, TIMES, NodeTest
 
 STARVATION_S = 13  # Longer than the 10 s in which a node must answer init or read its input.
 PAUSE_S = 26  # Longer than the 25 s of work that shrinking may do, and the survey's 20 s.
@@ -16,8 +16,11 @@ PAUSE_S = 26  # Longer than the 25 s of work that shrinking may do, and the surv
 
 def resume(node_files):
     for node in node_files:
-        with contextlib.suppress(ProcessLookupError):
-            os.kill(int(node.name), signal.SIGCONT)
+        with contextlib.suppress(OSError):  # The node has ended, or is not waiting yet.
+            if node.is_dir():
+                os.close(os.open(node / "pipe", os.O_WRONLY | os.O_NONBLOCK))
+            else:
+                os.kill(int(node.name), signal.SIGCONT)
 
 
 @unittest.skipUnless(sys.platform == "linux", "only Linux reports the state of each thread")
@@ -55,7 +58,8 @@ class StarvationTest(NodeTest):
         self.addCleanup(os.close, screen)
         self.addCleanup(os.close, terminal)
         stopped = self.new_directory()
-        node = [*MISFIT, "init", "is_starved", stopped, "and", "init", "exits"]
+        habit = "is_starved" if "--real-time" in flags else "blocks"
+        node = [*MISFIT, "init", habit, stopped, "and", "init", "exits"]
         process, temporary = self.start(node, "--json", *flags, stderr=terminal)
         self.addCleanup(process.kill)
         shown = bytearray()
@@ -92,3 +96,10 @@ class StarvationTest(NodeTest):
         cases = [("shrinking", True, flags) for flags in TIMES]
         cases += [("shrinking", False, REAL_TIME), ("survey", True, REAL_TIME), ("survey", False, REAL_TIME)]
         self.for_each(cases, check, at_once=len(cases))
+
+    @unittest.skipUnless(DEEP and HAS_VIRTUAL_TIME, "it needs virtual time and minutes of processor time")
+    def test_the_nodes_processor_time_does_cut_shrinking_short(self):
+        """Each run takes 15 s, and shrinking this failure needs more than two."""
+        node = [*MISFIT, "start", "computes", 3, "and", "request", "answers", '{"type": "TYPE_ok", "value": 99}']
+        outcome = self.run_plain(node, "--json", "--seed", 1, "--servers", 5)
+        self.assertEqual(outcome.failures[0]["shrinking"], "time-limit")

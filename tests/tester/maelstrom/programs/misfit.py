@@ -103,6 +103,14 @@ class Misfit(Primary):
         create_file(f"{directory}/{os.getpid()}")
         os.kill(os.getpid(), signal.SIGSTOP)
 
+    def blocks(self, directory: str) -> None:
+        """Waits until the test opens a new named pipe below `directory`. Virtual time would discard a SIGSTOP."""
+        import tempfile
+
+        pipe = f"{tempfile.mkdtemp(dir=directory)}/pipe"
+        os.mkfifo(pipe)
+        open(pipe).close()
+
     def has_child(self, sign: str, place: str = "") -> None:
         """Starts a process that ignores polite signals and the end of its input, and then creates `sign`."""
         import subprocess
@@ -125,6 +133,14 @@ class Misfit(Primary):
         while time.process_time() < float(seconds):
             pass
         self.say("has started")
+
+    def computes(self, seconds: str) -> None:
+        """Uses real processor time. Only /proc tells it, because virtual time replaces every clock."""
+        ticks = 0
+        while ticks < float(seconds) * os.sysconf("SC_CLK_TCK"):
+            sum(range(1_000_000))
+            with open("/proc/self/stat") as status:
+                ticks = int(status.read().rpartition(")")[2].split()[11])
 
     def lists_directory(self) -> None:
         self.say(f"finds {sorted(os.listdir())}")
