@@ -187,7 +187,7 @@ TEST_CASE("live: a viewer that stops reading holds up no write, and later gets a
   RedisClient client(cluster.port(1));
   // 30 batches are about 9 MB of events. That usually fills all queues on the way, but the kernel may have
   // enlarged a socket's receive buffer.
-  for (int batches = 30; viewer.text.find(gap) == std::string::npos; batches *= 2) {
+  for (int batches = 30; batches == 30 || viewer.text.find(gap) == std::string::npos; batches *= 2) {
     REQUIRE(batches <= 240);
     int answered = 0;
     for (int i = 0; i < batches; ++i) {
