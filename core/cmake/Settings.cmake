@@ -19,11 +19,13 @@ add_compile_options($<$<COMPILE_LANG_AND_ID:CXX,GNU>:${rare_collections}>)
 if(PROJECT_IS_TOP_LEVEL AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
   find_program(CCACHE ccache)
   if(CCACHE)
-    # Paths below the sources count as relative, so that one checkout profits from what another has compiled. What is new is
-    # known by the headers that the compiler names: preprocessing it first would cost Emscripten half as much as compiling.
-    if(PAXOSCOPE_SANITIZE)  # Other builds with debug information are not shared, because gdb would show the other checkout's sources.
+    # Checkouts share the sanitizers' objects, which are slow to build, although gdb may then show another checkout's sources.
+    # They share no other objects with debug information.
+    if(PAXOSCOPE_SANITIZE)
       set(any_directory CCACHE_NOHASHDIR=1)
     endif()
+    # Paths below the sources count as relative, so that one checkout profits from what another has compiled. What is new is
+    # known by the headers that the compiler names: preprocessing it first would cost Emscripten half as much as compiling.
     set(cached ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} ${any_directory} CCACHE_DEPEND=1
                CCACHE_IGNOREOPTIONS=${rare_collections} CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE})
     set(CMAKE_C_COMPILER_LAUNCHER ${cached})

@@ -227,6 +227,7 @@ Result<std::set<std::string>> import_code_files(const std::vector<std::string>& 
       return tl::unexpected<Error>(listed.error());
   confirm_index_pages(files);
   // An index page may quote a code, which should be credited to the student's own file.
+  // Clang 14 cannot compile std::ranges::stable_partition.
   std::stable_partition(files.begin(), files.end(), [](const CodeFile& file) { return !file.lms.is_index; });
   for (CodeFile& file : files) {
     std::error_code ignored;

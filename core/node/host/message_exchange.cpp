@@ -64,6 +64,7 @@ size_t MessageExchange::put_leader_first(ServerId busy_leader) {
   const ServerId leader = busy_leader != 0 ? busy_leader : deferred_for_;
   deferred_for_ = 0;
   if (leader == 0) return inbox_.size();
+  // Clang 14 cannot compile std::ranges::stable_partition.
   const auto others = std::stable_partition(
       inbox_.begin(), inbox_.end(),
       [leader](const ReceivedMessage& received) { return received.message.from == leader; });

@@ -99,7 +99,7 @@ class StarvationTest(NodeTest):
 
     @unittest.skipUnless(DEEP and HAS_VIRTUAL_TIME, "it needs virtual time and minutes of processor time")
     def test_the_nodes_processor_time_does_cut_shrinking_short(self):
-        """Each run takes 15 s, and shrinking this failure needs more than two."""
+        """Each run takes 15 s of processor time, and shrinking this failure needs more than two runs."""
         node = [*MISFIT, "start", "computes", 3, "and", "request", "answers", '{"type": "TYPE_ok", "value": 99}']
         outcome = self.run_plain(node, "--json", "--seed", 1, "--servers", 5)
         self.assertEqual(outcome.failures[0]["shrinking"], "time-limit")
