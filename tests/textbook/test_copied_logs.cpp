@@ -28,9 +28,10 @@ void check_each(Cases cases) {
 }
 
 void check_errors(Cases cases) {
-  for (const auto& [text, part] : cases) {
+  for (const auto& [typed, part] : cases) {
+    const std::string text(typed);
     const std::string result = read(text);
-    CAPTURE(std::string(text));
+    CAPTURE(text);
     CHECK_MESSAGE((result.starts_with("line ") && result.find(part) != std::string::npos), result);
   }
 }

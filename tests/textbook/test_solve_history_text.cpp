@@ -139,9 +139,10 @@ TEST_CASE("solve history: initial values") {
              {"Assumption: every variable originally holds the value zero.", "all variables start at 0"},
              {"All processes start at time 2.", "all variables start at 0"}}) {
     const auto solution = solved(text + "\nP1: W(x)a R(y)a");
-    CHECK_MESSAGE((solution ? solution->understood : solution.error().text) ==
-                      "1 process, 2 operations without times, " + expected,
-                  text);
+    const std::string typed(text);
+    CAPTURE(typed);
+    CHECK((solution ? solution->understood : solution.error().text) ==
+          "1 process, 2 operations without times, " + expected);
   }
   CHECK(solved("In a shared memory, b starts at 5.\nP1: R(a)0 R(b)5")
             .value()
@@ -151,8 +152,10 @@ TEST_CASE("solve history: initial values") {
                                            {"P1: R(x)⊥ R(x)null R(x)0", "Yes"},
                                            {"P1: W(x)0 R(x)NIL", "No"},
                                            {"P1: R(x)0 W(x)0", "Yes"},
-                                           {"initially NIL\nP1: R(x)0 W(x)0", "No"}})
-    CHECK_MESSAGE(solved(text, solve::Depth::answers).value().answers[1].verdict == verdict, text);
+                                           {"initially NIL\nP1: R(x)0 W(x)0", "No"}}) {
+    const std::string typed(text);
+    CHECK_MESSAGE(solved(typed, solve::Depth::answers).value().answers[1].verdict == verdict, typed);
+  }
 }
 
 TEST_CASE("solve history: a refusal names the line and the cause") {
@@ -214,8 +217,10 @@ TEST_CASE("solve history: a refusal names the line and the cause") {
              {"P1: W(x)a   P1: W(x)a", "line 1: P1 is named twice"},
              {"x and y are initially 1 and 2\nP1: R(x)1 R(y)2", "line 1: the initial values are unclear"},
              {"The initial value is 1 for x\nP1: R(x)1 R(y)2", "line 1: the initial values are unclear"},
-             {"x starts at 1\nx starts at 2\nP1: R(x)1", "line 2: x has two initial values"}})
-    CHECK_MESSAGE(reading(text).substr(0, error.size()) == error, text, " gives ", reading(text));
+             {"x starts at 1\nx starts at 2\nP1: R(x)1", "line 2: x has two initial values"}}) {
+    const std::string typed(text);
+    CHECK_MESSAGE(reading(typed).substr(0, error.size()) == error, typed, " gives ", reading(typed));
+  }
 }
 
 TEST_CASE("solve history: the warning names the lines with skipped text") {
@@ -223,8 +228,10 @@ TEST_CASE("solve history: the warning names the lines with skipped text") {
        Cases{{"x starts at 2.\nA: W(x)1 # a remark\n------\nB: R(x)1", ""},
              {"A: W(x)1\nB finds nothing there", "other text on line 2 was skipped"},
              {"Initially x = 2. Is it causal?\nA: W(x)1. Then it stops.\nx -> 0",
-              "other text on lines 1, 2, 3 was skipped"}})
-    CHECK_MESSAGE(solved(text).value().warning == expected, text);
+              "other text on lines 1, 2, 3 was skipped"}}) {
+    const std::string typed(text);
+    CHECK_MESSAGE(solved(typed).value().warning == expected, typed);
+  }
 }
 
 TEST_CASE("solve history: jumbled text keeps every operation or is refused") {

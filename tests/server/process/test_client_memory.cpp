@@ -189,7 +189,8 @@ TEST_SUITE("client memory") {
         {"", get + encode({"ECHO", std::string(kMiB / 8, 'e')})},
     };
     for (const auto& [first, command] : pipelines) {
-      CAPTURE(first + command.substr(0, 40));
+      const std::string beginning = first + command.substr(0, 40);
+      CAPTURE(beginning);
       Server server;
       REQUIRE(server.ask("SESSION\nONCE 2 1 SET v x NX GET\n").size() > kMiB);
       const bool lists_keys = command.find("KEYS") != std::string::npos || command.starts_with("SCAN");

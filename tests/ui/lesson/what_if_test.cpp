@@ -193,8 +193,8 @@ TEST_CASE("what if: the layout is sound at three sizes") {
           type_text(lecturer, keys);
           REQUIRE(lecturer.in_what_if());
           const std::string faults = layout_faults_of(lecturer, {width < 600 ? 240.0f : 380.0f, 11});
-          CHECK_MESSAGE(faults.empty(),
-                        concat(id, ", step ", step, ", at ", width, " after '", keys, "'\n", faults));
+          const std::string where = concat(id, ", step ", step, ", at ", width, " after '", keys, "'\n");
+          CHECK_MESSAGE(faults.empty(), where, faults);
         }
       }
     }
