@@ -206,7 +206,8 @@ TEST_CASE("importing: a code corrects the row that had a remark, and no other ro
   for (const auto& [first, correction] : {std::pair{"Name,Code\nBo,-\nAl,$1\nBo Li,", "Bo,$2"},
                                           {"Al,$1\nBo,sorry\nBo Li,", "Name,Code\nBo,here it is: $2"},
                                           {"Al: $1\nBo: ill\nBo Li\nCy: $2\nDi: $3", "Bo: $2"}}) {
-    const std::string first_import = first; // Clang 14 cannot capture a structured binding, which CAPTURE would do.
+    const std::string first_import =
+        first;  // Clang 14 cannot capture a structured binding, which CAPTURE would do.
     CAPTURE(first_import);
     Markbook book(ready_made("raft-elect"));
     REQUIRE(book.read_codes(with_codes(first)));
