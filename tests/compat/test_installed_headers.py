@@ -27,5 +27,9 @@ class InstalledHeadersTest(unittest.TestCase):
         self.assertIn("node/node.h", public_headers())
         self.assertEqual(sorted(with_includes(CORE, public_headers()) - INSTALLED), [])
 
+    def test_no_installed_header_deprecates_anything(self):
+        # A warning breaks every program that is compiled with -Werror.
+        self.assertEqual([name for name in sorted(INSTALLED) if "[[deprecated" in (CORE / name).read_text()], [])
+
     def test_no_internal_header_is_installed(self):
         self.assertEqual(sorted(INSTALLED - with_includes(CORE, public_headers())), [])

@@ -122,8 +122,6 @@ void Reporter::report_response(const std::string& operation, const traces::Clien
   trace_->report(traces::answer_event(operation, response, trace_->texts()));
 }
 
-#pragma GCC diagnostic push
-#pragma GCC diagnostic ignored "-Wdeprecated-declarations"
 std::string Reporter::asked(const std::string& members) {
   std::string operation = R"(,"op":)" + json_string_literal(next_operation());
   trace_->event("ask", operation + members);
@@ -133,7 +131,6 @@ std::string Reporter::asked(const std::string& members) {
 void Reporter::answered(const std::string& operation, const std::string& members) {
   trace_->event("answer", operation + members);
 }
-#pragma GCC diagnostic pop
 
 void Reporter::flush() {
   if (has_file_) trace_->flush();

@@ -11,11 +11,7 @@
 #include "node/live/event_feed.h"
 #include "node/live/state_reporter.h"
 #include "node/live/trace.h"
-
-namespace paxoscope::traces {
-struct ClientRequest;
-struct ClientResponse;
-}  // namespace paxoscope::traces
+#include "trace/events.h"
 
 namespace paxoscope::native {
 
@@ -62,10 +58,9 @@ class Reporter {
   void finished_write(uint64_t write);
   void applied(LogIndex index) { trace_->step(index); }
   /// Reports a client's request and returns its id. `members` are further JSON members, each after a comma.
-  [[deprecated("use report_request()")]] std::string asked(const std::string& members);
-  [[deprecated("use report_response()")]] void answered(const std::string& operation,
-                                                        const std::string& members);
-  /// The typed forms of asked() and answered(). Their types are in trace/events.h, which is not installed.
+  std::string asked(const std::string& members);
+  void answered(const std::string& operation, const std::string& members);
+  /// The typed forms of asked() and answered().
   std::string report_request(const traces::ClientRequest& request);
   void report_response(const std::string& operation, const traces::ClientResponse& response);
   /// Passes the events on. They must leave before the messages that they describe.

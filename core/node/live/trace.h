@@ -40,29 +40,29 @@ class Trace {
   Trace(Trace&&) noexcept;
   ~Trace();
 
-  // The deprecated functions take kinds and JSON members as text. The typed interface below replaces them.
+  // Some of these functions take kinds and JSON members as text. New code uses the typed interface below.
 
   /// Begins a new file, and sets an earlier one aside. Here and below, `more` holds further JSON members, each after a comma.
-  [[deprecated]] static Result<std::unique_ptr<Trace>> open(const std::string& path, const Protocol<Payload>& protocol, ServerId own,
+  static Result<std::unique_ptr<Trace>> open(const std::string& path, const Protocol<Payload>& protocol, ServerId own,
                                                             uint32_t incarnation, const std::string& more = {});
   /// Like open(), but continues the file of an earlier start with the same data directory: see prepare_trace_file().
-  [[deprecated]] static Result<std::unique_ptr<Trace>> resume(const std::string& path, const Protocol<Payload>& protocol, ServerId own,
+  static Result<std::unique_ptr<Trace>> resume(const std::string& path, const Protocol<Payload>& protocol, ServerId own,
                                                               uint32_t incarnation, uint64_t directory, const std::string& more);
 
   /// `number`: (the sender's start << 40) + which of its messages.
-  [[deprecated]] void message(const char* kind, const Envelope& message, uint64_t number, const std::string& more = {});
+  void message(const char* kind, const Envelope& message, uint64_t number, const std::string& more = {});
   /// "write", "durable": up to this one.
-  [[deprecated]] void write(const char* kind, uint64_t write);
+  void write(const char* kind, uint64_t write);
   /// Which rule moved it.
   void note(const Note& note);
   /// Entries up to here were applied.
   void step(LogIndex applied);
   /// Only what has changed since the last call.
-  [[deprecated]] void state(const Facts& facts, const std::string& more = {});
+  void state(const Facts& facts, const std::string& more = {});
   /// Makes the next state() report everything.
   void forget_state();
   /// Reports an event of any kind.
-  [[deprecated]] void event(const char* kind, const std::string& more);
+  void event(const char* kind, const std::string& more);
   /// Never waits for the reader of a pipe or a terminal. If that reader falls behind, lines are dropped until end_gap().
   void flush();
   /// If lines were dropped and the reader has caught up since, reports a gap and returns their number. The caller must then report

@@ -147,8 +147,6 @@ TEST_CASE("trace writers: a server and the simulator give the same lines for the
   }
 }
 
-#pragma GCC diagnostic push
-#pragma GCC diagnostic ignored "-Wdeprecated-declarations"
 TEST_CASE("trace writers: a program can still pass kinds and members as text") {
   const test::Scratch scratch;
   const auto trace = Trace::open(scratch.file("trace"), *server_protocols().front(), 2, 5, R"(,"title":"T")");
@@ -181,7 +179,6 @@ TEST_CASE("trace writers: a program can still report a request as text") {
   server.reporter().flush();
   CHECK(lines_in(scratch.file("trace")).back().at("label") == "L");
 }
-#pragma GCC diagnostic pop
 
 }  // namespace paxoscope::native::trace_writers_test
 
