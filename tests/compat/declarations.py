@@ -1,7 +1,8 @@
 """Lists the public names that the installed headers declare, and finds those that a later version has lost.
 
 A declaration may move to another header if the released header includes that one, and a member may move to a base
-class. Only names are compared, because a signature can change in ways that keep every caller working.
+class. Only names are compared, because a signature can change in ways that keep every caller working. A
+struct's data members are also compared as a list, because `auto [a, b] = value` and `Type{a, b}` depend on it.
 """
 
 import functools
@@ -17,6 +18,7 @@ PREPROCESSOR_LINE = re.compile(r"(?m)^\s*#(?:.*\\\n)*.*")
 DIGIT_SEPARATOR = re.compile(r"(?<=\d)'(?=[\da-fA-F]{3})")
 # The parentheses after these words are not a function's parameters.
 SPECIFIERS = {"alignas", "decltype", "explicit", "noexcept", "requires"}
+NO_DATA_MEMBER = ("class", "enum", "friend", "static", "static_assert", "struct", "using")
 
 
 class Group(list):
@@ -78,8 +80,8 @@ def without_template_arguments(statement):
     return kept
 
 
-def declared_names(statement):
-    """Returns the name of a function or an alias, or the names of variables."""
+def function_names(statement):
+    """Returns a list with the name of the function that `statement` declares, or None if it is no function."""
     for index, token in enumerate(statement[1:], 1):
         before = statement[index - 1]
         if token == "=" or is_group(token, "{"):
@@ -89,6 +91,13 @@ def declared_names(statement):
                 return token[1:2]
             is_defined_elsewhere = index > 1 and statement[index - 2] == "::"
             return [] if is_defined_elsewhere else [before]
+    return None
+
+
+def declared_names(statement):
+    """Returns the name of a function or an alias, or the names of variables."""
+    if (functions := function_names(statement)) is not None:
+        return functions
     names, in_initializer = [], False
     for before, token, following in zip([None, *statement], statement, [*statement[1:], None], strict=False):
         ends_declarator = following in (None, "=") or is_group(following, "{")
@@ -100,12 +109,28 @@ def declared_names(statement):
     return names
 
 
+def bound_members(body, is_public):
+    """Returns the members that a structured binding of a class names, or nothing if it has a hidden data member."""
+    members = []
+    for statement in map(without_template_arguments, statements(body)):
+        if statement[1:] == [":"]:
+            is_public = statement[0] == "public"
+        elif statement[:1] == ["PAXO_RELEASED_MEMBERS"]:
+            return list(filter(is_name, statement[1]))
+        elif statement and statement[0] not in NO_DATA_MEMBER and function_names(statement) is None:
+            if not is_public:
+                return []
+            members += declared_names(statement)
+    return members
+
+
 class Header:
     """The names in each scope of one header, and the classes whose members each class or alias also has."""
 
     def __init__(self, code):
         self.names = defaultdict(set)
         self.bases = defaultdict(set)
+        self.members = {}
         self.read_scope("", token_tree(code), is_public=True)
 
     def read_scope(self, scope, body, is_public):
@@ -141,6 +166,7 @@ class Header:
             self.names[inner_scope] |= enumerators
         else:
             self.bases[inner_scope] = set(filter(is_name, head[bases_from:]))
+            self.members[inner_scope] = bound_members(body, is_public=head[0] != "class")
             self.read_scope(inner_scope, body, is_public=head[0] != "class")
 
 
@@ -177,6 +203,32 @@ def describe(source: Path):
         name: {scope.removeprefix("::"): " ".join(sorted(names)) for scope, names in header.names.items() if names}
         for name, header in headers.items()
     }
+
+
+def struct_members(source: Path):
+    """Returns the data members, in order, of each installed struct that a structured binding can take apart."""
+    headers = (read_header(source / "core" / name) for name in sorted(installed_headers(source)))
+    return {
+        scope.removeprefix("::"): " ".join(members)
+        for header in headers
+        for scope, members in header.members.items()
+        if members
+    }
+
+
+def changed_structs(released, source: Path):
+    """Returns the released structs whose data members `source` has added to, removed or reordered."""
+    current = struct_members(source)
+    by_last_name = {name.rpartition("::")[2]: members for name, members in current.items()}
+    for header in installed_headers(source):  # A struct may have become an alias of another one.
+        for scope, targets in read_header(source / "core" / header).bases.items():
+            for target in targets & by_last_name.keys():
+                current.setdefault(scope.removeprefix("::"), by_last_name[target])
+    return [
+        f"{name} was [{members}], is [{current.get(name, '')}]; see core/base/released_members.h"
+        for name, members in released.items()
+        if current.get(name) != members
+    ]
 
 
 def names_in(scope, headers):

@@ -235,6 +235,7 @@ def main(source, output):
     files = {
         "interface": interface.describe(source, source / "build/native"),
         "declarations": declarations.describe(source),
+        "struct-members": declarations.struct_members(source),
         "javascript": json.loads(javascript),
         "journals": json.loads(journals),
         "layout": layout.describe(source),

@@ -137,6 +137,9 @@ class ChecksSince020(ChecksSince010):
 
 
 class ChecksSince030(ChecksSince020):
+    def test_structured_bindings_still_compile(self):
+        self.assertEqual(declarations.changed_structs(self.fixture("struct-members"), SOURCE), [])
+
     def test_a_sync_mark_still_reveals_lost_records(self):
         # A server ignores a mark that it cannot read, so opening an intact data directory does not test the mark.
         data = self.unpack("data-raft") / "d1"

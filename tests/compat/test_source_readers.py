@@ -64,6 +64,19 @@ class SourceReadersTest(unittest.TestCase):
         self.assertEqual(len(self.losses({"log.h": HEADER.replace("public:", "private:")})), 4)
         self.assertEqual(len(self.losses({"log.h": "", "other.h": HEADER})), 11)
 
+    def test_a_struct_that_grows_is_noticed_unless_it_lists_its_released_members(self):
+        struct = "struct Traffic { static constexpr int kMax = 9; int sent = 0, dropped = 0; int sum() const; %s };"
+        released = declarations.struct_members(self.source_tree({"log.h": struct % ""}))
+        self.assertEqual(released, {"Traffic": "sent dropped"})
+        for addition, changes in (
+            ("void clear() { sent = 0; }", 0),
+            ("int queued = 0;", 1),
+            ("private: int queued_ = 0;", 1),
+            ("int queued = 0; PAXO_RELEASED_MEMBERS(sent, dropped);", 0),
+        ):
+            changed = declarations.changed_structs(released, self.source_tree({"log.h": struct % addition}))
+            self.assertEqual(len(changed), changes, addition)
+
     def test_a_name_may_move_to_an_included_header_or_a_base_class(self):
         self.assertEqual(self.losses({"log.h": '#include "other.h"', "other.h": HEADER}), [])
         base = HEADER.replace("Log final", "Base")
