@@ -147,6 +147,8 @@ class Raft {
   bool lease_holds() const;
   /// Ticks that the lease lasts from now on; 0: there is none.
   uint64_t lease_ticks_left() const { return lease_holds() ? lease_end() - now_ : 0; }
+  /// Reports that the clock will stand at tick 0 for this many ticks, by which a lease that begins now is shortened.
+  void clock_starts_in(uint32_t ticks) { clock_delay_ = std::max(clock_delay_, ticks); }
   /// Rounds of heartbeats that this leader has sent, and the newest that a quorum has answered (R12).
   uint64_t round() const { return round_; }
   uint64_t confirmed_round() const { return confirmed_round_; }
@@ -343,7 +345,11 @@ class Raft {
   LeasePromise make_promise();
   void record_promise(Progress<T>& p, const LeasePromise& promise);
   uint64_t majority_promised_until() const;
-  uint64_t lease_end() const { return on(Switch::R12_promise) ? std::min(lease_until_, majority_promised_until()) : lease_until_; }
+  uint64_t lease_end() const {
+    const uint64_t end = on(Switch::R12_promise) ? std::min(lease_until_, majority_promised_until()) : lease_until_;
+    const bool began_at_tick_0 = lease_until_ <= config_.lease_ticks();
+    return began_at_tick_0 ? end - std::min<uint64_t>(end, clock_delay_) : end;
+  }
   /// Returns whether a leader's lease may rely on this server, in any term and from before a restart too.
   bool bound_by_promise() const { return on(Switch::R9_sticky) && now_ < std::max(quiet_until_, promised_until_); }
   bool committed_in_term() const {
@@ -441,6 +447,7 @@ class Raft {
   uint64_t confirmed_round_ = 0;
   static constexpr uint64_t kRoundsKept = 64;
   std::array<uint64_t, kRoundsKept> round_sent_at_{};
+  uint32_t clock_delay_ = 0;         ///< See clock_starts_in().
   uint64_t lease_until_ = 0;         ///< by this server's own configuration; lease_end() also heeds the followers
   MembershipRef commit_membership_;
   std::optional<Servers> wanted_;    ///< voters that it goes on towards

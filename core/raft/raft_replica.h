@@ -200,6 +200,7 @@ class BasicRaftReplica final
     return quorum_of(counted && index <= raft().commit_index() ? *counted : *raft().membership());
   }
   void describe(const LogWindow& window, ServerView& view) const override;
+  void clock_starts_in(uint32_t ticks) override { server_.server().clock_starts_in(ticks); }
   void fire(std::string_view timer) override {
     if (timer == "election")
       server_.server().fire_election();

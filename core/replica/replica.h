@@ -172,6 +172,9 @@ class Replica {
   virtual Result<void> set_learners(ServerSet) { return fail("this protocol does not support learners"); }
   /// Makes the next proposal or read start a ballot with this number at once. If it fails, nothing has changed.
   virtual Result<void> choose_ballot(uint32_t) { return fail("only a single-decree Paxos proposer can be given a ballot number"); }
+  /// Tells a leader that its clock has not started, and will stand still for this many ticks. A lease that it gets
+  /// meanwhile must be that much shorter.
+  virtual void clock_starts_in(uint32_t /*ticks*/) {}
 };
 
 struct Start {

@@ -319,6 +319,8 @@ void World::pump(uint32_t position, Recorder* recorder) {
   if (config_.disk.max_us > 0) start_writes(host, position, output_.write);
   const bool moved = before != std::pair(host.facts.runs, host.facts.joins);
   if (moved && !traits().timers_restart) host.tick_base_us = now_us_;  // timers that have just started count from here
+  if (host.tick_base_us > now_us_ && host.facts.leads)
+    host.server->clock_starts_in(static_cast<uint32_t>((host.tick_base_us - now_us_ + kTickUs - 1) / kTickUs));
   schedule_timer(host, position);
   if (explain_) lives_.observe(*this, host.id, output_);
   for (const News<Command>& news : output_.news)

@@ -70,11 +70,7 @@ SERVER_MUTANTS = {
         "raft-both",
         {"linearizability"},
         [
-            Edit(
-                "core/raft/raft.h",
-                "uint64_t lease_end() const { return ",
-                "uint64_t lease_end() const { return !MUTANT && ",
-            ),
+            Edit("core/raft/raft.h", "const uint64_t end = on(", "const uint64_t end = !MUTANT && on("),
             Edit(
                 "core/raft/raft.h",
                 "bool bound_by_promise() const { return ",
