@@ -40,6 +40,8 @@ class HostRuntime {
 /// The connections to the other servers, as described in io/peers.h. What arrives is passed to the host.
 class PeerNetwork {
  public:
+  static constexpr int64_t kSilenceCheckMs = 1'000;
+
   virtual ~PeerNetwork() = default;
 
   /// Keeps an outgoing connection to exactly these servers. The host's own address is among them.
@@ -56,6 +58,10 @@ class PeerNetwork {
   /// Refuses the incoming connection from that server, although its hello was admitted. If it has been
   /// refused before and is still open, closes it.
   virtual void turn_away(ServerId from, std::string_view /*reason*/) { hang_up(from); }
+  /// Keeps the outgoing connections to `peers` busy, and replaces those on which nothing has been
+  /// acknowledged during several calls. Returns the peers that have just fallen silent. Called every
+  /// kSilenceCheckMs.
+  virtual ServerSet replace_silent(ServerSet /*peers*/) { return 0; }
   /// Closes all connections for good.
   virtual void close() = 0;
 

@@ -95,6 +95,7 @@ class Peers::Sender final : public OutgoingLink, public std::enable_shared_from_
       platform::set_retransmission_timeout(used->socket().native_handle(), kDeadLinkMs);
       // A server with nothing to send would never notice that its peer has rebooted, and the peer waits for its hello.
       platform::enable_keepalive(used->socket().native_handle(), kKeepaliveSeconds);
+      self->on_dialed();
       used->greet(self->to().host, [self, used](error_code failed) {
         if (used != self->socket_) return;
         if (failed) return self->on_broken("TLS handshake failed: " + used->describe(failed));
@@ -256,6 +257,7 @@ void Peers::send_gossip(ServerId to, std::string_view message) { parts_->links.s
 PeerTraffic Peers::traffic(ServerId to) const { return parts_->links.traffic(to); }
 void Peers::hang_up(ServerId from) { parts_->links.hang_up(from); }
 void Peers::turn_away(ServerId from, std::string_view reason) { parts_->links.turn_away(from, reason); }
+ServerSet Peers::replace_silent(ServerSet peers) { return parts_->links.replace_silent(peers); }
 bool Peers::connected(ServerId to) const { return parts_->links.connected(to); }
 bool Peers::accepted(ServerId to) const { return parts_->links.accepted(to); }
 std::string Peers::problem(ServerId to) const { return parts_->links.problem(to); }

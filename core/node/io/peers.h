@@ -80,6 +80,9 @@ class Peers {
   void hang_up(ServerId from);
   /// Refuses the connection from that server, although its hello was admitted.
   void turn_away(ServerId from, std::string_view reason);
+  /// Replaces the connections to `peers` on which nothing has been acknowledged during several calls, and returns the
+  /// peers that have just fallen silent. Call it once a second, for the peers whose hello has Hello::kSince04, if the own one has it too.
+  ServerSet replace_silent(ServerSet peers);
   bool connected(ServerId to) const;
   /// Whether the connection to that server is open and the server has not refused it.
   bool accepted(ServerId to) const;

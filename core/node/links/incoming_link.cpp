@@ -22,6 +22,7 @@ void IncomingLink::on_hello_timeout() {
 }
 
 size_t IncomingLink::on_received(std::string_view bytes) {
+  if (is_open() && !answered_) acknowledge();
   size_t taken = 0;
   while (is_open() && !answered_) {
     const FoundRecord found =
@@ -82,7 +83,8 @@ bool IncomingLink::take_hello(std::string_view payload) {
   links_->hang_up(hello.id);
   from_ = hello.id;
   seed_ = hello.seed;
-  if (hello.has_format_2()) send(seed_, RecordKind::welcome, {});
+  if (hello.has_format_2()) send(seed_, RecordKind::welcome, hello.is_since_0_4() ? kAcknowledgement : "");
+  if (hello.is_since_0_4()) next_acknowledgement_ms_ = context.now_ms() + kAcknowledgementIntervalMs;
   context.connected(from_);
   return true;
 }
@@ -95,6 +97,13 @@ bool IncomingLink::take_messages(std::string_view payload) {
     if (in.good()) links_->context().receive(from_, message);
   }
   return in.good();
+}
+
+void IncomingLink::acknowledge() {
+  const int64_t now_ms = links_->context().now_ms();
+  if (now_ms < next_acknowledgement_ms_) return;
+  next_acknowledgement_ms_ = now_ms + kAcknowledgementIntervalMs;
+  send(seed_, RecordKind::welcome, kAcknowledgement);
 }
 
 void IncomingLink::answer(uint64_t seed, RecordKind kind, std::string_view payload) {

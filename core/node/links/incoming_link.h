@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "node/host/deadline.h"
 #include "node/links/link_context.h"
 
 namespace paxoscope::native {
@@ -18,6 +19,9 @@ class IncomingLink : public std::enable_shared_from_this<IncomingLink> {
  public:
   /// on_hello_timeout() is due this long after the connection was accepted.
   static constexpr int64_t kHelloTimeoutMs = 10'000;
+
+  /// Arriving bytes are acknowledged at most this often. See OutgoingLink::replace_if_silent().
+  static constexpr int64_t kAcknowledgementIntervalMs = 500;
 
   IncomingLink() = default;
   IncomingLink(const IncomingLink&) = delete;
@@ -58,12 +62,14 @@ class IncomingLink : public std::enable_shared_from_this<IncomingLink> {
   bool take_record(const Record& record);
   bool take_hello(std::string_view payload);
   bool take_messages(std::string_view payload);
+  void acknowledge();
   void send(uint64_t seed, RecordKind kind, std::string_view payload);
 
   PeerLinks* links_ = nullptr;
   ServerId from_ = 0;
   uint64_t seed_ = 0;
   uint64_t records_ = 0;
+  int64_t next_acknowledgement_ms_ = kNoDeadline;  ///< Never, unless the hello asks for them.
   bool answered_ = false;
 };
 

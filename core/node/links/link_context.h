@@ -14,6 +14,9 @@ namespace paxoscope::native {
 /// The limit for a hello, and for the record that answers it.
 inline constexpr size_t kMaxHelloBytes = 4'096;
 
+/// The payload of a welcome from a server that repeats it whenever bytes arrive. Older servers send none.
+inline constexpr std::string_view kAcknowledgement = "+";
+
 /// Peers::Host documents the callbacks. Only `gossip`, `update_hello` and `fragment` may be empty.
 struct LinkContext {
   using JoinReply = std::function<void(RecordKind kind, std::string_view payload)>;

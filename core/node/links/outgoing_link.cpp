@@ -27,7 +27,7 @@ bool OutgoingLink::accepted() const {
   constexpr int64_t kRefusalWaitMs = 500, kRepeatedRefusalWaitMs = 10'000;
   const bool expects_refusal = !problem_.empty() && own_.has_format_2();  // Only that format gets a welcome.
   const int64_t wait_ms = expects_refusal ? kRepeatedRefusalWaitMs : kRefusalWaitMs;
-  return connected_ && (welcomed_ || context_.now_ms() >= greeted_ms_ + wait_ms);
+  return connected_ && (welcomed_ || (!was_silent_ && context_.now_ms() >= greeted_ms_ + wait_ms));
 }
 
 void OutgoingLink::close() {
@@ -65,6 +65,16 @@ void OutgoingLink::send_apart(RecordKind kind, std::string_view payload) {
   write();
 }
 
+bool OutgoingLink::replace_if_silent() {
+  if (!awaits_answers_) return false;
+  if (++silent_checks_ <= kMaxSilentChecks) {
+    if (!writing_) send_apart(RecordKind::messages, {});
+    return false;
+  }
+  retry();
+  return !std::exchange(was_silent_, true);
+}
+
 void OutgoingLink::write() {
   if (writing_ || queue_.empty()) return;
   messages_in_write_ = traffic_.queued;
@@ -84,7 +94,7 @@ void OutgoingLink::on_connected() {
   if (context_.update_hello) context_.update_hello(own_);
   records_ = 1;
   queue_ = hello_record(own_);
-  connected_ = true;
+  connected_ = awaits_answers_ = true;
   greeted_ms_ = context_.now_ms();
   if (problem_.empty()) retry_ms_ = kFirstRetryMs;
   write();
@@ -104,8 +114,10 @@ void OutgoingLink::on_broken(std::string problem) {
   retry();
 }
 
-/// The server sends only a welcome or a refusal.
+/// The server sends only a welcome or a refusal. It repeats the welcome as an acknowledgement.
 void OutgoingLink::on_received(std::string_view bytes) {
+  silent_checks_ = 0;
+  was_silent_ = false;
   answer_.append(bytes);
   for (;;) {
     const FoundRecord found = find_record(answer_, own_.seed, kMaxHelloBytes);
@@ -118,13 +130,15 @@ void OutgoingLink::on_received(std::string_view bytes) {
     }
     if (!whole || found.record.kind != RecordKind::welcome) return retry();
     welcomed_ = true;
+    awaits_answers_ = found.record.payload == kAcknowledgement;
     answer_.erase(0, found.bytes);
   }
 }
 
 void OutgoingLink::reset() {
   disconnect();
-  connected_ = welcomed_ = writing_ = false;
+  connected_ = welcomed_ = writing_ = awaits_answers_ = false;
+  silent_checks_ = 0;
   batch_.clear();
   largest_in_batch_ = 0;
   queue_.clear();

@@ -18,6 +18,9 @@ std::string hello_record(const Hello& hello);
 /// socket or timer after disconnect().
 class OutgoingLink {
  public:
+  /// The silence is counted in checks, so a pause of this process does not add to it.
+  static constexpr uint32_t kMaxSilentChecks = 10;
+
   /// `context` must stay alive until close().
   OutgoingLink(const LinkContext& context, Hello own, ServerAddress to);
   OutgoingLink(const OutgoingLink&) = delete;
@@ -33,6 +36,11 @@ class OutgoingLink {
   void flush();
   /// Sends a record of its own, after the messages that are queued.
   void send_apart(RecordKind kind, std::string_view payload);
+
+  /// A proxy or a firewall can keep a connection open and discard its bytes, which TCP does not notice. This
+  /// dials again once the server has sent nothing during kMaxSilentChecks calls, and otherwise gives it
+  /// something to acknowledge. Returns true at the first replacement since the server last answered.
+  bool replace_if_silent();
 
   [[nodiscard]] const ServerAddress& to() const { return to_; }
   [[nodiscard]] bool connected() const { return connected_; }
@@ -53,6 +61,8 @@ class OutgoingLink {
   /// Closes the socket and cancels the timer.
   virtual void disconnect() = 0;
 
+  /// The socket is connected, but a TLS handshake comes before on_connected().
+  void on_dialed() { awaits_answers_ = true; }
   void on_connected();
   /// Nothing listens at the address.
   void on_unreachable();
@@ -75,6 +85,7 @@ class OutgoingLink {
   bool closed_ = false;
   int64_t retry_ms_ = kFirstRetryMs;
   std::string problem_;
+  bool was_silent_ = false;  ///< A silent connection was replaced, and the server has sent nothing since.
   PeerTraffic traffic_;
 
   // The current connection.
@@ -82,6 +93,8 @@ class OutgoingLink {
   bool welcomed_ = false;
   bool writing_ = false;
   int64_t greeted_ms_ = 0;
+  bool awaits_answers_ = false;  ///< False while dialing, and if the server sends no acknowledgements.
+  uint32_t silent_checks_ = 0;
   uint64_t records_ = 0;
   uint64_t messages_in_write_ = 0;  ///< While `writing_`.
   size_t largest_in_batch_ = 0;

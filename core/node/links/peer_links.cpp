@@ -57,6 +57,13 @@ void PeerLinks::turn_away(ServerId from, std::string_view reason) {
   if (link) link->answered_ ? link->close() : link->answer(link->seed_, RecordKind::refusal, reason);
 }
 
+ServerSet PeerLinks::replace_silent(ServerSet peers) {
+  ServerSet replaced = 0;
+  for (const auto& link : outgoing_)
+    if (contains(peers, link->to().id) && link->replace_if_silent()) replaced |= server_bit(link->to().id);
+  return replaced;
+}
+
 void PeerLinks::close() {
   for (const auto& link : std::exchange(outgoing_, {})) link->close();
   for (const auto& link : std::exchange(incoming_, {})) link->close();

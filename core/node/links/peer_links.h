@@ -36,6 +36,7 @@ class PeerLinks final : public PeerNetwork {
   void send_gossip(ServerId to, std::string_view message) override;
   void hang_up(ServerId from) override;
   void turn_away(ServerId from, std::string_view reason) override;
+  ServerSet replace_silent(ServerSet peers) override;
   void close() final;
 
   [[nodiscard]] bool connected(ServerId to) const override;
