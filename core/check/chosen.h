@@ -106,7 +106,7 @@ class ChosenLog {
   AcceptedLog accepted_at(const World& world, size_t position) const;
   uint64_t identity_at(const World& world, const Round& round, LogIndex index) const;
 
-  Quorum first_;                 ///< of the first configuration, which alone may have sizes of its own
+  Quorum first_;                 ///< of the first configuration, whose sizes no disk records
   std::vector<Server> servers_;  ///< position = World::hosts()
   std::vector<Round> rounds_;    ///< ascending
   MemorySequence<Entry> entries_;

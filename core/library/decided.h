@@ -22,8 +22,11 @@ struct Normal {
 /// A completed reconfiguration. Later entries belong to the new configuration.
 struct StopSign {
   LogIndex index = 0;
-  ConfigurationId config_id = 0;  ///< The id of the new configuration.
-  std::vector<ServerId> nodes;    ///< Its members, in ascending order.
+  ConfigurationId config_id = 0;      ///< The id of the new configuration.
+  std::vector<ServerId> nodes;        ///< Its members, in ascending order.
+  ConfigurationOptions options = {};  ///< Its quorum sizes and metadata.
+
+  PAXO_RELEASED_MEMBERS(index, config_id, nodes);
 };
 
 /// Stands for normal entries that were compacted before this replica could deliver them. The application
@@ -36,7 +39,7 @@ struct Snapshot {
 };
 
 inline StopSign stop_sign(LogIndex index, const paxoscope::StopSign& stop) {
-  StopSign result{index, stop.next, {}};
+  StopSign result{index, stop.next, {}, stop.options};
   for (const ServerId node : servers_in(stop.members)) result.nodes.push_back(node);
   return result;
 }
@@ -86,3 +89,5 @@ void collect_decided(const StorageType& storage, LogIndex& cursor, std::vector<D
 }
 
 }  // namespace paxoscope::omnipaxos
+
+PAXO_RELEASED_MEMBER_COUNT(paxoscope::omnipaxos::decided::StopSign, 3);

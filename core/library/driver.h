@@ -48,7 +48,8 @@ class Driver {
     /// Persists what has changed since the previous write, on any thread, and calls `done` then or later. The
     /// next write starts only after that. Asynchronous storage needs either this callback or `write`.
     std::function<void(StorageChanges<T> changes, WriteDone done)> write_changes = {};
-    /// Reports the failed write that stops the driver, before the remaining futures complete.
+    /// Reports the failed write that stops the driver, before the remaining futures complete. It also
+    /// reports once if Paxos::check_delivery() fails, which does not stop the driver.
     std::function<void(const Error&)> error = {};
     /// `decided` starts after this index, which the application applied before a restart. If it is not set,
     /// a stored log is delivered after the first post() or proposal, or after one election timeout, so that
@@ -86,17 +87,33 @@ class Driver {
   }
 
   /// Proposes that `new_cluster` takes over. The future resolves at the index of the stop-sign.
-  AppendFuture reconfigure(const std::vector<ServerId>& new_cluster) {
+  AppendFuture reconfigure(const std::vector<ServerId>& new_cluster) { return reconfigure(new_cluster, 0); }
+
+  /// The same with a first leader, unless that is 0, and with flexible quorums or metadata.
+  AppendFuture reconfigure(const std::vector<ServerId>& new_cluster, ServerId first_leader,
+                           const ConfigurationOptions& options = {}) {
     const Result<ServerSet> members = Replica::member_set(new_cluster);
+    const Ballot named{first_leader != 0 ? 1U : 0U, 0, first_leader};
     return propose(
-        [this, members]() -> Proposed {
+        [this, members, first_leader, options]() -> Proposed {
           if (!members) return tl::unexpected<Error>(members.error());
-          return async_.reconfigure(T{}, *members);
+          return async_.reconfigure_with_options(T{}, *members, first_leader, options);
         },
-        [this, valid = members && *members != 0 && count_of(*members) <= kMaxServers] {
+        [this, stop = StopSign{0, members.value_or(0), named, options.metadata, options}] {
           const Replica& replica = async_.server();
-          return valid && (is_busy() || replica.proposer().stop_waiting() || replica.values().stop);
+          return validate(stop, replica.config().switches) &&
+                 (is_busy() || replica.proposer().stop_waiting() || replica.values().stop);
         });
+  }
+
+  /// Calls `callback` on the driver's thread with the current leader, if there is one, and after each change.
+  /// It replaces an earlier callback. Returns false if the driver has stopped.
+  bool on_leader_change(std::function<void(const Leader&)> callback) {
+    return queue_->push([this, callback = std::move(callback)] {
+      leader_changed_ = callback;
+      (void)async_.server().take_leader_change();
+      if (const Leader leader = async_.server().leader(); leader.ballot && callback) callback(leader);
+    });
   }
 
   /// Takes the bytes that another driver gave to `send`. Bytes that do not decode are ignored.
@@ -119,11 +136,11 @@ class Driver {
 
   /// Stops the driver and waits for its thread, after which every future has completed and no callback runs.
   /// In a callback it only requests the stop. Returns the error of a failed write, which also stops the
-  /// driver.
+  /// driver, or else that of Paxos::check_delivery().
   Result<void> stop() {
     queue_->close();
     if (std::this_thread::get_id() != thread_id_) std::call_once(joined_, [this] { thread_.join(); });
-    return write_result_;
+    return write_result_ ? delivery_ : write_result_;
   }
 
  private:
@@ -221,6 +238,9 @@ class Driver {
     while (!stopped_) {
       async_.pump();
       if (last >= first_delivery_) deliver();
+      if (leader_changed_)
+        if (const std::optional<Leader> leader = async_.server().take_leader_change())
+          leader_changed_(*leader);
       start_write();
       const std::chrono::microseconds until_timer(async_.until_timer_us());
       const JobQueue::Batch batch = queue_->take(last + until_timer);
@@ -239,13 +259,21 @@ class Driver {
   /// Delivers decided entries first, so that whoever waits for a future finds its entry applied.
   void deliver() {
     // A late call of Paxos::resume_after() must not make the application apply an entry twice.
-    for (const Decided<T>& entry : async_.server().get_decided_entries()) {
+    for (const Decided<T>& entry : take_decided()) {
       const LogIndex index = decided_index_of(entry);
       if (index <= delivered_) continue;
       delivered_ = index;
       if (callbacks_.decided) callbacks_.decided(entry);
     }
     for (auto& [future, result] : std::exchange(completed_, {})) future.complete(std::move(result));
+  }
+
+  /// Reports a removed server's missing entries before its stop-sign, which would look like a clean end.
+  std::vector<Decided<T>> take_decided() {
+    std::vector<Decided<T>> entries = async_.server().get_decided_entries();
+    const bool was_whole = std::exchange(delivery_, async_.server().check_delivery()).has_value();
+    if (was_whole && !delivery_ && callbacks_.error) callbacks_.error(delivery_.error());
+    return entries;
   }
 
   void start_write() {
@@ -284,6 +312,8 @@ class Driver {
   Result<void> write_result_;
   Clock::time_point first_delivery_;  ///< Nothing is delivered earlier; see Callbacks::resume_after.
   LogIndex delivered_ = 0;
+  std::function<void(const Leader&)> leader_changed_;
+  Result<void> delivery_;  ///< The last result of Paxos::check_delivery().
   bool stopped_ = false;
   std::shared_ptr<JobQueue> queue_ = std::make_shared<JobQueue>();
   std::latch constructed_{1};

@@ -16,6 +16,13 @@
 
 namespace paxoscope::omnipaxos {
 
+/// The leader as one replica sees it.
+struct Leader {
+  ConfigurationId configuration = 0;
+  Ballot ballot = {};  ///< `ballot.server` leads. It is 0 if the replica knows of no leader.
+  bool operator==(const Leader&) const = default;
+};
+
 /// A replica with entries of type T, which must be copyable and default-constructible. The host passes it
 /// messages and ticks, and fetches outgoing messages and decided entries. It inherits tick(),
 /// propose_normal(), completed(), is_leader() and the rest from Service. A replica and its messages belong to
@@ -88,6 +95,8 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
     Base::handle(message);
     if (std::holds_alternative<Segment<T>>(message.body) && skips_stop_sign())
       snapshot_write_ = this->written();
+    // A gap that it got as a removed server must be found before it may become a member again.
+    if (this->instance() == nullptr && is_trimmed(this->storage().snapshot)) buffer_decided();
     if (message.to != this->config().pid || message.configuration != this->configuration() ||
         this->instance() == nullptr)
       return;
@@ -122,15 +131,41 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
     return settled;
   }
 
+  using Base::propose_configuration;
   using Base::propose_reconfiguration;
   /// Proposes that `new_cluster` takes over. It has succeeded once get_decided_entries() returns the
   /// stop-sign. If `first_leader` is not 0, that member leads the new configuration without a prepare phase.
   Result<uint64_t> propose_reconfiguration(const std::vector<ServerId>& new_cluster,
                                            ServerId first_leader = 0) {
+    return propose_configuration(new_cluster, first_leader, {});
+  }
+
+  /// The same with flexible quorums or metadata, which every member receives with the stop-sign.
+  Result<uint64_t> propose_configuration(const std::vector<ServerId>& new_cluster, ServerId first_leader,
+                                         ConfigurationOptions options) {
     const Result<ServerSet> members = member_set(new_cluster);
     if (!members) return tl::unexpected<Error>(members.error());
-    if (first_leader > kMaxServerId) return fail("the named leader must be a member");
-    return Base::propose_reconfiguration(T{}, *members, first_leader);
+    return Base::propose_configuration(T{}, *members, first_leader, std::move(options));
+  }
+
+  /// Returns the leader that this replica is synchronized with or reaches through a relay. It may have failed
+  /// or been replaced since.
+  [[nodiscard]] Leader leader() const {
+    return {this->configuration(), this->instance() != nullptr ? this->instance()->leader() : Ballot{}};
+  }
+  /// Returns leader() if it has changed since the last call.
+  std::optional<Leader> take_leader_change() {
+    const Leader now = leader(), before = std::exchange(reported_leader_, now);
+    return now != before && (now.ballot || before.ballot) ? std::optional(now) : std::nullopt;
+  }
+
+  /// Fails if this server was removed and the entries that its application lacks have been trimmed (C9). From
+  /// then on, get_decided_entries() returns only stop-signs.
+  [[nodiscard]] Result<void> check_delivery() const {
+    if (first_missing_ == 0) return {};
+    return fail(concat("this server was removed, and the entries from index ", first_missing_,
+                       " on were trimmed before it delivered them; its application's state is incomplete, "
+                       "so read the state from a member"));
   }
 
   /// Converts server ids to a set. Fails if an id is out of range or repeated.
@@ -171,10 +206,11 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
   /// beginning, which suits an application that rebuilds its state in memory.
   void resume_after(LogIndex index) {
     // The log may have been compacted since the buffered entries were taken from it.
-    const bool is_buffered = index >= returned_ && index <= cursor_;
+    const bool is_buffered = first_missing_ == 0 && index >= returned_ && index <= cursor_;
     std::erase_if(decided_,
                   [&](const Decided<T>& entry) { return !is_buffered || decided_index_of(entry) <= index; });
     if (!is_buffered) cursor_ = index;
+    first_missing_ = 0;
     returned_ = index;
   }
 
@@ -247,10 +283,7 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
   LogIndex deliverable() const { return std::max(cursor_, this->decided_index()); }
 
   /// Requires a running configuration.
-  typename RelayedEntries<T>::Position position() const {
-    return {this->config().pid, this->configuration(), this->instance()->paxos().route().next,
-            this->instance()->election().round(), deliverable()};
-  }
+  typename RelayedEntries<T>::Position position() const { return relayed_.position_of(*this, deliverable()); }
 
   /// Asks for the entries that a relay has just reported as decided. A stop-sign needs no request: the
   /// members of the next configuration announce it, and hand over the whole log.
@@ -280,7 +313,27 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
   /// An application that resumed after such a stop-sign would otherwise miss the entries before it.
   bool awaits_snapshot_write() const { return this->storage().state.durable() < snapshot_write_; }
 
-  void buffer_decided() { collect_decided<T>(this->storage(), cursor_, decided_); }
+  void buffer_decided() {
+    const LogIndex next = cursor_ + 1;
+    const size_t buffered = decided_.size();
+    collect_decided<T>(this->storage(), cursor_, decided_);
+    if (this->instance() == nullptr || first_missing_ != 0) withhold_gap(buffered, next);
+  }
+
+  /// Drops a removed server's snapshot without a state, which check_delivery() reports instead, and the
+  /// entries that would be applied over that gap. `decided_[first]` covers the entries from `index` on.
+  void withhold_gap(size_t first, LogIndex index) {
+    size_t kept = first;
+    for (size_t position = first; position < decided_.size(); ++position) {
+      Decided<T>& entry = decided_[position];
+      if (const auto* snapshot = std::get_if<decided::Snapshot<T>>(&entry))
+        first_missing_ = snapshot->state ? 0 : first_missing_ != 0 ? first_missing_ : index;
+      if (first_missing_ != 0 && !std::holds_alternative<decided::StopSign>(entry)) continue;
+      if (kept != position) decided_[kept] = std::move(entry);
+      ++kept;
+    }
+    decided_.resize(kept);
+  }
 
   std::shared_ptr<Logger> log_file_;
   std::vector<MessageType> outgoing_;
@@ -290,6 +343,8 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
   uint64_t snapshot_write_ = 0;       ///< Nothing is delivered until this write is durable.
   std::vector<Settled> undelivered_;  ///< Settled proposals that take_settled() has not returned yet.
   RelayedEntries<T> relayed_;
+  LogIndex first_missing_ = 0;  ///< See check_delivery().
+  Leader reported_leader_;
 };
 
 }  // namespace paxoscope::omnipaxos

@@ -119,6 +119,12 @@ class Async {
     if (stopped_) return fail("this server has stopped");
     return taken(server_.propose_reconfiguration(placeholder, members, named_leader, std::move(metadata)));
   }
+  /// The same with the options of Service::propose_configuration().
+  Result<Future> reconfigure_with_options(const Entry& placeholder, ServerSet members, ServerId named_leader,
+                                          ConfigurationOptions options) {
+    if (stopped_) return fail("this server has stopped");
+    return taken(server_.propose_configuration(placeholder, members, named_leader, std::move(options)));
+  }
   void handle(const MessageType& message) {
     if (stopped_) return;
     server_.handle(message);

@@ -41,6 +41,9 @@ std::optional<Ballot> BallotLeaderElection::end_round(const Ballot& promised, No
   promised_before_ = promised_now_;
   promised_now_ = promised;
   floor_ = on(Switch::P9_promise) ? promised : Ballot{};
+  one_way_links_.end_round(promised_before_.server);
+  const Ballot elected_before = leader_;
+  const bool has_grace = grace_.end_round(leader_, replied_ballot(leader_.server));
   const bool was_connected = quorum_connected_;
   heard_count_ = 1;
   for (const Heard& heard : this_round_) heard_count_ += heard.replied ? 1 : 0;
@@ -77,6 +80,8 @@ std::optional<Ballot> BallotLeaderElection::end_round(const Ballot& promised, No
   if (PAXO_IF(lines_, "round.lost", !top || top < leader_, "{} < {}", top, leader_)) {
     if (PAXO_IF(lines_, "round.wait", disk_stalled_ || (config_.calm_takeover && neighbour_hears_leader()),
                 ""))
+      return std::nullopt;
+    if (PAXO_RULE(lines_, "round.grace", on(Switch::C6_grace), has_grace && leader_ == elected_before, ""))
       return std::nullopt;
     const Ballot raised{leader_.n + 1, config_.priority, config_.pid};
     if (!PAXO_STEP(lines_, "round.raise", on(Switch::B3_raise), true, "{} → {}", ballot_, raised))
@@ -150,6 +155,27 @@ void BallotLeaderElection::set_disk_stalled(bool stalled, Notes& notes) {
               {note_boolean("disk stalled", stalled)});
 }
 
+void BallotLeaderElection::set_priority(uint32_t priority) {
+  config_.priority = priority;
+  // A leader whose ballot changed would have to prepare again, or would look lost to its followers.
+  if (ballot_ != leader_) ballot_.priority = std::max(ballot_.priority, priority);
+}
+
+Ballot BallotLeaderElection::take_over(const Ballot& promised) {
+  Ballot highest = std::max({ballot_, leader_, refused_, promised});
+  for (const auto* round : {&last_round_, &this_round_})
+    for (const Heard& heard : *round) highest = std::max({highest, heard.ballot, heard.path});
+  leader_ = ballot_ = {highest.n + 1, config_.priority, config_.pid};
+  tell("takes over on request with ballot ", ballot_);
+  return leader_;
+}
+
+std::optional<Ballot> BallotLeaderElection::replied_ballot(ServerId peer) const {
+  const int position = position_of(peer);
+  if (position < 0 || !this_round_[static_cast<size_t>(position)].replied) return std::nullopt;
+  return this_round_[static_cast<size_t>(position)].ballot;
+}
+
 int BallotLeaderElection::position_of(ServerId server) const {
   for (size_t i = 0; i < config_.peers.size(); ++i)
     if (config_.peers[i] == server) return static_cast<int>(i);
@@ -187,6 +213,8 @@ void BallotLeaderElection::handle_reply(ServerId from, const HeartbeatReply& rep
   const int position = position_of(from);
   PAXO_LINE(lines_, "heartbeat-reply.on", "{}, {}, {}", reply.round, reply.ballot, reply.quorum_connected);
   if (position < 0) return;
+  one_way_links_.record_reply(from);
+  grace_.record_heartbeat(from);
   if (PAXO_IF(lines_, "heartbeat-reply.late", reply.round != round_, "{} ≠ {}", reply.round, round_))
     return notice_late_reply(from, reply);
   PAXO_LINE(lines_, "heartbeat-reply.keep", "{}", line_server(from));
@@ -195,6 +223,12 @@ void BallotLeaderElection::handle_reply(ServerId from, const HeartbeatReply& rep
   const auto replies = std::count_if(this_round_.begin(), this_round_.end(), [](const Heard& heard) { return heard.replied; });
   if (quorum_period_ == 0 && static_cast<uint32_t>(replies) + 1 >= config_.election_quorum())
     quorum_period_ = elapsed_ / config_.election_ticks + 1;
+}
+
+void BallotLeaderElection::record_request(ServerId from) {
+  if (position_of(from) < 0) return;
+  one_way_links_.record_request(from);
+  grace_.record_request(from);
 }
 
 bool BallotLeaderElection::heard_owner_of(const Ballot& ballot) const {

@@ -27,11 +27,13 @@ Result<void> validate_members(const Config& config) {
   return {};
 }
 
-Result<void> validate_quorums(const Config& config) {
-  const uint32_t members = config.members();
-  if (config.prepare_quorum() > members || config.accept_quorum() > members)
+/// A size of 0 is a majority.
+Result<void> validate_quorums(uint32_t read_quorum, uint32_t write_quorum, uint32_t members, const SwitchSet& switches) {
+  const uint32_t read = read_quorum != 0 ? read_quorum : members / 2 + 1;
+  const uint32_t write = write_quorum != 0 ? write_quorum : members / 2 + 1;
+  if (read > members || write > members)
     return fail(concat("read_quorum and write_quorum cannot exceed the number of members (", name(members), ")"));
-  if (config.prepare_quorum() + config.accept_quorum() <= members && on(config.switches, Switch::P3_intersect))
+  if (read + write <= members && on(switches, Switch::P3_intersect))
     return fail(concat("read_quorum + write_quorum must exceed the number of members (", name(members),
                         "), or the quorums would not intersect"));
   return {};
@@ -49,6 +51,15 @@ Result<void> validate_named_leader(const Config& config) {
 }
 
 }  // namespace
+
+Result<void> validate(const StopSign& stop, const SwitchSet& switches) {
+  const uint32_t members = count_of(stop.members);
+  if (members == 0 || members > kMaxServers) return fail("a configuration must have 1 to 16 members");
+  if (stop.named && (stop.named.server > kMaxServerId || !contains(stop.members, stop.named.server)))
+    return fail("the named leader must be a member");
+  if (std::max(stop.metadata.size(), stop.options.metadata.size()) > 256) return fail("metadata is limited to 256 bytes");
+  return validate_quorums(stop.options.read_quorum, stop.options.write_quorum, members, switches);
+}
 
 Result<Config> Config::with(ConfigurationId configuration, ServerId pid, std::vector<ServerId> peers,
                             const Ballot& skip_prepare_use_leader, Logger* logger, std::string log_file_path) {
@@ -71,7 +82,8 @@ Result<void> validate(const Config& config) {
   if (config.max_waiting == 0) return fail("max_waiting must be at least 1");
   if (config.mark_step == 0) return fail("mark_step must be at least 1");
   if (config.relay_hops > 7) return fail("relay_hops must be at most 7");
-  if (Result<void> valid = validate_quorums(config); !valid) return valid;
+  if (Result<void> valid = validate_quorums(config.read_quorum, config.write_quorum, config.members(), config.switches); !valid)
+    return valid;
   return validate_named_leader(config);
 }
 

@@ -10,6 +10,7 @@
 #include "base/rules.h"
 #include "base/types.h"
 #include "replica/line_tracer.h"
+#include "storage/stop_sign.h"
 
 namespace paxoscope::omnipaxos {
 
@@ -64,5 +65,7 @@ struct Config {
 
 /// A sentence for the first thing that is wrong, or nothing.
 Result<void> validate(const Config& config);
+/// Fails if no configuration could run as `stop` describes it.
+Result<void> validate(const StopSign& stop, const SwitchSet& switches);
 
 }  // namespace paxoscope::omnipaxos

@@ -26,15 +26,18 @@ struct LogEntry {
   Standing standing = Standing::undecided;
   T entry{};                ///< For a stop-sign: its placeholder.
   SnapshotRef<T> snapshot;  ///< Set if `standing` is `snapshotted`.
-  StopSignRef stop;         ///< Set for a stop-sign. It has no metadata once its configuration is sealed.
+  StopSignRef stop;         ///< Set for a stop-sign. Once it is sealed, only its options' metadata remains.
   bool decided = false;
 };
 
-/// Returns the stop-sign that ended `values.sealed[position]`, without its metadata, which is not kept.
+/// Returns the stop-sign that ended `values.sealed[position]`.
 inline StopSign sealed_stop_sign(const PaxosValues& values, size_t position) {
   const ConfigurationId next = values.sealed[position].id + 1;
-  if (position + 1 == values.sealed.size()) return {next, values.members, values.named, {}};
-  return {next, values.sealed[position + 1].members, values.sealed[position + 1].named, {}};
+  const ConfigurationOptions& options = values.sealed[position].options;
+  if (position + 1 == values.sealed.size())
+    return {next, values.members, values.named, options.metadata, options};
+  const SealedConfiguration& following = values.sealed[position + 1];
+  return {next, following.members, following.named, options.metadata, options};
 }
 
 /// Returns the stop-sign at `index`, or null if there is none.

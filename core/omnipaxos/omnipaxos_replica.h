@@ -8,6 +8,7 @@
 
 #include "kinds/kinds.h"
 #include "omnipaxos/preload.h"
+#include "omnipaxos/relayed_fetch.h"
 #include "omnipaxos/service.h"
 #include "replica/coded.h"
 #include "replica/command.h"
@@ -60,8 +61,13 @@ class BasicOmniPaxosDurable : public CodedDurable<T, BasicOmniPaxosDurable<T>, o
     const PaxosValues& values = storage().state.values();
     const LogIndex sealed = values.sealed.empty() ? 0 : values.sealed.back().sealed_length;
     if (values.configuration == 0) return {{0, 0, 0, 0}, 0, sealed, {}};
+    const uint32_t chosen = chosen_quorums(values.configuration).write;
     return {epoch_of(values.accepted, values.configuration), storage().log.length(), sealed,
-            {values.configuration, values.members, majority_of(values.members), 0, 0}};
+            {values.configuration, values.members, chosen != 0 ? chosen : majority_of(values.members), 0, 0}};
+  }
+  QuorumSizes chosen_quorums(ConfigurationId id) const override {
+    const ConfigurationOptions* options = options_of(id, storage().state.values().sealed);
+    return options != nullptr ? QuorumSizes{options->read_quorum, options->write_quorum} : QuorumSizes{0, 0};
   }
   void configurations(std::vector<Configuration>& out) const override {
     const PaxosValues& values = storage().state.values();
@@ -107,11 +113,20 @@ class BasicOmniPaxosReplica
   using Base = typename BasicOmniPaxosReplica::CodedReplica;
 
   BasicOmniPaxosReplica(omnipaxos::Service<T> service, const Start& start)
-      : Base(std::move(service), start), first_write_quorum_(first_quorums(start).write) {}
+      : Base(std::move(service), start),
+        first_write_quorum_(first_quorums(start).write),
+        priority_bonus_(server_.config().priority - start.options.priority) {}
 
   void tick(uint32_t ticks) override { pass_ticks(server_, ticks); }
   Result<uint64_t> propose(const T& entry) override {
     return server_.propose_normal(entry);
+  }
+  void deliver(const Envelope& envelope) override {
+    const auto& message = envelope.letter.template as<omnipaxos::Message<T>>();
+    server_.handle(message);
+    if (std::holds_alternative<omnipaxos::SegmentRequest>(message.body) ||
+        std::holds_alternative<omnipaxos::Segment<T>>(message.body)) [[unlikely]]
+      handle_fetch(message);
   }
   void take(Output<T>& out) override {
     // By CancelReason; {0} is the ballot.
@@ -123,6 +138,11 @@ class BasicOmniPaxosReplica
         "a leader rejected its ballot {0}, and the rejection was treated as final",
         "the leader of ballot {0} has trimmed the log that a new member would need",
     };
+    if (fetch_.wanted() > applied_ && server_.instance() != nullptr) [[unlikely]] {
+      Outbox requests;
+      fetch_.request(fetch_position(), requests);
+      server_.send(std::move(requests));
+    }
     Base::take(out);
     if (this->explains_) tell_placed(out.news);
     if (!server_.proposer().has_settled()) return;
@@ -178,7 +198,8 @@ class BasicOmniPaxosReplica
       aims.place = values.configuration;
       aims.suspects = election.silent_peers();
       aims.stands = epoch_of(election.ballot(), values.configuration);
-      if (election.leader()) aims.follows = epoch_of(election.leader(), values.configuration);
+      const Ballot follows = std::max(election.leader(), running->paxos().route().ballot);
+      if (follows) aims.follows = epoch_of(follows, values.configuration);
     } else if (const auto* joining = server_.joining()) {
       aims.place = joining->next.configuration;
     }
@@ -193,8 +214,10 @@ class BasicOmniPaxosReplica
         members = sealed->members;
         id = sealed->id;
       }
-    const bool own = id == 1 && first_write_quorum_ != 0;
-    return {id, members, own ? first_write_quorum_ : majority_of(members), 0, 0};
+    // A removed server runs no configuration, but knows the one that has taken over.
+    const ConfigurationId known = id == 0 && !values.sealed.empty() ? values.sealed.back().id + 1 : id;
+    const uint32_t chosen = id == 1 ? first_write_quorum_ : this->durable().chosen_quorums(known).write;
+    return {id, members, chosen != 0 ? chosen : majority_of(members), 0, 0};
   }
   void describe(const LogWindow& window, ServerView& view) const override;
   void reconnected(ServerId peer) override { server_.reconnected(peer); }
@@ -207,6 +230,29 @@ class BasicOmniPaxosReplica
   Result<uint64_t> reconfigure(const T& entry, ServerSet members, ServerId first_leader) override {
     return server_.propose_reconfiguration(entry, members, first_leader);
   }
+  Result<uint64_t> reconfigure_with_quorums(const T& entry, ServerSet members, ServerId first_leader, QuorumSizes sizes) override {
+    return server_.propose_configuration(entry, members, first_leader, {sizes.read, sizes.write});
+  }
+  Result<void> set_priority(uint32_t priority) override {
+    server_.set_priority(priority + priority_bonus_);
+    return {};
+  }
+  bool fetch_decided(LogIndex applied, LogIndex last) override {
+    applied_ = applied;
+    const bool has_relay = server_.instance() != nullptr && server_.instance()->paxos().route().next != 0;
+    fetch_.want_only(has_relay ? last : 0);
+    if (!has_relay || !fetch_.is_request_due(fetch_position())) return false;
+    [[maybe_unused]] const LineTracerFor<T> lines = server_.config().lines;
+    PAXO_LINE(lines, "report.needs", "{}..{}", applied + 1, last);
+    if (PAXO_STEP(lines, "report.fetch", on(server_.config().switches, omnipaxos::Switch::F9_fetch), true, "")) return true;
+    fetch_.want_only(0);
+    return false;
+  }
+  std::vector<FetchedEntries<T>> take_fetched() override { return std::exchange(fetched_, {}); }
+  void add_to(Hasher& hasher) const override {
+    Base::add_to(hasher);
+    fetch_.add_to(hasher);
+  }
   Result<void> compact(LogIndex index, Compaction how) override {
     return how == Compaction::trim ? server_.trim(index) : server_.snapshot(index, how == Compaction::here);
   }
@@ -217,6 +263,25 @@ class BasicOmniPaxosReplica
   using Base::server_;
   using Base::tick_us_;
 
+  using Outbox = std::vector<omnipaxos::Message<T>>;
+
+  omnipaxos::RelayPosition fetch_position() const { return fetch_.position_of(server_, applied_); }
+  /// F9: passes on what servers farther from the leader fetch, and keeps what this one has asked for.
+  void handle_fetch(const omnipaxos::Message<T>& message) {
+    if (server_.instance() == nullptr || message.configuration != server_.configuration()) return;
+    Outbox passed_on;
+    if (const auto* request = std::get_if<omnipaxos::SegmentRequest>(&message.body)) {
+      if (request->from > server_.decided_index()) fetch_.forward_request(fetch_position(), message.from, *request, passed_on);
+    } else {
+      const auto& segment = std::get<omnipaxos::Segment<T>>(message.body);
+      fetch_.forward_reply(fetch_position(), segment, passed_on);
+      if (fetch_.wanted() > applied_ && !omnipaxos::is_trimmed(segment.snapshot)) {
+        FetchedEntries<T>& fetched = fetched_.emplace_back(FetchedEntries<T>{segment.from, segment.entries});
+        if (segment.snapshot) fetched.state = {segment.snapshot, &segment.snapshot->state};
+      }
+    }
+    server_.send(std::move(passed_on));
+  }
   const char* next_timer() const {
     const auto* running = server_.instance();
     const uint32_t ticks = server_.ticks_to_next_timer();
@@ -257,7 +322,11 @@ class BasicOmniPaxosReplica
   void describe_timers(ServerView& view) const;
 
   uint32_t first_write_quorum_;  ///< of configuration 1; 0: a majority
+  uint32_t priority_bonus_;      ///< What the first leader adds to ReplicaOptions::priority.
   std::vector<omnipaxos::Settled> settled_;
+  omnipaxos::RelayedFetch<T> fetch_;
+  LogIndex applied_ = 0;  ///< As of the last fetch_decided().
+  std::vector<FetchedEntries<T>> fetched_;
 };
 
 template <class T>

@@ -29,6 +29,8 @@ top ← highest ballot with qc = true          @ round.top B2
 if top = none or top < bleLeader:            @ round.lost B3
   if withdrawn, or calm takeover is on and   @ round.wait B2
       a peer hears the leader: return
+  if bleLeader was designated, and members   @ round.grace C6.grace "would have left the designated leader in place"
+      are still starting: return
   ballot ← (bleLeader.n + 1, priority, self) @ round.raise B3.raise "would have taken over"
   bleLeader ← ballot; Elected(ballot)        @ round.take-over B3 ?immediate_takeover
 else if top > bleLeader:                     @ round.higher B4
@@ -61,6 +63,8 @@ send Prepare(n, acceptedRnd,                 @ lead.prepare P1
 
 == Prepare phase / Prepare handler
 on Prepare(n, accRnd, logIdx, decIdx):       @ prepare.on
+if n > promisedRnd over a one-way link:      @ prepare.one-way P9.one-way "would have ignored the Prepare"
+  return                                     @ then
 # Never go back on a promise
 if n < promisedRnd:                          @ prepare.lower P1.order "would have rejected the ballot"
   reply NotAccepted and return               @ then ?explicit_rejection
@@ -320,7 +324,7 @@ if role ≠ leader or n > currentRnd: return   @ request.follower
 send Prepare to the sender                   @ request.prepare P10
 
 == Shadow log / Sending pending proposals
-when a follower has pending entries:         @ pending.on P11
+when pending entries must be forwarded:      @ pending.on P11
 n ← promisedRnd, or the relay's ballot       @ pending.ballot
 e.ballot ← n for each e without a ballot     @ pending.tag F1
 mark ← a counter below which all own         @ pending.mark F8.mark "would not have advanced the low-water mark"
@@ -388,7 +392,7 @@ relay ← null if the leader is reachable,     @ route.choose F9
 == Relays / Relay handler ?relays
 on Relay(m):                                 @ relay.on
 remember to report to m.proposer             @ relay.remember F9
-if role = leader: handle m and return        @ relay.leader
+if leader and relay = null: handle m, return @ relay.leader
 if relay ≠ null: pass it on and return       @ relay.further F9
 if m is empty or no leader is known: return  @ relay.empty
 leave m's ballot as the proposer set it      @ relay.ballot F9.tag "would have kept the entry's ballot"
@@ -408,6 +412,9 @@ if it is for an earlier incarnation, or      @ report.stale
 settle the entries up to decIdx              @ report.settle F3
 for each unsettled p with p.ballot < n:      @ report.each F5
   if p is not in entries: Cancel(p)          @ report.absent F5
+# A result depends on all earlier entries
+when a result needs entries that log lacks:  @ report.needs F9
+  fetch them from the relay, and apply them  @ report.fetch F9.fetch "would have fetched the decided entries"
 
 == Compaction / Compacting the log
 procedure Compact(idx):                      @ compact.on

@@ -50,8 +50,12 @@ constexpr RuleInfo kRules[] = {
     {"P8", "Any message that may have been lost is retransmitted when the resend timer fires.", "Paxoscope"},
     {"P9",
      "A server rejects a message from a lower ballot with NotAccepted, which carries its promised ballot. The rejected leader "
-     "steps down. Without explicit rejection, the server does so only if it cannot reach the owner of its promise.",
-     "Paxoscope, after the OmniPaxos library; the paper ignores such a message"},
+     "steps down. Without explicit rejection, the server does so only if it cannot reach the owner of its promise. It "
+     "ignores a new ballot from a peer that has kept sending heartbeat requests but no replies. Suppose that nothing "
+     "changes any more, that each direction of each link is either cut or timely and lossless, and that some server has two-way "
+     "links to a quorum. Then one leader emerges and stays. A server raises its ballot only over one whose owner some server "
+     "misses. A new ballot is missed only across a one-way link, and each of those carries only finitely many.",
+     "Paxoscope, after the OmniPaxos library; the paper ignores such a message, and has no one-way links"},
     {"P10",
      "After a restart, a server sends PrepareRequest to resynchronize, and it never leads with a ballot from before the "
      "restart.",
@@ -79,7 +83,8 @@ constexpr RuleInfo kRules[] = {
     {"F8", "The shadow log keeps each shadow entry until a decided entry advances its proposer's low-water mark beyond it.",
      kShadowLogSource},
     {"F9",
-     "A server that cannot reach the leader sends its proposals through a relay that can. The relay reports their outcome.",
+     "A server that cannot reach the leader sends its proposals through a relay that can. The relay reports their outcome, "
+     "and supplies the decided entries from which the server computes their results.",
      "Paxoscope"},
     {"C1", "A decided stop-sign seals its configuration. The next configuration's log continues at the following index.",
      "Omni-Paxos §6"},
@@ -99,8 +104,8 @@ constexpr RuleInfo kRules[] = {
      "Omni-Paxos §6; when a server may stop: Paxoscope"},
     {"C6",
      "A stop-sign may name the next configuration's first leader and its ballot. Every member starts with that ballot promised "
-     "and accepted.",
-     "The OmniPaxos library"},
+     "and accepted. While members are starting, that leader keeps its role even if it misses its quorum.",
+     "The OmniPaxos library; the grace period: Paxoscope"},
     {"C7", "A server does not take part in a configuration until it has the entire sealed log of the previous one.",
      "Omni-Paxos §6"},
     {"C8", "A server that has lost its disk must rejoin under a new ID.", "Paxoscope; the paper assumes that disks survive"},
@@ -171,6 +176,9 @@ constexpr SwitchInfo kSwitches[] = {
     {"C10.refuse", kLiveness, "A leader that has trimmed its log appends a stop-sign that adds members."},
     {"C10.keep", kLiveness, "A server obeys a late Trim while a stop-sign that adds members may be chosen."},
     {"C10.confirm", kLiveness, "A member with a trimmed log lets removed servers shut down before the new members have the log."},
+    {"P9.one-way", kLiveness, "A server keeps promising the ballots of a peer that never receives its messages."},
+    {"F9.fetch", kLiveness, "A server behind a relay does not fetch the decided entries that it needs to compute a result."},
+    {"C6.grace", kLiveness, "A member takes over from the designated leader while other members are still starting."},
 };
 static_assert(sizeof(kSwitches) / sizeof(kSwitches[0]) == static_cast<size_t>(Switch::count));
 static_assert(static_cast<size_t>(Switch::count) <= 64);

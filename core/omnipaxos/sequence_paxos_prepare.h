@@ -50,6 +50,7 @@ void SequencePaxos<T, State>::lead_without_prepare() {
   PAXO_ASSERT(values().promised.server == config_.pid && values().promised == values().accepted);
   PAXO_LINE(lines_, "start.lead", "{}", values().promised);
   stirred_ = true;
+  set_route({});
   leading_ = true;
   phase_ = Phase::accept;
   leader_.ballot = leader_.base_ballot = values().promised;
@@ -81,6 +82,7 @@ void SequencePaxos<T, State>::lead(const Ballot& ballot) {
   PAXO_LINE(lines_, "lead.promise", "{} → {}", values().promised, ballot);
   stirred_ = true;
   become_follower(Phase::prepare);
+  set_route({});
   leading_ = true;
   promise_to(ballot);
   leader_.ballot = ballot;
@@ -283,6 +285,7 @@ template <class T, PaxosState State>
 void SequencePaxos<T, State>::adopt() {
   PaxosValues& values = edit();
   PAXO_LINE(lines_, "adopt.start", "");
+  set_route({});
   leader_.base_ballot = values.accepted;
   const LogIndex own_length = storage_.log.length();
   if (PAXO_IF(lines_, "adopt.better",

@@ -178,12 +178,13 @@ void SequencePaxos<T, State>::handle_rejected(const Rejected& m) {
 
 /// P11: a follower sends what waits to the owner of the promised ballot, or, without a path, to a server that has one
 /// (F9). Its incarnation is durable by then, or a crash would let it name other attempts the same.
+/// A candidate that has a route does the same.
 template <class T, PaxosState State>
 void SequencePaxos<T, State>::collect_forwards(Outbox& out) {
   // In line with the promised ballot a lower tag would be dead from the start, and F5 has looked already.
   const bool relayed = route_.next != 0 && (route_.ballot >= values().promised || phase_ != Phase::accept);
   const Ballot tag = relayed ? route_.ballot : values().promised;
-  if (leading_ || tag.server == 0 || tag.server == config_.pid) return;
+  if ((leading_ && !relays_as_candidate()) || tag.server == 0 || tag.server == config_.pid) return;
   if (phase_ == Phase::recover && !relayed) return;
   if (storage_.state.durable() < start_write_) return;
   if (offered_tag_ != tag) {

@@ -45,7 +45,7 @@ void SequencePaxos<T, State>::handle_relay(ServerId from, const Relay<T>& m) {
   if (guest == nullptr) return;
   *guest = {origin, m.forward.incarnation, from, m.trail, m.known, 0, true};
   PAXO_LINE(lines_, "relay.remember", "{}", line_server(origin));
-  if (PAXO_IF(lines_, "relay.leader", leading_, "")) {
+  if (PAXO_IF(lines_, "relay.leader", leading_ && !relays_as_candidate(), "")) {
     if (!m.forward.entries.empty()) handle_forward(from, m.forward);
     return;
   }

@@ -69,6 +69,21 @@ class Service<T, State> {
   /// Proposes that `members` go on alone (C1). `named_leader` ≠ 0: it leads them first, without a prepare (C6).
   Result<uint64_t, ProposeError<T>> propose_reconfiguration(const T& placeholder, ServerSet members, ServerId named_leader,
                                                             std::string metadata = {});
+  /// The same with flexible quorums, or with metadata that every member keeps. All members must run 0.4.0 or later.
+  Result<uint64_t, ProposeError<T>> propose_configuration(const T& placeholder, ServerSet members, ServerId named_leader,
+                                                          ConfigurationOptions options);
+  /// As in OmniPaxos. The priority also holds in later configurations, but not after a restart.
+  void set_priority(uint32_t priority) {
+    config_.priority = priority;
+    if (instance_) instance_->set_priority(priority);
+  }
+  Result<void> take_over() {
+    return instance_ ? instance_->take_over() : fail("this server is not a member of any configuration");
+  }
+  /// Queues messages for the next take_outgoing().
+  void send(Outbox messages) {
+    for (MessageType& message : messages) ready_.push_back(std::move(message));
+  }
   /// As in OmniPaxos; only while a configuration runs here. A log that new members may still have to fetch is not trimmed.
   Result<void> snapshot(LogIndex index, bool local_only);
   Result<void> trim(LogIndex index);
@@ -94,7 +109,7 @@ class Service<T, State> {
   Instance* instance() { return instance_ ? &*instance_ : nullptr; }
   const Joining* joining() const { return joining_ ? &*joining_ : nullptr; }
   const Successor* successor() const { return successor_ ? &*successor_ : nullptr; }
-  /// It was removed, and a write quorum of the next configuration holds the sealed log (C5).
+  /// It was removed, and a quorum of the next configuration holds the sealed log (C5).
   bool may_stop() const;
   const StorageType& storage() const { return instance_ ? instance_->paxos().storage() : *idle_storage_; }
   StorageType& storage() { return instance_ ? instance_->paxos().storage() : *idle_storage_; }
@@ -129,7 +144,9 @@ class Service<T, State> {
  private:
   Service(const Config& config, bool member, StorageType storage, const Options& options);
 
-  Config config_for(ServerSet members, ConfigurationId configuration) const;
+  /// Returns the settings of the configuration that `values` runs.
+  Config config_for(const PaxosValues& values) const;
+  Result<uint64_t, ProposeError<T>> propose_stop(const T& placeholder, ServerId named_leader, StopSign stop);
   /// Requires a running configuration whose log ends with a stop-sign.
   void seal_if_decided(Outbox& out);
   void seal(LogIndex sealed_length);

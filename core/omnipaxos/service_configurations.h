@@ -25,8 +25,8 @@ Service<T, State>::Service(const Config& config, bool member, StorageType storag
   if (values.configuration != 0) {
     const bool was_named =
         values.named && values.named == values.promised && values.named.server == config.pid;
-    Result<Instance> instance =
-        Instance::with(config_for(values.members, values.configuration), std::move(storage), options);
+    const Config running = config_for(values);
+    Result<Instance> instance = Instance::with(running, std::move(storage), options);
     PAXO_ASSERT(instance.has_value());
     instance_.emplace(std::move(*instance));
     if (restarted && !PAXO_STEP(lines_, "restart.designated", on(Switch::C6_once), was_named, "") &&
@@ -54,15 +54,20 @@ void Service<T, State>::know_successor(const PaxosValues& values) {
 }
 
 template <class T, PaxosState State>
-Config Service<T, State>::config_for(ServerSet members, ConfigurationId configuration) const {
+Config Service<T, State>::config_for(const PaxosValues& values) const {
   Config config = config_;
-  config.configuration = configuration;
+  config.configuration = values.configuration;
   config.peers.clear();
-  for (ServerId id : servers_in(members))
+  for (ServerId id : servers_in(values.members))
     if (id != config.pid) config.peers.push_back(id);
-  if (configuration != config_.configuration) {
+  if (values.configuration != config_.configuration) {
     config.read_quorum = config.write_quorum = 0;
     config.skip_prepare_use_leader = {};  // The first configuration's leader may not be a member of this one.
+  }
+  const ConfigurationOptions* chosen = options_of(values.configuration, values.sealed);
+  if (chosen != nullptr && (chosen->read_quorum != 0 || chosen->write_quorum != 0)) {
+    config.read_quorum = chosen->read_quorum;
+    config.write_quorum = chosen->write_quorum;
   }
   return config;
 }
@@ -97,7 +102,7 @@ void Service<T, State>::seal(LogIndex sealed_length) {
   auto [storage, proposer] = instance_->release();
   instance_.reset();
   PaxosValues& values = storage.state.edit();
-  values.sealed.push_back({values.configuration, old_members, sealed_length, values.named});
+  values.sealed.push_back({values.configuration, old_members, sealed_length, values.named, stop->options});
   values.decided = sealed_length;
   values.stop = nullptr;
   PAXO_LINE(lines_, "seal.seal", "{}, {}", values.configuration, sealed_length);
@@ -150,7 +155,8 @@ void Service<T, State>::start(const NewConfiguration& next, StorageType storage,
   idle_storage_.reset();
   idle_proposer_.reset();
   PAXO_LINE(lines_, "start.persist", "length {}", storage.log.length());
-  instance_.emplace(Instance::next_configuration(config_for(next.members, next.configuration), std::move(storage),
+  const Config running = config_for(values);
+  instance_.emplace(Instance::next_configuration(running, std::move(storage),
                                                  std::move(proposer), next.named && !forgets && !needs_sync, options_));
   instance_->set_read_index(read_index_);
   complete_write_ = instance_->paxos().storage().state.written();
@@ -165,11 +171,13 @@ bool Service<T, State>::may_stop() const {
                                : (successor_->complete & successor_->next.members) != 0;
 }
 
-/// Returns whether a majority of the next configuration is known to hold the sealed log. Requires a
-/// successor.
+/// Returns whether a majority of the next configuration, and each of its quorums, is known to hold the sealed log.
+/// Requires a successor.
 template <class T, PaxosState State>
 bool Service<T, State>::successor_has_quorum() const {
-  return count_of(successor_->complete & successor_->next.members) > count_of(successor_->next.members) / 2;
+  const ConfigurationOptions& options = successor_->next.sealed.back().options;
+  return count_of(successor_->complete & successor_->next.members) >=
+         std::max({count_of(successor_->next.members) / 2 + 1, options.read_quorum, options.write_quorum});
 }
 
 template <class T, PaxosState State>
@@ -232,6 +240,12 @@ void Service<T, State>::handle(const MessageType& message) {
     handle_segment(message.from, *segment);
   } else if (instance_ && message.configuration == configuration()) {
     instance_->handle(message);
+  } else if (instance_ && message.configuration > configuration() && instance_->paxos().sealed_at() != 0) {
+    // The host has not taken the output since the stop-sign was decided, and the next leader's first messages follow at once.
+    Outbox out;
+    take_outgoing(out);
+    send(std::move(out));
+    handle(message);
   } else if (successor_ && message.configuration < successor_->next.configuration) {
     PAXO_LINE(lines_, "seal.late", "{} < {}", message.configuration, successor_->next.configuration);
     announce(server_bit(message.from));  // C2: what it talks about has ended
@@ -253,20 +267,26 @@ Result<uint64_t, ProposeError<T>> Service<T, State>::propose_normal(const T& ent
 template <class T, PaxosState State>
 Result<uint64_t, ProposeError<T>> Service<T, State>::propose_reconfiguration(const T& placeholder, ServerSet members,
                                                                              ServerId named_leader, std::string metadata) {
+  return propose_stop(placeholder, named_leader, {0, members, {}, std::move(metadata)});
+}
+
+template <class T, PaxosState State>
+Result<uint64_t, ProposeError<T>> Service<T, State>::propose_configuration(const T& placeholder, ServerSet members,
+                                                                           ServerId named_leader, ConfigurationOptions options) {
+  return propose_stop(placeholder, named_leader, {0, members, {}, options.metadata, std::move(options)});
+}
+
+template <class T, PaxosState State>
+Result<uint64_t, ProposeError<T>> Service<T, State>::propose_stop(const T& placeholder, ServerId named_leader, StopSign stop) {
   if (!instance_) return fail_proposal(placeholder, "this server is not a member of any configuration");
-  if (members == 0 || count_of(members) > kMaxServers) return fail_proposal(placeholder, "a configuration must have 1 to 16 members");
-  if (named_leader != 0 && !contains(members, named_leader)) return fail_proposal(placeholder, "the named leader must be a member");
-  if (metadata.size() > 256) return fail_proposal(placeholder, "metadata is limited to 256 bytes");
-  if (is_trimmed(storage().snapshot) && (members & ~values().members) != 0)
+  if (named_leader != 0) stop.named = Ballot{1, 0, named_leader};
+  if (const Result<void> valid = validate(stop, config_.switches); !valid) return fail_proposal(placeholder, valid.error().text);
+  if (is_trimmed(storage().snapshot) && (stop.members & ~values().members) != 0)
     return fail_proposal(placeholder, kTrimmedLogRefusal);
-  auto stop = std::make_shared<StopSign>();
-  stop->next = configuration() + 1;
-  stop->members = members;
-  if (named_leader != 0) stop->named = Ballot{1, 0, named_leader};
-  stop->metadata = std::move(metadata);
-  PAXO_LINE(lines_, "reconfigure.on", "{}", line_servers(members));
-  PAXO_LINE(lines_, "reconfigure.propose", "{}", stop->next);
-  return instance_->propose_stop(placeholder, std::move(stop));
+  stop.next = configuration() + 1;
+  PAXO_LINE(lines_, "reconfigure.on", "{}", line_servers(stop.members));
+  PAXO_LINE(lines_, "reconfigure.propose", "{}", stop.next);
+  return instance_->propose_stop(placeholder, std::make_shared<const StopSign>(std::move(stop)));
 }
 
 template <class T, PaxosState State>

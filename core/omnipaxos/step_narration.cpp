@@ -204,6 +204,10 @@ when reject.reply(promised)
 | {from} has promised nothing, and {s} tells it of ballot {promised}.
 - [prepare.lower+] A server never goes back on a promise.
 
+when prepare.one-way+(ballot)
+= {s} ignores {from}'s Prepare for ballot {ballot}: their link works only one way.
+- {from}'s heartbeat requests arrive, but its replies do not, so a Promise would not reach it either.
+
 when prepare.lower+(ballot, promised) !prepare.promise
 = {s} ignores {from}'s Prepare: it has promised ballot {promised}.
 - The Prepare has the lower ballot {ballot}, and a server never goes back on a promise.
@@ -483,6 +487,10 @@ when round.quorum+(heard, quorum) round.next(_, _, _connected) {_connected}
 when round.wait+
 = {s} has lost its leader, but does not take over.
 - A peer still hears the leader, so {s} leaves it in place.
+
+when round.grace+
+= {s} leaves the designated leader in place.
+- Members are still starting this configuration, so the leader has had no chance to reach a quorum.
 
 when round.raise!
 = {s} has lost its leader, but keeps its ballot.

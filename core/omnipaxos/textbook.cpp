@@ -72,6 +72,10 @@ constexpr DifferenceInfo kDifferences[] = {
      "its promise answers a lower ballot with NotAccepted, and the sender's election does the same (P9).",
      "If a server fails after its Prepare has reached some others, no heartbeat carries its ballot any more, "
      "and a leader with a lower ballot would be ignored for ever."},
+    {"A link works in both directions or in neither.",
+     "A server ignores new ballots from a peer whose heartbeat requests keep arriving without any reply "
+     "(P9).",
+     "Otherwise it would promise each of that peer's ballots, miss its owner and outbid it, for ever."},
     {"Every ballot starts with number 0, and the highest is elected.",
      "Number 0 is never a candidate. The first leader starts with number 1, and so does every server if the "
      "scenario names none (B2).",

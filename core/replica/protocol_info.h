@@ -26,7 +26,7 @@ struct ProtocolTraits {
   bool leader_keeps_quorum = false;  ///< a leader that hears no quorum steps down, and nobody votes while it hears one
   bool hub_suffices = true;      ///< one server that is linked to a quorum is enough for progress
   bool removed_must_stop = false;  ///< removed servers disturb the others until somebody stops them
-  bool flexible_quorums = true;  ///< read and write quorums of its first configuration may differ (P3.intersect)
+  bool flexible_quorums = true;  ///< read and write quorums may differ (P3.intersect)
   bool seals_logs = true;        ///< a configuration ends with an entry after which its members decide nothing more
   bool reads_beside_log = false;  ///< reads need not be entries: Replica::read
   bool reads_locally = false;    ///< a read promises nothing: it gives what its own server holds

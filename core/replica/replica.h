@@ -17,6 +17,7 @@
 #include "replica/message_facts.h"
 #include "replica/options.h"
 #include "replica/protocol_info.h"
+#include "storage/entries.h"
 #include "storage/state_of.h"
 
 namespace paxoscope {
@@ -76,6 +77,8 @@ class Durable {
   virtual void learn_decided(const Durable& other) = 0;
   /// A crash without disks (ProtocolTraits::keeps_disks).
   virtual void forget() {}
+  /// Returns the quorum sizes that a reconfiguration has chosen for this configuration. A size of 0 is a majority.
+  virtual QuorumSizes chosen_quorums(ConfigurationId) const { return {0, 0}; }
 };
 
 /// What is known of an own proposal or read. All but `placed` are ends, and `never` is certain.
@@ -115,6 +118,14 @@ struct Output {
     news.clear();
     notes.clear();
   }
+};
+
+/// A decided part of the log that came from another server, for the state machine only.
+template <class T>
+struct FetchedEntries {
+  LogIndex first = 1;  ///< The index of the first of `entries`.
+  Entries<T> entries = {};
+  std::shared_ptr<const typename StateOf<T>::Type> state = {};  ///< If not null: the state before index `first`.
 };
 
 enum class Compaction : uint8_t {
@@ -172,9 +183,21 @@ class Replica {
   virtual Result<void> set_learners(ServerSet) { return fail("this protocol does not support learners"); }
   /// Makes the next proposal or read start a ballot with this number at once. If it fails, nothing has changed.
   virtual Result<void> choose_ballot(uint32_t) { return fail("only a single-decree Paxos proposer can be given a ballot number"); }
+  /// Like reconfigure(), with flexible quorums in the new configuration.
+  virtual Result<uint64_t> reconfigure_with_quorums(const T&, ServerSet, ServerId, QuorumSizes) {
+    return fail("this protocol uses majorities in every configuration; leave out the quorum sizes");
+  }
   /// Tells a leader that its clock has not started, and will stand still for this many ticks. A lease that it gets
   /// meanwhile must be that much shorter.
   virtual void clock_starts_in(uint32_t /*ticks*/) {}
+  /// Changes ReplicaOptions::priority while the server runs.
+  virtual Result<void> set_priority(uint32_t) { return fail("this protocol has no ballot priorities"); }
+  /// A server that reaches the leader only through a relay reports proposals as decided beyond its own log. This asks
+  /// for the decided entries after index `applied` and up to `last`, in place of those of an earlier call. Returns true
+  /// if take() now has a request to send.
+  virtual bool fetch_decided(LogIndex /*applied*/, LogIndex /*last*/) { return false; }
+  /// Returns what has arrived for fetch_decided(). It may overlap what is applied, leave a gap, or go beyond `last`.
+  virtual std::vector<FetchedEntries<T>> take_fetched() { return {}; }
 };
 
 struct Start {

@@ -7,17 +7,33 @@
 
 #include "base/ballot.h"
 #include "base/hash.h"
+#include "base/released_members.h"
 #include "base/types.h"
 
 namespace paxoscope {
+
+/// What a reconfiguration chooses besides the members and their first leader. Every member keeps it for good.
+struct ConfigurationOptions {
+  uint32_t read_quorum = 0;   ///< The promises that a new leader needs. 0: a majority.
+  uint32_t write_quorum = 0;  ///< The acceptances that an entry needs. 0: a majority.
+  std::string metadata = {};  ///< For the application. At most 256 bytes.
+
+  bool operator==(const ConfigurationOptions&) const = default;
+  bool is_default() const { return read_quorum == 0 && write_quorum == 0 && metadata.empty(); }
+  void add_to(Hasher& hasher) const {
+    if (!is_default()) hasher.add(read_quorum, write_quorum, metadata);
+  }
+};
 
 struct StopSign {
   ConfigurationId next = 2;  ///< the configuration that it starts
   ServerSet members = 0;     ///< of that configuration
   Ballot named;              ///< skip_prepare_use_leader: leads it first, without a prepare (C6); none: an election
   std::string metadata;      ///< whatever the proposer wants to tell the members, ≤ 256 bytes
+  ConfigurationOptions options = {};
 
-  void add_to(Hasher& hasher) const { hasher.add((static_cast<uint64_t>(next) << 32) | members, named, metadata); }
+  PAXO_RELEASED_MEMBERS(next, members, named, metadata);
+  void add_to(Hasher& hasher) const { hasher.add((static_cast<uint64_t>(next) << 32) | members, named, metadata, options); }
 };
 
 /// Shared and immutable; null: none.
@@ -29,11 +45,57 @@ struct SealedConfiguration {
   ServerSet members = 0;
   LogIndex sealed_length = 0;
   Ballot named;              ///< who led it first without a prepare (C6); none: an election
+  ConfigurationOptions options = {};  ///< Those of its stop-sign, so they apply to the next configuration.
+
+  PAXO_RELEASED_MEMBERS(id, members, sealed_length, named);
   bool operator==(const SealedConfiguration&) const = default;
-  void add_to(Hasher& hasher) const { hasher.add((static_cast<uint64_t>(id) << 32) | members, sealed_length); }
+  void add_to(Hasher& hasher) const { hasher.add((static_cast<uint64_t>(id) << 32) | members, sealed_length, options); }
 };
 
-template <class A> void fields(A& a, StopSign& s) { a(s.next).members("Members", s.members)(s.named, s.metadata); }
-template <class A> void fields(A& a, SealedConfiguration& s) { a(s.id).members("Members", s.members)(s.sealed_length, s.named); }
+/// Returns the options of configuration `id`, or null if its predecessor is not among `sealed`.
+inline const ConfigurationOptions* options_of(ConfigurationId id, const std::vector<SealedConfiguration>& sealed) {
+  for (auto ended = sealed.rbegin(); ended != sealed.rend(); ++ended)
+    if (ended->id + 1 == id) return &ended->options;
+  return nullptr;
+}
+
+template <class A> void fields(A& a, ConfigurationOptions& o) { a(o.read_quorum, o.write_quorum, o.metadata); }
+
+namespace detail {
+
+/// Visits the members of `owner`, and its options unless they are the default. Options come after a version mark that takes
+/// the members' place. No configuration has that many members, so a release without options refuses the bytes.
+template <class A, class Owner>
+void visit_members_and_options(A& a, ServerSet& members, Owner& owner) {
+  constexpr ServerSet kOptionsMark = ~ServerSet{0};
+  ServerSet mark = kOptionsMark;
+  if constexpr (A::kReads) {
+    a(mark);
+    if (mark != kOptionsMark) {
+      members = mark;
+      owner.options = {};
+      if (count_of(members) > kMaxServers) a.refuse();
+      return;
+    }
+  } else {
+    if (owner.options.is_default()) return void(a.members("Members", members));
+    a(mark);
+  }
+  a.members("Members", members)(owner.options);
+}
+
+}  // namespace detail
+
+template <class A> void fields(A& a, StopSign& s) {
+  detail::visit_members_and_options(a(s.next), s.members, s);
+  a(s.named, s.metadata);
+}
+template <class A> void fields(A& a, SealedConfiguration& s) {
+  detail::visit_members_and_options(a(s.id), s.members, s);
+  a(s.sealed_length, s.named);
+}
 
 }  // namespace paxoscope
+
+PAXO_RELEASED_MEMBER_COUNT(paxoscope::StopSign, 4);
+PAXO_RELEASED_MEMBER_COUNT(paxoscope::SealedConfiguration, 4);

@@ -2,6 +2,7 @@
 
 #include "base/text.h"
 #include "replica/protocol_kind.h"
+#include "swarm/availability_drills.h"
 #include "swarm/byzantine_progress.h"
 #include "swarm/named_messages.h"
 #include "swarm/schedules.h"
@@ -68,6 +69,7 @@ SwarmResult SwarmPlay::play() {
       if (!result_.failure) decide_somewhere(rng);
     }
     if (!result_.failure && traits().has_log && !kind.has_fixed_coordinator) settle_everywhere();
+    if (!result_.failure && traits().hub_suffices && world_.protocol().info().supports.relay) drill_availability(rng);
   }
   if (!result_.failure) {
     checker_.at_end(world_, {.steps = 300'000, .cache_bytes = 8u << 20});
@@ -79,6 +81,21 @@ SwarmResult SwarmPlay::play() {
   result_.decided = checker_.chosen_length();
   result_.leader_changes = checker_.leader_changes();
   return std::move(result_);
+}
+
+void SwarmPlay::drill_availability(Rng& rng) {
+  const Newest now = newest();
+  if (now.open || !is_timely(world_) || lengthened_timeout_us() != 0) return;
+  std::optional<SwarmFailure> failure;
+  if (rng.chance_permille(500)) {
+    failure = check_partial_partition(simulation(), now.members, election_quorum(now.id, now.members), rng.next());
+  } else if (traits().reconfigures && rng.chance_permille(500)) {
+    ServerSet running = 0;
+    for (const Host& host : world_.hosts())
+      if (host.server) running |= server_bit(host.id);
+    failure = check_reconfiguration_keeps_leader(simulation(), running, rng.next());
+  }
+  if (!result_.failure) result_.failure = std::move(failure);
 }
 
 // --- playing

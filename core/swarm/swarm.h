@@ -21,6 +21,8 @@ inline constexpr const char* kStallCatchUp = "stall-catch-up";   ///< all healed
 inline constexpr const char* kStallHandOver = "stall-hand-over";  ///< all healed, and a reconfiguration does not end
 inline constexpr const char* kStallClients = "stall-clients";    ///< all healed, and an operation does not end
 inline constexpr const char* kStallRound = "stall-round";        ///< a coordinator is linked to a quorum, and an operation does not end
+inline constexpr const char* kStallLeader = "stall-leader";      ///< nothing fails any more, and the leader does not stay
+inline constexpr const char* kStallServe = "stall-serve";        ///< a server reaches the leader, and an operation does not end
 inline constexpr const char* kStallRunaway = "stall-runaway";    ///< events without end
 
 struct SwarmFailure {

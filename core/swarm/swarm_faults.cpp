@@ -202,6 +202,11 @@ class FaultMaker {
     action.kind = ActionKind::reconfigure;
     action.groups = {next_members(world_.host(leader)->storage().facts().members)};
     if (rng_.chance_permille(500)) action.b = first_of(some_of(action.groups[0], 1));
+    if (draws_quorums(world_)) {
+      Rng sizes = rng_;  // A copy, so that the draws below do not depend on this one.
+      const uint32_t members = count_of(action.groups[0]), write = static_cast<uint32_t>(sizes.below(members + 1));
+      if (write != 0) action.set_quorums({members + 1 - write, write});
+    }
     add(0, action);
     if (!rng_.chance_permille(400)) return;
     const ServerId victim = action.b != 0 && rng_.chance_permille(700) ? action.b : leader;

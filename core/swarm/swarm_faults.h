@@ -24,6 +24,9 @@ struct Trap {
   TimeUs until_us = 0;  ///< then it is given up
 };
 
+/// Returns whether reconfigurations may choose flexible quorums. They do where the first configuration has them.
+inline bool draws_quorums(const World& world) { return world.traits().flexible_quorums && world.config().write_quorum != 0; }
+
 inline Action server_action(ActionKind kind, ServerId server, std::string text = {}, int64_t amount = 0) {
   Action action;
   action.kind = kind;

@@ -3,6 +3,7 @@
 
 #include "base/text.h"
 #include "replica/configurations.h"
+#include "swarm/availability_drills.h"
 #include "swarm/swarm_play.h"
 #include "view/describe_text.h"
 #include "world/optimizations.h"
@@ -194,16 +195,25 @@ ServerSet SwarmPlay::next_members(const Host& host) const {
   return accepted != 0 || !host.server ? accepted : host.server->aims().wants;
 }
 
+uint32_t SwarmPlay::election_quorum(ConfigurationId id, ServerSet members) const {
+  uint32_t quorum = majority_of(members);
+  if (id == 1) return std::max({quorum, world_.config().read_quorum, world_.config().write_quorum});
+  for (const Host& host : world_.hosts()) {
+    const QuorumSizes chosen = host.storage().chosen_quorums(id);
+    quorum = std::max({quorum, chosen.read, chosen.write});
+  }
+  return quorum;
+}
+
 std::vector<SwarmPlay::Needed> SwarmPlay::needed() const {
-  const WorldConfig& config = world_.config();
   std::vector<Configuration> known = known_configurations();
   std::vector<Needed> configurations;
-  const auto add = [&](ConfigurationId id, ServerSet members) {
-    const uint32_t majority = count_of(members) / 2 + 1;
-    configurations.push_back(
-        {members, id == 1 ? std::max({majority, config.read_quorum, config.write_quorum}) : majority});
-  };
   const ConfigurationId newest_id = known.back().id;
+  const auto add = [&](ConfigurationId id, ServerSet members) {
+    // The quorums of a configuration that is only proposed are not known here, and may need every member.
+    const bool unknown = id > newest_id && draws_quorums(world_);
+    configurations.push_back({members, unknown ? count_of(members) : election_quorum(id, members)});
+  };
   for (const Host& host : world_.hosts())
     if (host.storage().facts().runs == newest_id && next_members(host) != 0)
       add(newest_id + 1, next_members(host));
@@ -213,7 +223,7 @@ std::vector<SwarmPlay::Needed> SwarmPlay::needed() const {
     uint32_t holders = 0;
     for (const Host& host : world_.hosts())
       holders += contains(members, host.id) && holds_start(host, known.back().id) ? 1 : 0;
-    if (holders >= count_of(members) / 2 + 1) break;
+    if (holders >= (known.back().id == 1 ? majority_of(members) : configurations.back().quorum)) break;
   }
   return configurations;
 }
@@ -344,9 +354,7 @@ void SwarmPlay::hand_over_with_few(Rng& rng) {
 /// The leader sends these servers nothing, so their elections depose it again and again (Raft §6). A repair of one entry per
 /// round trip starts over in each term and might never finish, so an operator has to keep them away.
 ServerSet SwarmPlay::outside_leaders_configuration() const {
-  const Host* leader = nullptr;
-  for (const Host& host : world_.hosts())
-    if (host.server && host.facts.leads && (leader == nullptr || leader->facts.leads < host.facts.leads)) leader = &host;
+  const Host* leader = newest_leader(world_);
   std::vector<Configuration> known;
   if (leader != nullptr) leader->storage().configurations(known);
   if (known.empty()) return 0;
@@ -435,8 +443,7 @@ void SwarmPlay::decide_somewhere(Rng& rng) {
   std::vector<ServerId> ids;
   for (ServerId id : config.servers)
     if (contains(now.members & config.roles.acceptors, id)) ids.push_back(id);
-  uint32_t quorum = static_cast<uint32_t>(ids.size()) / 2 + 1;
-  if (now.id == 1) quorum = std::max({quorum, config.read_quorum, config.write_quorum});
+  const uint32_t quorum = election_quorum(now.id, set_of(ids));
   PAXO_ASSERT(quorum <= ids.size());
   for (size_t i = ids.size(); i > 1; --i) std::swap(ids[i - 1], ids[rng.below(i)]);
   ServerId hub = ids[0];

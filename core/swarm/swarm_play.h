@@ -119,6 +119,10 @@ class SwarmPlay {
   bool remember_all();
   void decide_somewhere(Rng& rng);
   void settle_everywhere();
+  /// Runs one of the checks in availability_drills.h, in some seeds.
+  void drill_availability(Rng& rng);
+  /// Returns how many of a configuration's members must be connected for it to elect a leader and decide.
+  uint32_t election_quorum(ConfigurationId id, ServerSet members) const;
   void hand_over();
   /// Returns the servers that the newest leader's configuration leaves out; none if there is no leader.
   ServerSet outside_leaders_configuration() const;

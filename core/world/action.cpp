@@ -31,7 +31,8 @@ enum class Shape : uint8_t {
   links_or_all,     // the same, all
   server,           // A
   groups,           // A,B|C
-  members,          // A,B,C, A,B,C lead B
+  members,          // A,B,C, A,B,C lead B, A,B,C read 3 write 1
+  server_priority,  // A 5
   server_text,      // A rest of the line
   ballot_text,      // A 5 rest of the line
   server_word,      // A election
@@ -84,6 +85,7 @@ constexpr Verb kVerbs[] = {
     {"clock", ActionKind::set_clock, Shape::server_time, "clock A +120ms"},
     {"rate", ActionKind::set_rate, Shape::server_ppm, "rate A 500ppm"},
     {"reconfigure", ActionKind::reconfigure, Shape::members, "reconfigure A,B,C"},
+    {"priority", ActionKind::set_priority, Shape::server_priority, "priority C 5"},
     {"snapshot", ActionKind::snapshot, Shape::server_index, "snapshot A 20"},
     {"trim", ActionKind::trim, Shape::server_index, "trim all 20"},
     {"disk", ActionKind::set_disk, Shape::server_disk, "disk A full"},
@@ -287,9 +289,26 @@ Result<void> parse_single_server(std::string_view text, Action& action) {
   return {};
 }
 
-/// "A,B,C" or "A,B,C lead B"; takes all that is left.
+/// Reads "read 3 write 2".
+Result<void> parse_quorums(std::string_view text, Action& action) {
+  const auto size_after = [&](std::string_view keyword) {
+    const auto size = take_word(text) == keyword ? parse_integer<uint32_t>(take_word(text)) : std::nullopt;
+    return size && *size <= kMaxServers ? *size : 0;
+  };
+  const uint32_t read = size_after("read"), write = size_after("write");
+  if (read == 0 || write == 0 || !text.empty())
+    return fail(concat("give both quorum sizes, from 1 to ", kMaxServers, ", at the end, as in: reconfigure A,B,C,D read 3 write 2"));
+  action.set_quorums({read, write});
+  return {};
+}
+
+/// "A,B,C" or "A,B,C lead B", each perhaps with quorum sizes; takes all that is left.
 Result<void> parse_next_members(std::string_view& rest, Action& action) {
-  const std::string_view all = std::exchange(rest, {});
+  std::string_view all = std::exchange(rest, {});
+  if (const size_t quorums = std::min(all.find(" read"), all.find(" write")); quorums != std::string_view::npos) {
+    if (Result<void> parsed = parse_quorums(all.substr(quorums + 1), action); !parsed) return parsed;
+    all = all.substr(0, quorums);
+  }
   const size_t lead = all.find(" lead ");
   const auto members = parse_members(trimmed(all.substr(0, lead)), parse_server);
   if (!members) return tl::unexpected<Error>(members.error());
@@ -443,6 +462,13 @@ Result<void> parse_amount(Shape shape, std::string_view& rest, Action& action) {
         return fail(concat("prepare needs a ballot number from 1 to ", kMaxBallotNumber, " and a value, as in: prepare A 5 x=1"));
       action.amount = static_cast<int64_t>(*number);
       return parse_command(std::exchange(rest, {}), action);
+    }
+    case Shape::server_priority: {
+      const auto priority = parse_integer<uint32_t>(take_word(rest));
+      if (!priority || *priority > kMaxPriority)
+        return fail(concat("priority needs a server and a number from 0 to ", kMaxPriority, ", as in: priority C 5"));
+      action.amount = *priority;
+      return {};
     }
     case Shape::server_word:
       return parse_timer_id(take_word(rest), action);
@@ -610,7 +636,9 @@ std::string format_action(const Action& action) {
     case Shape::server: return text + letter(action.a);
     case Shape::groups: return text + groups_text(action.groups, action.twin_groups);
     case Shape::members:
-      return text + groups_text(action.groups) + (action.b == 0 ? "" : " lead " + letter(action.b));
+      return text + groups_text(action.groups) + (action.b == 0 ? "" : " lead " + letter(action.b)) +
+             (action.amount == 0 ? "" : concat(" read ", action.quorums().read, " write ", action.quorums().write));
+    case Shape::server_priority: return concat(text, letter(action.a), " ", action.amount);
     case Shape::ballot_text: return concat(text, letter(action.a), " ", action.amount, " ", action.text);
     case Shape::server_disk:
     case Shape::server_text:

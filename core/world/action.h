@@ -14,7 +14,8 @@
 //   delay Accept 20ms                       (every one that is sent from now on)
 //   latency A-B 20ms                        loss A>B 30%                    duplication all 10%   clock A +120ms
 //   rate A 500ppm                           disk A full      disk A lies    disk A ok
-//   reconfigure A,B,D                       reconfigure A,B,D lead B
+//   reconfigure A,B,D                       reconfigure A,B,D lead B        reconfigure A,B,C,D lead B read 3 write 2
+//   priority C 5                            (the priority of C's ballots from now on)
 //   snapshot A     snapshot A 20            snapshot all     trim all 20    (no index: as far as it can)
 //   client add A closed 50ms put 1          client add A open 20ms put 1, get 1                   client remove k2
 //   retry off      retry on                 (whether servers propose a cancelled entry again)
@@ -42,6 +43,7 @@
 #include "base/result.h"
 #include "base/types.h"
 #include "replica/lie.h"
+#include "replica/options.h"
 #include "world/mix.h"
 
 namespace paxoscope {
@@ -58,6 +60,7 @@ enum class ActionKind : uint8_t {
   add_client, remove_client,
   set_retry, add_spare,
   mark_byzantine, add_twin, play_as, send_held, withhold, lie, stop_lying,
+  set_priority,
 };
 
 /// A link, both ways or from `a` to `b` only.
@@ -75,7 +78,8 @@ struct Action {
   uint64_t message_id = 0;
   int64_t amount = 0;         ///< us, permille or ppm, by kind; log index for snapshot and trim (0: as far as it can);
                               ///< add_client: us from one operation to the next; remove_client: its number;
-                              ///< set_retry: 1 for on, 0 for off; propose: the ballot number (0: the server's choice)
+                              ///< set_retry: 1 for on, 0 for off; propose: the ballot number (0: the server's choice);
+                              ///< set_priority: the priority; reconfigure: see quorums()
   std::vector<LinkEnds> more = {};  ///< further links; each pair of servers stands once, except one way and the other
   std::vector<ServerSet> groups = {};  ///< partition; reconfigure: groups[0] = the new members
   std::string text = {};      ///< propose: the command; fire: the timer's id; disk: see disk_state(); drop and delay
@@ -96,12 +100,16 @@ struct Action {
   bool names(ServerId from, ServerId to) const;
   /// Returns the state that set_disk names in `text`: "full", "lies" or "ok". Returns nothing for any other action or text.
   std::optional<DiskState> disk_state() const;
+  /// Returns the quorum sizes of a reconfiguration. Both are 0 for majorities.
+  QuorumSizes quorums() const { return {static_cast<uint32_t>(amount >> 8), static_cast<uint32_t>(amount & 0xff)}; }
+  void set_quorums(QuorumSizes sizes) { amount = sizes.read << 8 | sizes.write; }
   bool operator==(const Action&) const = default;
 };
 
 Action disk_action(ServerId server, DiskState state);
 
 inline constexpr size_t kMaxActionLength = 512;
+inline constexpr uint32_t kMaxPriority = 1'000'000;
 inline constexpr uint32_t kMaxClients = 32;  ///< that a world ever has, those removed included
 
 /// Reads one action in the form above. Errors are one sentence.

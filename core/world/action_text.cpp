@@ -167,7 +167,10 @@ std::string describe_action(const Action& action) {
       return concat(shown(action.a), "'s clock rate: ", with_sign(std::to_string(action.amount)), "ppm");
     case ActionKind::reconfigure:
       return concat("reconfigure to ", groups_text(action.groups),
-                     action.b == 0 ? "" : ", led by " + shown(action.b));
+                     action.b == 0 ? "" : ", led by " + shown(action.b),
+                     action.amount == 0 ? ""
+                                        : concat(", with read quorum ", action.quorums().read, " and write quorum ", action.quorums().write));
+    case ActionKind::set_priority: return concat(shown(action.a), "'s priority becomes ", action.amount);
     case ActionKind::snapshot: return concat(whoever(action), " a snapshot", up_to(action.amount));
     case ActionKind::trim:
       return (action.a == 0 ? "every server trims its log" : shown(action.a) + " trims its log") + up_to(action.amount);

@@ -11,6 +11,13 @@ namespace paxoscope {
 
 namespace {
 
+bool uses_only_majorities(const World& world) {
+  for (const World::Host& host : world.hosts())
+    for (ConfigurationId id = host.storage().facts().holds + 1; id > 1; --id)
+      if (host.storage().chosen_quorums(id).write != 0) return false;
+  return world.config().write_quorum == 0;
+}
+
 /// Writes the text about one attempt.
 class AttemptText {
  public:
@@ -18,7 +25,7 @@ class AttemptText {
       : attempt_(attempt),
         name_(shadow_name(attempt.entry)),
         proposer_(server_label(attempt.entry.proposer)),
-        quorum_(world.config().write_quorum == 0 ? "majority" : "quorum") {}
+        quorum_(uses_only_majorities(world) ? "majority" : "quorum") {}
 
   LifeAttempt stages() const {
     LifeAttempt view{attempt_.entry, {}};

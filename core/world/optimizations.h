@@ -25,6 +25,8 @@ inline constexpr std::string_view kPipelining = "pipelining";
 inline constexpr std::string_view kLeaderPriority = "leader_priority";
 /// While it is off, the heartbeat rounds of all servers start together.
 inline constexpr std::string_view kStaggeredRounds = "staggered_rounds";
+/// While it is off, only servers with a link to the leader get proposals decided.
+inline constexpr std::string_view kRelays = "relays";
 }  // namespace optimization_id
 
 /// Returns whether the protocol has optimizations for textbook mode to turn off.

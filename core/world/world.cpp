@@ -330,6 +330,7 @@ void World::pump(uint32_t position, Recorder* recorder) {
     if (news.fate == Fate::readable || (news.fate == Fate::decided && kind_->clients.result != nullptr)) answer_beside_log(host, news);
   for (const News<Command>& news : output_.news)
     if (news.fate != Fate::placed) settle_future(host, news);
+  if (!awaited_.empty() && fetch_results(host)) pump(position, recorder);
 }
 
 void World::route(ServerId from, const Envelope& message, Recorder* recorder) {
@@ -483,6 +484,7 @@ uint64_t World::state_hash() const {
     protocol_->add_to(flight->message, hasher);
     if (marked_ != 0) hasher.add(flight->info.from, flight->info.to);  // The message names only identities.
   }
+  for (const AwaitedResult& awaited : awaited_) hasher.add(awaited.server, awaited.index);
   for (const SlowKind& slow : slow_kinds_)
     hasher.add(slow.name.view(), slow.by_us);
   for (const Client& client : clients_) {

@@ -227,6 +227,14 @@ class World {
   friend class SigningClients;
   friend class TraitorControl;  // world/traitor_control.h
 
+  /// A decided operation whose result its server cannot compute yet, because only a relay has the entries before it.
+  struct AwaitedResult {
+    ServerId server = 0;
+    LogIndex index = 0;
+    Command command;
+    bool answered = false;
+  };
+
   enum class KeyKind : uint8_t { flight, timer, client, disk };
   struct Key {
     TimeUs time_us;
@@ -300,13 +308,19 @@ class World {
 
   // --- state machines, clients and futures
   void apply_decided(Host& host);
+  /// Applies the entry after `host.applied`. Null stands for a trimmed one.
+  void apply_next(Host& host, const Command* command, LogIndex decided);
+  /// Applies what the server has fetched for `awaited_`, and asks for the rest. Returns true if it has a request to send.
+  bool fetch_results(Host& host);
+  /// Ends the wait for this server's results up to `index`.
+  void forget_awaited(const Host& host, LogIndex index);
   void adopt_snapshot(Host& host, LogIndex index, const KeyValues& state);
   /// A server has applied this command: whoever asked it for it gets the result. False: nobody waits for it.
   bool answer(Host& host, const Command& command, const ShortText& result);
   /// What its own state answers, without an entry in the log.
   void answer_beside_log(Host& host, const News<Command>& news);
   void settle_future(Host& host, const News<Command>& news);
-  void future_resolved(const Host& host, const OpenFuture& future);
+  void future_resolved(const Host& host, const OpenFuture& future, LogIndex index);
   void future_cancelled(const Host& host, const OpenFuture& future);
   void lose_futures(Host& host);
   /// Where a proposal waits, for views.
@@ -378,6 +392,7 @@ class World {
   Output<Command> output_;            ///< used again
   std::vector<Told> told_;
   std::vector<ReadAt> reads_;
+  std::vector<AwaitedResult> awaited_;
   History history_;
   FutureTable futures_;
   FutureLives lives_;

@@ -124,6 +124,7 @@ Result<void> World::check_action(const Action& action) const {
     case ActionKind::propose:
     case ActionKind::fire:
     case ActionKind::reconnect:
+    case ActionKind::set_priority:
     case ActionKind::snapshot:
     case ActionKind::trim:
       if (down) return fail(name + " is down");
@@ -291,6 +292,10 @@ Result<uint64_t> World::ask_server(const Action& action) {
     Replica<Command>& proposer = *hosts_[static_cast<size_t>(position_of(action.a))].server;
     return proposer.choose_ballot(static_cast<uint32_t>(action.amount)).map([] { return uint64_t{0}; });
   }
+  if (action.kind == ActionKind::set_priority) {
+    Replica<Command>& server = *hosts_[static_cast<size_t>(position_of(action.a))].server;
+    return server.set_priority(static_cast<uint32_t>(action.amount)).map([] { return uint64_t{0}; });
+  }
   const bool compacts = action.kind == ActionKind::snapshot || action.kind == ActionKind::trim;
   if (action.kind != ActionKind::reconfigure && !compacts) return 0;
   Host& host = hosts_[static_cast<size_t>(action.a == 0 ? reconfigurer() : position_of(action.a))];
@@ -299,9 +304,11 @@ Result<uint64_t> World::ask_server(const Action& action) {
   const Compaction how = action.kind == ActionKind::trim ? Compaction::trim
                          : action.a != 0                 ? Compaction::here
                                                          : Compaction::everywhere;
+  const Command stop = Command::make(0, next_proposal_, "stop");
   const Result<uint64_t> taken =
-      compacts ? host.server->compact(static_cast<LogIndex>(action.amount), how).map([] { return uint64_t{0}; })
-               : host.server->reconfigure(Command::make(0, next_proposal_, "stop"), action.groups.at(0), action.b);
+      compacts             ? host.server->compact(static_cast<LogIndex>(action.amount), how).map([] { return uint64_t{0}; })
+      : action.amount == 0 ? host.server->reconfigure(stop, action.groups.at(0), action.b)
+                           : host.server->reconfigure_with_quorums(stop, action.groups.at(0), action.b, action.quorums());
   if (!taken)
     host = before;
   else if (!compacts)
@@ -512,6 +519,11 @@ Result<void> World::act_on_server(const Action& action, Recorder* recorder) {
     case ActionKind::set_disk:
       host.disk.set_state(action.disk_state().value_or(DiskState::ok));
       resume_writes(host, position);
+      return {};
+    case ActionKind::set_priority:
+      // The server has taken it already. A restart reads it from here.
+      config_.priorities.resize(std::max<size_t>(config_.priorities.size(), position + 1));
+      config_.priorities[position] = static_cast<uint32_t>(action.amount);
       return {};
     case ActionKind::set_clock:
       host.clock_offset_us = action.amount;

@@ -17,18 +17,42 @@ void World::apply_decided(Host& host) {
   const Durable<Command>& log = host.server->durable();
   const auto snapshot = log.snapshot();
   if (snapshot.index > host.applied && snapshot.state != nullptr) adopt_snapshot(host, snapshot.index, *snapshot.state);
-  while (host.applied < decided) {
-    const Command* command = log.at(++host.applied);
-    if (command == nullptr) {
-      host.store_whole = false;
-      continue;
-    }
-    const Effect done = apply_command(host.store.own(), host.applied, *command);
-    const LineTracer lines(line_recorder_, host.id);
-    PAXO_LINE(lines, "apply.next", "{} < {}\n{}", host.applied - 1, decided, host.applied);
-    (void)PAXO_IF(lines, "apply.duplicate", !done.fresh, "{}", *command);
-    if (host.store_whole) answer(host, *command, done.result);
+  while (host.applied < decided) apply_next(host, log.at(host.applied + 1), decided);
+}
+
+void World::apply_next(Host& host, const Command* command, LogIndex decided) {
+  ++host.applied;
+  if (command == nullptr) {
+    host.store_whole = false;
+    return;
   }
+  const Effect done = apply_command(host.store.own(), host.applied, *command);
+  const LineTracer lines(line_recorder_, host.id);
+  PAXO_LINE(lines, "apply.next", "{} < {}\n{}", host.applied - 1, decided, host.applied);
+  (void)PAXO_IF(lines, "apply.duplicate", !done.fresh, "{}", *command);
+  if (host.store_whole) answer(host, *command, done.result);
+}
+
+bool World::fetch_results(Host& host) {
+  LogIndex last = 0;
+  for (const AwaitedResult& awaited : awaited_)
+    if (awaited.server == host.id) last = std::max(last, awaited.index);
+  if (last == 0) return false;
+  for (const FetchedEntries<Command>& fetched : host.server->take_fetched()) {
+    if (fetched.state && fetched.first - 1 > host.applied) adopt_snapshot(host, fetched.first - 1, *fetched.state);
+    for (uint32_t i = 0; i < fetched.entries.size() && host.applied < last; ++i)
+      if (fetched.first + i == host.applied + 1) apply_next(host, &fetched.entries[i], last);
+  }
+  forget_awaited(host, host.applied);
+  return host.server->fetch_decided(host.applied, last);
+}
+
+void World::forget_awaited(const Host& host, LogIndex index) {
+  std::erase_if(awaited_, [&](const AwaitedResult& awaited) {
+    if (awaited.server != host.id || awaited.index > index) return false;
+    if (awaited.command.client == 0 && !awaited.answered) record(HistoryEventKind::unknown, host.id, awaited.command);
+    return true;
+  });
 }
 
 /// The state comes with what clients asked for and did not hear of.
@@ -51,12 +75,15 @@ bool World::answer(Host& host, const Command& command, const ShortText& result) 
   }
   const HistoryEventKind end = refused(command, result) ? HistoryEventKind::failed : HistoryEventKind::ok;
   if (command.client == 0) {
-    for (OpenFuture& future : host.futures) {
-      if (future.command.identity() != command.identity() || future.answered) continue;
-      future.answered = true;
+    const auto answers = [&](auto& waiting) {
+      if (waiting.command.identity() != command.identity() || std::exchange(waiting.answered, true)) return false;
       record(end, host.id, command, result);
       return true;
-    }
+    };
+    for (OpenFuture& future : host.futures)
+      if (answers(future)) return true;
+    for (AwaitedResult& awaited : awaited_)
+      if (awaited.server == host.id && answers(awaited)) return true;
     return false;
   }
   if (command.client > clients_.size()) return false;
@@ -135,7 +162,7 @@ void World::settle_future(Host& host, const News<Command>& news) {
     if (news.ballot && !record->epoch) record->epoch = news.ballot;
   }
   if (state == FutureState::resolved)
-    future_resolved(host, future);
+    future_resolved(host, future, news.index);
   else if (state == FutureState::cancelled)
     future_cancelled(host, future);
   else if (future.command.client == 0 && !future.answered)
@@ -143,11 +170,14 @@ void World::settle_future(Host& host, const News<Command>& news) {
 }
 
 /// Most have their answer already, from the entry that was applied. Here that entry is part of a snapshot that does not say
-/// what it gave, or only a relay knows it: then what gives no result is done, and a client waits on for any other.
-void World::future_resolved(const Host& host, const OpenFuture& future) {
+/// what it gave, or only a relay knows it. An operation without a result is then done. For any other, the server fetches
+/// the entries from the relay, or a client waits on.
+void World::future_resolved(const Host& host, const OpenFuture& future, LogIndex index) {
   const Command& command = future.command;
   const OperationKind kind = parse_operation(command.label()).kind;
   const bool gives = has_result(kind) || kind == OperationKind::append;  // which may have been refused
+  if (gives && !future.answered && index > host.applied && host.store_whole && traits().has_log)
+    return awaited_.push_back({host.id, index, command});
   if (command.client == 0) {
     if (!future.answered) record(gives ? HistoryEventKind::unknown : HistoryEventKind::ok, host.id, command);
     return;
@@ -186,6 +216,7 @@ void World::lose_futures(Host& host) {
     if (future.command.client == 0 && !future.answered) record(HistoryEventKind::unknown, host.id, future.command);
   }
   host.futures.clear();
+  forget_awaited(host, UINT64_MAX);
   for (Client& client : clients_)
     for (Waiting& waiting : client.open)
       if (waiting.at == host.id && waiting.asked) waiting.asked = false;

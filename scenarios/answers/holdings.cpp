@@ -36,10 +36,13 @@ std::optional<ServerSet> settled_voters(const World& world) {
 
 QuorumSizes quorums_of(const World& world, ServerSet voters) {
   ReplicaOptions options;
-  const bool is_first = world.host(first_of(voters))->storage().facts().runs <= 1;
-  if (world.traits().flexible_quorums && is_first) {
-    options.read_quorum = world.config().read_quorum;
-    options.write_quorum = world.config().write_quorum;
+  const Durable<Command>& storage = world.host(first_of(voters))->storage();
+  if (world.traits().flexible_quorums) {
+    const ConfigurationId id = storage.facts().runs;
+    const QuorumSizes first{world.config().read_quorum, world.config().write_quorum};
+    const QuorumSizes sizes = id <= 1 ? first : storage.chosen_quorums(id);
+    options.read_quorum = sizes.read;
+    options.write_quorum = sizes.write;
   }
   return quorum_sizes(options, count_of(voters), true);
 }

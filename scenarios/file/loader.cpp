@@ -193,7 +193,7 @@ class Loader : private StepReader {
     if (!node->is(TomlType::array) || node->size() != world().servers.size())
       return reader_.report(*node, "'priorities' must be a list with one whole number per server");
     for (const TomlNode& item : *node) {
-      const auto priority = reader_.integer_of(item, "priorities", 0, 1'000'000);
+      const auto priority = reader_.integer_of(item, "priorities", 0, kMaxPriority);
       world().priorities.push_back(static_cast<uint32_t>(priority.value_or(0)));
     }
   }

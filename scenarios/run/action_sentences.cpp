@@ -165,6 +165,8 @@ const char* consequence_of_setting(const Action& action) {
       return "Only entries that can never change are removed from the log.";
     case ActionKind::reconfigure:
       return "The members change only once the cluster has agreed on it.";
+    case ActionKind::set_priority:
+      return "A priority decides between ballots with the same number.";
     case ActionKind::reconnect:
       return "Messages may have been lost while the connection was down.";
     default:

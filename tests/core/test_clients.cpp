@@ -259,7 +259,7 @@ TEST_SUITE("clients") {
       CHECK_MESSAGE(!run.checker.violated(), run.what());
     }
   }
-  TEST_CASE("where only a relay knows the end, a write is answered, and what gives a result waits for the log") {
+  TEST_CASE("where only a relay knows the end, every operation is answered, and the server's own log stays behind") {
     WorldConfig config = small_world(3, 2);
     for (size_t i = 0; i < 3; ++i) {
       ClientConfig& client = config.clients[i];
@@ -280,11 +280,11 @@ TEST_SUITE("clients") {
       return counts;
     };
     CHECK(run.world.futures().count(FutureState::resolved) == 3);
-    CHECK(run.world.hosts()[1].applied == 0);
-    CHECK(completed() == std::vector<uint32_t>{1, 0, 0});
+    CHECK(run.world.hosts()[1].facts.decided == 0);
+    CHECK(completed() == std::vector<uint32_t>{1, 1, 1});
     run.act("heal all");
     run.run_to(60);
-    CHECK(completed() == std::vector<uint32_t>{1, 1, 1});
+    CHECK(run.world.hosts()[1].facts.decided == 3);
     CHECK_MESSAGE(!run.checker.violated(), run.what());
   }
   TEST_CASE("a cell of the log says that its own server's future stands behind it") {

@@ -28,7 +28,7 @@ class CheckedCluster {
     LogIndex applied = 0;
     ConfigurationId configuration = 1;
     std::string state;
-    bool has_gap = false;  ///< It has received a snapshot without a state.
+    bool has_gap = false;  ///< It has been told that it lacks trimmed entries.
   };
 
   explicit CheckedCluster(const omnipaxos::Options& options = {}) : options_(options) {
@@ -118,6 +118,8 @@ class CheckedCluster {
       text += (text.empty() ? "" : " ") + describe(entry);
       apply(servers_.at(pid), entry);
     }
+    if (!at(pid).check_delivery() && !std::exchange(servers_.at(pid).application.has_gap, true))
+      text += text.empty() ? "gap" : " gap";
     if (limit == 0) restart(pid);
     return text;
   }
@@ -151,8 +153,7 @@ class CheckedCluster {
     Replica::StorageType disk;
     Application application;
     std::map<uint64_t, std::string> futures;  ///< The keys of the open futures, by number.
-    bool may_have_gap =
-        false;  ///< It was removed, or crashed, before it had applied entries that were trimmed.
+    bool may_have_gap = false;                ///< It crashed before it had applied entries that were trimmed.
   };
 
   template <class Proposed>
@@ -169,9 +170,8 @@ class CheckedCluster {
       decided_.push_back(found.stop ? "" : "[" + found.entry.key + "]");
       names_.push_back(found.entry.key);
     }
-    server.may_have_gap |= at(pid).configuration() == 0 && is_trimmed(at(pid).storage().snapshot);
     for (const omnipaxos::Settled& settled : at(pid).take_settled()) {
-      if (!settled.ends) continue;
+      if (!settled.ends || !server.futures.contains(settled.future)) continue;
       outcomes_[server.futures.at(settled.future)] = settled;
       server.futures.erase(settled.future);
     }

@@ -170,6 +170,22 @@ TEST_SUITE("library") {
     CHECK(cluster.applied(4) == "1:stop(2:1,4) 2:a 3:b ");
   }
 
+  TEST_CASE("a driver reports each new leader, and passes on a stop-sign's options") {
+    DriverCluster cluster;
+    REQUIRE(cluster.append(1, "a").index == 1);
+    const auto second = std::make_shared<std::promise<void>>();
+    REQUIRE(cluster.at(1).on_leader_change([second, told = false](const omnipaxos::Leader& leader) mutable {
+      if (leader.configuration == 2 && leader.ballot && !std::exchange(told, true)) second->set_value();
+    }));
+    CHECK(cluster.at(1).reconfigure({1, 2}, 0, {.write_quorum = 3}).wait().state == FutureState::refused);
+    CHECK(cluster.at(1).reconfigure({1, 2}, 2, {.metadata = "v2"}).wait_for(test::kBound).index == 2);
+    CHECK(second->get_future().wait_for(test::kBound) == std::future_status::ready);
+    std::string metadata;
+    cluster.at(1).post([&](auto& replica) { metadata = replica.read_entries(2, 3).at(0).stop->metadata; });
+    drain(cluster.at(1));
+    CHECK(metadata == "v2");
+  }
+
   TEST_CASE("appends from many threads each get an index of their own") {
     DriverCluster cluster;
     std::vector<std::future<std::vector<LogIndex>>> clients;

@@ -107,6 +107,26 @@ TEST_SUITE("library") {
     CHECK(describe(entries[2]).starts_with("501:k"));
   }
 
+  TEST_CASE("a storage file keeps a stop-sign's options, before and after it is decided") {
+    const test::Scratch scratch;
+    const std::string path = scratch.file("storage");
+    const ConfigurationOptions options{1, 1, "rack 7"};
+    std::optional<StoredServer> stored(path);
+    stored->decide(1);
+    REQUIRE(stored->server.propose_configuration({1}, 0, options));
+    stored->save(true);
+    stored.emplace(path);
+    REQUIRE(stored->server.values().stop);
+    CHECK(stored->server.values().stop->options == options);
+    stored->decide(0);
+    stored->decide(1);
+    REQUIRE(stored->server.snapshot());
+    stored->save();
+    stored.emplace(path);
+    CHECK(stored->server.values().sealed.at(0).options == options);
+    CHECK(stored->server.storage().snapshot->sealed.at(0).options == options);
+  }
+
   TEST_CASE("small trims of a long log are appended, and the storage file still stays bounded") {
     const test::Scratch scratch;
     const std::string path = scratch.file("storage");

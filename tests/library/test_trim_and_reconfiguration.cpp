@@ -71,6 +71,22 @@ void elect(CheckedCluster& cluster, ServerId pid, uint32_t number) {
 }  // namespace
 
 TEST_SUITE("library") {
+  TEST_CASE("a removed server that resumes after its trimmed entries has no gap, however late it says so") {
+    CheckedCluster cluster;
+    REQUIRE(cluster.propose(1, "a"));
+    cluster.run();
+    REQUIRE(cluster.at(1).trim());
+    REQUIRE(cluster.propose(1, "b"));
+    REQUIRE(cluster.reconfigure(1, {1, 2}));
+    cluster.run();
+    cluster.restart(3);
+    cluster.deliver({1, 3, 1, omnipaxos::HeartbeatRequest{}});
+    CHECK_FALSE(cluster.at(3).check_delivery());
+    cluster.at(3).resume_after(1);
+    CHECK(cluster.at(3).get_decided_entries().size() == 2);
+    CHECK(cluster.at(3).check_delivery());
+  }
+
   TEST_CASE("a removed server's futures settle after the others have compacted their logs") {
     CheckedCluster cluster;
     remove_isolated(cluster);
@@ -78,11 +94,11 @@ TEST_SUITE("library") {
     std::string expected;
     SUBCASE("a trim") {
       REQUIRE(leader.trim());
-      expected = "2:stop(2:1,2) 3:trimmed";
+      expected = "2:stop(2:1,2) gap";
     }
     SUBCASE("a trim that ends before the stop-sign") {
       REQUIRE(leader.trim(1));
-      expected = "1:trimmed 2:stop(2:1,2)";
+      expected = "2:stop(2:1,2) gap";
     }
     SUBCASE("a snapshot") {
       REQUIRE(leader.snapshot(0, false));
@@ -99,7 +115,7 @@ TEST_SUITE("library") {
       REQUIRE(cluster.at(cluster.leader()).trim());
       cluster.run();
       cluster.isolated |= server_bit(2);
-      expected = "2:stop(2:1,2) 3:trimmed 4:stop(3:1,4)";
+      expected = "2:stop(2:1,2) 4:stop(3:1,4) gap";
     }
     cluster.run();
     cluster.isolated &= ~server_bit(3);

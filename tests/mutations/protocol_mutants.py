@@ -66,8 +66,8 @@ PROTOCOL_MUTANTS = {
         true_in_mutant(OMNIPAXOS + "service_migration.h", "contains(successor_->next.members, from)"),
         replaced_in_mutant(
             OMNIPAXOS + "service_configurations.h",
-            "count_of(successor_->complete & successor_->next.members) > count_of(successor_->next.members) / 2",
-            "count_of(successor_->complete) > count_of(successor_->next.members) / 2",
+            "count_of(successor_->complete & successor_->next.members)",
+            "count_of(successor_->complete)",
         ),
         max_seeds=20_000,
     ),

@@ -139,7 +139,8 @@ TEST_SUITE("actions") {
           "reconnect A-B", "deliver 42", "drop 42", "duplicate 42", "delay 42 by 20ms", "latency A-B 20ms",
           "deliver Accept A>C", "duplicate Heartbeat reply B>A",
           "loss A>B 30%", "duplication A>B 10%", "clock A +120ms", "clock A -120ms", "rate A +500ppm",
-          "reconfigure A,B,D", "reconfigure A,B,D lead B", "snapshot A", "snapshot A 20", "snapshot all", "trim all 20",
+          "reconfigure A,B,D", "reconfigure A,B,D lead B", "reconfigure A,B,D read 3 write 1", "priority C 5",
+          "reconfigure A,B,C,D lead B read 3 write 2", "snapshot A", "snapshot A 20", "snapshot all", "trim all 20",
           "disk A full", "disk A lies", "disk A ok", "cut A-B,C>D,D>C", "heal A-B,A-C", "latency all 20ms", "loss all 5%",
           "duplication all 1%", "latency A>B,C-D 1.5s", "client add A closed 50ms put 1",
           "client add C open 20ms put 2, get 1, cas 1", "client remove k2", "lose Accept A>C",
@@ -181,6 +182,10 @@ TEST_SUITE("actions") {
     CHECK(parse_error_of("delay Acc3pt 20ms") == "'Acc3pt' is not a message name such as Accept");
     CHECK(parse_error_of("propose A " + std::string(24, 'x')) == "the command is longer than 23 bytes");
     CHECK(parse_error_of("fire A Election!") == "'Election!' is not a timer name such as election");
+    for (const char* sizes : {"write 2", "read 2", "write 2 read 2", "read 0 write 2", "read 17 write 2", "read 2 write 2 lead A"})
+      CHECK(parse_error_of(concat("reconfigure A,B,C ", sizes)).starts_with("give both quorum sizes"));
+    for (const char* text : {"priority C", "priority C -1", "priority C 1000001"})
+      CHECK(parse_error_of(text).starts_with("priority needs a server and a number"));
     CHECK(parse_error_of("reconfigure A,B lead C") == "the named leader must be one of the members");
     CHECK(parse_error_of("disk A broken") == "'broken' is not a disk state; use full, lies or ok");
     CHECK(parse_error_of("cut A-B,B-A") == "link 'B-A' is named twice");

@@ -2,6 +2,7 @@
 // entries and shadow entries that follow it.
 #pragma once
 
+#include <algorithm>
 #include <cstring>
 #include <memory>
 #include <optional>
@@ -170,6 +171,16 @@ class StorageFormat {
     std::string_view rest;  ///< The payload from the first entry on.
   };
 
+  /// Takes the place of the number of sealed configurations if the codec encodes them and the stop-sign. A
+  /// release without ConfigurationOptions refuses such a record, because it cannot hold that many.
+  static constexpr uint32_t kOptionsMark = UINT32_MAX;
+
+  static bool has_options(const PaxosValues& values) {
+    return (values.stop && !values.stop->options.is_default()) ||
+           std::any_of(values.sealed.begin(), values.sealed.end(),
+                       [](const SealedConfiguration& sealed) { return !sealed.options.is_default(); });
+  }
+
   static void put_values(RecordWriter& record, const PaxosValues& values) {
     static_assert(std::is_same_v<Members, ServerSet>, "Narrower member sets are only read.");
     record.put(values.promised);
@@ -179,6 +190,12 @@ class StorageFormat {
     record.put(values.incarnation);
     record.put(values.configuration);
     record.put(values.members);
+    if (has_options(values)) {
+      ByteWriter configurations;
+      configurations(values.sealed, values.stop);
+      record.put(kOptionsMark);
+      return record.put_all(std::vector<char>(configurations.bytes().begin(), configurations.bytes().end()));
+    }
     record.put(static_cast<uint32_t>(values.sealed.size()));
     for (const SealedConfiguration& sealed : values.sealed)
       record.put(Sealed{sealed.id, sealed.members, sealed.sealed_length, sealed.named});
@@ -196,10 +213,17 @@ class StorageFormat {
     uint32_t stop_signs = 0;
     if (!(reader.take(values.promised) && reader.take(values.accepted) && reader.take(values.named) &&
           reader.take(values.decided) && reader.take(values.incarnation) &&
-          reader.take(values.configuration) && reader.take(members) && reader.take_all(sealed) &&
-          reader.take(stop_signs)))
+          reader.take(values.configuration) && reader.take(members)))
       return false;
     values.members = members;
+    RecordReader ahead = reader;
+    if (uint32_t mark = 0; ahead.take(mark) && mark == kOptionsMark) {
+      reader = ahead;
+      std::vector<char> bytes;
+      if (!reader.take_all(bytes)) return false;
+      return paxoscope::Reader({bytes.data(), bytes.size()})(values.sealed, values.stop).done();
+    }
+    if (!reader.take_all(sealed) || !reader.take(stop_signs)) return false;
     for (const Sealed& one : sealed)
       values.sealed.push_back({one.id, one.members, one.sealed_length, one.named});
     if (stop_signs == 0) return true;

@@ -164,6 +164,15 @@ TEST_SUITE("swarm") {
     }
     CHECK(stalls > 0);
   }
+  TEST_CASE("the drills find a leader that does not stay, and a server that is not served") {
+    const auto first_stall = [](const char* rule) {
+      for (uint64_t seed = 1; seed <= 2000; ++seed)
+        if (const auto failure = play_case(omni_paxos(), *draw_case(seed), without(rule)).failure) return failure->text;
+      return std::string();
+    };
+    CHECK(first_stall("F9.fetch").ends_with("did not complete there"));
+    CHECK(first_stall("C6.grace").starts_with("nothing failed during the reconfiguration"));
+  }
   TEST_CASE("every future settles when compaction meets a reconfiguration, but not without C9") {
     std::array<uint64_t, kFaultKindCount> strikes{};
     bool stalled = false;
