@@ -73,6 +73,7 @@ struct Ending {
     other,
     session_expired,  ///< The session has expired or never existed. Open a new one.
     stale_sequence,   ///< The session has already applied a later command.
+    stopped,          ///< This server has stopped. Another one may take the request.
   };
   Kind kind = Kind::done;
   std::string text;  ///< done: the machine's answer; otherwise the reason, for a person
@@ -260,6 +261,8 @@ class NodeCore {
   }
   /// If this server leads, passes the leadership to a voter that answers. Ends within about a second. Done: this server does not lead.
   virtual void resign(Done done) { done({Ending::Kind::refused, kUnsupported}); }
+  /// Drops a server that is joining or being added again. If it becomes a member first, it is removed.
+  virtual void cancel_join(ServerId, Done done) { done({Ending::Kind::refused, kUnsupported}); }
 
  private:
   /// A promise that is resolved even if its request is dropped.
@@ -331,6 +334,8 @@ class Node {
   void force_promote_learner(ServerId id, Done done) { core_->force_promote_learner(id, std::move(done)); }
   /// Done: the learner has left the cluster.
   void remove_learner(ServerId id, Done done) { core_->remove_learner(id, std::move(done)); }
+  /// Done: a server that was joining, or was being added again, is not to be a member any more.
+  void cancel_join(ServerId id, Done done) { core_->cancel_join(id, std::move(done)); }
 
   // --- From any thread. Never wait for one of these futures on the thread of run(), which has to resolve it.
 

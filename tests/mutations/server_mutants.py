@@ -1,6 +1,6 @@
 """Faults that real servers have had, as edits that put them back."""
 
-from mutant import Edit, Mutant, false_in_mutant, true_in_mutant, unless_mutant
+from mutant import Edit, Mutant, false_in_mutant, replaced_in_mutant, true_in_mutant, unless_mutant
 
 HOST = "core/node/host/"
 STORE = "core/node/store/"
@@ -44,7 +44,7 @@ SERVER_MUTANTS = {
         {"membership"},
         [
             Edit(HOST + "host.cpp", "const bool has_left = ", "const bool has_left = MUTANT ? facts_.left != 0 : "),
-            true_in_mutant(HOST + "host.cpp", "now_ms >= stays_until_ms_"),
+            Edit(HOST + "host.cpp", "if (has_left && ", "if (MUTANT ? has_left : has_left && "),
         ],
     ),
     "missed-join": Mutant(
@@ -57,7 +57,7 @@ SERVER_MUTANTS = {
         "A membership change also removes the servers that are still joining.",
         "raft-both",
         {"membership"},
-        [false_in_mutant(HOST + "membership_plan.cpp", "count_of(wanted) < kMaxServers")],
+        [replaced_in_mutant(HOST + "membership_plan.cpp", "named | (roster.wanted() & ~members)", "named")],
     ),
     "restored-session-ids": Mutant(
         "A restored cluster continues at its backup's position, and so issues session IDs again.",
@@ -129,6 +129,28 @@ SERVER_MUTANTS = {
         "raft-both",
         {"agreement", "exactly-once", "lost-write", "recovery"},
         [false_in_mutant(HOST + "snapshot_sender.cpp", "transfer.parts->broke_off()")],
+    ),
+    "one-way-links": Mutant(
+        "OmniPaxos servers keep promising ballots over one-way links, and outbid each other for ever.",
+        "omnipaxos",
+        {"progress"},
+        [false_in_mutant("core/omnipaxos/omnipaxos.h", "election_.is_one_way(from)")],
+        max_seeds=20_000,
+    ),
+    "relayed-results": Mutant(
+        "A server behind a relay never applies its own writes, and so answers none.",
+        "omnipaxos",
+        {"progress"},
+        [false_in_mutant(HOST + "host.cpp", "protocol_.info().supports.relay")],
+    ),
+    "startup-grace": Mutant(
+        "The members of a new configuration depose its designated leader while they are starting.",
+        "omnipaxos",
+        {"progress"},
+        [
+            false_in_mutant("core/omnipaxos/startup_grace.h", "leader == designated_"),
+            false_in_mutant("core/omnipaxos/service_configurations.h", "message.configuration > configuration()"),
+        ],
     ),
     "failed-watch": Mutant(
         "A failed WATCH aborts a later, unrelated transaction.",

@@ -49,7 +49,7 @@ Result<std::unique_ptr<Host>, NodeFailure> Host::start(Startup startup, const Ho
   if (!replica) return tl::unexpected<NodeFailure>({replica.error().text, false});
 
   std::unique_ptr<Host> host(new Host(std::move(*initial), std::move(*replica), ports, limits));
-  const Result<bool, NodeFailure> loaded = host->snapshots_.load_if_ahead(*durable);
+  const Result<bool, NodeFailure> loaded = host->snapshots_.load_if_ahead(durable->snapshot());
   if (!loaded) return tl::unexpected<NodeFailure>(loaded.error());
   if (*loaded) host->paths_.count(HostPath::snapshot_loaded);
   if (host->state_.needs_format_2()) host->formats_.require_format_2();
@@ -105,15 +105,13 @@ Host::Host(InitialHostState initial, std::unique_ptr<Replica<Payload>> replica, 
           [this] { return member_formats_.may_propose_conditionally(); },
           [this](ServerId to, uint64_t number) { send_probe(to, number); }, ports.runtime, replies_, paths_),
       reconciler_(
-          roster_, traits_, ports.network,
+          roster_, ports.network,
           PeerLiveness([this](ServerId to, uint64_t number) { send_probe(to, number); }, ports.runtime)),
       removal_notifier_([this](Done done) { submit_unordered({}, std::move(done)); }, ports.network,
                         ports.runtime, paths_),
       handover_(roster_.self(), !traits_.reconfigures, handover_actions(),
                 PeerLiveness([this](ServerId to, uint64_t number) { send_probe(to, number); }, ports.runtime),
-                replies_, paths_) {
-  if (!contains(roster_.wanted(), roster_.self())) return_grace_ms_ = limits.return_grace_ms;
-}
+                replies_, paths_) {}
 
 void Host::stop() {
   if (!std::exchange(running_, false)) return;
@@ -173,13 +171,13 @@ void Host::round() {
   if (traits_.compacts && snapshots_.maintain(*replica_)) scheduler_.wake();
   snapshots_.fetcher().check_timeout(now_ms);
   backups_.retry(now_ms);
-  if (writes_.open() + requests_.open() != 0) {
+  if (has_open_requests()) {
     const bool leader_reachable = can_reach(leader_epoch());
     writes_.expire(now_ms, leader_reachable);
     requests_.expire(now_ms, leader_reachable);
   }
   replies_.deliver();
-  scheduler_.wake_at(next_deadline_ms(now_ms));
+  scheduler_.wake_at(next_deadline_ms());
   observer_->flush();
 }
 
@@ -205,7 +203,7 @@ void Host::advance_clock(int64_t now_ms) {
 }
 
 void Host::submit_requests(bool hold_writes) {
-  if (writes_.open() + requests_.open() == 0) return;
+  if (!has_open_requests()) return;
   const Epoch leader = leader_epoch();
   const bool reachable = can_reach(leader);
   if (writes_.open() != 0) {
@@ -219,32 +217,60 @@ void Host::submit_requests(bool hold_writes) {
 Result<void, NodeFailure> Host::apply_committed_entries() {
   const LogIndex before = state_.applied();
   const Durable<Payload>& log = replica_->durable();
-  const Result<bool, NodeFailure> installed = snapshots_.load_if_ahead(log);
+  if (auto installed = install_if_ahead(log.snapshot()); !installed) return installed;
+  applied_replies_.clear();
+  while (state_.applied() < facts_.decided) {
+    const Payload* entry = log.at(state_.applied() + 1);
+    PAXO_ASSERT(entry != nullptr);
+    if (auto applied = apply_entry(*entry); !applied) return applied;
+  }
+  if (protocol_.info().supports.relay)
+    if (auto applied = apply_fetched_entries(); !applied) return applied;
+  if (state_.applied() != before || facts_.length == facts_.decided) writes_.log_progressed();
+  if (state_.applied() != before) observer_->applied(state_.applied());
+  if (state_.needs_format_2()) formats_.require_format_2();
+  if (next_leader_ != 0) hand_over_leadership(std::exchange(next_leader_, 0));
+  return {};
+}
+
+Result<void, NodeFailure> Host::install_if_ahead(const Durable<Payload>::Snapshot& snapshot) {
+  const LogIndex before = state_.applied();
+  const Result<bool, NodeFailure> installed = snapshots_.load_if_ahead(snapshot);
   if (!installed) return tl::unexpected<NodeFailure>(installed.error());
   PAXO_ASSERT(*installed ? state_.applied() > before : state_.applied() == before);
   if (*installed) {
     paths_.count(HostPath::snapshot_installed);
     writes_.snapshot_installed(state_.last_own_write());
   }
-  applied_replies_.clear();
-  ServerId next_leader = 0;
-  while (state_.applied() < facts_.decided) {
-    const Payload* entry = log.at(state_.applied() + 1);
-    PAXO_ASSERT(entry != nullptr);
-    Result<AppliedEntry> applied = state_.apply_next(entry->bytes());
-    if (!applied) return tl::unexpected<NodeFailure>({applied.error().text, true});
-    if (!applied->has_reply) continue;
-    const WriteId& write = applied->write;
-    if (write.server == roster_.self() && write.incarnation == identity().incarnation)
-      writes_.write_applied(write.sequence, std::move(applied->reply));
-    else if (write.server == 0 && writes_.open() + requests_.open() != 0)
-      applied_replies_.add(state_.applied(), std::move(applied->reply));
-    if (applied->next_leader != 0) next_leader = applied->next_leader;
+  return {};
+}
+
+Result<void, NodeFailure> Host::apply_entry(const Payload& entry) {
+  Result<AppliedEntry> applied = state_.apply_next(entry.bytes());
+  if (!applied) return tl::unexpected<NodeFailure>({applied.error().text, true});
+  if (!applied->has_reply) return {};
+  const WriteId& write = applied->write;
+  if (write.server == roster_.self() && write.incarnation == identity().incarnation)
+    writes_.write_applied(write.sequence, std::move(applied->reply));
+  else if (write.server == 0 && has_open_requests())
+    applied_replies_.add(state_.applied(), std::move(applied->reply));
+  if (applied->next_leader != 0) next_leader_ = applied->next_leader;
+  return {};
+}
+
+Result<void, NodeFailure> Host::apply_fetched_entries() {
+  for (const News<Payload>& news : output_.news) relay_.hear(news);
+  const LogIndex last = relay_.limit(state_.applied(), has_open_requests());
+  for (const FetchedEntries<Payload>& fetched : replica_->take_fetched()) {
+    paths_.count(HostPath::fetched_from_relay);
+    if (auto installed = install_if_ahead({fetched.first - 1, fetched.state.get()}); !installed)
+      return installed;
+    for (uint32_t i = 0; i < fetched.entries.size() && state_.applied() < last; ++i)
+      if (fetched.first + i == state_.applied() + 1)
+        if (auto applied = apply_entry(fetched.entries[i]); !applied) return applied;
   }
-  if (state_.applied() != before || facts_.length == facts_.decided) writes_.log_progressed();
-  if (state_.applied() != before) observer_->applied(state_.applied());
-  if (state_.needs_format_2()) formats_.require_format_2();
-  if (next_leader != 0) hand_over_leadership(next_leader);
+  if (replica_->fetch_decided(state_.applied(), relay_.limit(state_.applied(), has_open_requests())))
+    scheduler_.wake();
   return {};
 }
 
@@ -270,6 +296,14 @@ void Host::maintain_peers(int64_t now_ms) {
     formats_.enforce_format_3();
     formats_.report_older(member_formats_.servers(), member_formats_.servers());
     gossip_.exchange(members(), now_ms);
+    if (now_ms >= next_silence_check_ms_ && options_.number_writes) {
+      next_silence_check_ms_ = now_ms + PeerNetwork::kSilenceCheckMs;
+      for (const ServerId id : servers_in(ports_.network.replace_silent(~formats_.before_0_4()))) {
+        paths_.count(HostPath::silent_connection_replaced);
+        if (contains(roster_.wanted(), id))
+          options_.tell(concat("server ", id, " has stopped acknowledging data; reconnecting"));
+      }
+    }
   }
   if (roster_.take_servers_changed()) dialer_.roster_changed();
 }
@@ -315,12 +349,11 @@ void Host::wal_write_ended(const StorageError* full) {
   if (dialer_.state() == PeerDialer::State::silent) {
     dialer_.start();
     gossip_.start(now_ms);
-    stays_until_ms_ = now_ms + return_grace_ms_;
   }
 }
 
 void Host::announce_leader() {
-  const Epoch epoch = facts_.leads ? facts_.leads : replica_->aims().follows;
+  const Epoch epoch = shown_leader();
   if (!epoch || epoch == announced_leader_) return;
   announced_leader_ = epoch;
   ++metrics_.leader_changes;
@@ -374,18 +407,22 @@ void Host::maintain_membership(int64_t now_ms) {
     resign([](const Ending&) {});
   }
   if (!handover_.active() && reconciler_.reconcile(*replica_, now_ms)) scheduler_.wake();
-  reconciler_.find_removed(*replica_, state_.applied());
+  if (traits_.removed_must_stop)
+    reconciler_.find_removed(*replica_, state_.applied());
+  else if (options_.number_writes)  // Without it, this server does not announce Hello::kSince04.
+    reconciler_.find_removed_by_seal(*replica_);
   removal_notifier_.advance(reconciler_.removed(), now_ms);
   // A server that is catching up passes through old configurations that lack it, so its own log cannot prove
-  // that it was removed. Where the leader refuses removed servers, that refusal alone counts.
-  const bool has_left = !traits_.removed_must_stop && facts_.left != 0 && facts_.joins == 0;
-  if (has_left && !contains(roster_.wanted(), roster_.self()) && now_ms >= stays_until_ms_)
+  // that it was removed. It waits for a refusal, unless some members are too old to send one.
+  const bool is_wanted = contains(roster_.wanted(), roster_.self());
+  was_member_ = was_member_ || (is_wanted && facts_.runs != 0);
+  const bool has_left = facts_.left != 0 && facts_.joins == 0 && !is_wanted;
+  if (has_left && was_member_ && !traits_.removed_must_stop && (formats_.before_0_4() & members()) != 0)
     leave(HostPath::left_by_own_log);
 }
 
-int64_t Host::next_deadline_ms(int64_t now_ms) const {
+int64_t Host::next_deadline_ms() const {
   return std::min({wal_.paused() ? kNoDeadline : clock_.time_after(facts_.timer_ticks),
-                   stays_until_ms_ > now_ms ? stays_until_ms_ : kNoDeadline,
                    replies_.empty() ? kNoDeadline : kImmediately, wal_.deadline_ms(), writes_.deadline_ms(),
                    requests_.deadline_ms(), membership_.deadline_ms(), snapshots_.fetcher().deadline_ms(),
                    backups_.deadline_ms(), gossip_.deadline_ms(), handover_.deadline_ms(),
@@ -474,7 +511,8 @@ void Host::receive_fragment(ServerId from) {
 }
 
 void Host::receive_message(ServerId from, std::string_view bytes) {
-  if (!running_ || removal_notifier_.ignores(from)) return;
+  // Under some protocols, a removed server's elections would disturb the cluster.
+  if (!running_ || (traits_.removed_must_stop && removal_notifier_.is_removed(from))) return;
   membership_.heard_from(from);
   if (from == clock_.paused_for()) clock_.resume(ports_.runtime.now_ms());
   if (const Result<void> received = messages_.receive(from, bytes); !received)
@@ -600,6 +638,10 @@ void Host::remove_learner(ServerId id, Done done) {
   start_membership_change(plan_learner_change({id, false}, false, roster_, ports_.network), std::move(done));
 }
 
+void Host::cancel_join(ServerId id, Done done) {
+  start_membership_change(plan_join_cancellation(id, members(), roster_), std::move(done));
+}
+
 void Host::transfer_leadership(ServerId to, Done done) {
   if (!traits_.reconfigures)
     return done({Ending::Kind::refused, identity().protocol + " does not support leadership transfer"});
@@ -609,7 +651,7 @@ void Host::transfer_leadership(ServerId to, Done done) {
 }
 
 void Host::resign(Done done) {
-  if (!running_) return reply_later(std::move(done), {Ending::Kind::never, kShuttingDown});
+  if (!running_) return refuse_after_stop(std::move(done));
   if (!handover_.active() && !replica_->facts().leads) return reply_later(std::move(done), {});
   handover_.start(std::move(done), ports_.runtime.now_ms());
   scheduler_.wake();
@@ -617,7 +659,11 @@ void Host::resign(Done done) {
 
 void Host::start_membership_change(const Result<MembershipPlan, Ending>& plan, Done done) {
   if (!plan) return done(plan.error());
-  if (!running_) return reply_later(std::move(done), {Ending::Kind::never, kShuttingDown});
+  if (!running_) return refuse_after_stop(std::move(done));
+  for (const ServerId id : servers_in(plan->joiners))
+    if (!ports_.network.hears(id))
+      options_.tell(
+          concat("server ", id, " is joining but not connected; MEMBERS REMOVE ", id, " cancels its join"));
   const Wish* wish = std::get_if<Wish>(&plan->change);
   const bool changes_roster = wish == nullptr || wish->leader == 0;
   membership_.start(*plan, changes_roster ? std::optional(state_.roster_version()) : std::nullopt,
@@ -626,7 +672,7 @@ void Host::start_membership_change(const Result<MembershipPlan, Ending>& plan, D
 }
 
 void Host::save_snapshot(Done done) {
-  if (!running_) return reply_later(std::move(done), {Ending::Kind::never, kShuttingDown});
+  if (!running_) return refuse_after_stop(std::move(done));
   snapshots_.save(std::move(done));
   scheduler_.wake();
 }
@@ -636,19 +682,19 @@ void Host::restore_backup(std::shared_ptr<Parts> parts, Done done) {
     return reply_later(
         std::move(done),
         {Ending::Kind::refused, identity().protocol + " has no log, so it cannot restore a snapshot"});
-  if (!running_) return reply_later(std::move(done), {Ending::Kind::never, kShuttingDown});
+  if (!running_) return refuse_after_stop(std::move(done));
   backups_.start(std::move(parts), std::move(done));
   scheduler_.wake();
 }
 
 void Host::submit_ordered(std::string entry, Done done) {
-  if (!running_) return reply_later(std::move(done), {Ending::Kind::never, kShuttingDown});
+  if (!running_) return refuse_after_stop(std::move(done));
   writes_.add(std::move(entry), std::move(done), ports_.runtime.now_ms() + options_.patience_ms);
   scheduler_.wake();
 }
 
 void Host::submit_unordered(std::string entry, Done done, uint64_t stream) {
-  if (!running_) return reply_later(std::move(done), {Ending::Kind::never, kShuttingDown});
+  if (!running_) return refuse_after_stop(std::move(done));
   requests_.add(std::move(entry), std::move(done), ports_.runtime.now_ms() + options_.patience_ms, stream);
   scheduler_.wake();
 }
@@ -674,6 +720,10 @@ void Host::reply_later(Done done, Ending ending) {
   scheduler_.wake();
 }
 
+void Host::refuse_after_stop(Done done) {
+  reply_later(std::move(done), {Ending::Kind::refused, kShuttingDown, Ending::Cause::stopped});
+}
+
 std::optional<Ending> Host::check_entry(std::string_view entry) const {
   if (entry.size() > NodeCore::kMaxEntryBytes)
     return Ending{Ending::Kind::refused,
@@ -696,6 +746,14 @@ std::optional<Ending> Host::check_sessions() const {
 Epoch Host::leader_epoch() const {
   const Epoch leads = replica_->facts().leads;
   return leads ? leads : replica_->aims().follows;
+}
+
+/// A server that has elected itself is only a candidate until a quorum has promised, and again once it has
+/// stepped down.
+Epoch Host::shown_leader() const {
+  if (facts_.leads) return facts_.leads;
+  const Epoch follows = replica_->aims().follows;
+  return follows.owner != roster_.self() ? follows : Epoch{};
 }
 
 /// Some protocols find out what became of a proposal that was lost on its way to the leader. The others need
@@ -727,7 +785,7 @@ NodeStatus Host::status() const {
   status.own = address();
   status.incarnation = identity().incarnation;
   status.epoch = facts_.leads ? facts_.leads : replica_->aims().follows;
-  status.leader = status.epoch.owner;
+  status.leader = shown_leader().owner;
   status.applied = state_.applied();
   status.length = facts_.length;
   status.begins = replica_->durable().facts().gone;

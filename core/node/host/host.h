@@ -26,6 +26,7 @@
 #include "node/host/peer_dialer.h"
 #include "node/host/peer_formats.h"
 #include "node/host/ports.h"
+#include "node/host/relay_follower.h"
 #include "node/host/removal_check.h"
 #include "node/host/removal_notifier.h"
 #include "node/host/replica_clock.h"
@@ -100,6 +101,7 @@ class Host {
   void change_voters(const std::vector<ServerId>& voters, bool forced, Done done);
   void promote_learner(ServerId id, bool forced, Done done);
   void remove_learner(ServerId id, Done done);
+  void cancel_join(ServerId id, Done done);
   void transfer_leadership(ServerId to, Done done);
   void resign(Done done);
   void save_snapshot(Done done);
@@ -137,6 +139,9 @@ class Host {
   void advance_clock(int64_t now_ms);
   void submit_requests(bool hold_writes);
   Result<void, NodeFailure> apply_committed_entries();
+  Result<void, NodeFailure> install_if_ahead(const Durable<Payload>::Snapshot& snapshot);
+  Result<void, NodeFailure> apply_entry(const Payload& entry);
+  Result<void, NodeFailure> apply_fetched_entries();
   void hand_over_leadership(ServerId to);
   void settle_requests();
   void maintain_peers(int64_t now_ms);
@@ -144,7 +149,7 @@ class Host {
   void announce_leader();
   void maintain_handover(int64_t now_ms);
   void maintain_membership(int64_t now_ms);
-  int64_t next_deadline_ms(int64_t now_ms) const;
+  int64_t next_deadline_ms() const;
 
   void wal_write_ended(const StorageError* full);
   void submit_ordered(std::string entry, Done done);
@@ -154,6 +159,7 @@ class Host {
   void learn_member_formats(Done done);
   void propose_join(const Hello& hello, JoinReply reply);
   void reply_later(Done done, Ending ending);
+  void refuse_after_stop(Done done);
   void send_probe(ServerId to, uint64_t number);
   void answer_probe(ServerId from, const PartRequest& probe);
   void receive_answer(ServerId from, const PartAnswer& answer);
@@ -167,6 +173,8 @@ class Host {
   std::optional<Ending> check_sessions() const;
   bool is_batch_in_progress(const Facts& facts) const;
   Epoch leader_epoch() const;
+  Epoch shown_leader() const;
+  bool has_open_requests() const { return writes_.open() + requests_.open() != 0; }
   bool can_reach(const Epoch& leader) const;
   ServerSet members() const { return member_formats_.members(); }
   ServerSet possible_successors() const;
@@ -192,8 +200,9 @@ class Host {
   Epoch resigned_epoch_;        ///< The leader of this epoch has asked this server to take over.
   LogIndex stored_length_ = 0;  ///< The length of the log in the last completed WAL write.
   int64_t wal_write_began_us_ = 0;
-  int64_t return_grace_ms_ = 0;           ///< HostLimits::return_grace_ms, or 0 if it does not apply.
-  int64_t stays_until_ms_ = kNoDeadline;  ///< When that grace period ends.
+  int64_t next_silence_check_ms_ = kImmediately;
+  ServerId next_leader_ = 0;  ///< An entry of this round asks the leader to hand over to this server.
+  bool was_member_ = false;   ///< At some time since this process started.
 
   RoundScheduler scheduler_;
   ReplyQueue replies_;
@@ -202,6 +211,7 @@ class Host {
   Roster roster_;
   ReplicatedState state_;
   AppliedReplies applied_replies_;
+  RelayFollower relay_;
   WriteSequencer writes_;
   UnorderedRequests requests_;
   RequestStreams streams_;

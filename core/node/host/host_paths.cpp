@@ -85,6 +85,9 @@ const HostPathInfo& info_of(HostPath path) {
       {successor_chosen, "successor_chosen", "A leader that was stopping or being removed chose a successor"},
       {successor_silent, "successor_silent", "A successor fell silent during a handover"},
       {joiner_silent, "joiner_silent", "A joiner did not answer the probe for a membership change"},
+      {fetched_from_relay, "fetched_from_relay", "A relay supplied decided entries or a snapshot"},
+      {silent_connection_replaced, "silent_connection_replaced",
+       "An open connection was replaced, because the peer acknowledged nothing"},
   };
   static_assert(std::size(kPaths) == kHostPathCount);
   const HostPathInfo& info = kPaths[static_cast<size_t>(path)];

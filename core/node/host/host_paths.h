@@ -78,8 +78,10 @@ enum class HostPath : uint8_t {
   successor_chosen,
   successor_silent,
   joiner_silent,
+  fetched_from_relay,
+  silent_connection_replaced,
 };
-inline constexpr size_t kHostPathCount = static_cast<size_t>(HostPath::joiner_silent) + 1;
+inline constexpr size_t kHostPathCount = static_cast<size_t>(HostPath::silent_connection_replaced) + 1;
 
 struct HostPathInfo {
   HostPath path;

@@ -54,6 +54,10 @@ void HostedNode::resign(Done done) {
   host_->resign(std::move(done));
 }
 
+void HostedNode::cancel_join(ServerId id, Done done) {
+  host_->cancel_join(id, std::move(done));
+}
+
 void HostedNode::save_state(Done done) {
   host_->save_snapshot(std::move(done));
 }

@@ -27,6 +27,7 @@ class HostedNode : public NodeCore {
   void remove_learner(ServerId id, Done done) override;
   void hand_over(ServerId to, Done done) override;
   void resign(Done done) override;
+  void cancel_join(ServerId id, Done done) override;
   void save_state(Done done) override;
   void bring_state(std::shared_ptr<Parts> parts, Done done) override;
   NodeStatus status() const override;

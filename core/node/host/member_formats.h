@@ -34,6 +34,9 @@ class MemberFormats {
   [[nodiscard]] ServerSet servers() const { return members() | roster_.wanted(); }
 
  private:
+  /// Returns servers(), without the joining ones that are not running.
+  [[nodiscard]] ServerSet active_servers() const;
+
   const PeerFormats& peers_;
   const Roster& roster_;
   const Replica<Payload>& replica_;

@@ -13,7 +13,8 @@ tl::unexpected<Ending> refuse_change(const Pieces&... pieces) {
 }
 
 std::string too_many_servers() {
-  return concat("a cluster can have at most ", kMaxServers, " servers at a time; remove one first");
+  return concat("a cluster can have at most ", kMaxServers,
+                " servers at a time, including joining ones; remove one first");
 }
 
 }  // namespace
@@ -37,12 +38,21 @@ Result<MembershipPlan, Ending> plan_voter_change(const std::vector<ServerId>& vo
 
   // The caller cannot see servers that are still joining.
   const ServerSet named = set_of(voters) | roster.learners();
-  ServerSet wanted = named;
-  for (const ServerId id : servers_in(roster.wanted() & ~members))
-    if (count_of(wanted) < kMaxServers) wanted |= server_bit(id);
+  const ServerSet wanted = named | (roster.wanted() & ~members);
+  if (count_of(wanted) > kMaxServers) return refuse_change(too_many_servers());
   const ServerSet new_voters = wanted & ~roster.learners();
   PAXO_ASSERT(new_voters != 0 && count_of(wanted) <= kMaxServers);
   return MembershipPlan{Wish{wanted, 0}, forced ? 0 : new_voters, wanted & ~named};
+}
+
+Result<MembershipPlan, Ending> plan_join_cancellation(ServerId id, ServerSet members, const Roster& roster) {
+  if (roster.find(id) == nullptr || !contains(roster.wanted() & ~members, id))
+    return refuse_change("server ", id, " is not a member");
+  const ServerSet wanted = roster.wanted() & ~server_bit(id);
+  const ServerSet voters = wanted & ~roster.learners();
+  if ((voters & members) == 0) return refuse_change("cannot remove the last member of the cluster");
+  // If this server lags, the join may have finished, so the guard applies as in any removal.
+  return MembershipPlan{Wish{wanted, 0}, voters, voters & ~members};
 }
 
 Result<MembershipPlan, Ending> plan_learner_change(const LearnerChange& change, bool forced,

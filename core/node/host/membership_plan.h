@@ -19,14 +19,16 @@ struct MembershipPlan {
   /// The removal guard: a majority of these voters must answer a probe first, because without one the cluster
   /// could not even undo the change. Empty if the change needs no such check.
   ServerSet voters_to_probe = 0;
-  /// The servers that are still joining, which the caller did not name. The Wish includes them, but the join
-  /// of one that answers no probe is abandoned.
+  /// The servers that are still joining, which the caller did not name. The Wish includes them, but the
+  /// change does not wait long for one that answers no probe.
   ServerSet joiners = 0;
 };
 
 /// `members` are those of the replica's newest configuration. The error is the request's outcome.
 Result<MembershipPlan, Ending> plan_voter_change(const std::vector<ServerId>& voters, bool forced,
                                                  ServerSet members, const Roster& roster);
+/// Plans to drop a server that has been given an ID, or added again, but is not among `members` yet.
+Result<MembershipPlan, Ending> plan_join_cancellation(ServerId id, ServerSet members, const Roster& roster);
 Result<MembershipPlan, Ending> plan_learner_change(const LearnerChange& change, bool forced,
                                                    const Roster& roster, const PeerNetwork& network);
 

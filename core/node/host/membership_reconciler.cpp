@@ -65,7 +65,7 @@ Result<void> MembershipReconciler::transfer_leadership(Replica<Payload>& replica
 /// previous one, whose quorums may need the removed server.
 void MembershipReconciler::find_removed(const Replica<Payload>& replica, LogIndex applied) {
   removed_ = 0;
-  if (state_ == State::following || !removed_must_stop_) return;
+  if (state_ == State::following) return;
   const DiskFacts disk = replica.durable().facts();
   if (const ServerSet voters = disk.members | disk.next; voters != voters_) {
     voters_ = voters;
@@ -73,8 +73,22 @@ void MembershipReconciler::find_removed(const Replica<Payload>& replica, LogInde
   }
   needed_ = applied >= voters_length_ ? voters_ : needed_ | voters_;
   if (state_ != State::leading) return;
-  for (const Identity::Server& server : roster_.identity().servers) removed_ |= server_bit(server.address.id);
-  removed_ &= ~(needed_ | roster_.wanted());
+  removed_ = unwanted_servers() & ~needed_;
+}
+
+/// A sealed configuration never comes back, and a read completes only in the newest one. So every member can
+/// confirm a removal, which matters for a removed server that has no link to the leader.
+void MembershipReconciler::find_removed_by_seal(const Replica<Payload>& replica) {
+  removed_ = unwanted_servers();
+  if (removed_ == 0) return;
+  const DiskFacts disk = replica.durable().facts();
+  removed_ = disk.runs != 0 ? removed_ & ~(disk.members | disk.next) : 0;
+}
+
+ServerSet MembershipReconciler::unwanted_servers() const {
+  ServerSet servers = 0;
+  for (const Identity::Server& server : roster_.identity().servers) servers |= server_bit(server.address.id);
+  return servers & ~roster_.wanted();
 }
 
 }  // namespace paxoscope::native

@@ -22,12 +22,8 @@ class MembershipReconciler {
     leading,
   };
 
-  MembershipReconciler(const Roster& roster, const ProtocolTraits& traits, PeerNetwork& network,
-                       PeerLiveness liveness)
-      : roster_(roster),
-        removed_must_stop_(traits.removed_must_stop),
-        network_(network),
-        liveness_(std::move(liveness)) {}
+  MembershipReconciler(const Roster& roster, PeerNetwork& network, PeerLiveness liveness)
+      : roster_(roster), network_(network), liveness_(std::move(liveness)) {}
 
   /// Follows the replica's role. `leads` is the epoch in which this server leads, or none.
   void observe(const Epoch& leads, LogIndex log_length, LogIndex applied);
@@ -45,18 +41,19 @@ class MembershipReconciler {
   /// Asks the replica to hand its leadership to `to`. The members stay as they are.
   Result<void> transfer_leadership(Replica<Payload>& replica, ServerId to) const;
 
-  /// Brings removed() up to date. Call it after observe().
+  /// Brings removed() up to date, which stays empty unless this server leads. Call it after observe().
   void find_removed(const Replica<Payload>& replica, LogIndex applied);
-  /// Returns the servers that must be told that they were removed. Only the leader knows any, because other
-  /// servers may not have heard yet that one is wanted again.
+  /// The same for a protocol whose configurations end with a decided entry. It also works at a follower.
+  void find_removed_by_seal(const Replica<Payload>& replica);
+  /// Returns the servers that must be told that they were removed, once a read has confirmed it.
   ServerSet removed() const { return removed_; }
   State state() const { return state_; }
 
  private:
+  [[nodiscard]] ServerSet unwanted_servers() const;
   ServerSet next_voters(ServerSet members, int64_t now_ms);
 
   const Roster& roster_;
-  bool removed_must_stop_;
   PeerNetwork& network_;
   PeerLiveness liveness_;
   State state_ = State::following;

@@ -35,7 +35,7 @@ void MembershipRequests::start(const MembershipPlan& plan, std::optional<uint64_
                 .done = std::move(done),
                 .answered = server_bit(roster_.self()),
                 .heard = 0,
-                .abandoned = 0,
+                .silent_joiners = 0,
                 .probe_number = draw_probe_number(runtime_),
                 .wanted_before = roster_.wanted(),
                 .learners_before = roster_.learners(),
@@ -66,12 +66,12 @@ void MembershipRequests::advance(const CurrentMembership& current, int64_t now_m
 }
 
 void MembershipRequests::advance_probe(uint64_t id, Request& request, int64_t now_ms) {
-  if (now_ms >= request.began_ms + kJoinerWaitMs) abandon_silent_joiners(request);
+  if (now_ms >= request.began_ms + kJoinerWaitMs) skip_silent_joiners(request);
   if (is_superseded(request)) {
     paths_.count(HostPath::probe_superseded);
     return end(request, {Ending::Kind::never, kRosterChanged});
   }
-  const bool awaits_joiner = (request.plan.joiners & ~request.answered & ~request.heard) != 0;
+  const bool awaits_joiner = awaited_joiners(request) != 0;
   request.timeout_ms = request.began_ms + (awaits_joiner ? kJoinerWaitMs : timeouts_.probe_ms);
   if (!awaits_joiner && has_majority(request)) {
     paths_.count(HostPath::probe_found_majority);
@@ -101,20 +101,23 @@ bool MembershipRequests::has_majority(const Request& request) const {
   return request.plan.voters_to_probe == 0 || quorum_of(request).has_majority();
 }
 
-void MembershipRequests::abandon_silent_joiners(Request& request) {
-  const ServerSet silent = request.plan.joiners & ~request.answered & ~request.heard;
-  if (silent == 0) return;
-  paths_.count(HostPath::joiner_silent);
-  request.abandoned = silent;
-  request.plan.joiners &= ~silent;
-  request.plan.voters_to_probe &= ~silent;
-  std::get<Wish>(request.plan.change).members &= ~silent;
+ServerSet MembershipRequests::awaited_joiners(const Request& request) {
+  return request.plan.joiners & ~request.answered & ~request.heard & ~request.silent_joiners;
 }
 
-/// If this server lags, a join that it is about to abandon may have finished and made a voter.
+/// The change goes ahead without their votes. Their joins stay in the log, and finish once they answer.
+void MembershipRequests::skip_silent_joiners(Request& request) {
+  const ServerSet silent = awaited_joiners(request);
+  if (silent == 0) return;
+  paths_.count(HostPath::joiner_silent);
+  request.silent_joiners = silent;
+  request.plan.voters_to_probe &= ~silent;
+}
+
+/// If this server lags, a joiner that it leaves out of the majority may have become a voter.
 bool MembershipRequests::is_superseded(const Request& request) const {
   return request.wanted_before != roster_.wanted() || request.learners_before != roster_.learners() ||
-         (request.abandoned & members_) != 0;
+         (request.silent_joiners & members_) != 0;
 }
 
 /// A change of the voters names all members, so it would undo a join that this server has missed. The

@@ -84,9 +84,9 @@ class MembershipRequests {
     MembershipPlan plan;
     std::optional<uint64_t> roster_version;
     NodeCore::Done done;
-    ServerSet answered;   ///< Includes this server.
-    ServerSet heard;      ///< The servers from which any message has arrived since the request began.
-    ServerSet abandoned;  ///< The joiners that have been taken out of the plan.
+    ServerSet answered;        ///< Includes this server.
+    ServerSet heard;           ///< The servers from which any message has arrived since the request began.
+    ServerSet silent_joiners;  ///< The request has stopped waiting for these.
     uint64_t probe_number;
     ServerSet wanted_before;  ///< The change was planned for this roster.
     ServerSet learners_before;
@@ -98,7 +98,8 @@ class MembershipRequests {
   void advance_probe(uint64_t id, Request& request, int64_t now_ms);
   [[nodiscard]] QuorumProbe quorum_of(const Request& request) const;
   [[nodiscard]] bool has_majority(const Request& request) const;
-  void abandon_silent_joiners(Request& request);
+  [[nodiscard]] static ServerSet awaited_joiners(const Request& request);
+  void skip_silent_joiners(Request& request);
   [[nodiscard]] bool is_superseded(const Request& request) const;
   void catch_up(uint64_t id, Request& request);
   void caught_up(uint64_t id, Ending ending);

@@ -23,7 +23,7 @@ class OpenFutures {
     std::promise<Ending> promise;
     std::future<Ending> future = promise.get_future();
     if (closed_)
-      promise.set_value({Ending::Kind::never, "the server has stopped"});
+      promise.set_value({Ending::Kind::refused, "the server has stopped", Ending::Cause::stopped});
     else
       promises_.emplace(next_id_, std::move(promise));
     return {std::move(future), [this, id = next_id_++](Ending ending) { resolve(id, std::move(ending)); }};

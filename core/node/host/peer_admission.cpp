@@ -111,7 +111,7 @@ void PeerAdmission::record_refusal(ServerId peer, const std::string& reason, boo
 void PeerAdmission::update_hello(Hello& hello, bool has_commits) const {
   const Identity::Server* recipient = roster_.find(hello.to);
   const ConflictParty self = own_party(false, has_commits);
-  hello.incarnation = (hello.incarnation & (Hello::kFormat2 | Hello::kFormat3)) |
+  hello.incarnation = (hello.incarnation & (Hello::kFormat2 | Hello::kFormat3 | Hello::kSince04)) |
                       (self.has_commits ? Hello::kHasCommits : 0) |
                       (self.has_majority ? Hello::kHasMajority : 0) |
                       Hello::fingerprint(recipient != nullptr ? recipient->folder : 0);

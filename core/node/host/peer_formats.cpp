@@ -10,6 +10,7 @@ void PeerFormats::record(const Hello& hello) {
   const ServerSet bit = server_bit(hello.id);
   with_format_2_ = hello.has_format_2() ? with_format_2_ | bit : with_format_2_ & ~bit;
   without_format_2_ &= ~with_format_2_;
+  before_0_4_ = hello.is_since_0_4() ? before_0_4_ & ~bit : before_0_4_ | bit;
   record_older(bit);
   if (contains(without_format_3_, hello.id) == hello.has_format_3()) {
     without_format_3_ ^= bit;

@@ -18,7 +18,7 @@ class PeerFormats {
 
   /// Returns the formats that this server announces in Hello::incarnation.
   static uint32_t hello_flags(bool number_writes) {
-    return Hello::kFormat3 | (number_writes ? Hello::kFormat2 : 0);
+    return Hello::kFormat3 | (number_writes ? Hello::kFormat2 | Hello::kSince04 : 0);
   }
 
   PeerFormats(const ServerMetadata& stored, const NodeOptions& options, PeerNetwork& network)
@@ -48,6 +48,8 @@ class PeerFormats {
   bool any_outdated() const { return (without_format_2_ | without_format_3_) != 0; }
   ServerSet without_format_2() const { return without_format_2_; }
   ServerSet without_format_3() const { return without_format_3_; }
+  /// Returns the peers whose last hello to this process lacked Hello::kSince04.
+  ServerSet before_0_4() const { return before_0_4_; }
   /// Returns whether without_format_3() has changed since the last call, and so must be stored.
   bool take_changed() { return std::exchange(changed_, false); }
   /// Returns whether without_format_2() has grown since checkpoint_began(). Only checkpoints store it.
@@ -61,6 +63,7 @@ class PeerFormats {
   ServerSet with_format_2_ = 0;  ///< The peers whose last hello announced format 2.
   ServerSet without_format_2_;   ///< The peers whose last hello, here or at another server, did not.
   ServerSet without_format_3_;   ///< The peers that may run a version before 0.2.0.
+  ServerSet before_0_4_ = 0;
   bool requires_format_2_ = false;
   bool changed_ = false;
   bool needs_checkpoint_ = false;

@@ -117,9 +117,6 @@ struct HostLimits {
   int64_t full_disk_retry_ms = 1'000;        ///< A write to a full disk is repeated after this time.
   /// A committed membership change is reported as unknown if it has not completed after this time.
   int64_t membership_timeout_ms = 30'000;
-  /// A removed server that restarts waits this long to learn that it was added again. The time counts from
-  /// when it opens its connections.
-  int64_t return_grace_ms = 3'000;
 };
 
 }  // namespace paxoscope::native

@@ -1,6 +1,6 @@
 // Decides whether a server believes a peer that refuses it as removed.
 //
-// Only a leader says that. One of version 0.2.0 or earlier does not confirm it first (removal_notifier.h), so
+// A leader of version 0.2.0 or earlier does not confirm it first (removal_notifier.h), so
 // it may have been deposed and have missed that the server was added again. A member can prove that it is one
 // by completing a read.
 #pragma once

@@ -1,7 +1,7 @@
-// The leader's way of telling removed servers to exit.
+// Tells removed servers to exit.
 //
-// A leader may have been deposed without knowing it, and may have missed that a server was added again. So it
-// admits the server's connection, completes a read, and only then refuses that same connection. The server
+// Even a leader may have been deposed without knowing it, and have missed that a server was added again. So
+// it admits the server's connection, completes a read, and only then refuses that same connection. The server
 // was therefore not a member at some moment after its process started.
 #pragma once
 
@@ -27,8 +27,7 @@ class RemovalNotifier {
   void advance(ServerSet removed, int64_t now_ms);
   /// Reports a new connection from `peer`, for which a read that has already begun proves nothing.
   void peer_admitted(ServerId peer) { confirming_ &= ~server_bit(peer); }
-  /// Returns whether messages from `peer` must be dropped, because its elections would disturb the cluster.
-  [[nodiscard]] bool ignores(ServerId peer) const { return contains(removed_, peer); }
+  [[nodiscard]] bool is_removed(ServerId peer) const { return contains(removed_, peer); }
 
  private:
   void read_ended(bool succeeded);

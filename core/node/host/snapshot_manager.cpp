@@ -85,8 +85,7 @@ void SnapshotManager::snapshot_ended(LogIndex index, bool may_compact, const Sto
                                 : Ending{Ending::Kind::done, storage_.path_of_state(index)});
 }
 
-Result<bool, NodeFailure> SnapshotManager::load_if_ahead(const Durable<Payload>& log) {
-  const Durable<Payload>::Snapshot snapshot = log.snapshot();
+Result<bool, NodeFailure> SnapshotManager::load_if_ahead(const Durable<Payload>::Snapshot& snapshot) {
   if (snapshot.state == nullptr || snapshot.index <= state_.applied()) return false;
   const LogIndex file = snapshot.state->position;
   const auto parts = storage_.read_state(file);

@@ -32,9 +32,9 @@ class SnapshotManager {
   void save(NodeCore::Done done);
   /// Takes a snapshot and compacts the log, if either is due. Returns true if it changed the replica.
   bool maintain(Replica<Payload>& replica);
-  /// Restores the replicated state from the snapshot that the log begins with, if that is ahead of it.
-  /// Returns whether it was.
-  Result<bool, NodeFailure> load_if_ahead(const Durable<Payload>& log);
+  /// Restores the replicated state from this snapshot, if there is one and it is ahead. Returns whether it
+  /// was.
+  Result<bool, NodeFailure> load_if_ahead(const Durable<Payload>::Snapshot& snapshot);
   void wal_write_began(const WalWrite& write);
   /// Deletes the snapshots that are not needed now that `stored` is durable.
   void wal_write_completed(const Durable<Payload>& stored, int64_t now_ms);

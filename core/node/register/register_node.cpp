@@ -21,7 +21,7 @@ struct RegisterNode::State {
       if (request.value.size() > native::RegisterRequests::kMostBytes)
         return done({Ending::Kind::refused, "value is too large: the limit for a register is 64 KiB"});
       frontend->requests().ask(request, [done](const Ending& ending, const RegisterAnswer& answer) {
-        done({ending.kind, ending.kind == Ending::Kind::done ? answer.value : ending.text});
+        done({ending.kind, ending.kind == Ending::Kind::done ? answer.value : ending.text, ending.cause});
       });
     });
   }

@@ -31,7 +31,7 @@ std::string error_of(const Ending& ending) {
   const char* word = "TRYAGAIN";
   if (ending.kind == Ending::Kind::unknown) word = "UNKNOWN";
   if (ending.kind == Ending::Kind::full) word = "FULL";
-  if (ending.kind == Ending::Kind::refused) word = "ERR";
+  if (ending.kind == Ending::Kind::refused && ending.cause != Ending::Cause::stopped) word = "ERR";
   std::string reply;
   resp::Replies(reply).error(concat(word, " ", ending.text));
   return reply;
@@ -327,7 +327,7 @@ void Requests::change_members(const ClientCommand& command, resp::Words words, c
   for (const NodeStatus::Member& member : status.members) members.push_back(member.address.id);
   const bool there = std::find(members.begin(), members.end(), id) != members.end();
   if (transfers) return there ? node_.hand_over(id, done) : refuse(concat("server ", id, " is not a member"));
-  if (adds == there) return refuse(concat("server ", id, adds ? " is already a member" : " is not a member"));
+  if (adds == there) return adds ? refuse(concat("server ", id, " is already a member")) : node_.cancel_join(id, done);
   if (adds)
     members.push_back(id);
   else

@@ -166,6 +166,14 @@ void Cluster::schedule(const Fault& fault) {
   state_->faults.schedule(fault);
 }
 
+void Cluster::cut(MachineId from, MachineId to) {
+  state_->faults.cut_until_healed(from, to);
+}
+
+void Cluster::end_latency_spikes() {
+  state_->network.end_latency_spikes();
+}
+
 void Cluster::heal() {
   if (state_->recorder) state_->recorder->add_action("All faults end");
   state_->faults.heal();
@@ -191,12 +199,6 @@ bool Cluster::is_metadata_durable(MachineId machine) const {
 
 ServerSet Cluster::wanted(MachineId machine) const {
   return state_->machines[machine].host()->identity().wanted;
-}
-
-bool Cluster::has_had_fault() const {
-  for (size_t i = 0; i < kFaultKinds; ++i)
-    if (state_->faults.count_of(static_cast<FaultKind>(i)) != 0) return true;
-  return false;
 }
 
 uint64_t Cluster::hash() const {

@@ -132,6 +132,10 @@ class Cluster {
   // Faults.
 
   void schedule(const Fault& fault);
+  /// Cuts the connections that `from` opens to `to`, until heal().
+  void cut(MachineId from, MachineId to);
+  /// Ends the rare latency spikes that even a healed network has. One can outlast a short election timeout.
+  void end_latency_spikes();
   /// Ends every fault, forgets those that are still to come, and restarts the servers that faults ended.
   void heal();
 
@@ -146,8 +150,6 @@ class Cluster {
   /// Returns the servers that are to be members, according to the log that the machine's server has applied.
   /// Requires that status() returns a value.
   [[nodiscard]] ServerSet wanted(MachineId machine) const;
-  /// Returns whether any fault has struck so far.
-  [[nodiscard]] bool has_had_fault() const;
   /// Covers the time and content of everything that was sent or written so far.
   [[nodiscard]] uint64_t hash() const;
   /// Returns the same names in the same order for every run: faults, triggers, then paths of the servers.

@@ -33,6 +33,12 @@ void FaultInjector::on_trigger(MachineId source, Trigger trigger) {
   unless_healed(delay, [this, fault, source] { strike(fault, &machines_[source]); });
 }
 
+void FaultInjector::cut_until_healed(MachineId from, MachineId to) {
+  machines_[from].log(concat("fault: its connections to machine ", to, " are cut"));
+  surroundings_.network.cut(from, to);
+  held_.emplace(++holds_, [this, from, to](bool) { surroundings_.network.mend(from, to); });
+}
+
 void FaultInjector::heal() {
   ++healings_;
   waiting_.clear();

@@ -24,6 +24,7 @@ class FaultInjector {
 
   void schedule(const Fault& fault);
   void on_trigger(MachineId source, Trigger trigger);
+  void cut_until_healed(MachineId from, MachineId to);
   /// Ends all faults, and cancels those that have not struck.
   void heal();
 

@@ -5,6 +5,7 @@
 
 #include "base/plain_line.h"
 #include "base/text.h"
+#include "server_sim/workload/availability_drills.h"
 #include "server_sim/workload/backup_tasks.h"
 #include "server_sim/workload/failover_drill.h"
 #include "server_sim/workload/membership_tasks.h"
@@ -87,6 +88,8 @@ class CasePlayer {
       testbed_.insist(concat("a read at server ", server->id),
                       [&] { return clients_.read_everything(server->machine); });
     testbed_.insist("catching up", [this] { return have_all_caught_up(); });
+    if (testbed_.failure()) return;
+    AvailabilityDrills(played_, testbed_, inventory_, clients_).perform();
     if (testbed_.failure()) return;
     compare_stores();
     recorder_.check();

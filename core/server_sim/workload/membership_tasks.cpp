@@ -259,8 +259,6 @@ void MembershipTasks::remove_without_majority(ServerEntry& victim) {
 }
 
 ServerSet MembershipTasks::request_removal_beside_join(ServerId victim) {
-  // A joiner gets two seconds to answer, on a clock that may run fast.
-  constexpr TimeUs kTooSoonToAbandon = 1'400 * kMillisecond;
   const auto may_know_older_member = [this](const ServerEntry* server) {
     const std::optional<NodeStatus> status = testbed_.cluster.status(server->machine);
     return !status || !status->all_upgraded;
@@ -268,17 +266,15 @@ ServerSet MembershipTasks::request_removal_beside_join(ServerId victim) {
   const bool is_conditional = std::ranges::all_of(played_.servers, &ServerSettings::number_writes) ||
                               std::ranges::none_of(inventory_.members(), may_know_older_member);
   const MachineId machine = any_member();
-  const TimeUs began = testbed_.now();
   const ServerReply reply = testbed_.call(machine, {{"MEMBERS", "REMOVE", concat(victim)}}, kCommandPatience);
   const std::optional<NodeStatus> status = testbed_.cluster.status(machine);
   if (!is_conditional || !status || reply.type != ServerReply::Type::status) return 0;
-  if (testbed_.cluster.has_had_fault() && testbed_.now() - began >= kTooSoonToAbandon) return 0;
   ServerSet known = 0;
   for (ServerId id = 1; id <= kMaxServerId - status->ids_left; ++id) known |= server_bit(id);
   return known & ~testbed_.cluster.wanted(machine);
 }
 
-/// The removal abandons the join if the new server stays silent. The operator then adds it.
+/// Beside older members, the removal may abandon the join. The operator then adds the server.
 void MembershipTasks::remove_during_join(ServerEntry& victim) {
   ServerEntry& joiner =
       inventory_.add({testbed_.cluster.add_machine(), 0, ServerEntry::Role::returning, true});
@@ -297,10 +293,9 @@ void MembershipTasks::remove_during_join(ServerEntry& victim) {
   if (!has_id) return;
   if (joiner.id == 0) joiner.id = testbed_.id_on(joiner.machine);
   if (contains(dropped, joiner.id))
-    return testbed_.fail(Check::membership,
-                         concat("the removal of server ", victim.id, " abandoned the join of server ",
-                                joiner.id, " without waiting for it"),
-                         joiner.id);
+    return testbed_.fail(
+        Check::membership,
+        concat("the removal of server ", victim.id, " abandoned the join of server ", joiner.id), joiner.id);
   undecided_ = server_bit(joiner.id);
   remove(victim);
   undecided_ = 0;
@@ -340,10 +335,11 @@ void MembershipTasks::add(ServerEntry& server, bool force) {
     if (!lists_it(machine)) request(machine, "ADD", server.id, force, 100 * kMillisecond);
     if (testbed_.failure()) return false;
     if (std::exchange(server.needs_start, false)) {
-      // It exits again if it starts before the command has taken effect. Where no leader refuses removed
-      // servers, it also exits if it is cut off for a few seconds.
-      server.must_stay =
-          played_.protocol->info().traits.removed_must_stop && is_wanted_at(machine, server.id);
+      // It exits again if it starts before the command has taken effect. Beside older members that refuse no
+      // removed server, it may also go by its own log.
+      const bool awaits_refusal = played_.protocol->info().traits.removed_must_stop ||
+                                  std::ranges::all_of(played_.servers, &ServerSettings::number_writes);
+      server.must_stay = awaits_refusal && is_wanted_at(machine, server.id);
       if (testbed_.failure()) return false;
       start_upgraded(server.machine);
     }

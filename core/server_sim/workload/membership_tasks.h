@@ -46,7 +46,7 @@ class MembershipTasks {
   void remove(ServerEntry& server);
   void remove_without_majority(ServerEntry& victim);
   /// Sends one MEMBERS REMOVE. Returns the servers that are not wanted afterwards, or none if the command
-  /// failed or had a reason to abandon a join.
+  /// failed or if older members let it abandon a join.
   ServerSet request_removal_beside_join(ServerId victim);
   void remove_during_join(ServerEntry& victim);
   void replace(ServerEntry& dead);

@@ -29,6 +29,8 @@ enum class Milestone : uint8_t {
   removed_server_exited,
   unsafe_change_refused,
   old_server_kept_running,
+  partial_partition,
+  follower_removed,
 };
 
 /// In the order of the enumerators.
@@ -37,8 +39,9 @@ inline constexpr const char* kMilestoneIds[] = {
     "watch-aborted",         "session-retried",          "session-repeated",
     "session-stale-refused", "session-survived-restore", "session-lost-in-restore",
     "snapshot-after-crash",  "server-upgraded",          "join-retried",
-    "removed-server-exited", "unsafe-change-refused",    "old-server-kept-running"};
-static_assert(std::size(kMilestoneIds) == static_cast<size_t>(Milestone::old_server_kept_running) + 1);
+    "removed-server-exited", "unsafe-change-refused",    "old-server-kept-running",
+    "partial-partition",     "follower-removed"};
+static_assert(std::size(kMilestoneIds) == static_cast<size_t>(Milestone::follower_removed) + 1);
 
 class Milestones {
  public:

@@ -15,7 +15,7 @@ namespace paxoscope::test {
 /// A way to a port of the loopback, for each direction between two servers.
 class Links {
  public:
-  enum class State { open, silent, broken };
+  enum class State { open, silent, broken, forgetful };
 
   Links() : keeps_running_(context_.get_executor()), thread_([this] { context_.run(); }) {}
   ~Links() {
@@ -31,7 +31,8 @@ class Links {
     return port;
   }
   size_t size() const { return links_.size(); }
-  /// Silent: bytes wait and come later. Broken: connections end, and there are no new ones. The state holds when this returns.
+  /// Silent: bytes wait and come later. Broken: connections end, and there are no new ones. Forgetful: the present
+  /// connections stay open but never carry anything again, and new ones work. The state holds when this returns.
   void set(size_t link, State state) {
     const auto applied = std::make_shared<std::promise<void>>();
     boost::asio::post(context_, [link = links_[link], state, applied] {
@@ -52,12 +53,12 @@ class Links {
         : ends{std::move(accepted), tcp::socket(context)}, link(std::move(on)) {}
     void pump(int from) {
       const auto own = link.lock();
-      if (!own || own->state == State::silent || pumping[from]) return;
+      if (!own || own->state == State::silent || forgotten || pumping[from]) return;
       pumping[from] = true;
       ends[from].async_wait(tcp::socket::wait_read, [self = shared_from_this(), from](Error error) {
         if (error) return self->close();
         self->pumping[from] = false;
-        if (const auto on = self->link.lock(); on && on->state != State::silent) self->forward(from);
+        if (const auto on = self->link.lock(); on && on->state != State::silent && !self->forgotten) self->forward(from);
       });
     }
     void forward(int from) {
@@ -80,6 +81,7 @@ class Links {
     std::weak_ptr<Link> link;
     std::array<char, 1 << 16> bytes[2];
     bool pumping[2] = {};
+    bool forgotten = false;
   };
   struct Link {
     Link(boost::asio::io_context& io, int port)
@@ -107,6 +109,10 @@ class Links {
       for (const auto& weak : pairs)
         if (const auto pair = weak.lock()) {
           if (state == State::broken) pair->close();
+          if (state == State::forgetful) {
+            pair->forgotten = true;
+            forgotten.push_back(pair);
+          }
           if (state == State::open)
             for (const int end : {0, 1}) pair->pump(end);
         }
@@ -117,6 +123,7 @@ class Links {
     tcp::endpoint to;
     State state = State::open;
     std::vector<std::weak_ptr<Pair>> pairs;
+    std::vector<std::shared_ptr<Pair>> forgotten;  ///< Keeps their sockets open.
   };
 
   boost::asio::io_context context_{1};

@@ -166,13 +166,12 @@ class Cluster {
   }
   /// All links of one server, in both directions.
   void set_links(size_t id, Links::State state) {
-    const size_t others = size() - 1;
-    for (size_t from = 1; from <= size(); ++from)
-      for (size_t to = 1, link = (from - 1) * others; to <= size(); ++to)
-        if (to != from) {
-          if (from == id || to == id) links_.set(link, state);
-          ++link;
-        }
+    for (size_t other = 1; other <= size(); ++other)
+      if (other != id) set_link(id, other, state);
+  }
+  /// The link between two servers, in both directions.
+  void set_link(size_t a, size_t b, Links::State state) {
+    for (const auto& [from, to] : {std::pair(a, b), std::pair(b, a)}) links_.set((from - 1) * (size() - 1) + to - (to > from ? 2 : 1), state);
   }
   void kill(size_t id) {
     (*this)[id].end(SIGKILL);

@@ -7,6 +7,7 @@
 #include "node/files/state_files.h"
 #include "node/host/restored_positions.h"
 #include "node/node.h"
+#include "node/store/requests.h"
 #include "processes.h"
 #include "protocols.h"
 
@@ -120,6 +121,20 @@ TEST_SUITE("node guards") {
     });
     first.node->stop();
     CHECK(forced.get().text == "the server is shutting down");
+  }
+
+  TEST_CASE("a stopped node refuses every request, so that no caller retries for ever") {
+    Server server;
+    server.start();
+    REQUIRE(server.node->propose_command("abc").get().kind == Kind::done);
+    server.node->stop();
+    Ending ending;
+    // Only a request that races with the stop may end otherwise.
+    for (int tries = 0; tries < 10'000 && ending.kind != Kind::refused; ++tries)
+      ending = server.node->propose_command("abc").get();
+    CHECK(ending.cause == Ending::Cause::stopped);
+    CHECK(server.node->open_session().get().kind == Kind::refused);
+    CHECK(native::error_of(ending).starts_with("-TRYAGAIN"));
   }
 
   TEST_CASE("a restored cluster accepts no session ID that the original issued after its backup") {

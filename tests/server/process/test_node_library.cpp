@@ -98,7 +98,7 @@ TEST_SUITE("node library") {
       for (const CommandId bad : {first, CommandId{first.session + 1'000, 1}, CommandId{first.session, 0}})
         CHECK(servers[2]->node->propose_command(bad, 7).get().kind == Kind::refused);
       CHECK(servers[2]->read() == "106");
-      CHECK(servers[0]->node->propose_command(1).get().kind == Kind::never);
+      CHECK(servers[0]->node->propose_command(1).get().kind == Kind::refused);
     }
   }
 

@@ -31,6 +31,12 @@ struct RunningCluster : Testbed {
     return cluster.status(machine).value_or(NodeStatus{});
   }
   [[nodiscard]] ServerSet voters(MachineId machine) const { return ids_of(status(machine).members); }
+  [[nodiscard]] uint64_t count(const std::string& name) const {
+    for (const Counter& counter : cluster.counters())
+      if (counter.name == name) return counter.count;
+    FAIL("no counter is called ", name);
+    return 0;
+  }
   void write(MachineId machine) {
     REQUIRE(insist("a write", [&] { return serves_write(*this, machine); }));
   }

@@ -65,13 +65,13 @@ requests = [
 ]
 )";
 
-TEST_CASE("a lagging server does not mistake a new voter for a join that it may abandon") {
+TEST_CASE("a lagging server does not mistake a new voter for a silent joiner") {
   const Result<ServerCase> saved = read_server_case(kRemovalAtLaggingServer, server_protocols());
   REQUIRE(saved.has_value());
   CHECK(play_server_case(*saved).failure.value_or(Failure{}).text.empty());
 }
 
-// Each start of server 1 begins with a WAL write that takes as long as the grace period for its return.
+// Each start of server 1 begins with a WAL write that takes three seconds.
 constexpr const char* kReturnOnSlowDisk = R"(
 server_case = 2
 protocol = "omnipaxos"

@@ -147,7 +147,7 @@ TEST_CASE("host: a change of the voters is proposed only after its server has ca
   CHECK(server.requests.empty());
 }
 
-TEST_CASE("host: a membership change abandons a join only after a long silence") {
+TEST_CASE("host: a membership change goes ahead after a joiner's long silence, and keeps the join") {
   constexpr int64_t kWaitMs = MembershipRequests::kJoinerWaitMs;
   Server server;
   server.apply(join_entry(kNewcomer, 44));
@@ -168,7 +168,9 @@ TEST_CASE("host: a membership change abandons a join only after a long silence")
   SUBCASE("no answer") {
     server.requests.advance({0b111}, kWaitMs);
     server.commit();
-    CHECK(server.roster.wanted() == 0b011);
+    CHECK(server.roster.wanted() == 0b1011);
+    server.requests.advance({0b011}, kWaitMs);
+    CHECK(server.outcomes.take() == "change done");
   }
   SUBCASE("no answer, but other messages") {
     server.requests.heard_from(4);
@@ -186,8 +188,7 @@ TEST_CASE("host: a membership change abandons a join only after a long silence")
 TEST_CASE("host: only a leader that has applied its initial log refuses removed servers") {
   Server server;
   RecordingReplica replica;
-  MembershipReconciler reconciler(server.roster, {.removed_must_stop = true}, server.network,
-                                  {server.send_probe, server.runtime});
+  MembershipReconciler reconciler(server.roster, server.network, {server.send_probe, server.runtime});
   server.roster.apply_members(0b011);
   const auto removed = [&](const Epoch& leads, LogIndex length, LogIndex applied) {
     reconciler.observe(leads, length, applied);
@@ -205,7 +206,7 @@ TEST_CASE("host: a removed server is refused only on a connection that is older 
                            server.runtime, server.paths);
   CHECK(server.admit(3, 33, 0b100) == "");
   notifier.advance(0b100, 0);
-  CHECK(notifier.ignores(3));
+  CHECK(notifier.is_removed(3));
   Ending outcome;
   SUBCASE("the read fails") {
     outcome.kind = Ending::Kind::never;

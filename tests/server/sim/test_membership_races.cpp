@@ -84,6 +84,60 @@ TEST_CASE("a server that was added again stays although it can reach only a depo
   });
 }
 
+TEST_CASE("a server that was added again stays, however long the cluster takes to admit it") {
+  for_protocols_with(&ProtocolTraits::reconfigures, [](const Protocol<Payload>* protocol) {
+    for (const bool saw_its_removal : {false, true}) {
+      CAPTURE(saw_its_removal);
+      RunningCluster test(protocol, 1, {{}, {}, {}});
+      test.write(2);
+      REQUIRE(test.call(0, {{"LEAD", "1"}}, 5 * kSecond).text == "1 2 3");
+      if (!saw_its_removal) test.cluster.crash(2);
+      REQUIRE(test.call(0, {{"MEMBERS", "REMOVE", "3"}}, 5 * kSecond).text == "1 2");
+      REQUIRE(test.wait_for([&] { return test.id_on(2) == 0; }, 5 * kSecond));
+      test.sleep(kSecond);  // The process takes a moment to end.
+      test.send(0, {"MEMBERS", "ADD", "3"});
+      test.run_until([&] { return contains(test.cluster.wanted(0), 3); });
+      test.strike(FaultKind::pause, 1);
+      test.cluster.start(2, test.cluster.launch(2));
+      test.sleep(20 * kSecond);
+      REQUIRE(test.id_on(2) == 3);
+      test.cluster.heal();
+      test.write(2);
+    }
+  });
+}
+
+TEST_CASE("a join outlasts a removal during which the joiner is silent, unless it is cancelled") {
+  for_protocols_with(&ProtocolTraits::reconfigures, [](const Protocol<Payload>* protocol) {
+    for (const bool is_cancelled : {false, true}) {
+      CAPTURE(is_cancelled);
+      RunningCluster test(protocol, 1, {{}, {}, {}});
+      test.write(2);
+      const MachineId joiner = test.start_joiner(0);
+      test.run_until([&] { return test.id_on(joiner) != 0; });
+      test.strike(FaultKind::pause, joiner);
+      CHECK(test.call(0, {{"MEMBERS", "REMOVE", "3"}}, 10 * kSecond).text == "1 2");
+      if (is_cancelled) CHECK(test.call(0, {{"MEMBERS", "REMOVE", "4"}}, 10 * kSecond).text == "1 2");
+      test.cluster.heal();
+      test.sleep(10 * kSecond);
+      CHECK(test.voters(0) == (is_cancelled ? 0b0011 : 0b1011));
+      CHECK(test.id_on(joiner) == (is_cancelled ? 0 : 4));
+    }
+  });
+}
+
+TEST_CASE("a join that never finishes does not keep a later member from serving WATCH") {
+  RunningCluster test(server_protocols().front(), 1, {{}, {}, {}});
+  test.write(0);
+  const MachineId lost = test.start_joiner(0);
+  test.run_until([&] { return contains(test.cluster.wanted(0), 4); });
+  test.cluster.crash(lost);
+  const MachineId joiner = test.start_joiner(0);
+  test.write(joiner);
+  test.sleep(kSecond);
+  CHECK(test.call(joiner, {{"WATCH", "key"}}, kSecond).text == "OK");
+}
+
 TEST_CASE("a removed server stays until the configuration without it is committed") {
   for_protocols_with(&ProtocolTraits::reconfigures, [](const Protocol<Payload>* protocol) {
     for (uint64_t seed = 1; seed <= 10; ++seed) {

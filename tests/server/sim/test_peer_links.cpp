@@ -15,6 +15,7 @@ using namespace paxoscope::native;
 
 struct Outgoing final : OutgoingLink {
   using OutgoingLink::on_connected;
+  using OutgoingLink::on_dialed;
   using OutgoingLink::on_received;
   using OutgoingLink::on_unreachable;
   using OutgoingLink::on_writable;
@@ -45,8 +46,8 @@ struct Incoming final : IncomingLink {
 
 /// One PeerLinks plays both ends: it connects as server 1 to server 2, and accepts that connection.
 struct Rig {
-  Rig() {
-    const Hello own{.protocol = "raft", .id = 1, .incarnation = Hello::kFormat2, .folder = 9, .address = {}};
+  explicit Rig(uint32_t flags = Hello::kFormat2) {
+    const Hello own{.protocol = "raft", .id = 1, .incarnation = flags, .folder = 9, .address = {}};
     links.connect(own, {{1, "127.0.0.1", 1}, {2, "127.0.0.1", 2}});
   }
 
@@ -95,6 +96,44 @@ TEST_CASE("peer links: a welcome or a refusal counts even if it arrives in piece
   CHECK(refused.links.problem(2) == "go away");
   CHECK_FALSE(refused.links.connected(2));
   CHECK_FALSE(refused.links.hears(1));
+}
+
+TEST_CASE("peer links: a connection is replaced only if nothing on it is acknowledged") {
+  Rig rig(Hello::kFormat2 | Hello::kFormat3 | Hello::kSince04);
+  const auto incoming = rig.shake_hands();
+  const auto check_for = [&](uint32_t checks, bool is_forwarded) {
+    ServerSet replaced = 0;
+    for (; checks > 0; --checks) {
+      rig.now_ms += PeerNetwork::kSilenceCheckMs;
+      replaced |= rig.links.replace_silent(server_bit(2));
+      if (!is_forwarded) continue;
+      incoming->sent.clear();
+      rig.deliver(*incoming);
+      if (!incoming->sent.empty()) rig.outgoing->on_received(incoming->sent);
+    }
+    return replaced;
+  };
+  CHECK(check_for(3 * OutgoingLink::kMaxSilentChecks, true) == 0);
+  CHECK(rig.received == "");
+  CHECK(check_for(OutgoingLink::kMaxSilentChecks, false) == 0);
+  CHECK(rig.links.replace_silent(0) == 0);
+  CHECK(check_for(1, false) == server_bit(2));
+  CHECK_FALSE(rig.links.connected(2));
+  CHECK(rig.outgoing->delays.size() == 1);
+
+  // Dialing may take long, because it tries several addresses. A TLS handshake may not.
+  check_for(OutgoingLink::kMaxSilentChecks + 1, false);
+  CHECK(rig.outgoing->delays.size() == 1);
+  rig.outgoing->on_dialed();
+  check_for(OutgoingLink::kMaxSilentChecks + 1, false);
+  CHECK(rig.outgoing->delays.size() == 2);
+}
+
+TEST_CASE("peer links: a connection whose welcome promises no acknowledgements is never replaced") {
+  Rig rig;
+  const auto incoming = rig.shake_hands();
+  for (uint32_t checks = 0; checks < 2 * OutgoingLink::kMaxSilentChecks; ++checks)
+    CHECK(rig.links.replace_silent(server_bit(2)) == 0);
 }
 
 TEST_CASE("peer links: a connection can be refused after its welcome") {

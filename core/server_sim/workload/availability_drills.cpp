@@ -1,0 +1,131 @@
+#include "server_sim/workload/availability_drills.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/text.h"
+#include "server_sim/machine/simulation.h"
+
+namespace paxoscope::native::sim::workload {
+
+void AvailabilityDrills::perform() {
+  constexpr int kRoundsToStay = 12;
+  const ProtocolTraits& traits = played_.protocol->info().traits;
+  const Servers voters = inventory_.with_role(ServerEntry::Role::voter);
+  // With a bandwidth, a large entry can delay heartbeats and so cause an election.
+  if (!traits.hub_suffices || !played_.protocol->info().supports.relay || voters.size() < 3 ||
+      played_.bandwidth != Bandwidth{})
+    return;
+  for (const ServerEntry* voter : voters)
+    stay_us_ = std::max(stay_us_, kRoundsToStay * kMillisecond *
+                                      testbed_.cluster.launch(voter->machine).settings.election_ms);
+  testbed_.cluster.end_latency_spikes();
+  random_ = Rng(hash_of(played_.seed, "drills"));
+  if (random_.chance_permille(300))
+    partition_partially(voters);
+  else if (traits.reconfigures && random_.chance_permille(200))
+    remove_follower(voters);
+}
+
+void AvailabilityDrills::partition_partially(Servers voters) {
+  constexpr int kRelays = 2;
+  testbed_.milestones.count(Milestone::partial_partition);
+  const size_t count = voters.size();
+  for (size_t i = count; i > 1; --i) std::swap(voters[i - 1], voters[random_.below(i)]);
+  const auto cut_permille = static_cast<uint32_t>(random_.between(200, 700));
+  std::vector<ServerSet> cut_off(count);  // By position: the peers to which a direction is cut.
+  for (size_t from = 0; from < count; ++from)
+    for (size_t to = 0; to < count; ++to) {
+      const bool is_spoke = std::min(from, to) == 0 && std::max(from, to) <= count / 2;
+      if (from == to || is_spoke || !random_.chance_permille(cut_permille)) continue;
+      testbed_.cluster.cut(voters[from]->machine, voters[to]->machine);
+      cut_off[from] |= server_bit(voters[to]->id);
+      cut_off[to] |= server_bit(voters[from]->id);
+    }
+  const ServerEntry* leader = await_stable_leader(voters);
+  if (leader == nullptr) return;
+
+  ServerSet served = server_bit(leader->id);
+  for (int links = 1 + kRelays; links > 0; --links) {
+    const ServerSet near = served;
+    for (size_t i = 0; i < count; ++i)
+      if ((near & ~cut_off[i]) != 0) served |= server_bit(voters[i]->id);
+  }
+  for (const ServerEntry* voter : voters)
+    if (contains(served, voter->id))
+      testbed_.insist(concat("every kind of command at server ", voter->id, ", which reaches the leader ",
+                             leader->id, " directly or through relays,"),
+                      [&] { return serves_every_command(voter->machine); });
+  if (!testbed_.failure()) testbed_.cluster.heal();
+}
+
+void AvailabilityDrills::remove_follower(const Servers& voters) {
+  const ServerEntry* leader = await_stable_leader(voters);
+  if (leader == nullptr) return;
+  testbed_.milestones.count(Milestone::follower_removed);
+  Servers followers = voters;
+  std::erase(followers, leader);
+  ServerEntry& removed = *select(followers, random_.next());
+  removed.role = ServerEntry::Role::leaving;
+  const ConfigurationId before = leading_epoch(voters).configuration;
+  const MachineId machine = select(voters, random_.next())->machine;
+  // An earlier change that the operator did not wait for may get in first, and the reply then asks for a
+  // retry.
+  testbed_.insist(concat("the removal of server ", removed.id), [&] {
+    return !testbed_.call(machine, {{"MEMBERS", "REMOVE", concat(removed.id)}}, Testbed::kProgressLimit)
+                .is_transient_refusal();
+  });
+  testbed_.insist(concat("the exit of the removed server ", removed.id), [&] { return removed.needs_start; });
+  removed.role = ServerEntry::Role::removed;
+  testbed_.sleep(stay_us_ / 2);
+  if (testbed_.failure()) return;
+  // A designated leader has the first ballot of its configuration.
+  const Epoch after = leading_epoch(voters);
+  if (after.owner != leader->id || after.number != 1 || after.configuration <= before)
+    testbed_.fail(Check::progress,
+                  concat("nothing failed during the removal of server ", removed.id, ", but the leader ",
+                         leader->id, " was deposed"),
+                  leader->id);
+}
+
+ServerEntry* AvailabilityDrills::await_stable_leader(const Servers& voters) {
+  Epoch epoch;
+  TimeUs since = testbed_.now();
+  const auto has_stayed = [&] {
+    // An idle leader sends nothing that a server with a higher promise could reject.
+    for (ServerEntry* voter : voters)
+      if (leading_epoch({voter})) testbed_.call(voter->machine, {{"DEL", "drill"}}, 50 * kMillisecond);
+    if (const Epoch now = leading_epoch(voters); std::exchange(epoch, now) != now) since = testbed_.now();
+    return epoch && testbed_.now() >= since + stay_us_;
+  };
+  if (!testbed_.insist("finding a leader that stays", has_stayed)) return nullptr;
+  return *std::ranges::find(voters, epoch.owner, &ServerEntry::id);
+}
+
+Epoch AvailabilityDrills::leading_epoch(const Servers& voters) const {
+  Epoch highest;
+  for (const ServerEntry* voter : voters)
+    if (const std::optional<NodeStatus> status = testbed_.cluster.status(voter->machine);
+        status && status->leader == voter->id && highest < status->epoch)
+      highest = status->epoch;
+  return highest;
+}
+
+/// The history's checks judge the reads of the clients' keys. The drill's own key stays out of that history.
+bool AvailabilityDrills::serves_every_command(MachineId machine) {
+  constexpr TimeUs kPatience = 10 * kSecond;
+  const ServerReply value = testbed_.call(machine,
+                                          {{"DEL", "drill"},
+                                           {"SET", "drill", "a"},
+                                           {"APPEND", "drill", "b"},
+                                           {"SESSION"},
+                                           {"WATCH", "drill"},
+                                           {"MULTI"},
+                                           {"APPEND", "drill", "c"},
+                                           {"EXEC"},
+                                           {"GET", "drill"}},
+                                          kPatience);
+  return value.text == "abc" && clients_.read_everything(machine);
+}
+
+}  // namespace paxoscope::native::sim::workload

@@ -1,0 +1,43 @@
+// Checks of a healed cluster whose protocol promises to stay available under partial connectivity.
+#pragma once
+
+#include <vector>
+
+#include "base/rng.h"
+#include "server_sim/workload/simulated_clients.h"
+
+namespace paxoscope::native::sim::workload {
+
+class AvailabilityDrills {
+ public:
+  AvailabilityDrills(const ServerCase& played, Testbed& testbed, Inventory& inventory,
+                     SimulatedClients& clients)
+      : played_(played), testbed_(testbed), inventory_(inventory), clients_(clients) {}
+
+  /// Runs one of the drills in some seeds. Requires that all members are running and connected.
+  void perform();
+
+ private:
+  using Servers = std::vector<ServerEntry*>;
+
+  /// Cuts links in one or both directions, but leaves one voter connected to a majority. One leader must
+  /// stay, and every kind of command must complete at each server that reaches it directly or through relays.
+  void partition_partially(Servers voters);
+  /// Removes a follower, which must cause no election.
+  void remove_follower(const Servers& voters);
+
+  /// Returns the leader once it has stayed for a while, or null after a failure.
+  ServerEntry* await_stable_leader(const Servers& voters);
+  /// Returns the highest epoch that one of `voters` leads in, or none.
+  [[nodiscard]] Epoch leading_epoch(const Servers& voters) const;
+  bool serves_every_command(MachineId machine);
+
+  const ServerCase& played_;
+  Testbed& testbed_;
+  Inventory& inventory_;
+  SimulatedClients& clients_;
+  Rng random_;
+  TimeUs stay_us_ = 0;  ///< A leader that lasts this long has outlasted every timeout of the election.
+};
+
+}  // namespace paxoscope::native::sim::workload

@@ -1,0 +1,88 @@
+// Whole servers behind relays, and connections that are open but carry nothing.
+#include "running_cluster.h"
+
+namespace partial_connectivity_test {
+
+using namespace running_cluster;
+
+TEST_CASE("a server two relays from the leader is served, also after its relays have compacted their logs") {
+  for (const Protocol<Payload>* protocol : server_protocols()) {
+    if (!protocol->info().supports.relay) continue;
+    RunningCluster test(protocol, 1,
+                        std::vector<ServerSettings>(5, {.snapshot_bytes = 1'500, .retained_bytes = 0}));
+    test.write(4);
+    REQUIRE(test.call(0, {{"LEAD", "1"}}, 5 * kSecond).type == ServerReply::Type::status);
+    test.sleep(kSecond);
+    // Only these links remain: 2 - 1 - 3 - 4 - 5. Server 4 misses the leader and takes over.
+    for (const auto& [near, far] : {std::pair{0, 3}, {0, 4}, {1, 2}, {1, 3}, {1, 4}, {2, 4}}) {
+      test.cluster.cut(near, far);
+      test.cluster.cut(far, near);
+    }
+    test.sleep(5 * kSecond);
+    constexpr ServerId kLeader = 4;
+    constexpr MachineId kFarthest = 1;
+    REQUIRE(test.status(2).leader == kLeader);
+    test.cluster.crash(kFarthest);
+    for (int i = 0; i < 100; ++i) test.call(kLeader - 1, {{"INCR", "count"}}, kSecond);
+    const uint64_t installed_before = test.count("host: snapshot_installed");
+    test.cluster.start(kFarthest, test.cluster.launch(kFarthest));
+    test.write(kFarthest);
+    CHECK(test.call(kFarthest, {{"INCR", "count"}}, kSecond).number == 101);
+    CHECK(test.call(kFarthest, {{"GET", "count"}}, kSecond).text == "101");
+    CHECK(test.status(kFarthest).leader == kLeader);
+    CHECK(test.status(kFarthest).length < test.status(kFarthest).applied);
+    CHECK(test.count("host: snapshot_installed") > installed_before);
+
+    // What it has fetched is not in its log, so it fetches it again after a crash.
+    test.cluster.crash(kFarthest);
+    test.sleep(kSecond);
+    test.cluster.start(kFarthest, test.cluster.launch(kFarthest));
+    test.write(kFarthest);
+    CHECK(test.call(kFarthest, {{"INCR", "count"}}, kSecond).number == 102);
+    test.cluster.heal();
+    CHECK(test.wait_for([&] { return test.status(kFarthest).length >= test.status(kLeader - 1).length; },
+                        10 * kSecond));
+    test.write(kFarthest);
+    CHECK(test.call(kFarthest, {{"GET", "count"}}, kSecond).text == "102");
+  }
+}
+
+TEST_CASE("a removed server exits although it has no link to the leader, or runs beside older members") {
+  for (const Protocol<Payload>* protocol : server_protocols()) {
+    if (!protocol->info().supports.relay) continue;
+    for (const bool is_upgraded : {true, false}) {
+      CAPTURE(is_upgraded);
+      RunningCluster test(protocol, 1, std::vector<ServerSettings>(3, {.number_writes = is_upgraded}));
+      test.write(0);
+      const MachineId joiner = test.start_joiner(0);
+      test.write(joiner);
+      REQUIRE(test.call(0, {{"LEAD", "1"}}, 5 * kSecond).type == ServerReply::Type::status);
+      for (MachineId other = 0; is_upgraded && other < 2; ++other) {
+        test.cluster.cut(other, joiner);
+        test.cluster.cut(joiner, other);
+      }
+      test.send(0, {"MEMBERS", "REMOVE", "4"});
+      CHECK(test.wait_for([&] { return test.id_on(joiner) == 0; }, 10 * kSecond));
+      CHECK(test.count("host: left_by_own_log") == (is_upgraded ? 0 : 1));
+    }
+  }
+}
+
+TEST_CASE("a peer that acknowledges nothing is not shown as connected, and an idle one is") {
+  for_protocols_with(&ProtocolTraits::keeps_disks, [](const Protocol<Payload>* protocol) {
+    RunningCluster test(protocol, 1, {{}, {}, {}});
+    test.write(0);
+    test.strike(FaultKind::pause, 2);
+    test.sleep(13 * kSecond);
+    const auto is_shown_wrongly = [&] {
+      const std::vector<NodeStatus::Member> members = test.status(0).members;
+      return !members.at(1).connected || members.at(2).connected || !members.at(2).problem.empty();
+    };
+    CHECK_FALSE(test.wait_for(is_shown_wrongly, 25 * kSecond));
+    test.cluster.heal();
+    test.write(2);
+    CHECK(test.wait_for([&] { return test.status(0).members.at(2).connected; }, 2 * kSecond));
+  });
+}
+
+}  // namespace partial_connectivity_test
