@@ -105,6 +105,7 @@ class ScrambledDurable final : public Durable<Command> {
   Result<void> apply(std::string_view changes) override { return scrambled_error(owned_->apply(changes)); }
   void learn_decided(const Durable& other) override { owned_->learn_decided(original_of(other)); }
   void forget() override { owned_->forget(); }
+  QuorumSizes chosen_quorums(ConfigurationId id) const override { return original_->chosen_quorums(id); }
 
  private:
   std::unique_ptr<Durable> owned_;
@@ -146,6 +147,13 @@ class ScrambledReplica final : public Replica<Command> {
   Result<void> choose_ballot(uint32_t number) override {
     return scrambled_error(original_->choose_ballot(number));
   }
+  Result<uint64_t> reconfigure_with_quorums(const Command& entry, ServerSet members, ServerId leader,
+                                            QuorumSizes sizes) override {
+    return scrambled_error(original_->reconfigure_with_quorums(entry, members, leader, sizes));
+  }
+  Result<void> set_priority(uint32_t priority) override {
+    return scrambled_error(original_->set_priority(priority));
+  }
   Result<void> set_learners(ServerSet learners) override {
     return scrambled_error(original_->set_learners(learners));
   }
@@ -165,6 +173,11 @@ class ScrambledReplica final : public Replica<Command> {
   void set_resubmit(bool on) override { original_->set_resubmit(on); }
   void trace_lines(LineTracer tracer) override { original_->trace_lines(tracer); }
   ServerSet learners() const override { return original_->learners(); }
+  void clock_starts_in(uint32_t ticks) override { original_->clock_starts_in(ticks); }
+  bool fetch_decided(LogIndex applied, LogIndex last) override {
+    return original_->fetch_decided(applied, last);
+  }
+  std::vector<FetchedEntries<Command>> take_fetched() override { return original_->take_fetched(); }
 
  private:
   const ScrambledProtocol& protocol_;
