@@ -383,7 +383,8 @@ keep the entry's future pending              @ rejected.pending F1.only-tells "w
 
 == Relays / Choosing a relay ?relays
 after each heartbeat round:                  @ route.on
-if role = leader and not qc:                 @ route.cut-off P9
+if role = leader and not qc:                 @ route.cut-off P9 ?explicit_rejection
+if role = leader, or it has stepped down:    @ route.cut-off P9 ?!explicit_rejection
   treat a peer's path to a higher            @ then
       ballot as NotAccepted
 relay ← null if the leader is reachable,     @ route.choose F9

@@ -11,6 +11,7 @@
 #include "swarm/swarm_faults.h"
 #include "tests/core/world_bench.h"
 #include "tests/effort.h"
+#include "world/optimizations.h"
 
 namespace test_networks {
 
@@ -159,6 +160,18 @@ TEST_CASE("networks: a candidate that has lost its quorum is served through rela
   run.act("propose G late=1");
   run.act("heal all");
   CHECK_FALSE(check_service(simulation_of(run), set_of(run.world.config().servers)).has_value());
+  CHECK(run.what() == "nothing");
+}
+
+TEST_CASE("networks: an overtaken leader is served through a relay without explicit rejection too") {
+  WorldConfig config = bench::small_world(3, 1);
+  config.textbook = true;
+  config.optimizations = {{std::string(optimization_id::kRelays), true}};
+  bench::Watched run(config);
+  run.run_to(3);
+  run.act("cut A-B");
+  const std::optional<SwarmFailure> stall = check_service(simulation_of(run), set_of(config.servers));
+  CHECK_MESSAGE(!stall, stall.value_or(SwarmFailure{}).text);
   CHECK(run.what() == "nothing");
 }
 
