@@ -170,8 +170,8 @@ void Cluster::cut(MachineId from, MachineId to) {
   state_->faults.cut_until_healed(from, to);
 }
 
-void Cluster::end_latency_spikes() {
-  state_->network.end_latency_spikes();
+void Cluster::limit_latency_spikes(TimeUs limit) {
+  state_->network.limit_latency_spikes(limit);
 }
 
 void Cluster::heal() {

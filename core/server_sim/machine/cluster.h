@@ -134,8 +134,8 @@ class Cluster {
   void schedule(const Fault& fault);
   /// Cuts the connections that `from` opens to `to`, until heal().
   void cut(MachineId from, MachineId to);
-  /// Ends the rare latency spikes that even a healed network has. One can outlast a short election timeout.
-  void end_latency_spikes();
+  /// Limits the rare latency spikes that even a healed network has.
+  void limit_latency_spikes(TimeUs limit);
   /// Ends every fault, forgets those that are still to come, and restarts the servers that faults ended.
   void heal();
 

@@ -61,7 +61,7 @@ bool Network::is_reachable(SocketId from) {
 TimeUs Network::draw_latency(SocketId from) {
   Route& path = *sockets_[from].route;
   TimeUs latency = path.latency + path.random.between(0, path.latency);
-  if (path.random.chance_permille(10) && has_spikes_) latency *= 8;
+  if (path.random.chance_permille(10)) latency = std::max(latency, std::min(8 * latency, max_spike_));
   if (has_client(from)) return latency;
   for (const SocketId end : {from, from ^ 1}) {
     const Nic& card = nic(sockets_[end].machine);

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <deque>
 #include <functional>
+#include <limits>
 #include <map>
 #include <string>
 #include <string_view>
@@ -78,8 +79,8 @@ class Network {
   /// Adds up to `delay` to each segment to or from the machine.
   void set_delay(MachineId machine, TimeUs delay) { nic(machine).delay = delay; }
   void set_loss(MachineId machine, uint32_t permille) { nic(machine).loss_permille = permille; }
-  /// Until this is called, one segment in a hundred takes eight times as long.
-  void end_latency_spikes() { has_spikes_ = false; }
+  /// One segment in a hundred takes eight times as long, but no longer than `limit`.
+  void limit_latency_spikes(TimeUs limit) { max_spike_ = limit; }
   // Each of these hits some of the machine's connections, and returns how many.
   size_t reset_peers(MachineId machine, Rng& random);
   size_t silence_peers(MachineId machine, Rng& random);
@@ -158,7 +159,7 @@ class Network {
   Simulation& simulation_;
   uint64_t bytes_per_second_;
   TimeUs typical_latency_ = 0;
-  bool has_spikes_ = true;
+  TimeUs max_spike_ = std::numeric_limits<TimeUs>::max();
   size_t send_buffer_bytes_ = 0;
   std::deque<Socket> sockets_;
   std::vector<Port> ports_;

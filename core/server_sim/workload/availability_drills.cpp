@@ -1,6 +1,7 @@
 #include "server_sim/workload/availability_drills.h"
 
 #include <algorithm>
+#include <limits>
 #include <utility>
 
 #include "base/text.h"
@@ -16,10 +17,14 @@ void AvailabilityDrills::perform() {
   if (!traits.hub_suffices || !played_.protocol->info().supports.relay || voters.size() < 3 ||
       played_.bandwidth != Bandwidth{})
     return;
-  for (const ServerEntry* voter : voters)
-    stay_us_ = std::max(stay_us_, kRoundsToStay * kMillisecond *
-                                      testbed_.cluster.launch(voter->machine).settings.election_ms);
-  testbed_.cluster.end_latency_spikes();
+  TimeUs shortest_round = std::numeric_limits<TimeUs>::max();
+  for (const ServerEntry* voter : voters) {
+    const TimeUs round = kMillisecond * testbed_.cluster.launch(voter->machine).settings.election_ms;
+    stay_us_ = std::max(stay_us_, kRoundsToStay * round);
+    shortest_round = std::min(shortest_round, round);
+  }
+  // A heartbeat that takes longer than a round is a fault, and rightly causes an election.
+  testbed_.cluster.limit_latency_spikes(shortest_round / 3);
   random_ = Rng(hash_of(played_.seed, "drills"));
   if (random_.chance_permille(300))
     partition_partially(voters);
