@@ -87,11 +87,13 @@ class Driver {
   }
 
   /// Proposes that `new_cluster` takes over. The future resolves at the index of the stop-sign.
-  AppendFuture reconfigure(const std::vector<ServerId>& new_cluster) { return reconfigure(new_cluster, 0); }
+  AppendFuture reconfigure(const std::vector<ServerId>& new_cluster) {
+    return reconfigure_with_options(new_cluster, 0, {});
+  }
 
   /// The same with a first leader, unless that is 0, and with flexible quorums or metadata.
-  AppendFuture reconfigure(const std::vector<ServerId>& new_cluster, ServerId first_leader,
-                           const ConfigurationOptions& options = {}) {
+  AppendFuture reconfigure_with_options(const std::vector<ServerId>& new_cluster, ServerId first_leader,
+                                        const ConfigurationOptions& options) {
     const Result<ServerSet> members = Replica::member_set(new_cluster);
     const Ballot named{first_leader != 0 ? 1U : 0U, 0, first_leader};
     return propose(
@@ -101,7 +103,7 @@ class Driver {
         },
         [this, stop = StopSign{0, members.value_or(0), named, options.metadata, options}] {
           const Replica& replica = async_.server();
-          return validate(stop, replica.config().switches) &&
+          return validate_stop_sign(stop, replica.config().switches) &&
                  (is_busy() || replica.proposer().stop_waiting() || replica.values().stop);
         });
   }

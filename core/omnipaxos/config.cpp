@@ -52,7 +52,7 @@ Result<void> validate_named_leader(const Config& config) {
 
 }  // namespace
 
-Result<void> validate(const StopSign& stop, const SwitchSet& switches) {
+Result<void> validate_stop_sign(const StopSign& stop, const SwitchSet& switches) {
   const uint32_t members = count_of(stop.members);
   if (members == 0 || members > kMaxServers) return fail("a configuration must have 1 to 16 members");
   if (stop.named && (stop.named.server > kMaxServerId || !contains(stop.members, stop.named.server)))

@@ -66,6 +66,6 @@ struct Config {
 /// A sentence for the first thing that is wrong, or nothing.
 Result<void> validate(const Config& config);
 /// Fails if no configuration could run as `stop` describes it.
-Result<void> validate(const StopSign& stop, const SwitchSet& switches);
+Result<void> validate_stop_sign(const StopSign& stop, const SwitchSet& switches);
 
 }  // namespace paxoscope::omnipaxos

@@ -33,7 +33,7 @@ struct LogEntry {
 /// Returns the stop-sign that ended `values.sealed[position]`.
 inline StopSign sealed_stop_sign(const PaxosValues& values, size_t position) {
   const ConfigurationId next = values.sealed[position].id + 1;
-  const ConfigurationOptions& options = values.sealed[position].options;
+  const ConfigurationOptions options = options_of(next, values.options);
   if (position + 1 == values.sealed.size())
     return {next, values.members, values.named, options.metadata, options};
   const SealedConfiguration& following = values.sealed[position + 1];

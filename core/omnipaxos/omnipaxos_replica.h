@@ -66,8 +66,9 @@ class BasicOmniPaxosDurable : public CodedDurable<T, BasicOmniPaxosDurable<T>, o
             {values.configuration, values.members, chosen != 0 ? chosen : majority_of(values.members), 0, 0}};
   }
   QuorumSizes chosen_quorums(ConfigurationId id) const override {
-    const ConfigurationOptions* options = options_of(id, storage().state.values().sealed);
-    return options != nullptr ? QuorumSizes{options->read_quorum, options->write_quorum} : QuorumSizes{0, 0};
+    const OptionsByConfiguration& all = storage().state.values().options;
+    const auto found = all.find(id);
+    return found != all.end() ? QuorumSizes{found->second.read_quorum, found->second.write_quorum} : QuorumSizes{0, 0};
   }
   void configurations(std::vector<Configuration>& out) const override {
     const PaxosValues& values = storage().state.values();
@@ -88,6 +89,7 @@ class BasicOmniPaxosDurable : public CodedDurable<T, BasicOmniPaxosDurable<T>, o
                (static_cast<uint64_t>(values.configuration) << 32) | values.members);
     hasher.add(values.stop, values.named);
     for (const SealedConfiguration& sealed : values.sealed) hasher.add(sealed);
+    add_options_to(hasher, values.options);
     hasher.add(kept.log.length());
     kept.attempts.each(kept.log.trimmed_to() + 1, kept.log.length() + 1, [&](const omnipaxos::AttemptRun& run) { hasher.add(run); });
     for (LogIndex i = kept.log.trimmed_to() + 1; i <= kept.log.length(); ++i) hasher.add(kept.log.at(i));

@@ -49,7 +49,7 @@ void Service<T, State>::know_successor(const PaxosValues& values) {
   if (values.sealed.empty()) return;
   const SealedConfiguration& sealed = values.sealed.back();
   const NewConfiguration next{sealed.id + 1, values.members, sealed.sealed_length, sealed.members, values.named,
-                              values.sealed};
+                              values.sealed, values.options};
   successor_.emplace(Successor{next, contains(values.members, config_.pid) ? server_bit(config_.pid) : 0});
 }
 
@@ -64,10 +64,10 @@ Config Service<T, State>::config_for(const PaxosValues& values) const {
     config.read_quorum = config.write_quorum = 0;
     config.skip_prepare_use_leader = {};  // The first configuration's leader may not be a member of this one.
   }
-  const ConfigurationOptions* chosen = options_of(values.configuration, values.sealed);
-  if (chosen != nullptr && (chosen->read_quorum != 0 || chosen->write_quorum != 0)) {
-    config.read_quorum = chosen->read_quorum;
-    config.write_quorum = chosen->write_quorum;
+  const ConfigurationOptions chosen = options_of(values.configuration, values.options);
+  if (chosen.read_quorum != 0 || chosen.write_quorum != 0) {
+    config.read_quorum = chosen.read_quorum;
+    config.write_quorum = chosen.write_quorum;
   }
   return config;
 }
@@ -102,7 +102,8 @@ void Service<T, State>::seal(LogIndex sealed_length) {
   auto [storage, proposer] = instance_->release();
   instance_.reset();
   PaxosValues& values = storage.state.edit();
-  values.sealed.push_back({values.configuration, old_members, sealed_length, values.named, stop->options});
+  values.sealed.push_back({values.configuration, old_members, sealed_length, values.named});
+  if (!stop->options.is_default()) values.options[values.configuration + 1] = stop->options;
   values.decided = sealed_length;
   values.stop = nullptr;
   PAXO_LINE(lines_, "seal.seal", "{}, {}", values.configuration, sealed_length);
@@ -175,7 +176,7 @@ bool Service<T, State>::may_stop() const {
 /// Requires a successor.
 template <class T, PaxosState State>
 bool Service<T, State>::successor_has_quorum() const {
-  const ConfigurationOptions& options = successor_->next.sealed.back().options;
+  const ConfigurationOptions options = options_of(successor_->next.configuration, successor_->next.options);
   return count_of(successor_->complete & successor_->next.members) >=
          std::max({count_of(successor_->next.members) / 2 + 1, options.read_quorum, options.write_quorum});
 }
@@ -280,7 +281,7 @@ template <class T, PaxosState State>
 Result<uint64_t, ProposeError<T>> Service<T, State>::propose_stop(const T& placeholder, ServerId named_leader, StopSign stop) {
   if (!instance_) return fail_proposal(placeholder, "this server is not a member of any configuration");
   if (named_leader != 0) stop.named = Ballot{1, 0, named_leader};
-  if (const Result<void> valid = validate(stop, config_.switches); !valid) return fail_proposal(placeholder, valid.error().text);
+  if (const Result<void> valid = validate_stop_sign(stop, config_.switches); !valid) return fail_proposal(placeholder, valid.error().text);
   if (is_trimmed(storage().snapshot) && (stop.members & ~values().members) != 0)
     return fail_proposal(placeholder, kTrimmedLogRefusal);
   stop.next = configuration() + 1;
@@ -335,6 +336,7 @@ void Service<T, State>::add_to(Hasher& hasher) const {
   const PaxosValues& now = values();
   hasher.add((static_cast<uint64_t>(now.configuration) << 32) | now.members, now.named);
   for (const SealedConfiguration& sealed : now.sealed) hasher.add(sealed);
+  add_options_to(hasher, now.options);
   if (instance_) {
     instance_->add_to(hasher);
   } else {

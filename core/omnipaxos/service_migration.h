@@ -74,7 +74,8 @@ NewConfiguration Service<T, State>::next_step(const NewConfiguration& newest, Co
     const SealedConfiguration& between = newest.sealed[i];
     if (between.id < at_least || !contains(between.members, config_.pid)) continue;
     return {between.id, between.members, newest.sealed[i - 1].sealed_length, newest.donors, between.named,
-            {newest.sealed.begin(), newest.sealed.begin() + static_cast<std::ptrdiff_t>(i)}};
+            {newest.sealed.begin(), newest.sealed.begin() + static_cast<std::ptrdiff_t>(i)},
+            {newest.options.begin(), newest.options.upper_bound(between.id)}};
   }
   return newest;
 }
@@ -233,6 +234,7 @@ void Service<T, State>::install() {
   proposer.configuration_sealed();
   PaxosValues& values = storage.state.edit();
   values.sealed = joined.next.sealed;
+  values.options = joined.next.options;
   values.members = joined.next.members;
   values.named = joined.next.named;
   values.stop = nullptr;

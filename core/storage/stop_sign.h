@@ -1,6 +1,7 @@
 // Stop-signs end a configuration: the last entry of its log names the next configuration (Omni-Paxos §6, rules C1–C8).
 #pragma once
 
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -45,18 +46,21 @@ struct SealedConfiguration {
   ServerSet members = 0;
   LogIndex sealed_length = 0;
   Ballot named;              ///< who led it first without a prepare (C6); none: an election
-  ConfigurationOptions options = {};  ///< Those of its stop-sign, so they apply to the next configuration.
-
-  PAXO_RELEASED_MEMBERS(id, members, sealed_length, named);
   bool operator==(const SealedConfiguration&) const = default;
-  void add_to(Hasher& hasher) const { hasher.add((static_cast<uint64_t>(id) << 32) | members, sealed_length, options); }
+  void add_to(Hasher& hasher) const { hasher.add((static_cast<uint64_t>(id) << 32) | members, sealed_length); }
 };
 
-/// Returns the options of configuration `id`, or null if its predecessor is not among `sealed`.
-inline const ConfigurationOptions* options_of(ConfigurationId id, const std::vector<SealedConfiguration>& sealed) {
-  for (auto ended = sealed.rbegin(); ended != sealed.rend(); ++ended)
-    if (ended->id + 1 == id) return &ended->options;
-  return nullptr;
+/// The options of the configurations that have any. They are kept apart from SealedConfiguration, whose bytes programs store.
+using OptionsByConfiguration = std::map<ConfigurationId, ConfigurationOptions>;
+
+/// Returns the options of configuration `id`, which are the default if it has none.
+inline ConfigurationOptions options_of(ConfigurationId id, const OptionsByConfiguration& all) {
+  const auto found = all.find(id);
+  return found != all.end() ? found->second : ConfigurationOptions{};
+}
+
+inline void add_options_to(Hasher& hasher, const OptionsByConfiguration& all) {
+  for (const auto& [id, options] : all) hasher.add(id, options);
 }
 
 template <class A> void fields(A& a, ConfigurationOptions& o) { a(o.read_quorum, o.write_quorum, o.metadata); }
@@ -84,18 +88,44 @@ void visit_members_and_options(A& a, ServerSet& members, Owner& owner) {
   a.members("Members", members)(owner.options);
 }
 
+/// A sealed configuration as it is encoded: with the options in its stop-sign.
+struct SealedWithOptions {
+  SealedConfiguration sealed;
+  ConfigurationOptions options;
+};
+
+template <class A> void fields(A& a, SealedWithOptions& s) {
+  visit_members_and_options(a(s.sealed.id), s.sealed.members, s);
+  a(s.sealed.sealed_length, s.sealed.named);
+}
+
+/// Visits `sealed` together with `owner.options`. Without options, the encoding is that of `sealed` alone.
+template <class A, class Owner>
+void visit_sealed_and_options(A& a, std::vector<SealedConfiguration>& sealed, Owner& owner) {
+  std::vector<SealedWithOptions> encoded;
+  if constexpr (A::kReads) {
+    a(encoded);
+    sealed.clear();
+    owner.options.clear();
+    for (const SealedWithOptions& one : encoded) {
+      sealed.push_back(one.sealed);
+      if (!one.options.is_default()) owner.options[one.sealed.id + 1] = one.options;
+    }
+  } else {
+    if (owner.options.empty()) return void(a(sealed));
+    for (const SealedConfiguration& one : sealed) encoded.push_back({one, options_of(one.id + 1, owner.options)});
+    a(encoded);
+  }
+}
+
 }  // namespace detail
 
 template <class A> void fields(A& a, StopSign& s) {
   detail::visit_members_and_options(a(s.next), s.members, s);
   a(s.named, s.metadata);
 }
-template <class A> void fields(A& a, SealedConfiguration& s) {
-  detail::visit_members_and_options(a(s.id), s.members, s);
-  a(s.sealed_length, s.named);
-}
+template <class A> void fields(A& a, SealedConfiguration& s) { a(s.id).members("Members", s.members)(s.sealed_length, s.named); }
 
 }  // namespace paxoscope
 
 PAXO_RELEASED_MEMBER_COUNT(paxoscope::StopSign, 4);
-PAXO_RELEASED_MEMBER_COUNT(paxoscope::SealedConfiguration, 4);

@@ -24,10 +24,14 @@ struct PaxosValues {
   ServerSet members = 0;  ///< of the newest configuration it knows, the successor of the newest sealed one
   Ballot named;           ///< C6: promised and accepted from the start of that configuration
   std::vector<SealedConfiguration> sealed;  ///< ascending; what it knows to have ended
+  OptionsByConfiguration options = {};      ///< Of the successors of those in `sealed`.
+
+  PAXO_RELEASED_MEMBERS(promised, accepted, decided, incarnation, stop, configuration, members, named, sealed);
 };
 
 template <class A> void fields(A& a, PaxosValues& v) {
-  a(v.promised, v.accepted, v.decided, v.incarnation, v.stop, v.configuration, v.members, v.named, v.sealed);
+  a(v.promised, v.accepted, v.decided, v.incarnation, v.stop, v.configuration, v.members, v.named);
+  detail::visit_sealed_and_options(a, v.sealed, v);
 }
 
 /// Keeps the small durable values and numbers atomic writes. Changes made through `edit()` belong to the open
@@ -79,3 +83,5 @@ class MemoryValues {
 using MemoryState = MemoryValues<PaxosValues>;
 
 }  // namespace paxoscope
+
+PAXO_RELEASED_MEMBER_COUNT(paxoscope::PaxosValues, 9);

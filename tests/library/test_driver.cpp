@@ -177,8 +177,11 @@ TEST_SUITE("library") {
     REQUIRE(cluster.at(1).on_leader_change([second, told = false](const omnipaxos::Leader& leader) mutable {
       if (leader.configuration == 2 && leader.ballot && !std::exchange(told, true)) second->set_value();
     }));
-    CHECK(cluster.at(1).reconfigure({1, 2}, 0, {.write_quorum = 3}).wait().state == FutureState::refused);
-    CHECK(cluster.at(1).reconfigure({1, 2}, 2, {.metadata = "v2"}).wait_for(test::kBound).index == 2);
+    CHECK(cluster.at(1).reconfigure_with_options({1, 2}, 0, {.write_quorum = 3}).wait().state ==
+          FutureState::refused);
+    CHECK(
+        cluster.at(1).reconfigure_with_options({1, 2}, 2, {.metadata = "v2"}).wait_for(test::kBound).index ==
+        2);
     CHECK(second->get_future().wait_for(test::kBound) == std::future_status::ready);
     std::string metadata;
     cluster.at(1).post([&](auto& replica) { metadata = replica.read_entries(2, 3).at(0).stop->metadata; });

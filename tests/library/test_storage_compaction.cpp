@@ -123,8 +123,7 @@ TEST_SUITE("library") {
     REQUIRE(stored->server.snapshot());
     stored->save();
     stored.emplace(path);
-    CHECK(stored->server.values().sealed.at(0).options == options);
-    CHECK(stored->server.storage().snapshot->sealed.at(0).options == options);
+    CHECK(stored->server.values().options == OptionsByConfiguration{{2, options}});
   }
 
   TEST_CASE("small trims of a long log are appended, and the storage file still stays bounded") {

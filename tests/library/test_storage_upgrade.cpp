@@ -46,6 +46,8 @@ void check_whole(const Result<CharFile>& file) {
   CHECK(values.configuration == 2);
   CHECK(values.members == set_of({2}));
   CHECK(values.sealed == std::vector<SealedConfiguration>{{1, set_of({2}), 3, {}}});
+  // A program's own storage may hold these as plain bytes.
+  static_assert(std::is_trivially_copyable_v<SealedConfiguration> && sizeof(SealedConfiguration) == 40);
   REQUIRE(values.stop);
   CHECK(values.stop->next == 3);
   CHECK(values.stop->members == set_of({2, 5, 16}));

@@ -2,7 +2,6 @@
 // entries and shadow entries that follow it.
 #pragma once
 
-#include <algorithm>
 #include <cstring>
 #include <memory>
 #include <optional>
@@ -171,14 +170,12 @@ class StorageFormat {
     std::string_view rest;  ///< The payload from the first entry on.
   };
 
-  /// Takes the place of the number of sealed configurations if the codec encodes them and the stop-sign. A
+  /// Takes the place of the number of sealed configurations if the codec's encoding of the values follows. A
   /// release without ConfigurationOptions refuses such a record, because it cannot hold that many.
   static constexpr uint32_t kOptionsMark = UINT32_MAX;
 
   static bool has_options(const PaxosValues& values) {
-    return (values.stop && !values.stop->options.is_default()) ||
-           std::any_of(values.sealed.begin(), values.sealed.end(),
-                       [](const SealedConfiguration& sealed) { return !sealed.options.is_default(); });
+    return !values.options.empty() || (values.stop && !values.stop->options.is_default());
   }
 
   static void put_values(RecordWriter& record, const PaxosValues& values) {
@@ -191,10 +188,10 @@ class StorageFormat {
     record.put(values.configuration);
     record.put(values.members);
     if (has_options(values)) {
-      ByteWriter configurations;
-      configurations(values.sealed, values.stop);
+      ByteWriter encoded;
+      encoded(values);
       record.put(kOptionsMark);
-      return record.put_all(std::vector<char>(configurations.bytes().begin(), configurations.bytes().end()));
+      return record.put_all(std::vector<char>(encoded.bytes().begin(), encoded.bytes().end()));
     }
     record.put(static_cast<uint32_t>(values.sealed.size()));
     for (const SealedConfiguration& sealed : values.sealed)
@@ -221,7 +218,7 @@ class StorageFormat {
       reader = ahead;
       std::vector<char> bytes;
       if (!reader.take_all(bytes)) return false;
-      return paxoscope::Reader({bytes.data(), bytes.size()})(values.sealed, values.stop).done();
+      return paxoscope::Reader({bytes.data(), bytes.size()})(values).done();
     }
     if (!reader.take_all(sealed) || !reader.take(stop_signs)) return false;
     for (const Sealed& one : sealed)
