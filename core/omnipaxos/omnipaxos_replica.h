@@ -251,6 +251,10 @@ class BasicOmniPaxosReplica
     return false;
   }
   std::vector<FetchedEntries<T>> take_fetched() override { return std::exchange(fetched_, {}); }
+  bool only_relays(const Envelope& envelope) const override {
+    const auto& message = envelope.letter.template as<omnipaxos::Message<T>>();
+    return std::holds_alternative<omnipaxos::Segment<T>>(message.body) && server_.joining() == nullptr;
+  }
   void add_to(Hasher& hasher) const override {
     Base::add_to(hasher);
     fetch_.add_to(hasher);

@@ -178,6 +178,7 @@ class ScrambledReplica final : public Replica<Command> {
     return original_->fetch_decided(applied, last);
   }
   std::vector<FetchedEntries<Command>> take_fetched() override { return original_->take_fetched(); }
+  bool only_relays(const Envelope& message) const override { return original_->only_relays(message); }
 
  private:
   const ScrambledProtocol& protocol_;

@@ -71,4 +71,8 @@ void FileStorage::drop_states_before(LogIndex position) {
   worker_([disk = disk_, position] { disk->states.drop_before(position); });
 }
 
+void FileStorage::drop_states_between(LogIndex after, LogIndex before) {
+  worker_([disk = disk_, after, before] { disk->states.drop_range(after + 1, before); });
+}
+
 }  // namespace paxoscope::native

@@ -40,6 +40,7 @@ class FileStorage final : public Storage {
   void give_up_state() override;
   std::string path_of_state(LogIndex position) const override;
   void drop_states_before(LogIndex position) override;
+  void drop_states_between(LogIndex after, LogIndex before) override;
 
  private:
   struct Disk;

@@ -131,10 +131,10 @@ void StateFiles::drop_unfinished() {
   (void)folder_.remove(name_.name(kStateEnding));
 }
 
-void StateFiles::drop_before(LogIndex position) {
+void StateFiles::drop_range(LogIndex first, LogIndex end) {
   if (const auto files = numbered_files(folder_, kStateEnding))
     for (const NumberedFile& file : *files)
-      if (file.number < position) (void)folder_.remove(file.name(kStateEnding));
+      if (file.number >= first && file.number < end) (void)folder_.remove(file.name(kStateEnding));
 }
 
 Result<std::unique_ptr<Parts>, StorageError> read_state_file(Folder& folder, LogIndex position) {

@@ -169,6 +169,7 @@ void Host::round() {
   maintain_membership(now_ms);
   if (!running_) return;
   if (traits_.compacts && snapshots_.maintain(*replica_)) scheduler_.wake();
+  snapshots_.drop_replaced(now_ms);
   snapshots_.fetcher().check_timeout(now_ms);
   backups_.retry(now_ms);
   if (has_open_requests()) {

@@ -49,6 +49,7 @@ void MessageExchange::deliver(Replica<Payload>& replica, ServerId busy_leader, H
   for (const ReceivedMessage& received : std::span(inbox_).first(ready)) {
     const StateName* snapshot = protocol_.state_in(received.message);
     if (snapshot != nullptr && !snapshots_.is_available(snapshot->position, received)) continue;
+    if (snapshot != nullptr) snapshots_.delivered(snapshot->position, replica.only_relays(received.message));
     observer.received(received.message, received.number);
     replica.deliver(received.message);
     if (traits_.seals_logs && snapshot == nullptr)

@@ -24,6 +24,7 @@ void SnapshotCatalog::began() {
 void SnapshotCatalog::written(LogIndex index, bool may_compact) {
   PAXO_ASSERT(index != 0);
   on_disk_.insert(index);
+  unclaimed_.erase(index);
   // A newer snapshot may have been installed meanwhile, or a lost file may have been written again.
   if (index <= newest_applied_) return;
   PAXO_ASSERT(candidates_.empty() || candidates_.back().index < index);
@@ -33,7 +34,14 @@ void SnapshotCatalog::written(LogIndex index, bool may_compact) {
 
 void SnapshotCatalog::fetched(LogIndex index) {
   PAXO_ASSERT(index != 0);
-  on_disk_.insert(index);
+  if (on_disk_.insert(index).second) unclaimed_.insert(index);
+}
+
+void SnapshotCatalog::delivered(LogIndex index, bool only_relayed) {
+  if (only_relayed)
+    has_new_relayed_ = true;
+  else
+    unclaimed_.erase(index);
 }
 
 void SnapshotCatalog::loaded(LogIndex index) {
@@ -50,8 +58,25 @@ void SnapshotCatalog::compacted(LogIndex index) {
 bool SnapshotCatalog::drop_before(LogIndex index) {
   if (on_disk_.empty() || *on_disk_.begin() >= index) return false;
   on_disk_.erase(on_disk_.begin(), on_disk_.lower_bound(index));
+  unclaimed_.erase(unclaimed_.begin(), unclaimed_.lower_bound(index));
   while (!candidates_.empty() && candidates_.front().index < index) candidates_.pop_front();
   return true;
+}
+
+/// The range also covers files that an earlier process has left, and that this one does not know.
+std::optional<SnapshotCatalog::Range> SnapshotCatalog::replaced_by_relayed() const {
+  if (!has_new_relayed_ || unclaimed_.empty()) return std::nullopt;
+  Range replaced{0, *unclaimed_.rbegin()};
+  for (const LogIndex index : on_disk_)
+    if (index < replaced.before && !unclaimed_.contains(index)) replaced.after = index;
+  return replaced;
+}
+
+void SnapshotCatalog::drop_replaced(const Range& replaced) {
+  PAXO_ASSERT(replaced.after < replaced.before);
+  for (std::set<LogIndex>* indexes : {&on_disk_, &unclaimed_})
+    indexes->erase(indexes->upper_bound(replaced.after), indexes->lower_bound(replaced.before));
+  has_new_relayed_ = false;
 }
 
 bool SnapshotCatalog::is_snapshot_due(LogIndex last_entry) const {

@@ -13,6 +13,12 @@ namespace paxoscope::native {
 /// A snapshot is named by its index. A fetched one may include later entries too.
 class SnapshotCatalog {
  public:
+  /// The indexes between these two, which are not included.
+  struct Range {
+    LogIndex after;
+    LogIndex before;
+  };
+
   /// The arguments are as in HostLimits.
   SnapshotCatalog(uint64_t interval_bytes, uint64_t retained_bytes)
       : interval_bytes_(interval_bytes), retained_bytes_(retained_bytes) {}
@@ -27,12 +33,20 @@ class SnapshotCatalog {
   void written(LogIndex index, bool may_compact);
   /// Reports that a snapshot from another server is durable.
   void fetched(LogIndex index);
-  /// Reports that the state machine was restored from the snapshot that the log begins with.
+  /// Reports that the replica has received a message with this snapshot. `only_relayed` is
+  /// Replica::only_relays().
+  void delivered(LogIndex index, bool only_relayed);
+  /// Reports that the state machine was restored from this snapshot.
   void loaded(LogIndex index);
   /// Reports that the replica has compacted its log up to `index`.
   void compacted(LogIndex index);
   /// Forgets the snapshots before `index`. Returns false if there are none.
   bool drop_before(LogIndex index);
+  /// Behind a relay, the log stays where it is, so compaction deletes nothing. This returns the snapshots
+  /// that the newest relayed one replaces, if that is due. The log cannot come to begin with any of them.
+  [[nodiscard]] std::optional<Range> replaced_by_relayed() const;
+  /// Forgets the result of replaced_by_relayed().
+  void drop_replaced(const Range& replaced);
 
   bool has(LogIndex index) const { return on_disk_.contains(index); }
   /// Returns the index of the newest snapshot on the disk, or 0.
@@ -54,6 +68,8 @@ class SnapshotCatalog {
   uint64_t interval_bytes_;
   uint64_t retained_bytes_;
   std::set<LogIndex> on_disk_;
+  std::set<LogIndex> unclaimed_;      ///< Fetched, and of no use to the log so far. A subset of `on_disk_`.
+  bool has_new_relayed_ = false;      ///< Since the last drop_replaced().
   LogIndex newest_applied_ = 0;       ///< The newest snapshot that the state machine has written or read.
   std::deque<Candidate> candidates_;  ///< Ascending, and all on the disk.
   uint64_t wal_bytes_ = 0;            ///< How much the WAL has grown since the start.

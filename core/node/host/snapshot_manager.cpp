@@ -107,14 +107,26 @@ void SnapshotManager::wal_write_began(const WalWrite& write) {
 void SnapshotManager::wal_write_completed(const Durable<Payload>& stored, int64_t now_ms) {
   const StateName* base = stored.snapshot().state;
   if (base == nullptr) return;
-  sender_.prune(now_ms);
-  LogIndex needed = sender_.oldest_in_use(base->position);
-  if (writer_.busy()) needed = std::min(needed, writer_.index());
-  if (fetcher_.state() != SnapshotFetcher::State::idle) needed = std::min(needed, fetcher_.index());
+  const LogIndex needed = oldest_in_use(base->position, now_ms);
   PAXO_ASSERT(needed <= base->position);  // A restart needs the snapshot that the stored log begins with.
   if (!catalog_.drop_before(needed)) return;
   paths_.count(HostPath::snapshot_dropped);
   storage_.drop_states_before(needed);
+}
+
+void SnapshotManager::drop_replaced(int64_t now_ms) {
+  const std::optional<SnapshotCatalog::Range> replaced = catalog_.replaced_by_relayed();
+  if (!replaced || oldest_in_use(replaced->before, now_ms) < replaced->before) return;
+  catalog_.drop_replaced(*replaced);
+  storage_.drop_states_between(replaced->after, replaced->before);
+}
+
+LogIndex SnapshotManager::oldest_in_use(LogIndex limit, int64_t now_ms) {
+  sender_.prune(now_ms);
+  LogIndex oldest = sender_.oldest_in_use(limit);
+  if (writer_.busy()) oldest = std::min(oldest, writer_.index());
+  if (fetcher_.state() != SnapshotFetcher::State::idle) oldest = std::min(oldest, fetcher_.index());
+  return oldest;
 }
 
 void SnapshotManager::shut_down() {

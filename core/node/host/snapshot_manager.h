@@ -2,7 +2,7 @@
 //
 // The storage holds at most one unfinished snapshot, so the writer and the fetcher never run together. A
 // snapshot is durable before the log is compacted to it, and is deleted only once the WAL on the disk rests
-// on a newer one.
+// on a newer one. One that was only relayed goes as soon as a newer one has been relayed.
 #pragma once
 
 #include <cstdint>
@@ -38,6 +38,8 @@ class SnapshotManager {
   void wal_write_began(const WalWrite& write);
   /// Deletes the snapshots that are not needed now that `stored` is durable.
   void wal_write_completed(const Durable<Payload>& stored, int64_t now_ms);
+  /// Deletes the relayed snapshots that a newer one has replaced. The round's entries must have been applied.
+  void drop_replaced(int64_t now_ms);
   /// Ends the request that waits for a snapshot.
   void shut_down();
 
@@ -46,6 +48,8 @@ class SnapshotManager {
   /// Returns true if the snapshot at `index`, which `message` names, is on the disk. Otherwise the message
   /// is held back until it is, or dropped because another snapshot is in progress.
   bool is_available(LogIndex index, const ReceivedMessage& message);
+  /// As SnapshotCatalog::delivered().
+  void delivered(LogIndex index, bool only_relayed) { catalog_.delivered(index, only_relayed); }
   /// Returns the message that was held back, once its snapshot is on the disk.
   std::optional<ReceivedMessage> take_released_message();
   SnapshotFetcher& fetcher() { return fetcher_; }
@@ -57,6 +61,8 @@ class SnapshotManager {
 
  private:
   bool busy() const { return writer_.busy() || fetcher_.state() != SnapshotFetcher::State::idle; }
+  /// Returns the index of the oldest snapshot that is being read or written, or `limit` if that is lower.
+  LogIndex oldest_in_use(LogIndex limit, int64_t now_ms);
   void begin_snapshot();
   void snapshot_ended(LogIndex index, bool may_compact, const StorageError* full);
 

@@ -139,6 +139,10 @@ bool Cluster::is_durable(MachineId machine, std::string_view path) const {
   return state_->machines[machine].disk().is_durable(std::string(path.substr(path.rfind('/') + 1)));
 }
 
+size_t Cluster::count_snapshots(MachineId machine) const {
+  return state_->machines[machine].disk().count_files(".state");
+}
+
 // --- Clients
 
 ConnectionId Cluster::connect(MachineId machine, FrontEnd front_end) {

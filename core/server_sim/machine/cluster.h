@@ -120,6 +120,7 @@ class Cluster {
   [[nodiscard]] Backup back_up(MachineId machine, std::string_view path) const;
   /// Returns whether the file at such a path would survive a power loss.
   [[nodiscard]] bool is_durable(MachineId machine, std::string_view path) const;
+  [[nodiscard]] size_t count_snapshots(MachineId machine) const;
 
   // Clients. Partitions do not affect them. A power loss closes their connections after a delay.
 

@@ -1,6 +1,7 @@
 // A simulated data directory, with a page cache that a power loss empties.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -46,6 +47,10 @@ class Disk {
   [[nodiscard]] bool is_durable(const std::string& name) const {
     const auto found = durable_names_.find(name);
     return found != durable_names_.end() && found->second->durable == peek(name);
+  }
+  /// Returns how many files have a name that ends with `ending`.
+  [[nodiscard]] size_t count_files(std::string_view ending) const {
+    return std::ranges::count_if(names_, [&](const auto& file) { return file.first.ends_with(ending); });
   }
   /// Creates a durable file.
   void put(const std::string& name, const std::string& bytes);

@@ -49,6 +49,9 @@ class SimulatedStorage final : public Storage {
     return files_.path_of_state(position);
   }
   void drop_states_before(LogIndex position) override { files_.drop_states_before(position); }
+  void drop_states_between(LogIndex after, LogIndex before) override {
+    files_.drop_states_between(after, before);
+  }
 
  private:
   struct Job {

@@ -39,6 +39,21 @@ TEST_CASE("a server two relays from the leader is served, also after its relays 
     test.cluster.start(kFarthest, test.cluster.launch(kFarthest));
     test.write(kFarthest);
     CHECK(test.call(kFarthest, {{"INCR", "count"}}, kSecond).number == 102);
+
+    // Each fetched snapshot replaces the previous one, also at the server that passes it on.
+    for (int pass = 0; pass < 6; ++pass) {
+      const uint64_t installed = test.count("host: snapshot_installed");
+      for (int i = 0; i < 100; ++i) test.call(kLeader - 1, {{"INCR", "other"}}, kSecond);
+      test.write(kFarthest);
+      REQUIRE(test.count("host: snapshot_installed") > installed);
+      if (pass % 2 == 0) continue;
+      test.cluster.crash(kFarthest);
+      test.cluster.start(kFarthest, test.cluster.launch(kFarthest));
+    }
+    test.write(kFarthest);
+    test.sleep(kSecond);
+    for (const MachineId machine : {MachineId{0}, kFarthest})
+      CHECK(test.cluster.count_snapshots(machine) <= 2);
     test.cluster.heal();
     CHECK(test.wait_for([&] { return test.status(kFarthest).length >= test.status(kLeader - 1).length; },
                         10 * kSecond));
