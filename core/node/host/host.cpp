@@ -86,6 +86,7 @@ Host::Host(InitialHostState initial, std::unique_ptr<Replica<Payload>> replica, 
                       Done done) { submit_unordered(std::move(entry), std::move(done), stream); },
                paths_),
       snapshots_(ports, limits, disk_, state_, replies_, options_.tell, paths_),
+      applier_(state_, snapshots_, writes_, requests_, roster_, paths_),
       messages_(protocol_, roster_, snapshots_, ports.network, paths_),
       backups_([this](std::string entry, Done done) { submit_unordered(std::move(entry), std::move(done)); },
                roster_, ports.runtime, replies_, paths_),
@@ -217,61 +218,16 @@ void Host::submit_requests(bool hold_writes) {
 
 Result<void, NodeFailure> Host::apply_committed_entries() {
   const LogIndex before = state_.applied();
-  const Durable<Payload>& log = replica_->durable();
-  if (auto installed = install_if_ahead(log.snapshot()); !installed) return installed;
-  applied_replies_.clear();
-  while (state_.applied() < facts_.decided) {
-    const Payload* entry = log.at(state_.applied() + 1);
-    PAXO_ASSERT(entry != nullptr);
-    if (auto applied = apply_entry(*entry); !applied) return applied;
+  if (auto applied = applier_.apply_log(replica_->durable(), facts_.decided); !applied) return applied;
+  if (protocol_.info().supports.relay) {
+    const Result<bool, NodeFailure> has_request = applier_.apply_fetched(*replica_, output_.news);
+    if (!has_request) return tl::unexpected<NodeFailure>(has_request.error());
+    if (*has_request) scheduler_.wake();
   }
-  if (protocol_.info().supports.relay)
-    if (auto applied = apply_fetched_entries(); !applied) return applied;
   if (state_.applied() != before || facts_.length == facts_.decided) writes_.log_progressed();
   if (state_.applied() != before) observer_->applied(state_.applied());
   if (state_.needs_format_2()) formats_.require_format_2();
-  if (next_leader_ != 0) hand_over_leadership(std::exchange(next_leader_, 0));
-  return {};
-}
-
-Result<void, NodeFailure> Host::install_if_ahead(const Durable<Payload>::Snapshot& snapshot) {
-  const LogIndex before = state_.applied();
-  const Result<bool, NodeFailure> installed = snapshots_.load_if_ahead(snapshot);
-  if (!installed) return tl::unexpected<NodeFailure>(installed.error());
-  PAXO_ASSERT(*installed ? state_.applied() > before : state_.applied() == before);
-  if (*installed) {
-    paths_.count(HostPath::snapshot_installed);
-    writes_.snapshot_installed(state_.last_own_write());
-  }
-  return {};
-}
-
-Result<void, NodeFailure> Host::apply_entry(const Payload& entry) {
-  Result<AppliedEntry> applied = state_.apply_next(entry.bytes());
-  if (!applied) return tl::unexpected<NodeFailure>({applied.error().text, true});
-  if (!applied->has_reply) return {};
-  const WriteId& write = applied->write;
-  if (write.server == roster_.self() && write.incarnation == identity().incarnation)
-    writes_.write_applied(write.sequence, std::move(applied->reply));
-  else if (write.server == 0 && has_open_requests())
-    applied_replies_.add(state_.applied(), std::move(applied->reply));
-  if (applied->next_leader != 0) next_leader_ = applied->next_leader;
-  return {};
-}
-
-Result<void, NodeFailure> Host::apply_fetched_entries() {
-  for (const News<Payload>& news : output_.news) relay_.hear(news);
-  const LogIndex last = relay_.limit(state_.applied(), has_open_requests());
-  for (const FetchedEntries<Payload>& fetched : replica_->take_fetched()) {
-    paths_.count(HostPath::fetched_from_relay);
-    if (auto installed = install_if_ahead({fetched.first - 1, fetched.state.get()}); !installed)
-      return installed;
-    for (uint32_t i = 0; i < fetched.entries.size() && state_.applied() < last; ++i)
-      if (fetched.first + i == state_.applied() + 1)
-        if (auto applied = apply_entry(fetched.entries[i]); !applied) return applied;
-  }
-  if (replica_->fetch_decided(state_.applied(), relay_.limit(state_.applied(), has_open_requests())))
-    scheduler_.wake();
+  if (const ServerId next = applier_.take_next_leader(); next != 0) hand_over_leadership(next);
   return {};
 }
 
@@ -287,9 +243,9 @@ void Host::settle_requests() {
   PAXO_ASSERT(state_.applied() >= facts_.decided);
   for (const News<Payload>& news : output_.news)
     if (news.fate != Fate::placed && !news.again && !writes_.hear(news)) requests_.hear(news);
-  writes_.settle(state_.applied(), applied_replies_);
+  writes_.settle(state_.applied(), applier_.replies());
   writes_.observe_log(state_.applied(), facts_.length);
-  requests_.settle(state_.applied(), applied_replies_);
+  requests_.settle(state_.applied(), applier_.replies());
 }
 
 void Host::maintain_peers(int64_t now_ms) {

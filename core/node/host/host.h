@@ -15,6 +15,7 @@
 #include "node/host/address_gossip.h"
 #include "node/host/backup_sender.h"
 #include "node/host/disk_queue.h"
+#include "node/host/entry_applier.h"
 #include "node/host/host_paths.h"
 #include "node/host/identity.h"
 #include "node/host/leader_handover.h"
@@ -26,7 +27,6 @@
 #include "node/host/peer_dialer.h"
 #include "node/host/peer_formats.h"
 #include "node/host/ports.h"
-#include "node/host/relay_follower.h"
 #include "node/host/removal_check.h"
 #include "node/host/removal_notifier.h"
 #include "node/host/replica_clock.h"
@@ -139,9 +139,6 @@ class Host {
   void advance_clock(int64_t now_ms);
   void submit_requests(bool hold_writes);
   Result<void, NodeFailure> apply_committed_entries();
-  Result<void, NodeFailure> install_if_ahead(const Durable<Payload>::Snapshot& snapshot);
-  Result<void, NodeFailure> apply_entry(const Payload& entry);
-  Result<void, NodeFailure> apply_fetched_entries();
   void hand_over_leadership(ServerId to);
   void settle_requests();
   void maintain_peers(int64_t now_ms);
@@ -201,8 +198,7 @@ class Host {
   LogIndex stored_length_ = 0;  ///< The length of the log in the last completed WAL write.
   int64_t wal_write_began_us_ = 0;
   int64_t next_silence_check_ms_ = kImmediately;
-  ServerId next_leader_ = 0;  ///< An entry of this round asks the leader to hand over to this server.
-  bool was_member_ = false;   ///< At some time since this process started.
+  bool was_member_ = false;  ///< At some time since this process started.
 
   RoundScheduler scheduler_;
   ReplyQueue replies_;
@@ -210,12 +206,11 @@ class Host {
   WalScheduler wal_;
   Roster roster_;
   ReplicatedState state_;
-  AppliedReplies applied_replies_;
-  RelayFollower relay_;
   WriteSequencer writes_;
   UnorderedRequests requests_;
   RequestStreams streams_;
   SnapshotManager snapshots_;
+  EntryApplier applier_;
   MessageExchange messages_;
   BackupSender backups_;
   PeerFormats formats_;
