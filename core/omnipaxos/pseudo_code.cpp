@@ -294,6 +294,8 @@ if role = leader:                            @ resend.leader
   resend each follower's overdue entries     @ resend.accept P8
   send an empty Accept to each follower      @ resend.probe P8
       whose decidedIdx lags
+  if relay ≠ null:                           @ resend.relay F9 ?relays
+    forward all pending entries again        @ then
 else:                                        @ else
   if phase = recover:                        @ resend.recover P10 ?early_prepare_request
   if phase = recover, and this server has    @ resend.recover P10 ?!early_prepare_request
