@@ -59,7 +59,7 @@ class Storage {
   virtual std::string path_of_state(LogIndex) const { return {}; }
   /// Nobody needs older ones any more.
   virtual void drop_states_before(LogIndex) {}
-  /// Deletes the states after the first index and before the second.
+  /// Deletes the snapshots after the first index and before the second.
   virtual void drop_states_between(LogIndex, LogIndex) {}
 
  private:

@@ -19,7 +19,7 @@ class StateFiles {
   /// As Storage::write_state. After a failure the state is given up, and the next part may begin another one.
   Result<void, StorageError> write(LogIndex position, std::string_view part);
   void drop_before(LogIndex position) { drop_range(0, position); }
-  /// Deletes the states from index `first` on and before index `end`.
+  /// Deletes the snapshots from index `first` on and before index `end`.
   void drop_range(LogIndex first, LogIndex end);
   void drop_unfinished();
 

@@ -88,6 +88,7 @@ const HostPathInfo& info_of(HostPath path) {
       {fetched_from_relay, "fetched_from_relay", "A relay supplied decided entries or a snapshot"},
       {silent_connection_replaced, "silent_connection_replaced",
        "An open connection was replaced, because the peer acknowledged nothing"},
+      {snapshot_relayed, "snapshot_relayed", "A snapshot from a relay replaced the earlier ones"},
   };
   static_assert(std::size(kPaths) == kHostPathCount);
   const HostPathInfo& info = kPaths[static_cast<size_t>(path)];

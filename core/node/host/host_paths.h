@@ -80,8 +80,9 @@ enum class HostPath : uint8_t {
   joiner_silent,
   fetched_from_relay,
   silent_connection_replaced,
+  snapshot_relayed,
 };
-inline constexpr size_t kHostPathCount = static_cast<size_t>(HostPath::silent_connection_replaced) + 1;
+inline constexpr size_t kHostPathCount = static_cast<size_t>(HostPath::snapshot_relayed) + 1;
 
 struct HostPathInfo {
   HostPath path;

@@ -1,6 +1,7 @@
 #include "node/host/snapshot_catalog.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/assert.h"
 
@@ -21,10 +22,13 @@ void SnapshotCatalog::began() {
   unsnapshotted_bytes_ = 0;
 }
 
-void SnapshotCatalog::written(LogIndex index, bool may_compact) {
+void SnapshotCatalog::add(LogIndex index) {
   PAXO_ASSERT(index != 0);
-  on_disk_.insert(index);
-  unclaimed_.erase(index);
+  if (on_disk_.insert(index).second) unclaimed_.insert(index);
+}
+
+void SnapshotCatalog::written(LogIndex index, bool may_compact) {
+  add(index);
   // A newer snapshot may have been installed meanwhile, or a lost file may have been written again.
   if (index <= newest_applied_) return;
   PAXO_ASSERT(candidates_.empty() || candidates_.back().index < index);
@@ -33,13 +37,12 @@ void SnapshotCatalog::written(LogIndex index, bool may_compact) {
 }
 
 void SnapshotCatalog::fetched(LogIndex index) {
-  PAXO_ASSERT(index != 0);
-  if (on_disk_.insert(index).second) unclaimed_.insert(index);
+  add(index);
 }
 
 void SnapshotCatalog::delivered(LogIndex index, bool only_relayed) {
   if (only_relayed)
-    has_new_relayed_ = true;
+    relayed_ = index;
   else
     unclaimed_.erase(index);
 }
@@ -47,11 +50,16 @@ void SnapshotCatalog::delivered(LogIndex index, bool only_relayed) {
 void SnapshotCatalog::loaded(LogIndex index) {
   on_disk_.insert(index);
   newest_applied_ = std::max(newest_applied_, index);
-  compacted(index);
+  drop_candidates_up_to(index);
 }
 
 void SnapshotCatalog::compacted(LogIndex index) {
   PAXO_ASSERT(has(index));
+  unclaimed_.erase(index);
+  drop_candidates_up_to(index);
+}
+
+void SnapshotCatalog::drop_candidates_up_to(LogIndex index) {
   while (!candidates_.empty() && candidates_.front().index <= index) candidates_.pop_front();
 }
 
@@ -63,20 +71,22 @@ bool SnapshotCatalog::drop_before(LogIndex index) {
   return true;
 }
 
-/// The range also covers files that an earlier process has left, and that this one does not know.
-std::optional<SnapshotCatalog::Range> SnapshotCatalog::replaced_by_relayed() const {
-  if (!has_new_relayed_ || unclaimed_.empty()) return std::nullopt;
-  Range replaced{0, *unclaimed_.rbegin()};
-  for (const LogIndex index : on_disk_)
-    if (index < replaced.before && !unclaimed_.contains(index)) replaced.after = index;
-  return replaced;
-}
-
-void SnapshotCatalog::drop_replaced(const Range& replaced) {
-  PAXO_ASSERT(replaced.after < replaced.before);
-  for (std::set<LogIndex>* indexes : {&on_disk_, &unclaimed_})
-    indexes->erase(indexes->upper_bound(replaced.after), indexes->lower_bound(replaced.before));
-  has_new_relayed_ = false;
+/// The ranges also cover files that an earlier process has left, and that this one does not know.
+std::vector<SnapshotCatalog::Range> SnapshotCatalog::drop_replaced(std::set<LogIndex> in_use) {
+  PAXO_ASSERT(has_new_relayed());
+  std::set<LogIndex> kept = std::move(in_use);
+  kept.insert({std::exchange(relayed_, 0), newest()});
+  for (const Candidate& candidate : candidates_) kept.insert(candidate.index);
+  std::erase_if(unclaimed_,
+                [&](LogIndex index) { return !kept.contains(index) && on_disk_.erase(index) != 0; });
+  kept.insert(on_disk_.begin(), on_disk_.end());
+  std::vector<Range> gaps;
+  LogIndex previous = 0;
+  for (const LogIndex index : kept) {
+    if (previous + 1 < index) gaps.push_back({previous, index});
+    previous = index;
+  }
+  return gaps;
 }
 
 bool SnapshotCatalog::is_snapshot_due(LogIndex last_entry) const {

@@ -5,6 +5,7 @@
 #include <deque>
 #include <optional>
 #include <set>
+#include <vector>
 
 #include "base/types.h"
 
@@ -13,7 +14,7 @@ namespace paxoscope::native {
 /// A snapshot is named by its index. A fetched one may include later entries too.
 class SnapshotCatalog {
  public:
-  /// The indexes between these two, which are not included.
+  /// The indexes that are above `after` and below `before`.
   struct Range {
     LogIndex after;
     LogIndex before;
@@ -42,11 +43,12 @@ class SnapshotCatalog {
   void compacted(LogIndex index);
   /// Forgets the snapshots before `index`. Returns false if there are none.
   bool drop_before(LogIndex index);
-  /// Behind a relay, the log stays where it is, so compaction deletes nothing. This returns the snapshots
-  /// that the newest relayed one replaces, if that is due. The log cannot come to begin with any of them.
-  [[nodiscard]] std::optional<Range> replaced_by_relayed() const;
-  /// Forgets the result of replaced_by_relayed().
-  void drop_replaced(const Range& replaced);
+  /// Returns whether a snapshot has been relayed since the last drop_replaced().
+  [[nodiscard]] bool has_new_relayed() const { return relayed_ != 0; }
+  /// Forgets the snapshots that a relayed one replaces, and returns the ranges to delete. Behind a relay the
+  /// log stays where it is, so compaction deletes nothing. It keeps the snapshots in `in_use`, the newest
+  /// one, the last relayed one, and each that is or may become the log's base.
+  std::vector<Range> drop_replaced(std::set<LogIndex> in_use);
 
   bool has(LogIndex index) const { return on_disk_.contains(index); }
   /// Returns the index of the newest snapshot on the disk, or 0.
@@ -65,12 +67,15 @@ class SnapshotCatalog {
     uint64_t wal_bytes;  ///< The value of `wal_bytes_` when it was begun.
   };
 
+  void add(LogIndex index);
+  void drop_candidates_up_to(LogIndex index);
+
   uint64_t interval_bytes_;
   uint64_t retained_bytes_;
   std::set<LogIndex> on_disk_;
-  std::set<LogIndex> unclaimed_;      ///< Fetched, and of no use to the log so far. A subset of `on_disk_`.
-  bool has_new_relayed_ = false;      ///< Since the last drop_replaced().
-  LogIndex newest_applied_ = 0;       ///< The newest snapshot that the state machine has written or read.
+  std::set<LogIndex> unclaimed_;  ///< Those of `on_disk_` that the replica has never been given to keep.
+  LogIndex relayed_ = 0;          ///< The snapshot that was relayed last, or 0 once drop_replaced() has run.
+  LogIndex newest_applied_ = 0;   ///< The newest snapshot that the state machine has written or read.
   std::deque<Candidate> candidates_;  ///< Ascending, and all on the disk.
   uint64_t wal_bytes_ = 0;            ///< How much the WAL has grown since the start.
   uint64_t wal_bytes_at_begin_ = 0;   ///< The value of `wal_bytes_` when the last snapshot was begun.

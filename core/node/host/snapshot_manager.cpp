@@ -107,7 +107,8 @@ void SnapshotManager::wal_write_began(const WalWrite& write) {
 void SnapshotManager::wal_write_completed(const Durable<Payload>& stored, int64_t now_ms) {
   const StateName* base = stored.snapshot().state;
   if (base == nullptr) return;
-  const LogIndex needed = oldest_in_use(base->position, now_ms);
+  const std::set<LogIndex> open = in_use(now_ms);
+  const LogIndex needed = open.empty() ? base->position : std::min(base->position, *open.begin());
   PAXO_ASSERT(needed <= base->position);  // A restart needs the snapshot that the stored log begins with.
   if (!catalog_.drop_before(needed)) return;
   paths_.count(HostPath::snapshot_dropped);
@@ -115,18 +116,18 @@ void SnapshotManager::wal_write_completed(const Durable<Payload>& stored, int64_
 }
 
 void SnapshotManager::drop_replaced(int64_t now_ms) {
-  const std::optional<SnapshotCatalog::Range> replaced = catalog_.replaced_by_relayed();
-  if (!replaced || oldest_in_use(replaced->before, now_ms) < replaced->before) return;
-  catalog_.drop_replaced(*replaced);
-  storage_.drop_states_between(replaced->after, replaced->before);
+  if (!catalog_.has_new_relayed()) return;
+  paths_.count(HostPath::snapshot_relayed);
+  for (const SnapshotCatalog::Range& replaced : catalog_.drop_replaced(in_use(now_ms)))
+    storage_.drop_states_between(replaced.after, replaced.before);
 }
 
-LogIndex SnapshotManager::oldest_in_use(LogIndex limit, int64_t now_ms) {
+std::set<LogIndex> SnapshotManager::in_use(int64_t now_ms) {
   sender_.prune(now_ms);
-  LogIndex oldest = sender_.oldest_in_use(limit);
-  if (writer_.busy()) oldest = std::min(oldest, writer_.index());
-  if (fetcher_.state() != SnapshotFetcher::State::idle) oldest = std::min(oldest, fetcher_.index());
-  return oldest;
+  std::set<LogIndex> open = sender_.in_use();
+  if (writer_.busy()) open.insert(writer_.index());
+  if (fetcher_.state() != SnapshotFetcher::State::idle) open.insert(fetcher_.index());
+  return open;
 }
 
 void SnapshotManager::shut_down() {

@@ -2,11 +2,12 @@
 //
 // The storage holds at most one unfinished snapshot, so the writer and the fetcher never run together. A
 // snapshot is durable before the log is compacted to it, and is deleted only once the WAL on the disk rests
-// on a newer one. One that was only relayed goes as soon as a newer one has been relayed.
+// on a newer one. Behind a relay, a relayed snapshot replaces those that the log does not need.
 #pragma once
 
 #include <cstdint>
 #include <optional>
+#include <set>
 
 #include "node/host/disk_queue.h"
 #include "node/host/host_paths.h"
@@ -38,7 +39,7 @@ class SnapshotManager {
   void wal_write_began(const WalWrite& write);
   /// Deletes the snapshots that are not needed now that `stored` is durable.
   void wal_write_completed(const Durable<Payload>& stored, int64_t now_ms);
-  /// Deletes the relayed snapshots that a newer one has replaced. The round's entries must have been applied.
+  /// Deletes the snapshots that a relayed one has replaced. The round's entries must have been applied.
   void drop_replaced(int64_t now_ms);
   /// Ends the request that waits for a snapshot.
   void shut_down();
@@ -61,8 +62,8 @@ class SnapshotManager {
 
  private:
   bool busy() const { return writer_.busy() || fetcher_.state() != SnapshotFetcher::State::idle; }
-  /// Returns the index of the oldest snapshot that is being read or written, or `limit` if that is lower.
-  LogIndex oldest_in_use(LogIndex limit, int64_t now_ms);
+  /// Returns the snapshots that are being read or written.
+  std::set<LogIndex> in_use(int64_t now_ms);
   void begin_snapshot();
   void snapshot_ended(LogIndex index, bool may_compact, const StorageError* full);
 

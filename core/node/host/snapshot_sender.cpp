@@ -49,10 +49,11 @@ void SnapshotSender::prune(int64_t now_ms) {
   });
 }
 
-LogIndex SnapshotSender::oldest_in_use(LogIndex limit) const {
+std::set<LogIndex> SnapshotSender::in_use() const {
+  std::set<LogIndex> files;
   for (const auto& [to, transfer] : transfers_)
-    if (transfer.parts) limit = std::min(limit, transfer.file);
-  return limit;
+    if (transfer.parts) files.insert(transfer.file);
+  return files;
 }
 
 std::optional<uint64_t> SnapshotSender::longest_transfer() const {

@@ -5,6 +5,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "node/host/host_paths.h"
@@ -29,8 +30,8 @@ class SnapshotSender {
   void answer(ServerId to, const PartRequest& request, int64_t now_ms);
   /// Forgets the transfers whose receiver has gone or given up, so that they do not keep old files alive.
   void prune(int64_t now_ms);
-  /// Returns the index of the oldest snapshot that is being read, or `limit` if that is lower.
-  LogIndex oldest_in_use(LogIndex limit) const;
+  /// Returns the snapshots that are being read.
+  [[nodiscard]] std::set<LogIndex> in_use() const;
   /// Returns the most bytes that one transfer has sent, if there is any. A finished one counts until it is
   /// forgotten, because its receiver has yet to load the snapshot and catch up.
   std::optional<uint64_t> longest_transfer() const;

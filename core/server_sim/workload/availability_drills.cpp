@@ -23,7 +23,7 @@ void AvailabilityDrills::perform() {
     stay_us_ = std::max(stay_us_, kRoundsToStay * round);
     shortest_round = std::min(shortest_round, round);
   }
-  // A heartbeat that takes longer than a round is a fault, and rightly causes an election.
+  // A heartbeat that takes longer than a round is a fault, and causes an election.
   testbed_.cluster.limit_latency_spikes(shortest_round / 3);
   random_ = Rng(hash_of(played_.seed, "drills"));
   if (random_.chance_permille(300))

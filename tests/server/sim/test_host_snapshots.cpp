@@ -127,6 +127,35 @@ TEST_CASE("host: the transfer of a large snapshot postpones compaction by at mos
   CHECK(catalog.due_compaction(1'000'000) == 1);
 }
 
+TEST_CASE("host: a relayed snapshot replaces only those that neither the log nor a transfer needs") {
+  SnapshotCatalog catalog(100, 30);
+  const auto fetch = [&](LogIndex index, bool only_relayed) {
+    catalog.fetched(index);
+    catalog.delivered(index, only_relayed);
+  };
+  const auto deleted = [&](const std::set<LogIndex>& in_use) {
+    std::string ranges;
+    for (const SnapshotCatalog::Range& range : catalog.drop_replaced(in_use))
+      append_item(ranges, " ", range.after, "-", range.before);
+    return ranges;
+  };
+  catalog.loaded(10);  // The log begins with this one.
+  fetch(20, true);
+  fetch(30, false);           // A Promise holds this one.
+  catalog.written(35, true);  // A backup.
+  fetch(40, true);
+  fetch(50, true);
+  catalog.loaded(50);
+  catalog.written(55, true);
+  fetch(60, true);
+  CHECK(deleted({40}) == "0-10 10-30 30-40 40-55 55-60");
+  CHECK_FALSE(catalog.has_new_relayed());
+  CHECK_FALSE(catalog.has(20));
+  // Another server may still ask for an older one that was passed on to it.
+  fetch(45, true);
+  CHECK(deleted({}) == "0-10 10-30 30-45 45-55 55-60");
+}
+
 TEST_CASE("host: frequent backups do not keep the log from being compacted") {
   Server server;
   for (int i = 0; i < 5; ++i) {
@@ -339,9 +368,9 @@ TEST_CASE("host: a transfer that its receiver has given up does not keep its sna
   server.save();
   server.serve(1, 0);
   server.snapshots.sender().prune(10'000);
-  CHECK(server.snapshots.sender().oldest_in_use(9) == 1);
+  CHECK(server.snapshots.sender().in_use() == std::set<LogIndex>{1});
   server.snapshots.sender().prune(60'000);
-  CHECK(server.snapshots.sender().oldest_in_use(9) == 9);
+  CHECK(server.snapshots.sender().in_use().empty());
 }
 
 TEST_CASE("host: a refused command of a session has a cause that a program can test") {

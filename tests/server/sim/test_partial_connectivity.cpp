@@ -53,7 +53,7 @@ TEST_CASE("a server two relays from the leader is served, also after its relays 
     test.write(kFarthest);
     test.sleep(kSecond);
     for (const MachineId machine : {MachineId{0}, kFarthest})
-      CHECK(test.cluster.count_snapshots(machine) <= 2);
+      CHECK_MESSAGE(test.cluster.count_snapshots(machine) <= 2, machine);
     test.cluster.heal();
     CHECK(test.wait_for([&] { return test.status(kFarthest).length >= test.status(kLeader - 1).length; },
                         10 * kSecond));
