@@ -50,7 +50,8 @@ struct SealedConfiguration {
   void add_to(Hasher& hasher) const { hasher.add((static_cast<uint64_t>(id) << 32) | members, sealed_length); }
 };
 
-/// The options of the configurations that have any. They are kept apart from SealedConfiguration, whose bytes programs store.
+/// The options of the configurations that have any. They are kept apart from SealedConfiguration, because a program
+/// may store that as plain bytes.
 using OptionsByConfiguration = std::map<ConfigurationId, ConfigurationOptions>;
 
 /// Returns the options of configuration `id`, which are the default if it has none.
@@ -67,13 +68,16 @@ template <class A> void fields(A& a, ConfigurationOptions& o) { a(o.read_quorum,
 
 namespace detail {
 
+/// An archive of a program's own may lack `kReads`.
+template <class A> concept ReadingArchive = requires { requires A::kReads; };
+
 /// Visits the members of `owner`, and its options unless they are the default. Options come after a version mark that takes
 /// the members' place. No configuration has that many members, so a release without options refuses the bytes.
 template <class A, class Owner>
 void visit_members_and_options(A& a, ServerSet& members, Owner& owner) {
   constexpr ServerSet kOptionsMark = ~ServerSet{0};
   ServerSet mark = kOptionsMark;
-  if constexpr (A::kReads) {
+  if constexpr (ReadingArchive<A>) {
     a(mark);
     if (mark != kOptionsMark) {
       members = mark;
@@ -103,7 +107,7 @@ template <class A> void fields(A& a, SealedWithOptions& s) {
 template <class A, class Owner>
 void visit_sealed_and_options(A& a, std::vector<SealedConfiguration>& sealed, Owner& owner) {
   std::vector<SealedWithOptions> encoded;
-  if constexpr (A::kReads) {
+  if constexpr (ReadingArchive<A>) {
     a(encoded);
     sealed.clear();
     owner.options.clear();
