@@ -28,7 +28,7 @@ constexpr OptimizationInfo kOptimizations[] = {
      "Paxoscope's simulator"},
     {"explicit_rejection", "Explicit rejection",
      "A message from a lower ballot is ignored. A leader steps down when it promises or elects a higher "
-     "ballot.",
+     "ballot, or a relay offers one.",
      "The receiver answers with NotAccepted, and that makes the old leader step down.",
      "Later versions of the OmniPaxos library"},
     {"piggybacked_decide", "Piggybacked decided index", "A follower learns of decisions only from Decide.",

@@ -198,8 +198,8 @@ class Replica {
   virtual bool fetch_decided(LogIndex /*applied*/, LogIndex /*last*/) { return false; }
   /// Returns what has arrived for fetch_decided(). It may overlap what is applied, leave a gap, or go beyond `last`.
   virtual std::vector<FetchedEntries<T>> take_fetched() { return {}; }
-  /// Returns whether deliver() would use this message's state only for take_fetched() or to pass it on, so that the log
-  /// cannot come to begin with it.
+  /// Returns whether deliver() would use this message's state only for take_fetched() or to pass it on, so that it can
+  /// never become the log's base snapshot.
   virtual bool only_relays(const Envelope&) const { return false; }
 };
 

@@ -24,7 +24,7 @@ struct PaxosValues {
   ServerSet members = 0;  ///< of the newest configuration it knows, the successor of the newest sealed one
   Ballot named;           ///< C6: promised and accepted from the start of that configuration
   std::vector<SealedConfiguration> sealed;  ///< ascending; what it knows to have ended
-  OptionsByConfiguration options = {};      ///< Of the successors of those in `sealed`.
+  OptionsByConfiguration options = {};      ///< The options that the stop-signs of `sealed` have chosen.
 
   PAXO_RELEASED_MEMBERS(promised, accepted, decided, incarnation, stop, configuration, members, named, sealed);
 };
