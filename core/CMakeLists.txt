@@ -13,11 +13,9 @@ if(PAXOSCOPE_PUBLISHING)
     base/toml_document.cpp base/toml_words.cpp base/words.cpp
     check/acceptor_feasibility.cpp check/ballot_feasibility.cpp check/invariant_text.cpp check/log_feasibility.cpp check/slot_feasibility.cpp
     history/causal_consistency.cpp history/run_consistency.cpp history/sequential_consistency.cpp history/sequential_search.cpp
-    kinds/atomic_commit.cpp kinds/single_value.cpp replica/configurations.cpp replica/protocol_words.cpp trace view
+    kinds/atomic_commit.cpp kinds/single_value.cpp replica/configurations.cpp replica/protocol_words.cpp notation trace view
     world/action.cpp world/action_text.cpp world/describe.cpp world/describe_byzantine.cpp world/describe_clients.cpp
-    world/describe_lives.cpp world/describe_names.cpp world/initial_log_layout.cpp world/initial_log_names.cpp world/initial_log_pairs.cpp
-    world/initial_log_parser.cpp world/initial_log_steps.cpp world/initial_log_table.cpp world/initial_log_tokens.cpp
-    world/initial_log_tuples.cpp world/initial_logs.cpp world/lie_text.cpp world/mix.cpp world/narration.cpp world/optimizations.cpp
+    world/describe_lives.cpp world/describe_names.cpp world/initial_logs.cpp world/lie_text.cpp world/mix.cpp world/narration.cpp world/optimizations.cpp
     world/state_changes.cpp world/step_facts.cpp world/toml_reader.cpp world/traitor_control.cpp world/world_actions.cpp world/world_config.cpp
     OPTIMIZE ${PAXOSCOPE_FOR_SIZE})
   paxoscope_join(sources core_protocol_text
@@ -28,10 +26,10 @@ if(PAXOSCOPE_PUBLISHING)
   paxoscope_join(sources core_simulator base replica kinds check explore history world)
   paxoscope_join(sources core_single_value two_phase_commit paxos)
 elseif(EMSCRIPTEN)
-  paxoscope_join(sources core_simulator base replica view kinds trace check explore history world pbft two_phase_commit paxos)
+  paxoscope_join(sources core_simulator base replica view kinds trace check explore history notation world pbft two_phase_commit paxos)
 else()
   # A server writes and decodes a trace's lines, but must not link the file reader, which needs the simulator's protocols.
-  paxoscope_join(sources core_simulator check explore history swarm world
+  paxoscope_join(sources core_simulator check explore history notation swarm world
                  trace/etcd_events.cpp trace/event_list.cpp trace/trace_merge.cpp trace/trace_reader.cpp)
   paxoscope_join(sources core_base base replica view kinds library trace)
   paxoscope_join(sources core_other_protocols pbft two_phase_commit paxos)

@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "notation/log_reader.h"
 #include "protocols.h"
 #include "world/describe_names.h"
-#include "world/initial_log_dialect.h"
 #include "world/placement.h"
 
 namespace paxoscope {

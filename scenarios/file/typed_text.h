@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-#include "world/initial_log_dialect.h"
+#include "notation/log_reader.h"
 
 namespace paxoscope {
 

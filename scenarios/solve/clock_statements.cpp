@@ -5,14 +5,14 @@
 #include "base/ascii.h"
 #include "base/text.h"
 #include "base/words.h"
-#include "scenarios/solve/typed_text.h"
+#include "notation/tokens.h"
 
 namespace paxoscope::solve::clocks {
 namespace {
 
-using typed::Line;
-using typed::Token;
-using typed::TokenKind;
+using notation::Line;
+using notation::Token;
+using notation::TokenKind;
 using Names = std::vector<std::string_view>;
 
 constexpr uint64_t kMaxNumber = 999'999;
@@ -254,7 +254,7 @@ void Statement::drop(const char* kinds) {
 std::vector<Statement> split_statements(std::string_view text) {
   std::vector<Statement> statements;
   bool lists_starts = false;  // The lines since "Initial clocks:" have each been like "P1: 3".
-  std::vector<Line> lines = typed::tokenize(text);
+  std::vector<Line> lines = notation::tokenize(text);
   for (Line& line : lines)
     for (Token& token : line.tokens)
       if (token.text.ends_with("'s")) token.text.resize(token.text.size() - 2);

@@ -7,7 +7,7 @@
 namespace paxoscope::solve::history {
 namespace {
 
-using typed::Token;
+using notation::Token;
 
 constexpr std::string_view kWriteVerbs = "w wr write writes wrote put puts set sets store stores";
 constexpr std::string_view kReadVerbs = "r rd read reads get gets load loads";
@@ -150,11 +150,11 @@ bool Cursor::take(std::string_view words) {
 }
 
 bool is_word(const Token& token) {
-  return token.kind == typed::TokenKind::word;
+  return token.kind == notation::TokenKind::word;
 }
 
 bool is_number(const Token& token) {
-  return token.kind == typed::TokenKind::number;
+  return token.kind == notation::TokenKind::number;
 }
 
 bool is_verb(const Token& token) {
@@ -276,7 +276,7 @@ std::optional<LabelPhrase> take_label(Cursor& cursor) {
   return label;
 }
 
-std::optional<TimePhrase> drawn_time(const typed::Line& line, size_t first, size_t last) {
+std::optional<TimePhrase> drawn_time(const notation::Line& line, size_t first, size_t last) {
   size_t left = first, right = last;
   while (left > 0 && is_dash(line[left - 1])) --left;
   while (is_dash(line[right])) ++right;

@@ -4,15 +4,15 @@
 
 #include <optional>
 
-#include "scenarios/solve/typed_text.h"
+#include "notation/tokens.h"
 
 namespace paxoscope::solve::history {
 
 struct Cursor {
-  const typed::Line* line = nullptr;
+  const notation::Line* line = nullptr;
   size_t at = 0;
 
-  [[nodiscard]] const typed::Token& peek(size_t ahead = 0) const { return (*line)[at + ahead]; }
+  [[nodiscard]] const notation::Token& peek(size_t ahead = 0) const { return (*line)[at + ahead]; }
   [[nodiscard]] bool done() const { return at >= line->tokens.size(); }
   /// Moves past the next token if it is among `words`.
   bool take(std::string_view words);
@@ -51,13 +51,13 @@ std::optional<LabelPhrase> take_label(Cursor& cursor);
 std::string take_value(Cursor& cursor, bool accepts_words);
 
 /// Returns the columns of the bars, if the tokens from `first` up to `last` are drawn like "|--Wx1--|".
-std::optional<TimePhrase> drawn_time(const typed::Line& line, size_t first, size_t last);
+std::optional<TimePhrase> drawn_time(const notation::Line& line, size_t first, size_t last);
 
-bool is_word(const typed::Token& token);
-bool is_number(const typed::Token& token);
-bool is_verb(const typed::Token& token);
+bool is_word(const notation::Token& token);
+bool is_number(const notation::Token& token);
+bool is_verb(const notation::Token& token);
 /// Returns whether the token only separates or decorates operations.
-bool is_separator(const typed::Token& token);
+bool is_separator(const notation::Token& token);
 /// Returns whether `value` is NIL or one of its synonyms.
 bool is_nil(const std::string& value);
 /// Returns the digits at the end of `name`.

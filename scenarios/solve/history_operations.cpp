@@ -15,7 +15,7 @@ constexpr size_t kMaxStaircase = 12;
 constexpr uint64_t kMaxScale = 24;
 
 tl::unexpected<Error> refuse_operation(const Operation& operation, std::string_view cause) {
-  return typed::Line{operation.line}.refuse(cause);
+  return notation::Line{operation.line}.refuse(cause);
 }
 
 bool differ_only_in_case(const std::string& a, const std::string& b) {

@@ -9,7 +9,7 @@
 namespace paxoscope::solve::history {
 namespace {
 
-using typed::Line;
+using notation::Line;
 
 /// Returns whether operations begin at the cursor, perhaps after names and times. If `accepts_bare_name`, a
 /// name with nothing after it also counts.
@@ -45,20 +45,20 @@ void name_numbered_processes(std::vector<Line>& lines) {
   uint32_t column = 0;
   for (Line& line : lines) {
     bool is_heading = false;
-    for (const typed::Token& token : line.tokens) is_heading = is_heading || token.is(kOperationNouns);
+    for (const notation::Token& token : line.tokens) is_heading = is_heading || token.is(kOperationNouns);
     for (size_t at = 0; at < line.tokens.size(); ++at) {
-      typed::Token& token = line.tokens[at];
+      notation::Token& token = line.tokens[at];
       if (is_heading ? !token.is(kProcessNouns) : initial == 0 || !is_number(token)) continue;
       const uint32_t cell = cell_of(line, at);
       const bool begins_cell = at == 0 || cell_of(line, at - 1) != cell;
-      const typed::Token& next = line[at + 1];
+      const notation::Token& next = line[at + 1];
       if (is_heading && begins_cell &&
           (next.text.empty() || next.is("| id") || next.is(kOperationNouns) ||
            cell_of(line, at + 1) != cell)) {
         initial = static_cast<char>(ascii_lower(token.text[0]) - 'a' + 'A');
         column = cell;
       } else if (!is_heading && begins_cell && cell == column && (next.is("|") || is_word(next))) {
-        token.kind = typed::TokenKind::word;
+        token.kind = notation::TokenKind::word;
         token.text.insert(0, 1, initial);
       }
       if (is_heading || cell >= column) break;
@@ -130,7 +130,7 @@ class LineReader {
     Cursor next = cursor;
     next.take("| (");
     if (Cursor other = next; take_time(other, false) || take_operation(other)) return std::nullopt;
-    const typed::Token& token = next.peek();
+    const notation::Token& token = next.peek();
     const std::optional<uint64_t> number = read_number(number_in(token.text), UINT32_MAX);
     if (!number || (!is_number(token) && !token.is(concat("t", *number)))) return std::nullopt;
     ++next.at;
@@ -353,7 +353,7 @@ class LineReader {
 }  // namespace
 
 Result<History> read_history(std::string_view text) {
-  std::vector<Line> lines = typed::tokenize(text);
+  std::vector<Line> lines = notation::tokenize(text);
   name_numbered_processes(lines);
   LineReader reader;
   for (const Line& line : lines)

@@ -61,7 +61,7 @@ Result<void> order_operations(History& history, bool is_table);
 
 /// A part of a line that is not a list of operations.
 struct Remark {
-  const typed::Line* line = nullptr;
+  const notation::Line* line = nullptr;
   size_t first = 0;
   size_t last = 0;
 };
@@ -71,7 +71,7 @@ bool is_legend(const Remark& remark);
 /// Sets the initial values. Refuses a remark that may hold an operation.
 Result<void> read_remarks(const std::vector<Remark>& remarks, History& history);
 /// Says why the tokens from `at` on are not an operation.
-tl::unexpected<Error> refuse_phrase(const typed::Line& line, size_t at);
+tl::unexpected<Error> refuse_phrase(const notation::Line& line, size_t at);
 
 Diagram draw_history(const History& history);
 

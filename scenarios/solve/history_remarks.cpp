@@ -7,8 +7,8 @@
 namespace paxoscope::solve::history {
 namespace {
 
-using typed::Line;
-using typed::Token;
+using notation::Line;
+using notation::Token;
 
 constexpr size_t kMaxListedLines = 6;
 
@@ -223,7 +223,7 @@ Result<void> read_remarks(const std::vector<Remark>& remarks, History& history) 
         history.warn("the operations in a sentence that explains the notation are skipped");
       }
       for (; sentence.first < sentence.last; ++sentence.first)
-        if (!*sets_values && line[sentence.first].kind != typed::TokenKind::mark &&
+        if (!*sets_values && line[sentence.first].kind != notation::TokenKind::mark &&
             (skipped.empty() || skipped.back() != line.number))
           skipped.push_back(line.number);
     }

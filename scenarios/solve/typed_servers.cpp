@@ -7,13 +7,13 @@
 #include "base/quantity.h"
 #include "base/text.h"
 #include "base/words.h"
+#include "notation/tokens.h"
 #include "protocols.h"
 #include "scenarios/answers/running_servers.h"
 #include "scenarios/file/typed_text.h"
 #include "scenarios/run/run.h"
 #include "scenarios/solve/acceptor_history.h"
 #include "scenarios/solve/solution_runs.h"
-#include "scenarios/solve/typed_text.h"
 #include "view/describe_text.h"
 
 namespace paxoscope::solve::servers {
@@ -62,7 +62,7 @@ std::string with_server_name(std::string_view typed) {
 }
 
 /// Matches "last term", "Last Log Index" and "lastLogEntry", except in a question.
-bool mentions_last_entry(const typed::Line& line) {
+bool mentions_last_entry(const notation::Line& line) {
   std::string letters = ascii_lowercase(line.text());
   if (letters.find('?') != std::string::npos) return false;
   std::erase_if(letters, [](char c) { return c == ' ' || c == '_' || c == '-'; });
@@ -72,12 +72,12 @@ bool mentions_last_entry(const typed::Line& line) {
 }
 
 /// Counts the pairs such as "(3, 7)". "[1, 2]" is the usual way to write the start of a log.
-size_t count_pairs(const typed::Line& line) {
+size_t count_pairs(const notation::Line& line) {
   size_t pairs = 0;
   for (size_t at = 0; at < line.tokens.size(); ++at) {
     const size_t second = at + (line[at + 2].is(", ;") ? 3 : 2);
     if (line[at].is(line[at + 1].is("1") ? "( { <" : "( { < [") && line[second + 1].is(") } > ]") &&
-        line[at + 1].kind == typed::TokenKind::number && line[second].kind == typed::TokenKind::number)
+        line[at + 1].kind == notation::TokenKind::number && line[second].kind == notation::TokenKind::number)
       ++pairs;
   }
   return pairs;
@@ -87,7 +87,7 @@ size_t count_pairs(const typed::Line& line) {
 /// the first line of such text, from 1, or 0.
 size_t line_of_last_entries(std::string_view text, const ParsedLogs& parsed, bool terms_may_decrease) {
   size_t mention = 0, in_brackets = 0, logs = 0, decreasing = 0;
-  for (const typed::Line& line : typed::tokenize(text)) {
+  for (const notation::Line& line : notation::tokenize(text)) {
     if (mentions_last_entry(line)) {
       if (!parsed.error.empty() && line.number == parsed.error_line + 1) return line.number;
       if (mention == 0) mention = line.number;
@@ -104,8 +104,8 @@ size_t line_of_last_entries(std::string_view text, const ParsedLogs& parsed, boo
     // In "(1,2) (2,1)" and "1.2 2.1", each entry has its index.
     const size_t pairs = count_pairs(line);
     if (pairs > on_line) return 0;
-    for (const typed::Token& token : line.tokens)
-      if (token.kind == typed::TokenKind::number && token.text.find('.') != std::string::npos) return 0;
+    for (const notation::Token& token : line.tokens)
+      if (token.kind == notation::TokenKind::number && token.text.find('.') != std::string::npos) return 0;
     in_brackets += pairs;
     logs += on_line;
   }

@@ -5,11 +5,11 @@
 #include <string_view>
 
 #include "check/log_feasibility.h"
+#include "notation/log_reader.h"
 #include "scenarios/answers/answer_sheet.h"
 #include "scenarios/answers/trial.h"
 #include "scenarios/file/scenario.h"
 #include "scenarios/solve/solution.h"
-#include "world/initial_log_dialect.h"
 
 namespace paxoscope::solve::servers {
 

@@ -47,8 +47,8 @@ TEST_CASE("solve history: typography and markup do not change the tokens") {
              {"```text\n- e₁² ∥ e_{1}^{2} ↛ e′ ⟨1,−2⟩\n```", "e1^2 || e1^2 -/-> e' < 1 , - 2 >"},
              {"x ← 1.5 y ≔ 0..2 ﬁrst 'a' 3₂ \x1b", "x <- 1.5 y := 0 .. 2 first ' a ' 3 _ 2 \ufffd"}}) {
     std::string tokens;
-    for (const solve::typed::Line& line : solve::typed::tokenize(text))
-      for (const solve::typed::Token& token : line.tokens) append_item(tokens, " ", token.text);
+    for (const notation::Line& line : notation::tokenize(text))
+      for (const notation::Token& token : line.tokens) append_item(tokens, " ", token.text);
     CHECK(tokens == expected);
   }
 }

@@ -1,7 +1,7 @@
 // Servers that are typed as down, and the notations for acceptors.
+#include "notation/log_reader.h"
 #include "scenarios/file/writer.h"
 #include "tests/textbook/typed_state.h"
-#include "world/initial_log_dialect.h"
 
 namespace paxoscope::test::typed_acceptors_test {
 

@@ -5,7 +5,7 @@
 #include <span>
 #include <string_view>
 
-#include "world/initial_log_tokens.h"
+#include "notation/log_words.h"
 
 namespace paxoscope::log_syntax {
 

@@ -1,4 +1,4 @@
-#include "world/initial_log_steps.h"
+#include "notation/log_steps.h"
 
 #include <algorithm>
 

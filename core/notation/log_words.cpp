@@ -1,4 +1,4 @@
-#include "world/initial_log_tokens.h"
+#include "notation/log_words.h"
 
 #include <algorithm>
 #include <utility>

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "world/initial_log_tokens.h"
+#include "notation/log_words.h"
 
 namespace paxoscope::log_syntax {
 

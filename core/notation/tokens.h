@@ -8,7 +8,7 @@
 
 #include "base/result.h"
 
-namespace paxoscope::solve::typed {
+namespace paxoscope::notation {
 
 enum class TokenKind : uint8_t {
   /// A letter of any script, and then letters, digits and primes: "P1", "e'". "P_1", "P_{1}" and "P₁" become
@@ -50,4 +50,4 @@ struct Line {
 /// marks.
 std::vector<Line> tokenize(std::string_view text);
 
-}  // namespace paxoscope::solve::typed
+}  // namespace paxoscope::notation

@@ -4,7 +4,7 @@
 #include <span>
 #include <string>
 
-#include "world/initial_log_tokens.h"
+#include "notation/log_words.h"
 
 namespace paxoscope::log_syntax {
 

@@ -1,4 +1,4 @@
-#include "world/initial_log_tuples.h"
+#include "notation/log_tuples.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,5 +1,5 @@
 // The first stage of reading initial logs: it splits text into lines of words, and removes the markup and
-// typography that copied text brings along. initial_log_layout.h is the second stage.
+// typography that copied text brings along. log_layout.h is the second stage.
 #pragma once
 
 #include <array>

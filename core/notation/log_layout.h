@@ -1,10 +1,10 @@
 // The second stage of reading initial logs: it finds the logs among titles, bullets, tables and wrapped
-// lines. The third stage is initial_log_parser.cpp.
+// lines. The third stage is log_reader.cpp.
 #pragma once
 
 #include <vector>
 
-#include "world/initial_log_tokens.h"
+#include "notation/log_words.h"
 
 namespace paxoscope::log_syntax {
 

@@ -1,10 +1,10 @@
-#include "world/initial_log_names.h"
+#include "notation/log_names.h"
 
 #include <algorithm>
 
 #include "base/ascii.h"
 #include "base/text.h"
-#include "world/initial_log_tokens.h"
+#include "notation/log_words.h"
 
 namespace paxoscope {
 

@@ -1,11 +1,11 @@
-#include "world/initial_log_layout.h"
+#include "notation/log_layout.h"
 
 #include <algorithm>
 #include <utility>
 
 #include "base/ascii.h"
 #include "base/text.h"
-#include "world/initial_log_table.h"
+#include "notation/log_table.h"
 #include "world/initial_logs.h"
 
 namespace paxoscope::log_syntax {

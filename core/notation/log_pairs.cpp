@@ -1,6 +1,6 @@
-#include "world/initial_log_pairs.h"
+#include "notation/log_pairs.h"
 
-#include "world/initial_log_layout.h"
+#include "notation/log_layout.h"
 
 namespace paxoscope::log_syntax {
 namespace {

@@ -1,18 +1,19 @@
 // Reads initial logs in the forms in which exams print them. This is the last of three stages, after
-// initial_log_tokens.h and initial_log_layout.h.
+// log_words.h and log_layout.h.
+#include "notation/log_reader.h"
+
 #include <algorithm>
 #include <utility>
 
 #include "base/ascii.h"
 #include "base/text.h"
+#include "notation/log_layout.h"
+#include "notation/log_names.h"
+#include "notation/log_pairs.h"
+#include "notation/log_steps.h"
+#include "notation/log_tuples.h"
 #include "view/observation.h"
 #include "world/action.h"
-#include "world/initial_log_dialect.h"
-#include "world/initial_log_layout.h"
-#include "world/initial_log_names.h"
-#include "world/initial_log_pairs.h"
-#include "world/initial_log_steps.h"
-#include "world/initial_log_tuples.h"
 
 namespace paxoscope {
 namespace log_syntax {

@@ -1,4 +1,4 @@
-#include "world/initial_log_table.h"
+#include "notation/log_table.h"
 
 #include <algorithm>
 #include <utility>

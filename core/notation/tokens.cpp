@@ -1,4 +1,4 @@
-#include "scenarios/solve/typed_text.h"
+#include "notation/tokens.h"
 
 #include <algorithm>
 
@@ -7,7 +7,7 @@
 #include "base/typography.h"
 #include "base/words.h"
 
-namespace paxoscope::solve::typed {
+namespace paxoscope::notation {
 namespace {
 
 /// Each group is a plain form, and then the spellings that it replaces. The first match counts.
@@ -240,4 +240,4 @@ std::vector<Line> tokenize(std::string_view text) {
   return lines;
 }
 
-}  // namespace paxoscope::solve::typed
+}  // namespace paxoscope::notation
