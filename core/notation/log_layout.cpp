@@ -6,6 +6,7 @@
 #include "base/ascii.h"
 #include "base/text.h"
 #include "notation/log_table.h"
+#include "notation/normalizer.h"
 #include "world/initial_logs.h"
 
 namespace paxoscope::log_syntax {
@@ -36,7 +37,7 @@ void remove_list_marker(Line& line) {
   is_marker |= is_name && marker.text == "o" && !marker.has_colon && next.has_colon;
   is_marker |=
       is_among(marker.text, " - * + ") && ((is_word && next.keyword != Keyword::nothing) || next.has_colon);
-  if (!is_marker && marker.text != "•") return;
+  if (!is_marker && marker.text != notation::kBullet && marker.text != "->") return;
   tokens.erase(tokens.begin());
   for (Token& token : tokens) token.cell[kTab] -= next.cell[kTab];
 }

@@ -149,7 +149,7 @@ class InitialLogParser {
                       : "a log must begin with its server, as in 'A: 1 1 2'");
     if (dialect_.is_new_text && is_down_word(name))
       return fail(concat("write ", quote(name), " at the end of that server's line"));
-    if (dialect_.single_value && dialect_.is_new_text && peek().text == "→" && is_short_name(peek(1).text) &&
+    if (dialect_.single_value && dialect_.is_new_text && peek().text == "->" && is_short_name(peek(1).text) &&
         (peek(1).has_colon || !is_acceptor_step(peek(1).text)))
       return fail(
           "messages with a sender cannot be read; give each acceptor a line with its steps, as in 'A1: "

@@ -7,89 +7,25 @@
 #include "base/text.h"
 #include "base/typography.h"
 #include "base/words.h"
+#include "notation/normalizer.h"
 #include "world/action.h"
 
 namespace paxoscope::log_syntax {
 namespace {
 
+using notation::kPunctuation;
+
 constexpr size_t kMaxLines = 2000;
 constexpr std::string_view kDigits = "0123456789";
-constexpr std::string_view kPunctuation = " \t:,;|()[]{}<>\"'";
 
 bool is_one_of(char c, std::string_view characters) {
   return characters.find(c) != std::string_view::npos;
 }
 
-/// Removes the marks around "*A*", "_A_" and "$A$". A mark without a partner may be a part of a value.
-void remove_emphasis(std::string& line, char mark) {
-  std::string plain;
-  size_t opening = std::string::npos;
-  for (size_t at = 0; at < line.size();) {
-    const size_t end = std::min(line.find_first_not_of(mark, at), line.size());
-    if (end == at) {
-      plain += line[at++];
-      continue;
-    }
-    const char before = at == 0 ? ' ' : line[at - 1], after = end == line.size() ? ' ' : line[end];
-    if (opening != std::string::npos && !is_one_of(before, " \t") && is_one_of(after, kPunctuation)) {
-      plain.erase(opening, plain.find_first_not_of(mark, opening) - opening);
-      opening = std::string::npos;
-    } else {
-      if (is_one_of(before, kPunctuation) && !is_one_of(after, " \t,;|")) opening = plain.size();
-      plain.append(end - at, mark);
-    }
-    at = end;
-  }
-  line = std::move(plain);
-}
-
-std::string without_markup(std::string_view rest) {
-  constexpr std::pair<std::string_view, std::string_view> kMarkup[] = {
-      {"**", ""},    {"`", ""},      {"\ufeff", ""}, {"\u00ad", ""}, {"\u200e", ""},  {"\u2060", ""},
-      {"<sub>", ""}, {"</sub>", ""}, {"&lt;", "<"},  {"&gt;", ">"},  {"&nbsp;", " "}, {" ->", " → "}};
-  std::string line;
-  while (!rest.empty()) {
-    const auto* markup = std::find_if(std::begin(kMarkup), std::end(kMarkup),
-                                      [&](const auto& one) { return rest.starts_with(one.first); });
-    if (markup != std::end(kMarkup)) {
-      line += markup->second;
-      rest.remove_prefix(markup->first.size());
-      continue;
-    }
-    if (rest.size() > 1 && rest[0] == '\\' && is_one_of(rest[1], "[]()<>_-.")) rest.remove_prefix(1);
-    uint32_t code = 0;
-    const std::string_view bytes = take_character(rest, code);
-    if (const char plain = plain_punctuation(code); plain != 0)
-      line += plain;
-    else if (is_bullet(code) && line.find_last_not_of(" \t") == std::string::npos)
-      line += "• ";
-    else
-      line += bytes;
-  }
-  for (const char mark : {'*', '_', '$'}) remove_emphasis(line, mark);
-  return line;
-}
-
-std::string in_plain_characters(std::string_view word) {
-  std::string plain;
-  bool follows_digit = false;
-  while (!word.empty()) {
-    uint32_t code = 0;
-    const std::string_view bytes = take_character(word, code);
-    // "3₂" is not the number 32.
-    const uint32_t ascii = follows_digit && code >= 0x2080 && code <= 0x2089 ? 0 : plain_character(code);
-    if (ascii != 0)
-      plain += static_cast<char>(ascii);
-    else
-      plain += bytes;
-    follows_digit = begins_with_digit(bytes) || (follows_digit && ascii == 0);
-  }
-  return plain;
-}
-
 class LineTokenizer {
  public:
-  LineTokenizer(std::string_view text, Place place, TextPool& pool) : text_(text), pool_(pool) {
+  LineTokenizer(std::string_view typed, Place place, TextPool& pool)
+      : normal_(notation::normalize(typed)), text_(pool.emplace_front(normal_.text)), pool_(pool) {
     line_.place = place;
   }
 
@@ -140,15 +76,15 @@ class LineTokenizer {
   }
 
   void read_word() {
-    std::string_view word = text_.substr(at_, text_.find_first_of(kPunctuation, at_) - at_);
+    std::string_view word = text_.substr(at_, word_end() - at_);
     // "term=3" and "S1=[1 1]" have two parts, but the value "x=1" has one.
     const size_t equals = word.find('=');
-    if (equals < word.size() && (equals + 1 == word.size() ||
-                                 keyword_of(in_plain_characters(word.substr(0, equals))) != Keyword::none))
+    if (equals < word.size() &&
+        (equals + 1 == word.size() || keyword_of(word.substr(0, equals)) != Keyword::none))
       word = word.substr(0, equals);
     Token token = std::exchange(next_, {});
-    token.typed = word;
-    token.text = pool_.emplace_front(in_plain_characters(word));
+    token.typed = pool_.emplace_front(normal_.as_typed(at_, at_ + word.size()));
+    token.text = word;
     token.keyword = keyword_of(token.text);
     token.closes = std::exchange(ends_bare_pair_, false);
     token.column = column_;
@@ -165,8 +101,21 @@ class LineTokenizer {
       ends_bare_pair_ = true;
     }
     line_.tokens.push_back(token);
-    at_ += word.size();
-    for (const char byte : word) column_ += (byte & 0xc0) != 0x80 ? 1 : 0;
+    for (const size_t end = at_ + word.size(); at_ < end; ++at_)
+      column_ += normal_.spellings[at_].empty() ? 0 : 1;
+  }
+
+  /// Returns the end of the word at `at_`. An arrow is a word of its own, except in a command such as "x<-3".
+  [[nodiscard]] size_t word_end() const {
+    const std::string_view rest = text_.substr(at_);
+    if (rest.starts_with(notation::kBullet)) return at_ + notation::kBullet.size();
+    const bool is_spaced = at_ == 0 || is_one_of(text_[at_ - 1], " \t");
+    if (rest.starts_with("->") && (is_spaced || normal_.spellings[at_] != "-")) return at_ + 2;
+    size_t end = std::min(text_.find_first_of(kPunctuation, at_), text_.size());
+    while (end < text_.size() && (text_.substr(end).starts_with("<-") ||
+                                  (end > at_ + 1 && text_.substr(end - 1).starts_with("->"))))
+      end = std::min(text_.find_first_of(kPunctuation, end + 1), text_.size());
+    return end;
   }
 
   /// Returns whether `word` is the first number of "3,2", with no other number attached to either.
@@ -180,6 +129,7 @@ class LineTokenizer {
     return end == std::string_view::npos || is_one_of(rest[end], kAround);
   }
 
+  notation::NormalLine normal_;
   std::string_view text_;
   TextPool& pool_;
   Line line_;
@@ -192,15 +142,6 @@ class LineTokenizer {
   bool is_quoted_ = false;
   bool ends_bare_pair_ = false;
 };
-
-/// Returns whether `line` is a code fence such as "```csv", or Excel's "sep=;".
-bool is_file_syntax(std::string_view line) {
-  if (line.starts_with("\ufeff")) line.remove_prefix(3);
-  line.remove_prefix(std::min(line.find_first_not_of(" \t"), line.size()));
-  if (line.size() == 5 && line.starts_with("sep=")) return true;
-  return (line.starts_with("```") || line.starts_with("~~~")) &&
-         line.find_first_of(kDigits) == std::string_view::npos && !is_one_of(':', line);
-}
 
 /// In a table without outer borders, a pipe at the start of a line ends an empty cell.
 void restore_first_cells(std::span<Line> lines) {
@@ -225,8 +166,8 @@ std::vector<Line> tokenize(std::span<const std::string_view> texts, TextPool& po
     for (size_t number = 1; !rest.empty(); ++number) {
       const std::string_view text = take_line(rest);
       const Place place{i, number == 1 && rest.empty() ? 0 : number};
-      if (is_file_syntax(text)) continue;
-      Line line = LineTokenizer(pool.emplace_front(without_markup(text)), place, pool).tokenize();
+      if (notation::is_file_syntax(text)) continue;
+      Line line = LineTokenizer(text, place, pool).tokenize();
       if (line.tokens.empty() && !line.has_delimiter) continue;
       if (lines.size() == kMaxLines)
         line = {.place = place, .error = concat("initial logs can have at most ", kMaxLines, " lines")};
@@ -241,7 +182,7 @@ std::vector<Line> tokenize(std::span<const std::string_view> texts, TextPool& po
 Keyword keyword_of(std::string_view word) {
   using enum Keyword;
   static constexpr std::pair<std::string_view, Keyword> kKeywords[] = {
-      {" log current last → ", filler},
+      {" log current last ", filler},
       {" empty none null nil nobody n/a - ∅ ⊥ _ . ", nothing},
       {" server node replica acceptor ", server},
       {" term currentterm view ballot promised promise minproposal np ", term},
@@ -249,6 +190,7 @@ Keyword keyword_of(std::string_view word) {
       {" accepted acceptedproposal na normal lastnormal ", accepted},
       {" value acceptedvalue va ", value},
       {" commit commitindex ", commit}};
+  if (word == "->") return filler;
   std::string key(word);
   if (key.size() > 1) std::erase_if(key, [](char c) { return c == '_' || c == '-'; });
   for (const auto& [words, keyword] : kKeywords)

@@ -1,5 +1,5 @@
-// The first stage of reading initial logs: it splits text into lines of words, and removes the markup and
-// typography that copied text brings along. log_layout.h is the second stage.
+// The first stage of reading initial logs: it splits normalized lines into words, and notes each word's
+// brackets and cell. log_layout.h is the second stage.
 #pragma once
 
 #include <array>
@@ -31,8 +31,8 @@ struct Place {
 
 /// A word, and the punctuation around it.
 struct Token {
-  std::string_view text = {};   ///< With subscripts, dashes and styled letters replaced by ASCII.
-  std::string_view typed = {};  ///< Without those replacements. A Paxos value keeps its spelling.
+  std::string_view text = {};   ///< In plain characters.
+  std::string_view typed = {};  ///< Without normalization. A Paxos value keeps its spelling.
   Keyword keyword = Keyword::none;
   /// The opening bracket before it, or 0. In "1,1", the first number has ',' instead.
   char bracket = 0;

@@ -6,88 +6,10 @@
 #include "base/text.h"
 #include "base/typography.h"
 #include "base/words.h"
+#include "notation/normalizer.h"
 
 namespace paxoscope::notation {
 namespace {
-
-/// Each group is a plain form, and then the spellings that it replaces. The first match counts.
-constexpr std::string_view kSpellings =
-    " ** ` $ \ufeff \u00ad \u200c \u200d \u200e \u200f \u2060 \u2061 \u200b \ufe0f </sub> </sup> \\( \\)\n"
-    "-> → ⟶ ⇒ ⟹ ↦ ⇾ ➔ ➝ ➞ ➜ ⇢ ↝ ⇝ \uf0e0 \uf0ae => \\rightarrow \\longrightarrow \\Rightarrow \\to\n"
-    "<- ← ⟵ ⇐ \uf0df \uf0ac \\leftarrow \\gets\n"
-    "-/-> ↛ ⇏ \\nrightarrow \\not\\to \\not\\rightarrow\n"
-    ":= ≔\n|| ∥ ‖ \\parallel \\|\n| ∣ ├ ┤\n' ′ ʹ ´\n'' ″\n.. …\n⊥ ⟂ \\bot \\perp\n"
-    "< &lt; \\langle\n> &gt; \\rangle\n_ <sub> \\_\n^ <sup>\n[ \\[\n] \\]\n{ \\{\n} \\}\n"
-    "ff ﬀ\nfi ﬁ\nfl ﬂ\nffi ﬃ\nffl ﬄ\nh ℎ\n_i ᵢ\n_j ⱼ\n_k ₖ\n_x ₓ";
-constexpr std::u16string_view kSuperscripts = u"⁰¹²³⁴⁵⁶⁷⁸⁹";
-
-/// Removes a spelling of kSpellings from the start of `rest`, and appends its plain form.
-bool take_spelling(std::string_view& rest, std::string& plain) {
-  if (is_ascii_alphanumeric(rest[0]) || rest[0] == ' ' || rest[0] == '-') return false;
-  for (std::string_view groups = kSpellings; !groups.empty();) {
-    std::string_view group = take_until(groups, '\n');
-    const std::string_view form = take_until(group, ' ');
-    while (!group.empty())
-      if (take_prefix(rest, take_until(group, ' '))) {
-        plain += form;
-        return true;
-      }
-  }
-  return false;
-}
-
-/// A line in plain characters.
-struct PlainLine {
-  std::string text;
-  std::vector<uint32_t> columns;  ///< The typed column of each byte, and that of the line's end.
-  std::vector<uint32_t> tabs;
-};
-
-PlainLine in_plain_characters(std::string_view rest) {
-  PlainLine line;
-  std::string& text = line.text;
-  uint32_t column = 0;
-  char script = 0;  // '_' or '^' after a subscript or superscript digit.
-  while (!rest.empty()) {
-    const std::string_view before = rest;
-    const char previous_script = script;
-    script = 0;
-    uint32_t code = 0;
-    if (take_prefix(rest, "&nbsp;")) {
-      text += ' ';
-    } else if (!take_spelling(rest, text)) {
-      const std::string_view bytes = take_character(rest, code);
-      uint32_t ascii = static_cast<unsigned char>(plain_punctuation(code));
-      if (ascii == 0) ascii = plain_character(code);
-      if (code >= 0x2080 && code <= 0x2089) script = '_';
-      if (const size_t digit = kSuperscripts.find(static_cast<char16_t>(code));
-          digit < 10 && code < 0x10000) {
-        script = '^';
-        ascii = '0' + static_cast<uint32_t>(digit);
-      }
-      if (script != 0 && script != previous_script) text += script;
-      if (code == '\t' || (is_bullet(code) && text.find_first_not_of(' ') == std::string::npos)) ascii = ' ';
-      if (ascii != 0)
-        text += static_cast<char>(ascii);
-      else
-        text += code < 0x20 || (code >= 0x7f && code < 0xa0) || code == 0xfffd ||
-                        (code >= 0x202a && code <= 0x202e) || (code >= 0x2066 && code <= 0x2069)
-                    ? "\ufffd"
-                    : bytes;
-    }
-    const bool is_invisible = text.size() == line.columns.size() && (before[0] & 0x80) != 0;
-    line.columns.resize(text.size(), column);
-    if (code == '\t') {
-      line.tabs.push_back(column);
-      column |= 7;
-    }
-    if (!is_invisible)
-      for (const char byte : before.substr(0, before.size() - rest.size()))
-        column += (byte & 0xc0) != 0x80 ? 1 : 0;
-  }
-  line.columns.push_back(column);
-  return line;
-}
 
 /// Returns the length in bytes of the letter that begins `text`, or 0.
 size_t letter_length(std::string_view text) {
@@ -145,6 +67,9 @@ void take_symbol(std::string_view& rest, Token& token) {
       token.text = "->";
       ++length;
     }
+  } else if (rest.starts_with("=>")) {
+    token.text = "->";
+    length = 2;
   } else if (rest.starts_with("<-") || rest.starts_with("..")) {
     token.text = rest.substr(0, 2);
     length = run_length(rest, rest.substr(1, 1), 1);
@@ -159,8 +84,9 @@ void take_symbol(std::string_view& rest, Token& token) {
   rest.remove_prefix(length);
 }
 
-std::vector<Token> tokens_of(const PlainLine& line) {
+std::vector<Token> tokens_of(NormalLine line) {
   std::vector<Token> tokens;
+  std::replace(line.text.begin(), line.text.end(), '\t', ' ');
   const std::string_view text = line.text;
   bool is_spaced = true;
   for (std::string_view rest = text; !rest.empty();) {
@@ -173,7 +99,8 @@ std::vector<Token> tokens_of(const PlainLine& line) {
     // The marks in "2*3", "2 * 3" and "3_2" are not emphasis.
     const bool is_emphasis = (first == '*' || first == '_') && (before != ' ' || after != ' ') &&
                              !(is_ascii_alphanumeric(before) && is_ascii_alphanumeric(after));
-    if (first == ' ' || is_list_mark || is_emphasis) {
+    if (tokens.empty() && take_prefix(rest, kBullet)) continue;
+    if (first == ' ' || first == '$' || is_list_mark || is_emphasis) {
       is_spaced = is_spaced || first == ' ';
       rest.remove_prefix(1);
       continue;
@@ -229,13 +156,13 @@ std::vector<Line> tokenize(std::string_view text) {
   std::vector<Line> lines;
   take_prefix(text, "\ufeff");
   for (uint32_t number = 1; !text.empty(); ++number) {
-    const std::string_view typed = take_line(text), trimmed = trim_blanks(typed);
-    const PlainLine plain = in_plain_characters(typed);
-    Line line{number, tokens_of(plain), plain.tabs};
-    // A fence is followed by at most the name of a language.
-    const bool is_fence = trimmed.starts_with("~~~") ? line.tokens.size() <= 4
-                                                     : trimmed.starts_with("```") && line.tokens.size() <= 1;
-    if (!line.tokens.empty() && !is_fence) lines.push_back(std::move(line));
+    const std::string_view typed = take_line(text);
+    if (is_file_syntax(typed)) continue;
+    const NormalLine normal = normalize(typed);
+    Line line{number, tokens_of(normal)};
+    for (size_t at = 0; at < normal.text.size(); ++at)
+      if (normal.text[at] == '\t') line.tabs.push_back(normal.columns[at]);
+    if (!line.tokens.empty()) lines.push_back(std::move(line));
   }
   return lines;
 }

@@ -185,7 +185,8 @@ TEST_CASE("copied logs: markup, bullets and typography do not matter") {
   check_all("A=S1: 1; B=S2: 1 2", {"S₁: 1\nS<sub>2</sub>: 1 2", "(a) S1: 1\nb. S2: 1 2", "$S1$: 1\nS2: 1 2"});
   check_each({{"A: accepted 3 v₁\nB: accepted 4 x*", "A: accepted 3 value v₁; B: accepted 4 value x*"},
               {"A: _ 1 _ 2", "A: - 1 - 2"}});
-  check_errors({{"A: 1₁ 2₁", "'1₁'"}, {"A: 1 2¹", "'2¹'"}, {"A: 1 ~~2~~", "'~~2~~'"}, {"A: 1:x = 3", "'x'"}});
+  check_errors(
+      {{"A: 1₁ 2₁", "'1_1'"}, {"A: 1 2¹", "'2^1'"}, {"A: 1 ~~2~~", "'~~2~~'"}, {"A: 1:x = 3", "'x'"}});
 }
 
 TEST_CASE("copied logs: a line continues a log only if something shows that it was wrapped") {
