@@ -101,7 +101,7 @@ struct Execution {
 
 // The stages, in their order.
 
-/// Reads the statements that list a process's events, and clears their shapes.
+/// Reads the statements that list a process's events, and empties them.
 Result<void> read_events(std::vector<Statement>& statements, Execution& execution);
 /// Sorts the events by process. No process or event is added after it.
 Result<void> arrange_events(const std::vector<Statement>& statements, Execution& execution);

@@ -1,5 +1,6 @@
 // Reads the statements that refer to listed events: messages, starting clocks, comparisons and cuts.
 #include <algorithm>
+#include <array>
 
 #include "base/ascii.h"
 #include "base/quantity.h"
@@ -10,11 +11,37 @@
 namespace paxoscope::solve::clocks {
 namespace {
 
-/// The ways to state a message, longest first, in the letters of Statement::shape. The sending event is s,
-/// the receiving event r, the process at the other end p, and m is the message's name, which is optional.
-constexpr std::string_view kMessagePhrases =
-    "ms>r ms,m>r mr<s msTr mFsTr mTrFs msSmTr mSmFsTr mSmsTr mrRmFs mSsRr mSs,Rr mFsRr mFs,Rr mSsTp msSmTp "
-    "mrRmFp mRrFp m(s,r) msS,Rr msSm mrRm mSms mRmr";
+/// The places in a message's phrase that hold its two events.
+constexpr Kinds kSender = kEvent | kEnd << 1, kReceiver = kEvent | kEnd << 2;
+
+/// The ways to state a message, longest first. The message's name may precede each, and is optional wherever
+/// kMessage stands. kProcess is the process at the other end.
+constexpr std::array<Kinds, 6> kMessagePhrases[] = {
+    {kSender, kArrow, kReceiver},
+    {kSender, kSeparator, kMessage, kArrow, kReceiver},
+    {kReceiver, kBackArrow, kSender},
+    {kSender, kTo, kReceiver},
+    {kFrom, kSender, kTo, kReceiver},
+    {kTo, kReceiver, kFrom, kSender},
+    {kSender, kSend, kMessage, kTo, kReceiver},
+    {kSend, kMessage, kFrom, kSender, kTo, kReceiver},
+    {kSend, kMessage, kSender, kTo, kReceiver},
+    {kReceiver, kReceive, kMessage, kFrom, kSender},
+    {kSend, kSender, kReceive, kReceiver},
+    {kSend, kSender, kSeparator, kReceive, kReceiver},
+    {kFrom, kSender, kReceive, kReceiver},
+    {kFrom, kSender, kSeparator, kReceive, kReceiver},
+    {kSend, kSender, kTo, kProcess},
+    {kSender, kSend, kMessage, kTo, kProcess},
+    {kReceiver, kReceive, kMessage, kFrom, kProcess},
+    {kReceive, kReceiver, kFrom, kProcess},
+    {kOpen, kSender, kSeparator, kReceiver, kClose},
+    {kSender, kSend, kSeparator, kReceive, kReceiver},
+    {kSender, kSend, kMessage},
+    {kReceiver, kReceive, kMessage},
+    {kSend, kMessage, kSender},
+    {kReceive, kMessage, kReceiver},
+};
 
 class FactReader {
  public:
@@ -33,9 +60,9 @@ class FactReader {
     size_t end = 0;  ///< The position after the phrase, or 0 if there is none.
   };
 
-  [[nodiscard]] bool is(size_t at, const char* kinds) const { return statement_->is(at, kinds); }
+  [[nodiscard]] bool is(size_t at, Kinds kinds) const { return statement_->is(at, kinds); }
   [[nodiscard]] const std::string& text(size_t at) const { return statement_->words[at].text; }
-  /// Returns the position of the event or the process that a word of kind E or P names.
+  /// Returns the position of the event or the process that a word of kind kEvent or kProcess names.
   [[nodiscard]] uint32_t index(size_t at) const { return statement_->words[at].numbers[0]; }
   [[nodiscard]] tl::unexpected<Error> refused(const std::string& cause) const {
     return refuse(statement_->line, cause);
@@ -59,8 +86,9 @@ class FactReader {
 };
 
 tl::unexpected<Error> FactReader::unreadable(const char* fix) const {
-  for (size_t at = 0; at < statement_->shape.size(); ++at)
-    if (is(at, "n") && !is_message_name(text(at)) && !is_numbered(text(at), 'p') && !statement_->has("wxB:"))
+  for (size_t at = 0; at < statement_->size(); ++at)
+    if (is(at, kName) && !is_message_name(text(at)) && !is_numbered(text(at), 'p') &&
+        !statement_->has(kWord | kOther | kStart | kColon))
       return refused(
           concat("no event is named ", text(at), "; add it to its process's line, or correct the name"));
   return refused(concat("cannot read ", quote(statement_->text), "; ", fix));
@@ -68,39 +96,40 @@ tl::unexpected<Error> FactReader::unreadable(const char* fix) const {
 
 void FactReader::resolve_names() {
   Statement& statement = *statement_;
-  for (size_t at = 0; at < statement.shape.size(); ++at) {
+  for (size_t at = 0; at < statement.size(); ++at) {
     uint32_t event = kNone, process = kNone;
-    if (is(at, "nw")) {
+    if (is(at, kAnyName)) {
       process = execution_.find_process(text(at));
       event = execution_.find_event(text(at), process == kNone && is_ascii_digit(text(at).back()));
-    } else if (const size_t name = at + (is(at + 1, "(") ? 2 : 1);
-               is(at, "SR") && is(name, "nw") && (statement.is_question || statement.has("CK"))) {
+    } else if (const size_t name = at + (is(at + 1, kOpen) ? 2 : 1);
+               is(at, kSend | kReceive) && is(name, kAnyName) &&
+               (statement.is_question || statement.has(kCompare | kCut))) {
       // A question may call an event "send(m1)".
       uint32_t count = 0;
       for (const Endpoint& end : execution_.endpoints)
-        if (end.is_send == is(at, "S") && equal_ignoring_case(end.message, text(name)))
+        if (end.is_send == is(at, kSend) && equal_ignoring_case(end.message, text(name)))
           event = ++count == 1 ? end.event : kNone;
       if (event != kNone) statement.erase(name);
     }
     if (event == kNone && process == kNone) continue;
-    statement.shape[at] = event != kNone ? 'E' : 'P';
+    statement.words[at].kind = event != kNone ? kEvent : kProcess;
     statement.words[at].numbers = {event != kNone ? event : process};
   }
 }
 
 FactReader::Match FactReader::match_phrase(size_t first) const {
-  for (std::string_view phrases = kMessagePhrases; !phrases.empty();) {
+  for (const std::array<Kinds, 6>& phrase : kMessagePhrases) {
     Match match;
     size_t at = first;
+    if (is(at, kMessage)) match.message = text(at++);
     bool fits = true;
-    for (const char part : take_until(phrases, ' ')) {
-      if (part == 'm') {
-        if (match.message.empty() && is(at, "m")) match.message = text(at++);
-        continue;
-      }
-      fits = (*statement_)[at] == (part == 's' || part == 'r' ? 'E' : part == 'p' ? 'P' : part);
+    for (const Kinds part : phrase) {
+      if (part == kMessage && match.message.empty() && is(at, kMessage)) match.message = text(at++);
+      if (part == kMessage || part == 0) continue;
+      fits = is(at, part);
       if (!fits) break;
-      if (is(at, "EP")) (part == 's' ? match.sender : part == 'r' ? match.receiver : match.peer) = index(at);
+      if (is(at, kEvent | kProcess))
+        (part == kSender ? match.sender : part == kReceiver ? match.receiver : match.peer) = index(at);
       ++at;
     }
     if (!fits) continue;
@@ -124,33 +153,37 @@ Result<void> FactReader::read_messages() {
   Statement& statement = *statement_;
   const char* const fix =
       "write a message as 'a -> d' and a question as 'compare a d', or put # before a comment";
-  if (question_line_ != 0 && statement.has("><"))
+  if (question_line_ != 0 && statement.has(kAnyArrow))
     return refused(concat("this could be a message or a part of the question on line ", question_line_,
                           "; move a message above that line, or end a question with ?"));
   has_messages_ = true;
-  if (is(0, "w") && is(1, ":")) statement.erase(0);
-  for (size_t at = 0; at < statement.shape.size(); ++at)
-    if (is(at, "nw") && (is_message_name(text(at)) || is(at + 1, ":") || (is(at, "n") && is(at - 1, "SR")) ||
-                         (is(at - 1, "(") && is(at - 2, "SR"))))
-      statement.shape[at] = 'm';
+  if (is(0, kWord) && is(1, kColon)) statement.erase(0);
+  for (size_t at = 0; at < statement.size(); ++at)
+    if (is(at, kAnyName) &&
+        (is_message_name(text(at)) || is(at + 1, kColon) || (is(at, kName) && is(at - 1, kSend | kReceive)) ||
+         (is(at - 1, kOpen) && is(at - 2, kSend | kReceive))))
+      statement.words[at].kind = kMessage;
   // Brackets matter only around a pair of events.
-  statement.drop(statement.shape.find("(E,E)") != std::string::npos && statement.has("Mm") &&
-                         !statement.has("><SRTF")
-                     ? "oM:=@"
-                     : "oM:=@()");
+  bool has_pair = false;
+  for (size_t at = 0; at < statement.size(); ++at)
+    has_pair = has_pair || statement.matches({kOpen, kEvent, kSeparator, kEvent, kClose}, at);
+  if (!has_pair || !statement.has(kMessagesNoun | kMessage) ||
+      statement.has(kAnyArrow | kSend | kReceive | kTo | kFrom))
+    statement.drop(kOpen | kClose);
+  statement.drop(kAssignment | kEventNoun | kMessagesNoun | kAt);
   // A process beside one of its own events, as in "from b on P1", adds nothing.
-  for (size_t at = statement.shape.size(); at-- > 0;) {
-    if (!is(at, "P")) continue;
+  for (size_t at = statement.size(); at-- > 0;) {
+    if (!is(at, kProcess)) continue;
     size_t event = at + 1;
-    while (is(event, "SRm")) ++event;
+    while (is(event, kSend | kReceive | kMessage)) ++event;
     for (const size_t other : {at - 1, event})
-      if (is(other, "E") && execution_.events[index(other)].process == index(at)) {
+      if (is(other, kEvent) && execution_.events[index(other)].process == index(at)) {
         statement.erase(at);
         break;
       }
   }
-  for (size_t at = 0; at < statement.shape.size();) {
-    if (is(at, ",")) {
+  for (size_t at = 0; at < statement.size();) {
+    if (is(at, kSeparator)) {
       ++at;
       continue;
     }
@@ -165,17 +198,18 @@ Result<void> FactReader::read_messages() {
       if (match.peer != kNone) execution_.endpoints.back().peers = {execution_.processes[match.peer].name};
       continue;
     }
-    const bool may_continue = is(at - 2, ">T") && index(at - 1) == match.receiver;
-    if (match.message.empty() && is(at, "m") && is(at + 1, ",$")) match.message = text(at++);
+    const bool may_continue = is(at - 2, kArrow | kTo) && index(at - 1) == match.receiver;
+    if (match.message.empty() && is(at, kMessage) && is(at + 1, kSeparator | kEnd))
+      match.message = text(at++);
     // Further events that begin no phrase receive the same broadcast.
     for (;;) {
       if (Result<void> added = add_arrow(match); !added) return added;
-      const size_t next = at + (is(at, ",") ? 1 : 0);
-      if (!may_continue || !is(next, "E") || match_phrase(next).end != 0) break;
+      const size_t next = at + (is(at, kSeparator) ? 1 : 0);
+      if (!may_continue || !is(next, kEvent) || match_phrase(next).end != 0) break;
       match.receiver = index(next);
       at = next + 1;
     }
-    if (may_continue && is(at, ">") && is(at - 1, "E")) --at;
+    if (may_continue && is(at, kArrow) && is(at - 1, kEvent)) --at;
   }
   return {};
 }
@@ -183,25 +217,25 @@ Result<void> FactReader::read_messages() {
 Result<void> FactReader::read_starts() {
   Statement& statement = *statement_;
   const char* const fix = "write starting clocks as 'P2 starts at [0,3]' or 'P2 starts at 5'";
-  if (statement.shape.find_first_of("#V") < statement.shape.find('B')) return unreadable(fix);
-  statement.drop("B,:=@()TFHL*G");
-  if (statement.shape.find_first_not_of("P#V") != std::string::npos || is(statement.shape.size() - 1, "P"))
-    return unreadable(fix);
+  if (statement.find(kNumber | kVector) < statement.find(kStart)) return unreadable(fix);
+  statement.drop(kAssignment | kStart | kSeparator | kAt | kOpen | kClose | kTo | kFrom | kHas | kLocal |
+                 kAll | kCondition);
+  if (statement.has(~(kProcess | kNumber | kVector)) || statement.ends_with(kProcess)) return unreadable(fix);
   std::vector<Process>& processes = execution_.processes;
-  for (size_t at = 0; at < statement.shape.size();) {
+  for (size_t at = 0; at < statement.size();) {
     // Each group is some processes, or none for all, and then either their common clocks or one for each.
-    const size_t first = at, values = statement.shape.find_first_not_of('P', at);
-    at = std::min(statement.shape.find('P', values), statement.shape.size());
+    const size_t first = at, values = statement.find(~kProcess, at);
+    at = statement.find(kProcess, values);
     const bool is_one_each = at - values > 1 && statement[values] == statement[values + 1];
     const size_t count = values == first ? processes.size() : values - first;
-    if ((is_one_each && at - values != count) || (values == first && at != statement.shape.size()))
+    if ((is_one_each && at - values != count) || (values == first && at != statement.size()))
       return unreadable(fix);
     for (size_t value = values; value < at; ++value)
       for (size_t which = 0; which < count; ++which) {
         if (is_one_each && which != value - values) continue;
         Process& process = processes[values == first ? which : index(first + which)];
         const std::vector<uint32_t>& numbers = statement.words[value].numbers;
-        const bool is_vector = is(value, "V");
+        const bool is_vector = is(value, kVector);
         if (is_vector && numbers.size() != processes.size())
           return refused(concat("the vector has ", quantity(numbers.size(), "component"), " for ",
                                 quantity(processes.size(), "process", "processes"),
@@ -223,13 +257,14 @@ Result<void> FactReader::read_starts() {
 Result<void> FactReader::read_comparisons() {
   std::vector<uint32_t>& compared = execution_.compared;
   const size_t before = compared.size();
-  for (size_t at = 0; at < statement_->shape.size(); ++at)
-    if (is(at, "E")) compared.push_back(index(at));
+  for (size_t at = 0; at < statement_->size(); ++at)
+    if (is(at, kEvent)) compared.push_back(index(at));
   const size_t count = compared.size() - before;
-  if (statement_->has("n") || (count % 2 != 0 && count != 1) || (count > 2 && statement_->has("wQ")))
+  if (statement_->has(kName) || (count % 2 != 0 && count != 1) ||
+      (count > 2 && statement_->has(kWord | kAsk)))
     return unreadable("compare two events at a time, as in 'compare c j'");
   if (count == 1) compared.push_back(kNone);
-  if (count == 2 && statement_->has("<A")) std::swap(compared[before], compared[before + 1]);
+  if (count == 2 && statement_->has(kBackArrow | kAfter)) std::swap(compared[before], compared[before + 1]);
   if (!statement_->is_question && !equal_ignoring_case(text(0), "compare"))
     execution_.warn(Reading::claim, concat("line ", statement_->line, " is read as a question"));
   if (compared.size() > size_t{2} * kMaxQuestions)
@@ -241,27 +276,27 @@ Result<void> FactReader::read_cut() {
   Statement& statement = *statement_;
   const char* const fix = "write a cut as its last event in each process, as in 'cut b f i'";
   // The cut may have a name of its own.
-  if (const size_t name = statement.shape.find_first_of(":=") - 1; is(name, "nE#P") && is(name - 1, "K"))
+  if (const size_t name = statement.find(kAssignment) - 1;
+      statement.has(kAssignment) && is(name, kName | kEvent | kNumber | kProcess) && is(name - 1, kCut))
     statement.erase(name);
-  else if (is(0, "n") && is(1, ":="))
+  else if (is(0, kName) && is(1, kAssignment))
     statement.erase(0);
-  statement.drop("KQAo,:=()@");
-  if (statement.shape != "V" && statement.shape.find_first_not_of("EP") != std::string::npos)
-    return unreadable(fix);
+  statement.drop(kAssignment | kCut | kAsk | kAfter | kEventNoun | kSeparator | kOpen | kClose | kAt);
+  if (!statement.matches({kVector, kEnd}) && statement.has(~(kEvent | kProcess))) return unreadable(fix);
   if (execution_.cuts.size() == kMaxQuestions)
     return refused(concat("there are more than ", kMaxQuestions, " cuts; leave some out"));
 
   const std::vector<Process>& processes = execution_.processes;
   std::vector<uint32_t> cut(processes.size());
-  if (is(0, "V")) cut = statement.words[0].numbers;
+  if (is(0, kVector)) cut = statement.words[0].numbers;
   if (cut.size() != processes.size())
     return refused(concat("the cut has ", quantity(cut.size(), "number"), " for ",
                           quantity(processes.size(), "process", "processes"),
                           "; say how many events of each process are inside"));
   uint64_t listed = 0, inside = 0;
   bool lists_all = false;
-  for (size_t at = 0; at < statement.shape.size(); ++at) {
-    if (!is(at, "E")) continue;
+  for (size_t at = 0; at < statement.size(); ++at) {
+    if (!is(at, kEvent)) continue;
     const uint32_t event = index(at), row = execution_.events[event].process;
     lists_all = lists_all || cut[row] != 0;
     cut[row] = std::max(cut[row], event - processes[row].first + 1);
@@ -277,7 +312,7 @@ Result<void> FactReader::read_cut() {
     if (cut[row] > processes[row].count)
       return refused(concat(processes[row].name, " has only ", quantity(processes[row].count, "event"),
                             "; a cut's numbers count the events inside it"));
-  if (is(0, "V"))
+  if (is(0, kVector))
     for (size_t row = 0; row < cut.size(); ++row)
       if (processes[row].start.counters[row] != 0)
         execution_.warn(Reading::start_clocks, "a cut's numbers count the listed events, not the clocks");
@@ -289,40 +324,47 @@ Result<void> FactReader::read_cut() {
 Result<void> FactReader::skip_prose() {
   const Statement& statement = *statement_;
   // In a question, only a condition or what precedes the question word can state a fact.
-  const size_t facts_end = !statement.is_question || statement.has("G") ? SIZE_MAX
-                           : statement.has("Q")                         ? statement.shape.find('Q')
-                                                                        : 0;
-  const bool has_rule = statement.has("I");
-  bool states_fact = statement.has("><") && statement.has("nPE");
-  for (size_t at = 0; at < statement.shape.size(); ++at) {
-    const uint32_t number = is(at, "#") ? statement.words[at].numbers[0] : 1;
+  const size_t facts_end = !statement.is_question || statement.has(kCondition) ? SIZE_MAX
+                           : statement.has(kAsk)                               ? statement.find(kAsk)
+                                                                               : 0;
+  const bool has_rule = statement.has(kIncrement);
+  bool states_fact = statement.has(kAnyArrow) && statement.has(kName | kProcess | kEvent);
+  for (size_t at = 0; at < statement.size(); ++at) {
+    const uint32_t number = is(at, kNumber) ? statement.words[at].numbers[0] : 1;
     if (has_rule ? number != 1 || equal_ignoring_case(text(at), "only") || text(at) == "not"
-                 : number == 0 && !statement.is_question && statement.has("o"))
+                 : number == 0 && !statement.is_question && statement.has(kEventNoun))
       return refused(
           "other rules are not supported; here every event adds 1, so a first event has Lamport time 1");
     // Processes that "send and receive messages" do nothing in particular.
-    if (is(at, "SRL") && at < facts_end && !is(at + 1, "M") && !(is(at + 1, ",") && is(at + 3, "M")))
-      states_fact = states_fact || statement.has("nPE") || !statement.has("wIQ");
-    if (is(at, "n"))
-      states_fact = states_fact || is_numbered(text(at), 'p') || (is(at + 1, ":") && is(at + 2, "nESRLx"));
-    if (is(at, "P")) states_fact = states_fact || (is(at + 1, ":") && !is(at + 2, "$"));
+    if (is(at, kVerb) && at < facts_end && !is(at + 1, kMessagesNoun) &&
+        !(is(at + 1, kSeparator) && is(at + 3, kMessagesNoun)))
+      states_fact = states_fact || statement.has(kName | kProcess | kEvent) ||
+                    !statement.has(kWord | kIncrement | kAsk);
+    if (is(at, kName))
+      states_fact = states_fact || is_numbered(text(at), 'p') ||
+                    (is(at + 1, kColon) && is(at + 2, kVerb | kName | kEvent | kOther));
+    if (is(at, kProcess)) states_fact = states_fact || (is(at + 1, kColon) && !is(at + 2, kEnd));
     if (statement.is_question) continue;
-    if (is(at, "B")) states_fact = states_fact || is(at + 1, "@x") || statement.has("P");
-    if (is(at, "n")) states_fact = states_fact || is(at + 1, "n=") || (is(at + 1, ",") && is(at + 2, "n"));
-    if (is(at, "P"))
+    if (is(at, kStart)) states_fact = states_fact || is(at + 1, kAt | kOther) || statement.has(kProcess);
+    if (is(at, kName))
       states_fact =
-          states_fact || is(at - 1, "TF") || is(at + 1, "=#") || (is(at + 1, "wxHoM") && !is(at - 1, ",P"));
+          states_fact || is(at + 1, kName | kEquals) || (is(at + 1, kSeparator) && is(at + 2, kName));
+    if (is(at, kProcess))
+      states_fact = states_fact || is(at - 1, kTo | kFrom) || is(at + 1, kEquals | kNumber) ||
+                    (is(at + 1, kWord | kOther | kHas | kEventNoun | kMessagesNoun) &&
+                     !is(at - 1, kSeparator | kProcess));
   }
   if (!statement.is_question)
-    states_fact = states_fact || statement.has("EV") || (statement.has("n") && !statement.has("w#"));
+    states_fact = states_fact || statement.has(kEvent | kVector) ||
+                  (statement.has(kName) && !statement.has(kWord | kNumber));
   if (states_fact)
     return unreadable(
         "write events as 'P1: a b', a message as 'a -> d' and a starting clock as 'P2 starts at [0,3]', or "
         "put # before a comment");
   if (statement.line > execution_.events[0].line &&
-      (statement.has("Y") || (statement.is_question && (has_messages_ || statement.has("C")))))
+      (statement.has(kTruth) || (statement.is_question && (has_messages_ || statement.has(kCompare)))))
     question_line_ = statement.line;
-  if (statement.shape != "M:" && statement.shape != "B:" &&
+  if (!statement.matches({kMessagesNoun | kStart, kColon, kEnd}) &&
       (skipped_lines_.empty() || skipped_lines_.back() != statement.line))
     skipped_lines_.push_back(statement.line);
   return {};
@@ -331,35 +373,41 @@ Result<void> FactReader::skip_prose() {
 Result<void> FactReader::read(Statement& statement) {
   statement_ = &statement;
   resolve_names();
-  if (statement.has("B") && statement.has("#V")) {
+  if (statement.has(kStart) && statement.has(kNumber | kVector)) {
     bool is_zero = true;
-    for (size_t at = 0; at < statement.shape.size(); ++at)
+    for (size_t at = 0; at < statement.size(); ++at)
       for (const uint32_t number : statement.words[at].numbers)
-        is_zero =
-            is_zero && (number == 0 || !is(at, "#V") || (number == 1 && statement.shape.find('I') < at));
-    if (!is_zero || (statement.has("PV") && !statement.has("wxnEIQ"))) return read_starts();
+        is_zero = is_zero && (number == 0 || !is(at, kNumber | kVector) ||
+                              (number == 1 && statement.find(kIncrement) < at));
+    if (!is_zero ||
+        (statement.has(kProcess | kVector) && !statement.has(kAnyName | kOther | kEvent | kIncrement | kAsk)))
+      return read_starts();
     // Starting at zero is the default, however it is worded.
-    statement.drop("B#VI");
-    if (!statement.has("wxEnQ")) return {};
+    statement.drop(kStart | kNumber | kVector | kIncrement);
+    if (!statement.has(kAnyName | kOther | kEvent | kAsk)) return {};
   }
-  if (statement.has("K") && (statement.has("EV") || (is(0, "K") && statement.has("n#"))) &&
-      !(statement.is_question && statement.has("w")))
+  if (statement.has(kCut) &&
+      (statement.has(kEvent | kVector) || (is(0, kCut) && statement.has(kName | kNumber))) &&
+      !(statement.is_question && statement.has(kWord)))
     return read_cut();
   // "Q1: a -> d" is a question, and not a message with its name.
-  if (statement.shape == "n:E>E" && is_numbered(text(0), 'q')) {
+  if (statement.matches({kName, kColon, kEvent, kArrow, kEvent, kEnd}) && is_numbered(text(0), 'q')) {
     statement.erase(0);
     return read_comparisons();
   }
   // An arrow is a question only if nothing suggests a message.
-  const bool compares = statement.has("><")
-                            ? !statement.has("GM") &&
-                                  (statement.text.back() == '?' || equal_ignoring_case(text(0), "compare") ||
-                                   (is(0, "Q") && statement.has("CY")))
-                            : statement.has("C") || statement.shape == "QEAE";
-  if (compares && !statement.has("KSR") &&
-      (statement.has("E") || (statement.has("n") && !statement.has("w"))))
+  const bool compares =
+      statement.has(kAnyArrow)
+          ? !statement.has(kCondition | kMessagesNoun) &&
+                (statement.text.back() == '?' || equal_ignoring_case(text(0), "compare") ||
+                 (is(0, kAsk) && statement.has(kCompare | kTruth)))
+          : statement.has(kCompare) || statement.matches({kAsk, kEvent, kAfter, kEvent, kEnd});
+  if (compares && !statement.has(kCut | kSend | kReceive) &&
+      (statement.has(kEvent) || (statement.has(kName) && !statement.has(kWord))))
     return read_comparisons();
-  if (!statement.is_question && (statement.has("><") || (statement.has("E") && statement.has("SRTM("))))
+  if (!statement.is_question &&
+      (statement.has(kAnyArrow) ||
+       (statement.has(kEvent) && statement.has(kSend | kReceive | kTo | kMessagesNoun | kOpen))))
     return read_messages();
   return skip_prose();
 }
@@ -386,7 +434,7 @@ void FactReader::warn_of_readings() {
 Result<void> read_facts(std::vector<Statement>& statements, Execution& execution) {
   FactReader reader(execution);
   for (Statement& statement : statements)
-    if (Result<void> done = statement.shape.empty() ? Result<void>() : reader.read(statement); !done)
+    if (Result<void> done = statement.words.empty() ? Result<void>() : reader.read(statement); !done)
       return done;
   reader.warn_of_readings();
   return {};

@@ -39,7 +39,7 @@ Result<void> imply_receipts(const std::vector<Statement>& statements, Execution&
   for (const Process& process : execution.processes)
     if (process.is_listed) return {};
   for (const Statement& statement : statements)
-    if (!statement.is_question && statement.has("n") && statement.has(">RT")) return {};
+    if (!statement.is_question && statement.has(kName) && statement.has(kArrow | kReceive | kTo)) return {};
   for (const Endpoint& end : execution.endpoints)
     if (!end.is_send || (end.peers.empty() && !end.is_broadcast)) return {};
   uint32_t added = 0;

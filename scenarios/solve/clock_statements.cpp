@@ -1,6 +1,7 @@
 #include "scenarios/solve/clock_statements.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/ascii.h"
 #include "base/text.h"
@@ -20,38 +21,49 @@ constexpr size_t kMaxNameBytes = 24;
 constexpr std::string_view kProcessTitles =
     "process processor node server site client thread machine replica host";
 
-/// Each line is a kind of Statement::shape, and then its words. The words of '_' are dropped.
-constexpr std::string_view kVocabulary =
-    "Ssend sends sent sending snd broadcast broadcasts bcast multicast multicasts\n"
-    "Rreceive receives received receiving receipt reception recv rcv rec recieve recieves\n"
-    "Llocal internal compute computes\n"
-    "oevent step operation computation action instruction\n"
-    "Mmessages\n"
-    "Hhas executes performs does experiences runs\n"
-    "Tto\nFfrom\n@at on in @\n*all everyone everybody others each every both\nAafter through\n>->\n<<-\n"
-    "Bstart starts starting begin begins initial initially initialized initialised\n"
-    "Iincrement increments incremented incrementing increases ticks rate adds advance advances count counts\n"
-    "Ccompare concurrent before happen happens happened precede precedes causally related relation "
-    "relationship || -/-> ≺\n"
-    "Kcut cuts frontier snapshot consistent inconsistent\n"
-    "Qwhat which whether how why give list determine assign calculate find show write state draw label "
-    "indicate identify explain\n"
-    "Ytrue false hold holds pairs statements questions check\n"
-    "Gif assuming given\n"
-    ",, ; & and then - -- --- ---- -----\n(( [ { <\n)) ] } >\n::\n== :=\n"
-    "xno not never nothing or but while until twice except lost as so do we\n"
-    "_the an is are was it its of by for with be that there this these following follows order other "
-    "message msg events process processes node nodes clock clocks time times timestamp timestamps value "
-    "values lamport logical scalar vector vectors respectively suppose assume let finally next later first "
-    "defined goes transits note hint example rule rules null global corresponding ' \"";
+constexpr std::pair<Kind, std::string_view> kVocabulary[] = {
+    {kSend, "send sends sent sending snd broadcast broadcasts bcast multicast multicasts"},
+    {kReceive, "receive receives received receiving receipt reception recv rcv rec recieve recieves"},
+    {kLocal, "local internal compute computes"},
+    {kEventNoun, "event step operation computation action instruction"},
+    {kMessagesNoun, "messages"},
+    {kHas, "has executes performs does experiences runs"},
+    {kTo, "to"},
+    {kFrom, "from"},
+    {kAt, "at on in @"},
+    {kAll, "all everyone everybody others each every both"},
+    {kAfter, "after through"},
+    {kArrow, "->"},
+    {kBackArrow, "<-"},
+    {kStart, "start starts starting begin begins initial initially initialized initialised"},
+    {kIncrement,
+     "increment increments incremented incrementing increases ticks rate adds advance advances count counts"},
+    {kCompare,
+     "compare concurrent before happen happens happened precede precedes causally related relation "
+     "relationship || -/-> ≺"},
+    {kCut, "cut cuts frontier snapshot consistent inconsistent"},
+    {kAsk,
+     "what which whether how why give list determine assign calculate find show write state draw label "
+     "indicate identify explain"},
+    {kTruth, "true false hold holds pairs statements questions check"},
+    {kCondition, "if assuming given"},
+    {kSeparator, ", ; & and then - -- --- ---- -----"},
+    {kOpen, "( [ { <"},
+    {kClose, ") ] } >"},
+    {kColon, ":"},
+    {kEquals, "= :="},
+    {kOther, "no not never nothing or but while until twice except lost as so do we"},
+    {kFiller,
+     "the an is are was it its of by for with be that there this these following follows order other "
+     "message msg events process processes node nodes clock clocks time times timestamp timestamps value "
+     "values lamport logical scalar vector vectors respectively suppose assume let finally next later first "
+     "defined goes transits note hint example rule rules null global corresponding ' \""},
+};
 
-/// Returns 'w' or 'x' for a word or a mark that the vocabulary lacks.
-char kind_of(const Token& token) {
-  for (std::string_view lines = kVocabulary; !lines.empty();) {
-    const std::string_view line = take_until(lines, '\n');
-    if (token.is(line.substr(1))) return line[0];
-  }
-  if (token.kind != TokenKind::word || token.text.size() > kMaxNameBytes) return 'x';
+Kind kind_of(const Token& token) {
+  for (const auto& [kind, words] : kVocabulary)
+    if (token.is(words)) return kind;
+  if (token.kind != TokenKind::word || token.text.size() > kMaxNameBytes) return kOther;
   const std::string& text = token.text;
   size_t letters = 0, capitals = 0;
   for (const char c : text) {
@@ -59,7 +71,7 @@ char kind_of(const Token& token) {
     capitals += c != ascii_lower(c) ? 1 : 0;
   }
   // Two capitals make an abbreviation, such as a course's code.
-  return capitals < 2 && (letters <= 2 || is_ascii_digit(text.back())) ? 'n' : 'w';
+  return capitals < 2 && (letters <= 2 || is_ascii_digit(text.back())) ? kName : kWord;
 }
 
 bool take_number(const Token& token, std::vector<uint32_t>& numbers) {
@@ -85,14 +97,15 @@ size_t take_vector(const Line& line, size_t at, std::vector<uint32_t>& numbers) 
 /// Returns whether the "a" at `at` is the article, rather than the name of an event or a process.
 bool is_article(const Line& line, size_t at) {
   const Token& next = line[at + 1];
-  const char kind = kind_of(next);
+  const Kind kind = kind_of(next);
   if (line[at].end - line[at].begin > 1) return false;  // It was typed as "A's".
   if (next.is("message msg process node lamport vector logical clock relation cut global snapshot") ||
-      (kind == 'K' && line[at + 2].is("cut global snapshot state")))
+      (kind == kCut && line[at + 2].is("cut global snapshot state")))
     return true;
-  if (kind == 'w') return !line[at - 1].is("does did can must and with before after compare , -> ||");
-  if (kind == 'o' || kind == 'L' || next.is("send receive broadcast"))
-    return line[at - 1].is("is has executes performs does") || (kind != 'o' && kind_of(line[at + 2]) == 'o');
+  if (kind == kWord) return !line[at - 1].is("does did can must and with before after compare , -> ||");
+  if (kind == kEventNoun || kind == kLocal || next.is("send receive broadcast"))
+    return line[at - 1].is("is has executes performs does") ||
+           (kind != kEventNoun && kind_of(line[at + 2]) == kEventNoun);
   return false;
 }
 
@@ -111,11 +124,11 @@ size_t enumerator_length(const Line& line, size_t at) {
   return has_title && (is_number || label + 1 == line.tokens.size()) ? 2 : 0;
 }
 
-void add_word(Statement& statement, char kind, Word word) {
-  if (kind == '_' || (statement.shape.empty() && (kind == ',' || kind == ':' || kind == '@'))) return;
-  if (kind == ',' && statement.shape.back() == ',') return;
-  if (kind == ':' && statement.shape.back() == 'H' && !statement.has("B")) return;
-  statement.shape += kind;
+void add_word(Statement& statement, Word word) {
+  if (word.kind == kFiller || (statement.words.empty() && (word.kind & (kSeparator | kColon | kAt)) != 0))
+    return;
+  if (word.kind == kSeparator && statement.ends_with(kSeparator)) return;
+  if (word.kind == kColon && statement.ends_with(kHas) && !statement.has(kStart)) return;
   statement.words.push_back(std::move(word));
 }
 
@@ -133,22 +146,22 @@ Names find_unusual_names(const std::vector<Line>& lines) {
     const size_t head = line[0].is(kProcessTitles) && !line[1].is(":") ? 1 : 0;
     const std::string& name = line[head].text;
     const bool is_process = head == 1 || is_numbered(name, 'p') || (name.size() == 1 && is_capitalized(name));
-    if (!line[head + 1].is(":") || (!is_process && kind_of(line[0]) != 'w' && kind_of(line[0]) != 'n'))
+    if (!line[head + 1].is(":") || (!is_process && kind_of(line[0]) != kWord && kind_of(line[0]) != kName))
       continue;
     const size_t before = names.size();
     size_t numbers = 0, short_names = 0;
     bool is_list = true, has_message = false;
     for (size_t at = head + 2; is_list && at < line.tokens.size(); ++at) {
       const Token& token = line[at];
-      const char kind = kind_of(token);
+      const Kind kind = kind_of(token);
       const bool is_number = token.kind == TokenKind::number && token.text.size() <= kMaxNameBytes;
-      if (is_number || kind == 'w' || kind == 'B' || kind == 'Q') {
+      if (is_number || kind == kWord || kind == kStart || kind == kAsk) {
         names.emplace_back(token.text);
         numbers += is_number ? 1 : 0;
         has_message = has_message || contains(arrow_ends, token);
       } else {
-        short_names += kind == 'n' ? 1 : 0;
-        is_list = kind == 'n' || kind == ',' || (kind == '>' && is_process);
+        short_names += kind == kName ? 1 : 0;
+        is_list = kind == kName || kind == kSeparator || (kind == kArrow && is_process);
       }
     }
     // A heading such as "Topic: causal broadcast" and a remark such as "P2: idle" look much the same.
@@ -163,49 +176,49 @@ Names find_unusual_names(const std::vector<Line>& lines) {
 /// Classifies the word that begins at `at`, and returns the position after it.
 size_t read_word(const Line& line, size_t at, const Names& names, Statement& statement) {
   const Token &token = line[at], &next = line[at + 1];
-  Word word{token.text};
-  char kind = kind_of(token);
+  Word word{kind_of(token), token.text};
+  Kind& kind = word.kind;
   size_t end = at + 1;
   // Where numbers name the events, only a starting clock has other numbers.
-  const bool may_be_name = !statement.has("B") && !next.is("processes");
+  const bool may_be_name = !statement.has(kStart) && !next.is("processes");
   if (may_be_name && contains(names, token)) {
-    kind = 'n';
-  } else if (may_be_name && (kind == '(' || kind == 'o') && contains(names, next)) {
+    kind = kName;
+  } else if (may_be_name && (kind == kOpen || kind == kEventNoun) && contains(names, next)) {
     // The name is no part of a vector or of "event 3".
   } else if (const size_t after = take_vector(line, at, word.numbers)) {
-    kind = 'V';
+    kind = kVector;
     end = after;
   } else if (take_number(token, word.numbers)) {
-    kind = next.is("processes nodes servers clocks") ? '_' : '#';
+    kind = next.is("processes nodes servers clocks") ? kFiller : kNumber;
   } else if ((token.is(kProcessTitles) || token.is("message event")) && next.kind == TokenKind::number) {
-    kind = 'n';
+    kind = kName;
     word.text = concat(token.is("message")  ? "m"
                        : token.is("event")  ? "e"
                        : token.is("client") ? "C"
                                             : "P",
                        next.text);
     ++end;
-  } else if (kind == 'n' && next.is(is_ascii_digit(token.text.back()) ? ". ," : ".") &&
+  } else if (kind == kName && next.is(is_ascii_digit(token.text.back()) ? ". ," : ".") &&
              !line[at + 2].is_spaced && line[at + 2].kind == TokenKind::number) {
     end += 2;
     word.text = line.text(at, end);
   } else if (token.is("s r") && next.is("(") && !next.is_spaced) {
-    kind = token.is("s") ? 'S' : 'R';
+    kind = token.is("s") ? kSend : kReceive;
     word.text = token.is("s") ? "send" : "receive";
   } else if ((token.is("a") && is_article(line, at) && !contains(names, next)) ||
-             (token.is(kProcessTitles) && kind_of(next) == 'n')) {
-    kind = '_';
+             (token.is(kProcessTitles) && kind_of(next) == kName)) {
+    kind = kFiller;
   } else if (token.is("reads") && line[at - 1].is("clock")) {
-    kind = 'B';
-  } else if (statement.shape.empty() && token.is("is are does did do was were can compute") &&
+    kind = kStart;
+  } else if (statement.words.empty() && token.is("is are does did do was were can compute") &&
              !line[at - 1].is("there messages events clocks") && !next.is(", ;") && !next.text.empty()) {
-    kind = 'Q';
-  } else if (!next.is_spaced && (kind == 'Q'   ? next.is("(")
-                                 : kind == '<' ? next.is(">")
-                                               : token.is("-") && next.kind == TokenKind::number)) {
+    kind = kAsk;
+  } else if (!next.is_spaced && (kind == kAsk         ? next.is("(")
+                                 : kind == kBackArrow ? next.is(">")
+                                                      : token.is("-") && next.kind == TokenKind::number)) {
     // These begin an operation such as "write(x)", the arrow "<->", and a negative number.
-    kind = 'x';
-  } else if (kind == 'n') {
+    kind = kOther;
+  } else if (kind == kName) {
     // The tokenizer has joined "send_m1".
     for (std::string_view verbs = "send snd receive recv rcv"; !verbs.empty();) {
       const std::string_view verb = take_until(verbs, ' ');
@@ -213,11 +226,11 @@ size_t read_word(const Line& line, size_t at, const Names& names, Statement& sta
       std::string name =
           concat(is_ascii_digit(token.text[verb.size()]) ? "m" : "", token.text.substr(verb.size()));
       if (!is_message_name(name)) continue;
-      add_word(statement, verb[0] == 's' ? 'S' : 'R', {std::string(verb)});
+      add_word(statement, {verb[0] == 's' ? kSend : kReceive, std::string(verb)});
       word.text.swap(name);
     }
   }
-  add_word(statement, kind, std::move(word));
+  add_word(statement, std::move(word));
   return end;
 }
 
@@ -227,28 +240,17 @@ std::string_view stem_of(std::string_view name) {
 
 }  // namespace
 
-bool Statement::is(size_t at, const char* kinds) const {
-  return std::string_view(kinds).find((*this)[at]) != std::string_view::npos;
+size_t Statement::find(Kinds kinds, size_t first) const {
+  while (first < size() && !is(first, kinds)) ++first;
+  return std::min(first, size());
 }
 
-bool Statement::has(const char* kinds) const {
-  return shape.find_first_of(kinds) != std::string::npos;
+bool Statement::matches(std::initializer_list<Kinds> phrase, size_t first) const {
+  return std::all_of(phrase.begin(), phrase.end(), [&](Kinds kinds) { return is(first++, kinds); });
 }
 
-void Statement::erase(size_t at) {
-  shape.erase(at, 1);
-  words.erase(words.begin() + static_cast<std::ptrdiff_t>(at));
-}
-
-void Statement::drop(const char* kinds) {
-  size_t kept = 0;
-  for (size_t at = 0; at < shape.size(); ++at) {
-    if (is(at, kinds)) continue;
-    shape[kept] = shape[at];
-    std::swap(words[kept++], words[at]);
-  }
-  shape.resize(kept);
-  words.resize(kept);
+void Statement::drop(Kinds kinds) {
+  std::erase_if(words, [kinds](const Word& word) { return (word.kind & kinds) != 0; });
 }
 
 std::vector<Statement> split_statements(std::string_view text) {
@@ -266,23 +268,23 @@ std::vector<Statement> split_statements(std::string_view text) {
       while (const size_t length = enumerator_length(line, at)) at += length;
       for (bool has_ended = false; !has_ended && at < line.tokens.size();) {
         // A process's line may follow other text, as it does when a PDF has lost its line breaks.
-        if (is_numbered(line[at].text, 'p') && line[at + 1].is(":") && !statement.shape.empty() &&
-            !statement.is(statement.shape.size() - 1, "TF>@") && !statement.has("BK"))
+        if (is_numbered(line[at].text, 'p') && line[at + 1].is(":") && !statement.words.empty() &&
+            !statement.ends_with(kTo | kFrom | kArrow | kAt) && !statement.has(kStart | kCut))
           break;
-        if (line[at].text == "There" && !statement.shape.empty()) break;
+        if (line[at].text == "There" && !statement.words.empty()) break;
         statement.is_question = line[at].is("?");
         has_ended = statement.is_question || (line[at].is(".") && line[at + 1].is_spaced);
         at = has_ended ? at + 1 : read_word(line, at, names, statement);
       }
-      statement.is_question = statement.is_question || statement.has("Q");
+      statement.is_question = statement.is_question || statement.has(kAsk);
       statement.text = line.text(first, at);
-      if (lists_starts && statement.is(0, "nw") && statement.is(1, ":=") && statement.is(2, "#V")) {
-        statement.shape.insert(0, 1, 'B');
-        statement.words.insert(statement.words.begin(), Word{});
+      if (lists_starts && statement.is(0, kAnyName) && statement.is(1, kAssignment) &&
+          statement.is(2, kNumber | kVector)) {
+        statement.words.insert(statement.words.begin(), Word{kStart});
       } else {
-        lists_starts = statement.has("B") && statement.shape.back() == ':';
+        lists_starts = statement.has(kStart) && statement.ends_with(kColon);
       }
-      if (!statement.shape.empty()) statements.push_back(std::move(statement));
+      if (!statement.words.empty()) statements.push_back(std::move(statement));
     }
   }
   return statements;

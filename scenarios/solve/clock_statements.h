@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <initializer_list>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -10,39 +11,78 @@
 
 namespace paxoscope::solve::clocks {
 
+/// What a word is to the grammar. Each kind is a bit, so that a set of kinds is a Kinds.
+enum Kind : uint64_t {
+  kName = 1ULL << 0,   ///< A word that can only be a name: a, e12, P1.
+  kWord = 1ULL << 1,   ///< Any other word outside the vocabulary.
+  kOther = 1ULL << 2,  ///< A word or a mark that no phrase allows.
+  kNumber = 1ULL << 3,
+  kVector = 1ULL << 4,
+  // The vocabulary in clock_statements.cpp lists the words of these.
+  kSend = 1ULL << 5,
+  kReceive = 1ULL << 6,
+  kLocal = 1ULL << 7,
+  kEventNoun = 1ULL << 8,
+  kMessagesNoun = 1ULL << 9,
+  kHas = 1ULL << 10,
+  kTo = 1ULL << 11,
+  kFrom = 1ULL << 12,
+  kAt = 1ULL << 13,
+  kAll = 1ULL << 14,
+  kAfter = 1ULL << 15,
+  kArrow = 1ULL << 16,
+  kBackArrow = 1ULL << 17,
+  kStart = 1ULL << 18,
+  kIncrement = 1ULL << 19,
+  kCompare = 1ULL << 20,
+  kCut = 1ULL << 21,
+  kAsk = 1ULL << 22,
+  kTruth = 1ULL << 23,
+  kCondition = 1ULL << 24,
+  kSeparator = 1ULL << 25,
+  kOpen = 1ULL << 26,
+  kClose = 1ULL << 27,
+  kColon = 1ULL << 28,
+  kEquals = 1ULL << 29,
+  kFiller = 1ULL << 30,  ///< A statement leaves these out.
+  // A name gets one of these once the events are known.
+  kEvent = 1ULL << 31,
+  kProcess = 1ULL << 32,
+  kMessage = 1ULL << 33,
+  kEnd = 1ULL << 34,  ///< Any position outside the statement.
+};
+using Kinds = uint64_t;
+inline constexpr Kinds kAnyName = kName | kWord;
+inline constexpr Kinds kVerb = kSend | kReceive | kLocal;
+inline constexpr Kinds kAnyArrow = kArrow | kBackArrow;
+inline constexpr Kinds kAssignment = kColon | kEquals;
+
 struct Word {
+  Kind kind = kOther;
   std::string text = {};
   std::vector<uint32_t> numbers = {};  ///< The value of a number or a vector.
 };
 
-/// A line or a sentence, without its enumerator and without words such as "the" and "message".
-///
-/// `shape` has one character for each word, so that a phrase can be recognized by comparing strings:
-///
-///     n  a name: a, e12, P1          w  any other word    x  a word or mark that no phrase allows
-///     S  send     R  receive    L  local    o  "event"    M  "messages"    H  "has", "executes"
-///     T  to       F  from       @  at       *  "all"      A  "after"       >  <  arrows
-///     #  number   V  vector     B  starts   I  increments
-///     C  compare  K  cut        Q  "what", "give"         Y  "true"        G  "if", "assuming"
-///     ,  any separator          (  )  any brackets        :  =  themselves
-///
-/// Once the names are known, E replaces an event's name and P a process's.
+/// A line or a sentence, without its enumerator and without fillers such as "the".
 struct Statement {
   uint32_t line = 0;
   std::string text = {};  ///< As typed, for error messages.
-  std::string shape = {};
   std::vector<Word> words = {};
   bool is_question = false;  ///< It asks for something, so it states no fact.
 
-  /// Returns the kind of the word at `at`, or '$' if there is none.
-  [[nodiscard]] char operator[](size_t at) const { return at < shape.size() ? shape[at] : '$'; }
-  /// Returns whether the word at `at` has one of `kinds`.
-  [[nodiscard]] bool is(size_t at, const char* kinds) const;
-  /// Returns whether any word has one of `kinds`.
-  [[nodiscard]] bool has(const char* kinds) const;
-  void erase(size_t at);
+  [[nodiscard]] size_t size() const { return words.size(); }
+  /// Returns the kind of the word at `at`.
+  [[nodiscard]] Kind operator[](size_t at) const { return at < size() ? words[at].kind : kEnd; }
+  [[nodiscard]] bool is(size_t at, Kinds kinds) const { return ((*this)[at] & kinds) != 0; }
+  [[nodiscard]] bool ends_with(Kinds kinds) const { return is(size() - 1, kinds); }
+  /// Returns the position of the first word from `first` on that has one of `kinds`, or else size().
+  [[nodiscard]] size_t find(Kinds kinds, size_t first = 0) const;
+  [[nodiscard]] bool has(Kinds kinds) const { return find(kinds) < size(); }
+  /// Returns whether the words from `first` on begin as `phrase` does. kEnd matches the statement's end.
+  [[nodiscard]] bool matches(std::initializer_list<Kinds> phrase, size_t first = 0) const;
+  void erase(size_t at) { words.erase(words.begin() + static_cast<std::ptrdiff_t>(at)); }
   /// Removes every word that has one of `kinds`.
-  void drop(const char* kinds);
+  void drop(Kinds kinds);
 };
 
 std::vector<Statement> split_statements(std::string_view text);
