@@ -13,16 +13,17 @@ namespace paxoscope::log_syntax {
 namespace {
 
 bool is_caption_word(std::string_view word) {
-  return is_among(
+  return is_listed(
       word,
-      " figure fig. table question exercise problem example slide exam sheet page title logs servers "
-      "nodes acceptors state states ");
+      "figure fig. table question exercise problem example slide exam sheet page title logs servers "
+      "nodes acceptors state states");
 }
 
-/// Removes a bullet, or the "1.", "(a)" or "Logs:" before a log that has a name of its own.
-void remove_list_marker(Line& line) {
+/// Removes a bullet, or the "1.", "(a)" or "Logs:" before a log that has a name of its own. Returns its
+/// Token::id, or 0.
+uint32_t remove_list_marker(Line& line) {
   std::vector<Token>& tokens = line.tokens;
-  if (tokens.size() < 2) return;
+  if (tokens.size() < 2) return 0;
   const Token marker = tokens[0], next = tokens[1];
   const bool is_word = begins_with_letter(next.text) && !is_entry(next.text);
   const bool is_name = is_word && (next.keyword == Keyword::none || next.keyword == Keyword::server);
@@ -36,10 +37,11 @@ void remove_list_marker(Line& line) {
   // Word's second-level bullet is copied as the letter o.
   is_marker |= is_name && marker.text == "o" && !marker.has_colon && next.has_colon;
   is_marker |=
-      is_among(marker.text, " - * + ") && ((is_word && next.keyword != Keyword::nothing) || next.has_colon);
-  if (!is_marker && marker.text != notation::kBullet && marker.text != "->") return;
+      is_listed(marker.text, "- * +") && ((is_word && next.keyword != Keyword::nothing) || next.has_colon);
+  if (!is_marker && marker.text != notation::kBullet && marker.text != "->") return 0;
   tokens.erase(tokens.begin());
   for (Token& token : tokens) token.cell[kTab] -= next.cell[kTab];
+  return marker.id;
 }
 
 /// Returns whether `line` is like "Figure 7: The logs" or "Sheet1", apart from what follows the number.
@@ -235,8 +237,8 @@ class LogFinder {
   LogFinder(std::vector<Line> lines, bool is_new_text)
       : lines_(std::move(lines)), is_new_text_(is_new_text) {}
 
-  std::vector<Line> find() {
-    for (Line& line : lines_) remove_list_marker(line);
+  Layout find() {
+    for (Line& line : lines_) framing_words_.push_back(remove_list_marker(line));
     remove_captions();
     is_aligned_ = std::any_of(lines_.begin(), lines_.end(), is_aligned);
     for (at_ = 0; at_ < lines_.size(); ++at_)
@@ -249,7 +251,7 @@ class LogFinder {
     const std::span<Line> logs = std::span(logs_).first(std::min<size_t>(logs_.size(), kMaxServers + 1));
     for (Line& log : logs)
       for (Line& other : logs) refuse_gap(log, spaced_entries(other), false);
-    return std::move(logs_);
+    return {std::move(logs_), std::move(framing_words_), first_index_};
   }
 
  private:
@@ -273,7 +275,10 @@ class LogFinder {
     if (!has_logs_ && read_transposed()) return;
     if (auto heading = read_heading(lines_, at_, heading_ ? &*heading_ : nullptr, has_logs_)) {
       remove_titles(heading->begins_with_index);
+      if (has_logs_ && heading->first_index != first_index_)
+        heading->error = "all logs must begin at the same index; put one heading above them";
       if (!heading->error.empty()) logs_.push_back({.place = line.place, .error = heading->error});
+      adopt(*heading);
       if (first_title_ == nullptr && begins_with_digit(line.tokens[0].text)) first_title_ = &line;
       if (is_aligned_ && heading->delimiter == kTab && has_only_entries(*heading))
         heading->delimiter = kDelimiters.size();
@@ -303,6 +308,13 @@ class LogFinder {
     is_block_ = false;
   }
 
+  void adopt(const Heading& heading) {
+    first_index_ = heading.first_index;
+    for (const Column& column : heading.columns)
+      for (const Token& word : column.words)
+        if (column.kind != Column::Kind::unknown) framing_words_.push_back(word.id);
+  }
+
   /// Removes the doubtful titles above a heading. An empty log can stand only above a line of indexes.
   void remove_titles(bool allows_logs) {
     const auto titles = logs_.end() - static_cast<ptrdiff_t>(std::exchange(doubtful_titles_, 0));
@@ -315,10 +327,11 @@ class LogFinder {
   }
 
   bool read_transposed() {
-    std::vector<Line> logs = read_transposed_table(std::span(lines_).subspan(at_));
-    if (logs.empty()) return false;
+    TransposedTable table = read_transposed_table(std::span(lines_).subspan(at_));
+    if (table.logs.empty()) return false;
     remove_titles(false);
-    for (Line& log : logs) logs_.push_back(std::move(log));
+    adopt(table.heading);
+    for (Line& log : table.logs) logs_.push_back(std::move(log));
     at_ = lines_.size();
     return true;
   }
@@ -346,7 +359,7 @@ class LogFinder {
     const Token& first = line.tokens[0];
     if (first.keyword != Keyword::none) return first.keyword != Keyword::server;
     if (first.has_colon) return is_entry(first.text) && line.tokens.size() > 1 && is_command(line.tokens[1]);
-    if (is_state(previous.back().keyword) || is_among(previous.back().text, " for ")) return true;
+    if (is_state(previous.back().keyword) || is_listed(previous.back().text, "for")) return true;
     // "t2" and "p5" are names only in a series of their own.
     const bool is_item = is_entry(first.text) || is_acceptor_step(first.text);
     if (is_item && numbered_name(first.text) && begins_with_letter(first.text))
@@ -416,6 +429,8 @@ class LogFinder {
   size_t at_ = 0;
   size_t below_heading_ = 0;  ///< The position of the line after the last heading, or 0.
   std::vector<Line> logs_;
+  std::vector<uint32_t> framing_words_;
+  uint32_t first_index_ = 1;
   std::optional<Heading> heading_;
   std::span<const Token> ruler_;       ///< The heading's indexes, if only spaces separate them.
   const Line* first_title_ = nullptr;  ///< The first title, or the first heading that is only numbers.
@@ -433,7 +448,7 @@ std::optional<EntryNumbering> numbering_named(std::string_view word) {
   return static_cast<EntryNumbering>(name - std::begin(kNumberingNames));
 }
 
-std::vector<Line> find_logs(std::vector<Line> lines, bool is_new_text) {
+Layout find_logs(std::vector<Line> lines, bool is_new_text) {
   return LogFinder(std::move(lines), is_new_text).find();
 }
 

@@ -15,7 +15,7 @@ TypedStep step_at(std::span<const Token> tokens, bool all_forms) {
   // Without brackets, "promise 3" is a part of a state, which has no order.
   const bool is_spelled_out =
       all_forms && tokens.size() > (kind == 'a' ? 2U : 1U) &&
-      (is_among(word, " prepare accept ") || (is_among(word, " promise ") && tokens[1].bracket != 0));
+      (is_listed(word, "prepare accept") || (is_listed(word, "promise") && tokens[1].bracket != 0));
   std::string_view rest = is_spelled_out ? tokens[1].text : word.substr(1);
   const std::string_view digits = rest.substr(0, rest.find_first_not_of("0123456789"));
   rest.remove_prefix(digits.size());

@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "world/action.h"
+#include "world/initial_logs.h"
 
 namespace paxoscope::log_syntax {
 namespace {
@@ -16,17 +17,17 @@ constexpr size_t kSpaces = kDelimiters.size();
 constexpr size_t kMaxColumns = 256;
 
 /// A line that begins with one of these words is a heading, whatever follows.
-constexpr std::string_view kHeadingWords = " index indexes indices slot ";
+constexpr std::string_view kHeadingWords = "index indexes indices slot";
 
 bool is_index_word(std::string_view word) {
-  return is_among(word, kHeadingWords) || is_among(word, " slots idx position pos entry # ");
+  return is_listed(word, kHeadingWords) || is_listed(word, "slots idx position pos entry #");
 }
 
 /// Without delimiters a cell is a word, a group in brackets, or a phrase such as "Slot 1" or "voted for".
 bool continues_cell(const Token& previous, const Token& token, bool joins_names) {
   if (token.keyword != Keyword::none) return previous.keyword == Keyword::filler && is_state(token.keyword);
   if (previous.keyword == Keyword::server) return joins_names && !previous.has_colon;
-  return (is_index_word(previous.text) && begins_with_digit(token.text)) || is_among(token.text, " for ");
+  return (is_index_word(previous.text) && begins_with_digit(token.text)) || is_listed(token.text, "for");
 }
 
 std::vector<Cell> cells_of(const Line& line, size_t delimiter, bool joins_names = true) {
@@ -74,16 +75,17 @@ Column column_of(Cell cell) {
   for (const Token& token : cell) {
     // "Log (terms)" ends with a remark.
     if (token.bracket != 0 && !words.empty() && !begins_with_digit(token.text)) break;
-    if (!is_among(token.text, " current highest number ") &&
-        (cell.size() == 1 || !is_among(token.text, " log ")))
+    column.words = cell.first(column.words.size() + 1);
+    if (!is_listed(token.text, "current highest number") &&
+        (cell.size() == 1 || !is_listed(token.text, "log")))
       words += token.text;
   }
   std::erase_if(words, [](char c) { return c == '_' || c == '-'; });
   const auto numbered = numbered_name(words);
   const size_t slash = words.find_first_of("/\\");
-  column.keyword = is_among(words, " promisedballot promisedproposal epoch ")         ? Keyword::term
-                   : is_among(words, " acceptedballot acceptedround lastnormalview ") ? Keyword::accepted
-                                                                                      : keyword_of(words);
+  column.keyword = is_listed(words, "promisedballot promisedproposal epoch")         ? Keyword::term
+                   : is_listed(words, "acceptedballot acceptedround lastnormalview") ? Keyword::accepted
+                                                                                     : keyword_of(words);
   if (numbered && (cell.size() == 1 || !numbered->prefix.empty()) &&
       (numbered->prefix.empty() || is_index_word(numbered->prefix))) {
     column.kind = Kind::index;
@@ -91,12 +93,12 @@ Column column_of(Cell cell) {
   } else if (is_state(column.keyword)) {
     column.kind = Kind::state;
   } else if (keyword_of(words.substr(0, slash)) == Keyword::server || is_index_word(words.substr(0, slash)) ||
-             is_among(words, " servers nodes replicas acceptors name servername id serverid process peer ")) {
+             is_listed(words, "servers nodes replicas acceptors name servername id serverid process peer")) {
     column.kind = Kind::name;
-  } else if (is_among(words, " log logs entries terms ballots history ") ||
+  } else if (is_listed(words, "log logs entries terms ballots history") ||
              (words.empty() && keyword_of(column.label) == Keyword::filler)) {
     column.kind = Kind::log;
-  } else if (is_among(words, " remark remarks note notes comment comments role ")) {
+  } else if (is_listed(words, "remark remarks note notes comment comments role")) {
     column.kind = Kind::remark;
   }
   return column;
@@ -124,7 +126,20 @@ bool counts_from(std::span<const Column> columns, uint32_t first) {
   return true;
 }
 
-constexpr char kIndexError[] = "the indexes must count from 1; renumber the logs, or add the earlier entries";
+/// Sets the heading's first index, or its error.
+void check_indexes(Heading& heading) {
+  uint32_t lowest = UINT32_MAX;
+  for (const Column& column : heading.columns)
+    if (column.kind == Kind::index) lowest = std::min(lowest, column.index);
+  if (lowest == UINT32_MAX) return;
+  if (lowest == 0 || !counts_from(heading.columns, lowest))
+    heading.error =
+        "the indexes must count up from 1 or a later index; renumber the logs, or add what is missing";
+  else if (lowest > kMaxInitialEntries)
+    heading.error = concat("a log can reach at most index ", kMaxInitialEntries, "; lower every index");
+  else
+    heading.first_index = lowest;
+}
 
 /// "Server 1 2 3" is a log if "Server 2 …" is one too, or if there is no other line. Without delimiters, it
 /// is also a log beside "B" or "S2", unless another line is the first server's.
@@ -208,8 +223,10 @@ class LogAssembler {
         if (column(i).kind == Kind::remark && is_down_word(token.text))
           log_.tokens.push_back({.text = token.text,
                                  .place = token.place,
-                                 .remark_words = static_cast<uint32_t>(cell(i).size())});
-    for (uint32_t index = 1; index <= heading_.columns.size(); ++index)
+                                 .remark_words = static_cast<uint32_t>(cell(i).size()),
+                                 .id = token.id});
+    for (uint32_t index = heading_.first_index; index < heading_.first_index + heading_.columns.size();
+         ++index)
       for (size_t i = 0; i < heading_.columns.size(); ++i)
         if (column(i).kind == Kind::index && column(i).index == index) add_entry(cell(i), index);
     add_other_cells();
@@ -260,9 +277,9 @@ class LogAssembler {
     const bool has_command = entry.size() == 2 && entry[0].bracket == 0 && is_entry(entry[0].text) &&
                              begins_with_letter(entry[1].text) && !is_entry(entry[1].text) &&
                              entry[1].keyword == Keyword::none;
-    Token& first = append(has_command ? entry.first(1) : entry);
+    Token& first = append(entry);
     first.index = index;
-    first.has_colon &= !has_command;
+    first.has_colon |= has_command;
   }
 
   /// A log continues under the empty cells to the right of "Log", and beyond the end of "index 1 2 3".
@@ -319,13 +336,13 @@ bool has_other_columns(const Heading& heading, const Line& row, size_t cells) {
   if (count_columns(columns, Kind::state) > 0) return true;
   const auto is_unknown = [](const Column& column) {
     return column.kind == Kind::unknown && begins_with_letter(column.label) && !is_index_word(column.label) &&
-           !is_among(column.label, " id name ");
+           !is_listed(column.label, "id name");
   };
   // Other words after "index" describe the line, unless they follow the indexes and the row reaches them.
   if (heading.begins_with_index)
     return cells == columns.size() && is_unknown(columns.back()) && columns[cells - 2].kind == Kind::index;
   // "Server logs after the crash" is a title.
-  const auto is_title = [](const Column& column) { return is_among(column.label, " logs "); };
+  const auto is_title = [](const Column& column) { return is_listed(column.label, "logs"); };
   return std::any_of(columns.begin(), columns.end(), is_unknown) &&
          !(row.tokens[0].has_colon && std::any_of(columns.begin(), columns.end(), is_title));
 }
@@ -397,8 +414,8 @@ std::optional<Heading> read_heading(std::span<const Line> lines, size_t at, cons
   for (const Cell cell : cells) heading.columns.push_back(column_of(cell));
   std::vector<Column>& columns = heading.columns;
 
-  heading.begins_with_index =
-      is_among(tokens[tokens.size() > 1 && tokens[0].keyword == Keyword::filler ? 1 : 0].text, kHeadingWords);
+  heading.begins_with_index = is_listed(
+      tokens[tokens.size() > 1 && tokens[0].keyword == Keyword::filler ? 1 : 0].text, kHeadingWords);
   if (!heading.begins_with_index) {
     const bool is_row = above != nullptr && above->name_column < cells.size() &&
                         begins_with_digit(columns[above->name_column].label) && above->delimiter != kSpaces;
@@ -418,15 +435,19 @@ std::optional<Heading> read_heading(std::span<const Line> lines, size_t at, cons
   find_name_column(heading);
   const auto first_number =
       std::find_if(tokens.begin(), tokens.end(), [](const Token& token) { return whole_number(token.text); });
-  // Without delimiters, the heading may skip indexes: "index 1 5 10".
-  if (heading.delimiter == kSpaces ? first_number != tokens.end() && first_number->text != "1"
-                                   : !counts_from(columns, 1))
-    heading.error = kIndexError;
+  // Without delimiters, a heading that begins at 1 may skip indexes: "index 1 5 10".
+  if (heading.delimiter != kSpaces || (first_number != tokens.end() && first_number->text != "1"))
+    check_indexes(heading);
+  if (heading.delimiter == kSpaces && heading.first_index != 1 &&
+      std::none_of(tokens.begin(), first_number,
+                   [](const Token& token) { return is_index_word(token.text); }))
+    heading.error =
+        "this could be a heading or a log; begin a heading with 'index', or put a colon after a name";
   return heading;
 }
 
 bool has_only_entries(const Heading& heading) {
-  uint32_t index = 0;
+  uint32_t index = heading.first_index - 1;
   return std::all_of(heading.columns.begin(), heading.columns.end(), [&](const Column& column) {
     if (column.kind == Kind::index) return column.index == ++index;
     return column.kind == Kind::unlabelled || column.kind == Kind::name || column.kind == Kind::log;
@@ -446,7 +467,7 @@ Line read_table_row(const Heading& heading, const Line& row) {
   return LogAssembler(heading, cells, row.place).assemble();
 }
 
-std::vector<Line> read_transposed_table(std::span<const Line> lines) {
+TransposedTable read_transposed_table(std::span<const Line> lines) {
   const size_t delimiter = delimiter_of(lines[0]);
   const std::vector<Cell> names = cells_of(lines[0], delimiter);
   const auto [servers, labels] = server_columns(names);
@@ -458,26 +479,27 @@ std::vector<Line> read_transposed_table(std::span<const Line> lines) {
   Heading heading{.columns = {{.kind = Kind::name}}};
   std::vector<std::vector<Cell>> table = {names};
   for (const Line& row : rows) {
-    if (!row.error.empty()) return {row};
+    if (!row.error.empty()) return {{row}};
     const bool is_separator = std::any_of(row.tokens.begin(), row.tokens.end(),
                                           [](const Token& token) { return token.text.size() > 1; }) ||
                               (delimiter == 0 && &row == rows.data());
     // Without labels, a row of empty cells is an empty slot.
     if (is_blank(row) && (is_separator || labels)) continue;
-    if (table.size() == kMaxColumns) return {{.place = row.place, .error = "this table has too many rows"}};
+    if (table.size() == kMaxColumns) return {{{.place = row.place, .error = "this table has too many rows"}}};
     const std::vector<Cell>& cells = table.emplace_back(cells_of(row, delimiter));
     if (cells.size() > names.size() || (delimiter == kSpaces && cells.size() != names.size()))
-      return {unclear_columns(row)};
+      return {{unclear_columns(row)}};
     Column column{.kind = Kind::index, .index = static_cast<uint32_t>(table.size() - 1)};
     if (labels && (*labels >= cells.size() || !cells[*labels].empty()))
       column = column_of(*labels < cells.size() ? cells[*labels] : Cell(row.tokens));
     if (column.kind <= Kind::name)
       return {
-          {.place = row.place,
-           .error = concat("the row ", quote(column.label), " is neither an index nor a term; remove it")}};
+          {{.place = row.place,
+            .error = concat("the row ", quote(column.label), " is neither an index nor a term; remove it")}}};
     heading.columns.push_back(column);
   }
-  if (!counts_from(heading.columns, 1)) return {{.place = next->place, .error = kIndexError}};
+  check_indexes(heading);
+  if (!heading.error.empty()) return {{{.place = next->place, .error = heading.error}}};
 
   std::vector<Line> logs;
   for (const size_t server : servers) {
@@ -487,7 +509,8 @@ std::vector<Line> read_transposed_table(std::span<const Line> lines) {
       if (server < table[i].size()) cells[i] = table[i][server];
     logs.push_back(LogAssembler(heading, cells, lines[0].place).assemble());
   }
-  return logs;
+  if (labels && *labels < names.size()) heading.columns[0].words = column_of(names[*labels]).words;
+  return {std::move(logs), std::move(heading)};
 }
 
 }  // namespace paxoscope::log_syntax

@@ -15,9 +15,10 @@ struct Column {
   enum class Kind : uint8_t { unlabelled, unknown, name, index, log, state, remark };
 
   Kind kind = Kind::unlabelled;
-  Keyword keyword = Keyword::none;  ///< For Kind::state.
-  uint32_t index = 0;               ///< For Kind::index.
-  std::string_view label = {};      ///< The first word of its heading.
+  Keyword keyword = Keyword::none;    ///< For Kind::state.
+  uint32_t index = 0;                 ///< For Kind::index.
+  std::string_view label = {};        ///< The first word of its heading.
+  std::span<const Token> words = {};  ///< The words of its heading, without a remark in brackets.
 };
 
 struct Heading {
@@ -26,6 +27,7 @@ struct Heading {
   size_t name_column = 0;
   bool begins_with_index = false;  ///< It begins like "index" or "log index", and any words may follow.
   std::string error = {};          ///< Why it cannot be used; empty if it can.
+  uint32_t first_index = 1;
 };
 
 /// Returns the heading that `lines[at]` is, if it is one. `above` is the table's heading so far, or null.
@@ -39,9 +41,13 @@ bool has_only_entries(const Heading& heading);
 /// does not depend on the heading is returned unchanged.
 Line read_table_row(const Heading& heading, const Line& row);
 
-/// Returns one log per server if `lines` begin with a table that has a column for each server, and otherwise
-/// nothing. Such a table extends to the last line.
-std::vector<Line> read_transposed_table(std::span<const Line> lines);
+struct TransposedTable {
+  std::vector<Line> logs = {};  ///< One for each server.
+  Heading heading = {};         ///< Its columns are the rows' labels, and the corner.
+};
+/// Returns no logs unless `lines` begin with a table that has a column for each server. Such a table extends
+/// to the last line.
+TransposedTable read_transposed_table(std::span<const Line> lines);
 
 /// Returns whether `line` has no content, like the row "|---|---|" or ",,".
 bool is_blank(const Line& line);

@@ -79,15 +79,17 @@ size_t tuple_length(std::span<const Token> tokens) {
   return 0;
 }
 
-std::vector<Line> name_acceptors(std::span<const Line> lines) {
+Layout name_acceptors(std::span<const Line> lines) {
   constexpr std::string_view kLetters = "ABCDEFGHIJKLMNOPQ";
-  std::vector<Line> named;
+  Layout layout;
+  std::vector<Line>& named = layout.logs;
   for (const Line& line : lines) {
     if (!line.error.empty()) return {};
     const std::span<const Token> tokens = line.tokens;
     for (size_t at = 0; at < tokens.size() && !line.is_comment;) {
       const Token& token = tokens[at];
-      if (is_among(token.text, named.empty() ? " • acceptors state states " : " • and ")) {
+      if (is_listed(token.text, named.empty() ? "• acceptors state states" : "• and")) {
+        layout.framing_words.push_back(token.id);
         ++at;
         continue;
       }
@@ -105,7 +107,7 @@ std::vector<Line> name_acceptors(std::span<const Line> lines) {
       at += length;
     }
   }
-  return named;
+  return layout;
 }
 
 }  // namespace paxoscope::log_syntax

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "notation/log_words.h"
+#include "notation/log_layout.h"
 
 namespace paxoscope::log_syntax {
 
@@ -25,7 +25,7 @@ bool is_absent(const Token& token);
 size_t tuple_length(std::span<const Token> tokens);
 
 /// Returns one line for each acceptor, named A, B and so on, if `lines` list their states without names.
-/// Otherwise the result is empty.
-std::vector<Line> name_acceptors(std::span<const Line> lines);
+/// Otherwise the result has no logs.
+Layout name_acceptors(std::span<const Line> lines);
 
 }  // namespace paxoscope::log_syntax

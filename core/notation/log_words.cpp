@@ -38,7 +38,9 @@ class LineTokenizer {
     // A pipe at the start of a line is the table's border.
     line_.has_delimiter = line_.has_border = start.starts_with('|');
     for (at_ = line_.has_border ? first + 1 : 0; at_ < text_.size();) {
-      if (text_[at_] == '=' || is_one_of(text_[at_], kPunctuation))
+      if (begins_comment())
+        text_ = text_.substr(0, at_);
+      else if (text_[at_] == '=' || is_one_of(text_[at_], kPunctuation))
         read_mark(text_[at_++]);
       else
         read_word();
@@ -47,15 +49,26 @@ class LineTokenizer {
     line_.is_unfinished =
         depth_ > 0 || (last < text_.size() && text_[last] == ',' && text_.find_first_of(": ") < last);
     line_.pipes = cell_[0];
+    line_.text = trim_blanks(text_);
     return std::move(line_);
   }
 
  private:
+  /// In a heading, "#" may stand for "number", so only a log can end with a comment.
+  [[nodiscard]] bool begins_comment() const {
+    const std::string_view rest = text_.substr(at_);
+    return (rest.starts_with("# ") || rest.starts_with("//")) && !line_.tokens.empty() &&
+           is_one_of(text_[at_ - 1], " \t") &&
+           (line_.tokens[0].has_colon || is_short_name(line_.tokens[0].text));
+  }
+
   void read_mark(char mark) {
     std::vector<Token>& tokens = line_.tokens;
     ++column_;
     next_.spaces = mark == ' ' ? next_.spaces + 1 : 0;
     is_quoted_ ^= mark == '"';
+    next_.follows_equals = mark == '=' || (mark == ' ' && next_.follows_equals);
+    next_.is_quoted = mark == '"' || mark == '\'';
     if (is_one_of(mark, "([{<")) {
       next_.is_nested = next_.bracket != 0 && (mark == '(' || (mark == '[' && next_.bracket == '['));
       next_.bracket = mark;
@@ -115,7 +128,9 @@ class LineTokenizer {
     while (end < text_.size() && (text_.substr(end).starts_with("<-") ||
                                   (end > at_ + 1 && text_.substr(end - 1).starts_with("->"))))
       end = std::min(text_.find_first_of(kPunctuation, end + 1), text_.size());
-    return end;
+    // The values v and v' differ. Other apostrophes close a quotation or belong to "A's".
+    const size_t primed = std::min(text_.find_first_not_of('\'', end), text_.size());
+    return (at_ > 0 && text_[at_ - 1] == '\'') || begins_with_letter(text_.substr(primed)) ? end : primed;
   }
 
   /// Returns whether `word` is the first number of "3,2", with no other number attached to either.
@@ -161,6 +176,7 @@ void restore_first_cells(std::span<Line> lines) {
 
 std::vector<Line> tokenize(std::span<const std::string_view> texts, TextPool& pool) {
   std::vector<Line> lines;
+  uint32_t words = 0;
   for (size_t i = 0; i < texts.size(); ++i) {
     std::string_view rest = texts[i];
     for (size_t number = 1; !rest.empty(); ++number) {
@@ -169,6 +185,7 @@ std::vector<Line> tokenize(std::span<const std::string_view> texts, TextPool& po
       if (notation::is_file_syntax(text)) continue;
       Line line = LineTokenizer(text, place, pool).tokenize();
       if (line.tokens.empty() && !line.has_delimiter) continue;
+      for (Token& token : line.tokens) token.id = ++words;
       if (lines.size() == kMaxLines)
         line = {.place = place, .error = concat("initial logs can have at most ", kMaxLines, " lines")};
       lines.push_back(std::move(line));
@@ -179,27 +196,39 @@ std::vector<Line> tokenize(std::span<const std::string_view> texts, TextPool& po
   return lines;
 }
 
+bool is_question(const Line& line) {
+  const std::vector<Token>& tokens = line.tokens;
+  if (tokens.empty()) return false;
+  const auto asks = [](const Token& token) {
+    return is_listed(token.text, notation::kQuestionWords) ||
+           is_listed(token.text, notation::kAuxiliaryVerbs);
+  };
+  // In "Q1: Who can win?", the colon follows a label rather than a server.
+  const bool has_label = tokens[0].has_colon && !is_listed(tokens[0].text, notation::kQuestionLabels);
+  if (has_label && (tokens.size() == 1 || !asks(tokens[1]))) return false;
+  if (is_listed(tokens[tokens[0].has_colon && tokens.size() > 1 ? 1 : 0].text, notation::kQuestionWords))
+    return true;
+  return line.text.find('?') != std::string_view::npos &&
+         (tokens[0].has_colon || std::any_of(tokens.begin(), tokens.end(), asks));
+}
+
 Keyword keyword_of(std::string_view word) {
   using enum Keyword;
   static constexpr std::pair<std::string_view, Keyword> kKeywords[] = {
-      {" log current last ", filler},
-      {" empty none null nil nobody n/a - ∅ ⊥ _ . ", nothing},
-      {" server node replica acceptor ", server},
-      {" term currentterm view ballot promised promise minproposal np ", term},
-      {" voted votedfor vote ", vote},
-      {" accepted acceptedproposal na normal lastnormal ", accepted},
-      {" value acceptedvalue va ", value},
-      {" commit commitindex ", commit}};
+      {"log current last", filler},
+      {"empty none null nil nobody n/a - ∅ ⊥ _ .", nothing},
+      {"server node replica acceptor", server},
+      {"term currentterm view ballot promised promise minproposal np", term},
+      {"voted votedfor vote", vote},
+      {"accepted acceptedproposal na normal lastnormal", accepted},
+      {"value acceptedvalue va", value},
+      {"commit commitindex", commit}};
   if (word == "->") return filler;
   std::string key(word);
   if (key.size() > 1) std::erase_if(key, [](char c) { return c == '_' || c == '-'; });
   for (const auto& [words, keyword] : kKeywords)
-    if (is_among(key, words)) return keyword;
+    if (is_listed(key, words)) return keyword;
   return none;
-}
-
-bool is_among(std::string_view word, std::string_view words) {
-  return words.find(concat(" ", ascii_lowercase(word), " ")) != std::string_view::npos;
 }
 
 std::optional<uint32_t> whole_number(std::string_view text) {
@@ -246,8 +275,14 @@ bool is_acceptor_step(std::string_view word) {
 }
 
 bool is_down_word(std::string_view word) {
-  return is_among(word.substr(0, word.find_last_not_of('.') + 1),
-                  " down crashed crashes failed offline dead ");
+  return is_listed(word.substr(0, word.find_last_not_of('.') + 1), notation::kDownWords);
+}
+
+bool is_reserved(std::string_view word) {
+  return is_down_word(word) || is_listed(word, notation::kOutcomeWords) || word.ends_with('?') ||
+         is_listed(
+             word,
+             "at in with by for from to of under and or but then is was has not nothing round proposal");
 }
 
 bool is_rule(std::string_view word) {

@@ -12,8 +12,11 @@
 #include <vector>
 
 #include "base/types.h"
+#include "notation/vocabulary.h"
 
 namespace paxoscope::log_syntax {
+
+using notation::is_listed;
 
 /// The keywords from `term` on introduce a part of a server's state.
 enum class Keyword : uint8_t { none, filler, nothing, server, term, vote, accepted, value, commit };
@@ -52,6 +55,9 @@ struct Token {
   bool follows_comma = false;
   /// If it comes from a table's column of remarks, the number of words in its cell; otherwise 0.
   uint32_t remark_words = 0;
+  uint32_t id = 0;  ///< Counts the text's words from 1. It is 0 for a word that a stage has made up.
+  bool follows_equals = false;  ///< Only spaces stand between an equals sign and it.
+  bool is_quoted = false;
 };
 
 struct Line {
@@ -64,6 +70,7 @@ struct Line {
   bool is_unfinished = false;  ///< It ends inside brackets, or like "A: 1,".
   bool is_table_row = false;   ///< The second stage has assembled it from a table's cells.
   std::string error = {};      ///< Why the second stage stopped here; empty if it did not.
+  std::string_view text = {};  ///< The whole line in plain characters.
 };
 
 /// Owns the text to which tokens point.
@@ -73,10 +80,11 @@ using TextPool = std::forward_list<std::string>;
 /// last line has an error.
 std::vector<Line> tokenize(std::span<const std::string_view> texts, TextPool& pool);
 
+/// Returns whether the line asks something. A log whose last entry is "?" does not.
+bool is_question(const Line& line);
+
 /// Case, underscores and the hyphens within a word do not matter.
 Keyword keyword_of(std::string_view word);
-/// Returns whether `word` is among the lower-case `words`, each of which has a space on both sides.
-bool is_among(std::string_view word, std::string_view words);
 std::optional<uint32_t> whole_number(std::string_view text);
 bool is_name_character(char c);
 bool begins_with_letter(std::string_view text);
@@ -100,6 +108,8 @@ bool is_entry(std::string_view word);
 bool is_acceptor_step(std::string_view word);
 /// Returns whether `word` says that a server is down. It is no keyword, because it is a valid name or value.
 bool is_down_word(std::string_view word);
+/// Returns whether `word` is a part of a sentence or a status, and so a value only in quotes.
+bool is_reserved(std::string_view word);
 /// Returns whether `word` only draws a line, as "---" does.
 bool is_rule(std::string_view word);
 

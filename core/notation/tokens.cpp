@@ -7,6 +7,7 @@
 #include "base/typography.h"
 #include "base/words.h"
 #include "notation/normalizer.h"
+#include "notation/vocabulary.h"
 
 namespace paxoscope::notation {
 namespace {
@@ -127,13 +128,7 @@ std::vector<Token> tokens_of(NormalLine line) {
 }  // namespace
 
 bool Token::is(std::string_view words) const {
-  while (!words.empty()) {
-    const std::string_view word = take_until(words, ' ');
-    size_t same = 0;
-    while (same < word.size() && same < text.size() && ascii_lower(text[same]) == word[same]) ++same;
-    if (same == word.size() && same == text.size()) return true;
-  }
-  return false;
+  return is_listed(text, words);
 }
 
 const Token& Line::operator[](size_t at) const {
@@ -146,6 +141,17 @@ std::string Line::text(size_t first, size_t last) const {
   for (size_t at = first; at < std::min(last, tokens.size()); ++at)
     append_item(joined, tokens[at].is_spaced ? " " : "", tokens[at].text);
   return joined;
+}
+
+bool Line::is_question() const {
+  return tokens.back().is("?") || tokens[0].is(kQuestionWords) ||
+         (tokens[0].is(kQuestionLabels) && (*this)[1].is(":"));
+}
+
+bool Cursor::take(std::string_view words) {
+  const bool matches = peek().is(words);
+  if (matches) ++at;
+  return matches;
 }
 
 tl::unexpected<Error> Line::refuse(std::string_view cause) const {

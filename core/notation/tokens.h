@@ -42,8 +42,21 @@ struct Line {
   [[nodiscard]] const Token& operator[](size_t at) const;
   /// Returns the tokens from `first` up to `last`, with a space wherever there was one.
   [[nodiscard]] std::string text(size_t first = 0, size_t last = SIZE_MAX) const;
+  /// Returns whether it asks something, and so states nothing.
+  [[nodiscard]] bool is_question() const;
   /// Returns the error "line 3: `cause`".
   [[nodiscard]] tl::unexpected<Error> refuse(std::string_view cause) const;
+};
+
+/// A position in a line.
+struct Cursor {
+  const Line* line = nullptr;
+  size_t at = 0;
+
+  [[nodiscard]] const Token& peek(size_t ahead = 0) const { return (*line)[at + ahead]; }
+  [[nodiscard]] bool done() const { return at >= line->tokens.size(); }
+  /// Moves past the next token if it is among `words`.
+  bool take(std::string_view words);
 };
 
 /// Omits blank lines, code fences, comments after "#" or "//", leading bullets, and Markdown's and LaTeX's

@@ -177,7 +177,15 @@ class SetupReader {
       const Protocol<Command>* protocol = find_protocol(id);
       dialect.single_value &= protocol != nullptr && protocol->info().supports.initial_acceptors;
     }
-    ParsedLogs parsed = parse_initial_lines(texts, dialect);
+    LogReading reading;
+    ParsedLogs parsed = parse_initial_lines(texts, dialect, reading);
+    for (const notation::SkippedText& skipped : reading.skipped)
+      append_item(parsed.warning, "; ", quote(skipped.text), " among the logs was skipped");
+    if (const auto conflict = parsed.error.empty()
+                                  ? find_command_conflict(parsed.logs, reading.commands, "term")
+                                  : std::nullopt)
+      append_item(parsed.warning, "; ", "the logs violate ", conflict->text,
+                  "; the run takes them for one entry");
     move_to_named_servers(parsed.logs, world_.names);
     world_.initial_logs = parsed.logs;
     if (world_.names.empty()) world_.names = names_in_logs(world_);

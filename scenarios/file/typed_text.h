@@ -7,8 +7,7 @@
 
 namespace paxoscope {
 
-/// Reads `text` line by line, in the notation for `protocol`. See parse_initial_lines() for `steps`.
-ParsedLogs parse_typed_state(std::string_view text, const ProtocolInfo& protocol,
-                             std::vector<AcceptorStep>* steps = nullptr);
+/// Reads `text` line by line, in the notation for `protocol`.
+ParsedLogs parse_typed_state(std::string_view text, const ProtocolInfo& protocol, LogReading& reading);
 
 }  // namespace paxoscope

@@ -3,10 +3,12 @@
 #include "base/ascii.h"
 #include "base/text.h"
 #include "base/words.h"
+#include "notation/vocabulary.h"
 
 namespace paxoscope::solve::history {
 namespace {
 
+using notation::is_listed;
 using notation::Token;
 
 constexpr std::string_view kWriteVerbs = "w wr write writes wrote put puts set sets store stores";
@@ -14,10 +16,6 @@ constexpr std::string_view kReadVerbs = "r rd read reads get gets load loads";
 constexpr std::string_view kAcknowledgements = "ok void ack done";
 constexpr std::string_view kConnectors =
     "= : -> := <- returns return returned returning and as gets yields sees";
-
-bool is_listed(std::string_view text, std::string_view words) {
-  return Token{.text = std::string(text)}.is(words);
-}
 
 bool is_dash(const Token& token) {
   return token.text.find_first_not_of('-') == std::string::npos ? !token.text.empty() : token.is("<- ->");
@@ -142,12 +140,6 @@ bool take_call(Cursor& cursor, OperationPhrase& operation) {
 }
 
 }  // namespace
-
-bool Cursor::take(std::string_view words) {
-  const bool matches = peek().is(words);
-  if (matches) ++at;
-  return matches;
-}
 
 bool is_word(const Token& token) {
   return token.kind == notation::TokenKind::word;

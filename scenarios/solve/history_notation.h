@@ -8,15 +8,7 @@
 
 namespace paxoscope::solve::history {
 
-struct Cursor {
-  const notation::Line* line = nullptr;
-  size_t at = 0;
-
-  [[nodiscard]] const notation::Token& peek(size_t ahead = 0) const { return (*line)[at + ahead]; }
-  [[nodiscard]] bool done() const { return at >= line->tokens.size(); }
-  /// Moves past the next token if it is among `words`.
-  bool take(std::string_view words);
-};
+using notation::Cursor;
 
 enum class Style : uint8_t { call, letter, compact, assignment };
 

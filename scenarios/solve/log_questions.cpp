@@ -91,7 +91,7 @@ class LogAnswers {
 
     for (uint32_t item = 0; item < diagram_.items.size(); ++item)
       for (const EntryFate& fate : answers_.entries)
-        if (fate.index == diagram_.items[item].end && contains(fate.holders, holder_of(item)))
+        if (fate.index == index_of(item) && contains(fate.holders, holder_of(item)))
           answer.evidence.marks.push_back({item, tone_of(fate)});
     if (!answers_.entries.empty())
       answer.details.push_back(concat("Entries are written as index.", words_.epoch, "."));
@@ -107,6 +107,9 @@ class LogAnswers {
  private:
   [[nodiscard]] ServerId holder_of(uint32_t item) const {
     return typed_.logs()[diagram_.items[item].row].server;
+  }
+  [[nodiscard]] LogIndex index_of(uint32_t item) const {
+    return typed_.reading.first_index + diagram_.items[item].begin;
   }
   /// Returns the running servers that rank no higher than `id`. In a late enough term, they all vote for it.
   [[nodiscard]] ServerSet supporters_of(ServerId id, LogIndex index = 0) const {
@@ -168,10 +171,11 @@ class LogAnswers {
   void add_adoptable_entries(Answer& answer) const {
     for (uint32_t item = 0; item < diagram_.items.size(); ++item)
       if (const ServerId id = holder_of(item); !contains(typed_.down, id))
-        answer.evidence.marks.push_back(
-            {item, count_of(supporters_of(id, diagram_.items[item].end)) >= quorum_ ? AnswerTone::yes
-                                                                                    : AnswerTone::no});
-    for (LogIndex index = 1; index <= diagram_.axis.size(); ++index) {
+        answer.evidence.marks.push_back({item, count_of(supporters_of(id, index_of(item))) >= quorum_
+                                                   ? AnswerTone::yes
+                                                   : AnswerTone::no});
+    for (LogIndex index = typed_.reading.first_index;
+         index < typed_.reading.first_index + diagram_.axis.size(); ++index) {
       std::vector<std::string> outcomes;
       for (const ServerLog& log : running_.holdings.logs) {
         const uint64_t ballot = log.at(index).term;
@@ -239,9 +243,10 @@ Result<Solution> solve_logs(const Question& question, Depth depth) {
   Diagram& diagram = solution.diagram;
   diagram.axis_title = "index";
   for (uint32_t row = 0; row < diagram.rows.size(); ++row) {
-    const std::vector<uint32_t>& terms = typed->logs()[row].terms;
+    const uint32_t first_index = typed->reading.first_index;
+    const std::span<const uint32_t> terms = std::span(typed->logs()[row].terms).subspan(first_index - 1);
     for (uint32_t i = 0; i < terms.size(); ++i) {
-      if (i == diagram.axis.size()) diagram.axis.push_back(concat(i + 1));
+      if (i == diagram.axis.size()) diagram.axis.push_back(concat(first_index + i));
       if (terms[i] != 0) diagram.items.push_back({row, i, i + 1, concat(terms[i]), terms[i]});
     }
   }

@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "scenarios/answers/running_servers.h"
 #include "scenarios/solve/acceptor_history.h"
+#include "scenarios/solve/paxos_replies.h"
 #include "scenarios/solve/solve.h"
 #include "scenarios/solve/typed_servers.h"
 #include "view/spoken.h"
@@ -47,7 +48,7 @@ class ValueAnswers {
           concat("At least ", majority, " have accepted ", chosen->entry.label,
                  " in the same ballot. Every later ballot must propose it, so no other value can be chosen.");
     } else if (possible.size() == 1 && !answers_.free_choice) {
-      const bool may_be_chosen = typed_.steps.empty() &&
+      const bool may_be_chosen = typed_.steps().empty() &&
                                  count_of(unrivalled_holders(possible[0])) >= answers_.holdings.quorums.write;
       answer.verdict =
           concat(may_be_chosen ? "None for certain" : "None yet", "; only ", possible[0], " can be");
@@ -190,11 +191,12 @@ Result<Solution> solve_paxos(const Question& question, Depth depth) {
       *typed, "acceptor",
       values.empty() ? ", nothing accepted"
                      : concat(values.size() == 1 ? ", value " : ", values ", list_in_words(values)));
-  if (!typed->steps.empty()) solution.understood += ", read as complete histories";
+  if (!typed->steps().empty()) solution.understood += ", read as complete histories";
   solution.diagram.items = std::move(items);
   solution.diagram.axis = {"promised", "accepted"};
   solution.answers.push_back({Topic::chosen_values, "Which value is chosen, and which can still be?"});
   solution.answers.push_back({Topic::next_proposal, "What must the next proposer propose?"});
+  if (has_replies(*typed)) solution.answers.push_back({Topic::replies, "How does each acceptor reply?"});
   if (depth == Depth::questions) return solution;
 
   answer_occurrence(*typed, solution.answers[0]);
@@ -205,6 +207,7 @@ Result<Solution> solve_paxos(const Question& question, Depth depth) {
   answers.answer_chosen(solution.answers[1]);
   answers.answer_next_proposal(solution.answers[2]);
   servers::qualify_answers(solution);
+  if (has_replies(*typed)) answer_replies(*typed, solution.answers[3]);
   return solution;
 }
 

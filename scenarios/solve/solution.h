@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "notation/skipped_text.h"
 #include "scenarios/answers/answer_tone.h"
 
 namespace paxoscope::solve {
@@ -104,6 +105,9 @@ enum class Topic : uint8_t {
   timestamps,
   happened_before,
   cut,
+  replies,
+  concurrent_pairs,
+  event_order,
 };
 
 struct Answer {
@@ -126,6 +130,10 @@ struct Solution {
   std::string warning = {};     ///< How text that could mean something else was read. It has no full stop.
   Diagram diagram = {};
   std::vector<Answer> answers = {};
+  /// The question in the plain notation, line by line. The answers depend on nothing else, and reading these
+  /// lines gives them again.
+  std::vector<std::string> plain = {};
+  std::vector<notation::SkippedText> skipped = {};  ///< By line.
 };
 
 /// The screen reads the text after every key, and searches only when the user reveals an answer.

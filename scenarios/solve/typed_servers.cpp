@@ -13,6 +13,7 @@
 #include "scenarios/file/typed_text.h"
 #include "scenarios/run/run.h"
 #include "scenarios/solve/acceptor_history.h"
+#include "scenarios/solve/server_notation.h"
 #include "scenarios/solve/solution_runs.h"
 #include "view/describe_text.h"
 
@@ -113,6 +114,34 @@ size_t line_of_last_entries(std::string_view text, const ParsedLogs& parsed, boo
   return logs != 0 && (in_brackets == logs || decreasing > 1) ? parsed.lines[0] + 1 : mention;
 }
 
+/// Reads a line for each server or acceptor.
+Result<ServerText> read_states(std::string_view text, const ProtocolInfo& protocol) {
+  const bool has_acceptors = protocol.supports.initial_acceptors;
+  ServerText read;
+  ParsedLogs& parsed = read.parsed = parse_typed_state(text, protocol, read.reading);
+  if (LogReading alone; !parsed.error.empty() && !has_acceptors)
+    if (ParsedLogs named = parse_typed_state(with_server_name(text), protocol, alone);
+        named.error.empty() && named.logs.size() == 1)
+      read = {std::move(named), std::move(alone)};
+  const bool has_slots = recovery_rule(protocol) == RecoveryRule::per_slot;
+  if (const size_t line = has_acceptors ? 0 : line_of_last_entries(text, parsed, has_slots))
+    return fail(
+        concat("line ", line,
+               ": this may give only each server's last entry, but Solve needs whole logs; type every "
+               "entry's term, as in 'A: 1 1 2', or its index.term, as in 'A: 1.1 2.1 3.2'"));
+  if (!parsed.error.empty())
+    return fail(concat("line ", parsed.error_line + 1, ": ", plain_line(parsed.error)));
+  if (parsed.logs.empty())
+    return fail(has_acceptors ? "type a line for each acceptor, as in 'A1: promised 5 accepted (3, x)'"
+                              : "type a line for each server, as in 'S1: 1 1 2'");
+  std::vector<AcceptorStep>& steps = read.reading.steps;
+  // Promises alone say no more than the state does.
+  if (!has_acceptors ||
+      std::all_of(steps.begin(), steps.end(), [](const AcceptorStep& step) { return step.value.empty(); }))
+    steps.clear();
+  return read;
+}
+
 /// Fails if the protocol cannot start from `log`.
 Result<void> check_log(const TypedServers& typed, const InitialLog& log) {
   const std::string name = typed.name(log.server);
@@ -131,7 +160,9 @@ Result<void> check_log(const TypedServers& typed, const InitialLog& log) {
 
 void add_warnings(TypedServers& typed) {
   const ServerSet present = set_of(typed.scenario.world.servers);
-  const ServerId missing = first_of(~present);
+  // The letters need not begin at A, as with K, L and M.
+  const bool skips_start = first_of(present) > count_of(present) && typed.logs()[0].name.empty();
+  const ServerId missing = first_of(~(present | (skips_start ? server_bit(first_of(present)) - 1 : 0)));
   std::string name = name_in_series(typed.logs(), missing);
   bool has_names = false;
   for (const InitialLog& log : typed.logs()) {
@@ -145,9 +176,12 @@ void add_warnings(TypedServers& typed) {
     append_item(typed.warning, "; ", typed.names(present),
                 " was read as the whole cluster, which shows whether its own state can occur; for the other "
                 "questions, add a line for every server");
-  else if (present > server_bit(missing) && !name.empty())
+  else if (present > server_bit(missing) && !name.empty() && typed.messages.empty())
     append_item(typed.warning, "; ", name, " has no line, so it does not count; add '", name,
                 ":' if it exists and is empty");
+  if (!typed.reading.commands.empty() && recovery_rule(*typed.protocol) == RecoveryRule::per_slot)
+    append_item(typed.warning, "; ",
+                "entries with different ballots count as different values, even with the same command");
   if (const std::string ignored = ignored_initial_state(typed.scenario.world, *typed.protocol);
       !ignored.empty())
     append_item(typed.warning, "; ", without_letters(ignored, typed));
@@ -159,24 +193,15 @@ Result<TypedServers> read_servers(const Question& question) {
   const Result<const ProtocolInfo*> protocol = protocol_of(question);
   if (!protocol) return fail(protocol.error().text);
   const bool has_acceptors = (*protocol)->supports.initial_acceptors;
-  std::vector<AcceptorStep> steps;
-  ParsedLogs parsed = parse_typed_state(question.text, **protocol, &steps);
-  if (!parsed.error.empty() && !has_acceptors)
-    if (ParsedLogs named = parse_typed_state(with_server_name(question.text), **protocol);
-        named.error.empty() && named.logs.size() == 1)
-      parsed = std::move(named);
-  const bool has_slots = recovery_rule(**protocol) == RecoveryRule::per_slot;
-  if (const size_t line = has_acceptors ? 0 : line_of_last_entries(question.text, parsed, has_slots))
-    return fail(
-        concat("line ", line,
-               ": this may give only each server's last entry, but Solve needs whole logs; type every "
-               "entry's term, as in 'A: 1 1 2', or its index.term, as in 'A: 1.1 2.1 3.2'"));
-  if (!parsed.error.empty())
-    return fail(concat("line ", parsed.error_line + 1, ": ", plain_line(parsed.error)));
-  if (parsed.logs.empty())
-    return fail(has_acceptors ? "type a line for each acceptor, as in 'A1: promised 5 accepted (3, x)'"
-                              : "type a line for each server, as in 'S1: 1 1 2'");
-  TypedServers typed{.protocol = *protocol, .warning = plain_line(parsed.warning)};
+  Result<ServerText> read = has_acceptors && has_paxos_messages(question.text)
+                                ? read_paxos_messages(question.text)
+                                : read_states(question.text, **protocol);
+  if (!read) return fail(read.error().text);
+  ParsedLogs& parsed = read->parsed;
+  TypedServers typed{.protocol = *protocol,
+                     .warning = plain_line(parsed.warning),
+                     .reading = std::move(read->reading),
+                     .messages = std::move(read->messages)};
   Scenario& scenario = typed.scenario;
   scenario.title = has_acceptors ? "Typed acceptors" : "Typed logs";
   scenario.protocols = {typed.protocol->id};
@@ -189,8 +214,7 @@ Result<TypedServers> read_servers(const Question& question) {
     if (log.is_down) typed.down |= server_bit(log.server);
   }
   scenario.world.servers = servers_of(present);
-  for (const AcceptorStep& step : steps)
-    if (has_acceptors && !step.value.empty() && typed.steps.empty()) typed.steps = steps;
+
   for (size_t i = 0; i < typed.logs().size(); ++i)
     if (const Result<void> usable = check_log(typed, typed.logs()[i]); !usable)
       return fail(concat("line ", parsed.lines[i] + 1, ": ", usable.error().text));
@@ -199,11 +223,14 @@ Result<TypedServers> read_servers(const Question& question) {
 }
 
 Solution begin_solution(const TypedServers& typed, const char* noun, const std::string& contents) {
-  Solution solution{.understood = quantity(typed.logs().size(), noun), .warning = typed.warning};
+  Solution solution{.understood = quantity(typed.logs().size(), noun),
+                    .warning = typed.warning,
+                    .plain = plain_lines(typed),
+                    .skipped = typed.reading.skipped};
   uint32_t lowest = UINT32_MAX, highest = 0;
   for (const InitialLog& log : typed.logs()) {
     solution.diagram.rows.push_back({typed.name(log.server), log.is_down});
-    std::vector<uint32_t> terms = log.terms;
+    std::vector<uint32_t> terms(log.terms.begin() + typed.reading.first_index - 1, log.terms.end());
     terms.insert(terms.end(), {log.term.value_or(0), log.accepted});
     for (const uint32_t term : terms) {
       if (term != 0) lowest = std::min(lowest, term);
@@ -223,6 +250,9 @@ Solution begin_solution(const TypedServers& typed, const char* noun, const std::
 
 Occurrence judge_occurrence(TypedServers& typed) {
   constexpr uint32_t kMaxLaterTerms = 4;
+  if (const auto conflict =
+          find_command_conflict(typed.logs(), typed.reading.commands, typed.protocol->words.epoch))
+    return {{LogVerdict::Kind::impossible, conflict->server, conflict->text}};
   const LogVerdict as_typed = judge_initial_logs(typed.scenario.world, *typed.protocol);
   if (as_typed.kind != LogVerdict::Kind::impossible ||
       recovery_rule(*typed.protocol) != RecoveryRule::by_votes)
@@ -285,6 +315,7 @@ void answer_occurrence(TypedServers& typed, Answer& answer) {
 void qualify_answers(Solution& solution) {
   if (solution.answers[0].tone != AnswerTone::no) return;
   for (Answer& answer : std::span(solution.answers).subspan(1)) {
+    if (answer.topic == Topic::replies) continue;  // An acceptor replies to whatever it receives.
     answer.details.insert(answer.details.begin(), "This state cannot occur, so this answer may not hold.");
     answer.tone = AnswerTone::maybe;
     answer.runs.clear();

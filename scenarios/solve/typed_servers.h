@@ -9,6 +9,7 @@
 #include "scenarios/answers/answer_sheet.h"
 #include "scenarios/answers/trial.h"
 #include "scenarios/file/scenario.h"
+#include "scenarios/solve/paxos_messages.h"
 #include "scenarios/solve/solution.h"
 
 namespace paxoscope::solve::servers {
@@ -22,10 +23,13 @@ struct TypedServers {
   Scenario scenario = {};  ///< Its initial logs are in the order of the diagram's rows.
   ServerSet down = 0;
   std::string warning = {};
-  /// If the acceptances were typed as steps, the complete history of each acceptor. Otherwise it is empty.
-  std::vector<AcceptorStep> steps = {};
+  /// It has steps only if the acceptances were typed as steps or messages, and then each acceptor's complete
+  /// history.
+  LogReading reading = {};
+  std::vector<PaxosMessage> messages = {};  ///< If there are any, the steps are in their order.
 
   [[nodiscard]] const std::vector<InitialLog>& logs() const { return scenario.world.initial_logs; }
+  [[nodiscard]] const std::vector<AcceptorStep>& steps() const { return reading.steps; }
   [[nodiscard]] std::string names(ServerSet servers, const char* last_separator = " and ") const {
     return typed_names(scenario.world, servers, last_separator);
   }

@@ -145,9 +145,9 @@ TEST_CASE("copied logs: a table can have a column for each server") {
 }
 
 TEST_CASE("copied logs: a table that cannot be read with certainty is refused") {
-  check_errors({{"Server,0,1\nA,1,1", "line 1: the indexes must count from 1"},
-                {"Server,1,2,4\nA,1,1,2", "must count from 1"},
-                {"Index,A,B\n5,1,1\n6,1,1", "line 2: the indexes must count from 1"},
+  check_errors({{"Server,0,1\nA,1,1", "line 1: the indexes must count up from 1"},
+                {"Server,1,2,4\nA,1,1,2", "must count up from 1"},
+                {"Index,A,B\n5,1,1\n7,1,1", "line 2: the indexes must count up from 1"},
                 {"Machine,1,2,3\nA,1,1,2", "'Machine' could be a heading or a server"},
                 {"Machine,Age,Size\nA,3,1", "begin a title with '# '"},
                 {"Server,1,2\nA,1,1\nTotal,1,1", "line 3: 'Total' is not a server"},

@@ -191,7 +191,8 @@ TEST_CASE("solve Paxos: acceptances that later steps replace still count") {
   CHECK(verdicts("A: p4 a4x p7\nB: p4 p7 a7x\nC:") == "Yes; None yet; only x can be");
   CHECK(verdicts("A: p1 a1x\nB:\nC:").starts_with("No;"));
   CHECK(verdicts("A: p4 a4x\nB: p4 p7 a4x\nC: p7") ==
-        "line 2: B has promised ballot 7, so it must reject (4, x); remove that step");
+        "line 2: B has promised ballot 7, so it must reject (4, x); remove that step, or write it as the "
+        "message accept(4, x)");
   CHECK(verdicts("A: p4 a4x\nB: (4, x)").starts_with("line 2: write what B has accepted as a step"));
 }
 

@@ -39,9 +39,8 @@ TEST_CASE("typed servers: a server can be down, and Figure 7 needs no colons") {
                                 {"leader for term 8: 1 4\n(a) 1", "leader: 1 4 term 8|A: 1"}})
     CHECK(written(form.first, kNewLogs) == form.second);
   CHECK(written("A: 1\ndown: B", kNewLogs).starts_with("line 2: write 'down' at the end"));
-  CHECK(written("A: 1\nB: 1\nA and B are down", kNewLogs).ends_with("of each server that is down"));
+  CHECK(written("A: 1\nB: 1\nA and B are down", kNewLogs) == "A: 1 down|B: 1 down");
   CHECK(parse("S1 (not down): 1", kNewLogs).warning.starts_with("the remark 'down' is ignored"));
-  CHECK(parse("S1: (1, x)", kNewLogs).warning.starts_with("commands are ignored"));
 }
 
 TEST_CASE("typed servers: saved text keeps its meaning") {
@@ -104,7 +103,7 @@ TEST_CASE("typed acceptors: text with two meanings is refused") {
                                {"A: ⊥\nB: (0, x)", "line 2: ballots count from 1"},
                                {"A: (1, x) (2, y)", "type only the last"},
                                {"A: 22 (20, x)", "with its ballot"},
-                               {"P1 -> A1, A2: prepare(4)", "messages with a sender"},
+                               {"P1 -> A1, A2: prepare(4)", "only Solve reads messages"},
                                {"A: (20, x) P1", "'P1' is neither"},
                                {"- (20, x)\n- (22, y)", "must begin with its acceptor"},
                                {"(20, x),, (22, y)", "must begin with its acceptor"}})

@@ -67,7 +67,7 @@ TEST_CASE("typed logs: an error names its line and says what to write") {
            {"A: 1 1 commitIndex=1", "remove 'commitIndex'"},
            {"S1: [a, b]", "neither a server nor a term"},
            {"S1: [x, y]", "neither a server nor a term"},
-           {"index: 10 11\nA: 3 3", "line 1: the indexes must count from 1"},
+           {"index: 70 71\nA: 3 3", "line 1: a log can reach at most index 64"},
            {"A: 1.0", "from 1 to 999"},
            {"A: 1.", "from 1 to 999"},
            {"A: .1", "write every entry as index.term"},

@@ -16,10 +16,11 @@ using solve::Evidence;
 // By AnswerTone.
 constexpr const char* kTones[] = {"yes", "maybe", "no"};
 // By solve::Topic.
-constexpr const char* kTopics[] = {"occurs",        "winners",         "safe_entries", "chosen_values",
-                                   "next_proposal", "linearizable",    "sequential",   "causal",
-                                   "timestamps",    "happened_before", "cut"};
-static_assert(std::size(kTopics) == static_cast<size_t>(solve::Topic::cut) + 1);
+constexpr const char* kTopics[] = {"occurs",           "winners",         "safe_entries", "chosen_values",
+                                   "next_proposal",    "linearizable",    "sequential",   "causal",
+                                   "timestamps",       "happened_before", "cut",          "replies",
+                                   "concurrent_pairs", "event_order"};
+static_assert(std::size(kTopics) == static_cast<size_t>(solve::Topic::event_order) + 1);
 
 const char* tone_name(AnswerTone tone) {
   return kTones[static_cast<size_t>(tone)];

@@ -44,14 +44,20 @@ void TypedLogs::assign(const std::vector<InitialLog>& logs) {
 void TypedLogs::parse(const ProtocolInfo& protocol, const std::vector<std::string>& names) {
   has_acceptors_ = protocol.supports.initial_acceptors;
   revealed_ = false;
-  ParsedLogs parsed = parse_typed_state(text_, protocol);
+  LogReading reading;
+  ParsedLogs parsed = parse_typed_state(text_, protocol, reading);
   logs_ = std::move(parsed.logs);
   names_ = names;
   uses_server_names_ = move_to_named_servers(logs_, names);
   lines_ = std::move(parsed.lines);
   for (size_t& line : lines_) ++line;
   syntax_warning_ = std::move(parsed.warning);
+  skipped_ = std::move(reading.skipped);
+  if (!skipped_.empty()) append_item(syntax_warning_, "; ", describe_skipped(skipped_));
+  syntax_warning_ = capital(syntax_warning_);
   syntax_error_ = std::move(parsed.error);
+  conflict_ = syntax_error_.empty() ? find_command_conflict(logs_, reading.commands, protocol.words.epoch)
+                                    : std::nullopt;
   syntax_error_line_ = parsed.error_line + 1;
 }
 
@@ -71,7 +77,9 @@ void TypedLogs::judge(const WorldConfig& world, const ProtocolInfo& protocol) {
   if (!has_initial_state(world)) return report(Status::empty, 0, "");
   if (const auto usable = check_initial_state(world, protocol); !usable)
     return report(Status::error, 0, usable.error().text + ".");
-  const LogVerdict verdict = judge_initial_logs(world, protocol);
+  const LogVerdict verdict =
+      conflict_ ? LogVerdict{LogVerdict::Kind::impossible, conflict_->server, conflict_->text}
+                : judge_initial_logs(world, protocol);
   const std::string remarks =
       (syntax_warning_.empty() ? "" : concat(" ", syntax_warning_, ".")) + remarks_on(world, protocol);
   const char* subject = has_acceptors_ ? "these states" : "these logs";
@@ -110,12 +118,16 @@ bool TypedLogs::edit(Fields& fields, bool has_keyboard) {
   if (has_preview)
     draw_preview({{split, box.min.y + Fields::lines_padding()},
                   {box.max.x - px(4), box.max.y - Fields::lines_padding()}});
-  if (!hides_verdict() && marked_line_ != 0 && marked_line_ <= static_cast<size_t>(line_count)) {
+  const auto mark_line = [&](size_t line, ImU32 colour) {
+    if (line == 0 || line > static_cast<size_t>(line_count)) return;
     const float top =
-        box.min.y + Fields::lines_padding() + Fields::line_height() * static_cast<float>(marked_line_ - 1);
+        box.min.y + Fields::lines_padding() + Fields::line_height() * static_cast<float>(line - 1);
     canvas().AddRectFilled({box.min.x + px(2), top}, {box.min.x + px(5), top + Fields::line_height()},
-                           ink.danger);
-  }
+                           colour);
+  };
+  for (size_t i = 0; i < skipped_.size() && syntax_error_.empty(); ++i)
+    mark_line(skipped_[i].line, ink.accent);
+  if (!hides_verdict()) mark_line(marked_line_, ink.danger);
   return fields.lines(
       kFieldName, {box.min, {has_preview ? split : box.max.x, box.max.y}}, text_,
       with_server_names(has_acceptors_ ? "A: promised 5 accepted 3 x\nB: promised 5" : "A: 1 1 2\nB: 1 1",

@@ -49,6 +49,8 @@ class TypedLogs {
   bool uses_server_names_ = false;
   std::vector<InitialLog> logs_;
   std::vector<size_t> lines_;  ///< The line of each log, counted from 1.
+  std::vector<notation::SkippedText> skipped_;
+  std::optional<CommandConflict> conflict_;
   std::string syntax_warning_;
   std::string syntax_error_;
   size_t syntax_error_line_ = 0;

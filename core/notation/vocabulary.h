@@ -1,0 +1,23 @@
+// The words that mean the same in every kind of question. Each list is in lower case, with single spaces.
+#pragma once
+
+#include <string_view>
+
+namespace paxoscope::notation {
+
+/// A sentence that begins with one of these is a question, even without a question mark.
+inline constexpr std::string_view kQuestionWords = "which who what why how explain";
+/// A sentence with one of these is a question if it ends with a question mark.
+inline constexpr std::string_view kAuxiliaryVerbs =
+    "is are was were can could will would must may might should do does did has have";
+/// "Question: …" asks, and states nothing.
+inline constexpr std::string_view kQuestionLabels = "question query claim exercise problem task";
+inline constexpr std::string_view kDownWords = "down crashed crashes failed offline dead";
+/// These say what became of a message or an operation, and are therefore no values.
+inline constexpr std::string_view kOutcomeWords =
+    "rejected refused ignored lost dropped chosen unknown pending timeout error fail fails failed";
+
+/// Returns whether `word` is one of `words`. Case is ignored.
+bool is_listed(std::string_view word, std::string_view words);
+
+}  // namespace paxoscope::notation
