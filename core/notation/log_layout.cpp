@@ -311,8 +311,7 @@ class LogFinder {
   void adopt(const Heading& heading) {
     first_index_ = heading.first_index;
     for (const Column& column : heading.columns)
-      for (const Token& word : column.words)
-        if (column.kind != Column::Kind::unknown) framing_words_.push_back(word.id);
+      for (const Token& word : column.words) framing_words_.push_back(word.id);
   }
 
   /// Removes the doubtful titles above a heading. An empty log can stand only above a line of indexes.

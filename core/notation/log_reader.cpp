@@ -36,8 +36,9 @@ std::vector<notation::SkippedText> other_text(std::span<const Line> lines,
         append_item(words, " ", token.text);
     }
     if (words.empty() || line.is_comment) continue;
-    skipped.push_back({static_cast<uint32_t>(line.place.text + std::max<size_t>(line.place.line, 1)),
-                       is_whole_line ? std::string(line.text) : words});
+    if (is_whole_line) words = line.text;
+    std::replace(words.begin(), words.end(), '\t', ' ');
+    skipped.push_back({static_cast<uint32_t>(line.place.text + std::max<size_t>(line.place.line, 1)), words});
   }
   return skipped;
 }

@@ -100,6 +100,8 @@ Column column_of(Cell cell) {
     column.kind = Kind::log;
   } else if (is_listed(words, "remark remarks note notes comment comments role")) {
     column.kind = Kind::remark;
+  } else {
+    column.words = {};
   }
   return column;
 }

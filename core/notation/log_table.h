@@ -18,7 +18,7 @@ struct Column {
   Keyword keyword = Keyword::none;    ///< For Kind::state.
   uint32_t index = 0;                 ///< For Kind::index.
   std::string_view label = {};        ///< The first word of its heading.
-  std::span<const Token> words = {};  ///< The words of its heading, without a remark in brackets.
+  std::span<const Token> words = {};  ///< The words of its heading that were understood.
 };
 
 struct Heading {

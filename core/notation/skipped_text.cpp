@@ -1,8 +1,16 @@
 #include "notation/skipped_text.h"
 
+#include <utility>
+
 #include "base/text.h"
 
 namespace paxoscope::notation {
+
+void add_skipped(std::vector<SkippedText>& skipped, uint32_t line, std::string text) {
+  auto place = skipped.end();
+  while (place != skipped.begin() && place[-1].line > line) --place;
+  if (!text.empty()) skipped.insert(place, {line, std::move(text)});
+}
 
 std::string describe_skipped(std::span<const SkippedText> skipped) {
   constexpr size_t kMaxListedLines = 6;

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <span>
 #include <string>
+#include <vector>
 
 namespace paxoscope::notation {
 
@@ -14,6 +15,8 @@ struct SkippedText {
   bool operator==(const SkippedText&) const = default;
 };
 
+/// Inserts `text` after everything that is on its line or an earlier one, unless it is empty.
+void add_skipped(std::vector<SkippedText>& skipped, uint32_t line, std::string text);
 /// Returns "other text on lines 1, 4 was skipped", or nothing if `skipped` is empty. It must be in order.
 std::string describe_skipped(std::span<const SkippedText> skipped);
 

@@ -10,8 +10,10 @@ inline constexpr std::string_view kQuestionWords = "which who what why how expla
 /// A sentence with one of these is a question if it ends with a question mark.
 inline constexpr std::string_view kAuxiliaryVerbs =
     "is are was were can could will would must may might should do does did has have";
+inline constexpr std::string_view kProcessTitles =
+    "process processor node server site client thread machine replica host user cpu core";
 /// "Question: …" asks, and states nothing.
-inline constexpr std::string_view kQuestionLabels = "question query claim exercise problem task";
+inline constexpr std::string_view kQuestionLabels = "question query claim exercise problem task prove verify";
 inline constexpr std::string_view kDownWords = "down crashed crashes failed offline dead";
 /// These say what became of a message or an operation, and are therefore no values.
 inline constexpr std::string_view kOutcomeWords =

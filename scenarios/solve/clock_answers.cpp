@@ -1,5 +1,6 @@
 // Draws a typed execution, and answers the questions about its timestamps, its order and its cuts.
 #include <algorithm>
+#include <functional>
 
 #include "base/assert.h"
 #include "base/quantity.h"
@@ -11,12 +12,6 @@
 namespace paxoscope::solve {
 namespace clocks {
 namespace {
-
-std::string vector_text(const Clock& clock) {
-  std::string text;
-  for (const uint32_t counter : clock.counters) append_item(text, ",", counter);
-  return concat("[", text, "]");
-}
 
 /// Returns "c [3,0,0]".
 std::string stamped(const Event& event) {
@@ -43,6 +38,15 @@ Diagram diagram_of(const Execution& execution) {
     const uint32_t column = (before[at] + last_column - after[at] + 1) / 2;
     diagram.items.push_back({events[at].process, column, column + 1, events[at].name});
     if (events[at].sender != kNone) diagram.messages.push_back({events[at].sender, at, events[at].message});
+  }
+  return diagram;
+}
+
+Diagram diagram_of_vectors(const Execution& execution) {
+  Diagram diagram;
+  for (const Event& event : execution.events) {
+    diagram.items.push_back({static_cast<uint32_t>(diagram.rows.size()), 0, 1, vector_text(event.clock)});
+    diagram.rows.push_back({event.name});
   }
   return diagram;
 }
@@ -155,6 +159,83 @@ void answer_comparison(const Execution& execution, Answer& answer) {
   answer.evidence.timestamps = timestamps_of(execution);
 }
 
+/// Compares two vectors that were given, and so have no messages that could explain them.
+void answer_vector_comparison(const Execution& execution, Answer& answer) {
+  const uint32_t first = answer.subjects[0], second = answer.subjects[1];
+  const Event &a = execution.events[first], &b = execution.events[second];
+  const auto ahead_in = [](const Event& one, const Event& other) {
+    const std::vector<uint32_t>& own = one.clock.counters;
+    return std::mismatch(own.begin(), own.end(), other.clock.counters.begin(), std::less_equal()).first -
+           own.begin() + 1;
+  };
+  answer.tone = AnswerTone::no;
+  if (a.clock.counters == b.clock.counters) {
+    answer.verdict = "No: they are the same event";
+    answer.reason =
+        concat("Both have the vector ", vector_text(a.clock), ", and no two events of an execution do.");
+  } else if (execution.happened_before(first, second)) {
+    answer.verdict = "Yes";
+    answer.tone = AnswerTone::yes;
+    answer.reason =
+        concat("No component of ", stamped(a), " is above that of ", stamped(b), ", and they differ.");
+  } else if (execution.happened_before(second, first)) {
+    answer.verdict = concat("No: ", b.name, " happened before ", a.name);
+    answer.reason =
+        concat("No component of ", stamped(b), " is above that of ", stamped(a), ", and they differ.");
+  } else {
+    answer.verdict = "No: they are concurrent";
+    answer.reason = concat("Neither vector is less than the other: ", stamped(a), " is ahead in component ",
+                           ahead_in(a, b), ", and ", stamped(b), " in component ", ahead_in(b, a), ".");
+  }
+}
+
+void answer_concurrent_pairs(const Execution& execution, Answer& answer) {
+  const std::vector<Event>& events = execution.events;
+  size_t pairs = 0;
+  std::string ordered;
+  for (uint32_t first = 0; first < events.size(); ++first) {
+    std::string line;
+    for (uint32_t second = 0; second < events.size(); ++second) {
+      const bool is_before = execution.happened_before(first, second);
+      if (is_before && execution.has_given_vectors)
+        append_item(ordered, ", ", events[first].name, " → ", events[second].name);
+      const bool is_same =
+          execution.has_given_vectors && events[first].clock.counters == events[second].clock.counters;
+      if (second <= first || is_same || is_before || execution.happened_before(second, first)) continue;
+      append_item(line, ", ", "(", events[first].name, ", ", events[second].name, ")");
+      ++pairs;
+    }
+    if (!line.empty()) answer.details.push_back(line);
+  }
+  answer.verdict = pairs == 0 ? "None" : pairs == 1 ? answer.details[0] : quantity(pairs, "pair");
+  answer.tone = pairs == 0 ? AnswerTone::no : AnswerTone::yes;
+  answer.reason = "Two events are concurrent if neither happened before the other.";
+  if (pairs == 1) answer.details.clear();
+  if (!ordered.empty()) answer.details.push_back("The ordered pairs: " + ordered);
+}
+
+void answer_order(const Execution& execution, Answer& answer) {
+  const std::vector<uint32_t>& order = answer.subjects;
+  for (size_t later = 1; later < order.size(); ++later)
+    for (size_t earlier = 0; earlier < later; ++earlier) {
+      if (!execution.happened_before(order[later], order[earlier])) continue;
+      const Event &cause = execution.events[order[later]], &effect = execution.events[order[earlier]];
+      answer.verdict = "No";
+      answer.tone = AnswerTone::no;
+      answer.reason = concat("It has ", effect.name, " before ", cause.name, ", but ", cause.name,
+                             " happened before ", effect.name, ": ",
+                             execution.has_given_vectors
+                                 ? concat(stamped(cause), " is less than ", stamped(effect))
+                                 : add_chain(execution, order[later], order[earlier], answer.evidence),
+                             ".");
+      return;
+    }
+  answer.verdict = "Yes";
+  answer.tone = AnswerTone::yes;
+  answer.reason = concat("No event in it comes after one that it happened before.",
+                         order.size() < execution.events.size() ? " The other events can be fitted in." : "");
+}
+
 /// `inside` is the set of the cut's events.
 void answer_cut(const Execution& execution, uint64_t inside, Answer& answer) {
   const std::vector<Event>& events = execution.events;
@@ -196,15 +277,17 @@ void choose_questions(const Question& question, Execution& execution) {
     return process.first + process.count / 2;
   };
   std::vector<uint32_t>& compared = execution.compared;
-  if (compared.empty()) compared = {middle_of(events.front()), kNone};
+  if (compared.empty()) compared = {execution.has_given_vectors ? 0 : middle_of(events.front()), kNone};
   if (question.compared.size() == 2 && question.compared[0] < count && question.compared[1] < count)
     std::copy_n(question.compared.begin(), 2, compared.begin());
   for (size_t at = 0; at < compared.size(); at += 2) {
     if (compared[at + 1] != kNone) continue;
     const bool is_in_last = events[compared[at]].process == events.back().process;
-    const uint32_t other = middle_of(is_in_last ? events.front() : events.back());
+    const uint32_t other =
+        execution.has_given_vectors ? 0 : middle_of(is_in_last ? events.front() : events.back());
     compared[at + 1] = other != compared[at] ? other : (other + 1) % count;
   }
+  if (execution.has_given_vectors) return;
 
   std::vector<uint32_t> cut(execution.processes.size());
   bool is_picked = !question.cut.empty();
@@ -221,21 +304,34 @@ void choose_questions(const Question& question, Execution& execution) {
   execution.cuts[0].swap(cut);
 }
 
-Solution solution_of(const Execution& execution, Depth depth) {
-  Solution solution{.warning = execution.warning, .diagram = diagram_of(execution)};
-  solution.understood = concat(quantity(execution.processes.size(), "process", "processes"), ", ",
-                               quantity(execution.events.size(), "event"), ", ",
-                               quantity(solution.diagram.messages.size(), "message"));
-  std::vector<Answer>& answers = solution.answers;
-  answers.push_back({Topic::timestamps, "What are the Lamport and vector timestamps?"});
-  if (depth == Depth::answers) answer_timestamps(execution, answers.back());
+/// Returns what was understood, without any question.
+Solution reading_of(const Execution& execution) {
+  const bool is_given = execution.has_given_vectors;
+  Solution solution{.warning = execution.warning,
+                    .diagram = is_given ? diagram_of_vectors(execution) : diagram_of(execution),
+                    .plain = plain_lines(execution),
+                    .skipped = execution.skipped};
+  solution.understood = is_given ? quantity(execution.events.size(), "vector timestamp")
+                                 : concat(quantity(execution.processes.size(), "process", "processes"), ", ",
+                                          quantity(execution.events.size(), "event"), ", ",
+                                          quantity(solution.diagram.messages.size(), "message"));
+  return solution;
+}
+
+std::vector<Answer> answers_of(const Execution& execution, Depth depth) {
+  std::vector<Answer> answers;
+  if (!execution.has_given_vectors) {
+    answers.push_back({Topic::timestamps, "What are the Lamport and vector timestamps?"});
+    if (depth == Depth::answers) answer_timestamps(execution, answers.back());
+  }
   for (size_t at = 0; at < execution.compared.size(); at += 2) {
     const uint32_t first = execution.compared[at], second = execution.compared[at + 1];
     answers.push_back(
         {Topic::happened_before,
          concat("Did ", execution.events[first].name, " happen before ", execution.events[second].name, "?"),
          {first, second}});
-    if (depth == Depth::answers) answer_comparison(execution, answers.back());
+    if (depth == Depth::answers)
+      (execution.has_given_vectors ? answer_vector_comparison : answer_comparison)(execution, answers.back());
   }
   for (const std::vector<uint32_t>& cut : execution.cuts) {
     answers.push_back({Topic::cut});
@@ -254,23 +350,48 @@ Solution solution_of(const Execution& execution, Depth depth) {
     answer.evidence.cut = cut;
     answer_cut(execution, inside, answer);
   }
-  return solution;
+  if (execution.asks_for_concurrent_pairs) {
+    answers.push_back({Topic::concurrent_pairs, "Which pairs of events are concurrent?"});
+    if (depth == Depth::answers) answer_concurrent_pairs(execution, answers.back());
+  }
+  for (const std::vector<uint32_t>& order : execution.orders) {
+    std::string names;
+    for (const uint32_t event : order) append_item(names, ", ", execution.events[event].name);
+    answers.push_back({Topic::event_order, concat("Is the order ", names, " possible?"), order});
+    if (depth == Depth::answers) answer_order(execution, answers.back());
+  }
+  return answers;
+}
+
+Result<Execution> read_execution(std::string_view text) {
+  Result<std::vector<Statement>> split = split_statements(text);
+  if (!split) return tl::unexpected<Error>(split.error());
+  std::vector<Statement>& statements = *split;
+  Execution execution;
+  Result<void> done = read_events(statements, execution);
+  const bool gives_vectors = execution.processes.empty() &&
+                             std::any_of(statements.begin(), statements.end(), [](const Statement& one) {
+                               return one.has(kVector) && !one.has(kStart | kCut);
+                             });
+  if (done)
+    done = gives_vectors ? read_given_vectors(statements, execution) : arrange_events(statements, execution);
+  if (done) done = read_facts(statements, execution);
+  if (done && !gives_vectors) done = match_endpoints(execution);
+  if (done && !gives_vectors) done = assign_timestamps(execution);
+  if (!done) return tl::unexpected<Error>(done.error());
+  return execution;
 }
 
 }  // namespace
 }  // namespace clocks
 
 Result<Solution> solve_clocks(const Question& question, Depth depth) {
-  std::vector<clocks::Statement> statements = clocks::split_statements(question.text);
-  clocks::Execution execution;
-  Result<void> done = read_events(statements, execution);
-  if (done) done = arrange_events(statements, execution);
-  if (done) done = read_facts(statements, execution);
-  if (done) done = match_endpoints(execution);
-  if (done) done = assign_timestamps(execution);
-  if (!done) return tl::unexpected<Error>(done.error());
-  clocks::choose_questions(question, execution);
-  return clocks::solution_of(execution, depth);
+  Result<clocks::Execution> execution = clocks::read_execution(question.text);
+  if (!execution) return tl::unexpected<Error>(execution.error());
+  Solution solution = clocks::reading_of(*execution);
+  clocks::choose_questions(question, *execution);
+  solution.answers = clocks::answers_of(*execution, depth);
+  return solution;
 }
 
 }  // namespace paxoscope::solve

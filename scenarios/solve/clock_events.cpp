@@ -3,6 +3,7 @@
 
 #include "base/ascii.h"
 #include "base/text.h"
+#include "base/words.h"
 #include "scenarios/solve/clock_execution.h"
 
 namespace paxoscope::solve::clocks {
@@ -60,7 +61,8 @@ bool EventReader::read_opening() {
   at_ = 0;
   has_subject_ = false;
   label_.clear();
-  if (statement.is_question || statement.has(kStart | kCompare | kCut | kIncrement | kCondition | kVector))
+  if (statement.is_question || statement.begins_with_order ||
+      statement.has(kStart | kCompare | kCut | kIncrement | kCondition | kVector))
     return false;
   if (is(0, kEventNoun) && is(1, kName)) ++at_;
   if (is(at_, kName) && is(at_ + 1, kAssignment) && is(at_ + 2, kAnyName) && !is_numbered(text(at_), 'p') &&
@@ -202,6 +204,12 @@ Result<void> EventReader::read_event(Event& event, bool is_first) {
   bool has_action = is(at_, kVerb | kEventNoun | kArrow);
   if (is(at_, kName) && event.name.empty()) {
     const std::string& name = event.name = text(at_++);
+    if (const Event* previous = is_first ? nullptr : &execution_.events.back();
+        previous != nullptr && parse_integer<uint32_t>(name) &&
+        parse_integer<uint32_t>(previous->name) > parse_integer<uint32_t>(name))
+      return refuse(
+          event.line,
+          "these numbers could be events or a vector; write a vector in brackets, as in 'f: [2,7,1]'");
     if (is_message_name(name) && name.size() > 1 && !execution_.endpoints.empty())
       return refuse(event.line, concat(name, " looks like a message, but has no verb; write send(", name,
                                        ") or recv(", name, ")"));
@@ -275,6 +283,7 @@ Result<void> EventReader::read() {
     else if (statement.is(1, kColon))
       has_line_per_event_ = true;
   }
+  std::vector<std::pair<const Statement*, std::string>> headings;  // Each is a process if events follow.
   for (Statement& statement : statements_) {
     statement_ = &statement;
     if (!read_opening()) {
@@ -282,8 +291,12 @@ Result<void> EventReader::read() {
       continue;
     }
     if (Result<void> done = read_list(); !done) return done;
+    if (execution_.find_process(process_) == kNone) headings.emplace_back(&statement, process_);
     statement.words.clear();
   }
+  for (const auto& [statement, name] : headings)
+    if (execution_.find_process(name) == kNone)
+      add_skipped(execution_.skipped, statement->line, statement->text);
   return {};
 }
 

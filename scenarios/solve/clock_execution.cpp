@@ -4,6 +4,7 @@
 
 #include "base/assert.h"
 #include "base/text.h"
+#include "notation/vocabulary.h"
 #include "scenarios/run/analysis/clock_rule.h"
 #include "view/spoken.h"
 
@@ -33,7 +34,8 @@ Result<void> match_receive(Execution& execution, const Endpoint& receive) {
   for (const Endpoint& send : execution.endpoints)
     if (send.is_send && !send.message.empty() && equal_ignoring_case(send.message, receive.message))
       is_sent_by_name = true;
-  if (!is_sent_by_name && event.sender != kNone) return {};
+  if (!is_sent_by_name && event.sender != kNone)
+    return execution.add_message(event.sender, receive.event, receive.message, receive.line);
 
   const Endpoint* first = nullptr;
   const std::string subject = concat(execution.processes[event.process].name, " receives ",
@@ -168,6 +170,16 @@ std::string Execution::names_of(uint64_t set) const {
   return names.empty() ? "none" : list_in_words(names);
 }
 
+void Execution::skip_unknown_words(const Statement& statement) {
+  constexpr std::string_view kQuestionFillers =
+      "between come comes causal vs versus or possible valid legal total ordering sequence occur";
+  std::string words;
+  for (const Word& word : statement.words)
+    if ((word.kind & (kWord | kOther | kNumber)) != 0 && !notation::is_listed(word.text, kQuestionFillers))
+      append_item(words, " ", word.text);
+  add_skipped(skipped, statement.line, words);
+}
+
 void Execution::warn(Reading reading, const std::string& text) {
   const uint32_t bit = 1U << static_cast<uint32_t>(reading);
   if ((warned & bit) == 0) append_item(warning, "; ", text);
@@ -210,6 +222,7 @@ Result<void> Execution::add_message(uint32_t from, uint32_t to, const std::strin
 }
 
 Result<void> match_endpoints(Execution& execution) {
+  const uint64_t stated = execution.unreceived;
   // Named receives go first, because they leave fewer sends for the others.
   for (const bool is_named : {true, false})
     for (uint32_t event = 0; event < execution.events.size(); ++event)
@@ -222,12 +235,17 @@ Result<void> match_endpoints(Execution& execution) {
     bool arrives = !end.is_send || is_received(execution, end, kNone, kNone);
     for (const std::string& peer : end.peers)
       arrives = arrives && (!end.is_send || is_received(execution, end, execution.find_process(peer), kNone));
-    if (!arrives) execution.unreceived |= uint64_t{1} << end.event;
+    // The name of a message may stand only at its send.
+    for (Event& event : execution.events)
+      if (end.is_send && event.sender == end.event && event.message.empty()) event.message = end.message;
+    if (arrives) continue;
+    execution.unreceived |= uint64_t{1} << end.event;
+    execution.events[end.event].lost_message = end.message;
   }
-  if (execution.unreceived != 0)
-    execution.warn(
-        Reading::never_received,
-        concat("a message that is sent at ", execution.names_of(execution.unreceived), " is never received"));
+  if (execution.unreceived != stated)
+    execution.warn(Reading::never_received,
+                   concat("a message that is sent at ", execution.names_of(execution.unreceived & ~stated),
+                          " is never received"));
   for (const Event& event : execution.events)
     if (event.sender != kNone && execution.events[event.sender].sender != kNone)
       execution.warn(Reading::receives_and_sends,

@@ -14,7 +14,7 @@ namespace paxoscope::solve::clocks {
 
 inline constexpr uint32_t kMaxProcesses = 9;
 inline constexpr uint32_t kMaxEvents = 60;     ///< A set of events fits into 64 bits.
-inline constexpr uint32_t kMaxQuestions = 12;  ///< Comparisons, and also cuts.
+inline constexpr uint32_t kMaxQuestions = 12;  ///< Comparisons, and also cuts and orders.
 inline constexpr uint32_t kNone = UINT32_MAX;
 
 struct Clock {
@@ -39,7 +39,8 @@ struct Event {
   std::string action = {};  ///< "send m1", if the text gives the event no name of its own.
   uint32_t sender = kNone;  ///< The event whose message it receives.
   uint32_t sender_line = 0;
-  std::string message = {};  ///< The name of the message that it receives.
+  std::string message = {};       ///< The name of the message that it receives.
+  std::string lost_message = {};  ///< The name of a message that it sends, and that is never received.
   Clock clock = {};
   uint64_t past = 0;  ///< The events that happened before it.
 };
@@ -65,7 +66,6 @@ enum class Reading : uint8_t {
   receives_and_sends,
   claim,
   start_clocks,
-  skipped,
 };
 
 struct Execution {
@@ -77,6 +77,12 @@ struct Execution {
   /// Two events for each comparison. The second is kNone if the text names only one.
   std::vector<uint32_t> compared;
   std::vector<std::vector<uint32_t>> cuts;  ///< Each says how many of each process's events are inside.
+  std::vector<std::vector<uint32_t>>
+      orders;  ///< Each lists events in an order that may or may not be possible.
+  bool asks_for_concurrent_pairs = false;
+  /// The text gives the events' vectors instead of an execution. One process without a name has all of them.
+  bool has_given_vectors = false;
+  std::vector<notation::SkippedText> skipped;
   std::string warning;
   uint32_t warned = 0;  ///< A bit for each Reading in `warning`.
 
@@ -91,6 +97,8 @@ struct Execution {
   [[nodiscard]] bool happened_before(uint32_t a, uint32_t b) const { return (events[b].past >> a & 1) != 0; }
   /// Returns "a, b and c", or "none", for a set of events.
   [[nodiscard]] std::string names_of(uint64_t set) const;
+  /// Reports the words of a question that play no part in it.
+  void skip_unknown_words(const Statement& statement);
   void warn(Reading reading, const std::string& text);
   /// Does nothing if the process exists.
   Result<void> add_process(const std::string& name, uint32_t line);
@@ -103,6 +111,9 @@ struct Execution {
 
 /// Reads the statements that list a process's events, and empties them.
 Result<void> read_events(std::vector<Statement>& statements, Execution& execution);
+/// Takes the place of the stages that find and order the events, if the text has vectors but no events. It
+/// reads the statements that give vectors, and empties them.
+Result<void> read_given_vectors(std::vector<Statement>& statements, Execution& execution);
 /// Sorts the events by process. No process or event is added after it.
 Result<void> arrange_events(const std::vector<Statement>& statements, Execution& execution);
 /// Reads the other statements: messages, starting clocks, questions, and prose that states nothing.
@@ -111,5 +122,10 @@ Result<void> read_facts(std::vector<Statement>& statements, Execution& execution
 Result<void> match_endpoints(Execution& execution);
 /// Fills in the order, the timestamps and the events' pasts. Fails if the messages form a cycle.
 Result<void> assign_timestamps(Execution& execution);
+
+/// Returns "[3,0,0]".
+std::string vector_text(const Clock& clock);
+/// Returns Solution::plain.
+std::vector<std::string> plain_lines(const Execution& execution);
 
 }  // namespace paxoscope::solve::clocks

@@ -1,4 +1,4 @@
-// Reads the statements that refer to listed events: messages, starting clocks, comparisons and cuts.
+// Reads the statements that refer to listed events: messages, starting clocks and questions.
 #include <algorithm>
 #include <array>
 
@@ -6,6 +6,7 @@
 #include "base/quantity.h"
 #include "base/text.h"
 #include "base/words.h"
+#include "notation/vocabulary.h"
 #include "scenarios/solve/clock_execution.h"
 
 namespace paxoscope::solve::clocks {
@@ -73,6 +74,8 @@ class FactReader {
   [[nodiscard]] Match match_phrase(size_t first) const;
   Result<void> add_arrow(const Match& match);
   Result<void> read_messages();
+  Result<void> read_lost_message();
+  Result<void> read_order();
   Result<void> read_starts();
   Result<void> read_comparisons();
   Result<void> read_cut();
@@ -82,7 +85,6 @@ class FactReader {
   Statement* statement_ = nullptr;
   bool has_messages_ = false;
   uint32_t question_line_ = 0;  ///< A sentence after which "a -> b" may be a question.
-  std::vector<uint32_t> skipped_lines_;
 };
 
 tl::unexpected<Error> FactReader::unreadable(const char* fix) const {
@@ -157,7 +159,12 @@ Result<void> FactReader::read_messages() {
     return refused(concat("this could be a message or a part of the question on line ", question_line_,
                           "; move a message above that line, or end a question with ?"));
   has_messages_ = true;
-  if (is(0, kWord) && is(1, kColon)) statement.erase(0);
+  if (is(0, kWord) && is(1, kColon)) {
+    add_skipped(execution_.skipped, statement.line, text(0));
+    statement.erase(0);
+  }
+  const bool is_lost = statement.ends_with(kWord | kOther) && is(statement.size() - 2, kArrow | kTo) &&
+                       notation::is_listed(statement.words.back().text, "nobody lost");
   for (size_t at = 0; at < statement.size(); ++at)
     if (is(at, kAnyName) &&
         (is_message_name(text(at)) || is(at + 1, kColon) || (is(at, kName) && is(at - 1, kSend | kReceive)) ||
@@ -182,6 +189,7 @@ Result<void> FactReader::read_messages() {
         break;
       }
   }
+  if (is_lost) return read_lost_message();
   for (size_t at = 0; at < statement.size();) {
     if (is(at, kSeparator)) {
       ++at;
@@ -211,6 +219,36 @@ Result<void> FactReader::read_messages() {
     }
     if (may_continue && is(at, kArrow) && is(at - 1, kEvent)) --at;
   }
+  return {};
+}
+
+/// Reads "a -> nobody" or "a sends m1 to nobody".
+Result<void> FactReader::read_lost_message() {
+  Statement& statement = *statement_;
+  statement.words.resize(statement.size() - 2);
+  statement.drop(kSend);
+  const size_t event = statement.find(kEvent), name = statement.find(kMessage);
+  if (!statement.has(kEvent) || statement.size() != (statement.has(kMessage) ? 2U : 1U))
+    return unreadable("write each message that is never received on its own line, as in 'a -> nobody'");
+  execution_.unreceived |= uint64_t{1} << index(event);
+  if (statement.has(kMessage)) execution_.events[index(event)].lost_message = text(name);
+  return {};
+}
+
+Result<void> FactReader::read_order() {
+  std::vector<uint32_t> order;
+  for (size_t at = 0; at < statement_->size(); ++at) {
+    if (!is(at, kEvent)) continue;
+    if (std::find(order.begin(), order.end(), index(at)) != order.end())
+      return refused(concat("the order has ", text(at), " twice; list one order on each line"));
+    order.push_back(index(at));
+  }
+  if (order.size() < 2 || statement_->has(kName | kBackArrow | kAfter | kOther))
+    return unreadable("list the events from the first to the last, as in 'order a d b'");
+  if (execution_.orders.size() == kMaxQuestions)
+    return refused(concat("there are more than ", kMaxQuestions, " orders; leave some out"));
+  execution_.orders.push_back(std::move(order));
+  execution_.skip_unknown_words(*statement_);
   return {};
 }
 
@@ -267,6 +305,7 @@ Result<void> FactReader::read_comparisons() {
   if (count == 2 && statement_->has(kBackArrow | kAfter)) std::swap(compared[before], compared[before + 1]);
   if (!statement_->is_question && !equal_ignoring_case(text(0), "compare"))
     execution_.warn(Reading::claim, concat("line ", statement_->line, " is read as a question"));
+  execution_.skip_unknown_words(*statement_);
   if (compared.size() > size_t{2} * kMaxQuestions)
     return refused(concat("there are more than ", kMaxQuestions, " comparisons; leave some out"));
   return {};
@@ -364,15 +403,31 @@ Result<void> FactReader::skip_prose() {
   if (statement.line > execution_.events[0].line &&
       (statement.has(kTruth) || (statement.is_question && (has_messages_ || statement.has(kCompare)))))
     question_line_ = statement.line;
-  if (!statement.matches({kMessagesNoun | kStart, kColon, kEnd}) &&
-      (skipped_lines_.empty() || skipped_lines_.back() != statement.line))
-    skipped_lines_.push_back(statement.line);
+  if (statement.matches({kMessagesNoun, kColon, kEnd}))
+    question_line_ = 0;
+  else if (!statement.matches({kStart, kColon, kEnd}))
+    add_skipped(execution_.skipped, statement.line, statement.text);
   return {};
 }
 
 Result<void> FactReader::read(Statement& statement) {
   statement_ = &statement;
   resolve_names();
+  if (statement.has(kEvent) && !statement.has(kCompare) &&
+      (statement.begins_with_order ||
+       (statement.mentions_order && statement.mentions("possible valid legal consistent occur"))))
+    return read_order();
+  if (statement.mentions("concurrent") && !statement.has(kEvent | kName | kProcess) &&
+      (statement.is_question || statement.mentions("pairs all") || statement.size() == 1)) {
+    execution_.asks_for_concurrent_pairs = true;
+    execution_.skip_unknown_words(statement);
+    question_line_ = statement.is_question ? statement.line : question_line_;
+    return {};
+  }
+  if (execution_.has_given_vectors && statement.has(kEvent) &&
+      (statement.has(kCut | kStart | kVerb) || (statement.has(kAnyArrow) && !statement.is_question &&
+                                                !statement.has_question_label && !statement.has(kCompare))))
+    return unreadable("with given timestamps, ask as in 'compare f g' or 'order f g h'");
   if (statement.has(kStart) && statement.has(kNumber | kVector)) {
     bool is_zero = true;
     for (size_t at = 0; at < statement.size(); ++at)
@@ -391,10 +446,14 @@ Result<void> FactReader::read(Statement& statement) {
       !(statement.is_question && statement.has(kWord)))
     return read_cut();
   // "Q1: a -> d" is a question, and not a message with its name.
-  if (statement.matches({kName, kColon, kEvent, kArrow, kEvent, kEnd}) && is_numbered(text(0), 'q')) {
+  if (statement.matches({kName, kColon, kEvent, kAnyArrow}) &&
+      (is_numbered(text(0), 'q') || equal_ignoring_case(text(0), "q"))) {
     statement.erase(0);
     return read_comparisons();
   }
+  if (statement.has_question_label && statement.has(kAnyArrow) &&
+      !statement.has(kMessagesNoun | kVerb | kCondition))
+    return read_comparisons();
   // An arrow is a question only if nothing suggests a message.
   const bool compares =
       statement.has(kAnyArrow)
@@ -421,12 +480,6 @@ void FactReader::warn_of_readings() {
             Reading::start_clocks,
             concat(process.name, " starts with a higher counter for ", processes[row].name, " than ",
                    processes[row].name, " does, so the vectors may not show what happened before what"));
-  std::string lines;
-  for (const uint32_t line : skipped_lines_) append_item(lines, ", ", line);
-  if (skipped_lines_.size() > 6) lines = concat(skipped_lines_[0], " to ", skipped_lines_.back());
-  if (!lines.empty())
-    execution_.warn(Reading::skipped, concat("other text on line", skipped_lines_.size() > 1 ? "s " : " ",
-                                             lines, " was skipped"));
 }
 
 }  // namespace

@@ -6,11 +6,14 @@
 #include "base/ascii.h"
 #include "base/text.h"
 #include "base/words.h"
-#include "notation/tokens.h"
+#include "notation/titled_names.h"
+#include "notation/vocabulary.h"
+#include "scenarios/solve/clock_ranges.h"
 
 namespace paxoscope::solve::clocks {
 namespace {
 
+using notation::kProcessTitles;
 using notation::Line;
 using notation::Token;
 using notation::TokenKind;
@@ -18,8 +21,7 @@ using Names = std::vector<std::string_view>;
 
 constexpr uint64_t kMaxNumber = 999'999;
 constexpr size_t kMaxNameBytes = 24;
-constexpr std::string_view kProcessTitles =
-    "process processor node server site client thread machine replica host";
+constexpr std::string_view kOrderWords = "order ordering sequence";
 
 constexpr std::pair<Kind, std::string_view> kVocabulary[] = {
     {kSend, "send sends sent sending snd broadcast broadcasts bcast multicast multicasts"},
@@ -136,6 +138,33 @@ bool contains(const Names& names, const Token& token) {
   return std::find(names.begin(), names.end(), token.text) != names.end();
 }
 
+bool is_quoted(const Line& line, size_t at) {
+  return line[at].kind != TokenKind::mark && line[at].text.size() <= kMaxNameBytes && line[at - 1].is("\"") &&
+         line[at + 1].is("\"");
+}
+
+/// Adds what is quoted in a line such as `"Ann": a "start"` or `a sends "hello" to b`, but not in a sentence.
+void add_quoted_names(const Line& line, Names& names) {
+  Names quoted;
+  for (size_t at = 0; at < line.tokens.size(); ++at) {
+    if (is_quoted(line, at))
+      quoted.emplace_back(line[at].text);
+    else if (line[at].kind == TokenKind::word && (kind_of(line[at]) & (kName | kSend | kTo)) == 0 &&
+             !line[at + 1].is(":") && !line[at].is("nobody"))
+      return;
+  }
+  names.insert(names.end(), quoted.begin(), quoted.end());
+}
+
+std::string short_name(const Token& title, const Token& name) {
+  if (name.kind != TokenKind::number) return name.text;
+  return concat(title.is("message")  ? "m"
+                : title.is("event")  ? "e"
+                : title.is("client") ? "C"
+                                     : "P",
+                name.text);
+}
+
 /// Returns the numbers and the ordinary words that name events, as in "P1: 1 2 3" and "Bob: ask pay".
 Names find_unusual_names(const std::vector<Line>& lines) {
   Names arrow_ends, names;
@@ -170,6 +199,7 @@ Names find_unusual_names(const std::vector<Line>& lines) {
         !(has_message || (is_process && short_names == 0 && count > 1)))
       names.resize(before);
   }
+  for (const Line& line : lines) add_quoted_names(line, names);
   return names;
 }
 
@@ -181,7 +211,7 @@ size_t read_word(const Line& line, size_t at, const Names& names, Statement& sta
   size_t end = at + 1;
   // Where numbers name the events, only a starting clock has other numbers.
   const bool may_be_name = !statement.has(kStart) && !next.is("processes");
-  if (may_be_name && contains(names, token)) {
+  if ((may_be_name || is_quoted(line, at)) && contains(names, token)) {
     kind = kName;
   } else if (may_be_name && (kind == kOpen || kind == kEventNoun) && contains(names, next)) {
     // The name is no part of a vector or of "event 3".
@@ -192,11 +222,7 @@ size_t read_word(const Line& line, size_t at, const Names& names, Statement& sta
     kind = next.is("processes nodes servers clocks") ? kFiller : kNumber;
   } else if ((token.is(kProcessTitles) || token.is("message event")) && next.kind == TokenKind::number) {
     kind = kName;
-    word.text = concat(token.is("message")  ? "m"
-                       : token.is("event")  ? "e"
-                       : token.is("client") ? "C"
-                                            : "P",
-                       next.text);
+    word.text = short_name(token, next);
     ++end;
   } else if (kind == kName && next.is(is_ascii_digit(token.text.back()) ? ". ," : ".") &&
              !line[at + 2].is_spaced && line[at + 2].kind == TokenKind::number) {
@@ -230,6 +256,10 @@ size_t read_word(const Line& line, size_t at, const Names& names, Statement& sta
       word.text.swap(name);
     }
   }
+  if (token.is(kOrderWords) && kind != kName) {
+    statement.begins_with_order |= statement.words.empty() && (at == 0 || !line[at - 1].is("in"));
+    statement.mentions_order = true;
+  }
   add_word(statement, std::move(word));
   return end;
 }
@@ -245,6 +275,11 @@ size_t Statement::find(Kinds kinds, size_t first) const {
   return std::min(first, size());
 }
 
+bool Statement::mentions(std::string_view listed) const {
+  return std::any_of(words.begin(), words.end(),
+                     [&](const Word& word) { return notation::is_listed(word.text, listed); });
+}
+
 bool Statement::matches(std::initializer_list<Kinds> phrase, size_t first) const {
   return std::all_of(phrase.begin(), phrase.end(), [&](Kinds kinds) { return is(first++, kinds); });
 }
@@ -253,18 +288,24 @@ void Statement::drop(Kinds kinds) {
   std::erase_if(words, [kinds](const Word& word) { return (word.kind & kinds) != 0; });
 }
 
-std::vector<Statement> split_statements(std::string_view text) {
+Result<std::vector<Statement>> split_statements(std::string_view text) {
   std::vector<Statement> statements;
   bool lists_starts = false;  // The lines since "Initial clocks:" have each been like "P1: 3".
   std::vector<Line> lines = notation::tokenize(text);
   for (Line& line : lines)
     for (Token& token : line.tokens)
       if (token.text.ends_with("'s")) token.text.resize(token.text.size() - 2);
+  separate_titled_names(lines, short_name);
+  if (const Result<void> expanded = expand_ranges(lines); !expanded)
+    return tl::unexpected<Error>(expanded.error());
   const Names names = find_unusual_names(lines);
   for (const Line& line : lines) {
     for (size_t at = 0; at < line.tokens.size();) {
       Statement statement{line.number};
       const size_t first = at;
+      statement.has_question_label = line[at].is(notation::kQuestionLabels) &&
+                                     (line[at + 1].is(":") || enumerator_length(line, at) != 0);
+      if (statement.has_question_label && line[at + 1].is(":")) at += 2;
       while (const size_t length = enumerator_length(line, at)) at += length;
       for (bool has_ended = false; !has_ended && at < line.tokens.size();) {
         // A process's line may follow other text, as it does when a PDF has lost its line breaks.
@@ -284,10 +325,20 @@ std::vector<Statement> split_statements(std::string_view text) {
       } else {
         lists_starts = statement.has(kStart) && statement.ends_with(kColon);
       }
+      // A heading, or a count such as "There are 3 processes", has no other words but must show as skipped.
+      if (statement.words.empty() &&
+          (statement.has_question_label || line[at - 1].is("processes") || line[at - 2].is("processes")))
+        statement.words.push_back({statement.has_question_label ? kTruth : kOther});
       if (!statement.words.empty()) statements.push_back(std::move(statement));
     }
   }
   return statements;
+}
+
+std::string as_name(const std::string& name) {
+  const std::vector<Line> lines = notation::tokenize(name);
+  const bool is_one_token = lines.size() == 1 && lines[0].tokens.size() == 1;
+  return is_one_token && kind_of(lines[0][0]) != kName ? concat("\"", name, "\"") : name;
 }
 
 bool is_numbered(std::string_view name, char letter) {

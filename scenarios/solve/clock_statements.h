@@ -68,7 +68,10 @@ struct Statement {
   uint32_t line = 0;
   std::string text = {};  ///< As typed, for error messages.
   std::vector<Word> words = {};
-  bool is_question = false;  ///< It asks for something, so it states no fact.
+  bool is_question = false;         ///< It asks for something, so it states no fact.
+  bool has_question_label = false;  ///< It follows "Question:" or "Exercise 2".
+  bool mentions_order = false;      ///< The word "order" is a filler, except in a question about one.
+  bool begins_with_order = false;
 
   [[nodiscard]] size_t size() const { return words.size(); }
   /// Returns the kind of the word at `at`.
@@ -78,6 +81,8 @@ struct Statement {
   /// Returns the position of the first word from `first` on that has one of `kinds`, or else size().
   [[nodiscard]] size_t find(Kinds kinds, size_t first = 0) const;
   [[nodiscard]] bool has(Kinds kinds) const { return find(kinds) < size(); }
+  /// Returns whether any word is among the lower-case `listed`.
+  [[nodiscard]] bool mentions(std::string_view listed) const;
   /// Returns whether the words from `first` on begin as `phrase` does. kEnd matches the statement's end.
   [[nodiscard]] bool matches(std::initializer_list<Kinds> phrase, size_t first = 0) const;
   void erase(size_t at) { words.erase(words.begin() + static_cast<std::ptrdiff_t>(at)); }
@@ -85,7 +90,9 @@ struct Statement {
   void drop(Kinds kinds);
 };
 
-std::vector<Statement> split_statements(std::string_view text);
+Result<std::vector<Statement>> split_statements(std::string_view text);
+/// Returns `name`, in quotes if it would otherwise be read as a keyword, a number or prose.
+std::string as_name(const std::string& name);
 
 /// Returns whether `name` is `letter`, in either case, followed by a number.
 bool is_numbered(std::string_view name, char letter);

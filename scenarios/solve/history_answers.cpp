@@ -114,6 +114,9 @@ void answer_all(const History& history, Answer& linearizable, Answer& sequential
   conclude(history, in_views.verdict, causal);
   if (in_order.verdict == Verdict::yes) {
     causal.reason = "This follows from sequential consistency.";
+  } else if (history.has_appends()) {
+    causal.verdict = "Not judged";
+    causal.reason = "Causal memory is defined for reads and writes, and this history has appends.";
   } else if (in_views.verdict != Verdict::undecided) {
     if (in_views.verdict == Verdict::yes) explain_causal_views(history, in_views, causal);
     const std::string remark = other_definitions(history, in_views.verdict == Verdict::yes);
@@ -130,7 +133,8 @@ void answer_all(const History& history, Answer& linearizable, Answer& sequential
 Result<Solution> solve_history(const Question& question, Depth depth) {
   const Result<history::History> read = history::read_history(question.text);
   if (!read) return tl::unexpected<Error>(read.error());
-  Solution solution{history::summarize(*read), read->warning, history::draw_history(*read)};
+  Solution solution{history::summarize(*read), read->warning, history::draw_history(*read), {},
+                    plain_lines(*read),        read->skipped};
   std::vector<Answer>& answers = solution.answers;
   answers.push_back({Topic::linearizable, "Linearizable?"});
   answers.push_back({Topic::sequential, "Sequentially consistent?"});

@@ -201,7 +201,7 @@ Cycle find_cycle(const History& history, const Sources& sources, Model model, Se
 }
 
 bool violates(const History& history, const Sources& sources, Model model, Set kept) {
-  if (!find_cycle(history, sources, model, kept).orderings.empty()) return true;
+  if (!history.has_appends() && !find_cycle(history, sources, model, kept).orderings.empty()) return true;
   const ProcessHistory part = checkable(history, kept);
   LinearizabilityBudget budget{kNarrowingSteps};
   return (model == Model::causal ? check_causal(part, kCausalNarrowingSteps).verdict
@@ -224,6 +224,24 @@ Set narrow(const History& history, const Sources& sources, Model model) {
       if (smaller != kept && violates(history, sources, model, smaller)) kept = smaller;
     }
   return kept;
+}
+
+/// An append's result depends on every earlier write, so only reads can be left out of the conflict.
+void explain_with_appends(const History& history, const Sources& sources, Model model, Answer& answer) {
+  Set kept = all_operations(history);
+  for (Set reads = sources.reads; reads != 0; reads &= reads - 1)
+    if (violates(history, sources, model, kept & ~bit(first_of(reads)))) kept &= ~bit(first_of(reads));
+  Set marked = kept & sources.reads;
+  std::string list;
+  for (Set reads = marked; reads != 0; reads &= reads - 1) {
+    append_item(list, ", ", history.name(first_of(reads)));
+    marked |= sources.same_variable[first_of(reads)];
+  }
+  for (; marked != 0; marked &= marked - 1)
+    answer.evidence.marks.push_back({first_of(marked), AnswerTone::no});
+  answer.reason = concat(
+      "No order that respects ", model == Model::linearizable ? "real time" : "each process's own order",
+      " explains ", list, ". A read returns the latest write, followed by every later append.");
 }
 
 /// Returns "P1's W(x)a → P2's R(x)a".
@@ -281,15 +299,18 @@ Set all_operations(const History& history) {
 
 ProcessHistory checkable(const History& history, Set kept) {
   ProcessHistory part;
-  part.initial = HistoryValue::null().digest;
+  // No typed value is empty, and appending to the empty text gives the appended one.
+  const HistoryValue initial = HistoryValue::of("");
+  part.initial = initial.digest;
   for (; kept != 0; kept &= kept - 1) {
     const Operation& operation = history.operations[first_of(kept)];
     HistoryOperation& checked = part.operations.emplace_back();
-    checked.kind = operation.phrase.is_write ? HistoryKind::write : HistoryKind::read;
+    checked.kind = operation.phrase.is_append  ? HistoryKind::append
+                   : operation.phrase.is_write ? HistoryKind::write
+                                               : HistoryKind::read;
     checked.value_seen = !operation.phrase.is_write;
     checked.key = operation.variable;
-    checked.value =
-        operation.has_initial_value ? HistoryValue::null() : HistoryValue::of(operation.phrase.value);
+    checked.value = operation.has_initial_value ? initial : HistoryValue::of(operation.phrase.value);
     checked.invoked = operation.invoked();
     checked.returned = operation.returned();
     part.processes.push_back(operation.process);
@@ -298,11 +319,13 @@ ProcessHistory checkable(const History& history, Set kept) {
 }
 
 bool has_forced_cycle(const History& history, Model model) {
-  return !find_cycle(history, Sources(history), model, all_operations(history)).orderings.empty();
+  return !history.has_appends() &&
+         !find_cycle(history, Sources(history), model, all_operations(history)).orderings.empty();
 }
 
 void explain_violation(const History& history, Model model, Answer& answer) {
   const Sources sources(history);
+  if (history.has_appends()) return explain_with_appends(history, sources, model, answer);
   if (sources.unwritten != 0) {
     const uint32_t read = first_of(sources.unwritten), variable = history.operations[read].variable;
     answer.evidence.marks.push_back({read, AnswerTone::no});

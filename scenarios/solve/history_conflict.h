@@ -14,6 +14,7 @@ Set all_operations(const History& history);
 ProcessHistory checkable(const History& history, Set kept);
 
 /// Returns whether the forced orderings of `model` form a cycle. That proves a violation without a search.
+/// With appends, it returns false.
 bool has_forced_cycle(const History& history, Model model);
 
 /// Fills in the reason, the details and the evidence for a history that violates `model`.

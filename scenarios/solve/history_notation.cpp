@@ -3,7 +3,6 @@
 #include "base/ascii.h"
 #include "base/text.h"
 #include "base/words.h"
-#include "notation/vocabulary.h"
 
 namespace paxoscope::solve::history {
 namespace {
@@ -12,6 +11,7 @@ using notation::is_listed;
 using notation::Token;
 
 constexpr std::string_view kWriteVerbs = "w wr write writes wrote put puts set sets store stores";
+constexpr std::string_view kAppendVerbs = "append appends appended";
 constexpr std::string_view kReadVerbs = "r rd read reads get gets load loads";
 constexpr std::string_view kAcknowledgements = "ok void ack done";
 constexpr std::string_view kConnectors =
@@ -131,7 +131,8 @@ bool take_call(Cursor& cursor, OperationPhrase& operation) {
   operation.process = number_in(verb);
   verb.remove_suffix(operation.process.size());
   if (verb.ends_with('^')) verb.remove_suffix(1);
-  operation.is_write = is_listed(verb, kWriteVerbs);
+  operation.is_append = is_listed(verb, kAppendVerbs);
+  operation.is_write = operation.is_append || is_listed(verb, kWriteVerbs);
   if (!operation.is_write && !is_listed(verb, kReadVerbs)) return false;
   if (verb.size() == 1) operation.style = Style::letter;
   if (has_arguments || cursor.peek().is("(")) return take_arguments(cursor, operation);
@@ -150,7 +151,7 @@ bool is_number(const Token& token) {
 }
 
 bool is_verb(const Token& token) {
-  return token.text.size() > 1 && (token.is(kWriteVerbs) || token.is(kReadVerbs));
+  return token.text.size() > 1 && (token.is(kWriteVerbs) || token.is(kAppendVerbs) || token.is(kReadVerbs));
 }
 
 bool is_separator(const Token& token) {
@@ -161,12 +162,27 @@ bool is_nil(const std::string& value) {
   return is_listed(value, "nil null none ⊥ ∅ undefined empty");
 }
 
+bool is_missing_key(const std::string& value) {
+  return is_listed(value, "keynotfound notfound nosuchkey nokey errnokey keyerror missing absent nothing");
+}
+
+std::string short_name(const Token& title, const Token& name) {
+  return is_number(name) ? static_cast<char>(ascii_lower(title.text[0]) - 'a' + 'A') + name.text : name.text;
+}
+
 std::string_view number_in(std::string_view name) {
   return name.substr(name.find_last_not_of("0123456789") + 1);
 }
 
 std::string take_value(Cursor& cursor, bool accepts_words) {
   Cursor next = cursor;
+  // These phrases are one value, like "KeyNotFound".
+  if (next.take("key"); (next.take("not") && next.take("found")) ||
+                        (next.take("no") && next.take("such") && next.take("key"))) {
+    cursor = next;
+    return "KeyNotFound";
+  }
+  next = cursor;
   const bool is_quoted = next.take("\" '");
   std::string value;
   if (next.peek().is("-") && is_number(next.peek(1)) && !next.peek(1).is_spaced) {
@@ -177,7 +193,7 @@ std::string take_value(Cursor& cursor, bool accepts_words) {
   const bool begins_phrase = (opens_arguments(after) && !is_number(next.peek(2))) || is_compact(token) ||
                              is_verb(token) || token.is(kAcknowledgements) ||
                              (token.is_spaced && after.is(": :=") && !is_number(next.peek(2)));
-  if (is_number(token) || is_nil(token.text) || token.is("true false") ||
+  if (is_number(token) || is_nil(token.text) || is_missing_key(token.text) || token.is("true false") ||
       (is_word(token) && (is_quoted || (!begins_phrase && (accepts_words || token.text.size() == 1))))) {
     value += token.text;
     ++next.at;
@@ -250,14 +266,13 @@ std::optional<LabelPhrase> take_label(Cursor& cursor) {
   const bool is_heading = next.take(
       "history execution schedule trace example case scenario question exercise problem answer solution "
       "order note hint time assumption");
-  const bool has_noun = !is_heading && !cursor.peek(1).is(":") && next.take(kProcessNouns);
+  const bool has_noun = !is_heading && !cursor.peek(1).is(":") && next.take(notation::kProcessTitles);
   const Token& name = next.peek();
   if (is_heading) {
     if (next.peek(1).is(": =")) ++next.at;
   } else {
     if ((!is_word(name) && !(has_noun && is_number(name))) || name.is(kInitialWords)) return std::nullopt;
-    label.name =
-        is_number(name) ? static_cast<char>(ascii_lower(noun.text[0]) - 'a' + 'A') + name.text : name.text;
+    label.name = short_name(noun, name);
     label.is_plain = is_number(name) || is_letter_and_number(name) ||
                      (name.text.size() == 1 && (has_noun || name.text[0] < 'a'));
     ++next.at;

@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "notation/tokens.h"
+#include "notation/vocabulary.h"
 
 namespace paxoscope::solve::history {
 
@@ -18,6 +19,7 @@ struct OperationPhrase {
   std::string variable = {};  ///< Empty for the unnamed register.
   std::string value = {};     ///< Empty if it is missing.
   std::string process = {};   ///< "1" in "W1(x)a", and "P1" in "P1.write(x,1)".
+  bool is_append = false;     ///< A write that adds its value to the end of the variable's.
 };
 
 /// Times are counted in millionths.
@@ -52,11 +54,13 @@ bool is_verb(const notation::Token& token);
 bool is_separator(const notation::Token& token);
 /// Returns whether `value` is NIL or one of its synonyms.
 bool is_nil(const std::string& value);
+/// Returns whether a read's result says that the key does not exist, as "KeyNotFound" does.
+bool is_missing_key(const std::string& value);
+/// Returns "C1" for "Client 1", and "A" for "Client A".
+std::string short_name(const notation::Token& title, const notation::Token& name);
 /// Returns the digits at the end of `name`.
 std::string_view number_in(std::string_view name);
 
-inline constexpr std::string_view kProcessNouns =
-    "process processor client thread node replica site user server machine cpu core";
 inline constexpr std::string_view kInitialWords =
     "initial initially init initialized initialised initialize originally";
 

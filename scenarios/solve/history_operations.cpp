@@ -89,7 +89,8 @@ uint32_t intern(std::vector<std::string>& names, const std::string& name) {
 }
 
 std::string History::label(size_t operation) const {
-  const auto& [is_write, style, variable, value, process] = operations[operation].phrase;
+  const auto& [is_write, style, variable, value, process, is_append] = operations[operation].phrase;
+  if (is_append) return concat("append(", variable, variable.empty() ? "" : ",", value, ")");
   if (variable.empty()) return is_write ? concat("write(", value, ")") : concat("read()=", value);
   if (style == Style::compact && is_ascii_digit(value[0]))
     return concat(is_write ? "W" : "R", variable, value);
@@ -110,6 +111,11 @@ bool History::have_same_value(size_t a, size_t b) const {
   const Operation &first = operations[a], &second = operations[b];
   return first.variable == second.variable &&
          (first.phrase.value == second.phrase.value || (first.has_initial_value && second.has_initial_value));
+}
+
+bool History::has_appends() const {
+  return std::any_of(operations.begin(), operations.end(),
+                     [](const Operation& one) { return one.phrase.is_append; });
 }
 
 void History::warn(std::string_view text) {
@@ -178,6 +184,36 @@ Result<void> order_operations(History& history, bool is_table) {
     }
   }
   return {};
+}
+
+std::vector<std::string> plain_lines(const History& history) {
+  // A word may look like the beginning of an operation.
+  const auto in_quotes_if_needed = [](const std::string& value) {
+    const notation::Line line = notation::tokenize(value).at(0);
+    Cursor cursor{&line};
+    return take_value(cursor, true) == value ? value : concat("\"", value, "\"");
+  };
+  std::vector<std::string> lines;
+  for (size_t i = 0; i < history.variables.size(); ++i)
+    lines.push_back(concat("initially ", history.variables[i].empty() ? "value" : history.variables[i], " = ",
+                           in_quotes_if_needed(history.initial_values[i])));
+  std::sort(lines.begin(), lines.end());
+  for (size_t i = 0; i < history.operations.size(); ++i) {
+    const Operation& operation = history.operations[i];
+    const OperationPhrase& phrase = operation.phrase;
+    const std::string value = in_quotes_if_needed(
+        operation.has_initial_value ? history.initial_values[operation.variable] : phrase.value);
+    if (i == 0 || history.operations[i - 1].process != operation.process)
+      lines.push_back(history.processes[operation.process] + ":");
+    const std::string variable = phrase.variable.empty() ? "" : in_quotes_if_needed(phrase.variable);
+    lines.back() += phrase.is_write ? concat(phrase.is_append ? " append(" : " write(", variable,
+                                             variable.empty() ? "" : ",", value, ")")
+                                    : concat(" read(", variable, ")=", value);
+    const uint64_t scale = history.timing == Timing::drawn ? kTimeUnit : 1;
+    if (history.timing != Timing::none)
+      lines.back() += concat(" ", time_text(operation.start * scale), "-", time_text(operation.end * scale));
+  }
+  return lines;
 }
 
 Diagram draw_history(const History& history) {

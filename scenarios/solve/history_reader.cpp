@@ -1,10 +1,12 @@
 #include "scenarios/solve/history_reader.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/ascii.h"
 #include "base/text.h"
 #include "base/words.h"
+#include "notation/titled_names.h"
 
 namespace paxoscope::solve::history {
 namespace {
@@ -48,7 +50,7 @@ void name_numbered_processes(std::vector<Line>& lines) {
     for (const notation::Token& token : line.tokens) is_heading = is_heading || token.is(kOperationNouns);
     for (size_t at = 0; at < line.tokens.size(); ++at) {
       notation::Token& token = line.tokens[at];
-      if (is_heading ? !token.is(kProcessNouns) : initial == 0 || !is_number(token)) continue;
+      if (is_heading ? !token.is(notation::kProcessTitles) : initial == 0 || !is_number(token)) continue;
       const uint32_t cell = cell_of(line, at);
       const bool begins_cell = at == 0 || cell_of(line, at - 1) != cell;
       const notation::Token& next = line[at + 1];
@@ -81,6 +83,11 @@ class LineReader {
     if (read_table_heading(line)) return {};
     Cursor cursor{&line};
     const std::optional<uint32_t> number = take_line_number(cursor);
+    // "Question: P2: R(x)1" asks whether that can happen, unless it introduces the whole history.
+    if (!history.operations.empty() && line[0].is(notation::kQuestionLabels) &&
+        begins_operations(cursor, false))
+      return line.refuse(
+          "this could be a question or a part of the history; remove its label, or put # before it");
     if (!begins_operations(cursor, true) || is_legend({&line, 0, line.tokens.size()})) {
       for (cursor.at = 0; !cursor.done(); ++cursor.at) {
         Cursor next = cursor;
@@ -102,6 +109,11 @@ class LineReader {
     Result<void> result = read_operations(cursor);
     previous_count_ = history.operations.size() - first;
     return result;
+  }
+
+  /// Reports the latest label, unless an operation has taken it as its process.
+  void skip_unused_label() {
+    add_skipped(history.skipped, unused_label_.line, std::exchange(unused_label_.text, {}));
   }
 
  private:
@@ -237,6 +249,8 @@ class LineReader {
                                     "'s operations; remove one of the two names"));
         if (owner_is_unused_ || label->name.empty()) begin_section();
         follows_unused_name_ = owner_is_unused_ && !owner_.empty();
+        skip_unused_label();
+        unused_label_ = {line.number, line.text(at, next.at)};
         owner_ = label->name;
         label_initial_ = owner_.empty() ? ' ' : owner_[0];
         owner_is_unused_ = has_label = true;
@@ -310,9 +324,10 @@ class LineReader {
     }
     if (name.empty())
       return line.refuse(concat(typed, " has no process; put its name first, as in P1: W(x)1"));
+    if (name == owner_) unused_label_.text.clear();
     if (has_unnamed_rows_ && !is_unnamed_row) {
       // The names that were made up must not collide with the typed ones below them.
-      for (std::string& made_up : history.processes) made_up.replace(0, 1, "Row ");
+      for (std::string& made_up : history.processes) made_up.replace(0, 1, "Row");
       if (earlier_processes_ > 0) returning_process_ = "a timeline";
       has_unnamed_rows_ = false;
     }
@@ -333,6 +348,7 @@ class LineReader {
   }
 
   std::string owner_;  ///< The latest label, for as long as it applies.
+  notation::SkippedText unused_label_;
   char label_initial_ = ' ';
   size_t owner_count_ = 0;  ///< The operations since that label.
   bool owner_is_unused_ = false;
@@ -354,10 +370,12 @@ class LineReader {
 
 Result<History> read_history(std::string_view text) {
   std::vector<Line> lines = notation::tokenize(text);
+  separate_titled_names(lines, short_name);
   name_numbered_processes(lines);
   LineReader reader;
   for (const Line& line : lines)
     if (const Result<void> read = reader.read(line); !read) return tl::unexpected<Error>(read.error());
+  reader.skip_unused_label();
   History& history = reader.history;
   Result<void> result = resolve_variables(history);
   if (result) result = read_remarks(reader.remarks, history);

@@ -1,4 +1,4 @@
-// A typed history of reads and writes, and the stages that read it.
+// A typed history of reads, writes and appends, and the stages that read it.
 #pragma once
 
 #include "scenarios/solve/history_notation.h"
@@ -41,6 +41,7 @@ struct History {
   std::vector<Operation> operations = {};        ///< By process, and then in program order.
   Timing timing = Timing::none;
   std::string warning = {};
+  std::vector<notation::SkippedText> skipped = {};
 
   /// Returns "write(x,1)" or "W(x)1".
   [[nodiscard]] std::string label(size_t operation) const;
@@ -49,6 +50,7 @@ struct History {
   /// Returns "x", or "the register" if it has no name.
   [[nodiscard]] std::string variable_name(size_t variable) const;
   [[nodiscard]] bool have_same_value(size_t a, size_t b) const;
+  [[nodiscard]] bool has_appends() const;
   void warn(std::string_view text);
 };
 
@@ -73,6 +75,8 @@ Result<void> read_remarks(const std::vector<Remark>& remarks, History& history);
 /// Says why the tokens from `at` on are not an operation.
 tl::unexpected<Error> refuse_phrase(const notation::Line& line, size_t at);
 
+/// Returns Solution::plain.
+std::vector<std::string> plain_lines(const History& history);
 Diagram draw_history(const History& history);
 
 /// Returns the position of `name`, which it appends if it is new.

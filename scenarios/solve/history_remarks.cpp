@@ -1,5 +1,7 @@
 // Reads the sentences around a history. They may set initial values; the rest is refused if it looks
 // like an operation, and otherwise skipped with a warning.
+#include <algorithm>
+
 #include "base/ascii.h"
 #include "base/text.h"
 #include "scenarios/solve/history_reader.h"
@@ -10,7 +12,14 @@ namespace {
 using notation::Line;
 using notation::Token;
 
-constexpr size_t kMaxListedLines = 6;
+/// The words of a sentence about initial values, besides its variables and values.
+constexpr std::string_view kInitialValueWords =
+    "start starts starting begin begins beginning default outset assume assumption let suppose that a an the "
+    "and all "
+    "both each every variable variables register registers value values memory location locations key keys "
+    "item items "
+    "object objects everything shared is are at to of with as be hold holds contain contains equal equals "
+    "has have set";
 
 bool contains(const Remark& remark, std::string_view words) {
   for (size_t at = remark.first; at < remark.last; ++at)
@@ -65,6 +74,7 @@ Result<bool> read_initial_values(const Remark& sentence, History& history, std::
                          contains(sentence,
                                   "variable variables register registers value values memory location "
                                   "locations key keys item items object objects everything");
+  std::string other_words;
   std::vector<std::string> subjects, values;
   for (const Operation& operation : history.operations) intern(values, operation.phrase.value);
   bool has_set = false, has_set_other_than_zero = false, is_unclear = false, has_loose_number = false;
@@ -91,6 +101,9 @@ Result<bool> read_initial_values(const Remark& sentence, History& history, std::
         subjects.push_back(token.text);
       has_loose_number = has_loose_number || (is_number(token) && cursor.at > sentence.first + 1);
       is_unclear = is_unclear || (is_number(token) && has_set && before.is("and , or"));
+      if (token.kind != notation::TokenKind::mark && !is_among(history.variables, token.text) &&
+          !token.is(kInitialValueWords) && !token.is(kInitialWords))
+        append_item(other_words, " ", token.text);
       ++cursor.at;
       continue;
     }
@@ -100,6 +113,7 @@ Result<bool> read_initial_values(const Remark& sentence, History& history, std::
       common_value = value;
     } else if (subjects.empty()) {
       is_unclear = is_unclear || is_explicit;
+      append_item(other_words, " ", value);
       continue;
     }
     for (size_t i = 0; i < history.variables.size(); ++i) {
@@ -116,9 +130,11 @@ Result<bool> read_initial_values(const Remark& sentence, History& history, std::
   for (const std::string& subject : subjects)
     is_unclear = is_unclear ||
                  (is_among(history.variables, subject) && (has_set ? has_set_other_than_zero : is_explicit));
+  is_unclear = is_unclear || (has_set && contains(sentence, "not never no except unless ?"));
   if (is_unclear || (is_explicit && !has_set && has_loose_number))
     return line.refuse(
         "the initial values are unclear; type them like x starts at 5, or initially x = y = 0");
+  if (has_set) add_skipped(history.skipped, line.number, other_words);
   return has_set;
 }
 
@@ -159,9 +175,30 @@ Result<void> check_sentence(const Remark& sentence, const History& history, bool
   return {};
 }
 
-/// A variable starts at 0 unless the text says otherwise or reads NIL from it.
-void settle_initial_value(History& history, size_t variable) {
+/// A variable starts at 0 unless the text says otherwise, reads NIL from it, finds it missing or appends to
+/// it.
+Result<void> settle_initial_value(History& history, size_t variable) {
   std::string& initial = history.initial_values[variable];
+  const auto is_written = [&](const std::string& value) {
+    return value == initial ||
+           std::any_of(history.operations.begin(), history.operations.end(), [&](const Operation& other) {
+             return other.variable == variable && other.phrase.is_write && other.phrase.value == value;
+           });
+  };
+  for (Operation& operation : history.operations) {
+    if (operation.variable != variable) continue;
+    std::string& value = operation.phrase.value;
+    const bool may_be_empty = initial.empty() || is_nil(initial);
+    if (is_missing_key(value) && !is_written(value) && may_be_empty) value = "NIL";
+    if (notation::is_listed(value, notation::kOutcomeWords) && !is_written(value))
+      return Line{operation.line}.refuse(
+          concat(quote(value), " is not a value; leave out a read that has no result"));
+    if (!operation.phrase.is_append) continue;
+    if (!may_be_empty)
+      return Line{operation.line}.refuse(concat("an append needs ", history.variable_name(variable),
+                                                " to start empty; write its first value as an operation"));
+    if (initial.empty()) initial = "NIL";
+  }
   std::string nil;
   bool writes_zero = false, reads_zero = false;
   for (const Operation& operation : history.operations) {
@@ -178,6 +215,7 @@ void settle_initial_value(History& history, size_t variable) {
     if (operation.variable == variable)
       operation.has_initial_value = value == initial || is_nil(value) || (zero_is_initial && value == "0");
   }
+  return {};
 }
 
 }  // namespace
@@ -192,9 +230,8 @@ bool is_legend(const Remark& remark) {
 tl::unexpected<Error> refuse_phrase(const Line& line, size_t at) {
   const size_t name = line[at + 1].is(".") ? at + 2 : at;
   const std::string typed = quote(line.text(at));
-  if (line[name].is(
-          "enq deq enqueue dequeue push pop cas append add remove inc increment lock unlock acq rel"))
-    return line.refuse(concat(typed, " is not supported; a history can have only reads and writes"));
+  if (line[name].is("enq deq enqueue dequeue push pop cas add remove inc increment lock unlock acq rel"))
+    return line.refuse(concat(typed, " is not supported; a history can have only reads, writes and appends"));
   if (is_word(line[at]) && line[at + 1].is("="))
     return line.refuse(concat(typed, " could be a read or a write; type it like R(x)1 or W(x)1"));
   return line.refuse(concat(typed,
@@ -205,7 +242,6 @@ tl::unexpected<Error> refuse_phrase(const Line& line, size_t at) {
 Result<void> read_remarks(const std::vector<Remark>& remarks, History& history) {
   history.initial_values.resize(history.variables.size());
   std::string common_value;
-  std::vector<uint32_t> skipped;
   for (const Remark& remark : remarks) {
     const Line& line = *remark.line;
     for (Remark sentence{&line, remark.first, remark.first}; sentence.last < remark.last;) {
@@ -222,20 +258,17 @@ Result<void> read_remarks(const std::vector<Remark>& remarks, History& history) 
         if (!explains_notation) return checked;
         history.warn("the operations in a sentence that explains the notation are skipped");
       }
-      for (; sentence.first < sentence.last; ++sentence.first)
-        if (!*sets_values && line[sentence.first].kind != notation::TokenKind::mark &&
-            (skipped.empty() || skipped.back() != line.number))
-          skipped.push_back(line.number);
+      bool has_text = false;
+      for (size_t at = sentence.first; at < sentence.last; ++at)
+        has_text = has_text || line[at].kind != notation::TokenKind::mark;
+      if (has_text && !*sets_values)
+        add_skipped(history.skipped, line.number, line.text(sentence.first, sentence.last));
+      sentence.first = sentence.last;
     }
   }
-  std::string lines;
-  for (const uint32_t number : skipped) append_item(lines, ", ", number);
-  if (skipped.size() > kMaxListedLines) lines = concat(skipped[0], " to ", skipped.back());
-  if (!skipped.empty())
-    history.warn(concat("other text on line", skipped.size() > 1 ? "s " : " ", lines, " was skipped"));
   for (size_t i = 0; i < history.variables.size(); ++i) {
     if (history.initial_values[i].empty()) history.initial_values[i] = common_value;
-    settle_initial_value(history, i);
+    if (Result<void> settled = settle_initial_value(history, i); !settled) return settled;
   }
   return {};
 }

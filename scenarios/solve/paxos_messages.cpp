@@ -1,7 +1,6 @@
 #include "scenarios/solve/paxos_messages.h"
 
 #include <algorithm>
-#include <tuple>
 #include <utility>
 
 #include "base/ascii.h"
@@ -91,9 +90,6 @@ class MessageReader {
     if (logs.empty()) return lines[0].refuse("name the acceptors on a line such as 'acceptors: K, L, M'");
     for (const Line* line : other_lines_)
       if (const Result<void> skipped = skip(*line); !skipped) return tl::unexpected<Error>(skipped.error());
-    std::sort(read_.reading.skipped.begin(), read_.reading.skipped.end(), [](const auto& a, const auto& b) {
-      return std::tie(a.line, a.text) < std::tie(b.line, b.text);
-    });
     log_syntax::assign_letters(logs);
     for (PaxosMessage& message : read_.messages) {
       if (!has_owners_) message.ballot /= 10;
@@ -110,7 +106,7 @@ class MessageReader {
  private:
   Result<void> read_line(const Line& line) {
     if (line.is_question()) {
-      read_.reading.skipped.push_back({line.number, line.text()});
+      add_skipped(read_.reading.skipped, line.number, line.text());
       return {};
     }
     if (line[0].is("acceptors") && line[1].is(": = are")) return read_acceptors(line);
@@ -132,7 +128,7 @@ class MessageReader {
         if (Result<void> read = read_request(line, phrase); !read) return read;
         continue;
       }
-      read_.reading.skipped.push_back({line.number, line.text(first, cursor.at)});
+      add_skipped(read_.reading.skipped, line.number, line.text(first, cursor.at));
       has_replies_ = true;
     }
     return {};
@@ -239,7 +235,7 @@ class MessageReader {
                                   " is not understood; write 'acceptors: K, L, M' or 'K is down', ",
                                   "or put # before a comment"));
     }
-    read_.reading.skipped.push_back({line.number, line.text()});
+    add_skipped(read_.reading.skipped, line.number, line.text());
     return {};
   }
 

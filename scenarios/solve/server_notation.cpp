@@ -73,10 +73,11 @@ std::vector<std::string> plain_lines(const TypedServers& typed) {
     has_falling_pair |= log.terms.size() == 2 && log.terms[0] > log.terms[1];
   }
   if (typed.reading.first_index > 1) {
-    lines.emplace_back("index");
+    std::string indexes;
     for (size_t index = typed.reading.first_index;
          index <= std::max<size_t>(longest, typed.reading.first_index); ++index)
-      lines[0] += concat(" ", index);
+      append_item(indexes, ", ", index);
+    lines.push_back("index: " + indexes);
   }
   for (size_t position = 0; position < typed.logs().size(); ++position) {
     const InitialLog& log = typed.logs()[position];

@@ -113,7 +113,7 @@ enum class Topic : uint8_t {
 struct Answer {
   Topic topic = Topic::occurs;
   std::string question = {};  ///< "Who can win an election?"
-  /// For the topics happened_before and cut: the items that the question is about.
+  /// For the topics happened_before, cut and event_order: the items that the question is about.
   std::vector<uint32_t> subjects = {};
 
   // The rest is filled only at Depth::answers.

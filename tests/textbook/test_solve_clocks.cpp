@@ -43,7 +43,9 @@ std::string reading_of(const std::string& text) {
   std::string messages;
   for (const DiagramArrow& arrow : diagram.messages)
     append_item(messages, " ", diagram.items[arrow.from].label, ">", diagram.items[arrow.to].label);
-  return reading + messages + (solution->warning.empty() ? "" : " [" + solution->warning + "]");
+  std::string warning = solution->warning;
+  if (!solution->skipped.empty()) append_item(warning, "; ", describe_skipped(solution->skipped));
+  return reading + messages + (warning.empty() ? "" : " [" + warning + "]");
 }
 
 /// Returns each question about `topic` with its verdict; or the error.

@@ -121,7 +121,7 @@ TEST_CASE("solve history: times in each notation") {
                   "C1: <-Wx1-><-Wx2->\nC2:   [-R(x)=2--]"});
   check_readings("A Wx=1 5-9, B Rx=0 10-14", {"A: --|Wx1|------>\nB: -------|Rx0|"});
   check_readings("A Wx=1, B Rx=0", {"|A|Wx1|-|\n|B|-|Rx0|"});
-  check_readings("Row 1 Wx=1 0-6, C1 Rx=1 4-10", {"|-Wx1-|\nC1: |-Rx1-|"});
+  check_readings("Row1 Wx=1 0-6, C1 Rx=1 4-10", {"|-Wx1-|\nC1: |-Rx1-|"});
 }
 
 TEST_CASE("solve history: initial values") {
@@ -223,14 +223,14 @@ TEST_CASE("solve history: a refusal names the line and the cause") {
   }
 }
 
-TEST_CASE("solve history: the warning names the lines with skipped text") {
+TEST_CASE("solve history: the lines with skipped text are reported") {
   for (const auto& [text, expected] :
        Cases{{"x starts at 2.\nA: W(x)1 # a remark\n------\nB: R(x)1", ""},
              {"A: W(x)1\nB finds nothing there", "other text on line 2 was skipped"},
              {"Initially x = 2. Is it causal?\nA: W(x)1. Then it stops.\nx -> 0",
               "other text on lines 1, 2, 3 was skipped"}}) {
     const std::string typed(text);
-    CHECK_MESSAGE(solved(typed).value().warning == expected, typed);
+    CHECK_MESSAGE(describe_skipped(solved(typed).value().skipped) == expected, typed);
   }
 }
 

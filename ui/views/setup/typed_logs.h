@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "notation/log_reader.h"
 #include "replica/protocol_info.h"
 #include "scenarios/file/setup_edit.h"
 #include "ui/views/setup/fields.h"

@@ -1,0 +1,78 @@
+// Reads a question that gives vector timestamps, such as "f: (2,7,1)", instead of an execution.
+#include <algorithm>
+#include <functional>
+
+#include "base/quantity.h"
+#include "base/text.h"
+#include "scenarios/solve/clock_execution.h"
+
+namespace paxoscope::solve::clocks {
+namespace {
+
+constexpr const char* kVectorForm = "give each timestamp a line, as in 'f: [2,7,1]'";
+
+/// Returns the name before the vector at `at`: the f of "f: [1,0]", "f [1,0]" or "V(f) = [1,0]". It erases
+/// the name's words.
+std::string take_name_before(Statement& statement, size_t& at) {
+  const size_t colon = at - (statement.is(at - 1, kAssignment) ? 1 : 0);
+  const bool is_call = statement.matches({kAnyName, kOpen, kAnyName, kClose}, colon - 4);
+  if (!is_call && !statement.is(colon - 1, colon < at && !statement.is_question ? kAnyName : kName))
+    return {};
+  std::string name = statement.words[colon - (is_call ? 2 : 1)].text;
+  for (const size_t first = colon - (is_call ? 4 : 1); at > first;) statement.erase(--at);
+  return name;
+}
+
+Result<void> read_vectors(Statement& statement, Execution& execution) {
+  std::vector<Event>& events = execution.events;
+  const size_t before = events.size();
+  size_t named = 0;
+  statement.drop(kEventNoun | kHas | kCondition);
+  for (size_t at = 0; (at = statement.find(kVector, at)) < statement.size(); statement.erase(at)) {
+    Event event{.name = take_name_before(statement, at), .line = statement.line};
+    event.clock.counters = statement.words[at].numbers;
+    named += event.name.empty() ? 0 : 1;
+    if (event.name.empty()) event.name = concat("v", events.size() + 1);
+    if (!events.empty() && events[0].clock.counters.size() != event.clock.counters.size())
+      return refuse(statement.line, concat(vector_text(event.clock), " has ",
+                                           quantity(event.clock.counters.size(), "component"), ", but ",
+                                           vector_text(events[0].clock), " has ",
+                                           events[0].clock.counters.size(), "; give all the same length"));
+    if (Result<void> added = execution.add_event(std::move(event)); !added) return added;
+  }
+  const size_t count = events.size() - before;
+  const bool compares = statement.is_question || statement.has(kCompare) || statement.mentions("vs versus");
+  const Kinds allowed = compares ? ~(kName | kNumber | kStart | kCut | kVerb) : kSeparator | kOpen | kClose;
+  if ((named != 0 && named != count) || statement.has(~allowed) ||
+      (!compares && statement.has(kOpen) != statement.has(kClose)))
+    return refuse(statement.line, concat("cannot read ", quote(statement.text), "; ", kVectorForm));
+  if (compares && count == 2 && execution.compared.size() < size_t{2} * kMaxQuestions)
+    execution.compared.insert(execution.compared.end(),
+                              {static_cast<uint32_t>(before), static_cast<uint32_t>(before + 1)});
+  execution.skip_unknown_words(statement);
+  statement.words.clear();
+  return {};
+}
+
+}  // namespace
+
+Result<void> read_given_vectors(std::vector<Statement>& statements, Execution& execution) {
+  execution.has_given_vectors = true;
+  execution.processes = {{.name = "", .start = {0, {0}}}};
+  for (Statement& statement : statements)
+    if (Result<void> read = statement.has(kVector) ? read_vectors(statement, execution) : Result<void>();
+        !read)
+      return read;
+  std::vector<Event>& events = execution.events;
+  if (events.size() < 2) return refuse(events[0].line, concat("there is only one timestamp; ", kVectorForm));
+  for (Event& later : events)
+    for (uint32_t at = 0; at < events.size(); ++at) {
+      const std::vector<uint32_t>&a = events[at].clock.counters, &b = later.clock.counters;
+      if (a != b && std::equal(a.begin(), a.end(), b.begin(), std::less_equal()))
+        later.past |= uint64_t{1} << at;
+    }
+  execution.asks_for_concurrent_pairs = true;
+  return {};
+}
+
+}  // namespace paxoscope::solve::clocks

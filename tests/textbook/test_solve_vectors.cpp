@@ -1,0 +1,112 @@
+// Given vector timestamps, concurrent pairs, and possible orders of events.
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <numeric>
+#include <set>
+
+#include "base/rng.h"
+#include "tests/effort.h"
+#include "tests/textbook/typed_question.h"
+
+namespace paxoscope::test::solve_vectors_test {
+
+using typed_question::solved;
+using typed_question::understood;
+using typed_question::verdicts;
+constexpr solve::QuestionKind kClocks = solve::QuestionKind::clocks;
+
+TEST_CASE("solve clocks: given vectors are compared, or refused with the reason") {
+  const solve::Solution solution =
+      solved({kClocks, "f: (2,7,1)\ng: (3,8,4)\nh: (2,8,6)\ncompare h g\norder g f"}).value();
+  CHECK(verdicts(solution) == "No: they are concurrent; (g, h); No");
+  CHECK(solution.answers[0].reason.ends_with(
+      "h [2,8,6] is ahead in component 3, and g [3,8,4] in component 1."));
+  CHECK(verdicts(solved({kClocks, "Is [1,2] < [1,2]?"}).value()) == "No: they are the same event; None");
+  CHECK(understood(kClocks, "f: (1,0)\ng: (1,0,0)").starts_with("line 2: [1,0,0] has 3 components"));
+  CHECK(understood(kClocks, "f: (1,0)\ng: (1,1)\nf -> g").starts_with("line 3: cannot read"));
+  CHECK(understood(kClocks, "P1: (1,0) (2,0)").starts_with("line 1: cannot read"));
+  CHECK(understood(kClocks, "f: (1,0)").starts_with("line 1: there is only one timestamp"));
+}
+
+/// Events 0 to 5, each with the events that directly precede it.
+struct Graph {
+  std::vector<std::set<size_t>> causes;
+
+  /// Returns every order in which the events can be carried out.
+  [[nodiscard]] std::set<std::vector<size_t>> schedules() const {
+    std::set<std::vector<size_t>> all;
+    std::vector<size_t> order(causes.size());
+    std::iota(order.begin(), order.end(), 0);
+    do {
+      std::set<size_t> done;
+      for (const size_t event : order)
+        if (std::includes(done.begin(), done.end(), causes[event].begin(), causes[event].end()))
+          done.insert(event);
+      if (done.size() == order.size()) all.insert(order);
+    } while (std::next_permutation(order.begin(), order.end()));
+    return all;
+  }
+};
+
+TEST_CASE("solve clocks: concurrent pairs and orders agree with a search of all schedules") {
+  constexpr size_t kEvents = 6;
+  Rng rng(94);
+  size_t counts[2] = {};
+  for (uint64_t round = effort(5'000, 200, 40); round > 0; --round) {
+    Graph graph;
+    std::string rows[3] = {"P1:", "P2:", "P3:"}, messages, question = "concurrent pairs\norder";
+    std::vector<uint64_t> process_of;
+    for (size_t event = 0; event < kEvents; ++event) {
+      std::set<size_t>& causes = graph.causes.emplace_back();
+      const uint64_t process = process_of.emplace_back(rng.below(3)), sender = rng.below(event + 1);
+      rows[process] += concat(" e", event);
+      for (size_t earlier = 0; earlier < event; ++earlier)
+        if (process_of[earlier] == process) causes.insert(earlier);
+      if (process_of[sender] == process) continue;
+      causes.insert(sender);
+      messages += concat("e", sender, " -> e", event, "\n");
+    }
+    std::vector<size_t> asked = {0, 1, 2, 3, 4, 5};
+    for (uint64_t swaps = rng.below(3); swaps > 0; --swaps)
+      std::swap(asked[rng.below(kEvents)], asked[rng.below(kEvents)]);
+    asked.resize(2 + rng.below(kEvents - 1));
+    for (const size_t event : asked) question += concat(" e", event);
+
+    std::set<std::pair<size_t, size_t>> precedes;  // In some schedule.
+    bool is_possible = false;
+    for (std::vector<size_t> schedule : graph.schedules()) {
+      for (size_t later = 0; later < kEvents; ++later)
+        for (size_t earlier = 0; earlier < later; ++earlier)
+          precedes.emplace(schedule[earlier], schedule[later]);
+      std::erase_if(schedule,
+                    [&](size_t event) { return std::count(asked.begin(), asked.end(), event) == 0; });
+      is_possible |= schedule == asked;
+    }
+    ++counts[is_possible ? 1 : 0];
+
+    const std::string text = concat(rows[0], "\n", rows[1], "\n", rows[2], "\n", messages, question);
+    const solve::Solution execution = solved({kClocks, text}).value();
+    std::string vectors;
+    for (size_t item = 0; item < kEvents; ++item)
+      vectors += concat(execution.diagram.items[item].label, ": ",
+                        execution.answers[0].evidence.timestamps[item].vector, "\n");
+    INFO(text);
+    for (const solve::Solution& solution : {execution, solved({kClocks, vectors + question}).value()}) {
+      CHECK(solution.answers.back().verdict == (is_possible ? "Yes" : "No"));
+      const solve::Answer& pairs = solution.answers[solution.answers.size() - 2];
+      std::string listed = pairs.verdict;
+      for (const std::string& line : pairs.details) listed += line;
+      for (const auto& pair : precedes) {
+        const auto is_listed = [&](size_t a, size_t b) {
+          return listed.find(concat("(e", a, ", e", b, ")")) != std::string::npos;
+        };
+        CHECK((is_listed(pair.first, pair.second) != is_listed(pair.second, pair.first)) ==
+              precedes.contains({pair.second, pair.first}));
+      }
+    }
+  }
+  CHECK(std::min(counts[0], counts[1]) > 5);
+}
+
+}  // namespace paxoscope::test::solve_vectors_test
