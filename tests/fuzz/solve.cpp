@@ -87,6 +87,9 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   require(asked->diagram.items.size() == answered->diagram.items.size() &&
           asked->answers.size() == answered->answers.size());
   check_line(asked->understood + asked->warning);
+  require(!asked->plain.empty() && asked->plain == answered->plain);
+  for (const std::string& line : asked->plain) check_line(line);
+  for (const notation::SkippedText& skipped : asked->skipped) check_line(skipped.text);
   check_diagram(asked->diagram);
   check_diagram(answered->diagram);
   for (size_t i = 0; i < asked->answers.size(); ++i) {

@@ -52,6 +52,15 @@ class Solve(unittest.TestCase):
         self.assertIn("  A: 1 - 1\n", text)
         self.assertIn("Who can win an election? Any server", text)
 
+    def test_what_was_understood_and_skipped_is_printed(self):
+        text = "A, B: 1 2\nWho can win?\n"
+        lines = paxoscope("solve", "logs", "-", text=text).stdout.splitlines()
+        self.assertEqual(lines[1:4], ["  A: 1 2", "  B: 1 2", "Skipped on line 2: Who can win?"])
+        solution = json.loads(paxoscope("solve", "logs", "-", "--json", text=text).stdout)
+        self.assertEqual(solution["plain"], ["A: 1 2", "B: 1 2"])
+        self.assertEqual(solution["skipped"], [{"line": 2, "text": "Who can win?"}])
+        self.assertEqual(solution["warning"], "other text on line 2 was skipped")
+
     def test_files_from_windows_are_read(self):
         expected = solve_file(LOGS.encode()).stdout
         for encoding in ("utf-8-sig", "utf-16"):

@@ -54,6 +54,15 @@ TEST_CASE("solve: answers start hidden, and editing hides them again") {
   CHECK(shown.value("S2") == "1 (index 1), 1 (index 2)");
 }
 
+TEST_CASE("solve: skipped text is listed, and a reading that differs from the text is shown") {
+  Solving shown;
+  CHECK(shown.find("Understood as") == nullptr);
+  shown.enter("A, B: 1 2\nC: 1\nWho can win?");
+  CHECK(shown.value("Understood as") == "A: 1 2; B: 1 2; C: 1");
+  CHECK(shown.find("Skipped on line 3: Who can win?") != nullptr);
+  CHECK(layout_faults_of(shown) == "");
+}
+
 TEST_CASE("solve: an error names its line, and an example does not destroy the user's text") {
   Solving shown;
   shown.enter("S1: 1\nS2: 1 what");

@@ -69,7 +69,7 @@ void describe_mark(CLI::App& command, MarkArguments& to) {
 }
 
 void describe_solve(CLI::App& command, SolveArguments& to) {
-  command.add_option("KIND", to.kind, "What the file holds: logs, paxos (the acceptors' states), history or clocks.")->required();
+  command.add_option("KIND", to.kind, "What the file holds: logs, paxos (states or messages), history or clocks.")->required();
   command.add_option("FILE", to.file, "The question as text, or '-' for standard input.")->required();
   command.add_option("--protocol", to.protocol, "For logs: raft, omnipaxos, multipaxos or vr. Default: raft.");
   command.add_flag("--json", to.json, kJsonHelp);

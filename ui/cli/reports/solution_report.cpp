@@ -52,20 +52,6 @@ std::string item_name(const Diagram& diagram, uint32_t position) {
   return concat(diagram.rows[item.row].name, ": ", item.label);
 }
 
-void print_rows(const Diagram& diagram, solve::QuestionKind kind) {
-  for (uint32_t row = 0; row < diagram.rows.size(); ++row) {
-    std::string line = concat("  ", diagram.rows[row].name, ":");
-    uint32_t column = 0;
-    for (const solve::DiagramItem& item : diagram.items) {
-      if (item.row != row) continue;
-      while (kind == solve::QuestionKind::logs && column++ < item.begin) line += " -";
-      if (kind == solve::QuestionKind::paxos) line += concat(" ", diagram.axis[item.begin]);
-      line += concat(" ", item.label);
-    }
-    say(line, diagram.rows[row].is_down ? " (down)" : "");
-  }
-}
-
 void print_evidence(const Diagram& diagram, const solve::Answer& answer) {
   const Evidence& evidence = answer.evidence;
   if (!evidence.notes_title.empty()) say("  ", evidence.notes_title, ":");
@@ -138,7 +124,9 @@ Json evidence_json(const Evidence& evidence) {
 
 void print_solution(const solve::Question& question, const solve::Solution& solution) {
   say("Understood: ", solution.understood);
-  solution_report::print_rows(solution.diagram, question.kind);
+  for (const std::string& line : solution.plain) say("  ", line);
+  for (const notation::SkippedText& skipped : solution.skipped)
+    say("Skipped on line ", skipped.line, ": ", skipped.text);
   if (!solution.warning.empty()) say("Warning: ", solution.warning, ".");
   bool has_links = false;
   for (const solve::Answer& answer : solution.answers) {
@@ -177,9 +165,17 @@ Json solution_json(const solve::Question& question, const solve::Solution& solut
                        {"evidence", evidence_json(answer.evidence)},
                        {"runs", runs}});
   }
+  Json skipped = Json::array();
+  for (const notation::SkippedText& text : solution.skipped)
+    skipped.push_back({{"line", text.line}, {"text", text.text}});
+  // A script for 0.3.0 learns of skipped text only from the warning.
+  std::string warning = solution.warning;
+  if (!skipped.empty()) append_item(warning, "; ", describe_skipped(solution.skipped));
   return {{"kind", solve::kKindNames[static_cast<size_t>(question.kind)]},
           {"understood", solution.understood},
-          {"warning", solution.warning},
+          {"plain", solution.plain},
+          {"skipped", skipped},
+          {"warning", warning},
           {"diagram", diagram_json(solution.diagram)},
           {"answers", answers}};
 }

@@ -103,6 +103,22 @@ void Form::code(std::string_view label, std::string_view content) {
   space(kFormGap);
 }
 
+void Form::listing(std::string_view label, std::span<const std::string> lines) {
+  const TextStyle style{Font::mono, 13, 19, ink.text};
+  const float indent = px(12), top = row(0).min.y;
+  std::string spoken;
+  for (const std::string& line : lines) {
+    const Rect place = row(wrapped_text(nullptr, {}, width() - indent, style, line));
+    if (visible(place))
+      wrapped_text(&canvas(), {place.min.x + indent, place.min.y}, width() - indent, style, line);
+    append_item(spoken, "; ", line);
+  }
+  const Rect box{{left_, top}, {right_, row(0).min.y}};
+  canvas().AddRectFilled(box.min, {box.min.x + px(2), box.max.y}, ink.line2);
+  context_.semantics.add(label, SemanticRole::text, label, spoken, box);
+  space(kFormGap);
+}
+
 Rect Form::place_control(float control_width) {
   const float height = px(phone() ? 44 : 32);
   ImVec2 corner{last_control_.max.x + px(kFormGap), last_control_.min.y};
@@ -148,13 +164,24 @@ bool Form::text_box(std::string_view label, std::string& value, const TextBoxOpt
                  options.lines > 1 ? font(Font::mono, 13) : font(Font::regular, 14));
 }
 
-void Form::text_area(std::string_view label, std::string& value, size_t lines, TextEditor editor) {
+void Form::text_area(std::string_view label, std::string& value, size_t lines, TextEditor editor,
+                     std::span<const uint32_t> marked_lines) {
   const float line_height = px(22);
   const Rect box = row(px(24) + line_height * static_cast<float>(lines));
   space(kFormGap);
   rounded_rect(canvas(), box, px(6), ink.bg1, context_.semantics.focused(label) ? ink.accent : ink.line2,
                px(2));
-  if (editor == TextEditor::imgui) {
+  // ImGui's editor has lines of another height, and moves its text when the box is partly out of view.
+  const bool is_imgui = editor == TextEditor::imgui;
+  const float pitch = is_imgui ? font(Font::mono, 16)->FontSize : line_height;
+  if (static_cast<size_t>(std::count(value.begin(), value.end(), '\n')) < lines &&
+      (!is_imgui || scroll_.clipped(box).min.y <= box.min.y))
+    for (const uint32_t line : marked_lines) {
+      const float top = box.min.y + px(12) + pitch * static_cast<float>(line - 1);
+      canvas().AddRectFilled({box.min.x + px(4), top + px(2)}, {box.min.x + px(8), top + pitch - px(2)},
+                             ink.accent);
+    }
+  if (is_imgui) {
     edit_in(box, label, value, {.lines = lines}, font(Font::mono, 16));
   } else if (editor == TextEditor::platform) {
     // The editor has no padding above and below, which would keep it in view when its box has scrolled away.

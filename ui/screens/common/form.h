@@ -1,6 +1,7 @@
 // A scrolling column of text and controls, laid out from top to bottom.
 #pragma once
 
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -34,6 +35,8 @@ class Form {
   void paragraph(std::string_view content, ImU32 colour = ink.body);
   /// Draws ASCII text in a monospaced font, breaking it wherever a line is full.
   void code(std::string_view label, std::string_view content);
+  /// Draws lines in a monospaced font, and wraps each at its spaces.
+  void listing(std::string_view label, std::span<const std::string> lines);
 
   /// These return true when the control is pressed. A choice shows `word`, and is named "`group`: `word`".
   bool choice(std::string_view group, std::string_view word, bool selected);
@@ -42,8 +45,10 @@ class Form {
   /// Edits `value`. Returns true when Enter is pressed in a box of one line.
   bool text_box(std::string_view label, std::string& value, const TextBoxOptions& options = {});
 
-  /// Edits the main text of a screen, in a larger font.
-  void text_area(std::string_view label, std::string& value, size_t lines, TextEditor editor);
+  /// Edits the main text of a screen, in a larger font. `marked_lines` count from 1, and get a bar in the
+  /// margin unless the text has more than `lines`, so that it can scroll.
+  void text_area(std::string_view label, std::string& value, size_t lines, TextEditor editor,
+                 std::span<const uint32_t> marked_lines);
 
   /// Scrolls to a control that the caller has drawn when it receives the keyboard focus.
   void follow_focus(std::string_view key, const Rect& rect) { scroll_.follow_focus(context_, key, rect); }

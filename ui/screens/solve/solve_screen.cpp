@@ -14,6 +14,28 @@
 #include "view/describe_text.h"
 
 namespace paxoscope::ui {
+namespace {
+
+/// Returns whether the text is already in the plain notation, apart from its spacing.
+bool is_typed_plainly(std::string text, const std::vector<std::string>& plain) {
+  std::string lines;
+  for (const std::string& line : plain) lines += line;
+  for (std::string* compared : {&text, &lines})
+    std::erase_if(*compared, [](char c) { return c == ' ' || c == '\n'; });
+  return text == lines;
+}
+
+void draw_understanding(Form& form, const std::string& text, const solve::Solution& solution) {
+  form.paragraph(concat("✓ ", solution.understood), ink.text);
+  for (const notation::SkippedText& skipped : solution.skipped)
+    form.paragraph(concat("Skipped on line ", skipped.line, ": ", skipped.text), ink.accent);
+  if (!solution.warning.empty()) form.paragraph(concat(capital(solution.warning), "."), ink.accent);
+  if (is_typed_plainly(text, solution.plain)) return;
+  form.paragraph("The answers are about this reading:", ink.text2);
+  form.listing("Understood as", solution.plain);
+}
+
+}  // namespace
 
 void SolveScreen::replace_question(std::string text, std::string protocol) {
   tab().state.ask({kind_, std::move(text), std::move(protocol)});
@@ -125,18 +147,24 @@ void SolveScreen::draw_editor(Context& context, Form& form, size_t lines) {
   form.paragraph(kQuestionTabs[static_cast<size_t>(kind_)].hint, ink.text2);
   const bool is_covered = shell_.searching || shell_.bar.help_open || shell_.bar.menu != TopMenu::none;
   std::string text = question().text;
+  std::vector<uint32_t> skipped_lines;
+  if (tab().state.error().empty())
+    for (const notation::SkippedText& skipped : tab().state.solution().skipped)
+      skipped_lines.push_back(skipped.line);
+  // The box grows with the text, so that the marks of skipped lines stay beside them.
+  constexpr size_t kMaxLines = 40;
+  lines = std::clamp(static_cast<size_t>(std::count(text.begin(), text.end(), '\n')) + 1, lines, kMaxLines);
   form.text_area("Your question", text, lines,
                  is_covered                   ? TextEditor::none
                  : shell_.platform.edits_text ? TextEditor::platform
-                                              : TextEditor::imgui);
+                                              : TextEditor::imgui,
+                 skipped_lines);
   set_text(std::move(text));
 
   const QuestionState& state = tab().state;
   if (question().text.empty()) return form.paragraph("Type or paste a question, or choose an example.");
   if (!state.error().empty()) return form.paragraph(concat(capital(state.error()), "."), ink.danger);
-  form.paragraph(concat("✓ ", state.solution().understood), ink.text);
-  if (!state.solution().warning.empty())
-    form.paragraph(concat(capital(state.solution().warning), "."), ink.accent);
+  draw_understanding(form, question().text, state.solution());
 }
 
 void SolveScreen::draw_examples(Context& context, Form& form) {
