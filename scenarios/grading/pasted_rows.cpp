@@ -66,12 +66,9 @@ std::string row_label(std::string_view text, const TextRow& row, std::span<const
   return plain_label(around);
 }
 
-/// The response is the cell in `code_column`, or in a list, whatever follows "Kim:" instead of a code.
-std::string row_key(const TextRow& row, size_t code_column, bool has_code, const std::string& label) {
-  if (row.cells.size() < 2) {
-    const size_t colon = has_code ? std::string::npos : label.find(": ");
-    return colon == std::string::npos ? label : label.substr(0, colon + 1);
-  }
+/// The response is the cell in `code_column`.
+std::string row_key(const TextRow& row, size_t code_column, const std::string& label) {
+  if (row.cells.size() < 2) return label;
   std::string others;
   for (size_t i = 0; i < row.cells.size(); ++i)
     if (i != code_column) others.append(row.cells[i]) += ' ';
@@ -124,7 +121,7 @@ std::vector<PastedRow> read_rows(std::string_view text, std::string_view file_na
     std::string label = row_label(text, row, own, layout.is_json);
     if (own.empty() && label.empty()) continue;
     if (!own.empty() && row.cells.size() > 1) code_column = column_at(row, text.data() + own.front().begin);
-    std::string key = row_key(row, code_column, !own.empty(), label);
+    std::string key = row_key(row, code_column, label);
     const bool in_table = row.role == RowRole::student && (layout.is_json || !row.cells.empty());
     rows.push_back({.line = line,
                     .role = row.role,

@@ -54,6 +54,13 @@ std::string value_pattern(std::string_view cell) {
   return std::erase_if(text, is_ascii_digit) > 0 ? text : std::string();
 }
 
+/// Returns whether the row has a separator that no sentence would have, because no space follows it.
+bool is_tight(const TextRow& row, char separator) {
+  return std::any_of(row.cells.begin() + 1, row.cells.end(), [&](std::string_view cell) {
+    return separator == '\t' || separator == '|' || (!cell.empty() && cell.front() != ' ');
+  });
+}
+
 bool has_text_in(const TextRow& row, size_t column) {
   return column < row.cells.size() && has_visible_content(row.cells[column]);
 }
@@ -86,6 +93,22 @@ class LayoutFinder {
     layout.rows = join_wrapped_rows(with_lines_between(rows));
     if (rows.empty() && !layout.is_json) recognize_list(layout.rows);
     return layout;
+  }
+
+  [[nodiscard]] TextRows delimited_rows(char separator) const {
+    const char delimiters[] = {separator, '\r', '\n', '\0'};
+    TextRows rows;
+    for (size_t at = 0; at < text_.size();) {
+      TextRow row{at, at, RowRole::student};
+      do {
+        row.end = cell_end(at, delimiters);
+        row.cells.push_back(part(at, row.end));
+        at = row.end + 1;
+      } while (row.end < text_.size() && text_[row.end] == separator);
+      at = row.end + line_break_length(text_.substr(row.end));
+      if (has_content(part(row.begin, row.end))) rows.push_back(std::move(row));
+    }
+    return rows;
   }
 
  private:
@@ -174,22 +197,6 @@ class LayoutFinder {
     return std::min(text_.find_first_of(delimiters, begin), text_.size());
   }
 
-  [[nodiscard]] TextRows delimited_rows(char separator) const {
-    const char delimiters[] = {separator, '\r', '\n', '\0'};
-    TextRows rows;
-    for (size_t at = 0; at < text_.size();) {
-      TextRow row{at, at, RowRole::student};
-      do {
-        row.end = cell_end(at, delimiters);
-        row.cells.push_back(part(at, row.end));
-        at = row.end + 1;
-      } while (row.end < text_.size() && text_[row.end] == separator);
-      at = row.end + line_break_length(text_.substr(row.end));
-      if (has_content(part(row.begin, row.end))) rows.push_back(std::move(row));
-    }
-    return rows;
-  }
-
   /// Rates how much `rows` look like a table. Returns 0 if they are more likely to be sentences, in which
   /// commas and semicolons are followed by a space.
   [[nodiscard]] size_t table_score(const TextRows& rows, char separator) const {
@@ -200,10 +207,7 @@ class LayoutFinder {
       if (codes_in(row).empty()) continue;
       ++with_code;
       if (filled_cells(row) < 2) continue;
-      const bool tight = separator == '\t' || separator == '|' ||
-                         std::any_of(row.cells.begin() + 1, row.cells.end(), [](std::string_view cell) {
-                           return !cell.empty() && cell.front() != ' ';
-                         });
+      const bool tight = is_tight(row, separator);
       const bool begins_cell = skip(" \"", offset_of(row.cells[code_column(row)])) == codes_in(row)[0].begin;
       if (!tight && !begins_cell) continue;
       if (++tabular == 1) width = row.cells.size();
@@ -241,7 +245,17 @@ class LayoutFinder {
     if (best_score == 0 && !is_table) return {};
     TextRows rows = delimited_rows(best);
     if (is_form(rows)) return {};
-    mark_headings(rows);
+    const bool has_headings = mark_headings(rows);
+    if (is_table) return rows;
+    // Text around a pasted table, such as "Thanks, and best wishes", has no cells or is spaced differently.
+    const bool has_tight_codes = std::any_of(rows.begin(), rows.end(), [&](const TextRow& row) {
+      return !codes_in(row).empty() && is_tight(row, best);
+    });
+    for (TextRow& row : rows) {
+      const bool is_sentence = !is_tight(row, best) && has_content(row.cells.back()) &&
+                               (row.cells.size() == 1 || has_tight_codes || !has_headings);
+      if (is_sentence && row.role == RowRole::student && codes_in(row).empty()) row.role = RowRole::text;
+    }
     return rows;
   }
 
@@ -418,7 +432,8 @@ class LayoutFinder {
     return joined;
   }
 
-  /// Lines are a list of students if most have a code, and the codes all end, or all begin, their lines.
+  /// If most lines have a code, and the codes all end or all begin their lines, each of those lines is
+  /// another student's. Only a class list can tell whether the other lines are.
   void recognize_list(TextRows& rows) const {
     const auto is_blank = [&](size_t begin, size_t end) {
       return begin >= end ||
@@ -434,10 +449,8 @@ class LayoutFinder {
       at_end += is_blank(codes.back().end, row.end) ? 1 : 0;
     }
     if (with_code < 2 || 2 * with_code <= filled || std::max(at_start, at_end) < with_code) return;
-    // A line above the first code may be a student's too, unless the list has no names.
-    const bool has_names = std::min(at_start, at_end) < with_code;
     for (TextRow& row : rows)
-      if (row.end > codes_.front().begin || (has_names && !is_comment(row))) row.role = RowRole::student;
+      if (!codes_in(row).empty()) row.role = RowRole::student;
   }
 
   std::string_view text_;
@@ -448,6 +461,10 @@ class LayoutFinder {
 
 RowLayout find_row_layout(std::string_view text, std::span<const PastedCode> codes, bool is_table) {
   return LayoutFinder(text, codes).find(is_table);
+}
+
+std::vector<TextRow> split_table(std::string_view text, char separator) {
+  return LayoutFinder(text, {}).delimited_rows(separator);
 }
 
 std::span<const PastedCode> codes_between(std::span<const PastedCode> codes, size_t begin, size_t end) {

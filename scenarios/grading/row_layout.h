@@ -12,7 +12,7 @@ namespace paxoscope::grading {
 enum class RowRole : uint8_t {
   text,     ///< A line outside any table, such as a greeting. It need not have a code.
   heading,  ///< A table's column headings, a title above them, or a row of averages.
-  student,  ///< A row of a table or list, which should have a code.
+  student,  ///< A row of a table, which should have a code, or a line of a list of codes.
 };
 
 /// A range of the text. It covers several lines if a cell does, or if its code is wrapped.
@@ -32,6 +32,9 @@ struct RowLayout {
 /// with a code on most lines. Whatever remains is divided into lines. `is_table` says that the text is known
 /// to be a table, even if it has a single column. `codes` is the result of find_codes().
 RowLayout find_row_layout(std::string_view text, std::span<const PastedCode> codes, bool is_table);
+
+/// Returns the rows of a table that are not blank. A cell keeps its quotation marks.
+std::vector<TextRow> split_table(std::string_view text, char separator);
 
 /// Returns those of `codes` that begin in the range.
 std::span<const PastedCode> codes_between(std::span<const PastedCode> codes, size_t begin, size_t end);

@@ -132,7 +132,7 @@ TEST_CASE("importing: no row is swallowed by its neighbour") {
   CHECK(account_of("Al,\"oops\nBo,\nCy,\"$1\"\n") == "1 Rejected:Bo");
   CHECK(account_of("Name,Code\nAl,\"Hello,\n" + code.substr(0, 9) + "\n" + code.substr(9) + "\nAl\"\nBo,") ==
         "1 Rejected:Bo");
-  CHECK(account_of("Name,Code\nAl," + code.substr(0, 9) + "\n" + code.substr(9) + "\nBo\n") ==
+  CHECK(account_of("Name,Code\nAl," + code.substr(0, 9) + "\n" + code.substr(9) + "\nBo,\n") ==
         "1 Rejected:Bo");
   CHECK(account_of("Al,$X\n0123456789abcdef0123456789,\nCy,$1") ==
         "1 Rejected:Al Rejected:0123456789abcdef0123456789");
@@ -141,9 +141,9 @@ TEST_CASE("importing: no row is swallowed by its neighbour") {
             .ends_with(" Bo"));
   CHECK(account_of("<table><tr><td>Name<td>Code<tr><td>Al<td><tr><td>Bo<td>$1") == "1 Rejected:Al");
   CHECK(account_of("s1,sorry\ns2,$1") == "1 Rejected:s1 sorry");
-  CHECK(account_of("Al: $1\nBo:\nCy: $2\nDi: $1") == "1 2 Rejected:Bo: Duplicate:Di:");
-  CHECK(account_of("Al $1\nBo YQ==\nCy $2") == "1 2 Rejected:Bo YQ==");
-  CHECK(account_of("[[Week 3]]\nAl,$1\nBo,\nCy,$1") == "1 Rejected:Week 3 Rejected:Bo Duplicate:Cy");
+  CHECK(account_of("Al: $1\nBo:\nCy: $2\nDi: $1") == "1 2 Duplicate:Di:");
+  CHECK(account_of("Al $1\nBo YQ==\nCy $2") == "1 2");
+  CHECK(account_of("[[Week 3]]\nAl,$1\nBo,\nCy,$1") == "1 Rejected:Bo Duplicate:Cy");
   CHECK(account_of("# Exported\nWeek 3\nResponse\n$1\nnone", "export.CSV") == "1 Rejected:none");
   CHECK(account_of("Hi,\nit is " + code.substr(8) + "\nBye") == "Rejected:it is");
   CHECK(account_of("Al," + result_code_of("Al") + "\nBo,$1") == "1 Rejected:Al");
@@ -163,7 +163,17 @@ TEST_CASE("importing: no student above the first code is taken for a heading") {
   CHECK(account_of("Al,\nBo,sorry\nCy,$1") == "1 Rejected:Al Rejected:Bo sorry");
   CHECK(account_of("Response\n\nnone\n$1", "export.csv") == "1 Rejected:none");
   CHECK(account_of("Week 3,,\nName,Group,Code\nAl,A,\nBo,B,$1") == "1 Rejected:Al A");
-  CHECK(account_of("# Week 3\nAl:\nBo: $1\nCy: $2\nDi: $3") == "1 2 3 Rejected:Al:");
+}
+
+TEST_CASE("importing: a line of plain text is mentioned, but is no rejected student") {
+  for (const char* rows :
+       {"Al $1\nBo $2\n", "Al,$1\nBo,$2\n", "Al, $1\nBo, $2\n", "Name\tCode\nAl\t$1\nBo\t$2\n"})
+    for (const char* greeting : {"Thanks, and best wishes", "Best wishes"}) {
+      Markbook book(ready_made("raft-elect"));
+      REQUIRE(book.read_codes(with_codes(concat(rows, greeting))));
+      CHECK_MESSAGE(!book.ledger().has_problems(), concat(rows, greeting));
+      CHECK(book.ledger().entries().back().label.ends_with("wishes"));
+    }
 }
 
 TEST_CASE("importing: a form's fields and a table's averages are not students") {
@@ -204,8 +214,7 @@ TEST_CASE("importing: a long row's label keeps both ends") {
 
 TEST_CASE("importing: a code corrects the row that had a remark, and no other row") {
   for (const auto& [first, correction] : {std::pair{"Name,Code\nBo,-\nAl,$1\nBo Li,", "Bo,$2"},
-                                          {"Al,$1\nBo,sorry\nBo Li,", "Name,Code\nBo,here it is: $2"},
-                                          {"Al: $1\nBo: ill\nBo Li\nCy: $2\nDi: $3", "Bo: $2"}}) {
+                                          {"Al,$1\nBo,sorry\nBo Li,", "Name,Code\nBo,here it is: $2"}}) {
     const std::string first_import =
         first;  // Clang 14 cannot capture a structured binding, which CAPTURE would do.
     CAPTURE(first_import);
