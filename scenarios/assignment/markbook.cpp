@@ -36,9 +36,13 @@ const char* outcome_label(Outcome outcome) {
   return "";
 }
 
+std::string student_label(const Student& student) {
+  return concat(student.name.empty() ? "No name" : student.name,
+                student.number.empty() ? "" : concat(" (", student.number, ")"));
+}
+
 std::string student_label(const MarkedCode& row) {
-  std::string label = row.student.name.empty() ? "No name" : row.student.name;
-  if (!row.student.number.empty()) label += concat(" (", row.student.number, ")");
+  const std::string label = student_label(row.student);
   return row.attempt == 1 ? label : concat(label, ", attempt ", row.attempt);
 }
 
@@ -159,20 +163,37 @@ std::string Markbook::summary() const {
 }
 
 std::string Markbook::csv() const {
-  using grading::csv_name;
-  std::string text = "\xef\xbb\xbfName,Student number,Attempt,Variant,Goal,Moves,Identical group,File";
   const bool has_notes = ledger_.has_problems();
-  text += has_notes ? ",Note\r\n" : "\r\n";
+  std::string text = csv_headings(has_notes);
   for (const MarkedCode& row : marked())
-    text += concat(csv_name(row.student.name), ",", csv_name(row.student.number), ",", row.attempt, ",",
-                   row.variant, ",", outcome_label(row.outcome), ",", row.moves, ",",
-                   row.identical_group == 0 ? "" : concat(row.identical_group), ",",
-                   csv_name(plain_line(row.source)), has_notes ? ",\r\n" : "\r\n");
+    text += csv_row(row.student, &row, outcome_label(row.outcome),
+                    has_notes ? std::optional<std::string_view>("") : std::nullopt);
   for (const grading::UnmarkedEntry& entry : ledger_.entries())
-    if (entry.is_problem())
-      text += concat(csv_name(entry.label), ",,,,", status_label(entry.status), ",,,",
-                     csv_name(plain_line(entry.place.file)), ",", csv_note(entry), "\r\n");
+    if (entry.is_problem()) text += csv_row(entry);
   return text;
+}
+
+std::string csv_headings(bool has_notes) {
+  return concat("\xef\xbb\xbfName,Student number,Attempt,Variant,Goal,Moves,Identical group,File",
+                has_notes ? ",Note\r\n" : "\r\n");
+}
+
+std::string csv_row(const Student& student, const MarkedCode* code, std::string_view goal,
+                    std::optional<std::string_view> note) {
+  using grading::csv_name;
+  std::string text = concat(csv_name(student.name), ",", csv_name(student.number), ",");
+  text += code == nullptr ? concat(",,", goal, ",,,")
+                          : concat(code->attempt, ",", code->variant, ",", goal, ",", code->moves, ",",
+                                   code->identical_group == 0 ? "" : concat(code->identical_group), ",",
+                                   csv_name(plain_line(code->source)));
+  if (note) text += concat(",", note->empty() ? "" : csv_name(*note));
+  return text + "\r\n";
+}
+
+std::string csv_row(const grading::UnmarkedEntry& problem) {
+  using grading::csv_name;
+  return concat(csv_name(problem.label), ",,,,", status_label(problem.status), ",,,",
+                csv_name(plain_line(problem.place.file)), ",", csv_note(problem), "\r\n");
 }
 
 }  // namespace paxoscope::assignment

@@ -3,6 +3,7 @@
 
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -33,10 +34,19 @@ struct MarkedCode {
   uint32_t identical_group = 0;
 };
 
+/// Returns "Li", or "Li (42)" if there is a student number.
+std::string student_label(const Student& student);
 /// Returns the name, followed by the student number and the attempt where they apply: "Li (42), attempt 2".
 std::string student_label(const MarkedCode& row);
 /// Returns the row's code without its first invalid action and all later ones, so that it can be opened.
 std::string replayable_code(const MarkedCode& row);
+
+// The lines of the CSV export. A row has the column of notes only if it is given a note, which may be empty.
+std::string csv_headings(bool has_notes);
+/// `code` may be null.
+std::string csv_row(const Student& student, const MarkedCode* code, std::string_view goal,
+                    std::optional<std::string_view> note);
+std::string csv_row(const grading::UnmarkedEntry& problem);
 
 class Markbook {
  public:

@@ -86,8 +86,10 @@ class ImportLedger::Import {
     const char* noun = code_noun(ledger_.kind_);
     if (row.role == RowRole::student && !source_.is_index && !is_own_field(row)) {
       ++report_.rejected_rows;
-      record(row, {EntryStatus::rejected, place_of(row), row.label,
-                   concat("The row has no ", noun, ". Ask the student to send it.")});
+      record(row, {.place = place_of(row),
+                   .label = row.label,
+                   .reason = concat("The row has no ", noun, ". Ask the student to send it."),
+                   .is_row_without_code = true});
     } else if (row.role == RowRole::heading) {
       record(row, {EntryStatus::ignored, place_of(row), row.label, "The row is a heading or a summary."});
     } else if (open_passage_) {

@@ -63,9 +63,10 @@ void describe_check_trace(CLI::App& command, CheckTraceArguments& to) {
 void describe_mark(CLI::App& command, MarkArguments& to) {
   command.add_option("PATH", to.paths, "Directories or text files with hand-in codes, or '-' for standard input.")->required();
   command.add_option("--assignment", to.assignment, "The link that the students were given, or a file that contains it.")->required();
+  command.add_option("--class-list", to.class_list, "A file with the students' names, one per line or as CSV. Each student gets one row.");
   CLI::Option* json = command.add_flag("--json", to.json, kJsonHelp);
   command.add_flag("--csv", to.csv, "Print the results as CSV.")->excludes(json);
-  command.footer("Exit code: 0 if every hand-in was marked, 1 if a file, row or code was rejected or is a duplicate, 2 for invalid input.");
+  command.footer("Exit code: 0 if every hand-in was marked, 1 if a file, row or code was rejected, is a duplicate or matches nobody, 2 for invalid input.");
 }
 
 void describe_solve(CLI::App& command, SolveArguments& to) {

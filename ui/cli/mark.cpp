@@ -5,7 +5,7 @@
 #include <map>
 
 #include "base/quantity.h"
-#include "scenarios/assignment/markbook.h"
+#include "scenarios/assignment/class_results.h"
 #include "tester/json_writer.h"
 #include "ui/cli/command.h"
 #include "ui/cli/mark_files.h"
@@ -25,6 +25,15 @@ Result<assignment::Assignment> assignment_to_mark(const std::string& argument) {
   if (const auto valid = found.and_then(assignment::check_assignment); !valid)
     return fail(concat("--assignment: ", valid.error().text));
   return found;
+}
+
+Result<std::vector<grading::ListedStudent>> class_list_in(const std::string& path) {
+  auto listed = read_code_file(path).and_then([](const CodeFileText& file) {
+    return file.is_binary ? fail("The file is not text. Save it as CSV.")
+                          : grading::read_class_list(file.text);
+  });
+  if (!listed) return fail(concat("--class-list: ", path, ": ", listed.error().text));
+  return listed;
 }
 
 /// Reports what gave no result on standard error. `owned_files` are one student's each, so the text around
@@ -82,7 +91,19 @@ const char* marked_outcome_id(assignment::Outcome outcome) {
   return "";
 }
 
-void print_marks_json(const assignment::Markbook& book) {
+Json class_rows_json(const std::vector<assignment::ClassRow>& rows) {
+  Json json = Json::array();
+  for (const assignment::ClassRow& row : rows)
+    json.push_back({{"name", row.student.name},
+                    {"number", row.student.number},
+                    {"result", row.code ? Json(*row.code) : Json()},
+                    {"attempts", row.attempts},
+                    {"note", row.note}});
+  return json;
+}
+
+void print_marks_json(const assignment::Markbook& book,
+                      const std::optional<assignment::ClassResults>& by_student) {
   Json results = Json::array();
   for (const assignment::MarkedCode& row : book.marked())
     results.push_back({{"name", row.student.name},
@@ -98,36 +119,59 @@ void print_marks_json(const assignment::Markbook& book) {
   Json rejected = Json::array(), ignored = Json::array();
   for (const grading::UnmarkedEntry& entry : book.ledger().entries())
     (entry.is_problem() ? rejected : ignored).push_back(unmarked_json(entry));
-  const Json report = {{"assignment", assignment_id(book.assignment())},
-                       {"title", original_title(book.assignment())},
-                       {"results", results},
-                       {"rejected", rejected},
-                       {"ignored", ignored}};
+  Json report = {{"assignment", assignment_id(book.assignment())},
+                 {"title", original_title(book.assignment())},
+                 {"results", results},
+                 {"rejected", rejected},
+                 {"ignored", ignored}};
+  if (by_student) {
+    report["students"] = class_rows_json(by_student->students);
+    report["unmatched"] = class_rows_json(by_student->unmatched);
+  }
   say(json_line(report));
 }
 
-void print_marks_table(const assignment::Markbook& book) {
-  const auto column = [](std::string text, size_t width) {
-    text.resize(width, ' ');
-    return text;
-  };
+std::string marks_column(std::string text, size_t width) {
+  text.resize(width, ' ');
+  return text;
+}
+
+/// The name comes last, because its width on a terminal is unknown. `code` may be null.
+void print_marks_row(const char* goal, const assignment::MarkedCode* code, const std::string& student) {
+  const uint32_t group = code != nullptr ? code->identical_group : 0;
+  say(marks_column(goal, 13), marks_column(code != nullptr ? concat(code->moves) : "", 7),
+      marks_column(group == 0 ? "" : concat("group ", group), 11), student);
+  if (code != nullptr && code->outcome == assignment::Outcome::invalid) say("  ", code->detail);
+}
+
+void print_problem_row(const grading::UnmarkedEntry& entry) {
+  const std::string place =
+      concat(entry.place.file, entry.place.line == 0 ? "" : concat(", line ", entry.place.line));
+  say(marks_column(status_label(entry.status), 31),
+      entry.label.empty() ? place : concat(entry.label, " (", place, ")"),
+      entry.count > 1 ? concat(" and ", entry.count - 1, " more") : "");
+}
+
+void print_class_rows(const assignment::Markbook& book, const assignment::ClassResults& results) {
+  for (const auto* rows : {&results.students, &results.unmatched})
+    for (const assignment::ClassRow& row : *rows) {
+      print_marks_row(rows == &results.unmatched ? "Unmatched" : goal_label(book, row),
+                      row.code ? &book.rows()[*row.code] : nullptr, student_label(row.student));
+      if (!row.note.empty()) say("  ", row.note);
+    }
+  for (const size_t entry : results.other_problems) print_problem_row(book.ledger().entries()[entry]);
+  say(class_summary(book, results));
+}
+
+void print_marks_table(const assignment::Markbook& book,
+                       const std::optional<assignment::ClassResults>& by_student) {
   say(original_title(book.assignment()), " (assignment ", assignment_id(book.assignment()), ")");
-  // The name comes last, because its width on a terminal is unknown.
   say("Goal         Moves  Identical  Student");
-  for (const assignment::MarkedCode& row : book.marked()) {
-    say(column(outcome_label(row.outcome), 13), column(concat(row.moves), 7),
-        column(row.identical_group == 0 ? "" : concat("group ", row.identical_group), 11),
-        student_label(row));
-    if (row.outcome == assignment::Outcome::invalid) say("  ", row.detail);
-  }
-  for (const grading::UnmarkedEntry& entry : book.ledger().entries()) {
-    if (!entry.is_problem()) continue;
-    const std::string place =
-        concat(entry.place.file, entry.place.line == 0 ? "" : concat(", line ", entry.place.line));
-    say(column(status_label(entry.status), 31),
-        entry.label.empty() ? place : concat(entry.label, " (", place, ")"),
-        entry.count > 1 ? concat(" and ", entry.count - 1, " more") : "");
-  }
+  if (by_student) return print_class_rows(book, *by_student);
+  for (const assignment::MarkedCode& row : book.marked())
+    print_marks_row(outcome_label(row.outcome), &row, student_label(row));
+  for (const grading::UnmarkedEntry& entry : book.ledger().entries())
+    if (entry.is_problem()) print_problem_row(entry);
   say(book.summary());
   if (book.ledger().has_problems()) say(book.ledger().summary());
 }
@@ -137,21 +181,34 @@ void print_marks_table(const assignment::Markbook& book) {
 int mark_codes(const MarkArguments& arguments) {
   const auto task = assignment_to_mark(arguments.assignment);
   if (!task) return bad_input(task.error().text);
+  if (arguments.class_list == "-" && std::ranges::count(arguments.paths, "-") != 0)
+    return bad_input("--class-list and the codes cannot both come from standard input");
+  const auto listed = arguments.class_list.empty() ? std::vector<grading::ListedStudent>()
+                                                   : class_list_in(arguments.class_list);
+  if (!listed) return bad_input(listed.error().text);
   assignment::Markbook book(*task);
-  const auto owned_files = import_code_files(arguments.paths, arguments.assignment, book);
+  const auto owned_files =
+      import_code_files(arguments.paths, {arguments.assignment, arguments.class_list}, book);
   if (!owned_files) return bad_input(owned_files.error().text);
   const bool has_problems = book.ledger().has_problems();
   if (book.size() == 0 && !has_problems) return bad_input("there are no files to mark");
   report_unmarked(book, *owned_files);
   book.advance(SIZE_MAX);
+  std::optional<assignment::ClassResults> by_student;
+  if (!listed->empty()) {
+    by_student = match_class(book, *listed);
+    for (const assignment::ClassRow& row : by_student->unmatched)
+      print_safe_line(stderr, concat("paxoscope: ", book.rows()[*row.code].source, ": ", row.note,
+                                     " [Unmatched: ", student_label(row.student), "]"));
+  }
   if (arguments.json)
-    print_marks_json(book);
+    print_marks_json(book, by_student);
   else if (arguments.csv)
-    std::fputs(book.csv().c_str(), stdout);
+    std::fputs((by_student ? class_csv(book, *by_student) : book.csv()).c_str(), stdout);
   else
-    print_marks_table(book);
+    print_marks_table(book, by_student);
   if (std::fflush(stdout) != 0 || std::ferror(stdout) != 0) return bad_input("cannot write the results");
-  return has_problems ? kNotHeld : kHeld;
+  return (by_student ? by_student->has_problems : has_problems) ? kNotHeld : kHeld;
 }
 
 }  // namespace paxoscope::command

@@ -9,6 +9,7 @@ namespace paxoscope::command {
 struct MarkArguments {
   std::string assignment;          ///< Its link, or a file that holds the link.
   std::vector<std::string> paths;  ///< Files and directories; "-" is standard input.
+  std::string class_list;          ///< A file, or empty.
   bool csv = false;
   bool json = false;
 };

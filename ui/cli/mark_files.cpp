@@ -219,7 +219,7 @@ Result<CodeFileText> read_code_file(const std::string& path) {
 }
 
 Result<std::set<std::string>> import_code_files(const std::vector<std::string>& paths,
-                                                const std::string& assignment_file,
+                                                const std::vector<std::string>& teacher_files,
                                                 assignment::Markbook& book) {
   std::vector<CodeFile> files;
   for (const std::string& path : paths)
@@ -231,8 +231,9 @@ Result<std::set<std::string>> import_code_files(const std::vector<std::string>& 
   std::stable_partition(files.begin(), files.end(), [](const CodeFile& file) { return !file.lms.is_index; });
   for (CodeFile& file : files) {
     std::error_code ignored;
-    if (std::filesystem::equivalent(file.path, assignment_file, ignored))
-      file.lms = {.owner = {}, .is_generated = true};
+    for (const std::string& own : teacher_files)
+      if (std::filesystem::equivalent(file.path, own, ignored))
+        file.lms = {.owner = {}, .is_generated = true};
   }
   confirm_owners(files);
   for (CodeFile& file : files)

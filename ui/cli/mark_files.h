@@ -18,10 +18,11 @@ struct CodeFileText {
 Result<CodeFileText> read_code_file(const std::string& path);
 
 /// Adds the codes in `paths`, which are files or directories, to `book`. A file without a code is recorded in
-/// the book as rejected, or as ignored if that cannot hide a student. `assignment_file` holds the link, if
-/// it is a file. Returns the files that are known to be one student's. Fails if a path cannot be listed.
+/// the book as rejected, or as ignored if that cannot hide a student. `teacher_files` are the link's and the
+/// class list's, which are no hand-ins. Returns the files that are known to be one student's. Fails if a path
+/// cannot be listed.
 Result<std::set<std::string>> import_code_files(const std::vector<std::string>& paths,
-                                                const std::string& assignment_file,
+                                                const std::vector<std::string>& teacher_files,
                                                 assignment::Markbook& book);
 
 }  // namespace paxoscope::command

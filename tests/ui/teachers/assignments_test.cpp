@@ -126,6 +126,21 @@ TEST_CASE("teachers: every pasted row without a result is listed by name") {
   }
 }
 
+TEST_CASE("teachers: a class list gives every student one row, also when it is pasted last") {
+  Teacher teacher(1440, 6000);
+  teacher.paste_class(2);
+  teacher.press("Mark the codes");
+  teacher.fill("Paste the class list", "Name,ID\nStudent 1,1\nKim,7\n");
+  CHECK(teacher.find(
+            "1 of 2 students reached the goal. 1 student has no code. 1 code matches nobody on the list.") !=
+        nullptr);
+  CHECK(teacher.value("Kim (7)") == "No code");
+  CHECK(teacher.find("Not on the class list") != nullptr);
+  CHECK(layout_faults_of(teacher) == "");
+  teacher.press("Export as CSV");
+  CHECK(teacher.shared.text.find("Unmatched") != std::string::npos);
+}
+
 TEST_CASE("layout: setting and marking an assignment") {
   for (const ImVec2 size : {ImVec2{1440, 900}, ImVec2{1280, 720}, ImVec2{390, 844}}) {
     CAPTURE(size.x);

@@ -37,11 +37,74 @@ void draw_marked_cells(const Rect& area, bool narrow, const MarkedCells& cells, 
   text({goal_x + px(narrow ? 148 : 200), y}, face, 13, ink.text, cells.identical);
 }
 
+/// Draws its headings when it is created. It lives for one frame.
+class MarksTable {
+ public:
+  MarksTable(Context& context, Form& form, PageScroll& scroll, const assignment::Assignment& task)
+      : context_(context), form_(form), scroll_(scroll), task_(task), narrow_(form.width() < px(600)) {
+    const Rect header = next_row();
+    rounded_rect(canvas(), header, px(6), ink.bg2, 0, 0);
+    draw_marked_cells(cells_of(header), narrow_, {"Student", "Goal", "Moves", "Identical solution"},
+                      Font::semibold, ink.text);
+  }
+
+  /// `code` is null for a student who has none.
+  void draw_row(std::string student, const char* goal, const assignment::MarkedCode* code,
+                const std::string& note) {
+    using assignment::Outcome;
+    const Outcome outcome = code != nullptr ? code->outcome : Outcome::not_reached;
+    MarkedCells cells{std::move(student), goal, "", ""};
+    std::string spoken = goal;
+    if (code != nullptr) {
+      cells.moves = concat(code->moves);
+      spoken += concat(", ", quantity(code->moves, "move"));
+    }
+    if (code != nullptr && code->identical_group != 0) {
+      cells.identical = concat("Group ", code->identical_group);
+      spoken += concat(", identical solution (group ", code->identical_group, ")");
+    }
+    const Rect row = next_row();
+    context_.semantics.add(concat("hand-in ", ++rows_), SemanticRole::text, cells.student, spoken,
+                           cells_of(row));
+    if (code != nullptr) draw_open_button(row, cells.student, *code);
+    if (form_.visible(row)) {
+      const ImU32 colour = outcome == Outcome::reached   ? ink.ok
+                           : outcome == Outcome::invalid ? ink.danger
+                                                         : ink.text2;
+      draw_marked_cells(cells_of(row), narrow_, cells, Font::regular, colour);
+      if (rows_ > 1) hairline(canvas(), row.min, {row.max.x, row.min.y}, ink.line);
+    }
+    if (outcome == Outcome::invalid) form_.paragraph(code->detail, ink.danger);
+    if (!note.empty()) form_.paragraph(note, ink.text2);
+  }
+
+ private:
+  Rect next_row() { return form_.row(px(narrow_ || phone() ? 52 : 36)); }
+  static Rect cells_of(const Rect& row) { return {row.min, {row.max.x - px(72), row.max.y}}; }
+
+  void draw_open_button(const Rect& row, const std::string& student, const assignment::MarkedCode& code) {
+    const std::string key = concat("open hand-in ", rows_);
+    const Rect open{{row.max.x - px(68), row.min.y + px(4)}, {row.max.x - px(4), row.max.y - px(4)}};
+    scroll_.follow_focus(context_, key, open);
+    if (button(context_, key, open, ButtonStyle::outline, concat("Open: ", student), "Open", nullptr))
+      ask(context_, cmd::ReviewHandIn{replayable_code(code), format_assignment(task_)});
+  }
+
+  Context& context_;
+  Form& form_;
+  PageScroll& scroll_;
+  const assignment::Assignment& task_;
+  const bool narrow_;
+  size_t rows_ = 0;
+};
+
 }  // namespace
 
 void AssignmentResults::draw(Context& context, Form& form, PageScroll& scroll,
                              const assignment::Assignment* just_set) {
   if (is_marking() && book_->advance(kReplayedActionsPerFrame)) context.semantics.say(book_->summary());
+  if (has_codes() && !is_marking() && !by_student_ && class_list_ && !class_list_->empty())
+    by_student_ = match_class(*book_, *class_list_);
   draw_input(context, form, just_set);
   if (!has_codes()) return;
   form.heading(concat("Results: ", original_title(book_->assignment())));
@@ -49,7 +112,7 @@ void AssignmentResults::draw(Context& context, Form& form, PageScroll& scroll,
     context.animating = true;
     return draw_marking_progress(context, form, *book_);
   }
-  form.paragraph(book_->summary());
+  form.paragraph(by_student_ ? class_summary(*book_, *by_student_) : book_->summary());
   draw_table(context, form, scroll);
   form.paragraph(
       "Identical solutions have the same moves, apart from the variants' names for the servers. Short tasks "
@@ -66,6 +129,7 @@ void AssignmentResults::draw_input(Context& context, Form& form, const assignmen
           : concat("Paste the link that you gave your students, or leave this empty to mark “",
                    original_title(*just_set), "”."));
   form.text_box("Paste the assignment's link", link_, {.max_bytes = 2 * assignment::kMaxAssignmentBytes});
+  draw_class_list(form);
   form.heading("Hand-in codes");
   form.paragraph(concat("Paste e-mails or spreadsheet rows that contain the codes, up to 1 MB at a time and ",
                         grading::kMaxStudents,
@@ -75,11 +139,32 @@ void AssignmentResults::draw_input(Context& context, Form& form, const assignmen
   if (form.action("Mark the codes", ButtonStyle::primary)) {
     auto report = choose_book(just_set).and_then([&] { return book_->read_codes(pasted_); });
     outcome_.report(context, std::move(report), grading::CodeKind::hand_in, "code", pasted_);
+    by_student_.reset();
+    context.animating = true;
   }
-  if (form.action("Export as CSV", ButtonStyle::outline, has_codes() && !is_marking()))
-    ask_share(context, ShareKind::results_csv, book_->csv());
+  if (form.action("Export as CSV", ButtonStyle::outline,
+                  has_codes() && !is_marking() && class_list_.has_value()))
+    ask_share(context, ShareKind::results_csv, by_student_ ? class_csv(*book_, *by_student_) : book_->csv());
   draw_clear(form);
   outcome_.draw(context, form, book_ ? &book_->ledger() : nullptr);
+}
+
+void AssignmentResults::draw_class_list(Form& form) {
+  form.heading("Class list (optional)");
+  form.paragraph(
+      "Paste one name per line, or the rows of a spreadsheet. Every student then gets exactly one row.");
+  const std::string before = class_text_;
+  form.text_box("Paste the class list", class_text_, {.lines = 3});
+  if (class_text_ != before) {
+    class_list_ = grading::has_content(class_text_) ? grading::read_class_list(class_text_)
+                                                    : std::vector<grading::ListedStudent>();
+    by_student_.reset();
+  }
+  if (!class_list_) return form.paragraph(class_list_.error().text, ink.danger);
+  if (!class_list_->empty())
+    form.paragraph(concat("✓ ", quantity(class_list_->size(), "student"), ", beginning with ",
+                          class_list_->front().name),
+                   ink.text);
 }
 
 void AssignmentResults::draw_clear(Form& form) {
@@ -91,6 +176,7 @@ void AssignmentResults::draw_clear(Form& form) {
   if (form.action("Keep the table")) confirming_clear_ = false;
   if (!form.action(concat("Remove ", quantity(book_->size(), "result")))) return;
   book_.reset();
+  by_student_.reset();
   outcome_ = {};
   confirming_clear_ = false;
 }
@@ -108,41 +194,20 @@ Result<void> AssignmentResults::choose_book(const assignment::Assignment* just_s
 }
 
 void AssignmentResults::draw_table(Context& context, Form& form, PageScroll& scroll) const {
-  using assignment::Outcome;
-  const bool narrow = form.width() < px(600);
-  const float height = px(narrow || phone() ? 52 : 36);
-  const auto cells_of = [](const Rect& row) { return Rect{row.min, {row.max.x - px(72), row.max.y}}; };
-  const Rect header = form.row(height);
-  rounded_rect(canvas(), header, px(6), ink.bg2, 0, 0);
-  draw_marked_cells(cells_of(header), narrow, {"Student", "Goal", "Moves", "Identical solution"},
-                    Font::semibold, ink.text);
-  size_t number = 0;
-  for (const assignment::MarkedCode& code : book_->marked()) {
-    const bool identical = code.identical_group != 0;
-    const MarkedCells cells{student_label(code), outcome_label(code.outcome), concat(code.moves),
-                            identical ? concat("Group ", code.identical_group) : ""};
-    const Rect row = form.row(height);
-    context.semantics.add(
-        concat("hand-in ", ++number), SemanticRole::text, cells.student,
-        concat(cells.goal, ", ", quantity(code.moves, "move"),
-               identical ? concat(", identical solution (group ", code.identical_group, ")") : ""),
-        cells_of(row));
-    const std::string key = concat("open hand-in ", number);
-    const Rect open{{row.max.x - px(68), row.min.y + px(4)}, {row.max.x - px(4), row.max.y - px(4)}};
-    scroll.follow_focus(context, key, open);
-    if (button(context, key, open, ButtonStyle::outline, concat("Open: ", cells.student), "Open", nullptr))
-      ask(context, cmd::ReviewHandIn{replayable_code(code), format_assignment(book_->assignment())});
-    if (form.visible(row)) {
-      const ImU32 colour = code.outcome == Outcome::reached   ? ink.ok
-                           : code.outcome == Outcome::invalid ? ink.danger
-                                                              : ink.text2;
-      draw_marked_cells(cells_of(row), narrow, cells, Font::regular, colour);
-      if (number > 1) hairline(canvas(), row.min, {row.max.x, row.min.y}, ink.line);
+  MarksTable table(context, form, scroll, book_->assignment());
+  if (by_student_) {
+    for (const auto* rows : {&by_student_->students, &by_student_->unmatched}) {
+      if (rows == &by_student_->unmatched && !rows->empty()) form.heading("Not on the class list");
+      for (const assignment::ClassRow& row : *rows)
+        table.draw_row(student_label(row.student), goal_label(*book_, row),
+                       row.code ? &book_->rows()[*row.code] : nullptr, row.note);
     }
-    if (code.outcome == Outcome::invalid) form.paragraph(code.detail, ink.danger);
-    if (code.attempt == 1) continue;
-    if (const std::string note = book_->ledger().origin_note(number - 1); !note.empty())
-      form.paragraph(note, ink.text2);
+  } else {
+    for (size_t at = 0; at < book_->size(); ++at) {
+      const assignment::MarkedCode& code = book_->rows()[at];
+      table.draw_row(student_label(code), outcome_label(code.outcome), &code,
+                     code.attempt == 1 ? "" : book_->ledger().origin_note(at));
+    }
   }
   form.space(8);
 }

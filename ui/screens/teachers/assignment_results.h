@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "scenarios/assignment/markbook.h"
+#include "scenarios/assignment/class_results.h"
 #include "ui/screens/common/form.h"
 #include "ui/screens/teachers/import_outcome.h"
 
@@ -17,6 +17,7 @@ class AssignmentResults {
 
  private:
   void draw_input(Context& context, Form& form, const assignment::Assignment* just_set);
+  void draw_class_list(Form& form);
   void draw_clear(Form& form);
   /// Makes `book_` the markbook of the pasted link, or else keeps it, or else starts one for `just_set`.
   Result<void> choose_book(const assignment::Assignment* just_set);
@@ -27,6 +28,11 @@ class AssignmentResults {
   std::optional<assignment::Markbook> book_;
   std::string link_;
   std::string pasted_;
+  std::string class_text_;
+  /// It is empty while `class_text_` is blank.
+  Result<std::vector<grading::ListedStudent>> class_list_ = std::vector<grading::ListedStudent>();
+  /// Set once all codes are marked, if there is a class list.
+  std::optional<assignment::ClassResults> by_student_;
   ImportOutcome outcome_;
   bool confirming_clear_ = false;
 };

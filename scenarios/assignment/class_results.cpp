@@ -1,0 +1,136 @@
+#include "scenarios/assignment/class_results.h"
+
+#include <algorithm>
+
+#include "base/quantity.h"
+
+namespace paxoscope::assignment {
+namespace {
+
+using grading::ListedStudent;
+using Positions = std::vector<size_t>;
+
+template <class Predicate>
+Positions students_where(std::span<const ListedStudent> listed, const Predicate& fits) {
+  Positions found;
+  for (size_t at = 0; at < listed.size(); ++at)
+    if (fits(listed[at])) found.push_back(at);
+  return found;
+}
+
+struct Match {
+  std::optional<size_t> student = {};
+  std::string note = {};  ///< Why there is no student, or what differs from the list.
+};
+
+/// The number decides, unless the name is another student's.
+Match match_student(const Student& own, std::span<const ListedStudent> listed) {
+  const std::vector<std::string> words = grading::comparable_words(own.name);
+  const std::string id = grading::comparable_id(own.number);
+  const Positions by_name =
+      students_where(listed, [&](const ListedStudent& one) { return one.name_words == words; });
+  const Positions by_id = students_where(listed, [&](const ListedStudent& one) {
+    return !id.empty() && std::find(one.ids.begin(), one.ids.end(), id) != one.ids.end();
+  });
+  for (const size_t student : by_id)
+    if (std::find(by_name.begin(), by_name.end(), student) != by_name.end()) return {student};
+  if (!by_id.empty() && !by_name.empty())
+    return {{},
+            concat("The name is on line ", listed[by_name[0]].line,
+                   " of the class list, but the number is on line ", listed[by_id[0]].line, ".")};
+  if (by_id.size() == 1) return {by_id[0], concat("The code has the name ", quote(own.name), ".")};
+  if (by_name.size() == 1)
+    return {by_name[0], id.empty() || listed[by_name[0]].number.empty()
+                            ? ""
+                            : concat("The code has the number ", quote(own.number), ".")};
+  return {{},
+          by_name.empty() && by_id.empty()
+              ? "Nobody on the class list has this name or number."
+              : "Several students on the class list fit, and the code does not say which."};
+}
+
+bool is_better(const MarkedCode& later, const MarkedCode& earlier) {
+  return earlier.outcome != Outcome::reached ||
+         (later.outcome == Outcome::reached && later.moves < earlier.moves);
+}
+
+/// Returns the one student whose whole name is in the entry's row or in its file's name.
+std::optional<size_t> student_named_in(const grading::UnmarkedEntry& entry,
+                                       std::span<const ListedStudent> listed) {
+  const std::vector<std::string> words =
+      grading::comparable_words(entry.label.empty() ? entry.place.file : entry.label);
+  const Positions named = students_where(listed, [&](const ListedStudent& one) {
+    return std::includes(words.begin(), words.end(), one.name_words.begin(), one.name_words.end());
+  });
+  return named.size() == 1 ? std::optional(named[0]) : std::nullopt;
+}
+
+void add_note(ClassRow& row, const std::string& note) {
+  if (row.note.find(note) == std::string::npos) append_item(row.note, " ", note);
+}
+
+}  // namespace
+
+ClassResults match_class(const Markbook& book, std::span<const ListedStudent> listed) {
+  PAXO_ASSERT(book.marked().size() == book.size());
+  ClassResults results;
+  for (const ListedStudent& student : listed) results.students.push_back({{student.name, student.number}});
+  for (size_t code = 0; code < book.size(); ++code) {
+    const MarkedCode& marked = book.rows()[code];
+    const Match match = match_student(marked.student, listed);
+    ClassRow& row = match.student ? results.students[*match.student]
+                                  : results.unmatched.emplace_back(ClassRow{marked.student});
+    if (!row.code || is_better(marked, book.rows()[*row.code])) row.code = code;
+    ++row.attempts;
+    add_note(row, match.note);
+  }
+  for (ClassRow& row : results.students)
+    if (row.attempts > 1) add_note(row, concat("This is the best of ", row.attempts, " codes."));
+
+  results.has_problems = !results.unmatched.empty();
+  const std::vector<grading::UnmarkedEntry>& entries = book.ledger().entries();
+  for (size_t at = 0; at < entries.size(); ++at) {
+    // The list says who has handed in nothing.
+    if (!entries[at].is_problem() || entries[at].is_row_without_code) continue;
+    results.has_problems = true;
+    if (const std::optional<size_t> student = student_named_in(entries[at], listed))
+      add_note(results.students[*student],
+               concat("A hand-in with this name was not marked: ", entries[at].reason));
+    else
+      results.other_problems.push_back(at);
+  }
+  return results;
+}
+
+const char* goal_label(const Markbook& book, const ClassRow& row) {
+  return row.code ? outcome_label(book.rows()[*row.code].outcome) : "No code";
+}
+
+std::string class_summary(const Markbook& book, const ClassResults& results) {
+  size_t reached = 0, missing = 0;
+  for (const ClassRow& row : results.students) {
+    missing += row.code ? 0 : 1;
+    reached += row.code && book.rows()[*row.code].outcome == Outcome::reached ? 1 : 0;
+  }
+  std::string text =
+      concat(reached, " of ", quantity(results.students.size(), "student"), " reached the goal.");
+  if (missing > 0) text += concat(" ", quantity(missing, "student has", "students have"), " no code.");
+  if (!results.unmatched.empty())
+    text += concat(" ", quantity(results.unmatched.size(), "code matches", "codes match"),
+                   " nobody on the list.");
+  return text;
+}
+
+std::string class_csv(const Markbook& book, const ClassResults& results) {
+  std::string text = csv_headings(true);
+  for (const ClassRow& row : results.students)
+    text +=
+        csv_row(row.student, row.code ? &book.rows()[*row.code] : nullptr, goal_label(book, row), row.note);
+  for (const ClassRow& row : results.unmatched)
+    text += csv_row(row.student, &book.rows()[*row.code], "Unmatched",
+                    concat(row.note, " Result: ", goal_label(book, row), "."));
+  for (const size_t entry : results.other_problems) text += csv_row(book.ledger().entries()[entry]);
+  return text;
+}
+
+}  // namespace paxoscope::assignment

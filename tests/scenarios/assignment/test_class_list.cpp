@@ -1,0 +1,106 @@
+// Class lists: the forms in which they are saved, and the one row that each student gets.
+#include "scenarios/assignment/class_results.h"
+#include "tests/scenarios/assignment/solutions.h"
+#include "tests/scenarios/calling.h"
+#include "tests/text.h"
+
+namespace paxoscope::assignment::test_class_list {
+
+/// Returns "Anna Li=17; Bo Ek=", or the error.
+std::string students_in(const std::string& text) {
+  const auto listed = grading::read_class_list(text);
+  if (!listed) return listed.error().text;
+  std::string all;
+  for (const grading::ListedStudent& student : *listed)
+    append_item(all, "; ", student.name, "=", student.number);
+  return all;
+}
+
+std::string code_of(const Student& student, bool solves = true) {
+  HandIn hand_in = scripted_hand_in(ready_made("raft-elect"), student, solution_script("raft-elect"));
+  if (!solves) hand_in.moves.pop_back();
+  return format_hand_in(hand_in);
+}
+
+TEST_CASE("class list: names and tables are read as spreadsheets and LMSs save them") {
+  for (const std::string text :
+       {"Name,ID\nAnna Li,17\nBo Ek,18", "Anna Li,17\r\nBo Ek,18\r\n",
+        "17\tAnna Li\ta@example.org\n\n18\tBo Ek\tb@example.org",
+        "\ufeffsep=;\nWeek 3;;\nSurname;First name;ID "
+        "number;Group\nLi;Anna;17;A\nEk;Bo;=\"18\";B\n;;;\nOverall average;;;",
+        "Name;Vorname;Matrikelnummer\nLi;Anna;17\nName;Vorname;Matrikelnummer\nEk;Bo;'18",
+        "Student,ID,SIS User ID,Lab 1\n,,,Manual Posting\n    Points Possible,,,10\n\"Anna Li\",901,17,\nBo "
+        "Ek,902,18,7",
+        "# Class\n| Full name | Student number |\n|---|---|\n| Anna Li | 17 |\n| Bo Ek | 18 |"})
+    CHECK_MESSAGE(students_in(text) == "Anna Li=17; Bo Ek=18", text);
+  CHECK(students_in("Li, Anna\nEk, Bo\nCher") == "Li, Anna=; Ek, Bo=; Cher=");
+  CHECK(students_in("Name\nLi, Anna\n\"Ek, \"\"Bo\"\"\"") == "Li, Anna=; Ek, \"Bo\"=");
+}
+
+TEST_CASE("class list: text that could mean two things is refused with its line") {
+  for (const auto& bad : std::initializer_list<std::pair<const char*, const char*>>{
+           {"", "The class list has no students"},
+           {"Nombre,Clave\nAnna Li,17", "Line 1: This could be a heading"},
+           {"Anna Li\nName\nBo Ek", "Line 1: This could be a title"},
+           {"Anna,Li,Physics", "Line 1: It is unclear which cells"},
+           {"Name,ID\nLi, Anna,17", "Line 2: The row has more cells"},
+           {"Name,ID\n,17", "Line 2: The row has no name"},
+           {"Anna Li\nLi, Anna", "Line 2: The name 'Li, Anna' is also on line 1"},
+           {"Anna Li,17\nBo Ek,017", "Line 2: The number '017' is also on line 1"}})
+    CHECK_MESSAGE(students_in(bad.first).starts_with(bad.second), students_in(bad.first));
+  std::string many;
+  for (size_t i = 0; i <= grading::kMaxStudents; ++i) many += concat("Student ", i, "\n");
+  CHECK(students_in(many) == "A class list can have at most 1000 students.");
+}
+
+TEST_CASE("class list: each student gets their best code, and a doubtful code goes to nobody") {
+  Markbook book(ready_made("raft-elect"));
+  std::string codes;
+  for (const std::string& code :
+       {code_of({"zoë o’neil"}, false), code_of({"O'Neil, ZOË", "17"}), code_of({"Zoë O'Neil", "17"}, false),
+        code_of({"Bobby", "0018"}), code_of({"Al Wu"}), code_of({"Al Wu", "20"}, false),
+        code_of({"Bo Ek", "21"}), code_of({"Stranger", "99"})})
+    codes += code + "\n";
+  REQUIRE(book.read_codes(concat(codes, "Cy Ng: ", code_of({"Cy Ng"}).substr(0, 30), "\nBest wishes")));
+  book.advance(SIZE_MAX);
+  const ClassResults results = match_class(
+      book, required(grading::read_class_list("Zoë O'Neil,17\nBo Ek,18\nAl Wu,19\nAl Wu,20\nCy Ng,21")));
+  std::string rows;
+  for (const ClassRow& row : results.students)
+    append_item(rows, "; ", goal_label(book, row), " ", row.attempts);
+  CHECK(rows == "Reached 3; Reached 1; No code 0; Not reached 1; No code 0");
+  CHECK(results.students[1].note == "The code has the name 'Bobby'.");
+  CHECK(results.students[4].note.starts_with("A hand-in with this name was not marked"));
+  REQUIRE(results.unmatched.size() == 3);
+  CHECK(results.unmatched[0].note.starts_with("Several students"));
+  CHECK(results.unmatched[1].note == "The name is on line 2 of the class list, but the number is on line 5.");
+  CHECK(results.unmatched[2].note.starts_with("Nobody"));
+  const std::string csv = class_csv(book, results);
+  CHECK(std::count(csv.begin(), csv.end(), '\n') == 1 + 5 + 3);
+}
+
+TEST_CASE("mark: a class list may lie among the hand-ins, and only a code that matches nobody fails") {
+  const test::Folder folder;
+  std::filesystem::create_directories(folder.file("in"));
+  folder.write("in/class.csv", "Name,ID\nAnna Li,17\n=Bo,18\n");
+  folder.write("in/codes.csv", concat("Name,Code\nAnna Li,", code_of({"Anna Li", "17"}), "\nBo,\n"));
+  const auto mark = [&](std::string_view flag) {
+    return test::call(folder,
+                      concat("mark ", flag, " --assignment ", format_assignment(ready_made("raft-elect")),
+                             " --class-list ", folder.file("in/class.csv"), " ", folder.file("in")));
+  };
+  const test::Outcome table = mark("");
+  CHECK(table.exit == 0);
+  CHECK(table.out.ends_with("1 of 2 students reached the goal. 1 student has no code.\n"));
+  CHECK(mark("--csv").out.ends_with("\"'=Bo\",\"'18\",,,No code,,,,\r\n"));
+  folder.write("in/late.txt", code_of({"Stranger"}));
+  const test::Outcome json = mark("--json");
+  CHECK(json.exit == 1);
+  const auto report = nlohmann::json::parse(json.out);
+  CHECK(report.at("students").at(0).at("result") == 0);
+  CHECK(report.at("unmatched").at(0).at("name") == "Stranger");
+  folder.write("in/class.csv", "Anna Li\nAnna Li\n");
+  CHECK(mark("").exit == 2);
+}
+
+}  // namespace paxoscope::assignment::test_class_list
