@@ -178,7 +178,7 @@ void SolveScreen::draw_examples(Context& context, Form& form) {
   if (!displaced.text.empty() && displaced.text != question().text && form.action("Back to my text"))
     replace_question(displaced.text, displaced.protocol);
   form.space(8);
-  if (form.action("What can I type?", ButtonStyle::filled)) ask_share(context, ShareKind::manual, "solve");
+  if (form.action("What can I type?", ButtonStyle::filled)) ask_share(context, ShareKind::manual, "notation");
   if (form.action("Copy link", ButtonStyle::filled, question().text.size() <= solve::kMaxQuestionBytes))
     ask_share(context, ShareKind::question_link, solve::question_link(question()));
 }
