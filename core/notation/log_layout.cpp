@@ -13,10 +13,10 @@ namespace paxoscope::log_syntax {
 namespace {
 
 bool is_caption_word(std::string_view word) {
-  return is_listed(
-      word,
-      "figure fig. table question exercise problem example slide exam sheet page title logs servers "
-      "nodes acceptors state states");
+  return is_listed(word,
+                   "figure fig. table question exercise problem example slide exam midterm quiz homework "
+                   "sheet page title logs servers "
+                   "nodes acceptors state states");
 }
 
 /// Removes a bullet, or the "1.", "(a)" or "Logs:" before a log that has a name of its own. Returns its
@@ -52,6 +52,14 @@ bool is_caption(const Line& line) {
            line.tokens[1].cell == first.cell;
   const auto numbered = numbered_name(first.text);
   return numbered && !first.has_colon && is_caption_word(numbered->prefix);
+}
+
+/// Returns whether a caption is like "Question 3 (10 points)", whose other numbers are no entries.
+bool is_exam_heading(const Line& caption) {
+  return is_listed(caption.tokens[0].text, notation::kQuestionLabels) &&
+         std::none_of(caption.tokens.begin(), caption.tokens.end(), [](const Token& token) {
+           return is_state(token.keyword) || is_short_name(token.text);
+         });
 }
 
 /// A doubtful title, such as a single word, could be a log or a heading. It is a title only above a heading.
@@ -238,7 +246,14 @@ class LogFinder {
       : lines_(std::move(lines)), is_new_text_(is_new_text) {}
 
   Layout find() {
-    for (Line& line : lines_) framing_words_.push_back(remove_list_marker(line));
+    bool follows_entries = false;
+    for (Line& line : lines_) {
+      // Below the logs, "Question: D: 1 1" asks about a log that no server has.
+      if (!follows_entries || line.tokens.empty() ||
+          !is_listed(line.tokens[0].text, notation::kQuestionLabels))
+        framing_words_.push_back(remove_list_marker(line));
+      follows_entries |= line.tokens.size() > 1 && line.tokens[0].has_colon && is_entry(line.tokens[1].text);
+    }
     remove_captions();
     is_aligned_ = std::any_of(lines_.begin(), lines_.end(), is_aligned);
     for (at_ = 0; at_ < lines_.size(); ++at_)
@@ -261,8 +276,9 @@ class LogFinder {
       if (line.tokens.empty()) return false;
       const bool is_heading = line.tokens.size() > 2 && line.tokens[0].text == "#" &&
                               (line.tokens[1].cell != line.tokens[0].cell || line.tokens[1].text == "1");
-      return line.is_comment ? !is_heading || (line.tokens[1].text == "1" && line.tokens[2].text != "2")
-                             : is_caption(line) && title_of(line) == Title::certain;
+      return line.is_comment
+                 ? !is_heading || (line.tokens[1].text == "1" && line.tokens[2].text != "2")
+                 : is_caption(line) && (title_of(line) == Title::certain || is_exam_heading(line));
     });
   }
 

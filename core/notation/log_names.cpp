@@ -17,7 +17,7 @@ bool extend_range(std::vector<std::string>& names, std::string_view last) {
   if (from && to && from->prefix == to->prefix && from->number < to->number &&
       to->number - from->number <= kMaxServers) {
     for (uint32_t number = from->number; number < to->number;)
-      names.push_back(concat(first.substr(0, from->prefix.size()), ++number));
+      names.push_back(notation::series_name(first, ++number));
     return true;
   }
   if (lettered_server(first) == 0 || lettered_server(first) >= lettered_server(last)) return false;
@@ -69,6 +69,8 @@ SharedLine shared_line(std::span<const Token> tokens) {
       ++at;
     }
     const Token &token = token_at(at), &next = token_at(at + 1);
+    // Only commas and spaces stand within a list. Any other delimiter ends a log.
+    if (!std::equal(token.cell.begin(), token.cell.begin() + kComma, tokens[0].cell.begin())) break;
     word += token.text;
     ++at;
     // Without punctuation, the second word may be a remark or a title's name, as in "Leader A".
@@ -76,8 +78,10 @@ SharedLine shared_line(std::span<const Token> tokens) {
     if (word.empty() || !add_names(names, word, ends_range)) break;
     const bool is_chained = next.follows_equals && next.has_colon && are_of_one_series(word, next.text);
     const bool are_down = is_listed(next.text, "are have") && is_down_word(token_at(at + 1).text);
+    // "Before and after:" is a title.
+    const bool is_title = at == tokens.size() && !std::all_of(names.begin(), names.end(), is_short_name);
     if ((token.has_colon && !is_chained) || are_down)
-      return names.size() > 1 ? SharedLine{std::move(names), at} : SharedLine{};
+      return names.size() > 1 && !is_title ? SharedLine{std::move(names), at} : SharedLine{};
   }
   return {};
 }

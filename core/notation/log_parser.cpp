@@ -102,11 +102,17 @@ class InitialLogParser {
       numbering_ = *numbering;
       ++at_;
     }
+    shares_logs_ = at_ < tokens_.size() && !shared_line(tokens_.subspan(at_)).names.empty();
     while (at_ < tokens_.size()) {
-      const SharedLine shared = shared_line(tokens_.subspan(at_));
+      const SharedLine shared = shared_line_here();
       if (auto read = shared.names.empty() ? read_log() : read_shared_log(shared); !read) return read;
     }
     return {};
+  }
+
+  /// In "A: 1, B, C: 2", the commas may only separate three logs.
+  [[nodiscard]] SharedLine shared_line_here() const {
+    return shares_logs_ || !peek().follows_comma ? shared_line(tokens_.subspan(at_)) : SharedLine{};
   }
 
   Result<void> read_log() {
@@ -114,11 +120,12 @@ class InitialLogParser {
     const size_t logs = parsed_.logs.size();
     if (auto read = read_name(); !read) return read;
     const auto begins_next = [&] {
-      return !is_table_row_ && (begins_log() || !shared_line(tokens_.subspan(at_)).names.empty());
+      return !is_table_row_ && (begins_log() || !shared_line_here().names.empty());
     };
     const auto is_content = [](const Token& token) { return token.has_colon || is_entry(token.text); };
     if (dialect_.is_new_text && parsed_.logs.size() > logs && !details_.back().has_colon &&
-        at_ < tokens_.size() && begins_next() &&
+        at_ < tokens_.size() && peek().cell[kSemicolon] == tokens_[at_ - 1].cell[kSemicolon] &&
+        begins_next() &&
         std::any_of(tokens_.begin() + static_cast<ptrdiff_t>(at_), tokens_.end(), is_content))
       return fail(concat(name_of(log()), " could be empty, or share the next log; write '", name_of(log()),
                          ":' for an empty log, or 'A, B: 1 1' for a shared one"));
@@ -194,8 +201,7 @@ class InitialLogParser {
         (peek(1).has_colon || !is_acceptor_step(peek(1).text)))
       return fail(
           "only Solve reads messages such as 'Q -> A1: prepare(1)'; give each acceptor a line with its "
-          "steps, as "
-          "in 'A1: prepare(1) accept(1, x)'");
+          "steps, as in 'A1: prepare(1) accept(1, x)'");
     if (is_listed(name, kRowLabels) || (dialect_.is_new_text && (is_listed(name, kOtherLabels) ||
                                                                  is_listed(name, notation::kQuestionLabels))))
       return fail(concat(quote(name), " is not a server; remove it, or put '# ' before the line"));
@@ -630,6 +636,7 @@ class InitialLogParser {
   size_t holes_ = 0;  ///< The empty cells since the last entry. At the end of a log they mean nothing.
   EntryNumbering numbering_ = EntryNumbering::index_term;
   bool is_table_row_ = false;
+  bool shares_logs_ = false;  ///< The line begins with several names.
   bool reads_pairs_ = false;
   bool has_owners_ = false;
 };

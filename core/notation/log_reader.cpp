@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "base/ascii.h"
 #include "base/quantity.h"
 #include "base/text.h"
 #include "notation/log_layout.h"
@@ -43,6 +44,21 @@ std::vector<notation::SkippedText> other_text(std::span<const Line> lines,
   return skipped;
 }
 
+/// Returns a command without what may differ between two ways of typing it.
+std::string comparable_command(std::string_view command) {
+  std::string plain;
+  for (command = command.substr(0, command.find_last_not_of('.') + 1); !command.empty();
+       command.remove_prefix(1)) {
+    if (command.starts_with("<-")) {
+      command.remove_prefix(1);
+      plain += '=';
+    } else if (command[0] != ' ') {
+      plain += ascii_lower(command[0]);
+    }
+  }
+  return plain;
+}
+
 ParsedLogs parse_in_dialect(std::span<const std::string_view> texts, LogDialect dialect, TextPool& pool,
                             LogReading& reading) {
   const auto statements_in = [](std::vector<Line> lines) {
@@ -66,10 +82,11 @@ ParsedLogs parse_in_dialect(std::span<const std::string_view> texts, LogDialect 
       dialect.is_new_text && !dialect.single_value ? take_cluster_size(layout.logs) : std::nullopt;
 
   reading = {.first_index = layout.first_index};
-  ParsedLogs parsed = InitialLogParser(layout.logs, dialect, reading, understood).parse();
+  ParsedLogs parsed = parse_logs(layout.logs, dialect, reading, understood);
   reading.skipped = other_text(lines, understood);
   if (size && parsed.error.empty() && size->servers != parsed.logs.size()) {
-    parsed.error = concat("there are ", size->servers, " servers, but ", quantity(parsed.logs.size(), "log"),
+    parsed.error = concat("the text gives ", quantity(size->servers, "server"), ", but ",
+                          quantity(parsed.logs.size(), "log"),
                           "; give every server a line, such as 'E:' if its log is empty");
     parsed.error_line = size->place.text;
   }
@@ -121,7 +138,9 @@ std::optional<CommandConflict> find_command_conflict(std::span<const InitialLog>
     for (const TypedCommand& a : commands.first(later)) {
       const TypedCommand& b = commands[later];
       const uint32_t term = logs[a.log].terms[a.index - 1];
-      if (a.index != b.index || a.text == b.text || logs[b.log].terms[b.index - 1] != term) continue;
+      if (a.index != b.index || logs[b.log].terms[b.index - 1] != term ||
+          log_syntax::comparable_command(a.text) == log_syntax::comparable_command(b.text))
+        continue;
       return CommandConflict{logs[b.log].server,
                              concat("Log Matching: a leader creates one entry for an index in its ", epoch,
                                     ", but the entry of ", epoch, " ", term, " at index ", a.index, " is ",

@@ -38,19 +38,20 @@ bool are_siblings(std::string_view a, std::string_view b) {
 }
 
 bool is_setting(const Assignment& assignment, const Line& line, const std::vector<Line>& logs) {
-  bool has_others = false, has_letters = false, others_use_equals = false;
+  bool has_others = false, has_numbered_names = false, others_use_equals = false;
   for (const Line& other : logs) {
     if (&other == &line || other.tokens.empty()) continue;
     if (are_siblings(assignment.name, other.tokens[0].text)) return false;
     const std::optional<Assignment> own = assignment_in(other);
     if (own && (is_listed(own->name, kSizeWords) || is_listed(own->name, "f"))) continue;
     has_others = true;
-    has_letters |= lettered_server(other.tokens[0].text) != 0;
+    has_numbered_names |= numbered_name(other.tokens[0].text).has_value();
     others_use_equals |= other.text.substr(0, other.text.find(':')).find('=') != std::string_view::npos;
   }
   return has_others &&
          (is_listed(assignment.name, kSizeWords) || is_listed(assignment.name, kOtherSettings) ||
-          (is_listed(assignment.name, "f") && !has_letters) || (assignment.has_equals && !others_use_equals));
+          (is_listed(assignment.name, "f") && has_numbered_names) ||
+          (assignment.has_equals && !others_use_equals));
 }
 
 }  // namespace
@@ -63,13 +64,18 @@ std::optional<ClusterSize> take_cluster_size(std::vector<Line>& logs) {
   for (auto line = logs.begin(); line != end; ++line) {
     const std::optional<Assignment> assignment = assignment_in(*line);
     if (!assignment || !is_setting(*assignment, *line, logs)) continue;
-    if (is_listed(assignment->name, kSizeWords) && !size) {
+    // Beside "P: 1", "N: 2" may as well be a log.
+    const bool is_letter_among_letters =
+        assignment->name.size() == 1 && !assignment->has_equals &&
+        std::any_of(logs.begin(), end, [&](const Line& other) {
+          return &other != &*line && !other.tokens.empty() && other.tokens[0].text.size() == 1;
+        });
+    if (is_listed(assignment->name, kSizeWords) && !size && !is_letter_among_letters) {
       size = {assignment->number, line->place};
       size_line = line;
     } else {
-      line->error =
-          concat(quote(line->text), " looks like a setting, which cannot be typed; put '# ' before it, ",
-                 "or write a log of one entry in brackets, as in 'A: [", assignment->number, "]'");
+      line->error = concat(quote(line->text), " could be a setting or a log; put '# ' before it, ",
+                           "or write a log of one entry in brackets, as in 'A: [", assignment->number, "]'");
     }
   }
   if (size) logs.erase(size_line);

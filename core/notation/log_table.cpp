@@ -434,6 +434,15 @@ std::optional<Heading> read_heading(std::span<const Line> lines, size_t at, cons
     for (size_t i = 0; i < above->columns.size(); ++i)
       if (columns[i].kind == Kind::unlabelled) columns[i] = above->columns[i];
   }
+  // Beside "Value", a lone "Ballot" is the ballot in which that value was accepted.
+  const auto column_for = [&](Keyword keyword) {
+    return std::find_if(columns.begin(), columns.end(),
+                        [&](const Column& one) { return one.keyword == keyword; });
+  };
+  if (const auto ballot = column_for(Keyword::term);
+      ballot != columns.end() && is_listed(ballot->label, "ballot") &&
+      column_for(Keyword::value) != columns.end() && column_for(Keyword::accepted) == columns.end())
+    ballot->keyword = Keyword::accepted;
   find_name_column(heading);
   const auto first_number =
       std::find_if(tokens.begin(), tokens.end(), [](const Token& token) { return whole_number(token.text); });

@@ -40,7 +40,8 @@ class LineTokenizer {
     for (at_ = line_.has_border ? first + 1 : 0; at_ < text_.size();) {
       if (begins_comment())
         text_ = text_.substr(0, at_);
-      else if (text_[at_] == '=' || is_one_of(text_[at_], kPunctuation))
+      else if ((text_[at_] == '=' || is_one_of(text_[at_], kPunctuation)) &&
+               (depth_ == 0 || !text_.substr(at_).starts_with("<-")))
         read_mark(text_[at_++]);
       else
         read_word();
@@ -72,7 +73,7 @@ class LineTokenizer {
     if (is_one_of(mark, "([{<")) {
       next_.is_nested = next_.bracket != 0 && (mark == '(' || (mark == '[' && next_.bracket == '['));
       next_.bracket = mark;
-      // The '<' of the command "x<-3" is never closed.
+      // The '<' of "x <- 3" is never closed.
       if (mark != '<' || !text_.substr(at_).starts_with('-')) ++depth_;
     } else if (is_one_of(mark, ")]}>")) {
       if (!tokens.empty() && next_.bracket == 0) tokens.back().closes = true;
@@ -106,7 +107,7 @@ class LineTokenizer {
     token.tabs = gap_[kTab];
     token.follows_comma = gap_[kComma] > 0;
     // Tabs beside another delimiter are padding.
-    for (const size_t delimiter : {kTab, kComma, size_t{2}, size_t{0}})
+    for (const size_t delimiter : {kTab, kComma, kSemicolon, size_t{0}})
       if (gap_[delimiter] > 0) token.empty_cells = gap_[delimiter] - 1;
     gap_ = {};
     if (token.bracket == 0 && begins_bare_pair(word)) {
@@ -206,6 +207,12 @@ bool is_question(const Line& line) {
   // In "Q1: Who can win?", the colon follows a label rather than a server.
   const bool has_label = tokens[0].has_colon && !is_listed(tokens[0].text, notation::kQuestionLabels);
   if (has_label && (tokens.size() == 1 || !asks(tokens[1]))) return false;
+  // A server's remark or a table's cell may hold a question too.
+  if (tokens.size() > 1 && !asks(tokens[0]) && !tokens[0].has_colon &&
+      !is_listed(tokens[0].text, notation::kQuestionLabels) &&
+      (is_entry(tokens[1].text) || tokens[1].bracket != 0 ||
+       (tokens[1].cell != tokens[0].cell && !(tokens[1].follows_comma && tokens[1].spaces > 0))))
+    return false;
   if (is_listed(tokens[tokens[0].has_colon && tokens.size() > 1 ? 1 : 0].text, notation::kQuestionWords))
     return true;
   return line.text.find('?') != std::string_view::npos &&

@@ -24,6 +24,7 @@ enum class Keyword : uint8_t { none, filler, nothing, server, term, vote, accept
 /// The characters that can separate a table's cells, from the strongest to the weakest.
 inline constexpr std::string_view kDelimiters = "|\t;,";
 inline constexpr size_t kTab = 1;
+inline constexpr size_t kSemicolon = 2;
 inline constexpr size_t kComma = 3;
 
 /// The position of a line in the input.

@@ -15,6 +15,7 @@ struct Mention {
   std::string title = {};    ///< Its first letters, in lower case, so that a processor is a process.
   std::string process = {};  ///< The short name, in lower case.
   bool begins_line = false;
+  bool has_colon = false;
   bool is_numbered = false;
 };
 
@@ -23,12 +24,14 @@ bool are_distinct(const Mention& a, const Mention& b) {
   if (a.process != b.process || a.title == b.title) return false;
   if (a.title.empty() || b.title.empty()) {
     const Mention& titled = a.title.empty() ? b : a;
-    return titled.begins_line && titled.is_numbered && titled.title[0] != titled.process[0];
+    return titled.has_colon && titled.is_numbered && titled.title[0] != titled.process[0];
   }
   const auto are_opposed = [](const Mention& client, const Mention& server) {
     return is_listed(client.title, "clie user") && is_listed(server.title, "serv repl");
   };
-  return (a.begins_line && b.begins_line) || are_opposed(a, b) || are_opposed(b, a);
+  const bool may_be_synonyms = is_listed(a.title, "proc node") || is_listed(b.title, "proc node");
+  return (a.has_colon && b.has_colon) || (a.begins_line && b.begins_line && !may_be_synonyms) ||
+         are_opposed(a, b) || are_opposed(b, a);
 }
 
 }  // namespace
@@ -36,15 +39,15 @@ bool are_distinct(const Mention& a, const Mention& b) {
 void separate_titled_names(std::vector<Line>& lines, ShortName short_name) {
   std::vector<Mention> mentions;
   for (Line& line : lines) {
-    if (line[1].is(":")) mentions.push_back({&line, 0, "", ascii_lowercase(line[0].text), true});
+    if (line[1].is(":")) mentions.push_back({&line, 0, "", ascii_lowercase(line[0].text), true, true});
     for (size_t at = 0; at + 1 < line.tokens.size(); ++at) {
       const std::string& name = line[at + 1].text;
       if (!line[at].is(kProcessTitles) || line[at + 1].kind == TokenKind::mark ||
           (name.size() > 1 && !is_ascii_digit(name.back()) && name[0] == ascii_lower(name[0])))
         continue;
       mentions.push_back({&line, at, ascii_lowercase(line[at].text.substr(0, 4)),
-                          ascii_lowercase(short_name(line[at], line[at + 1])),
-                          at == 0 || line[at + 2].is(":"), line[at + 1].kind == TokenKind::number});
+                          ascii_lowercase(short_name(line[at], line[at + 1])), at == 0, line[at + 2].is(":"),
+                          line[at + 1].kind == TokenKind::number});
     }
   }
   std::vector<std::string> shared;

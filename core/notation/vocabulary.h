@@ -1,6 +1,8 @@
 // The words that mean the same in every kind of question. Each list is in lower case, with single spaces.
 #pragma once
 
+#include <cstdint>
+#include <string>
 #include <string_view>
 
 namespace paxoscope::notation {
@@ -19,6 +21,9 @@ inline constexpr std::string_view kDownWords = "down crashed crashes failed offl
 inline constexpr std::string_view kOutcomeWords =
     "rejected refused ignored lost dropped chosen unknown pending timeout error fail fails failed";
 
+/// Returns the name with this number in the series of `first`, which ends in digits: "S3" for "S1", "e03" for
+/// "e01".
+std::string series_name(std::string_view first, uint64_t number);
 /// Returns whether `word` is one of `words`. Case is ignored.
 bool is_listed(std::string_view word, std::string_view words);
 

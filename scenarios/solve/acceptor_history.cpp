@@ -36,7 +36,7 @@ ServerSet promisers_of(const TypedServers& typed, uint32_t ballot) {
     if (!typed.messages.empty() && step.ballot == ballot && !step.value.empty()) break;
     const ServerSet acceptor = server_bit(typed.acceptor_of(step));
     if (step.ballot > ballot) higher |= acceptor;
-    if (is_prepare(step)) promisers |= acceptor & ~higher;
+    if (is_prepare(step) && !step.is_rejected) promisers |= acceptor & ~higher;
   }
   return promisers;
 }

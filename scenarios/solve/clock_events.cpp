@@ -61,7 +61,7 @@ bool EventReader::read_opening() {
   at_ = 0;
   has_subject_ = false;
   label_.clear();
-  if (statement.is_question || statement.begins_with_order ||
+  if (statement.is_question || (statement.begins_with_order && !statement.matches({kName, kColon})) ||
       statement.has(kStart | kCompare | kCut | kIncrement | kCondition | kVector))
     return false;
   if (is(0, kEventNoun) && is(1, kName)) ++at_;

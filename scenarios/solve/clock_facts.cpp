@@ -243,7 +243,8 @@ Result<void> FactReader::read_order() {
       return refused(concat("the order has ", text(at), " twice; list one order on each line"));
     order.push_back(index(at));
   }
-  if (order.size() < 2 || statement_->has(kName | kBackArrow | kAfter | kOther))
+  if (order.size() < 2 || statement_->has(kName | kBackArrow | kAfter | kOther) ||
+      statement_->has_greater_than())
     return unreadable("list the events from the first to the last, as in 'order a d b'");
   if (execution_.orders.size() == kMaxQuestions)
     return refused(concat("there are more than ", kMaxQuestions, " orders; leave some out"));
@@ -302,7 +303,8 @@ Result<void> FactReader::read_comparisons() {
       (count > 2 && statement_->has(kWord | kAsk)))
     return unreadable("compare two events at a time, as in 'compare c j'");
   if (count == 1) compared.push_back(kNone);
-  if (count == 2 && statement_->has(kBackArrow | kAfter)) std::swap(compared[before], compared[before + 1]);
+  if (count == 2 && (statement_->has(kBackArrow | kAfter) || statement_->has_greater_than()))
+    std::swap(compared[before], compared[before + 1]);
   if (!statement_->is_question && !equal_ignoring_case(text(0), "compare"))
     execution_.warn(Reading::claim, concat("line ", statement_->line, " is read as a question"));
   execution_.skip_unknown_words(*statement_);
@@ -413,8 +415,9 @@ Result<void> FactReader::skip_prose() {
 Result<void> FactReader::read(Statement& statement) {
   statement_ = &statement;
   resolve_names();
-  if (statement.has(kEvent) && !statement.has(kCompare) &&
-      (statement.begins_with_order ||
+  if (statement.has(kEvent) && !statement.has(kCompare | kMessagesNoun | kVerb) &&
+      !statement.mentions("cut frontier snapshot") &&
+      ((statement.begins_with_order && (statement.is_question || !statement.has(kAnyArrow | kTo))) ||
        (statement.mentions_order && statement.mentions("possible valid legal consistent occur"))))
     return read_order();
   if (statement.mentions("concurrent") && !statement.has(kEvent | kName | kProcess) &&
@@ -451,6 +454,8 @@ Result<void> FactReader::read(Statement& statement) {
     statement.erase(0);
     return read_comparisons();
   }
+  if (statement.matches({kAsk, kEvent, kOpen | kClose, kEvent, kEnd}) && statement.mentions("< >"))
+    return read_comparisons();
   if (statement.has_question_label && statement.has(kAnyArrow) &&
       !statement.has(kMessagesNoun | kVerb | kCondition))
     return read_comparisons();

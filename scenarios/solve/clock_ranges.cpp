@@ -5,6 +5,7 @@
 #include "base/ascii.h"
 #include "base/text.h"
 #include "base/words.h"
+#include "notation/vocabulary.h"
 #include "scenarios/solve/clock_execution.h"
 
 namespace paxoscope::solve::clocks {
@@ -25,7 +26,7 @@ std::vector<std::string> names_between(const std::string& first, const std::stri
              to = read_number(last.substr(stem.size()), 9'999);
   // One name too many is enough for the limit's error.
   for (uint64_t number = from.value_or(0) + 1; from && number < to && names.size() <= kMaxEvents; ++number)
-    names.push_back(concat(stem, number));
+    names.push_back(notation::series_name(first, number));
   return names;
 }
 
@@ -39,8 +40,9 @@ bool is_mentioned(const std::vector<Line>& lines, const std::string& name) {
 }  // namespace
 
 Result<void> expand_ranges(std::vector<Line>& lines) {
+  size_t added = 0;
   for (Line& line : lines)
-    for (size_t at = 1; at + 1 < line.tokens.size() && line.tokens.size() < 8 * size_t{kMaxEvents}; ++at) {
+    for (size_t at = 1; at + 1 < line.tokens.size(); ++at) {
       const Token mark = line[at];
       if (!mark.is("- ..") || mark.end - mark.begin > 3) continue;
       const size_t first = at - (mark.is("..") && line[at - 1].is(",") ? 2 : 1);
@@ -58,6 +60,9 @@ Result<void> expand_ranges(std::vector<Line>& lines) {
                                   " could be a range or two events; write ", line[first].text, "..",
                                   line[last].text, " for a range, or leave out the dash"));
       }
+      // A question may repeat a range.
+      added += between.size();
+      if (added > 8 * size_t{kMaxEvents}) return line.refuse("the ranges have too many events; shorten them");
       std::vector<Token> names;
       for (const std::string& name : between)
         names.push_back({notation::TokenKind::word, name, true, mark.begin, mark.begin + 1});

@@ -104,6 +104,8 @@ bool is_article(const Line& line, size_t at) {
   if (next.is("message msg process node lamport vector logical clock relation cut global snapshot") ||
       (kind == kCut && line[at + 2].is("cut global snapshot state")))
     return true;
+  // Compare "Is c, d a possible order?" with "Is the order c d a possible?".
+  if (next.is("possible valid legal")) return line[at + 2].kind == TokenKind::word;
   if (kind == kWord) return !line[at - 1].is("does did can must and with before after compare , -> ||");
   if (kind == kEventNoun || kind == kLocal || next.is("send receive broadcast"))
     return line[at - 1].is("is has executes performs does") ||

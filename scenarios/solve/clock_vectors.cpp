@@ -46,9 +46,11 @@ Result<void> read_vectors(Statement& statement, Execution& execution) {
   if ((named != 0 && named != count) || statement.has(~allowed) ||
       (!compares && statement.has(kOpen) != statement.has(kClose)))
     return refuse(statement.line, concat("cannot read ", quote(statement.text), "; ", kVectorForm));
-  if (compares && count == 2 && execution.compared.size() < size_t{2} * kMaxQuestions)
-    execution.compared.insert(execution.compared.end(),
-                              {static_cast<uint32_t>(before), static_cast<uint32_t>(before + 1)});
+  if (compares && count == 2 && execution.compared.size() < size_t{2} * kMaxQuestions) {
+    const auto first = static_cast<uint32_t>(before);
+    const uint32_t swap = statement.has(kAfter | kBackArrow) || statement.has_greater_than() ? 1 : 0;
+    execution.compared.insert(execution.compared.end(), {first + swap, first + 1 - swap});
+  }
   execution.skip_unknown_words(statement);
   statement.words.clear();
   return {};

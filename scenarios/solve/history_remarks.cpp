@@ -15,11 +15,9 @@ using notation::Token;
 /// The words of a sentence about initial values, besides its variables and values.
 constexpr std::string_view kInitialValueWords =
     "start starts starting begin begins beginning default outset assume assumption let suppose that a an the "
-    "and all "
-    "both each every variable variables register registers value values memory location locations key keys "
-    "item items "
-    "object objects everything shared is are at to of with as be hold holds contain contains equal equals "
-    "has have set";
+    "and all both each every variable variables register registers value values memory location locations "
+    "key keys item items object objects everything shared is are at to of with as be hold holds contain "
+    "contains equal equals has have set";
 
 bool contains(const Remark& remark, std::string_view words) {
   for (size_t at = remark.first; at < remark.last; ++at)
@@ -209,6 +207,9 @@ Result<void> settle_initial_value(History& history, size_t variable) {
   const bool zero_is_initial = initial.empty() && !writes_zero;
   if (initial.empty() && nil.empty() && writes_zero && reads_zero)
     history.warn("a read of 0 may see the initial value, unless you add the line \"initially NIL\"");
+  if (zero_is_initial && reads_zero && !nil.empty())
+    history.warn(
+        "reads of 0 and of NIL both see the initial value, unless you add a line such as \"initially 0\"");
   if (initial.empty()) initial = nil.empty() ? "0" : nil;
   for (Operation& operation : history.operations) {
     const std::string& value = operation.phrase.value;

@@ -33,7 +33,7 @@ struct MessagePhrase {
 
 bool is_name(const Token& token) {
   return token.kind != TokenKind::mark && token.text.find('.') == std::string::npos && !token.is(kRequests) &&
-         !token.is(kReplies) && !token.is("all") && !log_syntax::is_reserved(token.text) &&
+         !token.is(kReplies) && !token.is("all are have") && !log_syntax::is_reserved(token.text) &&
          log_syntax::keyword_of(token.text) == log_syntax::Keyword::none;
 }
 
@@ -59,19 +59,23 @@ bool take_receivers(Cursor& cursor, MessagePhrase& phrase) {
 bool take_request(Cursor& cursor, MessagePhrase& phrase) {
   phrase.request = cursor.at;
   if (!cursor.take(kRequests) && !cursor.take(kReplies)) return false;
-  for (int depth = 0; !cursor.done() && (depth > 0 || !cursor.peek().is("; . to ->")); ++cursor.at)
+  for (int depth = 0; !cursor.done() && (depth > 0 || !cursor.peek().is("; . to from ->")); ++cursor.at)
     depth += cursor.peek().is("( [ < {") ? 1 : cursor.peek().is(") ] > }") ? -1 : 0;
   phrase.request_end = cursor.at;
   return true;
 }
 
-/// Takes "Q -> K, L: prepare(5)" or "Q sends prepare(5) to K, L". If it fails, the cursor is at the fault.
+/// Takes "Q -> K, L: prepare(5)", "Q sends prepare(5) to K, L" or "prepare(5) from Q to K, L". If it fails,
+/// the cursor is at the fault.
 bool take_message(Cursor& cursor, MessagePhrase& phrase) {
   if (cursor.peek().kind == TokenKind::number && cursor.peek(1).is(". )")) cursor.at += 2;
+  const bool begins_with_request = take_request(cursor, phrase);
+  if (begins_with_request && !cursor.take("from")) return false;
   cursor.take(kRoles);
   if (!is_name(cursor.peek())) return false;
   phrase.sender = cursor.peek().text;
   ++cursor.at;
+  if (begins_with_request) return cursor.take("-> to") && take_receivers(cursor, phrase);
   if (cursor.take("-> to")) {
     if (!take_receivers(cursor, phrase)) return false;
     cursor.take(":");
@@ -81,12 +85,37 @@ bool take_message(Cursor& cursor, MessagePhrase& phrase) {
          take_receivers(cursor, phrase) && (cursor.done() || cursor.peek().is("; ."));
 }
 
+/// Returns the names in "K is down" or "K and L have crashed", and nothing for any other line.
+std::vector<std::string> crashed_in(const Line& line) {
+  Cursor cursor{&line};
+  std::vector<std::string> names;
+  take_names(cursor, names);
+  cursor.take(": is are has have");
+  if (!cursor.take(notation::kDownWords)) return {};
+  cursor.take(".");
+  return cursor.done() ? names : std::vector<std::string>();
+}
+
+/// In "A -> p1 prepare(2)" and "A: prepare(1) -> a1x", the arrow only separates an acceptor's steps.
+bool may_be_history(const Line& line, const MessagePhrase& phrase) {
+  const bool names_receivers =
+      line[phrase.request - 1].is("sends") || (line[phrase.request - 1].is(":") && phrase.request > 2);
+  return !names_receivers &&
+         std::any_of(phrase.receivers.begin(), phrase.receivers.end(), [](const std::string& name) {
+           return name[0] == ascii_lower(name[0]) && log_syntax::is_acceptor_step(name);
+         });
+}
+
 class MessageReader {
  public:
   Result<ServerText> read(const std::vector<Line>& lines) {
     for (const Line& line : lines)
       if (const Result<void> done = read_line(line); !done) return tl::unexpected<Error>(done.error());
     std::vector<InitialLog>& logs = read_.parsed.logs;
+    for (size_t position = 0; position < logs.size() && !are_listed_; ++position)
+      if ((addressed_ >> position & 1) == 0)
+        return Line{static_cast<uint32_t>(read_.parsed.lines[position] + 1)}.refuse(
+            "no message names this server; list it under 'acceptors:', or leave out the crash of a proposer");
     if (logs.empty()) return lines[0].refuse("name the acceptors on a line such as 'acceptors: K, L, M'");
     for (const Line* line : other_lines_)
       if (const Result<void> skipped = skip(*line); !skipped) return tl::unexpected<Error>(skipped.error());
@@ -97,7 +126,10 @@ class MessageReader {
         return fail(concat("a ballot such as 3.1 can have at most the round ", kMaxInitialTerm / 10));
       if (message.receivers.empty())  // It goes to all.
         while (message.receivers.size() < logs.size()) message.receivers.push_back(message.receivers.size());
+      const size_t steps = read_.reading.steps.size();
       deliver(message);
+      if (!message.is_crash() && message.steps_end == steps)
+        return Line{message.line}.refuse("every receiver of this message is down; leave it out");
     }
     add_warnings();
     return std::move(read_);
@@ -110,13 +142,18 @@ class MessageReader {
       return {};
     }
     if (line[0].is("acceptors") && line[1].is(": = are")) return read_acceptors(line);
-    if (const size_t status = line[1].is(": is has") ? 2 : 1;
-        is_name(line[0]) && line[status].is(notation::kDownWords) &&
-        line.tokens.size() <= status + (line[status + 1].is(".") ? 2 : 1))
-      return add_message(line, {}, {line[0].text});
-    if (std::none_of(line.tokens.begin(), line.tokens.end(), [](const Token& token) {
-          return token.is("->") || token.is(kRequests) || token.is(kReplies);
-        })) {
+    if (const std::vector<std::string> crashed = crashed_in(line); !crashed.empty())
+      return add_message(line, {}, crashed);
+    const auto mentions = [&](std::string_view words) {
+      return std::any_of(line.tokens.begin(), line.tokens.end(),
+                         [&](const Token& token) { return token.is(words); });
+    };
+    if (!mentions(kRequests) && mentions(kReplies) && mentions("reply replies respond responds")) {
+      add_skipped(read_.reading.skipped, line.number, line.text());
+      has_replies_ = true;
+      return {};
+    }
+    if (!mentions("->") && !mentions(kRequests) && !mentions(kReplies)) {
       other_lines_.push_back(&line);
       return {};
     }
@@ -187,21 +224,26 @@ class MessageReader {
 
   Result<void> add_message(const Line& line, PaxosMessage message,
                            const std::vector<std::string>& receivers) {
+    message.line = line.number;
+    for (const PaxosMessage& earlier : read_.messages)
+      if (!message.is_crash() && earlier.ballot == message.ballot &&
+          ascii_lowercase(earlier.sender) != ascii_lowercase(message.sender))
+        return line.refuse(concat(
+            earlier.sender, " has already used this ballot; give each proposer its own, as in 5.1 and 5.2"));
     for (const std::string& name : receivers) {
-      if (message.is_crash() && position_of(name) == read_.parsed.logs.size() && has_sent(name))
+      // "K and L only" has no acceptor called "only".
+      if (!are_listed_ && name.size() > 2 && name == ascii_lowercase(name) && !is_ascii_digit(name.back()))
         return line.refuse(
-            concat(name, " is a proposer; leave out its crash, and the messages that it never sends"));
+            concat(quote(name), " is not read as an acceptor; remove it, or list it under 'acceptors:'"));
       const Result<size_t> position = acceptor_named(line, name);
       if (!position) return tl::unexpected<Error>(position.error());
+      if (std::count(message.receivers.begin(), message.receivers.end(), *position) != 0)
+        return line.refuse(concat(name, " is named twice; give a copy of a message its own line"));
       message.receivers.push_back(*position);
+      if (!message.is_crash()) addressed_ |= uint32_t{1} << *position;
     }
     read_.messages.push_back(std::move(message));
     return {};
-  }
-
-  [[nodiscard]] bool has_sent(const std::string& name) const {
-    return std::any_of(read_.messages.begin(), read_.messages.end(),
-                       [&](const PaxosMessage& message) { return message.sender == name; });
   }
 
   [[nodiscard]] size_t position_of(const std::string& name) const {
@@ -267,6 +309,7 @@ class MessageReader {
   ServerText read_;                 ///< Until the end, ballot 3 is 30 in its messages, and 3.1 is 31.
   std::vector<std::string> names_;  ///< The acceptors' names, in lower case.
   std::vector<const Line*> other_lines_;
+  uint32_t addressed_ = 0;   ///< A bit for the position of each acceptor that a message names.
   bool are_listed_ = false;  ///< A line has named all acceptors.
   bool has_owners_ = false;
   bool has_replies_ = false;
@@ -277,8 +320,8 @@ class MessageReader {
 bool has_paxos_messages(std::string_view text) {
   for (const Line& line : notation::tokenize(text)) {
     Cursor cursor{&line};
-    if (MessagePhrase phrase;
-        take_message(cursor, phrase) && line[phrase.request].is(kRequests) && !line.is_question())
+    if (MessagePhrase phrase; take_message(cursor, phrase) && line[phrase.request].is(kRequests) &&
+                              !line.is_question() && !may_be_history(line, phrase))
       return true;
   }
   return false;

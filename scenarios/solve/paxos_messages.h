@@ -16,6 +16,7 @@ struct PaxosMessage {
   uint32_t ballot = 0;
   std::string value = {};  ///< Empty for a Prepare.
   size_t steps_end = 0;  ///< The number of steps up to and including its own. A crashed receiver takes none.
+  uint32_t line = 0;
 
   [[nodiscard]] bool is_crash() const { return sender.empty(); }
 };

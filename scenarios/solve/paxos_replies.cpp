@@ -93,8 +93,7 @@ void answer_replies(const TypedServers& typed, Answer& answer) {
   answer.tone = rejections == 0 ? AnswerTone::yes : AnswerTone::maybe;
   answer.reason =
       "An acceptor promises a ballot above its last promise, and reports the proposal that it accepted last. "
-      "It "
-      "accepts a proposal unless it has promised a higher ballot, and accepting counts as a promise.";
+      "It accepts a proposal unless it has promised a higher ballot, and accepting counts as a promise.";
 }
 
 }  // namespace paxoscope::solve::servers

@@ -53,7 +53,7 @@ std::string message_text(const TypedServers& typed, const PaxosMessage& message)
   std::string receivers;
   for (const size_t position : message.receivers)
     append_item(receivers, ", ", typed.name(typed.logs()[position].server));
-  if (message.is_crash()) return concat(receivers, " is down");
+  if (message.is_crash()) return concat(receivers, message.receivers.size() == 1 ? " is down" : " are down");
   return concat(message.sender, " -> ", receivers, ": ", request_text(message.ballot, message.value));
 }
 

@@ -136,8 +136,11 @@ Result<ServerText> read_states(std::string_view text, const ProtocolInfo& protoc
                               : "type a line for each server, as in 'S1: 1 1 2'");
   std::vector<AcceptorStep>& steps = read.reading.steps;
   // Promises alone say no more than the state does.
-  if (!has_acceptors ||
-      std::all_of(steps.begin(), steps.end(), [](const AcceptorStep& step) { return step.value.empty(); }))
+  const bool has_values = std::any_of(parsed.logs.begin(), parsed.logs.end(),
+                                      [](const InitialLog& log) { return !log.value.empty(); });
+  if (!has_acceptors || std::all_of(steps.begin(), steps.end(), [&](const AcceptorStep& step) {
+        return step.value.empty() && (has_values || !step.is_rejected);
+      }))
     steps.clear();
   return read;
 }
@@ -197,6 +200,9 @@ Result<TypedServers> read_servers(const Question& question) {
                                 ? read_paxos_messages(question.text)
                                 : read_states(question.text, **protocol);
   if (!read) return fail(read.error().text);
+  if (read->reading.steps.size() > kMaxAcceptorSteps)
+    return fail(
+        concat("the acceptors receive more than ", kMaxAcceptorSteps, " messages in all; leave some out"));
   ParsedLogs& parsed = read->parsed;
   TypedServers typed{.protocol = *protocol,
                      .warning = plain_line(parsed.warning),

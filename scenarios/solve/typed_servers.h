@@ -17,6 +17,8 @@ namespace paxoscope::solve::servers {
 /// The RunOffer::claim of a run from empty servers to the typed state.
 inline constexpr std::string_view kOriginClaim = "logs are possible";
 
+inline constexpr size_t kMaxAcceptorSteps = 200;
+
 /// A cluster of exactly the servers that the text names.
 struct TypedServers {
   const ProtocolInfo* protocol = nullptr;

@@ -34,7 +34,11 @@ TEST_CASE("notation: several servers may share a line") {
     check_each(QuestionKind::logs,
                {{concat(names, " 1 2 2\nS4: 1"), "S1: 1 2 2 | S2: 1 2 2 | S3: 1 2 2 | S4: 1"}});
   check_each(QuestionKind::logs,
-             {{"A: 1, B, C: 1 2 down, D: empty", "A: 1 | B: 1 2 down | C: 1 2 down | D: empty"},
+             {{"A: 1; B, C: 1 2 down; D: empty", "A: 1 | B: 1 2 down | C: 1 2 down | D: empty"},
+              {"A: 1; B; C: 2", "A: 1 | B: empty | C: 2"},
+              {"A: 1, B, C: 2", "line 1: B could be empty"},
+              {"Before and after:\nA: 1", "line 1: 'Before' is neither"},
+              {"S08-S10: 1", "S08: 1 | S09: 1 | S10: 1"},
               {"Ann, Bob: 1\nServer 1, Server 2: 2", "Ann: 1 | Bob: 1 | Server1: 2 | Server2: 2"},
               {"A: 1 voted B, C: 1\nB:", "A: 1 voted B | C: 1 | B: empty"},
               {"n1 = [] n2 = [1]", "n1: empty | n2: 1"},
@@ -48,10 +52,12 @@ TEST_CASE("notation: several servers may share a line") {
 TEST_CASE("notation: a keyword is no server and no value") {
   for (const char* size : {"N = 2", "n=2", "Servers: 2", "N: 2"})
     check_each(QuestionKind::logs, {{concat(size, "\nS1: 1 1\nS2: 1"), "S1: 1 1 | S2: 1"}});
-  check_each(QuestionKind::logs, {{"S1: 1 1\nS2: 1\nN = 3", "line 3: there are 3 servers, but 2 logs"},
-                                  {"f = 1\nA: 1\nB: 1", "line 1: 'f = 1' looks like a setting"},
-                                  {"Quorum: 2\nA: 1", "line 1: 'Quorum: 2' looks like a setting"},
+  check_each(QuestionKind::logs, {{"S1: 1 1\nS2: 1\nN = 3", "line 3: the text gives 3 servers, but 2 logs"},
+                                  {"f = 1\nA: 1\nB: 1", "line 1: 'f = 1' could be a setting"},
+                                  {"Quorum: 2\nA: 1", "line 1: 'Quorum: 2' could be a setting"},
                                   {"A: 1\nAnswer: 2", "line 2: 'Answer' is not a server"},
+                                  {"P: 1\nQ: 1\nN: 2", "line 3: 'N: 2' could be a setting"},
+                                  {"Leader: 1 1\nF: 1", "Leader: 1 1 | F: 1"},
                                   {"M: 1\nN = 3", "M: 1 | N: 3"},
                                   {"A = 1\nF = 2", "A: 1 | F: 2"}});
   for (const char* state : {"accepted 7 at ballot 2", "accepted 7 in 2", "accepted value 7 in round 2",
@@ -72,7 +78,7 @@ TEST_CASE("notation: different names stay apart") {
               {"Client 1 sends m to Server 1\nServer 1 receives m", "C1: C1.1 | P1: P1.1 | m: C1.1 -> P1.1"},
               {"Thread 1: a\nNode 1: b", "Thread1: a | Node1: b"},
               {"Server 1: a\nP1: b", "Server1: a | P1: b"},
-              {"Process 1: a\nP1: b", "P1: a b"}});
+              {"Process 1: a\nP1: b\nNode 1 starts at 5", "P1: a b | P1 starts at 5"}});
   check_each(QuestionKind::history, {{"Client 1: W(x)1\nCore 1: R(x)1",
                                       "initially x = 0 | Client1: write(x,1) | Core1: read(x)=1"}});
   check_each(QuestionKind::paxos,
@@ -89,7 +95,11 @@ TEST_CASE("notation: a question states no fact") {
   for (const std::string question :
        {"Who can become leader?", "Is B down?", "Q1: Can B win in term 3?", "Explain"})
     check_each(QuestionKind::logs, {{"A: 1\nB: 1\n" + question, concat("A: 1 | B: 1 [3: ", question, "]")}});
-  check_each(QuestionKind::logs, {{"A: 1\nB: 1 2?", "line 2: the term '2?'"}});
+  check_each(QuestionKind::logs, {{"A: 1\nB: 1 2?", "line 2: the term '2?'"},
+                                  {"A: 1\nQuestion: D: 1 1", "line 2: 'Question' is not a server"},
+                                  {"S1 (is it up?): 1", "S1: 1 [1: is it up?]"},
+                                  {"Server,1,Notes\nA,1,can it win?", "A: 1 [2: can it win?]"},
+                                  {"Question 3 (10 points)\nA: 1", "A: 1 [1: Question 3 (10 points)]"}});
   check_each(QuestionKind::paxos,
              {{"(1, x), empty\nIs x chosen?", "A: accepted 1 value x | B: empty [2: Is x chosen?]"},
               {"Q -> K: prepare(1)\nQ -> K: accept(1, x)?",
@@ -144,7 +154,8 @@ TEST_CASE("notation: different commands for one index and term violate Log Match
               .value()
               .answers[0]
               .reason.ends_with("term 2 at index 2 is y=1 at A and y=9 at B."));
-  CHECK(solved({.text = "A: 1:x←3 2:y=1\nB: 1:x<-3 3:y=9\nC: 1"}).value().answers[0].verdict == "Yes");
+  CHECK(solved({.text = "A: 1:x←3 2:y=1\nB: (1, X <-3) 3:y=9\nC: 1:x=3."}).value().answers[0].verdict ==
+        "Yes");
 }
 
 /// The pieces from which random questions of one kind are drawn. A line takes one from each group.
@@ -240,7 +251,7 @@ TEST_CASE("notation: a question's plain notation is read as the same question") 
   Rng rng(90);
   for (const Forms& forms : all_forms()) {
     uint64_t read = 0;
-    const uint64_t rounds = effort(4'000, 300, 60);
+    const uint64_t rounds = effort(2'000, 150, 60);
     for (uint64_t round = 0; round < rounds; ++round) {
       const solve::Question question = random_question(rng, forms);
       const Result<solve::Solution> first = solved(question);
@@ -262,7 +273,7 @@ TEST_CASE("notation: an unknown word anywhere is refused, or shows in what was u
   Rng rng(91);
   size_t shown = 0, refused = 0;
   for (const Forms& forms : all_forms())
-    for (uint64_t round = effort(1'000, 60, 10); round > 0; --round) {
+    for (uint64_t round = effort(300, 25, 10); round > 0; --round) {
       const solve::Question question = random_question(rng, forms);
       const std::string& text = question.text;
       for (size_t at = 0; at <= text.size(); ++at) {

@@ -33,6 +33,21 @@ TEST_CASE("solve Paxos: each message gets its replies and rejections") {
                      .value()) == "Yes; red is chosen; red; 1 rejection");
 }
 
+TEST_CASE("solve Paxos: messages are told from an acceptor's steps, and a rejected Prepare is no promise") {
+  using typed_question::understood;
+  CHECK(understood(kPaxos, "1. Prepare(n=1) from P to {A,B}\nA, B reply promise(1)\nA and B are down") ==
+        "acceptors: A, B | P -> A, B: prepare(1) | A, B are down [2: A, B reply promise(1)]");
+  CHECK(understood(kPaxos, "A -> p1 prepare(2)\nB: prepare(1) -> a1x") ==
+        "A: prepare(1) prepare(2) | B: prepare(1) accept(1, x)");
+  CHECK(solved({kPaxos, "A: accept(1,x) prepare(1)\nB: prepare(1) accept(1,x)\nC:"})
+            .value()
+            .answers[0]
+            .verdict == "No");
+  std::string many = "A-I:";
+  for (int i = 0; i < 30; ++i) many += " a1x";
+  CHECK(understood(kPaxos, many).starts_with("the acceptors receive more than 200 messages"));
+}
+
 TEST_CASE("solve Paxos: a message that cannot be read is refused with its line") {
   for (const auto& bad : std::initializer_list<std::pair<const char*, const char*>>{
            {"Q -> K: prepare(2) (lost)", "'prepare(2) (lost)' is not understood"},
@@ -42,7 +57,10 @@ TEST_CASE("solve Paxos: a message that cannot be read is refused with its line")
            {"Q -> K: commit(1, x)", "'commit(1, x)' is not understood"},
            {"There are five acceptors", "'There are five acceptors' is not understood"},
            {"K: (1, x)", "'K: (1, x)' is not understood"},
-           {"Q crashes", "Q is a proposer"},
+           {"Q crashes", "no message names this server"},
+           {"Q -> K, L except M: prepare(2)", "'except' is not read as an acceptor"},
+           {"Q -> K, K: prepare(2)", "K is named twice"},
+           {"R -> K: accept(1, x)", "Q has already used this ballot"},
            {"acceptors: K, L", "name the acceptors once, above the messages"}}) {
     const std::string error = typed_question::understood(kPaxos, concat("Q -> K: prepare(1)\n", bad.first));
     CHECK_MESSAGE(error.starts_with(concat("line 2: ", bad.second)), error);

@@ -29,6 +29,19 @@ TEST_CASE("solve clocks: given vectors are compared, or refused with the reason"
   CHECK(understood(kClocks, "f: (1,0)").starts_with("line 1: there is only one timestamp"));
 }
 
+TEST_CASE("solve clocks: an order is told from messages and cuts, and keeps its direction") {
+  const std::string rows = "P1: a b | P2: c d | ";
+  for (const auto& each : std::initializer_list<std::pair<const char*, const char*>>{
+           {"Order of messages: a -> d", "a -> d"},
+           {"Is the order c d a possible?", "order c d a"},
+           {"Is c, d a possible order?", "order c d"},
+           {"Is the cut {b, d} consistent with the order?", "cut b d"},
+           {"Is d > a?", "compare a d"}})
+    CHECK(understood(kClocks, concat("P1: a b\nP2: c d\n", each.first)) == rows + each.second);
+  CHECK(understood(kClocks, "P1: a b\norder b > a").starts_with("line 2: cannot read"));
+  CHECK(verdicts(solved({kClocks, "Is [1,1] > [1,0]?"}).value()) == "Yes; None");
+}
+
 /// Events 0 to 5, each with the events that directly precede it.
 struct Graph {
   std::vector<std::set<size_t>> causes;
