@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/plain_line.h"
 #include "base/quantity.h"
 
 namespace paxoscope::assignment {
@@ -27,13 +28,18 @@ struct Match {
 Match match_student(const Student& own, std::span<const ListedStudent> listed) {
   const std::vector<std::string> words = grading::comparable_words(own.name);
   const std::string id = grading::comparable_id(own.number);
-  const Positions by_name =
+  Positions by_name =
       students_where(listed, [&](const ListedStudent& one) { return one.name_words == words; });
   const Positions by_id = students_where(listed, [&](const ListedStudent& one) {
     return !id.empty() && std::find(one.ids.begin(), one.ids.end(), id) != one.ids.end();
   });
   for (const size_t student : by_id)
     if (std::find(by_name.begin(), by_name.end(), student) != by_name.end()) return {student};
+  // Li Wei and Wei Li may both be in the class.
+  const auto is_reordered = [&](size_t student) {
+    return grading::comparable_name(listed[student].name) != grading::comparable_name(own.name);
+  };
+  if (!std::all_of(by_name.begin(), by_name.end(), is_reordered)) std::erase_if(by_name, is_reordered);
   if (!by_id.empty() && !by_name.empty())
     return {{},
             concat("The name is on line ", listed[by_name[0]].line,
@@ -46,7 +52,7 @@ Match match_student(const Student& own, std::span<const ListedStudent> listed) {
   return {{},
           by_name.empty() && by_id.empty()
               ? "Nobody on the class list has this name or number."
-              : "Several students on the class list fit, and the code does not say which."};
+              : "Several students on the class list match, and the code does not say which."};
 }
 
 bool is_better(const MarkedCode& later, const MarkedCode& earlier) {
@@ -54,15 +60,42 @@ bool is_better(const MarkedCode& later, const MarkedCode& earlier) {
          (later.outcome == Outcome::reached && later.moves < earlier.moves);
 }
 
-/// Returns the one student whose whole name is in the entry's row or in its file's name.
+/// Returns the one student whose whole name is in the entry's row or in its file's name. Of "Anna Li" and
+/// "Anna Maria Li", the longer one counts.
 std::optional<size_t> student_named_in(const grading::UnmarkedEntry& entry,
                                        std::span<const ListedStudent> listed) {
   const std::vector<std::string> words =
       grading::comparable_words(entry.label.empty() ? entry.place.file : entry.label);
-  const Positions named = students_where(listed, [&](const ListedStudent& one) {
+  Positions named = students_where(listed, [&](const ListedStudent& one) {
     return std::includes(words.begin(), words.end(), one.name_words.begin(), one.name_words.end());
   });
+  size_t longest = 0;
+  for (const size_t student : named) longest = std::max(longest, listed[student].name_words.size());
+  std::erase_if(named, [&](size_t student) { return listed[student].name_words.size() < longest; });
   return named.size() == 1 ? std::optional(named[0]) : std::nullopt;
+}
+
+/// Matches every code. A student's codes must agree on who they are from, so one that differs from the list
+/// does not count beside one that matches it, and no code counts if two have different numbers.
+std::vector<Match> match_codes(const Markbook& book, std::span<const ListedStudent> listed) {
+  std::vector<Match> matches;
+  for (const MarkedCode& code : book.rows()) matches.push_back(match_student(code.student, listed));
+  std::vector<Match> settled = matches;
+  const auto number_of = [&](size_t code) {
+    return grading::comparable_id(book.rows()[code].student.number);
+  };
+  for (size_t own = 0; own < matches.size(); ++own)
+    for (size_t other = 0; matches[own].student && other < matches.size(); ++other) {
+      if (matches[other].student != matches[own].student) continue;
+      const ListedStudent& student = listed[*matches[own].student];
+      const bool numbers_differ = student.number.empty() && !number_of(own).empty() &&
+                                  !number_of(other).empty() && number_of(own) != number_of(other);
+      if (numbers_differ || (!matches[own].note.empty() && matches[other].note.empty()))
+        settled[own] = {{},
+                        concat("Another code also matches line ", student.line,
+                               " of the class list, but has a different name or number.")};
+    }
+  return settled;
 }
 
 void add_note(ClassRow& row, const std::string& note) {
@@ -75,14 +108,23 @@ ClassResults match_class(const Markbook& book, std::span<const ListedStudent> li
   PAXO_ASSERT(book.marked().size() == book.size());
   ClassResults results;
   for (const ListedStudent& student : listed) results.students.push_back({{student.name, student.number}});
+  const std::vector<Match> matches = match_codes(book, listed);
   for (size_t code = 0; code < book.size(); ++code) {
     const MarkedCode& marked = book.rows()[code];
-    const Match match = match_student(marked.student, listed);
+    const Match& match = matches[code];
     ClassRow& row = match.student ? results.students[*match.student]
                                   : results.unmatched.emplace_back(ClassRow{marked.student});
     if (!row.code || is_better(marked, book.rows()[*row.code])) row.code = code;
     ++row.attempts;
     add_note(row, match.note);
+    if (row.attempts > 1) add_note(row, book.ledger().origin_note(code));
+  }
+  for (size_t code = 0; code < book.size(); ++code) {
+    const uint32_t group = book.rows()[code].identical_group;
+    if (ClassRow* row = matches[code].student ? &results.students[*matches[code].student] : nullptr;
+        row != nullptr && group != 0 && group != book.rows()[*row->code].identical_group)
+      add_note(*row,
+               concat("Another of this student's codes is in the group ", group, " of identical solutions."));
   }
   for (ClassRow& row : results.students)
     if (row.attempts > 1) add_note(row, concat("This is the best of ", row.attempts, " codes."));
@@ -95,7 +137,8 @@ ClassResults match_class(const Markbook& book, std::span<const ListedStudent> li
     results.has_problems = true;
     if (const std::optional<size_t> student = student_named_in(entries[at], listed))
       add_note(results.students[*student],
-               concat("A hand-in with this name was not marked: ", entries[at].reason));
+               concat("A hand-in with this name was not marked", entries[at].place.file.empty() ? "" : " in ",
+                      plain_line(entries[at].place.file), ". ", plain_line(entries[at].message())));
     else
       results.other_problems.push_back(at);
   }

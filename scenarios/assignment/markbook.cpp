@@ -186,7 +186,7 @@ std::string csv_row(const Student& student, const MarkedCode* code, std::string_
                           : concat(code->attempt, ",", code->variant, ",", goal, ",", code->moves, ",",
                                    code->identical_group == 0 ? "" : concat(code->identical_group), ",",
                                    csv_name(plain_line(code->source)));
-  if (note) text += concat(",", note->empty() ? "" : csv_name(*note));
+  if (note) text += concat(",", note->empty() ? "" : grading::csv_note({.reason = std::string(*note)}));
   return text + "\r\n";
 }
 

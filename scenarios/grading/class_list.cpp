@@ -20,14 +20,15 @@ enum class Field : uint8_t { name, first_name, last_name, student_number, id, lo
 
 constexpr std::pair<Field, std::string_view> kHeadings[] = {
     {Field::name, "name names fullname student students studentname displayname"},
-    {Field::first_name, "firstname firstnames first givenname forename vorname"},
+    {Field::first_name, "firstname firstnames first givenname givennames forename forenames vorname"},
     {Field::last_name, "lastname last surname familyname nachname"},
     {Field::student_number,
      "studentnumber studentno studentid idnumber sisuserid orgdefinedid matriculationnumber matrikelnummer"},
     {Field::id, "id number userid"},
     {Field::login, "username login loginid sisloginid"}};
-/// Canvas and Moodle add these rows to a class.
-constexpr std::string_view kOtherRows = "pointspossible overallaverage groupaverage";
+/// Canvas and Moodle add rows that begin with one of these to a class.
+constexpr std::string_view kOtherRows =
+    "manualposting pointspossible studenttest overallaverage groupaverage";
 /// Titles may stand above the headings.
 constexpr size_t kMaxTitleRows = 5;
 
@@ -62,7 +63,8 @@ std::string cell_text(std::string_view cell) {
   if (cell.starts_with("=\"")) cell.remove_prefix(1);
   const bool is_quoted = cell.size() > 1 && cell.front() == '"' && cell.back() == '"';
   if (is_quoted) cell = cell.substr(1, cell.size() - 2);
-  if (cell.size() > 1 && cell[0] == '\'' && is_ascii_digit(cell[1])) cell.remove_prefix(1);
+  if (cell.size() > 1 && (cell[0] == '\'' || cell[0] == '#') && is_ascii_digit(cell[1]))
+    cell.remove_prefix(1);
   std::string text;
   for (size_t at = 0; at < cell.size(); at += is_quoted && cell.substr(at).starts_with("\"\"") ? 2 : 1)
     text += cell[at];
@@ -70,19 +72,15 @@ std::string cell_text(std::string_view cell) {
 }
 
 Field field_of(std::string_view heading) {
+  const std::string letters =
+      concat(folded(heading), heading.size() > 1 && heading.ends_with('#') ? "number" : "");
   for (const auto& [field, headings] : kHeadings)
-    if (notation::is_listed(folded(heading), headings)) return field;
+    if (notation::is_listed(letters, headings)) return field;
   return Field::other;
 }
 
-/// A name may have a comma, so any other separator that most rows have comes first.
-std::vector<Row> rows_of(std::string_view text) {
-  std::vector<TextRow> table;
-  for (const char separator : {'\t', ';', '|', ','}) {
-    table = split_table(text, separator);
-    const auto is_split = [](const TextRow& row) { return row.cells.size() > 1; };
-    if (2 * std::count_if(table.begin(), table.end(), is_split) > std::ssize(table)) break;
-  }
+std::vector<Row> rows_of(std::string_view text, char separator) {
+  const std::vector<TextRow> table = split_table(text, separator);
   std::vector<Row> rows;
   size_t line = 1, counted = 0;
   for (const TextRow& typed : table) {
@@ -92,8 +90,8 @@ std::vector<Row> rows_of(std::string_view text) {
     if (whole.starts_with("# ") || notation::is_file_syntax(whole)) continue;
     Row row{line};
     for (const std::string_view cell : typed.cells) row.cells.push_back(cell_text(cell));
-    if (!std::any_of(row.cells.begin(), row.cells.end(),
-                     [](const std::string& cell) { return notation::is_listed(folded(cell), kOtherRows); }))
+    const auto first = std::find_if(row.cells.begin(), row.cells.end(), has_content);
+    if (first != row.cells.end() && !notation::is_listed(folded(*first), kOtherRows))
       rows.push_back(std::move(row));
   }
   return rows;
@@ -114,7 +112,24 @@ std::vector<Field> headings_in(const Row& row) {
                  Field::other);
   else if (has(Field::first_name))
     std::replace(fields.begin(), fields.end(), Field::name, Field::last_name);
+  for (auto field = fields.begin(); field != fields.end(); ++field)
+    if (*field <= Field::last_name) std::replace(field + 1, fields.end(), Field{*field}, Field::other);
   return fields;
+}
+
+/// Splits the text at the separator that gives it headings. Otherwise a name may have a comma, so any other
+/// separator that most rows have comes first.
+std::vector<Row> best_rows_of(std::string_view text) {
+  constexpr char kSeparators[] = {'\t', ';', '|', ','};
+  const auto is_split = [](const Row& row) { return row.cells.size() > 1; };
+  std::vector<Row> best;
+  for (const char separator : kSeparators) {
+    std::vector<Row> rows = rows_of(text, separator);
+    for (const Row& row : std::span(rows).first(std::min(rows.size(), kMaxTitleRows + 1)))
+      if (is_split(row) && !headings_in(row).empty()) return rows;
+    if (2 * std::count_if(best.begin(), best.end(), is_split) <= std::ssize(best)) best = std::move(rows);
+  }
+  return best;
 }
 
 /// Without headings, a cell is a name or a part of one, an ID, or an e-mail address.
@@ -156,9 +171,9 @@ ListedStudent student_in(const Row& row, const std::vector<Field>& fields) {
 
 Result<void> check_distinct(const std::vector<ListedStudent>& students) {
   std::map<std::string, const ListedStudent*> by_number;
-  std::map<std::vector<std::string>, const ListedStudent*> by_name;
+  std::map<std::string, const ListedStudent*> by_name;
   for (const ListedStudent& student : students) {
-    const ListedStudent* other = by_name.try_emplace(student.name_words, &student).first->second;
+    const ListedStudent* other = by_name.try_emplace(comparable_name(student.name), &student).first->second;
     if (other != &student && (other->number.empty() || student.number.empty()))
       return refuse_row(student.line, concat("The name ", quote(student.name), " is also on line ",
                                              other->line, ". Remove one, or add both students' numbers."));
@@ -183,6 +198,10 @@ std::vector<std::string> comparable_words(std::string_view name) {
   return words;
 }
 
+std::string comparable_name(std::string_view name) {
+  return folded(notation::normalize(name).text);
+}
+
 std::string comparable_id(std::string_view id) {
   if (id.ends_with(".0")) id.remove_suffix(2);
   std::string plain = folded(id);
@@ -193,16 +212,20 @@ std::string comparable_id(std::string_view id) {
 Result<std::vector<ListedStudent>> read_class_list(std::string_view text) {
   if (text.size() > kMaxPastedBytes) return fail("The class list is longer than the limit of 1 MB.");
   take_prefix(text, "\ufeff");
-  const std::vector<Row> rows = rows_of(text);
+  const std::vector<Row> rows = best_rows_of(text);
   std::vector<Field> headings;
   size_t first = 0;
   for (size_t at = 0; at < std::min(rows.size(), kMaxTitleRows + 1) && headings.empty(); ++at) {
     headings = headings_in(rows[at]);
-    // A single heading shows no table, so what stands above it may be a student.
+    // One heading does not prove that this is a table, so what stands above it may be a student.
     if (at > 0 && rows[at].filled() == 1 && !headings.empty())
       return refuse_row(
           rows[0].line,
           "This could be a title or a student. Begin a title with '# ', or move the line below the heading.");
+    if (std::count(headings.begin(), headings.end(), Field::last_name) >
+        std::count(headings.begin(), headings.end(), Field::first_name))
+      return refuse_row(rows[at].line,
+                        "No column has the first names. Use the headings First name and Last name, or Name.");
     if (!headings.empty()) first = at + 1;
     if (rows[at].filled() > 1) break;
   }
@@ -220,7 +243,6 @@ Result<std::vector<ListedStudent>> read_class_list(std::string_view text) {
           row.line,
           "The row has more cells than the headings. Put a name that has a comma in quotation marks.");
     ListedStudent student = student_in(row, *fields);
-    if (student.name_words.empty() && student.number.empty() && !headings.empty()) continue;
     if (student.name_words.empty())
       return refuse_row(row.line, "The row has no name. Add it, or remove the row.");
     if (students.size() == kMaxStudents)

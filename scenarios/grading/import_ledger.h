@@ -48,7 +48,7 @@ struct UnmarkedEntry {
   std::optional<SourceLine> original = {};  ///< Where a repeated code was marked.
   size_t count = 1;                         ///< The number of rows or codes that the entry stands for.
   std::string key = {};                     ///< The row's PastedRow::key.
-  bool is_row_without_code = false;
+  bool is_row_without_code = false;         ///< A table's row was rejected for having no code.
 
   [[nodiscard]] bool is_problem() const { return status != EntryStatus::ignored; }
   /// Returns the reason, after "Line 3: " if there is a line.

@@ -19,8 +19,8 @@ Result<CodeFileText> read_code_file(const std::string& path);
 
 /// Adds the codes in `paths`, which are files or directories, to `book`. A file without a code is recorded in
 /// the book as rejected, or as ignored if that cannot hide a student. `teacher_files` are the link's and the
-/// class list's, which are no hand-ins. Returns the files that are known to be one student's. Fails if a path
-/// cannot be listed.
+/// class list's, which are not hand-ins. Returns the files that are known to be one student's. Fails if a
+/// path cannot be listed.
 Result<std::set<std::string>> import_code_files(const std::vector<std::string>& paths,
                                                 const std::vector<std::string>& teacher_files,
                                                 assignment::Markbook& book);

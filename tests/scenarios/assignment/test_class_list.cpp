@@ -31,6 +31,8 @@ TEST_CASE("class list: names and tables are read as spreadsheets and LMSs save t
         "Name;Vorname;Matrikelnummer\nLi;Anna;17\nName;Vorname;Matrikelnummer\nEk;Bo;'18",
         "Student,ID,SIS User ID,Lab 1\n,,,Manual Posting\n    Points Possible,,,10\n\"Anna Li\",901,17,\nBo "
         "Ek,902,18,7",
+        "Name,Student #,Display name,Section,Overall average\nAnna Li,#17,Anna,CS101 | Fall,5\nBo "
+        "Ek,18,Bo,CS101 | Fall,6",
         "# Class\n| Full name | Student number |\n|---|---|\n| Anna Li | 17 |\n| Bo Ek | 18 |"})
     CHECK_MESSAGE(students_in(text) == "Anna Li=17; Bo Ek=18", text);
   CHECK(students_in("Li, Anna\nEk, Bo\nCher") == "Li, Anna=; Ek, Bo=; Cher=");
@@ -45,7 +47,9 @@ TEST_CASE("class list: text that could mean two things is refused with its line"
            {"Anna,Li,Physics", "Line 1: It is unclear which cells"},
            {"Name,ID\nLi, Anna,17", "Line 2: The row has more cells"},
            {"Name,ID\n,17", "Line 2: The row has no name"},
-           {"Anna Li\nLi, Anna", "Line 2: The name 'Li, Anna' is also on line 1"},
+           {"Name,Email\n,bo@example.org", "Line 2: The row has no name"},
+           {"Last, James\nLi, Anna", "Line 1: No column has the first names"},
+           {"Anna Li\nanna li", "Line 2: The name 'anna li' is also on line 1"},
            {"Anna Li,17\nBo Ek,017", "Line 2: The number '017' is also on line 1"}})
     CHECK_MESSAGE(students_in(bad.first).starts_with(bad.second), students_in(bad.first));
   std::string many;
@@ -77,6 +81,22 @@ TEST_CASE("class list: each student gets their best code, and a doubtful code go
   CHECK(results.unmatched[2].note.starts_with("Nobody"));
   const std::string csv = class_csv(book, results);
   CHECK(std::count(csv.begin(), csv.end(), '\n') == 1 + 5 + 3);
+}
+
+TEST_CASE("class list: codes that disagree about their student are not merged") {
+  const auto goals = [](const char* list, std::initializer_list<std::string> codes) {
+    Markbook book(ready_made("raft-elect"));
+    for (const std::string& code : codes) REQUIRE(book.read_codes(code));
+    book.advance(SIZE_MAX);
+    const ClassResults results = match_class(book, required(grading::read_class_list(list)));
+    std::string rows;
+    for (const ClassRow& row : results.students) rows += concat(goal_label(book, row), "; ");
+    return concat(rows, results.unmatched.size(), " unmatched");
+  };
+  CHECK(goals("Anna Li,17\nRobert Ek,18", {code_of({"Anna Li", "17"}, false), code_of({"Bob Ek", "17"})}) ==
+        "Not reached; No code; 1 unmatched");
+  CHECK(goals("Anna Li", {code_of({"Anna Li", "17"}), code_of({"Anna Li", "99"})}) == "No code; 2 unmatched");
+  CHECK(goals("Li Wei\nWei Li", {code_of({"wei li"})}) == "No code; Reached; 0 unmatched");
 }
 
 TEST_CASE("mark: a class list may lie among the hand-ins, and only a code that matches nobody fails") {

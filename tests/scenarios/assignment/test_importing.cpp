@@ -165,7 +165,7 @@ TEST_CASE("importing: no student above the first code is taken for a heading") {
   CHECK(account_of("Week 3,,\nName,Group,Code\nAl,A,\nBo,B,$1") == "1 Rejected:Al A");
 }
 
-TEST_CASE("importing: a line of plain text is mentioned, but is no rejected student") {
+TEST_CASE("importing: a line of plain text is mentioned, but is not a rejected student") {
   for (const char* rows :
        {"Al $1\nBo $2\n", "Al,$1\nBo,$2\n", "Al, $1\nBo, $2\n", "Name\tCode\nAl\t$1\nBo\t$2\n"})
     for (const char* greeting : {"Thanks, and best wishes", "Best wishes"}) {

@@ -102,17 +102,19 @@ class MarksTable {
 
 void AssignmentResults::draw(Context& context, Form& form, PageScroll& scroll,
                              const assignment::Assignment* just_set) {
-  if (is_marking() && book_->advance(kReplayedActionsPerFrame)) context.semantics.say(book_->summary());
+  const bool has_finished = is_marking() && book_->advance(kReplayedActionsPerFrame);
+  draw_input(context, form, just_set);
   if (has_codes() && !is_marking() && !by_student_ && class_list_ && !class_list_->empty())
     by_student_ = match_class(*book_, *class_list_);
-  draw_input(context, form, just_set);
   if (!has_codes()) return;
   form.heading(concat("Results: ", original_title(book_->assignment())));
   if (is_marking()) {
     context.animating = true;
     return draw_marking_progress(context, form, *book_);
   }
-  form.paragraph(by_student_ ? class_summary(*book_, *by_student_) : book_->summary());
+  const std::string summary = by_student_ ? class_summary(*book_, *by_student_) : book_->summary();
+  if (has_finished) context.semantics.say(summary);
+  form.paragraph(summary);
   draw_table(context, form, scroll);
   form.paragraph(
       "Identical solutions have the same moves, apart from the variants' names for the servers. Short tasks "
@@ -140,7 +142,6 @@ void AssignmentResults::draw_input(Context& context, Form& form, const assignmen
     auto report = choose_book(just_set).and_then([&] { return book_->read_codes(pasted_); });
     outcome_.report(context, std::move(report), grading::CodeKind::hand_in, "code", pasted_);
     by_student_.reset();
-    context.animating = true;
   }
   if (form.action("Export as CSV", ButtonStyle::outline,
                   has_codes() && !is_marking() && class_list_.has_value()))
