@@ -8,6 +8,9 @@ readable but changes its meaning, so no round trip can notice it. Comparing the 
 import re
 from pathlib import Path
 
+# The directory in which the releases' layouts list the types of a newer one.
+RELEASED_DIRECTORIES = {"server_sim": "node", "notation": "world"}
+
 
 def without_comments_and_strings(code):
     return re.sub(r'"(?:[^"\\\n]|\\.)*"|\'(?:[^\'\\\n]|\\.)\'|//[^\n]*', "", code)
@@ -48,7 +51,7 @@ def describe(source: Path):
     layouts = {}
     for path in sorted((source / "core").glob("*/**/*")):
         directory = path.relative_to(source / "core").parts[0]
-        directory = "node" if directory == "server_sim" else directory  # Release 0.2.0 had it in node/sim.
+        directory = RELEASED_DIRECTORIES.get(directory, directory)
         if path.suffix in (".h", ".cpp") and directory != "examples":
             for name, parts in layouts_in(path.read_text()):
                 if path.suffix == ".h" or name.startswith("fields"):
