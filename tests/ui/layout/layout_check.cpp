@@ -29,6 +29,15 @@ bool any_box_contains(const std::vector<LayoutBox>& boxes, BoxKind kind, const R
                      [&](const LayoutBox& box) { return box.kind == kind && lies_within(rect, box.rect); });
 }
 
+/// Returns whether `clip` belongs to a view below a scroll area's visible part. Such a clip rectangle is
+/// empty, and stays at the view's top.
+bool is_scrolled_out_of_view(const std::vector<LayoutBox>& boxes, const Rect& clip) {
+  return clip.height() <= 0 && std::any_of(boxes.begin(), boxes.end(), [&](const LayoutBox& box) {
+           return box.kind == BoxKind::scroll_area && clip.min.y >= box.rect.max.y &&
+                  clip.min.x >= box.rect.min.x && clip.max.x <= box.rect.max.x;
+         });
+}
+
 /// Checks each text against its clip rectangle. Returns the visible parts of all texts, labels and servers.
 std::vector<LayoutBox> visible_boxes(const std::vector<LayoutBox>& boxes, std::string& faults) {
   std::vector<LayoutBox> visible;
@@ -40,6 +49,7 @@ std::vector<LayoutBox> visible_boxes(const std::vector<LayoutBox>& boxes, std::s
     if (box.kind == BoxKind::label || box.kind == BoxKind::server) visible.push_back(box);
     if (box.kind != BoxKind::text) continue;
     if (box.truncated) faults += concat("truncated: ", describe_box(box.name, box.rect), "\n");
+    if (is_scrolled_out_of_view(boxes, box.clip)) continue;
     if (any_box_contains(boxes, BoxKind::scroll_area, box.clip)) {
       box.rect.min.y = std::max(box.rect.min.y, box.clip.min.y);
       box.rect.max.y = std::min(box.rect.max.y, box.clip.max.y);
