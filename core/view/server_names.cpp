@@ -32,6 +32,24 @@ bool continues_word(char lead) {
   return is_ascii_alphanumeric(lead) || lead == '_' || lead == '=' || (byte >= 0xc3 && byte <= 0xd5);
 }
 
+/// Returns whether a symbol makes the letter `text[at]` part of a longer word, as in "Q&A", "C++" and
+/// "B.Sc.". A symbol may join it to a number or to another of the `servers`, as in "B#2" and "A/B".
+bool is_part_of_symbolic_word(std::string_view text, size_t at, size_t servers) {
+  const auto neighbour = [&](int offset) {
+    const size_t position = at + static_cast<size_t>(offset);  // Wraps around before the text's start.
+    return position < text.size() ? text[position] : ' ';
+  };
+  for (const int side : {-1, 1}) {
+    const char joined = neighbour(2 * side);
+    const bool is_server =
+        static_cast<size_t>(joined - 'A') < servers && !is_ascii_alphanumeric(neighbour(3 * side));
+    if (std::string_view("&+#/.").find(neighbour(side)) != std::string_view::npos &&
+        is_ascii_letter(joined) && !is_server)
+      return true;
+  }
+  return (neighbour(1) == '+' || neighbour(1) == '#') && !is_ascii_alphanumeric(neighbour(2));
+}
+
 /// Returns whether the capital letter between `before` and `after` stands for a server.
 bool is_server_letter(std::string_view before, char letter, std::string_view after, bool may_be_value) {
   if (!after.empty() && continues_word(after[0])) return false;
@@ -155,6 +173,7 @@ std::string with_server_names(std::string_view text, const std::vector<std::stri
     in_code ^= c == '`';
     const auto index = static_cast<size_t>(c - 'A');
     const bool is_server = c >= 'A' && c <= 'Z' && index < names.size() && !names[index].empty() &&
+                           !is_part_of_symbolic_word(text, i, names.size()) &&
                            is_server_letter(text.substr(0, i), c, text.substr(i + 1),
                                             contains(values, static_cast<ServerId>(index + 1)) ||
                                                 (in_code && text[i - 1] != '['));

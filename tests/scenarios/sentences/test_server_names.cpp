@@ -66,10 +66,12 @@ TEST_CASE("server names: a series continues, and confusing names are refused") {
 TEST_CASE("server names: text keeps its articles and values") {
   const std::vector<std::string> names = {"S1", "S2", "S3"};
   for (const char* kept : {"A leader fails. A process waits.", "A committed entry stays", "x=B and A=1",
-                           "`B`", "a B-tree", "B2, D and Bé", "A `PreVote` round", "A 3-node cluster"})
+                           "`B`", "a B-tree", "B2, D and Bé", "A `PreVote` round", "A 3-node cluster",
+                           "Q&A on the C++ lab", "C# or B.Sc.", "the U.S.A.", "I/O and N/A"})
     CHECK(with_server_names(kept, names) == kept);
   CHECK(with_server_names("A leads. A committed entry 3, and **B** has `2·C`. A (S1)", names) ==
         "S1 leads. S1 committed entry 3, and **S2** has `2·S3`. S1");
+  CHECK(with_server_names("A/B, B+C, B#2 and B.3#2 at C.", names) == "S1/S2, S2+S3, S2#2 and S2.3#2 at S3.");
   CHECK(with_server_names("server B learned B from C in 1·B", names, server_bit(2)) ==
         "server S2 learned B from S3 in 1·S2");
 }
