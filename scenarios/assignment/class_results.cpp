@@ -75,8 +75,9 @@ std::optional<size_t> student_named_in(const grading::UnmarkedEntry& entry,
   return named.size() == 1 ? std::optional(named[0]) : std::nullopt;
 }
 
-/// Matches every code. A student's codes must agree on who they are from, so one that differs from the list
-/// does not count beside one that matches it, and no code counts if two have different numbers.
+/// Matches every code. A student's codes must agree on who they are from. One that differs from the list does
+/// not count beside one with the right name and number. Without such a code, neither of two counts if they
+/// contradict each other.
 std::vector<Match> match_codes(const Markbook& book, std::span<const ListedStudent> listed) {
   std::vector<Match> matches;
   for (const MarkedCode& code : book.rows()) matches.push_back(match_student(code.student, listed));
@@ -84,13 +85,21 @@ std::vector<Match> match_codes(const Markbook& book, std::span<const ListedStude
   const auto number_of = [&](size_t code) {
     return grading::comparable_id(book.rows()[code].student.number);
   };
+  const auto words_of = [&](size_t code) {
+    return grading::comparable_words(book.rows()[code].student.name);
+  };
   for (size_t own = 0; own < matches.size(); ++own)
     for (size_t other = 0; matches[own].student && other < matches.size(); ++other) {
       if (matches[other].student != matches[own].student) continue;
       const ListedStudent& student = listed[*matches[own].student];
-      const bool numbers_differ = student.number.empty() && !number_of(own).empty() &&
-                                  !number_of(other).empty() && number_of(own) != number_of(other);
-      if (numbers_differ || (!matches[own].note.empty() && matches[other].note.empty()))
+      const auto is_exact = [&](size_t code) {
+        return matches[code].note.empty() && !student.number.empty() && !number_of(code).empty();
+      };
+      const bool differs_from_list = !matches[own].note.empty();
+      const bool contradicts =
+          (!number_of(own).empty() && !number_of(other).empty() && number_of(own) != number_of(other)) ||
+          (differs_from_list && !matches[other].note.empty() && words_of(own) != words_of(other));
+      if (is_exact(other) ? differs_from_list : contradicts && !is_exact(own))
         settled[own] = {{},
                         concat("Another code also matches line ", student.line,
                                " of the class list, but has a different name or number.")};

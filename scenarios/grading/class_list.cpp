@@ -72,10 +72,10 @@ std::string cell_text(std::string_view cell) {
 }
 
 Field field_of(std::string_view heading) {
-  const std::string letters =
-      concat(folded(heading), heading.size() > 1 && heading.ends_with('#') ? "number" : "");
-  for (const auto& [field, headings] : kHeadings)
-    if (notation::is_listed(letters, headings)) return field;
+  // The sign matters in "Student #", but not in "Student ID #".
+  for (const char* sign : {heading.size() > 1 && heading.ends_with('#') ? "number" : "", ""})
+    for (const auto& [field, headings] : kHeadings)
+      if (notation::is_listed(concat(folded(heading), sign), headings)) return field;
   return Field::other;
 }
 
@@ -106,14 +106,15 @@ std::vector<Field> headings_in(const Row& row) {
     return std::find(fields.begin(), fields.end(), field) != fields.end();
   };
   if (!has(Field::name) && !has(Field::last_name)) return {};
-  // "Name" is the whole name beside "Last name", and the last name beside "First name" alone.
-  if (has(Field::name) && has(Field::last_name))
-    std::replace(fields.begin(), fields.end(), has(Field::first_name) ? Field::name : Field::last_name,
-                 Field::other);
-  else if (has(Field::first_name))
-    std::replace(fields.begin(), fields.end(), Field::name, Field::last_name);
-  for (auto field = fields.begin(); field != fields.end(); ++field)
-    if (*field <= Field::last_name) std::replace(field + 1, fields.end(), Field{*field}, Field::other);
+  // Beside "Name", a column "Student" may hold anything.
+  for (size_t column = fields.size(); column-- > 0;)
+    if (fields[column] == Field::name && std::count(fields.begin(), fields.end(), Field::name) > 1 &&
+        notation::is_listed(folded(row.cells[column]), "student students displayname"))
+      fields[column] = Field::other;
+  // "Name" is the last name beside "First name" alone.
+  if (has(Field::first_name))
+    std::replace(fields.begin(), fields.end(), Field::name,
+                 has(Field::last_name) ? Field::other : Field::last_name);
   return fields;
 }
 
@@ -125,8 +126,10 @@ std::vector<Row> best_rows_of(std::string_view text) {
   std::vector<Row> best;
   for (const char separator : kSeparators) {
     std::vector<Row> rows = rows_of(text, separator);
-    for (const Row& row : std::span(rows).first(std::min(rows.size(), kMaxTitleRows + 1)))
+    for (const Row& row : std::span(rows).first(std::min(rows.size(), kMaxTitleRows + 1))) {
       if (is_split(row) && !headings_in(row).empty()) return rows;
+      if (row.filled() > 1) break;
+    }
     if (2 * std::count_if(best.begin(), best.end(), is_split) <= std::ssize(best)) best = std::move(rows);
   }
   return best;
@@ -159,7 +162,11 @@ ListedStudent student_in(const Row& row, const std::vector<Field>& fields) {
       const std::string& cell = row.cells[column];
       if (fields[column] != field || !has_content(cell)) continue;
       if (field <= Field::last_name) {
-        append_item(student.name, field == Field::name ? ", " : " ", cell);
+        // Beside "Surname", "Name" may be the first name or the whole name.
+        const std::vector<std::string> known = comparable_words(student.name), added = comparable_words(cell);
+        if (field != Field::last_name || known.size() <= added.size() ||
+            !std::includes(known.begin(), known.end(), added.begin(), added.end()))
+          append_item(student.name, field == Field::name ? ", " : " ", cell);
         continue;
       }
       if (student.number.empty()) student.number = cell;
@@ -185,21 +192,28 @@ Result<void> check_distinct(const std::vector<ListedStudent>& students) {
   return {};
 }
 
-}  // namespace
-
-std::vector<std::string> comparable_words(std::string_view name) {
+std::vector<std::string> folded_words(std::string_view name) {
   std::vector<std::string> words;
   // This makes the apostrophes and hyphens of a word processor plain ones.
   const std::string plain = notation::normalize(name).text;
   for (std::string_view rest = plain; !rest.empty();)
     if (std::string word = folded(take_field(rest, " \t,.-_/:;()")); !word.empty())
       words.push_back(std::move(word));
+  return words;
+}
+
+}  // namespace
+
+std::vector<std::string> comparable_words(std::string_view name) {
+  std::vector<std::string> words = folded_words(name);
   std::sort(words.begin(), words.end());
   return words;
 }
 
 std::string comparable_name(std::string_view name) {
-  return folded(notation::normalize(name).text);
+  std::string words;
+  for (const std::string& word : folded_words(name)) append_item(words, " ", word);
+  return words;
 }
 
 std::string comparable_id(std::string_view id) {
@@ -222,8 +236,10 @@ Result<std::vector<ListedStudent>> read_class_list(std::string_view text) {
       return refuse_row(
           rows[0].line,
           "This could be a title or a student. Begin a title with '# ', or move the line below the heading.");
-    if (std::count(headings.begin(), headings.end(), Field::last_name) >
-        std::count(headings.begin(), headings.end(), Field::first_name))
+    const auto columns = [&](Field field) { return std::count(headings.begin(), headings.end(), field); };
+    if (std::max({columns(Field::name), columns(Field::first_name), columns(Field::last_name)}) > 1)
+      return refuse_row(rows[at].line, "Two columns could hold the names. Remove or rename one.");
+    if (columns(Field::last_name) > columns(Field::first_name) + columns(Field::name))
       return refuse_row(rows[at].line,
                         "No column has the first names. Use the headings First name and Last name, or Name.");
     if (!headings.empty()) first = at + 1;

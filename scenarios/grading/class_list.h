@@ -23,7 +23,7 @@ Result<std::vector<ListedStudent>> read_class_list(std::string_view text);
 
 /// Returns the words of a name in lower case and in sorted order, so that "Li, Anna" equals "anna li".
 std::vector<std::string> comparable_words(std::string_view name);
-/// Returns the letters of a name in lower case, and in their order.
+/// Returns the words of a name in lower case, and in their order.
 std::string comparable_name(std::string_view name);
 /// Returns an ID without case, punctuation or leading zeros, which a spreadsheet may have dropped.
 std::string comparable_id(std::string_view id);

@@ -33,8 +33,12 @@ TEST_CASE("class list: names and tables are read as spreadsheets and LMSs save t
         "Ek,902,18,7",
         "Name,Student #,Display name,Section,Overall average\nAnna Li,#17,Anna,CS101 | Fall,5\nBo "
         "Ek,18,Bo,CS101 | Fall,6",
+        "Name,Student ID #\nAnna Li,17\nBo Ek,18", "Student,Name,ID\ns1,Anna Li,17\ns2,Bo Ek,18",
+        "Name,Surname,ID\nAnna,Li,17\nBo Ek,Ek,18",
         "# Class\n| Full name | Student number |\n|---|---|\n| Anna Li | 17 |\n| Bo Ek | 18 |"})
     CHECK_MESSAGE(students_in(text) == "Anna Li=17; Bo Ek=18", text);
+  CHECK(students_in("Li, Anna;17\nLast, James;18") == "Li, Anna=17; Last, James=18");
+  CHECK(students_in("Ann Ali\nAnna Li") == "Ann Ali=; Anna Li=");
   CHECK(students_in("Li, Anna\nEk, Bo\nCher") == "Li, Anna=; Ek, Bo=; Cher=");
   CHECK(students_in("Name\nLi, Anna\n\"Ek, \"\"Bo\"\"\"") == "Li, Anna=; Ek, \"Bo\"=");
 }
@@ -46,6 +50,7 @@ TEST_CASE("class list: text that could mean two things is refused with its line"
            {"Anna Li\nName\nBo Ek", "Line 1: This could be a title"},
            {"Anna,Li,Physics", "Line 1: It is unclear which cells"},
            {"Name,ID\nLi, Anna,17", "Line 2: The row has more cells"},
+           {"Name,Name\nAnna Li,Bo Ek", "Line 1: Two columns could hold the names"},
            {"Name,ID\n,17", "Line 2: The row has no name"},
            {"Name,Email\n,bo@example.org", "Line 2: The row has no name"},
            {"Last, James\nLi, Anna", "Line 1: No column has the first names"},
@@ -96,6 +101,10 @@ TEST_CASE("class list: codes that disagree about their student are not merged") 
   CHECK(goals("Anna Li,17\nRobert Ek,18", {code_of({"Anna Li", "17"}, false), code_of({"Bob Ek", "17"})}) ==
         "Not reached; No code; 1 unmatched");
   CHECK(goals("Anna Li", {code_of({"Anna Li", "17"}), code_of({"Anna Li", "99"})}) == "No code; 2 unmatched");
+  for (const Student& other : {Student{"Anna Li", "71"}, Student{"Cy Do", "17"}})
+    CHECK(goals("Anna Li,17", {code_of({"Bob Ek", "17"}), code_of(other, false)}) == "No code; 2 unmatched");
+  CHECK(goals("Anna Li,17", {code_of({"Anna M. Li", "17"}), code_of({"Anna Li"}, false)}) ==
+        "Reached; 0 unmatched");
   CHECK(goals("Li Wei\nWei Li", {code_of({"wei li"})}) == "No code; Reached; 0 unmatched");
 }
 
