@@ -54,7 +54,8 @@ std::string item_name(const Diagram& diagram, uint32_t position) {
 
 void print_evidence(const Diagram& diagram, const solve::Answer& answer) {
   const Evidence& evidence = answer.evidence;
-  if (!evidence.notes_title.empty()) say("  ", evidence.notes_title, ":");
+  if (!evidence.notes_title.empty())
+    say("  ", evidence.notes_title, evidence.notes_title.ends_with('?') ? "" : ":");
   for (size_t row = 0; row < evidence.notes.size(); ++row) {
     const solve::RowNote& note = evidence.notes[row];
     if (note.verdict.empty() && note.detail.empty()) continue;
