@@ -129,6 +129,11 @@ class InitialLogParser {
         std::any_of(tokens_.begin() + static_cast<ptrdiff_t>(at_), tokens_.end(), is_content))
       return fail(concat(name_of(log()), " could be empty, or share the next log; write '", name_of(log()),
                          ":' for an empty log, or 'A, B: 1 1' for a shared one"));
+    // In "p1: maxseen=(2, x)", the unknown field is not another server.
+    if (dialect_.is_new_text && parsed_.logs.size() > logs && is_short_name(name_of(log())) &&
+        peek().has_colon && peek().keyword == Keyword::none && begins_with_letter(peek().text) &&
+        !is_short_name(peek().text) && peek().cell == tokens_[at_ - 1].cell && begins_next())
+      return neither(peek().text, "");
     while (at_ < tokens_.size() && !begins_next()) {
       place_ = peek().place;
       if (auto read = read_item(); !read) return read;

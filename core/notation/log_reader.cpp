@@ -52,8 +52,9 @@ std::string comparable_command(std::string_view command) {
     if (command.starts_with("<-")) {
       command.remove_prefix(1);
       plain += '=';
-    } else if (command[0] != ' ') {
-      plain += ascii_lower(command[0]);
+    } else if (command[0] != ' ' || (!plain.empty() && is_ascii_alphanumeric(plain.back()) &&
+                                     command.size() > 1 && is_ascii_alphanumeric(command[1]))) {
+      plain += command[0];
     }
   }
   return plain;

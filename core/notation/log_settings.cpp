@@ -38,19 +38,21 @@ bool are_siblings(std::string_view a, std::string_view b) {
 }
 
 bool is_setting(const Assignment& assignment, const Line& line, const std::vector<Line>& logs) {
-  bool has_others = false, has_numbered_names = false, others_use_equals = false;
+  bool has_others = false, excludes_letter_f = false, others_use_equals = false;
   for (const Line& other : logs) {
     if (&other == &line || other.tokens.empty()) continue;
     if (are_siblings(assignment.name, other.tokens[0].text)) return false;
     const std::optional<Assignment> own = assignment_in(other);
     if (own && (is_listed(own->name, kSizeWords) || is_listed(own->name, "f"))) continue;
     has_others = true;
-    has_numbered_names |= numbered_name(other.tokens[0].text).has_value();
+    // Beside a long name, "F: 1" may be a follower, but "f = 1" counts faults.
+    excludes_letter_f |= numbered_name(other.tokens[0].text).has_value() ||
+                         (assignment.name == "f" && assignment.has_equals && other.tokens[0].text.size() > 1);
     others_use_equals |= other.text.substr(0, other.text.find(':')).find('=') != std::string_view::npos;
   }
   return has_others &&
          (is_listed(assignment.name, kSizeWords) || is_listed(assignment.name, kOtherSettings) ||
-          (is_listed(assignment.name, "f") && has_numbered_names) ||
+          (is_listed(assignment.name, "f") && excludes_letter_f) ||
           (assignment.has_equals && !others_use_equals));
 }
 

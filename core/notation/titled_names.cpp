@@ -22,16 +22,14 @@ struct Mention {
 /// Prose may call one process a node and a site. Two lines that begin like that are about two processes.
 bool are_distinct(const Mention& a, const Mention& b) {
   if (a.process != b.process || a.title == b.title) return false;
+  const bool may_be_synonyms = is_listed(a.title, "proc node") || is_listed(b.title, "proc node");
+  const bool begin_lines =
+      (a.has_colon && b.has_colon) || (a.begins_line && b.begins_line && !may_be_synonyms);
   if (a.title.empty() || b.title.empty()) {
     const Mention& titled = a.title.empty() ? b : a;
-    return titled.has_colon && titled.is_numbered && titled.title[0] != titled.process[0];
+    return begin_lines && titled.is_numbered && titled.title[0] != titled.process[0];
   }
-  const auto are_opposed = [](const Mention& client, const Mention& server) {
-    return is_listed(client.title, "clie user") && is_listed(server.title, "serv repl");
-  };
-  const bool may_be_synonyms = is_listed(a.title, "proc node") || is_listed(b.title, "proc node");
-  return (a.has_colon && b.has_colon) || (a.begins_line && b.begins_line && !may_be_synonyms) ||
-         are_opposed(a, b) || are_opposed(b, a);
+  return begin_lines || is_listed(a.title, "clie user") != is_listed(b.title, "clie user");
 }
 
 }  // namespace

@@ -158,6 +158,11 @@ Result<void> FactReader::read_messages() {
   if (question_line_ != 0 && statement.has(kAnyArrow))
     return refused(concat("this could be a message or a part of the question on line ", question_line_,
                           "; move a message above that line, or end a question with ?"));
+  if (statement.begins_with_order && !statement.has(kMessagesNoun | kVerb)) {
+    if (statement.matches({kEvent, kArrow | kTo, kEvent, kArrow | kTo}, statement.find(kEvent)))
+      return refused("this could be an order or messages; write 'order a d b', or begin with 'Messages:'");
+    add_skipped(execution_.skipped, statement.line, "order");
+  }
   has_messages_ = true;
   if (is(0, kWord) && is(1, kColon)) {
     add_skipped(execution_.skipped, statement.line, text(0));
@@ -243,8 +248,8 @@ Result<void> FactReader::read_order() {
       return refused(concat("the order has ", text(at), " twice; list one order on each line"));
     order.push_back(index(at));
   }
-  if (order.size() < 2 || statement_->has(kName | kBackArrow | kAfter | kOther) ||
-      statement_->has_greater_than())
+  if (order.size() < 2 || statement_->has(kName | kOther) ||
+      statement_->reverses_order(0, statement_->size()))
     return unreadable("list the events from the first to the last, as in 'order a d b'");
   if (execution_.orders.size() == kMaxQuestions)
     return refused(concat("there are more than ", kMaxQuestions, " orders; leave some out"));
@@ -296,15 +301,18 @@ Result<void> FactReader::read_starts() {
 Result<void> FactReader::read_comparisons() {
   std::vector<uint32_t>& compared = execution_.compared;
   const size_t before = compared.size();
-  for (size_t at = 0; at < statement_->size(); ++at)
-    if (is(at, kEvent)) compared.push_back(index(at));
+  for (size_t at = 0, previous = 0; at < statement_->size(); ++at) {
+    if (!is(at, kEvent)) continue;
+    compared.push_back(index(at));
+    if ((compared.size() - before) % 2 == 0 && statement_->reverses_order(previous, at))
+      std::swap(compared[compared.size() - 2], compared.back());
+    previous = at;
+  }
   const size_t count = compared.size() - before;
   if (statement_->has(kName) || (count % 2 != 0 && count != 1) ||
       (count > 2 && statement_->has(kWord | kAsk)))
     return unreadable("compare two events at a time, as in 'compare c j'");
   if (count == 1) compared.push_back(kNone);
-  if (count == 2 && (statement_->has(kBackArrow | kAfter) || statement_->has_greater_than()))
-    std::swap(compared[before], compared[before + 1]);
   if (!statement_->is_question && !equal_ignoring_case(text(0), "compare"))
     execution_.warn(Reading::claim, concat("line ", statement_->line, " is read as a question"));
   execution_.skip_unknown_words(*statement_);

@@ -282,6 +282,14 @@ bool Statement::mentions(std::string_view listed) const {
                      [&](const Word& word) { return notation::is_listed(word.text, listed); });
 }
 
+bool Statement::reverses_order(size_t first, size_t end) const {
+  // After a "<", a ">" closes a bracket.
+  for (size_t at = first; at < end; ++at)
+    if (is(at, kBackArrow | kAfter) || words[at].text == "≥" || (words[at].text == ">" && !mentions("<")))
+      return true;
+  return false;
+}
+
 bool Statement::matches(std::initializer_list<Kinds> phrase, size_t first) const {
   return std::all_of(phrase.begin(), phrase.end(), [&](Kinds kinds) { return is(first++, kinds); });
 }

@@ -83,8 +83,9 @@ struct Statement {
   [[nodiscard]] bool has(Kinds kinds) const { return find(kinds) < size(); }
   /// Returns whether any word is among the lower-case `listed`.
   [[nodiscard]] bool mentions(std::string_view listed) const;
-  /// Returns whether it has a ">" that closes no bracket.
-  [[nodiscard]] bool has_greater_than() const { return mentions(">") && !mentions("<"); }
+  /// Returns whether a word from `first` to just before `end`, such as "after" or ">", puts what follows it
+  /// before what precedes it.
+  [[nodiscard]] bool reverses_order(size_t first, size_t end) const;
   /// Returns whether the words from `first` on begin as `phrase` does. kEnd matches the statement's end.
   [[nodiscard]] bool matches(std::initializer_list<Kinds> phrase, size_t first = 0) const;
   void erase(size_t at) { words.erase(words.begin() + static_cast<std::ptrdiff_t>(at)); }

@@ -1,6 +1,7 @@
 #include "scenarios/solve/paxos_messages.h"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 #include "base/ascii.h"
@@ -75,14 +76,22 @@ bool take_message(Cursor& cursor, MessagePhrase& phrase) {
   if (!is_name(cursor.peek())) return false;
   phrase.sender = cursor.peek().text;
   ++cursor.at;
-  if (begins_with_request) return cursor.take("-> to") && take_receivers(cursor, phrase);
-  if (cursor.take("-> to")) {
+  if (!begins_with_request && cursor.take("-> to")) {
     if (!take_receivers(cursor, phrase)) return false;
     cursor.take(":");
     return take_request(cursor, phrase);
   }
-  return cursor.take(": sends") && take_request(cursor, phrase) && cursor.take("-> to") &&
-         take_receivers(cursor, phrase) && (cursor.done() || cursor.peek().is("; ."));
+  return (begins_with_request || (cursor.take(": sends") && take_request(cursor, phrase))) &&
+         cursor.take("-> to") && take_receivers(cursor, phrase) && (cursor.done() || cursor.peek().is("; ."));
+}
+
+/// Returns whether both names are letters, numbers, numbered names such as S1, or words.
+bool are_alike(std::string_view a, std::string_view b) {
+  const auto shape = [](std::string_view name) {
+    return std::tuple(is_ascii_digit(name.front()), is_ascii_digit(name.back()),
+                      name.size() == 1 && is_ascii_letter(name[0]));
+  };
+  return shape(a) == shape(b);
 }
 
 /// Returns the names in "K is down" or "K and L have crashed", and nothing for any other line.
@@ -148,7 +157,8 @@ class MessageReader {
       return std::any_of(line.tokens.begin(), line.tokens.end(),
                          [&](const Token& token) { return token.is(words); });
     };
-    if (!mentions(kRequests) && mentions(kReplies) && mentions("reply replies respond responds")) {
+    if (!mentions(kRequests) && !mentions(notation::kDownWords) && mentions(kReplies) &&
+        mentions("reply replies respond responds")) {
       add_skipped(read_.reading.skipped, line.number, line.text());
       has_replies_ = true;
       return {};
@@ -232,7 +242,9 @@ class MessageReader {
             earlier.sender, " has already used this ballot; give each proposer its own, as in 5.1 and 5.2"));
     for (const std::string& name : receivers) {
       // "K and L only" has no acceptor called "only".
-      if (!are_listed_ && name.size() > 2 && name == ascii_lowercase(name) && !is_ascii_digit(name.back()))
+      const bool is_plain_word =
+          name.size() > 1 && name == ascii_lowercase(name) && !is_ascii_digit(name.back());
+      if (!are_listed_ && (is_plain_word || (!names_.empty() && !are_alike(name, names_[0]))))
         return line.refuse(
             concat(quote(name), " is not read as an acceptor; remove it, or list it under 'acceptors:'"));
       const Result<size_t> position = acceptor_named(line, name);

@@ -57,6 +57,8 @@ TEST_CASE("notation: a keyword is no server and no value") {
                                   {"Quorum: 2\nA: 1", "line 1: 'Quorum: 2' could be a setting"},
                                   {"A: 1\nAnswer: 2", "line 2: 'Answer' is not a server"},
                                   {"P: 1\nQ: 1\nN: 2", "line 3: 'N: 2' could be a setting"},
+                                  {"Ann = 1 1\nf = 1", "line 2: 'f = 1' could be a setting"},
+                                  {"S1: entries_seen=[1]", "line 1: 'entries_seen' is neither"},
                                   {"Leader: 1 1\nF: 1", "Leader: 1 1 | F: 1"},
                                   {"M: 1\nN = 3", "M: 1 | N: 3"},
                                   {"A = 1\nF = 2", "A: 1 | F: 2"}});
@@ -76,11 +78,14 @@ TEST_CASE("notation: different names stay apart") {
   check_each(QuestionKind::clocks,
              {{"Client A: a\nServer A: b\na -> b", "ClientA: a | ServerA: b | a -> b"},
               {"Client 1 sends m to Server 1\nServer 1 receives m", "C1: C1.1 | P1: P1.1 | m: C1.1 -> P1.1"},
+              {"Server 1 sends m to P1\nP1: recv(m)", "Server1: Server1.1 | P1: P1.1 | m: Server1.1 -> P1.1"},
               {"Thread 1: a\nNode 1: b", "Thread1: a | Node1: b"},
               {"Server 1: a\nP1: b", "Server1: a | P1: b"},
               {"Process 1: a\nP1: b\nNode 1 starts at 5", "P1: a b | P1 starts at 5"}});
-  check_each(QuestionKind::history, {{"Client 1: W(x)1\nCore 1: R(x)1",
-                                      "initially x = 0 | Client1: write(x,1) | Core1: read(x)=1"}});
+  check_each(
+      QuestionKind::history,
+      {{"Client A writes 1 to x\nNode A reads 0 from x", "line 1: 'writes 1 to x' may be an operation"},
+       {"Client 1: W(x)1\nCore 1: R(x)1", "initially x = 0 | Client1: write(x,1) | Core1: read(x)=1"}});
   check_each(QuestionKind::paxos,
              {{"A: (1, v)\nB: (2, v')\nC: (1, 'v')",
                "A: accepted 1 value v | B: accepted 2 value v' | C: accepted 1 value v"}});
@@ -97,6 +102,9 @@ TEST_CASE("notation: a question states no fact") {
     check_each(QuestionKind::logs, {{"A: 1\nB: 1\n" + question, concat("A: 1 | B: 1 [3: ", question, "]")}});
   check_each(QuestionKind::logs, {{"A: 1\nB: 1 2?", "line 2: the term '2?'"},
                                   {"A: 1\nQuestion: D: 1 1", "line 2: 'Question' is not a server"},
+                                  {"A, B: 1\nQuestion: D: 1 1", "line 2: 'Question' is not a server"},
+                                  {"A: empty\nQuestion: D: 1 1", "line 2: 'Question' is not a server"},
+                                  {"A: 1\nQ1 (Who can win?)", "A: 1 [2: Q1 (Who can win?)]"},
                                   {"S1 (is it up?): 1", "S1: 1 [1: is it up?]"},
                                   {"Server,1,Notes\nA,1,can it win?", "A: 1 [2: can it win?]"},
                                   {"Question 3 (10 points)\nA: 1", "A: 1 [1: Question 3 (10 points)]"}});
@@ -154,7 +162,9 @@ TEST_CASE("notation: different commands for one index and term violate Log Match
               .value()
               .answers[0]
               .reason.ends_with("term 2 at index 2 is y=1 at A and y=9 at B."));
-  CHECK(solved({.text = "A: 1:x←3 2:y=1\nB: (1, X <-3) 3:y=9\nC: 1:x=3."}).value().answers[0].verdict ==
+  for (const char* logs : {"A: 1:x=a\nB: 1:x=A\nC: 1", "A: (1, put 1 23)\nB: (1, put 12 3)\nC: 1"})
+    CHECK(solved({.text = logs}).value().answers[0].verdict == "No");
+  CHECK(solved({.text = "A: 1:x←3 2:y=1\nB: (1, x <-3) 3:y=9\nC: 1:x=3."}).value().answers[0].verdict ==
         "Yes");
 }
 

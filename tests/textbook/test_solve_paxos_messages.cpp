@@ -59,6 +59,9 @@ TEST_CASE("solve Paxos: a message that cannot be read is refused with its line")
            {"K: (1, x)", "'K: (1, x)' is not understood"},
            {"Q crashes", "no message names this server"},
            {"Q -> K, L except M: prepare(2)", "'except' is not read as an acceptor"},
+           {"Q -> K, L ONLY: prepare(2)", "'ONLY' is not read as an acceptor"},
+           {"prepare(2) from Q to K 2. prepare(3) from R to K", "'2' is not read as an acceptor"},
+           {"K responds ok but L is down", "'responds ok but L is down' is not understood"},
            {"Q -> K, K: prepare(2)", "K is named twice"},
            {"R -> K: accept(1, x)", "Q has already used this ballot"},
            {"acceptors: K, L", "name the acceptors once, above the messages"}}) {

@@ -36,10 +36,18 @@ TEST_CASE("solve clocks: an order is told from messages and cuts, and keeps its 
            {"Is the order c d a possible?", "order c d a"},
            {"Is c, d a possible order?", "order c d"},
            {"Is the cut {b, d} consistent with the order?", "cut b d"},
+           {"compare d > a, c > b", "compare a d | compare b c"},
+           {"Order: a -> d", "a -> d [3: order]"},
            {"Is d > a?", "compare a d"}})
     CHECK(understood(kClocks, concat("P1: a b\nP2: c d\n", each.first)) == rows + each.second);
   CHECK(understood(kClocks, "P1: a b\norder b > a").starts_with("line 2: cannot read"));
-  CHECK(verdicts(solved({kClocks, "Is [1,1] > [1,0]?"}).value()) == "Yes; None");
+  CHECK(
+      understood(kClocks, "P1: a b\nP2: c\norder a -> c -> b").starts_with("line 3: this could be an order"));
+  for (const char* question : {"Is [1,1] > [1,0]?", "After the run, is [1,0] before [1,1]?"})
+    CHECK(verdicts(solved({kClocks, question}).value()) == "Yes; None");
+  for (const char* relation : {">=", "<=", "≥", "≤"})
+    CHECK(understood(kClocks, concat("Is [1,1] ", relation, " [1,1]?"))
+              .starts_with("line 1: compare with < or >"));
 }
 
 /// Events 0 to 5, each with the events that directly precede it.
