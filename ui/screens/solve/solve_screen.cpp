@@ -100,7 +100,8 @@ void SolveScreen::draw_page(Context& context, const Rect& area) {
   hairline(canvas(), {panel.max.x, panel.min.y}, panel.max, ink.line);
   {
     Form form(context, editor_scroll_, panel, 348);
-    const float lines = (area.height() / scale() - 492) / 22;
+    const float lines =
+        (area.height() / scale() - 660) / 22;  // The rest is for the reading and the examples.
     draw_editor(context, form, static_cast<size_t>(std::clamp(lines, 6.0f, 16.0f)));
     draw_examples(context, form);
   }
@@ -168,6 +169,10 @@ void SolveScreen::draw_editor(Context& context, Form& form, size_t lines) {
 }
 
 void SolveScreen::draw_examples(Context& context, Form& form) {
+  form.space(8);
+  if (form.action("What can I type?", ButtonStyle::filled)) ask_share(context, ShareKind::manual, "notation");
+  if (form.action("Copy link", ButtonStyle::filled, question().text.size() <= solve::kMaxQuestionBytes))
+    ask_share(context, ShareKind::question_link, solve::question_link(question()));
   form.heading("Examples");
   for (const QuestionExample& example : kQuestionTabs[static_cast<size_t>(kind_)].examples) {
     if (!form.action(example.title)) continue;
@@ -177,10 +182,6 @@ void SolveScreen::draw_examples(Context& context, Form& form) {
   const solve::Question& displaced = tab().displaced;
   if (!displaced.text.empty() && displaced.text != question().text && form.action("Back to my text"))
     replace_question(displaced.text, displaced.protocol);
-  form.space(8);
-  if (form.action("What can I type?", ButtonStyle::filled)) ask_share(context, ShareKind::manual, "notation");
-  if (form.action("Copy link", ButtonStyle::filled, question().text.size() <= solve::kMaxQuestionBytes))
-    ask_share(context, ShareKind::question_link, solve::question_link(question()));
 }
 
 void SolveScreen::draw_solution(Context& context, Form& form, float diagram_height) {
