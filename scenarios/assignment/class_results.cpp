@@ -85,8 +85,10 @@ std::vector<Match> match_codes(const Markbook& book, std::span<const ListedStude
   const auto number_of = [&](size_t code) {
     return grading::comparable_id(book.rows()[code].student.number);
   };
-  const auto words_of = [&](size_t code) {
-    return grading::comparable_words(book.rows()[code].student.name);
+  const auto has_name_of = [&](size_t code, size_t other) {
+    const std::vector<std::string> whole = grading::comparable_words(book.rows()[code].student.name),
+                                   part = grading::comparable_words(book.rows()[other].student.name);
+    return std::includes(whole.begin(), whole.end(), part.begin(), part.end());
   };
   for (size_t own = 0; own < matches.size(); ++own)
     for (size_t other = 0; matches[own].student && other < matches.size(); ++other) {
@@ -98,7 +100,7 @@ std::vector<Match> match_codes(const Markbook& book, std::span<const ListedStude
       const bool differs_from_list = !matches[own].note.empty();
       const bool contradicts =
           (!number_of(own).empty() && !number_of(other).empty() && number_of(own) != number_of(other)) ||
-          (differs_from_list && !matches[other].note.empty() && words_of(own) != words_of(other));
+          (differs_from_list && !has_name_of(own, other) && !has_name_of(other, own));
       if (is_exact(other) ? differs_from_list : contradicts && !is_exact(own))
         settled[own] = {{},
                         concat("Another code also matches line ", student.line,

@@ -164,7 +164,8 @@ ListedStudent student_in(const Row& row, const std::vector<Field>& fields) {
       if (field <= Field::last_name) {
         // Beside "Surname", "Name" may be the first name or the whole name.
         const std::vector<std::string> known = comparable_words(student.name), added = comparable_words(cell);
-        if (field != Field::last_name || known.size() <= added.size() ||
+        if (field != Field::last_name || std::count(fields.begin(), fields.end(), Field::name) == 0 ||
+            known.size() <= added.size() ||
             !std::includes(known.begin(), known.end(), added.begin(), added.end()))
           append_item(student.name, field == Field::name ? ", " : " ", cell);
         continue;

@@ -38,6 +38,7 @@ TEST_CASE("class list: names and tables are read as spreadsheets and LMSs save t
         "# Class\n| Full name | Student number |\n|---|---|\n| Anna Li | 17 |\n| Bo Ek | 18 |"})
     CHECK_MESSAGE(students_in(text) == "Anna Li=17; Bo Ek=18", text);
   CHECK(students_in("Li, Anna;17\nLast, James;18") == "Li, Anna=17; Last, James=18");
+  CHECK(students_in("First name,Last name\nBo Li,Li") == "Bo Li Li=");
   CHECK(students_in("Ann Ali\nAnna Li") == "Ann Ali=; Anna Li=");
   CHECK(students_in("Li, Anna\nEk, Bo\nCher") == "Li, Anna=; Ek, Bo=; Cher=");
   CHECK(students_in("Name\nLi, Anna\n\"Ek, \"\"Bo\"\"\"") == "Li, Anna=; Ek, \"Bo\"=");
@@ -105,6 +106,8 @@ TEST_CASE("class list: codes that disagree about their student are not merged") 
     CHECK(goals("Anna Li,17", {code_of({"Bob Ek", "17"}), code_of(other, false)}) == "No code; 2 unmatched");
   CHECK(goals("Anna Li,17", {code_of({"Anna M. Li", "17"}), code_of({"Anna Li"}, false)}) ==
         "Reached; 0 unmatched");
+  CHECK(goals("Anna Li,17", {code_of({"Cy Do", "17"}), code_of({"Anna Li"}, false)}) ==
+        "Not reached; 1 unmatched");
   CHECK(goals("Li Wei\nWei Li", {code_of({"wei li"})}) == "No code; Reached; 0 unmatched");
 }
 
