@@ -64,6 +64,7 @@ Result<void> expand_ranges(std::vector<Line>& lines) {
       added += between.size();
       if (added > 8 * size_t{kMaxEvents}) return line.refuse("the ranges have too many events; shorten them");
       std::vector<Token> names;
+      names.reserve(between.size());
       for (const std::string& name : between)
         names.push_back({notation::TokenKind::word, name, true, mark.begin, mark.begin + 1});
       line.tokens[last].is_spaced = true;

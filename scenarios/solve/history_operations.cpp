@@ -194,6 +194,7 @@ std::vector<std::string> plain_lines(const History& history) {
     return take_value(cursor, true) == value ? value : concat("\"", value, "\"");
   };
   std::vector<std::string> lines;
+  lines.reserve(history.variables.size());
   for (size_t i = 0; i < history.variables.size(); ++i)
     lines.push_back(concat("initially ", history.variables[i].empty() ? "value" : history.variables[i], " = ",
                            in_quotes_if_needed(history.initial_values[i])));
