@@ -208,12 +208,13 @@ bool is_question(const Line& line) {
   const bool has_label = tokens[0].has_colon && !is_listed(tokens[0].text, notation::kQuestionLabels);
   if (has_label && (tokens.size() == 1 || !asks(tokens[1]))) return false;
   // A server's remark or a table's cell may hold a question too. In "Q1 (Who can win?)", no log follows.
-  const bool continues_after_bracket =
-      tokens.back().has_colon ||
-      std::any_of(tokens.begin(), tokens.end() - 1, [](const Token& token) { return token.closes; });
+  const auto numbered = numbered_name(tokens[0].text);
+  const bool is_numbered_question =
+      numbered && is_listed(numbered->prefix, "q") && !tokens.back().has_colon &&
+      std::none_of(tokens.begin(), tokens.end() - 1, [](const Token& token) { return token.closes; });
   if (tokens.size() > 1 && !asks(tokens[0]) && !tokens[0].has_colon &&
       !is_listed(tokens[0].text, notation::kQuestionLabels) &&
-      (is_entry(tokens[1].text) || (tokens[1].bracket != 0 && continues_after_bracket) ||
+      (is_entry(tokens[1].text) || (tokens[1].bracket != 0 && !is_numbered_question) ||
        (tokens[1].cell != tokens[0].cell && !(tokens[1].follows_comma && tokens[1].spaces > 0))))
     return false;
   if (is_listed(tokens[tokens[0].has_colon && tokens.size() > 1 ? 1 : 0].text, notation::kQuestionWords))

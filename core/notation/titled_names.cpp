@@ -22,14 +22,18 @@ struct Mention {
 /// Prose may call one process a node and a site. Two lines that begin like that are about two processes.
 bool are_distinct(const Mention& a, const Mention& b) {
   if (a.process != b.process || a.title == b.title) return false;
-  const bool may_be_synonyms = is_listed(a.title, "proc node") || is_listed(b.title, "proc node");
-  const bool begin_lines =
-      (a.has_colon && b.has_colon) || (a.begins_line && b.begins_line && !may_be_synonyms);
   if (a.title.empty() || b.title.empty()) {
     const Mention& titled = a.title.empty() ? b : a;
-    return begin_lines && titled.is_numbered && titled.title[0] != titled.process[0];
+    // As in "Server 1 sends m to P1".
+    const bool shares_line = std::any_of(titled.line->tokens.begin(), titled.line->tokens.end(),
+                                         [&](const Token& token) { return token.is(titled.process); });
+    return (titled.has_colon || shares_line) && titled.is_numbered && titled.title[0] != titled.process[0];
   }
-  return begin_lines || is_listed(a.title, "clie user") != is_listed(b.title, "clie user");
+  const bool may_be_synonyms = is_listed(a.title, "proc node") || is_listed(b.title, "proc node");
+  const bool is_client_and_server = is_listed(a.title, "clie user") != is_listed(b.title, "clie user") &&
+                                    a.title != "proc" && b.title != "proc";
+  return (a.has_colon && b.has_colon) || (a.begins_line && b.begins_line && !may_be_synonyms) ||
+         is_client_and_server;
 }
 
 }  // namespace

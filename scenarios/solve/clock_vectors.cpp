@@ -1,7 +1,6 @@
 // Reads a question that gives vector timestamps, such as "f: (2,7,1)", instead of an execution.
 #include <algorithm>
 #include <functional>
-#include <utility>
 
 #include "base/quantity.h"
 #include "base/text.h"
@@ -24,15 +23,23 @@ std::string take_name_before(Statement& statement, size_t& at) {
   return name;
 }
 
+/// Returns whether the statement has ≤ or ≥, in any spelling.
+bool has_or_equal(const Statement& statement) {
+  for (size_t at = 0; at < statement.size(); ++at)
+    if (statement.is(at + 1, kEquals) && (statement.words[at].text == "<" || statement.words[at].text == ">"))
+      return true;
+  return statement.mentions("≤ ≥ <= >=");
+}
+
 Result<void> read_vectors(Statement& statement, Execution& execution) {
   std::vector<Event>& events = execution.events;
   const size_t before = events.size();
-  size_t named = 0, gap_begin = 0, gap_end = 0;  // The gap has the words between the last two vectors.
+  size_t named = 0, first_place = 0;
   statement.drop(kEventNoun | kHas | kCondition);
   for (size_t at = 0; (at = statement.find(kVector, at)) < statement.size(); statement.erase(at)) {
     Event event{.name = take_name_before(statement, at), .line = statement.line};
     event.clock.counters = statement.words[at].numbers;
-    gap_begin = std::exchange(gap_end, at);
+    if (events.size() == before) first_place = at;
     named += event.name.empty() ? 0 : 1;
     if (event.name.empty()) event.name = concat("v", events.size() + 1);
     if (!events.empty() && events[0].clock.counters.size() != event.clock.counters.size())
@@ -49,12 +56,8 @@ Result<void> read_vectors(Statement& statement, Execution& execution) {
       (!compares && statement.has(kOpen) != statement.has(kClose)))
     return refuse(statement.line, concat("cannot read ", quote(statement.text), "; ", kVectorForm));
   if (compares && count == 2 && execution.compared.size() < size_t{2} * kMaxQuestions) {
-    if (statement.mentions("≤ ≥ <= >=") ||
-        (statement.find(kEquals, gap_begin) < gap_end && statement.mentions("< >")))
-      return refuse(statement.line,
-                    "compare with < or >; the answer also says whether the vectors are equal");
     const auto first = static_cast<uint32_t>(before);
-    const uint32_t swap = statement.reverses_order(gap_begin, gap_end) ? 1 : 0;
+    const uint32_t swap = statement.reverses_order(first_place, statement.size()) ? 1 : 0;
     execution.compared.insert(execution.compared.end(), {first + swap, first + 1 - swap});
   }
   execution.skip_unknown_words(statement);
@@ -67,6 +70,9 @@ Result<void> read_vectors(Statement& statement, Execution& execution) {
 Result<void> read_given_vectors(std::vector<Statement>& statements, Execution& execution) {
   execution.has_given_vectors = true;
   execution.processes = {{.name = "", .start = {0, {0}}}};
+  if (const auto found = std::find_if(statements.begin(), statements.end(), has_or_equal);
+      found != statements.end())
+    return refuse(found->line, "compare with < or >; the answer also says whether the vectors are equal");
   for (Statement& statement : statements)
     if (Result<void> read = statement.has(kVector) ? read_vectors(statement, execution) : Result<void>();
         !read)

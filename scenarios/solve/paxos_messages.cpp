@@ -82,7 +82,9 @@ bool take_message(Cursor& cursor, MessagePhrase& phrase) {
     return take_request(cursor, phrase);
   }
   return (begins_with_request || (cursor.take(": sends") && take_request(cursor, phrase))) &&
-         cursor.take("-> to") && take_receivers(cursor, phrase) && (cursor.done() || cursor.peek().is("; ."));
+         cursor.take("-> to") && take_receivers(cursor, phrase) &&
+         (cursor.done() || cursor.peek().is("; .") || cursor.peek().is(kRequests) ||
+          cursor.peek().is(kReplies));
 }
 
 /// Returns whether both names are letters, numbers, numbered names such as S1, or words.
@@ -242,9 +244,9 @@ class MessageReader {
             earlier.sender, " has already used this ballot; give each proposer its own, as in 5.1 and 5.2"));
     for (const std::string& name : receivers) {
       // "K and L only" has no acceptor called "only".
-      const bool is_plain_word =
-          name.size() > 1 && name == ascii_lowercase(name) && !is_ascii_digit(name.back());
-      if (!are_listed_ && (is_plain_word || (!names_.empty() && !are_alike(name, names_[0]))))
+      const bool is_plain_word = name.size() > 1 && is_ascii_letter(name[0]) && name == ascii_lowercase(name);
+      if (!are_listed_ && !log_syntax::is_short_name(name) &&
+          (is_plain_word || (!names_.empty() && !are_alike(name, names_[0]))))
         return line.refuse(
             concat(quote(name), " is not read as an acceptor; remove it, or list it under 'acceptors:'"));
       const Result<size_t> position = acceptor_named(line, name);

@@ -79,6 +79,7 @@ TEST_CASE("notation: different names stay apart") {
              {{"Client A: a\nServer A: b\na -> b", "ClientA: a | ServerA: b | a -> b"},
               {"Client 1 sends m to Server 1\nServer 1 receives m", "C1: C1.1 | P1: P1.1 | m: C1.1 -> P1.1"},
               {"Server 1 sends m to P1\nP1: recv(m)", "Server1: Server1.1 | P1: P1.1 | m: Server1.1 -> P1.1"},
+              {"P1: a\nSite 1 starts at 5", "P1: a | P1 starts at 5"},
               {"Thread 1: a\nNode 1: b", "Thread1: a | Node1: b"},
               {"Server 1: a\nP1: b", "Server1: a | P1: b"},
               {"Process 1: a\nP1: b\nNode 1 starts at 5", "P1: a b | P1 starts at 5"}});
@@ -105,6 +106,8 @@ TEST_CASE("notation: a question states no fact") {
                                   {"A, B: 1\nQuestion: D: 1 1", "line 2: 'Question' is not a server"},
                                   {"A: empty\nQuestion: D: 1 1", "line 2: 'Question' is not a server"},
                                   {"A: 1\nQ1 (Who can win?)", "A: 1 [2: Q1 (Who can win?)]"},
+                                  {"A 1\nB [] (can it win?)", "A: 1 | B: empty [2: can it win?]"},
+                                  {"index 1 2\nProblem: A: 1 1", "A: 1 1"},
                                   {"S1 (is it up?): 1", "S1: 1 [1: is it up?]"},
                                   {"Server,1,Notes\nA,1,can it win?", "A: 1 [2: can it win?]"},
                                   {"Question 3 (10 points)\nA: 1", "A: 1 [1: Question 3 (10 points)]"}});

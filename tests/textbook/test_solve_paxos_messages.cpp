@@ -37,6 +37,8 @@ TEST_CASE("solve Paxos: messages are told from an acceptor's steps, and a reject
   using typed_question::understood;
   CHECK(understood(kPaxos, "1. Prepare(n=1) from P to {A,B}\nA, B reply promise(1)\nA and B are down") ==
         "acceptors: A, B | P -> A, B: prepare(1) | A, B are down [2: A, B reply promise(1)]");
+  CHECK(understood(kPaxos, "prepare(1) from L to L, F1 and accept(1, x) from L to F1") ==
+        "acceptors: L, F1 | L -> L, F1: prepare(1) | L -> F1: accept(1, x)");
   CHECK(understood(kPaxos, "A -> p1 prepare(2)\nB: prepare(1) -> a1x") ==
         "A: prepare(1) prepare(2) | B: prepare(1) accept(1, x)");
   CHECK(solved({kPaxos, "A: accept(1,x) prepare(1)\nB: prepare(1) accept(1,x)\nC:"})

@@ -43,7 +43,9 @@ TEST_CASE("solve clocks: an order is told from messages and cuts, and keeps its 
   CHECK(understood(kClocks, "P1: a b\norder b > a").starts_with("line 2: cannot read"));
   CHECK(
       understood(kClocks, "P1: a b\nP2: c\norder a -> c -> b").starts_with("line 3: this could be an order"));
-  for (const char* question : {"Is [1,1] > [1,0]?", "After the run, is [1,0] before [1,1]?"})
+  for (const char* question :
+       {"Is [1,1] > [1,0]?", "After the run, is [1,0] before [1,1]?", "Is VC1 = [1,0] < VC2 = [1,1]?",
+        "Given [1,1] and [1,0], does the first happen after the second?"})
     CHECK(verdicts(solved({kClocks, question}).value()) == "Yes; None");
   for (const char* relation : {">=", "<=", "≥", "≤"})
     CHECK(understood(kClocks, concat("Is [1,1] ", relation, " [1,1]?"))
