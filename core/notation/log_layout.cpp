@@ -252,12 +252,12 @@ class LogFinder {
       if (!follows_entries || line.tokens.empty() ||
           !is_listed(line.tokens[0].text, notation::kQuestionLabels))
         framing_words_.push_back(remove_list_marker(line));
-      follows_entries |=
-          line.tokens.size() > 1 && !line.is_comment && !is_caption(line) &&
-          (is_short_name(line.tokens[0].text) || line.text.find(':') != std::string_view::npos) &&
-          std::any_of(line.tokens.begin(), line.tokens.end(), [](const Token& token) {
-            return is_entry(token.text) || token.keyword == Keyword::nothing;
-          });
+      follows_entries |= line.tokens.size() > 1 && !line.is_comment && !is_caption(line) &&
+                         (is_short_name(line.tokens[0].text) || line.tokens[0].keyword == Keyword::server ||
+                          line.text.find(':') != std::string_view::npos) &&
+                         std::any_of(line.tokens.begin(), line.tokens.end(), [](const Token& token) {
+                           return is_entry(token.text) || token.keyword == Keyword::nothing;
+                         });
     }
     remove_captions();
     is_aligned_ = std::any_of(lines_.begin(), lines_.end(), is_aligned);

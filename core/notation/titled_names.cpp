@@ -31,7 +31,7 @@ bool are_distinct(const Mention& a, const Mention& b) {
   }
   const bool may_be_synonyms = is_listed(a.title, "proc node") || is_listed(b.title, "proc node");
   const bool is_client_and_server = is_listed(a.title, "clie user") != is_listed(b.title, "clie user") &&
-                                    a.title != "proc" && b.title != "proc";
+                                    (a.line == b.line || (a.title != "proc" && b.title != "proc"));
   return (a.has_colon && b.has_colon) || (a.begins_line && b.begins_line && !may_be_synonyms) ||
          is_client_and_server;
 }

@@ -4,6 +4,7 @@
 
 #include "base/quantity.h"
 #include "base/text.h"
+#include "notation/vocabulary.h"
 #include "scenarios/solve/clock_execution.h"
 
 namespace paxoscope::solve::clocks {
@@ -23,10 +24,26 @@ std::string take_name_before(Statement& statement, size_t& at) {
   return name;
 }
 
+/// Returns whether a question asks if the second vector precedes the first. They stood at `first` and
+/// `second`. Only the first relation counts, so "Is [1,0] before [1,1] after the merge?" is not reversed.
+bool asks_in_reverse(const Statement& statement, size_t first, size_t second) {
+  const auto find_word = [&](std::string_view words, size_t at) {
+    while (at < statement.size() && !notation::is_listed(statement.words[at].text, words)) ++at;
+    return at;
+  };
+  const size_t relation = find_word("before after < > -> <-", first);
+  if (relation < second) return statement.reverses_order(first, second);
+  // As in "Given [1,0] and [1,1], does the second happen after the first?"
+  const size_t latter = find_word("second latter", second);
+  if (relation == statement.size() || latter == statement.size()) return false;
+  return statement.reverses_order(relation, relation + 1) != (latter < relation);
+}
+
 /// Returns whether the statement has ≤ or ≥, in any spelling.
 bool has_or_equal(const Statement& statement) {
   for (size_t at = 0; at < statement.size(); ++at)
-    if (statement.is(at + 1, kEquals) && (statement.words[at].text == "<" || statement.words[at].text == ">"))
+    if ((statement.is(at + 1, kEquals) && notation::is_listed(statement.words[at].text, "< >")) ||
+        (statement.is(at - 1, kEquals) && statement.is(at + 1, kVector) && statement.words[at].text == "<"))
       return true;
   return statement.mentions("≤ ≥ <= >=");
 }
@@ -34,12 +51,13 @@ bool has_or_equal(const Statement& statement) {
 Result<void> read_vectors(Statement& statement, Execution& execution) {
   std::vector<Event>& events = execution.events;
   const size_t before = events.size();
-  size_t named = 0, first_place = 0;
+  size_t named = 0, first_place = 0, last_place = 0;
   statement.drop(kEventNoun | kHas | kCondition);
   for (size_t at = 0; (at = statement.find(kVector, at)) < statement.size(); statement.erase(at)) {
     Event event{.name = take_name_before(statement, at), .line = statement.line};
     event.clock.counters = statement.words[at].numbers;
     if (events.size() == before) first_place = at;
+    last_place = at;
     named += event.name.empty() ? 0 : 1;
     if (event.name.empty()) event.name = concat("v", events.size() + 1);
     if (!events.empty() && events[0].clock.counters.size() != event.clock.counters.size())
@@ -57,7 +75,7 @@ Result<void> read_vectors(Statement& statement, Execution& execution) {
     return refuse(statement.line, concat("cannot read ", quote(statement.text), "; ", kVectorForm));
   if (compares && count == 2 && execution.compared.size() < size_t{2} * kMaxQuestions) {
     const auto first = static_cast<uint32_t>(before);
-    const uint32_t swap = statement.reverses_order(first_place, statement.size()) ? 1 : 0;
+    const uint32_t swap = asks_in_reverse(statement, first_place, last_place) ? 1 : 0;
     execution.compared.insert(execution.compared.end(), {first + swap, first + 1 - swap});
   }
   execution.skip_unknown_words(statement);

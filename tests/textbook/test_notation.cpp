@@ -79,6 +79,8 @@ TEST_CASE("notation: different names stay apart") {
              {{"Client A: a\nServer A: b\na -> b", "ClientA: a | ServerA: b | a -> b"},
               {"Client 1 sends m to Server 1\nServer 1 receives m", "C1: C1.1 | P1: P1.1 | m: C1.1 -> P1.1"},
               {"Server 1 sends m to P1\nP1: recv(m)", "Server1: Server1.1 | P1: P1.1 | m: Server1.1 -> P1.1"},
+              {"Client A sends m to Process A\nProcess A receives m",
+               R"(ClientA: "ClientA1" | ProcessA: "ProcessA1" | m: "ClientA1" -> "ProcessA1")"},
               {"P1: a\nSite 1 starts at 5", "P1: a | P1 starts at 5"},
               {"Thread 1: a\nNode 1: b", "Thread1: a | Node1: b"},
               {"Server 1: a\nP1: b", "Server1: a | P1: b"},
@@ -103,6 +105,8 @@ TEST_CASE("notation: a question states no fact") {
     check_each(QuestionKind::logs, {{"A: 1\nB: 1\n" + question, concat("A: 1 | B: 1 [3: ", question, "]")}});
   check_each(QuestionKind::logs, {{"A: 1\nB: 1 2?", "line 2: the term '2?'"},
                                   {"A: 1\nQuestion: D: 1 1", "line 2: 'Question' is not a server"},
+                                  {"Server A 1 1\nQuestion: D: 1 1", "line 2: 'Question' is not a server"},
+                                  {"Node 1 = [1,1]\nQuestion: D: 1 1", "line 2: 'Question' is not a server"},
                                   {"A, B: 1\nQuestion: D: 1 1", "line 2: 'Question' is not a server"},
                                   {"A: empty\nQuestion: D: 1 1", "line 2: 'Question' is not a server"},
                                   {"A: 1\nQ1 (Who can win?)", "A: 1 [2: Q1 (Who can win?)]"},
