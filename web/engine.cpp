@@ -6,6 +6,7 @@
 
 #include "base/hash.h"
 #include "base/text.h"
+#include "scenarios/file/server_marks.h"
 #include "scenarios/file/warnings.h"
 #include "scenarios/file/writer.h"
 #include "scenarios/run/journal_text.h"
@@ -40,7 +41,7 @@ uint64_t script_of(const Scenario& scenario) {
   hasher.add(scenario.id, scenario.title);
   if (scenario.world.textbook) hasher.add(std::string("textbook"));  // Tells the two editions of a lesson apart.
   if (!scenario.edited_source.empty()) hasher.add(scenario.edited_source);
-  for (const ScenarioStep& step : scenario.steps) hasher.add(step.title);
+  for (const ScenarioStep& step : scenario.steps) hasher.add(named_label(step.title, scenario.world.names));
   return hasher.value();
 }
 

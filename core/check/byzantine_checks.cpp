@@ -42,12 +42,12 @@ void ByzantineChecks::check_certificates(const World& world, std::vector<Failure
     if (*position == 0) continue;
     const FirstCertificate& first = certificates_.at(*position);
     if (first.request == certificate.request) continue;
-    failures.push_back({CheckId::one_certificate,
-                        concat("server ", server_label(host->id), " is prepared for ",
-                               certified_request(certificate.request), " at index ", certificate.index,
-                               " in view ", certificate.epoch.number, ", but ", server_label(first.server),
-                               " was prepared for ", certified_request(first.request), " there"),
-                        {first.event, world.event()}});
+    failures.push_back(
+        {CheckId::one_certificate,
+         concat("server ", name_(host->id), " is prepared for ", certified_request(certificate.request),
+                " at index ", certificate.index, " in view ", certificate.epoch.number, ", but ",
+                name_(first.server), " was prepared for ", certified_request(first.request), " there"),
+         {first.event, world.event()}});
     certificate_positions_.set(slot, 0);
   }
 }
@@ -78,8 +78,8 @@ void ByzantineChecks::check_signatures(const World& world, std::vector<Failure>&
       ++signature_count_;
       if (signature.signer() == sender) continue;
       failures.push_back({CheckId::no_forgery,
-                          concat(server_label(sender), "'s ", world.protocol().label(message).name,
-                                 " carries a valid signature of ", server_label(signature.signer()),
+                          concat(name_(sender), "'s ", world.protocol().label(message).name,
+                                 " carries a valid signature of ", name_(signature.signer()),
                                  ", which never signed that content"),
                           {world.event()}});
     }

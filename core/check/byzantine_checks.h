@@ -9,6 +9,7 @@
 #include "base/shared_map.h"
 #include "replica/command.h"
 #include "storage/memory_sequence.h"
+#include "view/observation.h"
 
 namespace paxoscope {
 
@@ -24,6 +25,8 @@ class ByzantineChecks {
     std::vector<uint64_t> events;
   };
 
+  /// Makes the texts call each server what `name` returns, instead of its letter.
+  void name_servers_with(std::string (*name)(ServerId)) { name_ = name; }
   /// Examines the simulator's last event. Call it after every event of a protocol that signs its messages.
   std::vector<Failure> check(const World& world);
 
@@ -50,6 +53,7 @@ class ByzantineChecks {
   uint64_t accepted_results_ = 0;
   SharedMap signed_;  ///< The hash of each signer and digest that the signer itself has sent.
   uint64_t signature_count_ = 0;
+  std::string (*name_)(ServerId) = server_label;
 };
 
 }  // namespace paxoscope

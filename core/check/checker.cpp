@@ -1,5 +1,7 @@
 #include "check/checker.h"
 
+#include "base/words.h"
+
 namespace paxoscope {
 
 const CheckInfo& check_info(CheckId id) {
@@ -91,6 +93,37 @@ void Checker::add_to(Hasher& hasher, const History& history, uint64_t since_even
   if (is_signed_) byzantine_.add_to(hasher);
   for (const auto& [index, entry] : unconfirmed_) hasher.add(index, entry.identity);
   for (const Violation& violation : violations_) hasher.add(violation.check);
+}
+
+namespace {
+
+constexpr char kSlotEdge = '\x1f';  ///< No command in an action has a control character.
+
+std::string with_slots_filled(std::string_view text, const std::vector<std::string>& names) {
+  std::string filled(take_until(text, kSlotEdge));
+  while (!text.empty()) {
+    const std::string_view slot = take_until(text, kSlotEdge);
+    const auto id = read_number(slot, UINT32_MAX);
+    filled += id ? server_name(names, static_cast<ServerId>(*id)) : std::string(slot);
+    filled += take_until(text, kSlotEdge);
+  }
+  return filled;
+}
+
+}  // namespace
+
+std::string Checker::name_slot(ServerId id) { return kSlotEdge + std::to_string(id) + kSlotEdge; }
+
+void Checker::record(const char* check, std::string text, std::vector<uint64_t> events) {
+  if (violations_.size() >= kMaxViolations) return;
+  violations_.push_back({check, with_slots_filled(text, {}), std::move(events)});
+  slotted_texts_.push_back(std::move(text));
+}
+
+std::vector<Violation> Checker::named_violations(const std::vector<std::string>& names) const {
+  std::vector<Violation> named = violations_;
+  for (size_t i = 0; i < named.size(); ++i) named[i].text = with_slots_filled(slotted_texts_[i], names);
+  return named;
 }
 
 std::string entry_words(const Command& command) {

@@ -88,11 +88,14 @@ class Checker {
 
   bool violated() const { return !violations_.empty(); }
   const std::vector<Violation>& violations() const { return violations_; }
+  /// Returns violations() with these names for A, B, C… in their texts.
+  std::vector<Violation> named_violations(const std::vector<std::string>& names) const;
   /// The decided log, as far as anybody has learned it: what no server needs to know.
   LogIndex chosen_length() const { return chosen_.length(); }
   const Command& chosen_command(LogIndex index) const { return chosen_.at(index).command; }
   uint32_t leader_changes() const { return leaders_.empty() ? 0 : static_cast<uint32_t>(leaders_.size()) - 1; }
-  std::vector<CheckView> describe() const;
+  std::vector<CheckView> describe() const { return describe_with_names({}); }
+  std::vector<CheckView> describe_with_names(const std::vector<std::string>& names) const;
   /// What the checker remembers, without times: of two that went different ways after `since_event` and add the same, both will
   /// judge the same future alike. `history` is that of its world.
   void add_to(Hasher& hasher, const History& history, uint64_t since_event) const;
@@ -154,12 +157,12 @@ class Checker {
   void check_reads(const World& world);
   void check_added(const World& world);
   /// Describes a violation in the kind's own words, or else as the decision followed by `standard_ending`.
-  std::string explain(CheckId check, const EntryEvidence& evidence, const std::string& standard_ending) const;
+  std::string explain(CheckId check, EntryEvidence evidence, const std::string& standard_ending) const;
   void check_registers(const World& world, const World::Host& host);
   void check_ends(const World& world);
   void check_facts(const World& world, const World::Host& host) {
     if (const char* broken = host.facts.broken)
-      report(CheckId::facts_hold, concat("an assertion failed at ", server_label(host.id), ": ", broken), {world.event()});
+      report(CheckId::facts_hold, concat("an assertion failed at ", name_slot(host.id), ": ", broken), {world.event()});
   }
   void report_registers() {
     for (RegisterChecks::Problem& problem : registers_.take())
@@ -167,9 +170,13 @@ class Checker {
              std::move(problem.text), std::move(problem.events));
   }
   void report(CheckId check, const std::string& text, std::vector<uint64_t> events) {
-    if (violations_.size() >= kMaxViolations) return;
-    violations_.push_back({check_info(check).id, protocol_->words.say(text), std::move(events)});
+    if (violations_.size() < kMaxViolations) record(check_info(check).id, protocol_->words.say(text), std::move(events));
   }
+  /// Keeps a violation, unless the limit is reached. `text` has a name_slot() for each server.
+  void record(const char* check, std::string text, std::vector<uint64_t> events);
+  /// Stands for a server in a violation's text. The names are filled in later, because one violation is shown
+  /// with the scenario's names on screen, with others on a slide, and with letters in a trace.
+  static std::string name_slot(ServerId id);
 
   std::vector<Seen> seen_;
   RegisterChecks registers_;     ///< where there is no log
@@ -195,6 +202,7 @@ class Checker {
   bool live_;
   LiveHistory history_;
   std::vector<Violation> violations_;
+  std::vector<std::string> slotted_texts_;  ///< The text of each violation, as record() got it.
 };
 
 }  // namespace paxoscope

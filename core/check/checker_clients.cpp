@@ -15,7 +15,7 @@ void Checker::check_told(const World& world) {
       if (news.attempt.incarnation > world.disk_of(*world.host(server)).facts().incarnation) continue;
       if (index != nullptr)
         report(CheckId::cancelled_never,
-               concat("server ", server_label(server), " cancelled a future whose entry is decided at index ", *index),
+               concat("server ", name_slot(server), " cancelled a future whose entry is decided at index ", *index),
                {chosen_.at(*index).event, world.event()});
       cancelled_attempts_.set(news.attempt.key(), world.event());
       cancelled_sum_ += hash_of(news.attempt.key());
@@ -26,7 +26,7 @@ void Checker::check_told(const World& world) {
     if (news.attempt.proposer == 0) continue;  // a read, which is in no log
     if (index != nullptr && *index == news.index) continue;
     report(CheckId::resolved_decided,
-           concat("server ", server_label(server), " resolved a future at index ", news.index,
+           concat("server ", name_slot(server), " resolved a future at index ", news.index,
                   index == nullptr ? ", but its entry is not decided" : ", but its entry is decided at index " + std::to_string(*index)),
            {world.event()});
   }
@@ -46,7 +46,7 @@ void Checker::check_chosen(const World& world, const World::Host& host,
   if (attempt.proposer != 0) {
     if (const uint64_t* cancelled = cancelled_attempts_.find(attempt.key()))
       report(CheckId::cancelled_never,
-             concat(what(), " is decided, but ", server_label(attempt.proposer), " had already cancelled its future"),
+             concat(what(), " is decided, but ", name_slot(attempt.proposer), " had already cancelled its future"),
              {*cancelled, world.event()});
     decided_attempts_.set(attempt.key(), index);
   }
@@ -127,7 +127,7 @@ void Checker::check_store(const World& world, const World::Host& host, Seen& see
   const Chosen& last = chosen_.at(host.applied);
   if (host.store->digest == last.digest) return;
   report(CheckId::stores_agree,
-         concat("server ", server_label(host.id), "'s state machine at index ", host.applied,
+         concat("server ", name_slot(host.id), "'s state machine at index ", host.applied,
                  " does not match the decided log"),
          {last.event, world.event()});
 }

@@ -13,7 +13,7 @@ namespace paxoscope {
 
 /// How a sentence about an entry that `host` holds begins.
 static std::string decided_at(const EntryEvidence& evidence) {
-  return concat("server ", server_label(evidence.server), " decided ", entry_words(*evidence.entry), " at index ", evidence.index);
+  return concat("server ", evidence.name(evidence.server), " decided ", entry_words(*evidence.entry), " at index ", evidence.index);
 }
 
 /// Returns how many correct servers a quorum of `size` contains at least.
@@ -32,7 +32,8 @@ static std::string known_limit_note(const World& world) {
   return limit != nullptr && world.switches().bits() == 0 && world.marked() == 0 ? concat(": ", limit) : "";
 }
 
-std::string Checker::explain(CheckId check, const EntryEvidence& evidence, const std::string& standard_ending) const {
+std::string Checker::explain(CheckId check, EntryEvidence evidence, const std::string& standard_ending) const {
+  evidence.name = name_slot;
   const InvariantWording* own = own_wording(check, *protocol_);
   return own != nullptr && own->explain != nullptr ? own->explain(evidence) : decided_at(evidence) + standard_ending;
 }
@@ -41,6 +42,8 @@ Checker::Checker(const World& world, bool live)
     : seen_(world.hosts().size()), registers_(world.hosts().size()), protocol_(&world.protocol().info()), added_(*protocol_),
       is_signed_(world.protocol().byzantine() != nullptr),
       checks_history_(invariant_applies(CheckId::linearizable, *protocol_)), live_(live && checks_history_) {
+  registers_.name_servers_with(name_slot);
+  byzantine_.name_servers_with(name_slot);
   count_servers(world);
   // A server alone has decided before anything happened.
   for (size_t i = 0; i < seen_.size(); ++i) check_server(world, world.hosts()[i], seen_[i]);
@@ -62,7 +65,7 @@ void Checker::check_signed(const World& world) {
 
 void Checker::check_added(const World& world) {
   for (AddedInvariants::Failure& failure : added_.check(world))
-    if (violations_.size() < kMaxViolations) violations_.push_back({failure.invariant->id, std::move(failure.text), {world.event()}});
+    record(failure.invariant->id, std::move(failure.text), {world.event()});
 }
 
 void Checker::after_event(const World& world) {
@@ -95,7 +98,7 @@ void Checker::check_server(const World& world, const World::Host& host,
   const DiskFacts durable = world.disk_of(host).facts();
   const auto promise = durable.promised <=> seen.promised;
   if (durable.promised.configuration != 0 && promise < 0) {
-    report(CheckId::promises_grow, concat("server ", server_label(host.id), " returned to an older ballot or retracted its promise"),
+    report(CheckId::promises_grow, concat("server ", name_slot(host.id), " returned to an older ballot or retracted its promise"),
            {seen.promised_event, world.event()});
   } else if (promise > 0) {
     seen.promised_event = world.event();
@@ -106,7 +109,7 @@ void Checker::check_server(const World& world, const World::Host& host,
     seen.decided = seen.compared = seen.applied = 0;
   if (durable.decided < seen.decided)
     report(CheckId::decided_grow,
-           concat("server ", server_label(host.id), "'s decided index decreased from ", seen.decided, " to ", durable.decided),
+           concat("server ", name_slot(host.id), "'s decided index decreased from ", seen.decided, " to ", durable.decided),
            {seen.decided_event, world.event()});
   if (durable.decided > seen.decided) seen.decided_event = world.event();
   seen.decided = durable.decided;
@@ -142,7 +145,7 @@ void Checker::check_leaving(const World& world, const World::Host& host) {
     if (contains(next.members, other.id) && world.disk_of(other).facts().holds >= left) holding |= server_bit(other.id);
   if (const uint32_t holders = count_of(holding); holders < next.count)
     report(CheckId::sealed_kept,
-           concat("server ", server_label(host.id), " considers it safe to shut down, but too few of the new members have ",
+           concat("server ", name_slot(host.id), " considers it safe to shut down, but too few of the new members have ",
                   "the log up to the reconfiguration (found ", holders, ", need ", next.count, ")"),
            {world.event()});
 }
@@ -174,13 +177,13 @@ void Checker::check_snapshot(const World& world, const World::Host& host,
   if (found.index == seen.snapshot || found.state == nullptr) return;
   seen.snapshot = found.index;
   if (found.index > chosen_.length()) {
-    report(CheckId::snapshots_agree, concat("server ", server_label(host.id), "'s snapshot extends past the end of the decided log"),
+    report(CheckId::snapshots_agree, concat("server ", name_slot(host.id), "'s snapshot extends past the end of the decided log"),
            {world.event()});
     return;
   }
   if (found.state->digest == chosen_.at(found.index).digest) return;
   report(CheckId::snapshots_agree,
-         concat("server ", server_label(host.id), "'s snapshot at index ", found.index,
+         concat("server ", name_slot(host.id), "'s snapshot at index ", found.index,
                  " does not match the decided log"),
          {chosen_.at(found.index).event, world.event()});
 }
@@ -208,7 +211,7 @@ void Checker::choose(const World& world, const World::Host& host,
                                 : Epoch{quorum.configuration, UINT64_MAX, UINT32_MAX, UINT32_MAX};
   if (command == nullptr) {
     report(CheckId::decided_agree,
-           concat("server ", server_label(host.id), " considers index ", index, " decided but has no entry there"),
+           concat("server ", name_slot(host.id), " considers index ", index, " decided but has no entry there"),
            {world.event()});
     chosen_.append({{}, 0, world.event(), state_.digest, seen_ballot});
     return;
@@ -246,7 +249,7 @@ void Checker::check_kept(const World& world, const World::Host& host, ServerSet 
     }
     if (votes <= count_of(members) / 2) continue;
     report(CheckId::leader_complete,
-           concat(decided_at({host.id, index, host.storage().at(index)}), ", but ", server_label(candidate.id),
+           concat(decided_at({host.id, index, host.storage().at(index), 0, 0, name_slot}), ", but ", name_slot(candidate.id),
                   " is missing it and could still be elected"),
            {world.event()});
     return;
@@ -274,8 +277,8 @@ void Checker::check_leader(const World& world, const World::Host& host,
   if (!fresh && !goes_on)
     report(CheckId::one_leader,
            led->second.server == host.id
-               ? concat("server ", server_label(host.id), " became leader twice in the same ballot")
-               : concat("servers ", server_label(led->second.server), " and ", server_label(host.id),
+               ? concat("server ", name_slot(host.id), " became leader twice in the same ballot")
+               : concat("servers ", name_slot(led->second.server), " and ", name_slot(host.id),
                         " both became leader in the same ballot"),
            {led->second.event, world.event()});
   if (leaders_may_lack_entries(*protocol_)) return;
@@ -286,13 +289,13 @@ void Checker::check_leader(const World& world, const World::Host& host,
     if (chosen_.at(index).ballot >= ballot) continue;
     if (log.identity(index) == chosen_.at(index).identity) continue;
     report(CheckId::leader_complete,
-           concat("the new leader, ", server_label(host.id), ", is missing the decided entry at index ", index),
+           concat("the new leader, ", name_slot(host.id), ", is missing the decided entry at index ", index),
            {chosen_.at(index).event, world.event()});
     return;
   }
 }
 
-std::vector<CheckView> Checker::describe() const {
+std::vector<CheckView> Checker::describe_with_names(const std::vector<std::string>& names) const {
   std::vector<CheckView> views;
   const std::string servers = concat(correct_servers_, exempt_ != 0 ? " correct " : " ");
   for (size_t i = 0; i < kCheckCount; ++i) {
@@ -345,8 +348,9 @@ std::vector<CheckView> Checker::describe() const {
   }
   for (const InvariantInfo* added : added_invariants(*protocol_))
     views.push_back({added->id, invariant_text(*added).label, servers + "servers", true, {}});
+  const std::vector<Violation> violations = named_violations(names);
   for (CheckView& view : views)
-    for (const Violation& violation : violations_)
+    for (const Violation& violation : violations)
       if (violation.check == view.id && view.holds) {
         view.holds = false;
         view.text = violation.text;

@@ -10,8 +10,6 @@ namespace paxoscope {
 
 namespace {
 
-std::string stamp_label(const WriteStamp& stamp) { return concat(stamp.number, "·", server_label(stamp.server)); }
-
 /// Orders the writes of a key as their timestamps do, as far as runs go; half of the numbers are left for reads.
 LogIndex place_of(const WriteStamp& stamp) {
   return (stamp.number & 0x3fffffff) << 33 | static_cast<uint64_t>(stamp.server) << 28 |
@@ -25,6 +23,8 @@ WriteStamp stamp_in(const std::vector<HeldValue>& held, const ShortText& key) {
     if (value.key == key) return value.stamp;
   return {};
 }
+
+std::string RegisterChecks::stamp_label(const WriteStamp& stamp) const { return concat(stamp.number, "·", name_(stamp.server)); }
 
 void RegisterChecks::look(size_t position, ServerId server, const std::vector<HeldValue>& memory,
                           const std::vector<HeldValue>& disk, uint64_t event, SharedMap& applied) {
@@ -55,7 +55,7 @@ void RegisterChecks::look(size_t position, ServerId server, const std::vector<He
     const WriteStamp now = stamp_in(disk, known.key);
     if (now < known.stamp)
       problems_.push_back({RegisterCheck::stamps_grow,
-                           concat("the timestamp of ", known.key.view(), " at ", server_label(server), " decreased from ",
+                           concat("the timestamp of ", known.key.view(), " at ", name_(server), " decreased from ",
                                   stamp_label(known.stamp), stamp_label(now) == stamp_label(known.stamp) ? " to an earlier write's " : " to ",
                                   stamp_label(now)),
                            {known.event, event}});
@@ -71,7 +71,7 @@ void RegisterChecks::look_at_end(ServerId server, const Ended& ended, uint64_t e
   const Operation operation = parse_operation(ended.command.label());
   const ShortText key(operation.key);
   const auto what = [&] {
-    return concat("server ", server_label(server), " completed ", ended.command.label(), " with ",
+    return concat("server ", name_(server), " completed ", ended.command.label(), " with ",
                   ended.stamp.number == 0 ? "the initial timestamp" : "timestamp " + stamp_label(ended.stamp), ", but ");
   };
   if (operation.kind == OperationKind::put && ended.holders < ended.needed)

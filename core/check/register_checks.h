@@ -8,6 +8,7 @@
 
 #include "base/shared_map.h"
 #include "view/futures.h"
+#include "view/observation.h"
 
 namespace paxoscope {
 
@@ -33,6 +34,8 @@ class RegisterChecks {
 
   explicit RegisterChecks(size_t servers) : disks_(servers) {}
 
+  /// Makes the texts call each server what `name` returns, instead of its letter.
+  void name_servers_with(std::string (*name)(ServerId)) { name_ = name; }
   /// `position` of the server in its world; `applied` is told when a write is first seen.
   void look(size_t position, ServerId server, const std::vector<HeldValue>& memory, const std::vector<HeldValue>& disk,
             uint64_t event, SharedMap& applied);
@@ -58,6 +61,8 @@ class RegisterChecks {
   };
   static constexpr size_t kKept = 256;  ///< of what has ended
 
+  std::string stamp_label(const WriteStamp& stamp) const;
+
   std::vector<std::vector<Known>> disks_;  ///< by server: its timestamps when they were last looked at
   SharedMap writers_;                      ///< by key and timestamp: client and number of the write
   uint64_t writers_sum_ = 0;               ///< of the hashes of those
@@ -65,6 +70,7 @@ class RegisterChecks {
   uint64_t writes_ = 0;
   uint64_t ended_ = 0;
   std::vector<Problem> problems_;
+  std::string (*name_)(ServerId) = server_label;
 };
 
 /// The timestamp of `key` there; number 0: it has none.

@@ -16,12 +16,12 @@ constexpr const char* kCommitInvariants[] = {"decided-agree",   "decided-grow", 
 
 std::string explain_both_outcomes(const EntryEvidence& evidence) {
   const bool aborted = evidence.entry->label().empty();  // The outcome of an abort is a no-op.
-  return concat("server ", server_label(evidence.server), aborted ? " aborted" : " committed",
+  return concat("server ", evidence.name(evidence.server), aborted ? " aborted" : " committed",
                 " transaction ", evidence.index, ", which had already ", aborted ? "committed" : "aborted");
 }
 
 std::string explain_missing_votes(const EntryEvidence& evidence) {
-  return concat("server ", server_label(evidence.server), " committed transaction ", evidence.index,
+  return concat("server ", evidence.name(evidence.server), " committed transaction ", evidence.index,
                 ", but only ", evidence.holders, " of ", evidence.needed,
                 " servers have prepared it on disk");
 }

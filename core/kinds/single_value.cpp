@@ -4,7 +4,7 @@
 #include "kinds/kinds.h"
 #include "view/describe_text.h"
 #include "view/fields.h"
-#include "view/server_names.h"
+#include "view/named_text.h"
 #include "view/state_table.h"
 
 namespace paxoscope {
@@ -12,7 +12,7 @@ namespace {
 
 std::string learned_by(const EntryEvidence& evidence) {
   const std::string_view value = evidence.entry->label();
-  return concat("server ", server_label(evidence.server), " learned ", value.empty() ? "a no-op" : value);
+  return concat("server ", evidence.name(evidence.server), " learned ", value.empty() ? "a no-op" : value);
 }
 
 constexpr InvariantWording kSingleValueWordings[] = {
@@ -91,8 +91,8 @@ StateTable single_value_table(const Observation& seen) {
   if (!seen.chosen.empty()) {
     const ChosenView& chosen = seen.chosen.front();
     table.global_view = concat(chosen.cell.label.empty() ? "A value" : chosen.cell.label,
-                               " is chosen: ", with_server_names(labels_of(chosen.by), seen.names),
-                               " accepted it in ballot ", epoch_name(seen, chosen.epoch), ".");
+                               " is chosen: ", name_list(seen.names, chosen.by), " accepted it in ballot ",
+                               epoch_name(seen, chosen.epoch), ".");
   }
   return table;
 }

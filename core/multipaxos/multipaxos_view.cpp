@@ -5,6 +5,7 @@
 #include "multipaxos/multipaxos_replica.h"
 #include "view/fields.h"
 #include "view/message_text.h"
+#include "view/named_text.h"
 #include "view/observation.h"
 #include "view/roles.h"
 #include "view/shown_fields.h"
@@ -65,14 +66,14 @@ struct Summary {
     add_field(view, {"entry", "Entry"}, text_value(view.value));
     view.attempts.push_back(command.identity());
   }
-  void operator()(const Prepare& m) const { view.value = epoch_label(epoch_of(m.ballot)); }
+  void operator()(const Prepare& m) const { view.value = ballot_name(view.names, epoch_of(m.ballot)); }
   void operator()(const Promise<T>& m) const { entries(m.report); }
   void operator()(const Accept<T>& m) const {
     entry(m.entry.origin, m.entry.value);
     view.value = concat(m.slot, " ", view.value);
   }
   void operator()(const Accepted& m) const { view.value = std::to_string(m.slot); }
-  void operator()(const Refused& m) const { view.value = epoch_label(epoch_of(m.promised)); }
+  void operator()(const Refused& m) const { view.value = ballot_name(view.names, epoch_of(m.promised)); }
   void operator()(const Decide& m) const { view.value = concat("up to ", m.decided); }
   void operator()(const Learn& m) const { view.value = concat("from ", m.from); }
   void operator()(const Learnt<T>& m) const { entries(m.report); }
@@ -86,7 +87,7 @@ struct Summary {
 struct MultiPaxosWording {
   MessageView& view;
 
-  static std::string of(const Ballot& ballot) { return "ballot " + epoch_label(epoch_of(ballot)); }
+  std::string of(const Ballot& ballot) const { return "ballot " + ballot_name(view.names, epoch_of(ballot)); }
   static std::string decided(LogIndex slot) { return slot == 0 ? "nothing decided" : concat("decided up to slot ", slot); }
   void operator()(const Heartbeat& m) const { set_text(view, of(m.ballot), decided(m.decided)); }
   void operator()(const HeartbeatAnswer& m) const { set_text(view, of(m.ballot), "still follows this leader"); }
@@ -98,7 +99,7 @@ struct MultiPaxosWording {
       if (slot) ++count;
       highest = std::max(highest, slot.ballot);
     }
-    set_text(view, promise_text(epoch_of(m.ballot), epoch_of(highest)),
+    set_text(view, promise_text(view.names, epoch_of(m.ballot), epoch_of(highest)),
              concat(entry_count_text(count), " from slot ", m.report.from, " on", count == 0 ? "" : ", highest " + of(highest)));
   }
   void operator()(const Accept<Command>& m) const {
@@ -218,7 +219,7 @@ void BasicMultiPaxosDurable<T>::describe(const LogWindow& window, ServerView& vi
 template <class T>
 void BasicMultiPaxosReplica<T>::describe(const LogWindow& window, ServerView& view) const {
   const Config& config = server_.config();
-  const std::string ballot = epoch_label(epoch_of(server_.ballot()));
+  const std::string ballot = ballot_name(view.names, epoch_of(server_.ballot()));
   const auto us = [&](uint32_t ticks) { return static_cast<TimeUs>(ticks) * this->tick_us_; };
   view.members = count_of(config.members);
   switch (server_.role()) {
@@ -236,7 +237,7 @@ void BasicMultiPaxosReplica<T>::describe(const LogWindow& window, ServerView& vi
       break;
     case multipaxos::Role::follower:
       name_role(view, RoleId::follower);
-      view.activity = server_.follows() ? "Follower of " + server_label(server_.follows().server) : "Follower, no known leader";
+      view.activity = server_.follows() ? "Follower of " + server_name(view.names, server_.follows().server) : "Follower, no known leader";
       break;
   }
   show_role(view);

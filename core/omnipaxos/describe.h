@@ -34,12 +34,18 @@ inline void describe_shadow_entry(const Attempt& attempt, const LowWaterMarks& m
 }
 
 /// Says where a pending shadow entry with ballot `tag` has gone.
-inline std::string pending_status(ServerId proposer, const Ballot& tag, const Ballot& promised,
-                                  const Route& route) {
+inline std::string named_pending_status(const std::vector<std::string>& names, ServerId proposer,
+                                        const Ballot& tag, const Ballot& promised, const Route& route) {
   if (!tag) return "waiting for a leader";
   if (tag.server == proposer) return "removed from its own log";
-  if (route.next != 0 && route.ballot == tag) return concat("relayed through ", server_label(route.next));
-  return concat(tag < promised ? "sent to old leader " : "forwarded to leader ", server_label(tag.server));
+  if (route.next != 0 && route.ballot == tag)
+    return concat("relayed through ", server_name(names, route.next));
+  return concat(tag < promised ? "sent to old leader " : "forwarded to leader ",
+                server_name(names, tag.server));
+}
+inline std::string pending_status(ServerId proposer, const Ballot& tag, const Ballot& promised,
+                                  const Route& route) {
+  return named_pending_status({}, proposer, tag, promised, route);
 }
 
 /// Describes the election, without the hand-over.
@@ -66,17 +72,19 @@ inline ElectionView describe_election(const BallotLeaderElection& election, cons
 
 /// Fills in the part of `shadow` that only a running server has.
 template <class T>
-void describe_proposer(const Service<T>& server, ShadowLogView& shadow) {
+void describe_proposer(const Service<T>& server, ShadowLogView& shadow,
+                       const std::vector<std::string>& names = {}) {
   const Proposer<T>& proposer = server.proposer();
   const auto* instance = server.instance();
   const Route route = instance != nullptr ? instance->paxos().route() : Route{};
   proposer.each([&](uint64_t counter, const typename Proposer<T>::Waiting& waiting) {
     if (waiting.index != 0 || ++shadow.pending_count > ShadowLogView::kMaxPending) return;
     const Epoch ballot = waiting.tag ? epoch_of(waiting.tag, server.configuration()) : Epoch{};
-    shadow.pending.push_back({{proposer.pid(), proposer.incarnation(), counter, ballot},
-                              std::string(waiting.entry.label()),
-                              pending_status(proposer.pid(), waiting.tag, server.values().promised, route),
-                              waiting.entry.identity()});
+    shadow.pending.push_back(
+        {{proposer.pid(), proposer.incarnation(), counter, ballot},
+         std::string(waiting.entry.label()),
+         named_pending_status(names, proposer.pid(), waiting.tag, server.values().promised, route),
+         waiting.entry.identity()});
   });
   shadow.own_mark = instance != nullptr ? instance->paxos().mark() : proposer.mark(server.config().mark_step);
   shadow.next_counter = proposer.end_counter();

@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "omnipaxos/omnipaxos_replica.h"
 #include "view/message_text.h"
+#include "view/named_text.h"
 #include "view/shown_fields.h"
 
 namespace paxoscope {
@@ -131,7 +132,8 @@ struct OmniPaxosFields final : ShownFields<OmniPaxosFields<T>> {
 template <class T>
 struct BodySummary {
   ConfigurationId configuration;
-  std::string of(const Ballot& ballot) const { return ballot ? epoch_label(epoch_of(ballot, configuration)) : std::string(); }
+  const MessageView& view;
+  std::string of(const Ballot& ballot) const { return ballot ? ballot_name(view.names, epoch_of(ballot, configuration)) : std::string(); }
   std::string operator()(const Prepare& m) const { return of(m.ballot); }
   std::string operator()(const Promise<T>& m) const { return of(m.ballot); }
   std::string operator()(const AcceptSync<T>& m) const { return of(m.ballot); }
@@ -168,7 +170,7 @@ struct OmniPaxosWording {
   ConfigurationId configuration;
   MessageView& view;
 
-  std::string of(const Ballot& ballot) const { return epoch_label(epoch_of(ballot, configuration)); }
+  std::string of(const Ballot& ballot) const { return ballot_name(view.names, epoch_of(ballot, configuration)); }
   static std::string up_to(LogIndex index) { return concat("up to index ", index); }
   /// Index 0 says nothing, and is all that a leader without piggybacking sends.
   static std::string piggybacked(LogIndex decided) { return decided == 0 ? "" : concat(", decided index ", decided); }
@@ -188,7 +190,7 @@ struct OmniPaxosWording {
   void operator()(const Prepare& m) const { set_text(view, "ballot " + of(m.ballot), log_state(m.accepted, m.length, m.decided)); }
   void operator()(const Promise<Command>& m) const {
     // Both ballots belong to one configuration, so the summary leaves it out.
-    set_text(view, promise_text(epoch_of(m.ballot), epoch_of(m.accepted)),
+    set_text(view, promise_text(view.names, epoch_of(m.ballot), epoch_of(m.accepted)),
              concat(log_state(m.accepted, m.length, m.decided),
                     m.suffix.empty() ? "" : ", sends " + entry_range_text(m.suffix_from, m.suffix.size())));
   }
@@ -217,7 +219,7 @@ struct OmniPaxosWording {
   void operator()(const PrepareRequest& m) const { set_text(view, promised(m.promised), "asks the leader for a Prepare"); }
   void operator()(const Forward<Command>& m) const {
     const std::string commands = m.entries.size() == 1 && m.stop != nullptr ? "stop-sign" : commands_text(m.entries);
-    set_text(view, commands, concat(commands, ", proposed at ", server_label(m.proposer)));
+    set_text(view, commands, concat(commands, ", proposed at ", server_name(view.names, m.proposer)));
   }
   void operator()(const Rejected& m) const {
     if (m.promised == m.tag) return set_text(view, promised(m.promised), "refused: a new member would need trimmed entries");
@@ -225,7 +227,7 @@ struct OmniPaxosWording {
   }
   void operator()(const NewConfiguration& m) const {
     set_text(view, concat("configuration ", m.configuration),
-             concat("members ", labels_of(m.members), ", after index ", m.sealed_length));
+             concat("members ", name_list(view.names, m.members), ", after index ", m.sealed_length));
   }
   void operator()(const Complete& m) const { set_text(view, concat("configuration ", m.configuration), "the sender holds the sealed log"); }
   void operator()(const SegmentRequest& m) const {
@@ -242,12 +244,12 @@ struct OmniPaxosWording {
   }
   void operator()(const Relay<Command>& m) const {
     if (!m.forward.entries.empty()) return (*this)(m.forward);
-    set_text(view, "asks for outcomes", concat("asks what became of ", server_label(m.forward.proposer), "'s proposals"));
+    set_text(view, "asks for outcomes", concat("asks what became of ", server_name(view.names, m.forward.proposer), "'s proposals"));
   }
   void operator()(const Report& m) const {
     const uint64_t decided = decided_attempts(m);
     const std::string count = quantity(decided, "proposal", "proposals") + " decided";
-    set_text(view, count, concat(count, " for ", server_label(m.proposer), ", ", up_to(m.decided)));
+    set_text(view, count, concat(count, " for ", server_name(view.names, m.proposer), ", ", up_to(m.decided)));
   }
 };
 
@@ -266,7 +268,7 @@ void BasicOmniPaxosProtocol<T>::describe(const Envelope& envelope, MessageView& 
   const omnipaxos::Message<T>& message = envelope.letter.as<omnipaxos::Message<T>>();
   OmniPaxosFields<T> shown(view, message.configuration);
   shown(const_cast<omnipaxos::Body<T>&>(message.body));
-  view.value = std::visit(BodySummary<T>{message.configuration}, message.body);
+  view.value = std::visit(BodySummary<T>{message.configuration, view}, message.body);
   // These three are useful whatever their ballot.
   const bool never_stale = std::holds_alternative<omnipaxos::PrepareRequest>(message.body) ||
                            std::holds_alternative<omnipaxos::Relay<T>>(message.body) ||

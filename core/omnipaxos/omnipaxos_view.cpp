@@ -7,6 +7,7 @@
 #include "omnipaxos/describe.h"
 #include "view/describe_text.h"
 #include "view/fields.h"
+#include "view/named_text.h"
 #include "view/observation.h"
 #include "view/roles.h"
 #include "view/shown_fields.h"
@@ -113,7 +114,7 @@ void BasicOmniPaxosReplica<T>::describe_idle(const LogWindow& window, ServerView
 
 template <class T>
 void BasicOmniPaxosReplica<T>::describe(const LogWindow& window, ServerView& view) const {
-  omnipaxos::describe_proposer(server_, view.shadow_log);
+  omnipaxos::describe_proposer(server_, view.shadow_log, view.names);
   if (server_.instance() == nullptr) return describe_idle(window, view);
   view.election = omnipaxos::describe_election(*server_.instance());
   const auto& paxos = server_.instance()->paxos();
@@ -146,7 +147,7 @@ void BasicOmniPaxosReplica<T>::describe(const LogWindow& window, ServerView& vie
                   : view.role == Role::recovering  ? "Recovering, waiting for Prepare"
                   : paxos.phase() == Phase::prepare ? "Follower, waiting for AcceptSync"
                   : paxos.phase() == Phase::accept
-                      ? concat("Follower, accepting entries in ballot ", epoch_label(view.epoch))
+                      ? concat("Follower, accepting entries in ballot ", ballot_name(view.names, view.epoch))
                       : "No leader yet";
   // Before its first round has ended it has counted nobody, and only takes itself for quorum-connected.
   view.has_quorum_mark = election.round() > 0;

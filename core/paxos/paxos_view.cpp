@@ -5,6 +5,7 @@
 #include "view/describe_text.h"
 #include "view/fields.h"
 #include "view/message_text.h"
+#include "view/named_text.h"
 #include "view/observation.h"
 #include "view/roles.h"
 #include "view/shown_fields.h"
@@ -28,7 +29,7 @@ constexpr MessageKind kKinds[] = {{MessageFamily::heartbeat, "Query", {}, "what 
 struct PaxosWording {
   MessageView& view;
 
-  static std::string of(const Ballot& ballot) { return epoch_label(epoch_of(ballot)); }
+  std::string of(const Ballot& ballot) const { return ballot_name(view.names, epoch_of(ballot)); }
   void proposal(const Ballot& ballot, const Command& value, const char* verb) const {
     set_text(view, concat("ballot ", of(ballot), ", ", short_command(value.label())), concat(verb, " the value ", value.label()));
   }
@@ -38,7 +39,7 @@ struct PaxosWording {
   }
   void operator()(const Prepare& m) const { set_text(view, "ballot " + of(m.ballot), "asks for a promise"); }
   void operator()(const Promise& m) const {
-    if (!m.accepted) return set_text(view, promise_text(epoch_of(m.ballot), {}), "has accepted nothing");
+    if (!m.accepted) return set_text(view, promise_text(view.names, epoch_of(m.ballot), {}), "has accepted nothing");
     set_text(view, concat("accepted ", short_command(m.value.label()), " in ballot ", of(m.accepted)),
              concat("has accepted the value ", m.value.label(), " in ballot ", of(m.accepted)));
   }
@@ -74,8 +75,8 @@ Ballot ballot_in(const Body& body) {
       body);
 }
 
-std::string server_names(ServerSet set) {
-  return set == 0 ? "none" : labels_of(set, " ");
+std::string server_names(const ServerView& view, ServerSet set) {
+  return set == 0 ? "none" : name_list(view.names, set, " ");
 }
 
 /// "Proposer, learner"; "": all servers have all roles.
@@ -129,7 +130,7 @@ void PaxosProtocol::describe(const Envelope& envelope, MessageView& view) const 
   shown(const_cast<Body&>(body));
   const Command* value = value_in(body);
   const Ballot ballot = ballot_in(body);
-  view.value = value != nullptr ? std::string(value->label()) : ballot ? epoch_label(epoch_of(ballot)) : std::string();
+  view.value = value != nullptr ? std::string(value->label()) : ballot ? ballot_name(view.names, epoch_of(ballot)) : std::string();
   std::visit(PaxosWording{view}, body);
   // Proposers and learners count replies whatever they have promised as acceptors.
   if (std::holds_alternative<Prepare>(body) || std::holds_alternative<Accept>(body)) view.fencing_epoch = epoch_of(ballot);
@@ -149,7 +150,7 @@ void PaxosReplica::describe(const LogWindow& window, ServerView& view) const {
   const Phase phase = server_.phase();
   const uint32_t answers = count_of(server_.answered());
   const bool knows = server_.values().decided;
-  const std::string ballot = epoch_label(epoch_of(server_.ballot()));
+  const std::string ballot = ballot_name(view.names, epoch_of(server_.ballot()));
   const std::string roles = roles_of(config.id, config.roles);
   const bool proposes = contains(config.roles.proposers, config.id), accepts = contains(config.roles.acceptors, config.id);
   name_role(view, phase != Phase::idle || (proposes && !accepts) ? RoleId::proposer : accepts ? RoleId::acceptor : RoleId::learner);
@@ -169,7 +170,7 @@ void PaxosReplica::describe(const LogWindow& window, ServerView& view) const {
   if (proposes) {
     const size_t first = view.fields.size();
     add_field(view, {field_id::kOwnBallot, "Own ballot", "n"}, epoch_value(epoch_of(server_.ballot())));
-    add_field(view, {"replies_from", "Replies from", "replies"}, text_value(server_names(server_.answered())));
+    add_field(view, {"replies_from", "Replies from", "replies"}, text_value(server_names(view, server_.answered())));
     add_field(view, {"proposals", "Pending proposals"}, count_value(static_cast<int64_t>(server_.requests().size())));
     mark_leader_only(view, first);
   }

@@ -206,7 +206,7 @@ void describe_message(const Body& body, MessageView& view) {
   const Signature& signature = signature_of(body);
   const bool is_genuine = signature.verifies(signature.digest());
   add_field(view, {"signer", is_genuine ? "Signed by" : "Forged in the name of"},
-            text_value(server_label(signature.signer())));
+            text_value(server_name(view.names, signature.signer())));
 }
 
 }  // namespace paxoscope::pbft

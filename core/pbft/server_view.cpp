@@ -64,7 +64,7 @@ void describe_role(const Server& server, ServerView& view) {
   } else {
     view.role = Role::follower;
     name_role(view, RoleId::backup);
-    view.activity = "Backup of " + server_label(primary);
+    view.activity = "Backup of " + server_name(view.names, primary);
   }
   show_role(view);
   add_field(view, {"primary", "Primary"}, server_value(primary));

@@ -9,6 +9,7 @@
 #include "view/fields.h"
 #include "view/futures.h"
 #include "view/message_text.h"
+#include "view/named_text.h"
 #include "view/observation.h"
 #include "view/roles.h"
 #include "view/variables.h"
@@ -45,7 +46,7 @@ void word_register_message(const RegisterMessage& message, MessageView& view) {
   const std::string what = value.empty()      ? "no value"
                            : store != nullptr ? concat(store->key.text.view(), "=", value)
                                               : concat("value ", value);
-  set_text(view, concat(short_command(what), ", timestamp ", epoch_label(stamp)), (store != nullptr ? "stores " : "holds ") + what);
+  set_text(view, concat(short_command(what), ", timestamp ", ballot_name(view.names, stamp)), (store != nullptr ? "stores " : "holds ") + what);
 }
 
 void describe_values(const Values& values, ServerView& view) {
@@ -56,7 +57,7 @@ void describe_values(const Values& values, ServerView& view) {
   }
   view.epoch = stamp_epoch(newest);
   for (const RegisterCell& cell : view.registers)
-    add_field(view, {"register." + cell.key, "Register " + cell.key, cell.key + ": value, ts"}, text_value(cell.value + "  " + epoch_label(cell.stamp)), true);
+    add_field(view, {"register." + cell.key, "Register " + cell.key, cell.key + ": value, ts"}, text_value(cell.value + "  " + ballot_name(view.names, cell.stamp)), true);
   add_field(view, {"incarnation", "Incarnation", "incarnation"}, count_value(values.incarnation), true);
 }
 
@@ -123,7 +124,7 @@ void RegisterProtocol::describe(const Envelope& envelope, MessageView& view) con
     add_field(view, {"key", "Key"}, text_value(text_of(query != nullptr ? query->key.text : store->key.text)));
   if (const WrittenValue* kept = carried(message)) {
     const std::string value = text_of(kept->value.text);
-    view.value = view.epoch ? epoch_label(view.epoch) : "nothing";
+    view.value = view.epoch ? ballot_name(view.names, view.epoch) : "nothing";
     add_field(view, {field_id::kValue, "Value"}, text_value(value.empty() ? "none" : value));
     add_field(view, {"timestamp", "Timestamp"}, epoch_value(view.epoch));
     add_field(view, {"writer", "Writer"}, server_value(kept->stamp.writer.server));

@@ -8,6 +8,7 @@
 #include "view/describe_text.h"
 #include "view/fields.h"
 #include "view/message_text.h"
+#include "view/named_text.h"
 #include "view/shown_fields.h"
 
 namespace paxoscope {
@@ -96,7 +97,7 @@ struct BodySummary {
     text({"entries", "Entries"}, size == 0 ? "none" : range_text(from, size) + ": " + labels);
     if (size != 0) text({"entry_terms", "Entry terms"}, terms);
     m.for_each_run([&](const Mark& mark, LogIndex, LogIndex) {
-      if (mark.membership) text({"membership", "Membership"}, membership_label(*mark.membership));
+      if (mark.membership) text({"membership", "Membership"}, named_membership(view.names, *mark.membership));
     });
   }
   void operator()(const HeartbeatAnswer& m) const {
@@ -128,7 +129,7 @@ struct BodySummary {
   }
   void operator()(const InstallSnapshot<T>& m) const {
     text({"chunk", "Chunk"}, std::to_string(m.part + 1) + " of " + std::to_string(m.parts));
-    text({"membership", "Membership"}, membership_label(*m.membership));
+    text({"membership", "Membership"}, named_membership(view.names, *m.membership));
     text({"snapshot_data", "Snapshot data"}, text_of(*m.state));
     view.value = "up to " + std::to_string(m.index);
   }
@@ -204,10 +205,12 @@ std::string entry_label(const raft::Mark& mark, std::string_view label) {
   return std::string(label);
 }
 
-std::string membership_label(const raft::Membership& membership) {
-  std::string text = labels_of(membership.outgoing, " ");
+std::string membership_label(const raft::Membership& membership) { return named_membership({}, membership); }
+
+std::string named_membership(const std::vector<std::string>& names, const raft::Membership& membership) {
+  std::string text = name_list(names, membership.outgoing, " ");
   if (membership.joint()) text += " → ";
-  text += labels_of(membership.voters, " ");
+  text += name_list(names, membership.voters, " ");
   return text.empty() ? "none" : text;
 }
 

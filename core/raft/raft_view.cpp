@@ -8,6 +8,7 @@
 #include "raft/raft_replica.h"
 #include "view/describe_text.h"
 #include "view/fields.h"
+#include "view/named_text.h"
 #include "view/observation.h"
 #include "view/roles.h"
 #include "view/shown_fields.h"
@@ -43,18 +44,18 @@ void describe_log(const raft::Storage<T>& durable, LogIndex commit, const LogWin
   });
 }
 
-std::string servers_text(const raft::Servers& servers) {
-  return servers.empty() ? "none" : labels_of(servers, " ");
+std::string servers_text(const ServerView& view, const raft::Servers& servers) {
+  return servers.empty() ? "none" : name_list(view.names, servers, " ");
 }
 
 const char* const kModes[] = {"probing", "replicating", "snapshot"};
 
 void describe_membership(const RaftMembership& membership, ServerView& view) {
   add_field(view, {"configuration", "Configuration"}, text_value("c" + std::to_string(membership.number)), true);
-  add_field(view, {"voters", "Voters"}, text_value(membership_label(membership)), true);
+  add_field(view, {"voters", "Voters"}, text_value(named_membership(view.names, membership)), true);
   raft::Servers learners = membership.learners;
   for (ServerId id : membership.learners_next) learners.add(id);
-  add_field(view, {"learners", "Learners"}, text_value(servers_text(learners)), true);
+  add_field(view, {"learners", "Learners"}, text_value(servers_text(view, learners)), true);
 }
 
 }  // namespace
@@ -69,7 +70,7 @@ void BasicRaftReplica<T>::describe_role(ServerView& view) const {
       view.role = Role::leader;
       name_role(view, RoleId::leader);
       view.leads = view.epoch;
-      view.activity = raft.handing_over_to() != 0 ? "Leader, transferring to " + server_label(raft.handing_over_to())
+      view.activity = raft.handing_over_to() != 0 ? "Leader, transferring to " + server_name(view.names, raft.handing_over_to())
                       : now.joint()               ? "Leader, in joint consensus"
                       : !now.votes(self)          ? "Leader, being removed"
                                                   : "Leader, replicating its log";
@@ -92,7 +93,7 @@ void BasicRaftReplica<T>::describe_role(ServerView& view) const {
   view.role = Role::follower;
   name_role(view, RoleId::follower);
   if (takes_part()) {
-    view.activity = raft.leader() != 0 ? "Follower of " + server_label(raft.leader()) : "Follower, no known leader";
+    view.activity = raft.leader() != 0 ? "Follower of " + server_name(view.names, raft.leader()) : "Follower, no known leader";
   } else if (now.listens(self)) {
     view.role = Role::learner;
     name_role(view, RoleId::learner);
@@ -120,7 +121,7 @@ void BasicRaftReplica<T>::describe_leader(ServerView& view) const {
   const size_t first = view.fields.size();
   const bool pipelines = raft.uses(raft::Optimization::pipelining);
   for (const Progress<T>& p : raft.progress())
-    add_field(view, {p.id == raft.config().id ? field_id::kOwnProgress : concat("progress.", p.id), "matchIndex, nextIndex " + server_label(p.id)},
+    add_field(view, {p.id == raft.config().id ? field_id::kOwnProgress : concat("progress.", p.id), "matchIndex, nextIndex " + server_name(view.names, p.id)},
               text_value(std::to_string(p.match) + ", " + std::to_string(p.next) +
                          (pipelines || p.mode == raft::Mode::snapshot ? concat("  ", kModes[static_cast<size_t>(p.mode)]) : "") +
                          (p.paused ? ", paused" : "")))
@@ -156,8 +157,8 @@ void BasicRaftReplica<T>::describe(const LogWindow& window, ServerView& view) co
   add_field(view, {"leader", "Leader", "leaderId"}, server_value(raft.leader()));
   add_field(view, {"votes", "Votes"}, view.role != Role::candidate
                           ? text_value("–")
-                          : text_value(servers_text(raft.granted()) + (raft.refused().empty() ? "" : "; denied by " +
-                                                                           servers_text(raft.refused()))));
+                          : text_value(servers_text(view, raft.granted()) + (raft.refused().empty() ? "" : "; denied by " +
+                                                                           servers_text(view, raft.refused()))));
   if (view.role == Role::candidate) view.fields.back().variable = "votes";
   const bool stored = raft.uses(raft::Optimization::stored_commit_index);
   add_field(view, {field_id::kDecidedIndex, "commitIndex", "commitIndex"}, index_value(raft.commit_index()), stored).optional_on_disk = stored;

@@ -7,6 +7,7 @@
 #include <span>
 #include <string>
 
+#include "base/released_members.h"
 #include "replica/command.h"
 #include "replica/invariant.h"
 
@@ -16,6 +17,8 @@ template <class T>
 struct News;         // replica/replica.h
 struct Observation;  // view/observation.h
 struct StateTable;   // view/state_table.h
+
+std::string server_label(ServerId id);  // view/observation.h
 
 /// What simulated clients send, and how they get their answers.
 struct ClientSemantics {
@@ -42,6 +45,9 @@ struct EntryEvidence {
   const Command* entry = nullptr;  ///< What the server has decided. Never null.
   uint32_t holders = 0;            ///< For "decided-durable": the number of disks that hold the entry.
   uint32_t needed = 0;
+  std::string (*name)(ServerId) = server_label;  ///< Returns what the text should call a server.
+
+  PAXO_RELEASED_MEMBERS(server, index, entry, holders, needed);
 };
 
 /// A kind's own wording for a built-in invariant. A null member keeps the standard wording.
@@ -97,3 +103,5 @@ struct ProtocolKind {
 };
 
 }  // namespace paxoscope
+
+PAXO_RELEASED_MEMBER_COUNT(paxoscope::EntryEvidence, 5);

@@ -1,5 +1,7 @@
 #include "view/describe_text.h"
 
+#include "view/named_text.h"
+
 namespace paxoscope {
 
 std::string range_text(LogIndex from, uint64_t count) {
@@ -19,11 +21,17 @@ std::vector<ServerId> servers_of(ServerSet set) {
   return servers;
 }
 
-std::string listed_servers(ServerSet servers) {
+std::string name_list(const std::vector<std::string>& names, ServerSet servers, const char* separator) {
+  return name_list(names, servers_of(servers), separator);
+}
+
+std::string listed_servers(ServerSet servers) { return listed_names({}, servers); }
+
+std::string listed_names(const std::vector<std::string>& names, ServerSet servers) {
   std::string text;
   uint32_t left = count_of(servers);
   for (ServerId id : servers_in(servers)) {
-    text += server_label(id);
+    text += server_name(names, id);
     --left;
     text += left > 1 ? ", " : left == 1 ? " and " : "";
   }

@@ -1,12 +1,16 @@
 #include "view/election.h"
 
 #include "base/text.h"
-#include "view/observation.h"
+#include "view/named_text.h"
 
 namespace paxoscope {
 
 std::string hand_over_text(const ElectionView& election) {
-  const std::string promised = epoch_label(election.promised);
+  return hand_over_summary({}, election);
+}
+
+std::string hand_over_summary(const std::vector<std::string>& names, const ElectionView& election) {
+  const std::string promised = ballot_name(names, election.promised);
   switch (election.hand_over) {
     case HandOver::none:
       return "no leader yet";

@@ -19,25 +19,25 @@ Field& append_field(std::vector<Field>& fields, const FieldName& name, FieldValu
 }  // namespace
 
 Field& add_field(ServerView& view, const FieldName& name, FieldValue value, bool durable) {
-  Field& field = append_field(view.fields, name, std::move(value));
+  Field& field = append_field(view.fields, name, named_value(std::move(value), view.names));
   field.durable = durable;
   return field;
 }
 
 Field& add_detail(ServerView& view, std::string_view id, std::string_view variable, FieldValue value) {
-  return append_field(view.details, {id, variable, variable}, std::move(value));
+  return append_field(view.details, {id, variable, variable}, named_value(std::move(value), view.names));
 }
 
 void add_peer_detail(ServerView& view, std::string_view id, std::string_view variable, ServerId peer,
                      FieldValue value) {
   Field& element = add_detail(view, id, variable, std::move(value));
-  element.name = concat(variable, "[", server_label(peer), "]");
+  element.name = concat(variable, "[", server_name(view.names, peer), "]");
   element.peer = peer;
   element.leader_only = true;
 }
 
 void add_field(MessageView& view, const FieldName& name, FieldValue value) {
-  append_field(view.fields, name, std::move(value));
+  append_field(view.fields, name, named_value(std::move(value), view.names));
 }
 
 const Field* find_field(const std::vector<Field>& fields, std::string_view id, ServerId peer) {

@@ -25,11 +25,17 @@ struct ExecutedLine {
 
 class LineRecorder {
  public:
+  LineRecorder() = default;
+  /// ExecutedLine::values will call the servers by these names.
+  explicit LineRecorder(std::vector<std::string> names) : names_(std::move(names)) {}
+
+  [[nodiscard]] const std::vector<std::string>& names() const { return names_; }
   void add(ExecutedLine line) { lines_.push_back(std::move(line)); }
   /// Returns the lines reported since the last call, in order of execution.
   std::vector<ExecutedLine> take();
 
  private:
+  std::vector<std::string> names_;
   std::vector<ExecutedLine> lines_;
 };
 

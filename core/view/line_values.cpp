@@ -8,13 +8,13 @@
 #include "replica/line_tracer.h"
 #include "view/describe_text.h"
 #include "view/line_recorder.h"
-#include "view/observation.h"
+#include "view/named_text.h"
 
 namespace paxoscope {
 
 namespace {
 
-std::string line_value_text(const LineValue& value) {
+std::string line_value_text(const LineValue& value, const std::vector<std::string>& names) {
   switch (value.kind) {
     case LineValue::Kind::number:
       return concat(value.number);
@@ -23,12 +23,12 @@ std::string line_value_text(const LineValue& value) {
     case LineValue::Kind::text:
       return static_cast<const char*>(value.pointer);
     case LineValue::Kind::server:
-      return value.number == 0 ? "null" : server_label(static_cast<ServerId>(value.number));
+      return value.number == 0 ? "null" : server_name(names, static_cast<ServerId>(value.number));
     case LineValue::Kind::servers:
-      return concat("{", labels_of(static_cast<ServerSet>(value.number)), "}");
+      return concat("{", name_list(names, static_cast<ServerSet>(value.number)), "}");
     case LineValue::Kind::ballot: {
       const Ballot& ballot = *static_cast<const Ballot*>(value.pointer);
-      return ballot ? epoch_value(epoch_of(ballot)).text : "none";
+      return ballot ? ballot_name(names, epoch_of(ballot)) : "none";
     }
     case LineValue::Kind::command: {
       const std::string_view label = static_cast<const Command*>(value.pointer)->label();
@@ -54,11 +54,11 @@ FieldValue line_operand(const LineValue& value) {
     case LineValue::Kind::command:
       break;
   }
-  return text_value(line_value_text(value));
+  return text_value(line_value_text(value, {}));
 }
 
 ExecutedLine executed_line(const char* id, ServerId server, std::string_view format,
-                           LineTracer::Values values) {
+                           LineTracer::Values values, const std::vector<std::string>& names) {
   ExecutedLine line;
   line.id = id;
   line.server = server;
@@ -66,7 +66,7 @@ ExecutedLine executed_line(const char* id, ServerId server, std::string_view for
     line.operands.push_back(line_operand(value));
     const size_t slot = format.find("{}");
     if (slot == std::string_view::npos) continue;
-    line.values += concat(format.substr(0, slot), line_value_text(value));
+    line.values += concat(format.substr(0, slot), line_value_text(value, names));
     format.remove_prefix(slot + 2);
   }
   line.values += format;
@@ -76,12 +76,12 @@ ExecutedLine executed_line(const char* id, ServerId server, std::string_view for
 }  // namespace
 
 void LineTracer::statement(const char* id, const char* format, Values values) const {
-  recorder_->add(executed_line(id, server_, format, values));
+  recorder_->add(executed_line(id, server_, format, values, recorder_->names()));
 }
 
 bool LineTracer::condition(const char* id, bool enabled, bool holds, const char* format,
                            Values values) const {
-  ExecutedLine line = executed_line(id, server_, format, values);
+  ExecutedLine line = executed_line(id, server_, format, values, recorder_->names());
   line.condition = holds;
   line.disabled = !enabled;
   line.would_change = !enabled && holds;
@@ -90,7 +90,7 @@ bool LineTracer::condition(const char* id, bool enabled, bool holds, const char*
 }
 
 void LineTracer::skipped(const char* id, bool matters, const char* format, Values values) const {
-  ExecutedLine line = executed_line(id, server_, format, values);
+  ExecutedLine line = executed_line(id, server_, format, values, recorder_->names());
   line.disabled = true;
   line.would_change = matters;
   recorder_->add(std::move(line));

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "view/describe_text.h"
 #include "view/lookup.h"
+#include "view/named_text.h"
 
 namespace paxoscope {
 namespace {
@@ -44,9 +45,10 @@ std::string first_command_text(std::string_view command, uint64_t count) {
   return count <= 1 ? short_command(command) : concat(short_command(command), " and ", count - 1, " more");
 }
 
-std::string promise_text(const Epoch& promised, const Epoch& accepted) {
-  return concat("ballot ", epoch_label(promised),
-                accepted ? ", accepted " + epoch_label(accepted) : ", none accepted");
+std::string promise_text(const std::vector<std::string>& names, const Epoch& promised,
+                         const Epoch& accepted) {
+  return concat("ballot ", ballot_name(names, promised),
+                accepted ? ", accepted " + ballot_name(names, accepted) : ", none accepted");
 }
 
 void set_text(MessageView& view, std::string summary, std::string detail) {
@@ -54,14 +56,14 @@ void set_text(MessageView& view, std::string summary, std::string detail) {
   view.detail = std::move(detail);
 }
 
-std::string brief_text(const MessageBrief& brief, const Epoch& epoch) {
+std::string brief_text(const MessageBrief& brief, const Epoch& epoch, const std::vector<std::string>& names) {
   std::string text;
   for (std::string_view rest = brief.format; !rest.empty();) {
     const bool is_placeholder = rest.size() >= 3 && rest[0] == '{' && rest[2] == '}';
     if (!is_placeholder)
       text += rest[0];
     else if (rest[1] == 'e')
-      text += epoch_label(epoch);
+      text += ballot_name(names, epoch);
     else if (rest[1] == 'n')
       append_number(text, brief.number);
     else if (rest[1] == 'r')

@@ -3,6 +3,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "view/observation.h"
 #include "view/timeline.h"
@@ -20,7 +21,7 @@ std::string command_at_text(const Command& command, const char* place, LogIndex 
 /// Returns "x=1", or "x=1 and 2 more" if it is the first of three commands.
 std::string first_command_text(std::string_view command, uint64_t count);
 /// Returns "ballot 2·B, accepted 1·A", or "ballot 2·B, none accepted".
-std::string promise_text(const Epoch& promised, const Epoch& accepted);
+std::string promise_text(const std::vector<std::string>& names, const Epoch& promised, const Epoch& accepted);
 
 /// Like first_command_text(), for a list of entries.
 template <class List>
@@ -43,10 +44,11 @@ MessageBrief commands_brief(const List& entries) {
 void set_text(MessageView& view, std::string summary, std::string detail);
 
 /// Fills in a brief's template for a message of this epoch.
-std::string brief_text(const MessageBrief& brief, const Epoch& epoch);
+std::string brief_text(const MessageBrief& brief, const Epoch& epoch,
+                       const std::vector<std::string>& names = {});
 /// Returns what MessageView::brief was while the arrow's message was in flight.
-inline std::string brief_text(const ArrowRecord& arrow) {
-  return brief_text(arrow.brief, arrow.epoch);
+inline std::string brief_text(const ArrowRecord& arrow, const std::vector<std::string>& names = {}) {
+  return brief_text(arrow.brief, arrow.epoch, names);
 }
 
 /// Sets MessageView::stale for each message, from the epoch of its receiver.

@@ -2,6 +2,8 @@
 
 #include <string>
 
+#include "view/named_text.h"
+
 namespace paxoscope {
 
 namespace {
@@ -24,7 +26,9 @@ FieldValue value_of(const NoteValue& value, ConfigurationId configuration) {
 
 }  // namespace
 
-NoteView render_note(const Note& note, std::span<const RuleInfo> rules) {
+NoteView render_note(const Note& note, std::span<const RuleInfo> rules) { return render_named_note({}, note, rules); }
+
+NoteView render_named_note(const std::vector<std::string>& names, const Note& note, std::span<const RuleInfo> rules) {
   NoteView view;
   view.server = note.server;
   if (note.rule < rules.size()) {
@@ -33,11 +37,11 @@ NoteView render_note(const Note& note, std::span<const RuleInfo> rules) {
   }
   for (uint8_t i = 0; i < note.value_count; ++i)
     view.values.push_back({.name = note.values[i].name,
-                           .value = value_of(note.values[i], note.configuration),
+                           .value = named_value(value_of(note.values[i], note.configuration), names),
                            .id = note.values[i].id});
   for (const char* c = note.sentence; *c != '\0'; ++c) {
     if (c[0] == '{' && c[1] == 's' && c[2] == '}') {
-      view.sentence += server_label(note.server);
+      view.sentence += server_name(names, note.server);
       c += 2;
     } else if (c[0] == '{' && c[1] >= '0' && c[1] <= '9' && c[2] == '}') {
       const auto position = static_cast<size_t>(c[1] - '0');

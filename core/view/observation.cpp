@@ -6,6 +6,7 @@
 #include "base/address.h"
 #include "base/text.h"
 #include "view/describe_text.h"
+#include "view/named_text.h"
 #include "view/roles.h"
 #include "view/server_names.h"
 
@@ -62,12 +63,17 @@ std::string server_label(ServerId id) {
 
 std::string epoch_label(const Epoch& epoch) { return epoch_with_owner(epoch, server_label(epoch.owner)); }
 
+std::string ballot_name(const std::vector<std::string>& names, const Epoch& epoch) {
+  return epoch_with_owner(epoch, server_name(names, epoch.owner));
+}
+
 std::string epoch_name(const Observation& seen, const Epoch& epoch) { return epoch_with_owner(epoch, server_name(seen, epoch.owner)); }
 
 std::string server_name(const std::vector<std::string>& names, ServerId id) {
   if (is_twin(id)) return server_name(names, identity_of(id)) + "′";
   if (names.empty() || id == 0 || id > kMaxServers) return server_label(id);
-  const std::string name = id <= names.size() ? names[id - 1] : name_continuing(names, id - 1);  // It may join later.
+  if (id <= names.size() && !names[id - 1].empty()) return names[id - 1];
+  const std::string name = name_continuing(names, id - 1);  // It may join later.
   return name.empty() || name.size() > kMaxServerNameLength ? server_label(id) : name;
 }
 
@@ -127,6 +133,13 @@ FieldValue boolean_value(bool set) {
 FieldValue duration_value(TimeUs duration_us) {
   FieldValue value = value_of(FieldKind::duration, duration_label(duration_us));
   value.number = duration_us;
+  return value;
+}
+
+FieldValue named_value(FieldValue value, const std::vector<std::string>& names) {
+  if (names.empty()) return value;
+  if (value.kind == FieldKind::epoch) value.text = ballot_name(names, value.epoch);
+  if (!value.servers.empty()) value.text = name_list(names, value.servers, " ");
   return value;
 }
 

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "base/epoch.h"
+#include "base/released_members.h"
 #include "base/types.h"
 #include "replica/command.h"
 #include "replica/message_facts.h"
@@ -54,6 +55,8 @@ FieldValue index_value(LogIndex index);
 FieldValue count_value(int64_t count);
 FieldValue boolean_value(bool value);
 FieldValue duration_value(TimeUs duration_us);
+/// Formats a server, a set of servers or a ballot with `names`. Any other value stays as it is.
+FieldValue named_value(FieldValue value, const std::vector<std::string>& names);
 
 /// One named value of a server, a message or a rule note. `old` is set when the last event changed it.
 struct Field {
@@ -211,10 +214,19 @@ struct ServerView {
   std::vector<CertificateView> certificates = {};  ///< Ascending by index, then by kind.
   LogIndex low_watermark = 0;
   LogIndex high_watermark = 0;  ///< 0: the protocol has no watermarks.
+  /// What the text calls A, B, C…. The host sets them before the protocol describes the server.
+  std::vector<std::string> names = {};
+
+  PAXO_RELEASED_MEMBERS(id, status, state_lost, role, role_text, activity, support, accepts, learns, epoch,
+                        leads, has_quorum_mark, quorum_connected, heard, members, decided_index, log_length,
+                        trimmed_to, snapshot_to, timers, clock_offset_us, clock_rate_ppm, configuration,
+                        joining, catch_up, fields, cells, registers, rounds, shadow_log, election, details,
+                        discarded, role_id, proposes, name, inferred, certificates, low_watermark,
+                        high_watermark);
 
   /// The next field. `durable`: a crash leaves it.
   void show(std::string name, FieldValue value, bool durable = false) {
-    fields.push_back({std::move(name), std::move(value), {}, {}, durable});
+    fields.push_back({std::move(name), named_value(std::move(value), names), {}, {}, durable});
   }
 };
 
@@ -256,6 +268,11 @@ struct MessageView {
   MessageSlot slot = {};
   TrayState tray = TrayState::sent;  ///< If it is waiting or withheld, it has not left its sender, and `deliver_us` means nothing.
   LieKind lie = LieKind::none;       ///< How its Byzantine sender altered it.
+  std::vector<std::string> names = {};  ///< As in ServerView.
+
+  PAXO_RELEASED_MEMBERS(id, from, to, family, name, value, epoch, sent_us, deliver_us, attempts, fields,
+                        summary, detail, brief, stale, type, traits, acknowledged, fencing_epoch, held, slot,
+                        tray, lie);
 };
 
 /// Why something changed: the rule, the values it looked at, what caused it.
@@ -449,3 +466,6 @@ struct LogWindow {
 };
 
 }  // namespace paxoscope
+
+PAXO_RELEASED_MEMBER_COUNT(paxoscope::ServerView, 40);
+PAXO_RELEASED_MEMBER_COUNT(paxoscope::MessageView, 23);

@@ -8,68 +8,6 @@
 #include "view/observation.h"
 
 namespace paxoscope {
-namespace {
-
-/// `list` begins and ends with a space.
-bool is_word_in(std::string_view word, std::string_view list) {
-  return list.find(concat(" ", word, " ")) != std::string_view::npos;
-}
-
-/// Removes the leading letters and hyphens from `text`, and a space after them, and returns them.
-std::string_view take_plain_word(std::string_view& text) {
-  size_t end = 0;
-  while (end < text.size() && (is_ascii_letter(text[end]) || text[end] == '-')) ++end;
-  const std::string_view word = text.substr(0, end);
-  text.remove_prefix(end);
-  take_prefix(text, " ");
-  return word;
-}
-
-/// Returns whether the UTF-8 sequence that begins with `lead` continues a word. C3 to D5 begin the accented
-/// Latin, Greek and Cyrillic letters.
-bool continues_word(char lead) {
-  const auto byte = static_cast<unsigned char>(lead);
-  return is_ascii_alphanumeric(lead) || lead == '_' || lead == '=' || (byte >= 0xc3 && byte <= 0xd5);
-}
-
-/// Returns whether a symbol makes the letter `text[at]` part of a longer word, as in "Q&A", "C++" and
-/// "B.Sc.". A symbol may join it to a number or to another of the `servers`, as in "B#2" and "A/B".
-bool is_part_of_symbolic_word(std::string_view text, size_t at, size_t servers) {
-  const auto neighbour = [&](int offset) {
-    const size_t position = at + static_cast<size_t>(offset);  // Wraps around before the text's start.
-    return position < text.size() ? text[position] : ' ';
-  };
-  for (const int side : {-1, 1}) {
-    const char joined = neighbour(2 * side);
-    const bool is_server =
-        static_cast<size_t>(joined - 'A') < servers && !is_ascii_alphanumeric(neighbour(3 * side));
-    if (std::string_view("&+#/.").find(neighbour(side)) != std::string_view::npos &&
-        is_ascii_letter(joined) && !is_server)
-      return true;
-  }
-  return (neighbour(1) == '+' || neighbour(1) == '#') && !is_ascii_alphanumeric(neighbour(2));
-}
-
-/// Returns whether the capital letter between `before` and `after` stands for a server.
-bool is_server_letter(std::string_view before, char letter, std::string_view after, bool may_be_value) {
-  if (!after.empty() && continues_word(after[0])) return false;
-  if (before.ends_with("·") || (before.ends_with("**") && after.starts_with("**"))) return true;
-  const bool is_owner = after.starts_with("'s") || after.starts_with('#') || before.ends_with("erver ");
-  if (may_be_value && !is_owner) return false;
-  size_t last = before.size();
-  while (last > 0 && (static_cast<unsigned char>(before[--last]) & 0xc0) == 0x80) continue;
-  if (!before.empty() && continues_word(before[last])) return false;
-  if (after.size() > 1 && after[0] == '-' && after[1] >= 'a' && after[1] <= 'z') return false;  // "B-tree"
-  if (!take_prefix(after, " ")) return true;
-  const bool is_quoted = before.ends_with("“") || before.ends_with('"');
-  if (letter != 'A') return letter != 'I' || !is_quoted;
-  const size_t previous = before.find_last_not_of(" *(");
-  const bool begins_sentence = is_quoted || previous == std::string_view::npos ||
-                               std::string_view(".?!:\n").find(before[previous]) != std::string_view::npos;
-  return !begins_sentence || !is_article_before(after);
-}
-
-}  // namespace
 
 std::string name_continuing(const std::vector<std::string>& names, size_t index) {
   if (names.empty()) return {};
@@ -135,57 +73,6 @@ std::vector<std::string> resize_server_names(std::vector<std::string> names, siz
   // A name such as "F" was free in the smaller cluster, and may now be a new server's letter.
   if (!check_server_names(names)) names.clear();
   return names;
-}
-
-bool is_article_before(std::string_view rest) {
-  if (rest.empty()) return false;
-  if (rest[0] == '`' || rest[0] == '*') return true;
-  if (is_ascii_digit(rest[0]))
-    return rest.substr(0, rest.find(' ')).find('-') != std::string_view::npos;  // "A 3-node"
-  const std::string_view word = take_plain_word(rest);
-  if (word.size() < 2 ||
-      is_word_in(
-          word,
-          " and or to in at as by on for from with of then now still also alone again already never no not "
-          "only first itself just finally down up can cannot could may might must will would should did "
-          "had got sent won led kept took began became knew saw told held went gave wrote chose heard "))
-    return false;
-  if (word.ends_with('s')) return word.ends_with("ss") || word.ends_with("us") || word == "Paxos";
-  if (!word.ends_with("ed") && !is_word_in(word, " lost read ")) return true;
-  // A participle may be a verb or an adjective: "A committed entry 3", but "A committed entry is never lost".
-  const std::string_view noun = take_plain_word(rest);
-  if (!rest.empty() && is_ascii_digit(rest[0])) return false;
-  return word == "read"
-             ? !noun.empty() && rest.substr(0, 1) != "=" && noun.size() > 1
-             : is_word_in(noun,
-                          " server leader follower primary backup replica proposer acceptor participant "
-                          "coordinator entry value log prefix configuration future proposal request "
-                          "message reply write rule shadow certificate cluster majority ");
-}
-
-std::string with_server_names(std::string_view text, const std::vector<std::string>& names,
-                              ServerSet values) {
-  if (names.empty()) return std::string(text);
-  std::string named;
-  bool in_code = false;
-  for (size_t i = 0; i < text.size(); ++i) {
-    const char c = text[i];
-    in_code ^= c == '`';
-    const auto index = static_cast<size_t>(c - 'A');
-    const bool is_server = c >= 'A' && c <= 'Z' && index < names.size() && !names[index].empty() &&
-                           !is_part_of_symbolic_word(text, i, names.size()) &&
-                           is_server_letter(text.substr(0, i), c, text.substr(i + 1),
-                                            contains(values, static_cast<ServerId>(index + 1)) ||
-                                                (in_code && text[i - 1] != '['));
-    if (!is_server) {
-      named += c;
-      continue;
-    }
-    named += names[index];
-    const std::string repeated = concat(" (", names[index], ")");  // "A (S1)" becomes "S1".
-    if (text.substr(i + 1).starts_with(repeated)) i += repeated.size();
-  }
-  return named;
 }
 
 }  // namespace paxoscope

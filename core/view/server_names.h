@@ -28,14 +28,4 @@ std::string name_continuing(const std::vector<std::string>& names, size_t index)
 /// letters. No names stay none.
 std::vector<std::string> resize_server_names(std::vector<std::string> names, size_t servers);
 
-/// Returns `text` with each server's letter replaced by its name. The article "A", values as in x=B, and
-/// `code` other than a ballot or an array index stay as they are. The letters in `values` are also in use as
-/// keys or values, so they are replaced only where they must be servers: as in "5·B", "server B", "B's" and
-/// **B**. Renaming twice changes nothing more.
-std::string with_server_names(std::string_view text, const std::vector<std::string>& names,
-                              ServerSet values = 0);
-/// Returns whether an "A" that begins a sentence is the article, given the text after the space that follows
-/// it.
-bool is_article_before(std::string_view rest);
-
 }  // namespace paxoscope

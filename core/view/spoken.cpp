@@ -26,16 +26,16 @@ FieldValue list_value(const std::vector<std::string>& items) {
   return value;
 }
 
-std::string spoken_servers(ServerSet servers) {
+std::string spoken_servers(ServerSet servers, const std::vector<std::string>& names) {
   const uint32_t count = count_of(servers);
-  std::vector<std::string> names;
+  std::vector<std::string> items;
   ServerId last = 0;
-  for (const ServerId id : servers_in(servers)) names.push_back(server_label(last = id));
-  if (count >= 5 && last - first_of(servers) + 1 == count) return concat(names.front(), " to ", names.back());
-  return count > 6 ? concat(count, " servers") : list_in_words(names);
+  for (const ServerId id : servers_in(servers)) items.push_back(server_name(names, last = id));
+  if (count >= 5 && last - first_of(servers) + 1 == count) return concat(items.front(), " to ", items.back());
+  return count > 6 ? concat(count, " servers") : list_in_words(items);
 }
 
-std::string spoken_messages(std::span<const MessageView> messages) {
+std::string spoken_messages(std::span<const MessageView> messages, const std::vector<std::string>& names) {
   const auto is_heartbeat = [](const MessageView& message) {
     return message.family == MessageFamily::heartbeat;
   };
@@ -60,7 +60,7 @@ std::string spoken_messages(std::span<const MessageView> messages) {
   for (size_t i = 0; i < groups.size(); ++i) {
     const char* separator = i == 0 ? "" : i + 1 == groups.size() ? ", and " : ", ";
     std::vector<std::string> receivers = std::move(groups[i].clients);
-    if (groups[i].servers != 0) receivers.insert(receivers.begin(), spoken_servers(groups[i].servers));
+    if (groups[i].servers != 0) receivers.insert(receivers.begin(), spoken_servers(groups[i].servers, names));
     text += concat(separator, groups[i].first->name, " to ", spoken_list(receivers));
   }
   return text;

@@ -17,9 +17,9 @@ std::string spoken_list(const std::vector<std::string>& items);
 /// Returns spoken_list() as a text value whose number is the length of the list.
 FieldValue list_value(const std::vector<std::string>& items);
 /// Returns "A, B and D". Five or more in a row are "C to G", and any other set of over six is "9 servers".
-std::string spoken_servers(ServerSet servers);
+std::string spoken_servers(ServerSet servers, const std::vector<std::string>& names);
 /// Returns "Prepare to B and C", or "Accepted to A and Decide to B and C". Leaves out heartbeats, unless
 /// there is nothing else. Returns "" for no messages.
-std::string spoken_messages(std::span<const MessageView> messages);
+std::string spoken_messages(std::span<const MessageView> messages, const std::vector<std::string>& names);
 
 }  // namespace paxoscope

@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "view/fields.h"
+#include "view/named_text.h"
 #include "view/roles.h"
 
 namespace paxoscope {
@@ -37,7 +38,7 @@ void show_down(ServerView& view) {
 void show_log_variable(ServerView& view, std::string variable, bool durable) {
   std::string entries;
   for (const LogCell& cell : view.cells)
-    if (cell.epoch) append_item(entries, " ", epoch_label(cell.epoch));
+    if (cell.epoch) append_item(entries, " ", ballot_name(view.names, cell.epoch));
   if (entries.empty()) entries = view.log_length == 0 ? "empty" : concat("length ", view.log_length);
   view.details.push_back({.name = kLogField,
                           .value = text_value(std::move(entries)),

@@ -208,7 +208,7 @@ void VrReplica::describe(const LogWindow& window, ServerView& view) const {
       view.role = server_.leads() ? Role::leader : Role::follower;
       name_role(view, server_.leads() ? RoleId::primary : RoleId::backup);
       if (server_.leads()) view.leads = epoch_of(values.view, values.members);
-      view.activity = server_.leads() ? concat("Primary of view ", values.view) : "Backup of " + server_label(primary);
+      view.activity = server_.leads() ? concat("Primary of view ", values.view) : "Backup of " + server_name(view.names, primary);
       break;
     case Status::changing:
       view.role = primary == config.id ? Role::candidate : Role::follower;
@@ -232,7 +232,7 @@ void VrReplica::describe(const LogWindow& window, ServerView& view) const {
   add_field(view, {"proposals", "Pending proposals"}, count_value(static_cast<int64_t>(server_.waiting().size())));
   if (server_.leads())
     for (ServerId id : servers_in(config.members)) {
-      Field& element = add_field(view, {field_id::kMatchIndex, "PrepareOk from " + server_label(id), "prepared"}, index_value(server_.acknowledged(id)));
+      Field& element = add_field(view, {field_id::kMatchIndex, "PrepareOk from " + server_name(view.names, id), "prepared"}, index_value(server_.acknowledged(id)));
       element.peer = id;
       element.leader_only = true;
     }

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "base/words.h"
 #include "world/action.h"
+#include "world/describe_names.h"
 #include "world/disk.h"
 #include "world/lie_text.h"
 
@@ -45,17 +46,22 @@ std::string members_text(ServerSet set) {
 
 std::string groups_text(const std::vector<ServerSet>& groups) { return groups_text(groups, {}); }
 
-std::string groups_text(const std::vector<ServerSet>& groups, const std::vector<ServerSet>& twins) {
+template <class Name>
+static std::string named_groups(const std::vector<ServerSet>& groups, const std::vector<ServerSet>& twins, const Name& name) {
   std::string text;
   for (size_t g = 0; g < groups.size(); ++g) {
     const InstanceSet group{groups[g], g < twins.size() ? twins[g] : 0};
     std::string names;
     for (const ServerId server : servers_in(group.originals | group.twins))
       for (const ServerId address : {server, twin_address(server)})
-        if (group.has(address)) append_item(names, ",", letter(address));
+        if (group.has(address)) append_item(names, ",", name(address));
     append_item(text, "|", names);
   }
   return text;
+}
+
+std::string groups_text(const std::vector<ServerSet>& groups, const std::vector<ServerSet>& twins) {
+  return named_groups(groups, twins, letter);
 }
 
 std::string decimal(int64_t value, int64_t unit, int places) {
@@ -86,18 +92,17 @@ using namespace action_text;
 
 namespace {
 
-/// Actions write a twin with an apostrophe, but the screen shows it with a prime.
-std::string with_primes(std::string names) {
-  for (size_t at = names.find('\''); at != std::string::npos; at = names.find('\'', at)) names.replace(at, 1, "′");
-  return names;
-}
-std::string shown(ServerId address) { return with_primes(letter(address)); }
+/// Returns what a description calls a participant.
+struct ShownName {
+  const std::vector<std::string>& names;
+  std::string operator()(ServerId address) const { return server_name(names, address); }
+};
 
-std::string whoever(const Action& action) { return action.a == 0 ? "every server takes" : shown(action.a) + " takes"; }
+std::string whoever(const Action& action, const ShownName& shown) { return action.a == 0 ? "every server takes" : shown(action.a) + " takes"; }
 std::string up_to(int64_t index) { return index == 0 ? "" : concat(" up to index ", index); }
 
 /// "A–B", "A→B", "A–B and C–D", "5 links" or "every link"
-std::string shown_link(const Action& action) {
+std::string shown_link(const Action& action, const ShownName& shown) {
   if (action.a == 0) return "every link";
   if (action.more.size() > 1) return concat(action.more.size() + 1, " links");
   std::string text = shown(action.a) + (action.directed ? "→" : "–") + shown(action.b);
@@ -120,23 +125,26 @@ std::string mix_shares(const OperationMix& mix) {
 }
 
 /// Returns "every Commit from A to C" or "every message from A".
-std::string covered_messages(const Action& action) {
+std::string covered_messages(const Action& action, const ShownName& shown) {
   const std::string receiver = action.b == 0 ? "" : " to " + (action.b == kClientAddressBase ? "a client" : shown(action.b));
   return concat("every ", action.text.empty() ? "message" : action.text, " from ", shown(action.a), receiver);
 }
 
 }  // namespace
 
-std::string describe_action(const Action& action) {
+std::string describe_action(const Action& action) { return describe_action(action, {}); }
+
+std::string describe_action(const Action& action, const std::vector<std::string>& names) {
+  const ShownName shown{names};
   const std::string message = action.message_id != 0 || action.text.empty()
                                   ? concat("message ", action.message_id)
                                   : concat(action.text, " ", shown(action.a), "→", shown(action.b));
   switch (action.kind) {
-    case ActionKind::cut: return "cut " + shown_link(action);
-    case ActionKind::heal: return "heal " + shown_link(action);
+    case ActionKind::cut: return "cut " + shown_link(action, shown);
+    case ActionKind::heal: return "heal " + shown_link(action, shown);
     case ActionKind::heal_all: return "heal every link";
     case ActionKind::isolate: return shown(action.a) + " is isolated";
-    case ActionKind::partition: return "partition " + with_primes(groups_text(action.groups, action.twin_groups));
+    case ActionKind::partition: return "partition " + named_groups(action.groups, action.twin_groups, shown);
     case ActionKind::only: return concat("cut every link except ", shown(action.a), "'s");
     case ActionKind::crash: return shown(action.a) + " crashes";
     case ActionKind::restart: return shown(action.a) + " restarts";
@@ -155,23 +163,23 @@ std::string describe_action(const Action& action) {
     case ActionKind::delay:
       if (action.slows_kind()) return concat("every ", action.text, " is delayed by ", duration_text(action.amount));
       return concat(message, " is delayed by ", duration_text(action.amount));
-    case ActionKind::set_latency: return concat("latency of ", shown_link(action), ": ",
+    case ActionKind::set_latency: return concat("latency of ", shown_link(action, shown), ": ",
                                                  duration_text(action.amount));
-    case ActionKind::set_loss: return concat("loss on ", shown_link(action), ": ", decimal(action.amount, 10, 1),
+    case ActionKind::set_loss: return concat("loss on ", shown_link(action, shown), ": ", decimal(action.amount, 10, 1),
                                               "%");
     case ActionKind::set_duplication:
-      return concat("duplication on ", shown_link(action), ": ", decimal(action.amount, 10, 1), "%");
+      return concat("duplication on ", shown_link(action, shown), ": ", decimal(action.amount, 10, 1), "%");
     case ActionKind::set_clock: return concat(shown(action.a), "'s clock: ",
                                                with_sign(duration_text(action.amount)));
     case ActionKind::set_rate:
       return concat(shown(action.a), "'s clock rate: ", with_sign(std::to_string(action.amount)), "ppm");
     case ActionKind::reconfigure:
-      return concat("reconfigure to ", groups_text(action.groups),
+      return concat("reconfigure to ", named_groups(action.groups, {}, shown),
                      action.b == 0 ? "" : ", led by " + shown(action.b),
                      action.amount == 0 ? ""
                                         : concat(", with read quorum ", action.quorums().read, " and write quorum ", action.quorums().write));
     case ActionKind::set_priority: return concat(shown(action.a), "'s priority becomes ", action.amount);
-    case ActionKind::snapshot: return concat(whoever(action), " a snapshot", up_to(action.amount));
+    case ActionKind::snapshot: return concat(whoever(action, shown), " a snapshot", up_to(action.amount));
     case ActionKind::trim:
       return (action.a == 0 ? "every server trims its log" : shown(action.a) + " trims its log") + up_to(action.amount);
     case ActionKind::set_disk:
@@ -190,9 +198,9 @@ std::string describe_action(const Action& action) {
     case ActionKind::play_as: return concat(action.amount != 0 ? "you play as " : "you stop playing as ", shown(action.a));
     case ActionKind::send_held:
       return action.message_id == 0 && action.text.empty() ? "every waiting message is sent" : message + " is sent";
-    case ActionKind::withhold: return (action.standing ? covered_messages(action) : message) + " is withheld";
+    case ActionKind::withhold: return (action.standing ? covered_messages(action, shown) : message) + " is withheld";
     case ActionKind::lie:
-      return concat(action.standing ? covered_messages(action) : message, " is altered: it ", describe_lie(action.lie));
+      return concat(action.standing ? covered_messages(action, shown) : message, " is altered: it ", describe_lie(action.lie, names));
     case ActionKind::stop_lying: return shown(action.a) + " stops lying";
   }
   return {};

@@ -12,6 +12,7 @@
 #include "world/describe_byzantine.h"
 #include "world/describe_clients.h"
 #include "world/describe_lives.h"
+#include "world/describe_names.h"
 #include "world/optimizations.h"
 #include "world/placement.h"
 
@@ -27,6 +28,7 @@ void move_timers(TimeUs passed_us, std::vector<TimerView>& timers) {
 /// Marks what a crash now would lose: the disk's own view of itself is the truth, whatever it has reported.
 void compare_with_disk(const Durable<Command>& disk, const LogWindow& window, ServerView& view) {
   ServerView there;
+  there.names = view.names;
   disk.describe(window, there);
   for (LogCell& cell : view.cells) {
     const LogCell* kept = cell_at(there, cell.index);
@@ -42,8 +44,9 @@ void compare_with_disk(const Durable<Command>& disk, const LogWindow& window, Se
         field.on_disk = std::move(other.value);
 }
 
-ServerView describe_host(const World& world, const World::Host& host, const LogWindow& window) {
+ServerView describe_host(const World& world, const World::Host& host, const LogWindow& window, const std::vector<std::string>& names) {
   ServerView view;
+  view.names = names;
   view.id = host.id;
   view.status = host.status;
   view.state_lost = host.state_lost;
@@ -109,8 +112,14 @@ void describe_links(const World& world, const std::vector<const World::Flight*>&
 }  // namespace
 
 MessageView describe(const Protocol<Command>& protocol, const FlightInfo& flight, const Envelope& message) {
+  return describe_with_names(protocol, flight, message, {});
+}
+
+MessageView describe_with_names(const Protocol<Command>& protocol, const FlightInfo& flight, const Envelope& message,
+                                const std::vector<std::string>& names) {
   const MessageLabel label = protocol.label(message);
   MessageView view;
+  view.names = names;
   view.id = flight.id;
   view.from = flight.from;
   view.to = flight.to;
@@ -124,7 +133,7 @@ MessageView describe(const Protocol<Command>& protocol, const FlightInfo& flight
   view.acknowledged = label.acknowledged;
   view.slot = label.slot;
   view.lie = flight.lie;
-  view.brief = brief_text(label.brief, label.epoch);
+  view.brief = brief_text(label.brief, label.epoch, names);
   protocol.describe(message, view);
   return view;
 }
@@ -148,12 +157,18 @@ std::vector<ConfigurationView> describe_configurations(const World& world) {
 }
 
 Observation describe(const World& world, const LogWindow& window) {
+  Observation seen = describe_with_names(world, window, {});
+  seen.names = world.config().names;
+  return seen;
+}
+
+Observation describe_with_names(const World& world, const LogWindow& window, const std::vector<std::string>& names) {
   const ProtocolInfo& protocol = world.protocol().info();
   Observation seen;
   seen.protocol = protocol.id;
   seen.words = protocol.words;
   seen.kind = &world.kind();
-  seen.names = world.config().names;
+  seen.names = names;
   seen.has_log = protocol.traits.has_log;
   seen.decides_one_value = protocol.traits.decides_one_value;
   seen.has_shadow_log = protocol.traits.has_shadow_log;
@@ -162,7 +177,7 @@ Observation describe(const World& world, const LogWindow& window) {
   seen.time_us = world.now_us();
   seen.window_first = window.first;
   for (const World::Host* host : hosts_by_address(world)) {
-    seen.servers.push_back(describe_host(world, *host, window));
+    seen.servers.push_back(describe_host(world, *host, window, names));
     if (host->server && seen.has_log) seen.stores.push_back(describe_store(host->id, *host->store, host->applied));
   }
   seen.configurations = describe_configurations(world);
@@ -172,11 +187,11 @@ Observation describe(const World& world, const LogWindow& window) {
   const auto flights = world.flights();
   describe_links(world, flights, seen.links);
   for (const auto* flight : flights) {
-    MessageView& view = seen.messages.emplace_back(describe(world.protocol(), flight->info, flight->message));
+    MessageView& view = seen.messages.emplace_back(describe_with_names(world.protocol(), flight->info, flight->message, names));
     view.deliver_us = std::max(flight->info.due_us(), world.now_us());
   }
   mark_stale_messages(seen);
-  seen.futures = describe_futures(world.futures(), protocol, world.now_us());
+  seen.futures = describe_named_futures(world.futures(), protocol, world.now_us(), names);
   seen.lives = describe_lives(world, seen);
   seen.operations = describe_operations(world.history());
   for (const auto& client : world.clients()) {

@@ -5,20 +5,22 @@
 #include "base/quantity.h"
 #include "base/text.h"
 #include "kinds/kinds.h"
+#include "view/named_text.h"
+#include "world/describe_names.h"
 
 namespace paxoscope {
 
 namespace {
 
 /// `{0}` stands for the ballot.
-std::string with_ballot(std::string_view text, const Epoch& ballot) {
+std::string with_ballot(std::string_view text, const std::string& ballot) {
   std::string out(text);
-  if (const size_t at = out.find("{0}"); at != std::string::npos) out.replace(at, 3, epoch_label(ballot));
+  if (const size_t at = out.find("{0}"); at != std::string::npos) out.replace(at, 3, ballot);
   return out;
 }
 
 /// What the state, the ballot and the index do not say already.
-std::string reason_of(const FutureRecord& record, const ProtocolInfo& protocol) {
+std::string reason_of(const FutureRecord& record, const ProtocolInfo& protocol, const std::vector<std::string>& names) {
   const ProtocolTraits& traits = protocol.traits;
   std::string before =
       record.again == 0 ? "" : concat("after ", quantity(record.again, "retry", "retries"));
@@ -26,7 +28,7 @@ std::string reason_of(const FutureRecord& record, const ProtocolInfo& protocol) 
   if (!before.empty()) before.insert(0, ", ");
   switch (record.state) {
     case FutureState::unknown: return (*record.reason != '\0' ? record.reason : "its server crashed") + before;
-    case FutureState::cancelled: return with_ballot(record.reason, record.ballot);
+    case FutureState::cancelled: return with_ballot(record.reason, ballot_name(names, record.ballot));
     default: break;
   }
   if (record.index != 0) return "not decided yet" + before;
@@ -49,6 +51,11 @@ OperationEnd end_of(HistoryEventKind kind) {
 }  // namespace
 
 std::vector<FutureView> describe_futures(const FutureTable& futures, const ProtocolInfo& protocol, TimeUs now_us) {
+  return describe_named_futures(futures, protocol, now_us, {});
+}
+
+std::vector<FutureView> describe_named_futures(const FutureTable& futures, const ProtocolInfo& protocol, TimeUs now_us,
+                                               const std::vector<std::string>& names) {
   std::vector<FutureView> views;
   const uint64_t shown = std::min<uint64_t>(kShownFutures, futures.made() - futures.first() + 1);
   for (uint64_t number = futures.made() - shown + 1; number <= futures.made(); ++number) {
@@ -61,7 +68,7 @@ std::vector<FutureView> describe_futures(const FutureTable& futures, const Proto
     const bool in_log = record.state == FutureState::pending && record.index != 0;
     view.state = in_log ? FutureState::accepted : record.state;
     view.index = record.index;
-    view.reason = protocol.words.say(reason_of(record, protocol));
+    view.reason = protocol.words.say(reason_of(record, protocol, names));
     view.age_us = (record.settled_us < 0 ? now_us : record.settled_us) - record.made_us;
     view.accepted_after_us = record.accepted_us < 0 ? -1 : record.accepted_us - record.made_us;
     view.attempt_id = record.command.identity();

@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "view/describe_text.h"
 #include "view/lookup.h"
+#include "view/named_text.h"
 #include "world/world.h"
 
 namespace paxoscope {
@@ -21,10 +22,11 @@ bool uses_only_majorities(const World& world) {
 /// Writes the text about one attempt.
 class AttemptText {
  public:
-  AttemptText(const World& world, const AttemptRecord& attempt)
-      : attempt_(attempt),
-        name_(shadow_name(attempt.entry)),
-        proposer_(server_label(attempt.entry.proposer)),
+  AttemptText(const World& world, const std::vector<std::string>& names, const AttemptRecord& attempt)
+      : names_(names),
+        attempt_(attempt),
+        name_(shadow_entry_name(names, attempt.entry)),
+        proposer_(server_name(names_, attempt.entry.proposer)),
         quorum_(uses_only_majorities(world) ? "majority" : "quorum") {}
 
   LifeAttempt stages() const {
@@ -76,7 +78,7 @@ class AttemptText {
 
   std::string detail(const StageRecord& stage, bool first) const {
     const Epoch& sent_in = attempt_.entry.ballot;
-    const std::string cause = epoch_label(stage.ballot);
+    const std::string cause = ballot_name(names_, stage.ballot);
     const std::string_view rule = stage.rule;
     switch (stage.kind) {
       case LifeStageKind::pending:
@@ -84,14 +86,15 @@ class AttemptText {
         if (!sent_in) return "waiting for a leader";
         return sent_in.owner == attempt_.entry.proposer
                    ? "proposed at the leader"
-                   : concat("forwarded to ", server_label(sent_in.owner));
+                   : concat("forwarded to ", server_name(names_, sent_in.owner));
       case LifeStageKind::accepted:
-        if (count_of(stage.holders) >= stage.quorum) return concat("on ", listed_servers(stage.holders));
-        return concat("on ", listed_servers(stage.holders), " only: a ", quorum_, " is ", stage.quorum);
+        if (count_of(stage.holders) >= stage.quorum)
+          return concat("on ", listed_names(names_, stage.holders));
+        return concat("on ", listed_names(names_, stage.holders), " only: a ", quorum_, " is ", stage.quorum);
       case LifeStageKind::overwritten:
         if (!stage.ballot) return "by the sealed log";
         if (stage.ballot.owner == attempt_.entry.proposer) return concat("by the log adopted for ", cause);
-        return concat("by ", server_label(stage.ballot.owner), "'s AcceptSync, ballot ", cause);
+        return concat("by ", server_name(names_, stage.ballot.owner), "'s AcceptSync, ballot ", cause);
       case LifeStageKind::resolved:
         return concat("decided at index ", stage.index);
       case LifeStageKind::cancelled:
@@ -126,7 +129,7 @@ class AttemptText {
   }
 
   void explain_cancelled(const StageRecord& stage, FutureLife& life) const {
-    const std::string cause = epoch_label(stage.ballot);
+    const std::string cause = ballot_name(names_, stage.ballot);
     life.rule = stage.rule;
     life.certain = true;
     std::string reason;
@@ -162,7 +165,7 @@ class AttemptText {
 
   void explain_waiting(const StageRecord& stage, const ServerView& proposer, FutureLife& life) const {
     const Epoch& sent_in = attempt_.entry.ballot;
-    const std::string promised = epoch_label(proposer.epoch);
+    const std::string promised = ballot_name(names_, proposer.epoch);
     life.rule = "F3";
     if (stage.kind == LifeStageKind::accepted) {
       life.why = concat(name_, " is at index ", stage.index, " in ", proposer_, "'s log, but ", proposer_,
@@ -175,7 +178,8 @@ class AttemptText {
           " yet. The entry gets its ballot when it is sent to a leader, and only that leader may append it.");
     } else if (proposer.epoch <= sent_in) {
       life.why = concat(
-          "Server ", proposer_, " has sent ", name_, " to the leader of ballot ", epoch_label(sent_in),
+          "Server ", proposer_, " has sent ", name_, " to the leader of ballot ",
+          ballot_name(names_, sent_in),
           " and has not yet seen it in its own log. It may be lost, or it may be in the leader's log, so a "
           "timeout proves nothing.");
     } else if (!proposer.shadow_log.synchronized) {
@@ -192,6 +196,7 @@ class AttemptText {
     }
   }
 
+  const std::vector<std::string>& names_;
   const AttemptRecord& attempt_;
   std::string name_;
   std::string proposer_;
@@ -219,8 +224,8 @@ std::vector<FutureLife> describe_lives(const World& world, const Observation& se
     life.server = record->server;
     life.attempt_id = record->command.identity();
     for (const AttemptRecord& attempt : record->attempts)
-      life.attempts.push_back(AttemptText(world, attempt).stages());
-    AttemptText(world, record->attempts.back()).explain(*server_of(seen, record->server), life);
+      life.attempts.push_back(AttemptText(world, seen.names, attempt).stages());
+    AttemptText(world, seen.names, record->attempts.back()).explain(*server_of(seen, record->server), life);
     if (life.certain && disabled != nullptr)
       life.earlier = concat("With ", disabled, " disabled, this argument may not hold.");
   }

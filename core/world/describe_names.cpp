@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "base/ascii.h"
+#include "view/describe_text.h"
 #include "view/server_names.h"
 #include "world/initial_logs.h"
-#include "world/world.h"
 
 namespace paxoscope {
 
@@ -28,37 +28,10 @@ std::string display_name(const WorldConfig& config, ServerId id) {
   return config.names.empty() ? typed_name(config.initial_logs, id) : server_name(config.names, id);
 }
 
-ServerSet letters_in(std::string_view text) {
-  ServerSet letters = 0;
-  for (size_t i = 0; i < text.size(); ++i)
-    if (text[i] >= 'A' && text[i] <= 'Z' && (i == 0 || !is_ascii_alphanumeric(text[i - 1])) &&
-        (i + 1 == text.size() || !is_ascii_alphanumeric(text[i + 1])))
-      letters |= server_bit(static_cast<ServerId>(text[i] - 'A' + 1));
-  return letters;
-}
-
-ServerSet letters_used_as_values(const World& world) {
-  ServerSet letters = 0;
-  for (const InitialLog& log : world.config().initial_logs) letters |= letters_in(log.value);
-  const History& history = world.history();
-  for (uint64_t at = 1; at <= history.length(); ++at) letters |= letters_in(history.at(at).command.label());
-  return letters;
-}
-
-std::string with_server_names(std::string_view text, const World& world) {
-  const std::vector<std::string>& names = world.config().names;
-  return with_server_names(text, names, names.empty() ? 0 : letters_used_as_values(world));
-}
-
-std::string describe_action(const Action& action, const std::vector<std::string>& names) {
-  if (names.empty()) return describe_action(action);
-  if (action.kind != ActionKind::propose)
-    return with_server_names(describe_action(action), names, letters_in(action.lie.request.view()));
-  // The command is put in afterwards, in place of a character that no command can contain.
-  Action blank = action;
-  blank.text = "\n";
-  std::string text = with_server_names(describe_action(blank), names);
-  return text.replace(text.find('\n'), 1, action.text);
+std::string action_sentence(const Action& action, const std::vector<std::string>& names) {
+  const std::string text = describe_action(action, names);
+  const bool begins_with_server = describe_action(action).starts_with(server_label(action.a));
+  return (begins_with_server && !is_client(action.a) ? text : capital(text)) + ".";
 }
 
 std::string with_server_letters(std::string_view text, const std::vector<std::string>& names,

@@ -6,12 +6,11 @@
 #include <string_view>
 #include <vector>
 
+#include "view/observation.h"
 #include "world/action.h"
-#include "world/world_config.h"
+#include "world/world.h"
 
 namespace paxoscope {
-
-class World;  // world/world.h
 
 /// Returns the names that were typed in the initial logs, continued as a series for the servers without a
 /// log. It returns none if any of them is a bare number or is not valid as a name, such as "Alice".
@@ -20,14 +19,17 @@ std::vector<std::string> names_in_logs(const WorldConfig& config);
 /// letter.
 std::string display_name(const WorldConfig& config, ServerId id);
 
-/// Returns the servers whose letters are words of a user's `text`, as B is in "x=B".
-ServerSet letters_in(std::string_view text);
-/// Returns the servers whose letters the run has used as keys or values.
-ServerSet letters_used_as_values(const World& world);
-/// Renames the servers in generated `text`, but none of the run's keys and values.
-std::string with_server_names(std::string_view text, const World& world);
+/// These return what describe() and describe_futures() do, with `names` for A, B, C… in all text.
+Observation describe_with_names(const World& world, const LogWindow& window,
+                                const std::vector<std::string>& names);
+MessageView describe_with_names(const Protocol<Command>& protocol, const FlightInfo& flight,
+                                const Envelope& message, const std::vector<std::string>& names);
+std::vector<FutureView> describe_named_futures(const FutureTable& futures, const ProtocolInfo& protocol,
+                                               TimeUs now_us, const std::vector<std::string>& names);
 /// Returns "S3 crashes".
 std::string describe_action(const Action& action, const std::vector<std::string>& names);
+/// Returns the same as a sentence. A name keeps its case: "Cut n1–n2." and "n3 crashes."
+std::string action_sentence(const Action& action, const std::vector<std::string>& names);
 
 /// Replaces the names in an action, a condition or a claim with letters, from the left, and only until
 /// `is_valid` accepts the text. So the value in "propose S1 S2" stays S2.

@@ -6,7 +6,6 @@
 
 #include "base/text.h"
 #include "view/observation.h"
-#include "view/server_names.h"
 #include "world/placement.h"
 
 namespace paxoscope {
@@ -99,6 +98,14 @@ std::string label_with_name(std::span<const InitialLog> logs, ServerId id) {
   return name.empty() ? server_label(id) : concat(server_label(id), " (", name, ")");
 }
 
+/// Returns the server's name, and beside it the one that was typed in its log if that differs: "A (Alice)".
+static std::string name_in_errors(const WorldConfig& config, ServerId id) {
+  if (config.names.empty()) return label_with_name(config.initial_logs, id);
+  const std::string name = server_name(config.names, id),
+                    typed = initial_log_of(config.initial_logs, id).name;
+  return typed.empty() || typed == name ? name : concat(name, " (", typed, ")");
+}
+
 Result<void> check_initial_log(const InitialLog& log) {
   const std::string name = typed_name({&log, 1}, log.server);
   const uint32_t highest = highest_accepted(log);
@@ -126,11 +133,11 @@ Result<void> check_initial_state(const WorldConfig& config, const ProtocolInfo& 
     const auto hole = std::find(log.terms.begin(), log.terms.end(), 0U);
     if (hole != log.terms.end() && supports.initial_logs && !protocol.traits.has_gaps)
       return fail(concat("a log in ", protocol.name, " cannot have a hole, but ",
-                         with_server_names(label_with_name(config.initial_logs, log.server), config.names),
-                         "'s has one at index ", hole - log.terms.begin() + 1));
+                         name_in_errors(config, log.server), "'s has one at index ",
+                         hole - log.terms.begin() + 1));
     if (log.voted_for > 0U && !contains(first_members(config), *log.voted_for))
-      return fail(concat(with_server_names(label_with_name(config.initial_logs, log.server), config.names),
-                         " voted for ", server_label(*log.voted_for), ", which is not a member"));
+      return fail(concat(name_in_errors(config, log.server), " voted for ",
+                         server_name(config.names, *log.voted_for), ", which is not a member"));
   }
   if (supports.initial_logs || supports.initial_acceptors) return {};
   return fail(concat(protocol.name,
@@ -140,8 +147,7 @@ Result<void> check_initial_state(const WorldConfig& config, const ProtocolInfo& 
 
 std::string ignored_initial_state(const WorldConfig& config, const ProtocolInfo& protocol) {
   for (const InitialLog& log : config.initial_logs) {
-    const std::string name =
-        with_server_names(label_with_name(config.initial_logs, log.server), config.names);
+    const std::string name = name_in_errors(config, log.server);
     if (log.voted_for && !protocol.supports.initial_votes)
       return concat(protocol.name, " has no votedFor, so ", name, "'s vote is ignored");
     if (log.voted_for > 0U && initial_term(config, log.server) == 0)

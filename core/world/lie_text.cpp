@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "base/text.h"
+#include "view/observation.h"
 #include "world/action.h"
 #include "world/action_text.h"
 
@@ -75,11 +76,11 @@ std::string format_lie(const Lie& lie) {
   return text;
 }
 
-std::string describe_lie(const Lie& lie) {
+std::string describe_lie(const Lie& lie, const std::vector<std::string>& names) {
   const LieWords& words = words_of(lie.kind);
   const std::string_view request = lie.request.view();
   if (lie.kind == LieKind::forge)
-    return concat(words.predicate, " ", action_text::letter(lie.in_name_of),
+    return concat(words.predicate, " ", server_name(names, lie.in_name_of),
                   request.empty() ? "" : " and names ", request);
   if (!words.takes_request) return words.predicate;
   return concat(words.predicate, " ", request.empty() ? "another request" : request);

@@ -3,6 +3,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "base/result.h"
 #include "replica/lie.h"
@@ -16,6 +17,6 @@ Result<Lie> parse_lie(std::string_view text);
 /// Returns the text that parse_lie() reads back to an equal value.
 std::string format_lie(const Lie& lie);
 /// Returns what an altered message does, as a predicate: "names y=2", "claims to come from D".
-std::string describe_lie(const Lie& lie);
+std::string describe_lie(const Lie& lie, const std::vector<std::string>& names = {});
 
 }  // namespace paxoscope

@@ -7,7 +7,6 @@
 
 #include "base/assert.h"
 #include "view/describe_text.h"
-#include "view/server_names.h"
 #include "view/spoken.h"
 #include "world/step_facts.h"
 
@@ -242,9 +241,8 @@ class Narrator {
       std::optional<FieldValue> value = evaluate(take_until(forms, "|"));
       if (!value || !is_speakable(*value)) return std::nullopt;
       if (forms.empty()) {
-        sentence += is_server_value(*value)
-                        ? with_server_names(spoken_servers(set_of(value->servers)), facts_.names())
-                        : value->text;
+        sentence +=
+            is_server_value(*value) ? spoken_servers(set_of(value->servers), facts_.names()) : value->text;
         quoted.push_back(std::move(*value));
       } else {
         const std::string_view singular = take_until(forms, "|");

@@ -82,8 +82,8 @@ std::vector<std::string> fetch_phrases(const ServerView& before, const ServerVie
     if (!piece.done || piece.donor == 0 || piece.to <= piece.from ||
         std::any_of(before.catch_up.begin(), before.catch_up.end(), was_done))
       continue;
-    phrases.push_back(
-        concat("fetches ", entries_phrase(piece.from, piece.to - 1), " from ", server_label(piece.donor)));
+    phrases.push_back(concat("fetches ", entries_phrase(piece.from, piece.to - 1), " from ",
+                             server_name(after.names, piece.donor)));
   }
   return phrases;
 }
@@ -109,12 +109,12 @@ void add_change(ChangeGroup& group, const Field& field, const ServerView& before
         {.name = field.name, .value = field.value, .old = field.old, .peer = field.peer, .id = field.id});
 }
 
-NoteView note_of_group(const ChangeGroup& group, ServerId server, const EventTrace& event) {
+NoteView note_of_group(const ChangeGroup& group, const ServerView& server, const EventTrace& event) {
   NoteView note;
   note.rule = group.rule;
-  note.server = server;
+  note.server = server.id;
   note.values = group.values;
-  note.sentence = server_label(server);
+  note.sentence = server_name(server.names, server.id);
   for (size_t i = 0; i < group.phrases.size(); ++i) {
     note.sentence += i == 0 ? " " : i + 1 == group.phrases.size() ? " and " : ", ";
     note.sentence += group.phrases[i];
@@ -137,10 +137,11 @@ NoteView note_of_group(const ChangeGroup& group, ServerId server, const EventTra
 
 }  // namespace
 
-ServerView inspect_server(const World::Host& host) {
+ServerView inspect_server(const World::Host& host, const std::vector<std::string>& names) {
   PAXO_ASSERT(host.server);
   ServerView view;
   view.id = host.id;
+  view.names = names;
   const LogIndex length = host.facts.length;
   host.server->describe({length > kInspectedEntries ? length - kInspectedEntries + 1 : 1, kInspectedEntries},
                         view);
@@ -210,16 +211,17 @@ std::vector<NoteView> explain_changes(const ServerView& before, const ServerView
   }
   std::vector<NoteView> notes;
   notes.reserve(groups.size());
-  for (const ChangeGroup& group : groups) notes.push_back(note_of_group(group, server, event));
+  for (const ChangeGroup& group : groups) notes.push_back(note_of_group(group, after, event));
   return notes;
 }
 
-std::vector<NoteView> explain_changes(const World& before, const World& after, const EventTrace& event) {
+std::vector<NoteView> explain_changes(const World& before, const World& after, const EventTrace& event,
+                                      const std::vector<std::string>& names) {
   const World::Host* was = before.host(after.touched());
   const World::Host* is = after.host(after.touched());
   // A crash or a restart is an action, and the inspector lists what it discards.
   if (was == nullptr || is == nullptr || !was->server || !is->server) return {};
-  return explain_changes(inspect_server(*was), inspect_server(*is), event);
+  return explain_changes(inspect_server(*was, names), inspect_server(*is, names), event);
 }
 
 }  // namespace paxoscope

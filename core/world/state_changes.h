@@ -14,7 +14,7 @@
 namespace paxoscope {
 
 /// Returns a running server's own view of its state, with the end of its log.
-ServerView inspect_server(const World::Host& host);
+ServerView inspect_server(const World::Host& host, const std::vector<std::string>& names = {});
 
 /// Returns the values that differ between two results of inspect_server(). Field::old is empty for a value
 /// that has just appeared, and the value of one that has disappeared is empty. Countdowns are left out.
@@ -33,6 +33,7 @@ struct EventTrace {
 std::vector<NoteView> explain_changes(const ServerView& before, const ServerView& after,
                                       const EventTrace& event);
 /// The same for the server at which the last event of `after` happened.
-std::vector<NoteView> explain_changes(const World& before, const World& after, const EventTrace& event);
+std::vector<NoteView> explain_changes(const World& before, const World& after, const EventTrace& event,
+                                      const std::vector<std::string>& names = {});
 
 }  // namespace paxoscope

@@ -8,8 +8,6 @@
 #include "base/assert.h"
 #include "base/text.h"
 #include "view/describe_text.h"
-#include "view/named_observation.h"
-#include "view/server_names.h"
 #include "view/spoken.h"
 
 namespace paxoscope {
@@ -66,8 +64,6 @@ StepFact entry_name(const StepRecord& step, const World::Host& host, LogIndex in
   if (cells.empty() || cells[0].content == CellContent::placeholder) return std::nullopt;
   if (cells[0].state == CellState::stop_sign)
     return text_value(concat("the ", step.after.protocol().info().words.stop_sign));
-  if (cells[0].content == CellContent::membership)
-    return text_value(with_server_names(cells[0].label, step.after.config().names));
   return text_value(cells[0].label.empty() ? kEmptyEntry : cells[0].label);
 }
 
@@ -245,7 +241,7 @@ constexpr FactDefinition kStepFacts[] = {
     {"sent", 0,
      [](const StepRecord& step, FactArguments) {
        if (step.sent.empty()) return StepFact();
-       return StepFact(text_value(with_server_names(spoken_messages(step.sent), step.after.config().names)));
+       return StepFact(text_value(spoken_messages(step.sent, step.names)));
      }},
     {"receivers", 0, receivers},
     // Whether a safety rule is disabled. What a server concludes may then be wrong, so a sentence must report
@@ -372,8 +368,8 @@ const FactDefinition* find_fact(std::string_view name, size_t arguments) {
 
 }  // namespace
 
-StepFacts::StepFacts(const StepRecord& step) : step_(step) {
-  PAXO_ASSERT(step.after.host(step.after.touched()) != nullptr);
+StepFacts::StepFacts(StepRecord step) : step_(std::move(step)) {
+  PAXO_ASSERT(step_.after.host(step_.after.touched()) != nullptr);
 }
 
 std::optional<FieldValue> StepFacts::value(std::string_view name,

@@ -17,13 +17,14 @@ struct StepRecord {
   const World& after;
   const MessageView* arrived = nullptr;  ///< The message that was delivered, if any.
   std::span<const MessageView> sent = {};
-  const Command* request = nullptr;  ///< The operation that a client sent, if any.
+  const Command* request = nullptr;     ///< The operation that a client sent, if any.
+  std::vector<std::string> names = {};  ///< What the sentences call A, B, C….
 };
 
 class StepFacts {
  public:
   /// The event must have touched a server. Everything that `step` refers to must outlive this object.
-  explicit StepFacts(const StepRecord& step);
+  explicit StepFacts(StepRecord step);
 
   /// Returns nothing if the fact does not exist in this step, such as the sender in a timeout.
   std::optional<FieldValue> value(std::string_view name, std::span<const FieldValue> arguments) const;
@@ -31,7 +32,7 @@ class StepFacts {
   static bool exists(std::string_view name, size_t arguments);
 
   bool all_rules_enabled() const { return step_.after.switches().bits() == 0; }
-  [[nodiscard]] const std::vector<std::string>& names() const { return step_.after.config().names; }
+  [[nodiscard]] const std::vector<std::string>& names() const { return step_.names; }
   /// Lines report ballots without a configuration. Returns `operand` with that of the server, and with server
   /// names.
   FieldValue in_own_configuration(const FieldValue& operand) const;

@@ -48,10 +48,11 @@ StandingLie standing_lie_of(const Action& action) {
 
 Result<void> check_is_byzantine(const World& world, ServerId address) {
   if (is_client(address))
-    return fail(concat("clients are always correct, so ", server_label(address), " cannot lie"));
+    return fail(
+        concat("clients are always correct, so ", server_name(world.config().names, address), " cannot lie"));
   if (world.host(address) == nullptr) return fail(why_absent(world, address));
   if (!world.is_correct(address)) return {};
-  const std::string name = server_label(address);
+  const std::string name = server_name(world.config().names, address);
   return fail(concat("server ", name, " is correct; mark it first with: byzantine ", name));
 }
 
@@ -81,7 +82,8 @@ Result<void> check_standing_lie(const World& world, const Action& action) {
     return fail(concat(protocol.name, " has no message named ", quote(action.text)));
   if (!world.traitors()->has_room_for(standing_lie_of(action)))
     return fail(concat("at most ", Traitors::kMaxStandingLies,
-                       " standing lies can apply at once; end some with: honest ", server_label(action.a)));
+                       " standing lies can apply at once; end some with: honest ",
+                       server_name(world.config().names, action.a)));
   return action.kind == ActionKind::lie ? check_lie_exists(world, action.a, action.lie) : Result<void>();
 }
 
@@ -149,12 +151,13 @@ Result<void> TraitorControl::check(const World& world, const Action& action) {
     case ActionKind::play_as:
       if (world.host(action.a) == nullptr) return fail(why_absent(world, action.a));
       if (action.kind == ActionKind::play_as && action.amount == 0 && !contains(world.played(), action.a))
-        return fail(concat("server ", server_label(action.a), " is not being played"));
+        return fail(concat("server ", server_name(world.config().names, action.a), " is not being played"));
       return {};
     case ActionKind::add_twin:
       if (Result<void> marked = check_is_byzantine(world, action.a); !marked) return marked;
       if (is_twin(action.a) || world.host(twin_address(action.a)) != nullptr)
-        return fail(concat("server ", server_label(identity_of(action.a)), " already has a twin"));
+        return fail(concat("server ", server_name(world.config().names, identity_of(action.a)),
+                           " already has a twin"));
       return {};
     case ActionKind::stop_lying:
       return check_is_byzantine(world, action.a);
@@ -173,8 +176,8 @@ Result<void> TraitorControl::check_on_message(const World& world, const Action& 
     const char* place = action.kind == ActionKind::send_held ? "in the tray" : "in the tray or in flight";
     if (action.message_id != 0) return fail(concat("message ", action.message_id, " is not ", place));
     if (Result<void> marked = check_is_byzantine(world, action.a); !marked) return marked;
-    return fail(concat("no ", action.text, " from ", server_label(action.a), " to ", server_label(action.b),
-                       " is ", place));
+    return fail(concat("no ", action.text, " from ", server_name(world.config().names, action.a), " to ",
+                       server_name(world.config().names, action.b), " is ", place));
   }
   const FlightInfo& info = target.info();
   if (Result<void> marked = check_is_byzantine(world, info.from); !marked) return marked;

@@ -64,7 +64,7 @@ Result<void> World::check_action(const Action& action) const {
       if (is_twin(hosts_.back().id)) return fail("a spare server cannot start after a twin; start it before the first twin");
       const ServerId next = hosts_.back().id + 1;
       if (next > kMaxServers) return fail(concat("a cluster can have at most ", kMaxServers, " servers"));
-      if (action.a != next) return fail(concat("the next server must be named ", server_label(next)));
+      if (action.a != next) return fail(concat("the next server must be named ", server_name(config_.names, next)));
       return {};
     }
     case ActionKind::partition:
@@ -85,7 +85,7 @@ Result<void> World::check_action(const Action& action) const {
         if (slot_of(id) < 0) return fail(concat("message ", id, " is not in flight"));
       if (action.slows_kind() || slot_of(action) >= 0) return {};
       if (action.message_id == 0)
-        return fail(concat("no ", action.text, " is in flight from ", server_label(action.a), " to ", server_label(action.b)));
+        return fail(concat("no ", action.text, " is in flight from ", server_name(config_.names, action.a), " to ", server_name(config_.names, action.b)));
       return fail(concat("message ", action.message_id, " is not in flight"));
     case ActionKind::reconfigure:
       if (!traits().reconfigures) return sorry("reconfiguration");
@@ -106,7 +106,7 @@ Result<void> World::check_action(const Action& action) const {
   if (signing_clients_ && SigningClients::handles(action)) return SigningClients::check(*this, action);
   const Host& host = hosts_[static_cast<size_t>(position_of(action.a))];
   const bool down = host.status == ServerStatus::down;
-  const std::string name = "server " + server_label(action.a);
+  const std::string name = "server " + server_name(config_.names, action.a);
   switch (action.kind) {
     case ActionKind::restart:
       if (!down) return fail(name + " is not down");

@@ -7,7 +7,7 @@
 #include "scenarios/answers/campaigns.h"
 #include "scenarios/answers/running_servers.h"
 #include "view/describe_text.h"
-#include "view/server_names.h"
+#include "view/named_text.h"
 #include "view/spoken.h"
 #include "world/describe_names.h"
 #include "world/initial_logs.h"
@@ -171,7 +171,7 @@ class SheetWriter {
                        : world_.traits().rotates_leaders ? "last normal view"
                                                          : "accepted ballot";
     const auto number = [&](const Epoch& epoch) {
-      return epoch.number == 0 ? "0" : with_server_names(epoch_label(epoch), world_.config().names);
+      return epoch.number == 0 ? "0" : ballot_name(world_.config().names, epoch);
     };
     if (voter.rank.epoch != candidate.rank.epoch)
       return concat("its ", what, " is ", number(voter.rank.epoch), ", and ", letter, "'s is ",

@@ -12,6 +12,7 @@
 #include "check/invariant_text.h"
 #include "protocols.h"
 #include "scenarios/debug/listings.h"
+#include "scenarios/file/server_marks.h"
 #include "scenarios/file/step_reader.h"
 #include "scenarios/run/played.h"
 #include "view/describe_text.h"
@@ -43,8 +44,9 @@ void find_guilty_line(const Run& run, Diagnosis& diagnosis) {
 
 /// Returns `title`, cut at a space if it is longer than a scenario allows.
 std::string within_title_limit(std::string title) {
-  if (title.size() <= kMaxTitleBytes) return title;
-  title.resize(std::min(title.rfind(' ', kMaxTitleBytes - 3), kMaxTitleBytes - 3));
+  if (unmarked_size(title) <= kMaxTitleBytes) return title;
+  while (unmarked_size(title) > kMaxTitleBytes - 3)
+    title.resize(std::min(title.rfind(' '), title.size() - 1));
   return title + "…";
 }
 
@@ -70,9 +72,10 @@ bool is_damage(const Violation& violation) {
 }
 
 /// Plays `run` on from its first violation, at most to `last_event`, and returns the first damage.
-std::optional<DatedViolation> play_to_damage(Run& run, uint64_t last_event) {
+std::optional<DatedViolation> play_to_damage(Run& run, uint64_t last_event,
+                                             const std::vector<std::string>& names) {
   for (;;) {
-    const std::vector<Violation> violations = run.violations();
+    const std::vector<Violation> violations = run.violations(names);
     const auto damage = std::find_if(violations.begin(), violations.end(), is_damage);
     if (damage != violations.end()) return DatedViolation{*damage, run.event()};
     if (run.event() >= last_event || !run.seek(run.event() + 1)) return std::nullopt;
@@ -115,7 +118,7 @@ void append_sentence(std::string& text, const std::string& sentence) {
 /// Returns the narration of the present event of `run`.
 ScenarioStep narrate_event(const Run& run, const Findings& findings) {
   const uint64_t event = run.event();
-  const EventView view = run.observe({1, 1}).event;
+  const EventView view = run.observe({1, 1}, marking_names()).event;
   const bool is_first = event == findings.first.event;
   const bool shows_damage = findings.damage && event == findings.damage->event;
   ScenarioStep step;
@@ -185,7 +188,7 @@ Diagnosis diagnose(Run& run) {
   }
   find_guilty_line(run, diagnosis);
   if (!run.violated()) return diagnosis;
-  if (const auto damage = play_to_damage(run, diagnosis.last_event + kMaxEventsToDamage)) {
+  if (const auto damage = play_to_damage(run, diagnosis.last_event + kMaxEventsToDamage, run.names())) {
     diagnosis.damage = violation_sentence(damage->violation);
     diagnosis.damage_event = damage->event;
   }
@@ -199,9 +202,9 @@ Scenario narrate_violation(Run& run, const std::string& origin) {
   run.seek(0);
   run.run_to_end();  // It pauses at the first violation.
   Findings findings;
-  findings.first = {run.violations().front(), run.event()};
+  findings.first = {run.violations(marking_names()).front(), run.event()};
   find_guilty_line(run, findings.cause);
-  findings.damage = play_to_damage(run, last_event);
+  findings.damage = play_to_damage(run, last_event, marking_names());
 
   run.seek(last_event);
   std::vector<ToldMoment> moments;
@@ -213,6 +216,7 @@ Scenario narrate_violation(Run& run, const std::string& origin) {
   Scenario scenario = scenario_as_played(run, moments);
   scenario.title = "Counterexample found";
   scenario.summary = origin;
+  scenario.marks_servers = true;
   scenario.topic = kCounterexampleTopic;
   scenario.duration_us = std::min(end_us, kMaxScenarioDurationUs);
   scenario.switches_off = run.scenario().switches_off;

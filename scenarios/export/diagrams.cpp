@@ -10,14 +10,14 @@
 #include "base/text.h"
 #include "scenarios/run/analysis/logical_clocks.h"
 #include "scenarios/run/journal_text.h"
-#include "view/server_names.h"
+#include "view/named_text.h"
 
 namespace paxoscope {
 
 namespace {
 
-std::string arrow_words(const ArrowRecord& arrow) {
-  return concat(arrow.name, arrow.epoch ? " " + epoch_label(arrow.epoch) : "", arrow.lie != LieKind::none ? " (altered)" : "");
+std::string arrow_words(const ArrowRecord& arrow, const std::vector<std::string>& names) {
+  return concat(arrow.name, arrow.epoch ? " " + ballot_name(names, arrow.epoch) : "", arrow.lie != LieKind::none ? " (altered)" : "");
 }
 
 /// Returns whether a diagram shows the message. One that stayed in a traitor's tray was never sent.
@@ -72,7 +72,7 @@ std::vector<Line> diagram_lines(const Run& run, TimeUs from_us, TimeUs to_us, si
     if (++messages > kMaxDiagramMessages) continue;
     const bool arrived = arrow.fate == MessageFate::delivered;
     lines.push_back({arrow.end_event, concat(mermaid_id(arrow.from), arrived ? "-)" : "-x", mermaid_id(arrow.to), ": ",
-                                             mermaid_text(with_server_names(arrow_words(arrow), run.world().config().names)))});
+                                             mermaid_text(arrow_words(arrow, run.names())))});
   }
   for (const MarkRecord& mark : run.timeline().marks) {
     const bool told = mark.kind == MarkKind::action || mark.kind == MarkKind::narration || mark.kind == MarkKind::violation;
@@ -128,7 +128,7 @@ std::string shiviz_log(const Run& run) {
     std::string words;
     for (const MessageEnd& end : clocks.messages(event)) {
       const ArrowRecord& arrow = run.timeline().arrows[end.arrow];
-      append_item(words, ", ", end.received ? "receives " : "sends ", arrow_words(arrow),
+      append_item(words, ", ", end.received ? "receives " : "sends ", arrow_words(arrow, {}),
                   end.received ? " from " : " to ", server_label(end.received ? arrow.from : arrow.to));
     }
     text += concat(server_label(clocks[event].name.server), " ", clock_text(clocks, event), "\n", plain_line(words), "\n");

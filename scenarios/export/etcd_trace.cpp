@@ -8,8 +8,8 @@
 #include "protocols.h"
 #include "raft/raft_replica.h"
 #include "scenarios/export/etcd_lines.h"
-#include "scenarios/run/lettered_run.h"
 #include "scenarios/run/run_state.h"
+#include "world/describe_names.h"
 #include "world/world.h"
 
 namespace paxoscope {
@@ -401,9 +401,9 @@ class ScriptReader {
     for (const ScenarioStep& step : scenario.steps)
       for (const Action& action : step.actions) actions_.push_back(&action);
   }
-  const Action* next(const std::string& described) {
+  const Action* next(const std::string& described, const std::vector<std::string>& names) {
     while (at_ < actions_.size())
-      if (const Action* action = actions_[at_++]; describe_action(*action) == described) return action;
+      if (const Action* action = actions_[at_++]; describe_action(*action, names) == described) return action;
     return nullptr;
   }
 
@@ -417,7 +417,6 @@ class ScriptReader {
 bool is_raft(std::string_view protocol) { return dynamic_cast<const RaftProtocol*>(find_protocol(protocol)) != nullptr; }
 
 Result<void> write_etcd_trace(const Run& run, std::ostream& out) {
-  if (const auto lettered = lettered_copy(run)) return write_etcd_trace(*lettered, out);
   const auto* protocol = dynamic_cast<const RaftProtocol*>(find_protocol(run.options().protocol));
   if (protocol == nullptr)
     return fail("the etcd trace format supports only Raft, but this run uses " + quote(run.options().protocol));
@@ -441,7 +440,7 @@ Result<void> write_etcd_trace(const Run& run, std::ostream& out) {
       world.advance_to(time_us);
       same = world.perform(idle_action(world), EventKind::script, &tracer).has_value();
     } else if (const auto mark = acted.find(event); mark != acted.end()) {
-      const Action* action = script.next(mark->second->label);
+      const Action* action = script.next(mark->second->label, run.names());
       world.next_event_us();  // holds back what is due at a paused server by now
       world.advance_to(time_us);
       same = action != nullptr && world.perform(*action, EventKind::script, &tracer).has_value();

@@ -4,7 +4,6 @@
 #include "base/plain_line.h"
 #include "base/text.h"
 #include "scenarios/run/event_text.h"
-#include "scenarios/run/lettered_run.h"
 #include "trace/trace_line.h"
 
 namespace paxoscope {
@@ -24,7 +23,7 @@ std::string notes_json(const std::vector<NoteView>& notes) {
 /// Returns the violations that show at the run's present event, separated by commas.
 std::string violations_json(const Run& run) {
   std::string text;
-  for (const Violation& violation : run.violations())
+  for (const Violation& violation : run.violations({}))
     if (!violation.events.empty() && violation.events.back() == run.event())
       append_item(text, ",", "{\"check\":", json_string_literal(violation.check), ",\"text\":",
                   json_string_literal(violation.text), "}");
@@ -34,7 +33,7 @@ std::string violations_json(const Run& run) {
 }  // namespace
 
 std::string trace_line(const Run& run) {
-  const Observation seen = run.observe(LogWindow{1, 0});
+  const Observation seen = run.observe(LogWindow{1, 0}, {});  // A trace has the servers' letters.
   const EventView& event = seen.event;
   std::string line = concat("{\"event\":", event.number, ",\"time_us\":", event.time_us, ",\"kind\":",
                              json_string_literal(event_kind_name(event.kind)));
@@ -53,7 +52,6 @@ std::string trace_line(const Run& run) {
 }
 
 void write_trace_lines(Run& run, uint64_t first, const std::function<void(const std::string&)>& write) {
-  if (const auto lettered = lettered_copy(run)) return write_trace_lines(*lettered, first, write);
   const uint64_t last = run.event();
   for (uint64_t event = first; event <= last; ++event) {
     run.seek(event);

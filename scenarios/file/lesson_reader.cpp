@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "scenarios/file/lesson_text.h"
 #include "base/words.h"
+#include "scenarios/file/server_marks.h"
 #include "world/disk.h"
 
 namespace paxoscope {
@@ -33,8 +34,8 @@ LessonHook read_hook(StepReader& from, const TomlNode& table) {
   reader.check_keys(table, "in [lesson.hook]", {"text", "answer", "without", "step", "draws", "answer_draws", "servers"});
   for (const char* key : {"text", "answer", "step"}) reader.require(table, "in [lesson.hook]", key);
   LessonHook hook;
-  reader.text(table, "text", hook.text, kMaxTextBytes, true);
-  reader.text(table, "answer", hook.answer, kMaxTextBytes);
+  from.read_narration(table, "text", hook.text, kMaxTextBytes, true);
+  from.read_narration(table, "answer", hook.answer, kMaxTextBytes);
   hook.draws = from.read_topics(table, "draws", TopicList::drawn);
   hook.answer_draws = from.read_topics(table, "answer_draws", TopicList::drawn);
   hook.switches_off = from.read_switches(table, "without");
@@ -97,7 +98,7 @@ LessonTask read_task(StepReader& from, const TomlNode& table) {
   for (const char* key : {"say", "tools", "budget", "goal", "within", "solution"}) reader.require(table, "in [[task]]", key);
   LessonTask task;
   const std::vector<ServerId> servers = from.scenario().world.servers;
-  reader.text(table, "say", task.words, kMaxTextBytes);
+  from.read_narration(table, "say", task.words, kMaxTextBytes);
   task.draws = from.read_topics(table, "draws", TopicList::drawn);
   read_beginning(from, table, task);
   task.side = from.read_side(table).value_or(Side::left);
@@ -117,7 +118,7 @@ LessonTask read_task(StepReader& from, const TomlNode& table) {
   for (const TomlString& text : reader.strings(table, "missed", task.goal.size())) task.missed.emplace_back(text.text);
   if (table.contains("missed") && task.missed.size() != task.goal.size())
     reader.report(*table.get("missed"), "'missed' needs one message for each claim in 'goal'");
-  reader.text(table, "solved", task.solved, kMaxTextBytes);
+  from.read_narration(table, "solved", task.solved, kMaxTextBytes);
   reader.duration(table, "within", task.within_us, 1000, kMaxWithinUs);
   for (const TomlString& text : reader.strings(table, "solution", 64)) read_move(from, text, task);
   for (const TomlString& text : reader.strings(table, "hints", 3)) task.hints.emplace_back(text.text);
@@ -130,7 +131,7 @@ Question read_concept(StepReader& from, const TomlNode& table) {
   reader.check_keys(table, "in [[concept]]", {"ask", "answers"});
   for (const char* key : {"ask", "answers"}) reader.require(table, "in [[concept]]", key);
   Question question;
-  reader.text(table, "ask", question.words, kMaxConceptQuestionBytes);
+  from.read_narration(table, "ask", question.words, kMaxConceptQuestionBytes);
   for (const TomlString& text : reader.strings(table, "answers", kMaxAnswers)) {
     auto answer = from.read_answer(text);
     if (!answer) return question;
@@ -152,7 +153,7 @@ std::vector<std::string> read_lesson_summary(TomlReader& reader, const TomlNode&
   const auto is_control = [](unsigned char byte) { return byte < 0x20 || byte == 0x7f; };
   std::vector<std::string> lines;
   for (const TomlString& line : reader.strings(table, "summary", kMaxSummaryLines)) {
-    if (line.text.empty() || line.text.size() > kMaxSummaryLineBytes)
+    if (line.text.empty() || unmarked_size(line.text) > kMaxSummaryLineBytes)
       reader.report(*line.node, concat("each line of 'summary' must be 1 to ", kMaxSummaryLineBytes, " bytes long"));
     if (std::any_of(line.text.begin(), line.text.end(), is_control))
       reader.report(*line.node, "'summary' contains a control character");
@@ -175,10 +176,10 @@ void read_lesson(StepReader& from, const TomlNode& table) {
   reader.text(table, "track", lesson.track, kMaxTitleBytes);
   reader.integer(table, "minutes", lesson.minutes, 1, 60);
   for (const TomlString& id : reader.strings(table, "needs", 8)) lesson.needs.emplace_back(id.text);
-  reader.text(table, "learnt", lesson.learnt, kMaxTitleBytes);
-  reader.text(table, "answer", lesson.answer, kMaxTextBytes);
+  from.read_narration(table, "learnt", lesson.learnt, kMaxTitleBytes);
+  from.read_narration(table, "answer", lesson.answer, kMaxTextBytes);
   lesson.summary = read_lesson_summary(reader, table);
-  reader.text(table, "consequence", lesson.consequence, kMaxTextBytes);
+  from.read_narration(table, "consequence", lesson.consequence, kMaxTextBytes);
   lesson.answer_draws = from.read_topics(table, "answer_draws", TopicList::drawn);
   lesson.consequence_draws = from.read_topics(table, "consequence_draws", TopicList::drawn);
   const std::vector<std::string> switches = from.read_switches(table, "switch");

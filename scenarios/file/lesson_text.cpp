@@ -8,7 +8,7 @@
 #include "scenarios/file/timeline_claim.h"
 #include "scenarios/file/word_count.h"
 #include "base/words.h"
-#include "view/server_names.h"
+#include "scenarios/file/server_marks.h"
 
 namespace paxoscope {
 
@@ -197,8 +197,6 @@ class Wording {
 
   void cover(const std::string& where, const std::string& text, const Covered& covered) {
     std::set<std::string> told;
-    if (!scenario_.world.names.empty())  // Claims have the letters, and the text has the names.
-      for (const std::string& word : covered.words) told.insert(with_server_names(word, scenario_.world.names));
     for (const std::string& thing : things_in(text))
       if (!covered.has(thing) && told.insert(thing).second)
         say(concat(where, " mentions ", quote(thing), ", which has not appeared on screen or in a 'shows' claim"));
@@ -272,7 +270,7 @@ std::vector<size_t> told_steps(const Scenario& scenario) {
 }
 
 std::string step_name(const Scenario& scenario, size_t told) {
-  return concat("step ", told + 1, " (", scenario.steps[told_steps(scenario)[told]].title, ")");
+  return concat("step ", told + 1, " (", named_label(scenario.steps[told_steps(scenario)[told]].title, {}), ")");
 }
 
 std::string without_marks(std::string text) {
@@ -281,14 +279,15 @@ std::string without_marks(std::string text) {
 }
 
 std::string phrase_in(const std::string& text, const std::vector<std::string>& phrases) {
-  const std::string all = ascii_lowercase(text);
+  const std::string all = ascii_lowercase(named_label(text, {}));
   for (const std::string& phrase : phrases)
     if (!phrase.empty() && all.find(ascii_lowercase(phrase)) != std::string::npos) return phrase;
   return {};
 }
 
 std::vector<std::string> check_wording(const Scenario& scenario, const std::vector<std::set<std::string>>& on_screen) {
-  return Wording(scenario, on_screen).check();
+  // Claims have the servers' letters, so the texts are checked with letters too.
+  return Wording(with_named_texts(scenario, {}), on_screen).check();
 }
 
 }  // namespace paxoscope

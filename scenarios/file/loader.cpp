@@ -3,7 +3,7 @@
 
 #include "base/text.h"
 #include "protocols.h"
-#include "scenarios/file/authored_names.h"
+#include "scenarios/file/bare_letters.h"
 #include "scenarios/file/lesson_reader.h"
 #include "scenarios/file/optimizations_reader.h"
 #include "scenarios/file/setup_reader.h"
@@ -25,7 +25,7 @@ class Loader : private StepReader {
     reader_.check_keys(root, "in the scenario",
                        {"title", "topic", "summary", "protocols", "duration", "without", "cluster", "network", "disk", "options",
                         "client", "step", "expect", "lesson", "task", "concept", "right", "region", "server", "optimizations",
-                        "byzantine", "separate_events"});
+                        "byzantine", "separate_events", "marks_servers"});
     for (const char* key : {"title", "duration"}) reader_.require(root, "in the scenario", key);
     read_head(root);
     read_cluster(root);
@@ -44,7 +44,8 @@ class Loader : private StepReader {
     scenario_.expectations = read_expectations(root, "expect");
     scenario_.separate_events = !uses_clock_events(scenario_);
     reader_.boolean(root, "separate_events", scenario_.separate_events);
-    name_authored_text(scenario_);
+    reader_.boolean(root, "marks_servers", scenario_.marks_servers);
+    if (!world().names.empty()) mark_bare_servers(scenario_);
     return std::move(scenario_);
   }
   const std::optional<TomlError>& error() const { return reader_.error(); }
@@ -55,7 +56,7 @@ class Loader : private StepReader {
   void read_head(const TomlNode& root) {
     reader_.text(root, "title", scenario_.title, kMaxTitleBytes);
     reader_.text(root, "topic", scenario_.topic, kMaxTitleBytes);
-    reader_.text(root, "summary", scenario_.summary, kMaxTextBytes, true);
+    read_narration(root, "summary", scenario_.summary, kMaxTextBytes, true);
     reader_.duration(root, "duration", scenario_.duration_us, 1000, kMaxScenarioDurationUs);
     for (const TomlString& id : reader_.strings(root, "protocols", 16)) {
       if (find_protocol(id.text) == nullptr)

@@ -217,6 +217,7 @@ struct Scenario {
   bool states_topics = false;      ///< False: the topics of its pictures come from infer_topics_from_narration().
   std::string logs_warning = {};   ///< The ParsedLogs::warning of its initial logs.
   bool separate_events = true;     ///< False: logical clocks count a receipt and the reply to it as one event.
+  bool marks_servers = false;      ///< Its texts mark every server (server_marks.h), so no bare letter is one.
 };
 
 /// The view that a step shows, and the future that is selected in it.

@@ -6,7 +6,6 @@
 #include "kinds/kinds.h"
 #include "protocols.h"
 #include "scenarios/file/writer.h"
-#include "view/server_names.h"
 #include "world/initial_logs.h"
 #include "world/placement.h"
 
@@ -131,20 +130,18 @@ Result<std::string> rewrite_setup(const Scenario& scenario, const WorldConfig& w
   edited.duration_us = scenario.duration_us;
   edited.switches_off = scenario.switches_off;
   edited.right = scenario.right;
+  edited.marks_servers = scenario.marks_servers;
   edited.protocols = scenario.protocols;
   std::erase(edited.protocols, protocol);
   edited.protocols.insert(edited.protocols.begin(), protocol);
   edited.world = world;
   match_disks(edited.world);
   for (const ScenarioStep& step : scenario.steps) edited.steps.push_back(faults_of(step, world));
-  // A title such as "US East is partitioned" is true only of the original regions, and "S1 crashes" of the
-  // old names.
-  const std::vector<std::string> old_names = resize_server_names(scenario.world.names, world.servers.back());
+  // A title such as "US East is partitioned" is true only of the original regions.
   const std::vector<Region>& before = scenario.world.regions;
   const auto same_servers = [](const Region& a, const Region& b) { return a.servers == b.servers; };
-  if ((!before.empty() &&
-       !std::equal(before.begin(), before.end(), world.regions.begin(), world.regions.end(), same_servers)) ||
-      (!old_names.empty() && old_names != edited.world.names))
+  if (!before.empty() &&
+      !std::equal(before.begin(), before.end(), world.regions.begin(), world.regions.end(), same_servers))
     for (ScenarioStep& step : edited.steps) step.title.clear();
   while (!edited.steps.empty() && edited.steps.back().actions.empty()) edited.steps.pop_back();
 

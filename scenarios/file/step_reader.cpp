@@ -10,6 +10,7 @@
 #include "kinds/kinds.h"
 #include "scenarios/file/byzantine_claim.h"
 #include "scenarios/file/omnipaxos_claim.h"
+#include "scenarios/file/server_marks.h"
 #include "scenarios/file/timeline_claim.h"
 #include "world/describe_names.h"
 
@@ -91,8 +92,8 @@ ScenarioStep StepReader::read_step(const TomlNode& table) {
   if (auto text = reader_.string(table, "when")) read_condition(*text, step.when);
   for (const TomlString& text : reader_.strings(table, "do", kMaxStepActions)) read_action(text, step.actions);
   step.side = read_side(table).value_or(Side::both);
-  reader_.text(table, "say", step.title, kMaxTitleBytes);
-  reader_.text(table, "text", step.text, kMaxTextBytes, true);
+  read_narration(table, "say", step.title, kMaxTitleBytes);
+  read_narration(table, "text", step.text, kMaxTextBytes, true);
   reader_.integer(table, "seeds", step.seeds, 1, 1000);
   if (!table.contains("at") && !table.contains("after") && !table.contains("when"))
     reader_.report(table, "a step needs 'at', 'after' or 'when'");
@@ -188,9 +189,14 @@ void StepReader::check_side(const TomlNode& node) {
   if (!scenario_.right) reader_.report(node, "this scenario has only one side; add a [right] table to compare two runs");
 }
 
+void StepReader::read_narration(const TomlNode& table, std::string_view key, std::string& place, size_t max_bytes, bool lines) {
+  const auto written = reader_.string(table, key);
+  if (written) reader_.text(table, key, place, unmarked_size(written->text) <= max_bytes ? SIZE_MAX : max_bytes, lines);
+}
+
 Question StepReader::read_question(const TomlNode& table) {
   Question question;
-  reader_.text(table, "ask", question.words, kMaxQuestionBytes);
+  read_narration(table, "ask", question.words, kMaxQuestionBytes);
   question.about = read_topics(table, "about", TopicList::asked);
   reader_.text(table, "entry", question.entry, Command::kMaxText);
   if (table.contains("entry")) scenario_.states_topics = true;

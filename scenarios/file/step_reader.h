@@ -25,6 +25,8 @@ class StepReader {
   void read_focus(const TomlNode& table, ScenarioStep& step);
   /// Reads a list of topics. A file that has one states all of its topics itself.
   Topics read_topics(const TomlNode& table, std::string_view key, TopicList list);
+  /// Reads a text that may mark servers. The marks do not count towards `max_bytes`.
+  void read_narration(const TomlNode& table, std::string_view key, std::string& place, size_t max_bytes, bool lines = false);
   Question read_question(const TomlNode& table);
   void read_action(const TomlString& text, std::vector<Action>& actions);
   std::vector<Expectation> read_expectations(const TomlNode& table, std::string_view key);

@@ -80,6 +80,7 @@ class Writer : TomlWriter {
     claims("expect", scenario_.expectations);
     const bool by_default = !uses_clock_events(scenario_);
     if (scenario_.separate_events != by_default) key("separate_events", scenario_.separate_events ? "true" : "false");
+    if (scenario_.marks_servers) key("marks_servers", "true");
   }
 
   static std::string names(const std::vector<ServerId>& servers) {

@@ -65,7 +65,7 @@ std::vector<std::set<std::string>> names_on_screen(const Scenario& scenario) {
     if (!step.reached) break;
     (*run)->seek(step.event);
     std::set<std::string>& names = steps.emplace_back();
-    for (const Run* side : sides_of(**run)) add_visible_names(side->observe({1, kMostEntries}), names);
+    for (const Run* side : sides_of(**run)) add_visible_names(side->observe({1, kMostEntries}, {}), names);
   }
   return steps;
 }
@@ -173,7 +173,7 @@ class LessonChecker {
     if (right.empty()) say(where, "none of the answers is correct in this run");
     if (right.size() > 1)
       say(where, concat(right.size(), " answers are correct, including ",
-                        quote(scenario_.steps[told_[step]].question.answers[right[1]].words)));
+                        quote(run.named_scenario().steps[told_[step]].question.answers[right[1]].words)));
   }
 
   void check_length(const Run& run, const std::string& where) {

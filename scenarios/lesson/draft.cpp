@@ -8,9 +8,9 @@
 #include "scenarios/file/lesson_text.h"
 #include "scenarios/file/word_count.h"
 #include "base/words.h"
+#include "scenarios/file/server_marks.h"
 #include "scenarios/file/writer.h"
 #include "scenarios/run/played.h"
-#include "view/server_names.h"
 
 namespace paxoscope {
 
@@ -30,6 +30,24 @@ std::vector<std::string> values_in(const Observation& seen) {
         parse_operation(operation->command).kind != OperationKind::get)
       values.push_back(operation->command);
   return values;
+}
+
+TextSubject subject_at(const Observation& seen) {
+  TextSubject subject;
+  for (const ServerView& server : seen.servers)
+    while (!is_twin(server.id) && subject.names.size() < server.id)
+      subject.names.push_back(server_name(seen, static_cast<ServerId>(subject.names.size() + 1)));
+  for (const OperationView& operation : seen.operations) subject.commands.push_back(operation.command);
+  return subject;
+}
+
+/// Returns `plain`, a form of a lesson's `text` without marks, if its servers would be found again. Otherwise the
+/// author has to see the marks.
+std::string as_typed(const std::string& text, std::string plain, const Observation& seen) {
+  std::vector<std::string> probes;
+  for (ServerId id = 1; id <= kMaxServers; ++id) probes.push_back(concat("<", id, ">"));
+  const auto with_probes = [&](const std::string& form) { return without_marks(named_label(mark_typed_servers(form, seen).text, probes)); };
+  return with_probes(plain) == with_probes(text) ? plain : named_text(text, seen.names);
 }
 
 void describe(DraftCard& card, const Run& run) {
@@ -66,14 +84,14 @@ bool is_blank_answer(const DraftAnswer& answer) { return trim_spaces(answer.word
 
 Question question_of(const DraftCard& card, TimeUs election_timeout_us) {
   Question question;
-  question.words = card.question;
+  question.words = mark_typed_servers(card.question, card.seen).text;
   question.judged = 1;
   for (const DraftAnswer& answer : card.answers) {
     Answer& made = question.answers.emplace_back();
     // In the file, an answer cannot be blank, and '|' separates its parts.
-    made.words = is_blank_answer(answer) ? concat("Answer ", question.answers.size()) : answer.words;
+    made.words = is_blank_answer(answer) ? concat("Answer ", question.answers.size()) : mark_typed_servers(answer.words, card.seen).text;
     std::replace(made.words.begin(), made.words.end(), '|', '/');
-    made.because = answer.because;
+    made.because = mark_typed_servers(answer.because, card.seen).text;
     made.right = card.marks_answer && answer.marked;
     if (card.marks_answer || answer.meaning.claim.empty()) continue;
     if (auto when = parse_expectation(answer.meaning.claim, election_timeout_us)) made.when = std::move(*when);
@@ -99,26 +117,22 @@ ToldMoment told_of(const DraftCard& card, const Run& run) {
 
 size_t count_draft_words(std::string_view text) { return count_text_words(text); }
 
+MarkedText mark_typed_servers(std::string_view text, const Observation& seen) {
+  return mark_bare_servers(text, subject_at(seen));
+}
+
 std::string with_marks(std::string_view text, const Observation& seen) {
-  const std::vector<std::string_view> words = split_words(text);
+  const std::vector<std::string> values = values_in(seen);
   std::string marked;
-  bool begins = true;  // a sentence
-  for (size_t i = 0; i < words.size(); ++i) {
-    const std::string_view word = words[i];
+  for (const std::string_view word : split_words(text)) {
     const size_t length = std::min(word.find_last_not_of(".,;:!?)\"") + 1, word.size());
     const std::string_view core = word.substr(0, length), rest = word.substr(length);
-    const auto is_core = [&](const ServerView& server) { return server_name(seen, server.id) == core; };
-    const bool server = std::any_of(seen.servers.begin(), seen.servers.end(), is_core) &&
-                        !(core == "A" && begins && rest.empty() && i + 1 < words.size() &&
-                          is_article_before(text.substr(static_cast<size_t>(words[i + 1].data() - text.data()))));
-    const std::vector<std::string> values = values_in(seen);
     const bool value = core.find('=') != std::string_view::npos || core.find("\xc2\xb7") != std::string_view::npos ||
                        std::find(values.begin(), values.end(), core) != values.end();
-    const char* mark = server ? "**" : value && core.size() > 1 ? "`" : "";
+    const char* mark = value && core.size() > 1 && core.find('`') == std::string_view::npos ? "`" : "";
     append_item(marked, " ", mark, core, mark, rest);
-    begins = rest.find_first_of(".!?") != std::string_view::npos;
   }
-  return marked;
+  return mark_typed_servers(marked, seen).text;
 }
 
 Draft Draft::of(Run& run) {
@@ -129,12 +143,16 @@ Draft Draft::of(Run& run) {
     run.seek(moment.event);
     DraftCard& card = draft.cards.emplace_back();
     describe(card, run);
-    card.title = without_marks(moment.words.title);
-    card.text = without_marks(moment.words.text);
-    card.question = moment.words.question.words;
+    const auto typed = [&](const std::string& text) { return as_typed(text, named_label(text, card.seen.names), card.seen); };
+    const auto typed_plainly = [&](const std::string& text) {
+      return as_typed(text, without_marks(named_label(text, card.seen.names)), card.seen);
+    };
+    card.title = typed_plainly(moment.words.title);
+    card.text = typed_plainly(moment.words.text);
+    card.question = typed(moment.words.question.words);
     for (const Answer& answer : moment.words.question.answers) {
       const std::string claim = answer.when ? answer.when->text : "";
-      card.answers.push_back({answer.words, answer.because, {claim.empty() ? "none of the others" : claim, claim}, answer.right});
+      card.answers.push_back({typed(answer.words), typed(answer.because), {claim.empty() ? "none of the others" : claim, claim}, answer.right});
       card.marks_answer |= answer.right;
     }
   }
@@ -248,7 +266,8 @@ Result<Scenario> Draft::lesson(const Run& run) const {
   // A lesson ends by asking its last question again, and then shows this answer.
   for (size_t i = cards.size(); scenario && i-- > 0;) {
     if (cards[i].title.empty() || cards[i].question.empty() || !comes(cards[i], run)) continue;
-    if (const std::vector<size_t> correct = right(i, run); correct.size() == 1) scenario->lesson->answer = cards[i].answers[correct[0]].words;
+    if (const std::vector<size_t> correct = right(i, run); correct.size() == 1)
+      scenario->lesson->answer = mark_typed_servers(cards[i].answers[correct[0]].words, cards[i].seen).text;
     break;
   }
   return scenario;
@@ -270,8 +289,10 @@ Result<Scenario> Draft::script(const Run& run) const {
   lesson.track = kTrack;
   lesson.minutes = static_cast<uint32_t>((told.size() * 3 + 3) / 4);
   lesson.learnt = title;
-  lesson.summary = summary;
+  for (const std::string& line : summary) lesson.summary.push_back(mark_typed_servers(line, cards.back().seen).text);
   lesson.task = task;
+  if (task) lesson.task->solved = mark_typed_servers(task->solved, cards.back().seen).text;
+  scenario.marks_servers |= !task;  // The editor has no fields for most of a task's texts, which may have bare letters.
   infer_topics_from_narration(scenario);  // The editor has no field for them.
   if (task && task->from != 0) {
     // Cards may have been added or removed, so the task's step is found again by its event.

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/file/bare_letters.h"
 #include "scenarios/file/lesson_text.h"
 #include "scenarios/run/run.h"
 
@@ -82,6 +83,8 @@ bool is_from_editor(const Scenario& scenario);
 
 /// Words as they are counted for the limits above.
 size_t count_draft_words(std::string_view text);
+/// Marks the servers in text that the author has typed about the moment `seen`.
+MarkedText mark_typed_servers(std::string_view text, const Observation& seen);
 /// The marks that lessons use: **A** for servers, `x=1` for what is in logs.
 std::string with_marks(std::string_view text, const Observation& seen);
 

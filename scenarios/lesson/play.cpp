@@ -41,7 +41,7 @@ bool play_to_step(Run& run, size_t step) {
 // --- beginning
 
 LessonPlay::LessonPlay(const Scenario& scenario, const RunOptions& options, std::unique_ptr<Run> run)
-    : scenario_(scenario), options_(options), lesson_(std::move(run)) {
+    : scenario_(scenario), named_(run->named_scenario()), options_(options), lesson_(std::move(run)) {
   for (size_t i = 0; i < scenario_.steps.size(); ++i)
     if (!scenario_.steps[i].title.empty()) told_.push_back(i);
   given_.resize(told_.size() + 1);

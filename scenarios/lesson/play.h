@@ -47,7 +47,8 @@ class LessonPlay {
   Topics draws() const;
   /// Whether a step up to `step` has introduced this protocol variant by name.
   bool has_introduced(std::string_view protocol, size_t step) const;
-  const Lesson& lesson() const { return *scenario_.lesson; }
+  /// Returns the lesson with the servers' names in its texts.
+  const Lesson& lesson() const { return *named_.lesson; }
   const Scenario& scenario() const { return scenario_; }
   /// The options of the lesson's own run. Those of run() may differ in a task or with the rule disabled.
   const RunOptions& options() const { return lesson_->options(); }
@@ -129,7 +130,7 @@ class LessonPlay {
   };
 
   LessonPlay(const Scenario& scenario, const RunOptions& options, std::unique_ptr<Run> run);
-  const ScenarioStep& told(size_t step) const { return scenario_.steps[told_[step]]; }
+  const ScenarioStep& told(size_t step) const { return named_.steps[told_[step]]; }
   /// The question here, and what became of it: of the steps, then of the concept question.
   size_t asked_slot() const;
   size_t revealed_slot() const;                 ///< asked before, and answered by this step; SIZE_MAX: none
@@ -151,6 +152,7 @@ class LessonPlay {
   std::optional<uint64_t> goal_event() const;
 
   const Scenario scenario_;
+  const Scenario named_;               ///< The same, for display.
   const RunOptions options_;
   std::vector<size_t> told_;           ///< positions in the scenario's steps
   std::unique_ptr<Run> lesson_;        ///< the script, as it is written

@@ -161,11 +161,11 @@ std::string_view linked_text(const Link& link) {
   return released && !released_text(link.name).empty() ? released_text(link.name) : builtin_text(link.name);
 }
 
-Result<std::unique_ptr<Run>> open_link(const Link& link) {
+Result<std::unique_ptr<Run>> open_link(const Link& link, bool uses_names) {
   const std::string_view toml = linked_text(link);
   if (!link.source && toml.empty()) return fail(concat("There is no scenario named ", quote(link.name), "."));
   if (link.servers > kMaxServers) return fail(concat("A cluster can have at most ", kMaxServers, " servers."));
-  return start_run(toml, link);
+  return start_run(toml, link, uses_names);
 }
 
 Link link_to(const Run& run, std::string_view source) {

@@ -44,7 +44,7 @@ std::string_view released_text(std::string_view id);
 /// the text for which they were recorded, so a link that has either, but names no edition, means the released one.
 std::string_view linked_text(const Link& link);
 /// The run that a link means, at event 0.
-Result<std::unique_ptr<Run>> open_link(const Link& link);
+Result<std::unique_ptr<Run>> open_link(const Link& link, bool uses_names = true);
 /// What brings another person to the present moment of a run, which was read from `source`.
 Link link_to(const Run& run, std::string_view source);
 

@@ -4,7 +4,6 @@
 #include <iterator>
 
 #include "base/text.h"
-#include "scenarios/run/lettered_run.h"
 #include "trace/events.h"
 #include "trace/trace_writer.h"
 #include "world/describe.h"
@@ -71,7 +70,6 @@ bool needs_byzantine_format(const Run& run) {
 }  // namespace
 
 void write_live_trace(Run& run, const std::function<void(const std::string&)>& write, uint64_t first) {
-  if (const auto lettered = lettered_copy(run)) return write_live_trace(*lettered, write, first);
   LiveTraceWriter writer;
   for (uint64_t event = first, last = run.event(); event <= last; ++event) {
     run.seek(event);
@@ -92,7 +90,7 @@ std::string LiveTraceWriter::lines(const Run& run) {
   if (!first_event_) begin(run, world);
   step_ = run.event() - *first_event_;
   time_us_ = world.now_us();
-  const EventView event = explain_ ? run.observe({1, 0}).event : EventView();
+  const EventView event = explain_ ? run.observe({1, 0}, {}).event : EventView();  // A trace has letters.
   title_ = event.title;
   write_cause(run);
   const OriginRecord& origin = run.timeline().origins[run.event()];

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "base/words.h"
 #include "scenarios/file/scenario.h"
+#include "scenarios/file/server_marks.h"
 #include "scenarios/reference/search_topics.h"
 
 namespace paxoscope::reference {
@@ -255,7 +256,8 @@ SearchDocument scenario_document(const BuiltinScenario& entry, std::string_view 
       make_document(is_lesson ? ResultGroup::lessons : ResultGroup::experiments, entry.title,
                     sheet != nullptr ? sheet->title : "", {.scenario = entry.id});
   std::vector<Passage>& passages = document.passages;
-  const auto scenario = load_scenario(toml, entry.id);
+  auto scenario = load_scenario(toml, entry.id);
+  if (scenario) scenario = with_named_texts(std::move(*scenario), {});
   if (is_lesson) {
     document.headings.emplace_back(entry.question);
     add_passage(passages, entry.question, PassageKind::label);

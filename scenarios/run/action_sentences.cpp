@@ -10,7 +10,7 @@
 #include "protocols.h"
 #include "view/describe_text.h"
 #include "view/lookup.h"
-#include "view/server_names.h"
+#include "view/named_text.h"
 #include "view/spoken.h"
 #include "world/action_text.h"
 #include "world/describe_names.h"
@@ -56,8 +56,7 @@ std::string links_as_subject(const Action& action, const Observation& seen) {
 std::string partition_headline(const Action& action, const Observation& seen) {
   std::string groups;
   for (size_t i = 0; i < action.groups.size(); ++i) {
-    std::string names =
-        action.groups[i] == 0 ? "" : with_server_names(labels_of(action.groups[i]), seen.names);
+    std::string names = name_list(seen.names, action.groups[i]);
     for (const ServerId server : servers_in(i < action.twin_groups.size() ? action.twin_groups[i] : 0))
       append_item(names, ", ", server_name(seen, twin_address(server)));
     append_item(groups, " | ", names);
@@ -70,8 +69,8 @@ std::string running_sentence(const Observation& seen) {
   for (const ServerView& server : seen.servers)
     if (server.status == ServerStatus::up) running |= server_bit(server.id);
   if (running == 0) return "No server is running.";
-  return concat(with_server_names(spoken_servers(running), seen.names),
-                count_of(running) == 1 ? " is" : " are", " still running, and nobody is told.");
+  return concat(spoken_servers(running, seen.names), count_of(running) == 1 ? " is" : " are",
+                " still running, and nobody is told.");
 }
 
 bool has_lost_state(const Observation& seen, ServerId id) {
@@ -129,7 +128,7 @@ std::string setting_headline(const Action& action, const Observation& seen) {
       return concat(server, "'s clock now runs ", action_text::decimal(std::abs(action.amount), 10'000, 4),
                     action.amount < 0 ? "% slow." : "% fast.");
     default:
-      return with_server_names(capital(describe_action(action)), seen.names, letters_in(action.text)) + ".";
+      return action_sentence(action, seen.names);
   }
 }
 
@@ -203,8 +202,7 @@ StepSentences initial_sentences(const Observation& seen) {
             ? "The acceptors start with the promises and values that the setup gives."
             : "The logs start with the entries that the setup gives.");
   if (count_of(leaders) == 1)
-    sentences.reasons.push_back(
-        concat(with_server_names(spoken_servers(leaders), seen.names), " leads from the start."));
+    sentences.reasons.push_back(concat(spoken_servers(leaders, seen.names), " leads from the start."));
   for (const ServerView& server : seen.servers)
     if (server.role == Role::candidate && !server.leads)
       sentences.reasons.push_back(

@@ -60,7 +60,7 @@ Result<void> Branches::play(std::string_view name, const std::vector<std::option
       journal.begin(), journal.end(), [&](const JournalEntry& entry) { return entry.after_event < event; }));
   if (inherited + moves.size() > kMaxJournalEntries || event + moves.size() > kMaxRunEvents)
     return fail("this run is too long for that many more actions; go back to an earlier event");
-  fork({.name = truncated_branch_name(with_server_names(name, simulation_.state().world)),
+  fork({.name = truncated_branch_name(name),
         .fork_event = event,
         .fork_us = simulation_.now_us(),
         .inherited = inherited});

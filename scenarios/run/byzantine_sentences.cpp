@@ -9,7 +9,6 @@
 #include "base/text.h"
 #include "view/describe_text.h"
 #include "view/lookup.h"
-#include "view/server_names.h"
 #include "view/spoken.h"
 #include "world/describe_names.h"
 #include "world/lie_text.h"
@@ -35,7 +34,7 @@ StepSentences lie_sentences(const Action& action, const MessageView& message, co
     if (entry.message_id == message.id) told = entry.told;  // It names the request that the liar chose.
   const std::string liar = server_name(after, message.from);
   return {concat(liar, " alters ", own_message(message, after), ", which now ",
-                 with_server_names(describe_lie(told), after.names, letters_in(told.request.view())), "."),
+                 describe_lie(told, after.names), "."),
           {told.kind == LieKind::forge
                ? concat(liar, " does not have ", server_name(after, told.in_name_of),
                         "'s key, so the signature is invalid.")
@@ -48,7 +47,7 @@ StepSentences release_sentences(const EventParts& parts, const Observation& afte
   const bool has_one_sender = std::all_of(parts.sent.begin(), parts.sent.end(),
                                           [&](const MessageView& one) { return one.from == first.from; });
   return {has_one_sender ? concat(server_name(after, first.from), " sends ",
-                                  with_server_names(spoken_messages(parts.sent), after.names), ".")
+                                  spoken_messages(parts.sent, after.names), ".")
                          : concat("All ", parts.sent.size(), " waiting messages are sent."),
           {parts.sent.size() == 1 ? "The message leaves the tray unchanged."
                                   : "The messages leave the tray unchanged."}};
@@ -58,7 +57,7 @@ StepSentences withheld_sentences(const EventParts& parts, const Observation& aft
   const MessageView* message = message_of(after, parts.withheld);
   return {message != nullptr
               ? concat(server_name(after, message->from), " withholds ", own_message(*message, after), ".")
-              : capital(describe_action(parts.info.action, after.names)) + ".",
+              : action_sentence(parts.info.action, after.names),
           {"The receiver cannot tell a withheld message from a slow one. It can still be sent later."}};
 }
 
@@ -136,7 +135,7 @@ StepSentences signing_client_sentences(const EventParts& parts, const Observatio
   const HistoryEvent& request = parts.clients.front();
   if (request.kind == HistoryEventKind::asked)
     return {concat(client, " times out, and resends ", request.command.label(), " to ",
-                   with_server_names(spoken_servers(receivers), after.names), "."),
+                   spoken_servers(receivers, after.names), "."),
             {concat("It has ", progress.matching, " of the ",
                     quantity(progress.needed, "matching reply", "matching replies"), " that it needs.")}};
   return {concat(client, " signs ", request.command.label(), " and sends it to ",
@@ -153,7 +152,7 @@ void add_lie_sentences(const EventParts& parts, const Observation& after, std::v
     std::copy_if(parts.sent.begin(), parts.sent.end(), std::back_inserter(meant), is_meant);
     if (!meant.empty())
       reasons.push_back(concat(std::exchange(opening, ""), server_name(after, meant.front().from), before,
-                               with_server_names(spoken_messages(meant), after.names), ending));
+                               spoken_messages(meant, after.names), ending));
   };
   add(" holds the ", " in the tray.", [](const MessageView& one) { return one.tray == TrayState::waiting; });
   add(" withholds the ", ".", [](const MessageView& one) { return one.tray == TrayState::withheld; });

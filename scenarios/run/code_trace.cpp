@@ -3,8 +3,6 @@
 #include <algorithm>
 
 #include "base/assert.h"
-#include "view/server_names.h"
-#include "world/describe_names.h"
 #include "world/optimizations.h"
 #include "world/placement.h"
 
@@ -31,11 +29,6 @@ CodeTrace::TracedEvent& CodeTrace::trace(uint64_t event) const {
   if (!traced_ || traced_->after.world.event() + 1 != event)
     traced_.emplace(TracedEvent{revision, simulation_.state_at(event - 1)});
   traced_->reported = record(traced_->after, nullptr);
-  if (const World& world = traced_->after.world; !world.config().names.empty()) {
-    const ServerSet values = letters_used_as_values(world);
-    for (ExecutedLine& line : traced_->reported)
-      line.values = with_server_names(line.values, world.config().names, values);
-  }
   for (auto& lines : traced_->located) lines.reset();
   return *traced_;
 }
@@ -58,7 +51,7 @@ bool CodeTrace::executes(std::string_view line_id, uint64_t event) const {
 }
 
 std::vector<ExecutedLine> CodeTrace::record(RunState& copy, EventParts* parts) const {
-  LineRecorder recorder;
+  LineRecorder recorder(copy.world.config().names);
   copy.world.trace_lines(&recorder);
   simulation_.replay(copy, parts);
   copy.world.trace_lines(nullptr);

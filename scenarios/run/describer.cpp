@@ -13,7 +13,6 @@
 #include "view/difference.h"
 #include "view/fields.h"
 #include "view/lookup.h"
-#include "view/named_observation.h"
 #include "view/variables.h"
 #include "world/describe.h"
 #include "world/describe_names.h"
@@ -60,7 +59,7 @@ uint64_t cause_of_timer(const Simulation& simulation, const EventParts& parts, s
     if (better) best = &arrow;
   }
   if (best == nullptr) return 0;
-  *text = "heartbeat reply from " + server_name(simulation.scenario().world.names, best->from);
+  *text = "heartbeat reply from " + server_name(parts.names, best->from);
   return best->end_event;
 }
 
@@ -140,17 +139,6 @@ void mark_changed_values(Observation& seen, const Observation& before) {
   }
 }
 
-/// Renames the servers in what the protocol has said about an event, before sentences quote it.
-void name_parts(EventParts& parts, const World& world) {
-  const std::vector<std::string>& names = world.config().names;
-  if (names.empty()) return;
-  const ServerSet values = letters_used_as_values(world);
-  for (NoteView& note : parts.notes) name_note(note, names, 0);  // A protocol's notes cannot quote a command.
-  for (NoteView& note : parts.change_notes) name_note(note, names, values);
-  for (MessageView& message : parts.sent) name_message(message, names, values);
-  if (parts.arrived) name_message(*parts.arrived, names, values);
-}
-
 }  // namespace
 
 const Describer::ReplayedEvent& Describer::current_event() const {
@@ -161,16 +149,16 @@ const Describer::ReplayedEvent& Describer::current_event() const {
   const World& before = replayed.before.emplace(simulation_.previous_state()).world;
   const Protocol<Command>& protocol = simulation_.protocol();
   EventParts& parts = replayed.parts;
+  parts.names = names_;
   RunState after = *replayed.before;
   const std::vector<ExecutedLine> lines = code_.replay(after, &parts);
-  parts.change_notes =
-      explain_changes(before, after.world, {code_.pseudo_code(), protocol.info().rules, lines, parts.notes});
+  parts.change_notes = explain_changes(
+      before, after.world, {code_.pseudo_code(), protocol.info().rules, lines, parts.notes}, names_);
   for (const World::Flight* flight : before.flights())
     if (parts.info.message_id != 0 && flight->info.id == parts.info.message_id)
-      parts.arrived = describe(protocol, flight->info, flight->message);
+      parts.arrived = describe_with_names(protocol, flight->info, flight->message, names_);
   add_client_activity(before, simulation_.state().world, parts);
   parts.chatter = !simulation_.has_flag(event, kFlagChange);
-  name_parts(parts, after.world);
   explain_event(parts, before, after.world, code_.pseudo_code(), lines);
   return replayed;
 }
@@ -194,7 +182,7 @@ void Describer::mark_lost(Observation& seen) const {
           continue;
         auto [known, added] = before_crash_.try_emplace(at);
         if (added) {
-          const Observation earlier = describe(simulation_.state_at(at - 1).world, {1, 0});
+          const Observation earlier = describe_with_names(simulation_.state_at(at - 1).world, {1, 0}, names_);
           const ServerView* running = server_of(earlier, server.id);
           known->second = running != nullptr ? *running : server;
         }
@@ -206,18 +194,19 @@ void Describer::mark_lost(Observation& seen) const {
   }
 }
 
-Observation Describer::observe(const LogWindow& window) const {
-  if (revision_ != simulation_.revision()) {
+Observation Describer::observe(const LogWindow& window, const std::vector<std::string>& names) const {
+  if (revision_ != simulation_.revision() || names_ != names) {
+    names_ = names;
     revision_ = simulation_.revision();
     replayed_.reset();
     before_crash_.clear();
   }
   const RunState& state = simulation_.state();
   const ReplayedEvent& replayed = current_event();
-  Observation seen = describe(state.world, window);
+  Observation seen = describe_with_names(state.world, window, names);
   Observation before;
   if (replayed.before) {
-    before = describe(replayed.before->world, window);
+    before = describe_with_names(replayed.before->world, window, names);
     mark_changed_values(seen, before);
   }
   mark_old_leaders(simulation_.timeline(), simulation_.event(), seen);
@@ -227,13 +216,12 @@ Observation Describer::observe(const LogWindow& window) const {
   drop_dissenting_learners(seen);
   state.authors.attribute(simulation_.timeline(), seen);
   seen.protocol = simulation_.options().protocol;
-  seen.checks = state.checker.describe();
+  seen.checks = state.checker.describe_with_names(names);
   const bool has_registers = kind_of(seen).has_registers;
   if (has_registers) seen.zones = zones_of(seen.operations);
   mark_order(seen.operations, state.checker.applied(), state.checker.history(), has_registers);
-  if (!seen.names.empty()) name_observation(seen, letters_used_as_values(state.world));
   seen.event = describe_event(replayed.parts, seen);
-  if (replayed.before) add_global_outcomes(seen.event, *replayed.before, state);
+  if (replayed.before) add_global_outcomes(seen.event, *replayed.before, state, names);
   if (seen.event.cause_event == 0)
     seen.event.cause_event =
         simulation_.protocol().info().traits.timers_restart

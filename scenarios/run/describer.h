@@ -4,6 +4,8 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <string>
+#include <vector>
 
 #include "scenarios/run/code_trace.h"
 #include "scenarios/run/simulation.h"
@@ -17,8 +19,8 @@ class Describer {
  public:
   Describer(const Simulation& simulation, const CodeTrace& code) : simulation_(simulation), code_(code) {}
 
-  /// Returns the state after the current event, with the log entries in `window`.
-  [[nodiscard]] Observation observe(const LogWindow& window) const;
+  /// Returns the state after the current event, with the log entries in `window` and `names` for A, B, C….
+  [[nodiscard]] Observation observe(const LogWindow& window, const std::vector<std::string>& names) const;
 
  private:
   struct ReplayedEvent {
@@ -34,6 +36,7 @@ class Describer {
   const Simulation& simulation_;
   const CodeTrace& code_;
   mutable uint64_t revision_ = 0;  ///< The simulation's revision for which the caches below are valid.
+  mutable std::vector<std::string> names_;  ///< The names in the caches below.
   mutable std::optional<ReplayedEvent> replayed_;
   mutable std::map<uint64_t, ServerView> before_crash_;  ///< By the event of a crash: the server before it.
 };

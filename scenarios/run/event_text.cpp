@@ -8,7 +8,6 @@
 #include "scenarios/run/byzantine_sentences.h"
 #include "view/describe_text.h"
 #include "view/lookup.h"
-#include "view/server_names.h"
 #include "view/spoken.h"
 #include "world/describe.h"
 #include "world/step_facts.h"
@@ -64,10 +63,10 @@ std::string client_name(const Command& command) {
 }
 
 /// Returns what the first disabled rule that mattered would have done, or "".
-std::string disabled_rule_sentence(const PseudoCode& code, std::span<const ExecutedLine> lines, const World& world) {
+std::string disabled_rule_sentence(const PseudoCode& code, std::span<const ExecutedLine> lines, const std::vector<std::string>& names) {
   for (const ExecutedLine& line : lines)
     if (line.would_change && !code.at(line.position).effect.empty())
-      return concat("If the disabled rule were in force, ", server_name(world.config().names, line.server), " ",
+      return concat("If the disabled rule were in force, ", server_name(names, line.server), " ",
                     code.at(line.position).effect, ".");
   return {};
 }
@@ -146,7 +145,7 @@ void add_plain_effects(const EventParts& parts, const Observation& after, std::v
   std::vector<MessageView> sent = parts.sent;
   std::erase_if(sent, [](const MessageView& message) { return message.tray != TrayState::sent; });
   if (!sent.empty() && !performs(parts.info, ActionKind::duplicate))
-    reasons.push_back(concat(server_name(after, sent.front().from), " sends ", with_server_names(spoken_messages(sent), after.names), "."));
+    reasons.push_back(concat(server_name(after, sent.front().from), " sends ", spoken_messages(sent, after.names), "."));
 }
 
 // --- Sentences that any event may get
@@ -184,7 +183,7 @@ void add_outcomes(const EventParts& parts, const Observation& after, std::vector
     if (event.ends() && ++ends <= kMaxNamedEnds) reasons.push_back(operation_end_sentence(event));
   if (ends > kMaxNamedEnds) reasons.push_back(concat("In all, ", ends, " client operations end."));
   if (!parts.lost.empty() && !parts.chatter)
-    reasons.push_back(concat("The network loses the ", with_server_names(spoken_messages(parts.lost), after.names), "."));
+    reasons.push_back(concat("The network loses the ", spoken_messages(parts.lost, after.names), "."));
 }
 
 /// Names the futures that resolved, where the protocol has futures to show.
@@ -234,7 +233,7 @@ std::string subtitle_of(const Observation& after) {
     text += concat("; ", server_name(after, server.id), server.status == ServerStatus::down ? " is down" : " is paused");
   }
   if (after.byzantine.marked != 0)
-    text += concat("; ", with_server_names(spoken_servers(after.byzantine.marked), after.names), count_of(after.byzantine.marked) == 1 ? " is" : " are", " Byzantine");
+    text += concat("; ", spoken_servers(after.byzantine.marked, after.names), count_of(after.byzantine.marked) == 1 ? " is" : " are", " Byzantine");
   return text;
 }
 
@@ -265,10 +264,10 @@ void explain_event(EventParts& parts, const World& before, const World& after, c
   if (takes_step) {
     const HistoryEvent* request = client_request(parts);
     const StepFacts facts({before, after, parts.arrived ? &*parts.arrived : nullptr, parts.sent,
-                           request != nullptr ? &request->command : nullptr});
+                           request != nullptr ? &request->command : nullptr, parts.names});
     parts.sentences = narrate_step(after.protocol().info().narration, lines, facts);
   }
-  if (std::string disabled = disabled_rule_sentence(code, lines, after); !disabled.empty()) {
+  if (std::string disabled = disabled_rule_sentence(code, lines, parts.names); !disabled.empty()) {
     std::vector<std::string>& reasons = parts.sentences.reasons;
     reasons.insert(reasons.begin() + (reasons.empty() ? 0 : 1), std::move(disabled));
   }

@@ -22,6 +22,7 @@ inline constexpr const char* kMomentWords = "Time passes";
 
 /// All that was seen of one event.
 struct EventParts {
+  std::vector<std::string> names;      ///< What all of its text calls A, B, C…. Set them before the event is replayed.
   EventInfo info;
   bool moment = false;                 ///< it is only a moment of the script, at which nothing is done
   std::vector<NoteView> notes;

@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "history/run_consistency.h"
 #include "base/words.h"
+#include "scenarios/file/server_marks.h"
 #include "scenarios/run/analysis/membership.h"
 #include "scenarios/run/analysis/timeline_claim_check.h"
 #include "scenarios/run/run_state.h"
@@ -300,9 +301,9 @@ Result<Answer> parse_answer(std::string_view text, TimeUs election_timeout_us) {
   std::string_view parts[3], rest = text;
   for (std::string_view& part : parts) part = trim_spaces(take_until(rest, '|'));
   if (!rest.empty()) return fail(concat("the answer ", quote(text), " has more than three parts separated by '|'"));
-  if (parts[0].empty() || parts[0].size() > kMaxWords)
+  if (parts[0].empty() || unmarked_size(parts[0]) > kMaxWords)
     return fail(concat("the answer ", quote(text), " must begin with 1 to ", kMaxWords, " bytes of text"));
-  if (parts[2].size() > kMaxBecause) return fail(concat("the explanation for the answer ", quote(parts[0]), " is longer than ", kMaxBecause, " bytes"));
+  if (unmarked_size(parts[2]) > kMaxBecause) return fail(concat("the explanation for the answer ", quote(parts[0]), " is longer than ", kMaxBecause, " bytes"));
   Answer answer;
   answer.words = parts[0];
   answer.because = parts[2];

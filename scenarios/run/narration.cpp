@@ -61,7 +61,7 @@ std::vector<bool> answers_held(const Simulation& simulation, size_t step) {
 }  // namespace
 
 std::vector<LessonStep> narrated_steps(const Run& run) {
-  const Scenario& scenario = run.scenario();
+  const Scenario& scenario = run.named_scenario();
   std::vector<LessonStep> lesson;
   const auto& reached = run.simulation().last_state().director.reached();
   LessonStep* current = nullptr;

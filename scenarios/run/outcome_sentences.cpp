@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 #include "check/invariant_text.h"
-#include "view/server_names.h"
+#include "view/named_text.h"
 #include "view/spoken.h"
 
 namespace paxoscope {
@@ -23,7 +23,7 @@ bool has_dissenter(const World& world, const ChosenLog::Entry& entry, LogIndex i
 }
 
 /// A value is chosen when the last acceptor of a quorum has stored it, usually before anybody learns that.
-void announce_choice(EventView& event, const RunState& after) {
+void announce_choice(EventView& event, const RunState& after, const std::vector<std::string>& names) {
   const World& world = after.world;
   const ProtocolTraits& traits = world.traits();
   const World::Host* host = world.host(world.touched());
@@ -39,10 +39,9 @@ void announce_choice(EventView& event, const RunState& after) {
       continue;
     event.title += traits.decides_one_value ? concat(" The value ", value->label(), " is now chosen.")
                                             : concat(" Slot ", index, " is now chosen.");
-    event.reasons += with_server_names(
-        concat(" In ballot ", epoch_label(entry.ballot), " it has been accepted by ",
-               spoken_servers(entry.by), ", which is a quorum, whether or not any server knows that."),
-        world.config().names);
+    event.reasons +=
+        concat(" In ballot ", ballot_name(names, entry.ballot), " it has been accepted by ",
+               spoken_servers(entry.by, names), ", which is a quorum, whether or not any server knows that.");
     return;
   }
 }
@@ -67,8 +66,9 @@ void announce_violation(EventView& event, const RunState& before, const RunState
 
 }  // namespace
 
-void add_global_outcomes(EventView& event, const RunState& before, const RunState& after) {
-  announce_choice(event, after);
+void add_global_outcomes(EventView& event, const RunState& before, const RunState& after,
+                         const std::vector<std::string>& names) {
+  announce_choice(event, after, names);
   announce_violation(event, before, after);
 }
 

@@ -8,6 +8,7 @@ namespace paxoscope {
 
 /// Adds to the sentences of `event`, which led from `before` to `after`, that it made a Paxos value chosen or
 /// violated an invariant.
-void add_global_outcomes(EventView& event, const RunState& before, const RunState& after);
+void add_global_outcomes(EventView& event, const RunState& before, const RunState& after,
+                         const std::vector<std::string>& names);
 
 }  // namespace paxoscope

@@ -5,7 +5,6 @@
 #include "base/sort_indexes.h"
 #include "base/text.h"
 #include "view/lookup.h"
-#include "view/named_observation.h"
 #include "world/describe.h"
 #include "world/describe_names.h"
 #include "world/signing_clients.h"
@@ -102,8 +101,7 @@ void add_hindrances(const Observation& seen, Items& items) {
 
 std::vector<PendingItem> pending_items(const World& world) {
   Items items;
-  Observation seen = describe(world, LogWindow{1, 0});
-  if (!seen.names.empty()) name_observation(seen, letters_used_as_values(world));
+  const Observation seen = describe_with_names(world, LogWindow{1, 0}, world.config().names);
   add_messages(seen, items);
   add_timers(seen, items);
   add_disks(world, items);

@@ -3,8 +3,8 @@
 #include "base/assert.h"
 #include "base/text.h"
 #include "protocols.h"
+#include "scenarios/file/server_marks.h"
 #include "scenarios/run/portable_action.h"
-#include "world/describe_names.h"
 #include "world/initial_logs.h"
 #include "world/placement.h"
 
@@ -25,6 +25,7 @@ Result<std::unique_ptr<Run>> Run::create(const Scenario& scenario, const RunOpti
   const auto switches = disabled_rules(protocol->info(), scenario, chosen.switches_off);
   if (!switches) return tl::unexpected<Error>(switches.error());
   Scenario played = scenario;
+  if (!chosen.uses_names) played.world.names.clear();
   if (chosen.servers > kMaxServers) return fail(concat("a cluster can have at most ", kMaxServers, " servers"));
   if (chosen.servers != 0) resize_cluster(played.world, chosen.servers);
   ByzantineOptions& byzantine = played.world.byzantine;
@@ -66,12 +67,15 @@ void Run::pause_at(std::vector<Stop> stops) {
   if (comparison_) comparison_->sync_breakpoints();
 }
 
-std::vector<Violation> Run::violations() const {
-  std::vector<Violation> violations = simulation_.state().checker.violations();
-  if (!world().config().names.empty())
-    for (Violation& violation : violations) violation.text = with_server_names(violation.text, world());
+const Scenario& Run::named_scenario() const {
+  if (!named_scenario_) named_scenario_ = with_named_texts(scenario(), narration_names(scenario()));
+  return *named_scenario_;
+}
+
+std::vector<Violation> Run::violations(const std::vector<std::string>& names) const {
+  std::vector<Violation> violations = simulation_.state().checker.named_violations(names);
   if (!comparison_) return violations;
-  const std::vector<Violation> right = beside()->violations();
+  const std::vector<Violation> right = beside()->violations(names);
   violations.insert(violations.end(), right.begin(), right.end());
   return violations;
 }

@@ -42,6 +42,8 @@ class Run {
 
   // --- inputs
   const Scenario& scenario() const { return simulation_.scenario(); }
+  /// Returns the scenario for display, with the servers' names in its texts.
+  const Scenario& named_scenario() const;
   const RunOptions& options() const { return simulation_.options(); }
   const std::vector<JournalEntry>& journal() const { return simulation_.journal(); }
 
@@ -65,10 +67,15 @@ class Run {
   TimeUs end_us() const { return scenario().duration_us; }
   const World& world() const { return simulation_.state().world; }
   uint64_t state_hash() const { return world().state_hash(); }
-  Observation observe(const LogWindow& window) const { return describer_.observe(window); }
+  /// Returns what the scenario calls A, B, C…, including the spare servers that have started.
+  const std::vector<std::string>& names() const { return world().config().names; }
+  Observation observe(const LogWindow& window) const { return observe(window, names()); }
+  /// Describes the current event with other names for the servers. Without any, they have their letters.
+  Observation observe(const LogWindow& window, const std::vector<std::string>& names) const { return describer_.observe(window, names); }
   const Timeline& timeline() const { return simulation_.timeline(); }
   /// Returns the violations found so far on both sides, the left side's first.
-  std::vector<Violation> violations() const;
+  std::vector<Violation> violations() const { return violations(names()); }
+  std::vector<Violation> violations(const std::vector<std::string>& names) const;
   bool violated() const { return simulation_.state().checker.violated() || (comparison_ && beside()->violated()); }
   std::vector<LessonStep> lesson() const { return narrated_steps(*this); }
   std::vector<ExpectationResult> expectations() const { return expectation_results(*this); }
@@ -105,6 +112,7 @@ class Run {
   Describer describer_;
   Branches branches_;
   std::optional<Comparison> comparison_;
+  mutable std::optional<Scenario> named_scenario_;  ///< Made on first use, because most runs are never shown.
 };
 
 /// Protocol ids that `Run::create` accepts, in display order.

@@ -30,7 +30,7 @@ Result<uint64_t> parse_seed(const std::string& text) {
 
 std::string link_start(uint32_t version) { return concat("#v", version, "/"); }
 
-Result<std::unique_ptr<Run>> start_run(std::string_view toml, const RunInputs& inputs) {
+Result<std::unique_ptr<Run>> start_run(std::string_view toml, const RunInputs& inputs, bool uses_names) {
   auto scenario = load_scenario(toml, inputs.name.empty() ? "scenario" : inputs.name);
   if (!scenario) return tl::unexpected<Error>(scenario.error());
   const auto seed = parse_seed(inputs.seed);
@@ -40,6 +40,7 @@ Result<std::unique_ptr<Run>> start_run(std::string_view toml, const RunInputs& i
   options.seed = *seed;
   options.switches_off = split_switches(inputs.off);
   options.servers = inputs.servers;
+  options.uses_names = uses_names;
   if (!inputs.right.empty()) {
     const auto right_seed = parse_seed(inputs.right_seed);
     if (!right_seed) return tl::unexpected<Error>(right_seed.error());

@@ -7,8 +7,8 @@
 #include "base/text.h"
 #include "kinds/kinds.h"
 #include "replica/configurations.h"
-#include "view/notes.h"
-#include "view/server_names.h"
+#include "scenarios/file/server_marks.h"
+#include "view/named_text.h"
 #include "world/describe.h"
 #include "world/describe_names.h"
 
@@ -174,7 +174,7 @@ uint8_t notice_server(RunState& state, size_t position, TimelineBuilder* timelin
       flags |= kFlagLeader;
       if (timeline != nullptr) {
         timeline->has_followers(host.id, leads);
-        timeline->mark(MarkKind::leader_change, host.id, with_server_names(epoch_label(leads), state.world.config().names));
+        timeline->mark(MarkKind::leader_change, host.id, ballot_name(state.world.config().names, leads));
       }
     } else if (timeline != nullptr && promised == known.leads) {
       timeline->stops_leading(host.id);
@@ -253,7 +253,7 @@ void RunRecorder::count(const FlightInfo& flight, const MessageLabel& label) {
 void RunRecorder::sent(const FlightInfo& flight, const Envelope& message) {
   const MessageLabel label = protocol_.label(message);
   count(flight, label);
-  if (parts_ != nullptr) parts_->sent.push_back(describe(protocol_, flight, message));
+  if (parts_ != nullptr) parts_->sent.push_back(describe_with_names(protocol_, flight, message, parts_->names));
   if (timeline_ == nullptr && !director_.watches(ConditionKind::message)) return;
   director_.saw_message(type_of(label), flight.from, flight.to);
   if (timeline_ == nullptr) return;
@@ -268,7 +268,7 @@ void RunRecorder::held(const FlightInfo& flight, const Envelope& message) {
   if (label.family != MessageFamily::heartbeat) busy_ = true;
   ++newly_waiting_;
   last_held_ = flight.id;
-  if (parts_ != nullptr) parts_->sent.emplace_back(describe(protocol_, flight, message)).tray = TrayState::waiting;
+  if (parts_ != nullptr) parts_->sent.emplace_back(describe_with_names(protocol_, flight, message, parts_->names)).tray = TrayState::waiting;
   if (timeline_ == nullptr) return;
   ArrowRecord arrow = arrow_of(flight, label);
   arrow.tray = TrayState::waiting;
@@ -292,7 +292,7 @@ void RunRecorder::withheld(const FlightInfo& flight) {
 void RunRecorder::released(const FlightInfo& flight, const Envelope& message) {
   const MessageLabel label = protocol_.label(message);
   if (flight.sent_event == info_.number) count(flight, label);  // Otherwise it was altered on its way.
-  if (parts_ != nullptr) parts_->sent.push_back(describe(protocol_, flight, message));
+  if (parts_ != nullptr) parts_->sent.push_back(describe_with_names(protocol_, flight, message, parts_->names));
   director_.saw_message(type_of(label), flight.from, flight.to);
   if (timeline_ == nullptr) return;
   // The arrow begins where the sender's code produced the message, which keeps the arrows in order of their events.
@@ -322,7 +322,7 @@ void RunRecorder::noted(const std::vector<Note>& notes) {
   const std::span<const RuleInfo> rules = protocol_.info().rules;
   for (const Note& note : notes) {
     busy_ = true;
-    if (parts_ != nullptr) parts_->notes.push_back(render_note(note, rules));
+    if (parts_ != nullptr) parts_->notes.push_back(render_named_note(parts_->names, note, rules));
     if (director_.watches(ConditionKind::event_rule) && note.rule < rules.size())
       director_.saw_rule(rules[note.rule].id, note.server);
     if (director_.watches(ConditionKind::not_quorum_connected) && says_quorum_lost(note))
@@ -401,7 +401,7 @@ uint8_t after_event(RunState& state, const RunRecorder& recorder) {
   for (size_t i = violations_before; i < state.checker.violations().size(); ++i) {
     flags |= kFlagViolation;
     if (timeline != nullptr)
-      timeline->mark(MarkKind::violation, world.actor(), with_server_names(state.checker.violations()[i].text, world));
+      timeline->mark(MarkKind::violation, world.actor(), state.checker.named_violations(world.config().names)[i].text);
   }
   return flags;
 }
@@ -417,7 +417,7 @@ uint8_t after_steps(RunState& state, const Scenario& scenario, size_t reached_be
   for (size_t i = reached_before; i < state.director.reached().size(); ++i) {
     if (scenario.steps[i].title.empty()) continue;
     flags |= kFlagNarration;
-    if (timeline != nullptr) timeline->mark(MarkKind::narration, 0, scenario.steps[i].title);
+    if (timeline != nullptr) timeline->mark(MarkKind::narration, 0, named_label(scenario.steps[i].title, narration_names(scenario)));
   }
   return flags;
 }

@@ -37,6 +37,7 @@ struct RunOptions {
   uint32_t servers = 0;                   ///< so many in place of the scenario's, 1..kMaxServers; 0: as it is written
   std::optional<RightSide> right = {};    ///< none: the scenario's, if it has one; kNobody: nothing stands beside the run
   Side plays = Side::left;                ///< the side whose actions of the script it does
+  bool uses_names = true;                 ///< false: the servers keep their letters, whatever the scenario calls them
 };
 inline constexpr char kNobody[] = "none"; ///< in place of a protocol's id
 

@@ -6,7 +6,6 @@
 #include "base/assert.h"
 #include "base/text.h"
 #include "scenarios/run/completeness.h"
-#include "world/describe_names.h"
 
 namespace paxoscope {
 
@@ -192,9 +191,7 @@ Result<void> Simulation::try_action(RunState trial, const JournalEntry& entry) c
 
 Result<void> Simulation::check_action(const JournalEntry& entry) const {
   PAXO_ASSERT(entry.after_event == event());
-  Result<void> possible = try_action(state_, entry);
-  if (!possible) possible.error().text = with_server_names(possible.error().text, state_.world);
-  return possible;
+  return try_action(state_, entry);
 }
 
 void Simulation::append_action(const JournalEntry& entry) {

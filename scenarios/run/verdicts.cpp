@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "scenarios/file/server_marks.h"
 #include "scenarios/run/completeness.h"
 #include "scenarios/run/run.h"
 #include "world/describe.h"
-#include "world/describe_names.h"
 
 namespace paxoscope {
 
@@ -69,9 +69,8 @@ std::vector<ExpectationResult> expectation_results(const Run& run) {
   results.reserve(scenario.expectations.size());
   for (const Expectation& expectation : scenario.expectations)
     results.push_back(evaluate(expectation, scenario, known));
+  for (ExpectationResult& result : results) result.text = named_claim(result.text, run.names());
   for (const std::string& error : state.director.errors()) results.push_back({error, false, true});
-  if (!scenario.world.names.empty())
-    for (ExpectationResult& result : results) result.text = with_server_names(result.text, state.world);
   for (ExpectationResult& limit : exceeded_limits(state, scenario)) results.push_back(std::move(limit));
   if (run.beside() == nullptr) return results;
   const std::vector<ExpectationResult> right = expectation_results(*run.beside());

@@ -62,7 +62,7 @@ const Planted kPlanted[] = {
      "goal = \"longest stall at least 100ms\"", "the task: 'solution' also works without 'crash"},
     {"a question with two right answers", "raft-one-entry", "None | lacks B x=1", "None | holds B x=1",
      "the question of step 3 (The first acknowledgement): 2 answers are correct"},
-    {"a question without a right answer", "raft-one-entry", "B's | lacks C x=1", "B's | holds C x=1",
+    {"a question without a right answer", "raft-one-entry", "'s | lacks C x=1", "'s | holds C x=1",
      "the question of step 3 (The first acknowledgement): none of the answers is correct"},
     {"a value that nothing shows", "raft-one-entry", "sends the write `x=1`", "sends the write `x=7`",
      "step 2 (AppendEntries) mentions 'x=7', which has not appeared on screen or in a 'shows' claim"},

@@ -10,6 +10,7 @@ import socket
 import subprocess
 import tempfile
 import unittest
+from pathlib import Path
 
 from real_servers import PATIENCE_SECONDS, PROGRAM, SOURCE, reserve_port
 
@@ -55,6 +56,14 @@ class SubcommandTest(unittest.TestCase):
                 result = subprocess.run([PROGRAM, name, *words], cwd=self.directory, capture_output=True, text=True)
                 self.assertNotRegex(result.stderr, SANITIZER_REPORT)
                 self.assertEqual(result.returncode, exit_code, result.stdout + result.stderr)
+
+    def test_lesson_notes_a_letter_that_may_be_a_server(self):
+        text = 'summary = "See Appendix B."\n' + (SOURCE / "scenarios/raft-one-entry.toml").read_text()
+        for head, is_noted in (("", True), ("marks_servers = true\n", False)):
+            Path(self.directory, "lesson.toml").write_text(head + text)
+            command = [PROGRAM, "lesson", "lesson.toml", "--seeds", "1"]
+            result = subprocess.run(command, cwd=self.directory, capture_output=True, text=True, check=True)
+            self.assertEqual("'Appendix B' may be a server" in result.stdout, is_noted, result.stdout)
 
     def test_servers_start_and_stop(self):
         for name in SERVERS:

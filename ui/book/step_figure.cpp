@@ -206,7 +206,7 @@ std::vector<Part> picture_parts(const LessonScreen& screen, const LessonPlay& pl
   if (const std::optional<LogRows> rows = LogRows::plan(look, step_claims(play), messages)) {
     parts.push_back({rows->height(),
                      [plan = *rows](Context& target, const Rect& area) { return plan.draw(target, area); }});
-    if (rows->omitted() != 0) parts.push_back(note_part("Not shown: " + spoken_servers(rows->omitted())));
+    if (rows->omitted() != 0) parts.push_back(note_part("Not shown: " + spoken_servers(rows->omitted(), {})));
   } else {
     parts = {cluster_part(look, hidden), logs_part(look)};
   }

@@ -4,6 +4,7 @@
 
 #include "base/quantity.h"
 #include "base/text.h"
+#include "scenarios/file/bare_letters.h"
 #include "ui/cli/command.h"
 #include "scenarios/file/lesson_text.h"
 #include "scenarios/lesson/check.h"
@@ -44,6 +45,10 @@ int lesson(const LessonArguments& arguments) {
     say(scenario->id, ": ", scenario->title, ", ", told_steps(*scenario).size(), " steps, seeds 1 to ", arguments.seeds, ": ",
         faults.empty() ? "passed" : quantity(faults.size(), "problem"));
     for (const std::string& fault : faults) say("  ", fault);
+    Scenario marked = *scenario;
+    for (const std::string& words : mark_bare_servers(marked))
+      say("  note: the letter in ", quote(words), " may be a server, but will not get the server's name. ",
+          "If it is one, write it as **A**, **B**…; if not, set marks_servers = true");
     if (!faults.empty()) worst = kNotHeld;
   }
   return worst;

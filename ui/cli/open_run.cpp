@@ -52,16 +52,17 @@ Result<Opened> open_file(const AskedRun& asked) {
   if (!seed) return fail("--seed: " + quote(asked.seed) + " is not a whole number from 0 to 2^64 - 1");
   options.seed = *seed;
   options.switches_off = asked.without;
+  options.uses_names = asked.uses_names;
   auto created = Run::create(*scenario, options);
   if (!created) return tl::unexpected<Error>(created.error());
   opened.run = std::move(*created);
   return opened;
 }
 
-Result<Opened> open_linked(std::string_view text) {
+Result<Opened> open_linked(std::string_view text, bool uses_names) {
   const auto link = decode_link(text);
   if (!link) return tl::unexpected<Error>(link.error());
-  auto run = open_link(*link);
+  auto run = open_link(*link, uses_names);
   if (!run) return tl::unexpected<Error>(run.error());
   if (link->version < kLinkVersion) print_safe_line(stderr, kOlderLink);
   Opened opened;

@@ -24,10 +24,11 @@ struct Opened {
 struct AskedRun {
   std::string file, protocol, seed, until;
   std::vector<std::string> without;
+  bool uses_names = true;  ///< As in RunOptions.
 };
 Result<Opened> open_file(const AskedRun& asked);
 /// Says on standard error if the link is of an older version.
-Result<Opened> open_linked(std::string_view link);
+Result<Opened> open_linked(std::string_view link, bool uses_names = true);
 /// To where it is to be looked at. A time is not passed by a violation; a link's event may lie behind one.
 void play(Opened& opened);
 

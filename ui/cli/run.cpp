@@ -6,7 +6,6 @@
 
 #include "base/hash.h"
 #include "base/text.h"
-#include "scenarios/run/lettered_run.h"
 #include "ui/cli/command.h"
 #include "scenarios/export/diagrams.h"
 #include "scenarios/export/etcd_trace.h"
@@ -25,8 +24,11 @@ namespace paxoscope::command {
 
 namespace {
 
+/// JSON has the servers' letters, also in its sentences.
+bool uses_names(const RunArguments& arguments) { return !arguments.json; }
+
 AskedRun asked_of(const RunArguments& arguments) {
-  return {arguments.file, arguments.protocol, arguments.seed, arguments.until, arguments.without};
+  return {arguments.file, arguments.protocol, arguments.seed, arguments.until, arguments.without, uses_names(arguments)};
 }
 
 Json summary_json(const RunSummary& summary) {
@@ -168,13 +170,7 @@ Result<std::vector<MetricsSeries>> write_metrics(const RunArguments& arguments, 
   return experiment.series();
 }
 
-/// JSON has the servers' letters, also in its sentences.
-void drop_names(Opened& opened) {
-  if (auto lettered = lettered_copy(*opened.run)) opened.run = std::move(lettered);
-}
-
 int run_one(const RunArguments& arguments, Opened opened) {
-  if (arguments.json) drop_names(opened);
   Run& run = *opened.run;
   if (const std::string problem = trace_problem(arguments, run); !problem.empty()) return bad_input(problem);
   const Result<ExperimentOptions> measuring = arguments.metrics.empty() ? ExperimentOptions{} : metrics_options(arguments, opened);
@@ -223,9 +219,8 @@ bool read_line(std::string& line) {
 int run_links(const RunArguments& arguments) {
   int worst = kHeld;
   for (std::string line; read_line(line);) {
-    auto opened = open_linked(line);
+    auto opened = open_linked(line, uses_names(arguments));
     if (opened) {
-      drop_names(*opened);
       play(*opened);
       say(json_line(result_json(arguments, *opened)));
     } else {
@@ -247,7 +242,7 @@ int run(const RunArguments& arguments) {
     if (!arguments.metrics.empty()) return bad_input("--metrics cannot be combined with --link -; measure one link at a time");
     return run_links(arguments);
   }
-  auto opened = arguments.link.empty() ? open_file(asked_of(arguments)) : open_linked(arguments.link);
+  auto opened = arguments.link.empty() ? open_file(asked_of(arguments)) : open_linked(arguments.link, uses_names(arguments));
   if (!opened) return bad_input(opened.error().text);
   return run_one(arguments, std::move(*opened));
 }

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "view/named_text.h"
+
 namespace paxoscope::ui {
 namespace {
 
@@ -209,9 +211,9 @@ void quorum_mark(Canvas& list, ImVec2 centre, float css_radius, bool good) {
   else list.AddLine({centre.x - r * .43f, centre.y}, {centre.x + r * .43f, centre.y}, colour, 1.8f * scale());
 }
 
-std::string epoch_chip_text(const Epoch& epoch, const ProtocolWords& words) {
+std::string epoch_chip_text(const Epoch& epoch, const ProtocolWords& words, const std::vector<std::string>& names) {
   const bool bare = epoch && (epoch.is_term || epoch.owner == 0) && epoch.configuration <= 1;
-  return bare ? std::string(words.epoch) + " " + epoch_label(epoch) : epoch_label(epoch);
+  return bare ? std::string(words.epoch) + " " + epoch_label(epoch) : ballot_name(names, epoch);
 }
 
 void server_name_in_disc(Canvas& list, ImVec2 centre, float radius, float css_size, ImU32 colour, std::string_view name) {

@@ -60,7 +60,7 @@ void wedge(Canvas& list, ImVec2 tip, ImVec2 base, float half, ImU32 colour);
 void quorum_mark(Canvas& list, ImVec2 centre, float css_radius, bool good);
 
 /// Returns "term 4", "view 2" or "2·E". A bare number gets the protocol's word, which a ballot does not need.
-std::string epoch_chip_text(const Epoch& epoch, const ProtocolWords& words);
+std::string epoch_chip_text(const Epoch& epoch, const ProtocolWords& words, const std::vector<std::string>& names = {});
 /// Draws a small ringed server name, and returns its width.
 float server_badge(Canvas* list, float x_left, float middle_y, std::string_view name);
 /// Draws a server's letter or name in a disc. A name is set smaller if it needs to be.

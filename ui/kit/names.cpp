@@ -5,14 +5,9 @@
 #include "base/text.h"
 #include "ui/kit/draw.h"
 #include "view/describe_text.h"
-#include "view/server_names.h"
 #include "view/spoken.h"
 
 namespace paxoscope::ui {
-
-std::string with_names(const Observation& seen, std::string_view text) {
-  return with_server_names(text, seen.names);
-}
 
 std::string joined_names(const Observation& seen, const std::vector<ServerId>& servers,
                          const char* separator) {
@@ -40,7 +35,7 @@ float epoch_chip(Canvas* list, float x_left, float middle_y, const Epoch& epoch,
                  bool with_word) {
   const Observation& seen = frame.observation;
   const std::string label =
-      with_word ? with_names(seen, epoch_chip_text(epoch, seen.words)) : epoch_name(seen, epoch);
+      with_word ? epoch_chip_text(epoch, seen.words, seen.names) : epoch_name(seen, epoch);
   const float width = std::ceil(text_width(Font::mono, 12, label) + 2 * px(6)), height = px(20);
   if (list == nullptr) return width;
   const EpochColours colours = colours_of(epoch, frame.timeline);

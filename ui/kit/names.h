@@ -2,7 +2,6 @@
 #pragma once
 
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "ui/kit/canvas.h"
@@ -10,8 +9,6 @@
 
 namespace paxoscope::ui {
 
-/// Returns `text`, which was written with the servers' letters, with their names instead.
-std::string with_names(const Observation& seen, std::string_view text);
 /// Returns "S1, S2", or nothing if there are no servers.
 std::string joined_names(const Observation& seen, const std::vector<ServerId>& servers,
                          const char* separator = ", ");

@@ -96,17 +96,17 @@ TEST_CASE("run parts: descriptions follow an event that is replaced") {
   while (code.executed_lines().empty()) REQUIRE(simulation.advance());
   const uint64_t event = simulation.event();
   const std::vector<std::string> lines = line_ids_of(code.executed_lines());
-  const EventKind kind = describer.observe({1, 8}).event.kind;
+  const EventKind kind = describer.observe({1, 8}, {}).event.kind;
   REQUIRE(kind != EventKind::action);
 
   simulation.go_to(event - 1);
   simulation.append_action({event - 1, action("crash A")});
   CHECK(code.executed_lines().empty());
-  CHECK(describer.observe({1, 8}).event.kind == EventKind::action);
+  CHECK(describer.observe({1, 8}, {}).event.kind == EventKind::action);
 
   simulation.switch_journal({}, event, event);
   CHECK(line_ids_of(code.executed_lines()) == lines);
-  CHECK(describer.observe({1, 8}).event.kind == kind);
+  CHECK(describer.observe({1, 8}, {}).event.kind == kind);
 }
 
 TEST_CASE("run parts: a stepper pauses at a breakpoint, and catching up does not") {

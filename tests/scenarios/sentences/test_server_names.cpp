@@ -1,13 +1,18 @@
 // Servers that a scenario calls S1 to S5.
-#include "base/ascii.h"
+#include <set>
+
+#include "base/rng.h"
 #include "base/text.h"
+#include "protocols.h"
 #include "scenarios/export/diagrams.h"
 #include "scenarios/export/trace.h"
 #include "scenarios/file/setup_edit.h"
 #include "scenarios/file/writer.h"
+#include "scenarios/recording/live_trace.h"
 #include "scenarios/solve/solution_runs.h"
 #include "tests/scenarios/fixture.h"
 #include "tests/scenarios/sentences/named_texts.h"
+#include "tests/server_letters.h"
 #include "view/server_names.h"
 
 namespace paxoscope::test::server_names_test {
@@ -31,18 +36,49 @@ bool has(const std::string& text, const char* part) {
   return text.find(part) != std::string::npos;
 }
 
-/// The article is the only letter that may stand alone.
-bool has_server_letter(std::string_view text) {
-  for (size_t i = 0; i < text.size(); ++i) {
-    const std::string_view after = text.substr(i + 1);
-    if (text[i] < 'A' || text[i] > 'F' || (i > 0 && is_ascii_alphanumeric(text[i - 1])) ||
-        (!after.empty() && is_ascii_alphanumeric(after[0])))
-      continue;
-    const bool begins_sentence = i == 0 || text.substr(0, i).ends_with(". ");
-    if (text[i] != 'A' || !begins_sentence || !after.starts_with(' ') || !is_article_before(after.substr(1)))
-      return true;
-  }
-  return false;
+std::string replaced(std::string text, std::string_view from, std::string_view to) {
+  for (size_t at = text.find(from); at != std::string::npos; at = text.find(from, at + to.size()))
+    text.replace(at, from.size(), to);
+  return text;
+}
+
+std::string with_letters(std::string text) {
+  for (ServerId id = 1; id <= 9; ++id) text = replaced(std::move(text), concat("z", id), server_label(id));
+  return text;
+}
+
+/// Returns a script of random faults and of proposals of `value`, which depends only on `seed`.
+std::string random_script(uint64_t seed, const std::string& value, bool only_writes) {
+  Rng rng(seed);
+  const auto server = [&] { return server_label(static_cast<ServerId>(1 + rng.below(5))); };
+  const std::string crashed = server();
+  const std::string paused = server();
+  const std::string client = server();
+  std::string script = concat("[[client]]\nserver = '", client, "'\nthink = '150ms'\n");
+  TimeUs at_ms = 200;
+  for (const std::string& action :
+       {concat("propose ", server(), " x=", value), std::string("cut A-C"), "crash " + crashed,
+        concat("propose ", server(), only_writes ? " y=" : " ", value), "pause " + paused,
+        "restart " + crashed, "resume " + paused, std::string("partition A,B|C,D,E"),
+        concat("propose ", server(), " ", value, "=1")})
+    script += concat("[[step]]\nat = '", at_ms += 10 + static_cast<TimeUs>(rng.below(90)), "ms'\ndo = '",
+                     action, "'\n");
+  return script;
+}
+
+struct Shown {
+  std::vector<std::string> texts;
+  uint64_t state_hash = 0;
+};
+
+Shown shown_in(const std::string& protocol, const std::string& names, const std::string& script) {
+  const auto run = start(load(scenario_text(protocol, "servers = 5\n" + names, script)));
+  DisplayTexts texts;
+  const uint64_t stride = effort(1, 7, 19);
+  for (uint64_t event = 0; run->now_us() < 1'100'000 && (event == 0 || run->seek(event)); event += stride)
+    texts.add_present_event(*run);
+  texts.add_whole_run(*run);
+  return {std::move(texts.all), run->state_hash()};
 }
 
 TEST_CASE("server names: a series continues, and confusing names are refused") {
@@ -63,48 +99,56 @@ TEST_CASE("server names: a series continues, and confusing names are refused") {
   CHECK(server_name(std::vector<std::string>{"n0", "n1"}, 4) == "n3");
 }
 
-TEST_CASE("server names: text keeps its articles and values") {
-  const std::vector<std::string> names = {"S1", "S2", "S3"};
-  for (const char* kept : {"A leader fails. A process waits.", "A committed entry stays", "x=B and A=1",
-                           "`B`", "a B-tree", "B2, D and Bé", "A `PreVote` round", "A 3-node cluster",
-                           "Q&A on the C++ lab", "C# or B.Sc.", "the U.S.A.", "I/O and N/A"})
-    CHECK(with_server_names(kept, names) == kept);
-  CHECK(with_server_names("A leads. A committed entry 3, and **B** has `2·C`. A (S1)", names) ==
-        "S1 leads. S1 committed entry 3, and **S2** has `2·S3`. S1");
-  CHECK(with_server_names("A/B, B+C, B#2 and B.3#2 at C.", names) == "S1/S2, S2+S3, S2#2 and S2.3#2 at S3.");
-  CHECK(with_server_names("server B learned B from C in 1·B", names, server_bit(2)) ==
-        "server S2 learned B from S3 in 1·S2");
+// Three runs are each other's oracle. They differ only in the servers' names, or in a value that is a
+// server's letter in one and not in the other.
+TEST_CASE("server names: naming changes every server's letter, and nothing else") {
+  uint64_t seed = 0;
+  for (const std::string& protocol : known_protocols())
+    for (uint64_t round = effort(4, 1, 1); round > 0; --round) {
+      CAPTURE(protocol);
+      ++seed;
+      CAPTURE(seed);
+      const bool only_writes = !find_protocol(protocol)->info().traits.has_log;
+      const Shown lettered = shown_in(protocol, "", random_script(seed, "B", only_writes));
+      const Shown named = shown_in(protocol, "names = 'z1'", random_script(seed, "B", only_writes));
+      const Shown other_value = shown_in(protocol, "names = 'z1'", random_script(seed, "Z", only_writes));
+      CHECK(named.state_hash == lettered.state_hash);
+      REQUIRE(named.texts.size() == lettered.texts.size());
+      REQUIRE(named.texts.size() == other_value.texts.size());
+      std::string faults;
+      for (size_t i = 0; i < named.texts.size() && faults.size() < 1000; ++i) {
+        if (with_letters(named.texts[i]) != lettered.texts[i])
+          faults += concat("more than names changed: ", named.texts[i], "\n");
+        if (has(other_value.texts[i], "Z") && replaced(other_value.texts[i], "Z", "B") != named.texts[i])
+          faults += concat("a value changed: ", named.texts[i], "\n");
+        if (has_server_letter(other_value.texts[i], 'E'))
+          faults += concat("a letter is left: ", other_value.texts[i], "\n");
+      }
+      CHECK_MESSAGE(faults.empty(), faults);
+    }
 }
 
-TEST_CASE("server names: no protocol shows a letter, and the run stays the same") {
-  const std::string faults = R"(
-    [[client]]
-    server = "B"
-    think = "150ms"
-    [[step]]
-    at = "250ms"
-    do = ["propose A x=1", "cut A-C", "crash E"]
-    [[step]]
-    at = "350ms"
-    do = ["crash A", "pause D", "propose C x=2"]
-    [[step]]
-    at = "700ms"
-    do = ["restart A", "restart E", "resume D", "partition A,B|C,D,E", "propose D x=3"])";
-  for (const std::string& protocol : known_protocols()) {
-    CAPTURE(protocol);
-    const auto named = start(load(scenario_text(protocol, "servers = 5\nnames = 'S1'", faults)));
-    const auto lettered = start(load(scenario_text(protocol, "servers = 5", faults)));
-    DisplayTexts texts;
-    const uint64_t stride = effort(1, 3, 7);
-    for (uint64_t event = 0; named->now_us() < 1'100'000 && (event == 0 || named->seek(event));
-         event += stride)
-      texts.add_present_event(*named);
-    texts.add_whole_run(*named);
-    lettered->seek(named->event());
-    CHECK(named->state_hash() == lettered->state_hash());
-    const auto found = std::find_if(texts.all.begin(), texts.all.end(), has_server_letter);
-    CHECK_MESSAGE(found == texts.all.end(), *found);
+TEST_CASE("server names: a violation has them on screen, and letters in a trace") {
+  std::set<std::string> checks;
+  for (const std::string& id : scenario_ids("broken/")) {
+    CAPTURE(id);
+    Scenario scenario = load_file(id);
+    if (scenario.expectations.empty() || scenario.expectations[0].kind != Expectation::Kind::violated)
+      continue;
+    if (!checks.insert(scenario.expectations[0].name).second && effort(1, 0, 0) == 0) continue;
+    const auto lettered = start(scenario);
+    for (ServerId server = 1; server <= scenario.world.servers.back(); ++server)
+      scenario.world.names.push_back(concat("z", server));
+    const auto named = start(scenario);
+    for (Run* run : {named.get(), lettered.get()}) run->run_to_end();
+    REQUIRE(named->violated());
+    const std::string text = named->violations()[0].text;
+    CHECK_MESSAGE(!has_server_letter(text, 'G'), text);
+    CHECK(with_letters(text) == lettered->violations()[0].text);
+    CHECK(trace_line(*named) == trace_line(*lettered));
+    CHECK(LiveTraceWriter().lines(*named) == LiveTraceWriter().lines(*lettered));
   }
+  CHECK(checks.size() > 10);
 }
 
 TEST_CASE("server names: a value that looks like a server is not renamed") {
@@ -133,12 +177,15 @@ TEST_CASE("server names: a scenario may use them, and its text gets them") {
     shows = "ballot S1,S2 1·S1"
     ask = "Does B return?"
     answers = ["B does | role S2 down | because of C", "No"])"));
+  const auto run = start(scenario);
   const ScenarioStep& step = scenario.steps[0];
   CHECK(format_condition(step.when) == "rule S1 at B");
   CHECK(step.actions == std::vector{action("propose A S2"), action("cut A-C"), action("crash B")});
-  CHECK(step.title == "S1 proposes");
-  CHECK(step.text == "A proposer needs **S3**.");
-  CHECK(step.question.answers[0].words == "S2 does");
+  const std::vector<LessonStep> shown = run->lesson();
+  CHECK(shown[0].title == "S1 proposes");
+  CHECK(shown[0].text == "A proposer needs **S3**.");
+  CHECK(shown[0].question->answers[0].words == "S2 does");
+  CHECK(has(*write_scenario(scenario), "say = \"**A** proposes\""));
   CHECK(step.question.answers[0].when->text == "role B down");
   CHECK(*write_scenario(load(*write_scenario(scenario))) == *write_scenario(scenario));
   CHECK(has(load_scenario(scenario_text("raft", "names = 'X Y'"), "x").error().text, "x:5:9: give 3 names"));

@@ -125,12 +125,18 @@ TEST_CASE("strip: the scenario's names are the default, and other names replace 
   Shown shown("lab", 0, 1440);
   Scenario scenario = shown.app.run()->scenario();
   scenario.world.names = {"S1", "S2", "S3", "S4", "S5"};
+  ScenarioStep& step = scenario.steps.emplace_back();
+  step.when.kind = ConditionKind::event;
+  step.when.value = 1;
+  step.title = "**S1** tells S2 and C of S11";
+  step.text = "C follows Plan B.";
   shown.app.load(required(Run::create(scenario, {})));
   const auto slides = prepared(shown);
   CHECK(slides->typed_names() == "S1 S2 S3 S4 S5");
   CHECK(has_text(strip_of(*slides, {{}}), "S5"));
   REQUIRE(slides->rename_servers("S0").has_value());
-  CHECK(slides->named("**S1** tells S2 and C of S11") == "**S0** tells S1 and S2 of S11");
+  CHECK(slides->described({0, 1}).heading == "S0 tells S1 and S2 of S11");
+  CHECK(slides->described({0, 1}).caption == "**S2** follows Plan B.");
 
   REQUIRE(shown.app.run()->perform(required(parse_action("propose E x=S2"))).has_value());
   const auto acted = required(SlideExport::create(shown.app));

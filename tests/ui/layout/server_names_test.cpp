@@ -6,29 +6,17 @@
 #include <set>
 #include <string>
 
-#include "base/ascii.h"
 #include "base/text.h"
 #include "tests/required.h"
+#include "tests/server_letters.h"
 #include "tests/ui/input.h"
 #include "tests/ui/layout/layout_faults_of.h"
 #include "ui/views/panels/panels.h"
 
 namespace paxoscope::ui::server_names_layout_test {
 
-/// Returns whether `text` has one of the letters A to E on its own. "A" may be the article if it begins a
-/// sentence and a word follows.
 bool has_server_letter(std::string_view text) {
-  for (size_t i = 0; i < text.size(); ++i) {
-    const std::string_view before = text.substr(0, i), after = text.substr(i + 1);
-    if (text[i] < 'A' || text[i] > 'E' || (i > 0 && is_ascii_alphanumeric(before.back())) ||
-        (!after.empty() && (is_ascii_alphanumeric(after[0]) || after[0] == '_')))
-      continue;
-    const bool begins_sentence = i == 0 || before.ends_with(". ") || before.ends_with(": ");
-    const bool noun_follows =
-        after.starts_with(" dashed ") || (after.starts_with(' ') && is_article_before(after.substr(1)));
-    if (text[i] != 'A' || !begins_sentence || !noun_follows) return true;
-  }
-  return false;
+  return test::has_server_letter(text, 'E');
 }
 
 /// A run of five servers with the longest names, a client, a crash and messages in flight.

@@ -31,6 +31,16 @@ TEST_CASE("editor: what is typed right after Add a step becomes the title, and E
   CHECK(editor.value("Text of step 1") == "It won term 1.");
 }
 
+TEST_CASE("editor: it says which words are servers, and the author can correct it") {
+  Editor editor;
+  editor.press("Add a step");
+  editor.press("Text of step 1");
+  type_text(editor, "A leader tells C about Plan B");
+  CHECK(editor.value("Words that are servers").starts_with("Servers: C. Not servers: “Plan B”, “A leader”."));
+  type_text(editor, ", not plan **A**");
+  CHECK(editor.value("Words that are servers").starts_with("Servers: A, C."));
+}
+
 TEST_CASE("editor: Chinese wraps, is stored without line feeds, and can be erased across lines") {
   Editor editor;
   editor.press("Add a step");

@@ -89,7 +89,7 @@ TEST_CASE("editor: three steps and a marked answer lead from the home screen to 
   student.press("Export an LMS package");
 
   teacher.choose("Create a lesson from this run");
-  CHECK(teacher.link_text().find("Only A | right") != std::string::npos);
+  CHECK(teacher.link_text().find("Only **A** | right") != std::string::npos);
 }
 
 TEST_CASE("editor: Back to the lab asks before it discards a draft") {
@@ -183,7 +183,7 @@ TEST_CASE("editor: a lesson keeps the run's server names") {
   draft.cards.front().title = "S2 waits";
   const Scenario lesson = required(draft.lesson(*run));
   CHECK(lesson.world.names == scenario.world.names);
-  CHECK(lesson.steps.back().title == "**S2** waits");
+  CHECK(lesson.steps.back().title == "**B** waits");
   CHECK(draft.meanings(0).front() == Meaning{"S1 is the leader", "role A leader"});
 }
 

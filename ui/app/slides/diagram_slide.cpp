@@ -6,12 +6,13 @@
 #include "base/ascii.h"
 #include "base/text.h"
 #include "scenarios/run/analysis/logical_clocks.h"
+#include "scenarios/run/mark_labels.h"
+#include "scenarios/run/run.h"
 #include "ui/app/slides/named_arrows.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/clocks/clock_diagram.h"
 #include "ui/views/print/figure.h"
 #include "ui/views/timeline/event_lanes.h"
-#include "view/server_names.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -121,8 +122,9 @@ void draw_slide_marks(const Frame& frame, const EventPlane& plane, LabelRoom& ro
     const ImU32 colour = kind == MarkKind::violation ? ink.danger : ink.text2;
     for (const MarkRecord& mark : frame.timeline.marks) {
       if (mark.kind != kind || !plane.columns.shows(mark.event)) continue;
-      const std::string label =
-          renamed_for_slide(mark.label, frame.scenario.world.names, frame.observation.names);
+      const std::string label = frame.run != nullptr
+                                    ? mark_label(frame.run->simulation(), mark, frame.observation.names)
+                                    : mark.label;
       const float x = plane.along(mark.event), half = text_width(Font::regular, 11, label) / 2 + px(3);
       const float tip =
           mark.server != 0 ? plane.across(mark.server) - plane.span_half() : plane.lanes.min.y + px(20);
@@ -178,22 +180,6 @@ void add_diagram_kind(std::vector<std::string>& kinds, std::string kind) {
 }
 
 }  // namespace
-
-std::string renamed_for_slide(std::string_view text, const std::vector<std::string>& own,
-                              const std::vector<std::string>& names) {
-  std::string renamed;
-  for (size_t begin = 0, end = 0; begin < text.size(); begin = end) {
-    while (end < text.size() && is_ascii_alphanumeric(text[end])) ++end;
-    end = std::max(end, begin + 1);
-    const std::string_view word = text.substr(begin, end - begin);
-    const auto id = static_cast<ServerId>(std::find(own.begin(), own.end(), word) - own.begin() + 1);
-    // A single letter may be a key, a number an index, and what follows "=" is a value.
-    const bool is_name =
-        id <= own.size() && word.size() > 1 && is_ascii_letter(word[0]) && !renamed.ends_with('=');
-    renamed += is_name ? server_name(names, id) : std::string(word);
-  }
-  return with_server_names(renamed, names);
-}
 
 std::vector<std::string> diagram_kinds(const Frame& frame, const TimelineView& view, SlideRange events) {
   std::vector<std::string> kinds;

@@ -18,9 +18,6 @@ struct SlideRange {
 /// Returns as many events up to `event` as have room for their messages' names. If there is room for more,
 /// the range continues after `event`.
 SlideRange legible_events(const Frame& frame, const TimelineView& view, uint64_t event);
-/// Returns `text` with `names` in place of the servers' letters and of the scenario's `own` names.
-std::string renamed_for_slide(std::string_view text, const std::vector<std::string>& own,
-                              const std::vector<std::string>& names);
 
 /// These stand beside the IDs of messages in a list of what a diagram hides.
 inline constexpr char kLostMessages[] = "Lost messages";

@@ -8,7 +8,6 @@
 #include "ui/kit/widgets.h"
 #include "ui/views/log_view/request_colours.h"
 #include "view/message_text.h"
-#include "view/server_names.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -73,9 +72,9 @@ std::vector<ArrowName> place_arrow_names(const std::vector<NamedArrow>& arrows,
               type_of(named) == type_of(own));
     };
     if (std::any_of(names.begin(), names.end(), shares)) continue;
-    // A positive reply's value mostly repeats its name. Only a ballot in it names a server.
+    // A positive reply's value mostly repeats its name.
     std::string value = values && arrow.message->traits.reply != ReplyKind::positive
-                            ? with_server_names(brief_text(*arrow.message), servers, ~ServerSet{0})
+                            ? brief_text(*arrow.message, servers)
                             : "";
     if (const auto box = take_room_on(arrow, arrows, value, room))
       names.push_back({arrow.message, std::move(value), *box});

@@ -6,6 +6,7 @@
 #include "base/hash.h"
 #include "base/plain_line.h"
 #include "base/text.h"
+#include "scenarios/file/server_marks.h"
 #include "ui/app/slides/metrics_slide.h"
 #include "ui/app/slides/strip_slide.h"
 #include "ui/chrome/lms_package.h"
@@ -68,7 +69,7 @@ Result<void> SlideExport::copy_run(const Run& run) {
   run_->seek(std::max(run.timeline().last_event, run.event() + kSlideEventsAhead));
   scenario_ = run.scenario();
   seen_ = run.observe({1, 1});
-  names_ = scenario_.world.names;
+  names_ = run_->names();
   for (const ServerView& server : run_->observe({1, 1}).servers) servers_ += is_twin(server.id) ? 0 : 1;
   experiment_.emplace(run, ExperimentOptions{});
   return {};
@@ -108,10 +109,6 @@ Result<void> SlideExport::rename_servers(std::string_view typed) {
   return {};
 }
 
-std::string SlideExport::named(std::string_view text) const {
-  return renamed_for_slide(text, scenario_.world.names, names_);
-}
-
 bool SlideExport::shows(const std::string& kind) const {
   return std::find(hidden_kinds_.begin(), hidden_kinds_.end(), kind) == hidden_kinds_.end();
 }
@@ -123,8 +120,9 @@ void SlideExport::show(const std::string& kind, bool shown) {
 }
 
 StripMoment SlideExport::described(const StripMoment& moment) {
-  const StripMoment lettered = moments_->described(moment);
-  return {moment.branch, moment.event, named(lettered.heading), named(lettered.caption)};
+  const StripMoment marked = moments_->described(moment);
+  return {moment.branch, moment.event, named_label(marked.heading, names_),
+          named_text(marked.caption, names_)};
 }
 
 std::string SlideExport::run_key() const {
@@ -138,11 +136,11 @@ std::string SlideExport::moments_json() const {
     return concat("{\"branch\":", moment.branch, ",\"event\":", moment.event);
   };
   for (const StripMoments::Source& branch : moments_->branches())
-    append_item(branches, ",", "{\"name\":", json_string_literal(named(branch.name)),
+    append_item(branches, ",", "{\"name\":", json_string_literal(branch.name),
                 ",\"last\":", branch.last_event, "}");
   for (const StripMoments::Choice& choice : moments_->choices())
     append_item(choices, ",", position(choice.moment),
-                ",\"label\":", json_string_literal(named(choice.label)), "}");
+                ",\"label\":", json_string_literal(named_label(choice.label, names_)), "}");
   for (const StripMoment& moment : moments_->suggestion()) append_item(suggested, ",", position(moment), "}");
   return concat("{\"limit\":", kMaxStripMoments, ",\"branches\":[", branches, "],\"choices\":[", choices,
                 "],\"suggestion\":[", suggested, "],\"current\":", position(moments_->current()), "}}");
@@ -173,8 +171,7 @@ Animation SlideExport::still(Slide slide) const {
 Animation SlideExport::plan_diagram(SlideRange events) {
   if (run_) {
     run_->seek(events.last);  // Servers that have joined by then need a lane.
-    seen_ = run_->observe({1, 1});
-    seen_.names = names_;
+    seen_ = run_->observe({1, 1}, names_);
   }
   if (!user_chose_kinds_ && !view_.clocks) {
     hidden_kinds_ = hidden_;

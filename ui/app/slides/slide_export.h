@@ -39,8 +39,6 @@ class SlideExport {
   [[nodiscard]] std::string typed_names() const;
   /// Renames the servers in the strip and the diagram. An error changes nothing.
   Result<void> rename_servers(std::string_view typed);
-  /// Returns `text` with those names in place of the servers' letters and the scenario's own names.
-  [[nodiscard]] std::string named(std::string_view text) const;
 
   /// Returns what the last diagram that was planned can hide; see diagram_kinds().
   [[nodiscard]] const std::vector<std::string>& kinds() const { return kinds_; }

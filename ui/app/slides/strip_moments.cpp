@@ -6,8 +6,12 @@
 #include "base/sort_items.h"
 #include "base/text.h"
 #include "kinds/kinds.h"
+#include "scenarios/file/bare_letters.h"
+#include "scenarios/file/lesson_text.h"
+#include "scenarios/file/server_marks.h"
 #include "scenarios/lesson/play.h"
 #include "scenarios/run/analysis/log_conflicts.h"
+#include "scenarios/run/mark_labels.h"
 #include "ui/views/log_view/byzantine_marks.h"
 #include "ui/views/log_view/log_view.h"
 #include "view/difference.h"
@@ -49,7 +53,7 @@ bool is_committed_anywhere(const Observation& seen, const LogCell& cell) {
 
 std::string commit_label(const Run& run, const MarkRecord& mark) {
   const ProtocolInfo& protocol = run.simulation().protocol().info();
-  return concat(server_label(mark.server), " ", protocol.words.decide, "s",
+  return concat(marked_server(mark.server), " ", protocol.words.decide, "s",
                 kind_of(protocol).state_table != nullptr ? "" : concat(" up to index ", mark.label));
 }
 
@@ -60,7 +64,7 @@ std::string state_caption(const Observation& seen) {
   const LogCell* newest = nullptr;
   for (const ServerView& server : seen.servers) {
     if (server.status == ServerStatus::down) {
-      append_item(caption, ", ", "**", server_label(server.id), "**");
+      append_item(caption, ", ", marked_server(server.id));
       ++down;
     }
     if (server.cells.empty() || is_compacted_cell(server.cells.back())) continue;
@@ -141,10 +145,12 @@ void StripMoments::list_steps(Run& run) {
   play_to_step(run, steps - 1);
   branches_[0].last_event = run.timeline().last_event;
   size_t number = 0;
-  for (const LessonStep& step : narrated_steps(run)) {
-    if (!step.reached) break;
+  const std::vector<size_t> positions = told_steps(run.scenario());
+  for (const LessonStep& told : narrated_steps(run)) {
+    if (!told.reached) break;
+    const ScenarioStep& step = run.scenario().steps[positions[number]];
     const bool lettered = has_panel_letter(step.title);
-    choices_.push_back({{0, step.event, step.title.substr(lettered ? 4 : 0), step.text},
+    choices_.push_back({{0, told.event, step.title.substr(lettered ? 4 : 0), step.text},
                         concat("Step ", ++number, ": ", step.title),
                         lettered ? Merit::essential : Merit::outline});
   }
@@ -166,20 +172,21 @@ void StripMoments::list_notable_events(const Run& run) {
   const uint64_t listed_by_parent = source.first_event + (source.parent != SIZE_MAX ? 1 : 0);
   for (const DownSpan& down : timeline.downs)
     if (!down.paused && down.from_event > listed_by_parent && choices_.size() < limit)
-      add_choice(down.from_event - 1, concat("Just before ", server_label(down.server), " crashes"),
+      add_choice(down.from_event - 1, concat("Just before ", marked_server(down.server), " crashes"),
                  has_script_ ? Merit::none : outline);
   const ProtocolWords& words = run.simulation().protocol().info().words;
   for (size_t i = timeline.marks.size(); i-- > 0 && choices_.size() < limit;) {
     const MarkRecord& mark = timeline.marks[i];
     if (mark.event <= source.first_event) break;
     if (mark.kind == MarkKind::leader_change)
-      add_choice(mark.event, concat(server_label(mark.server), " becomes ", words.leader), filler);
+      add_choice(mark.event, concat(marked_server(mark.server), " becomes ", words.leader), filler);
     else if (mark.kind == MarkKind::decided)
       add_choice(mark.event, commit_label(run, mark), filler);
     else if (mark.kind == MarkKind::violation)
       add_choice(mark.event, "An invariant is violated", ending);
     else if (mark.kind == MarkKind::action)
-      add_choice(mark.event, concat("After “", mark.label, "”"), Merit::none);
+      add_choice(mark.event, concat("After “", mark_label(run.simulation(), mark, marking_names()), "”"),
+                 Merit::none);
   }
 }
 
@@ -256,7 +263,7 @@ std::vector<StripMoment> StripMoments::suggestion() const {
 Run& StripMoments::run_at(size_t branch, uint64_t event) {
   Source& source = branches_[branch];
   if (!source.run) {
-    source.scenario.world.names.clear();
+    mark_bare_servers(source.scenario);  // The slide may name servers that the scenario does not.
     RunOptions options = source.options;
     options.right = RightSide{kNobody};
     auto run = Run::create(source.scenario, options);
@@ -276,12 +283,12 @@ void StripMoments::keep_only(const std::vector<StripMoment>& moments) {
   }
 }
 
-Observation StripMoments::observe(const StripMoment& moment) {
+Observation StripMoments::observe(const StripMoment& moment, const std::vector<std::string>& names) {
   PAXO_ASSERT(has(moment));
   const Run& run = run_at(moment.branch, moment.event);
-  Observation seen = run.observe({1, kMaxStripEntries});
+  Observation seen = run.observe({1, kMaxStripEntries}, names);
   if (const LogIndex longest = longest_log(seen); longest > kMaxStripEntries)
-    seen = run.observe({longest - kMaxStripEntries + 1, kMaxStripEntries});
+    seen = run.observe({longest - kMaxStripEntries + 1, kMaxStripEntries}, names);
   for (ServerView& server : seen.servers)
     for (LogCell& cell : server.cells)
       // Where entries have phases, each server's own phase is what matters.
@@ -315,7 +322,7 @@ StripMoment StripMoments::described(StripMoment moment) {
       leader = &server;
   moment.heading =
       leader != nullptr && kind_of(seen).elects_leaders
-          ? concat(server_label(leader->id), " leads ", seen.words.epoch, " ", epoch_label(leader->epoch))
+          ? concat(marked_server(leader->id), " leads ", seen.words.epoch, " ", epoch_label(leader->epoch))
           : concat("At ", time_label(seen.time_us));
   return moment;
 }

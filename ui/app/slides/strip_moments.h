@@ -18,7 +18,8 @@ struct StripMoment {
 };
 
 /// Replays copies of a run's branches, of its scenario's script and of the solution to its lesson's task.
-/// The texts that it writes itself call the servers A, B, C…, whatever names the scenario gives them.
+/// Its labels, headings and captions mark the servers (scenarios/file/server_marks.h), so that a slide can
+/// give them any names.
 class StripMoments {
  public:
   /// How strongly a moment is suggested. A strip starts with the best ones.
@@ -63,7 +64,7 @@ class StripMoments {
   /// Frees the runs of the branches on which none of `moments` lies.
   void keep_only(const std::vector<StripMoment>& moments);
   /// Returns a moment's observation, in which every copy of a committed entry has CellState::decided.
-  Observation observe(const StripMoment& moment);
+  Observation observe(const StripMoment& moment, const std::vector<std::string>& names = {});
   /// Identifies a moment's state and rules. Unlike its branch's position, this outlasts new and deleted
   /// branches.
   uint64_t fingerprint(const StripMoment& moment);

@@ -13,7 +13,6 @@
 #include "ui/views/print/figure.h"
 #include "ui/views/state_table/state_table.h"
 #include "view/difference.h"
-#include "view/server_names.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -307,9 +306,8 @@ Result<Animation> plan_strip(StripMoments& source, const std::vector<StripMoment
   std::string protocol;
   for (const StripMoment& moment : moments) {
     if (!source.has(moment)) return fail(concat("The run does not reach event ", moment.event, "."));
-    strip.panels.push_back({moment, source.observe(moment)});
-    Observation& seen = strip.panels.back().seen;
-    seen.names = resize_server_names(names, std::max(names.size(), seen.servers.size()));
+    strip.panels.push_back({moment, source.observe(moment, names)});
+    const Observation& seen = strip.panels.back().seen;
     const Run& run = source.run_at(moment.branch, moment.event);
     for (const Epoch& epoch : run.timeline().epochs)
       if (strip.colours.slot_of(epoch) < 0) strip.colours.epochs.push_back(epoch);

@@ -9,6 +9,7 @@
 #include "ui/kit/widgets.h"
 #include "ui/screens/author/field.h"
 #include "ui/screens/author/moments.h"
+#include "ui/screens/author/server_line.h"
 #include "ui/screens/lesson/parts.h"
 #include "ui/screens/lesson/state_picture.h"
 #include "ui/views/certificates/certificate_view.h"
@@ -17,6 +18,7 @@ namespace paxoscope::ui {
 namespace {
 
 constexpr float kWires = 30;           ///< between cards and timeline
+constexpr float kServerLine = 20;      ///< The height of the line below the text.
 constexpr LogIndex kMostEntries = 24;  ///< of each log that are looked at: the last ones
 
 struct Tool {
@@ -109,7 +111,7 @@ AuthorScreen::Parts AuthorScreen::lay_out(const Rect& view, size_t servers) cons
   parts.transport = {{view.min.x, parts.cards.min.y - px(56)}, {right, parts.cards.min.y - px(8)}};
   const float split = right - px(width < 1100 ? 360 : 456), top = parts.bar.max.y, floor = parts.transport.min.y;
   parts.question = {{split, top}, {right, floor}};
-  parts.words = {{view.min.x + px(24), top + px(12)}, {split - px(24), top + px(12 + 56 + 8 + 68)}};
+  parts.words = {{view.min.x + px(24), top + px(12)}, {split - px(24), top + px(12 + 56 + 8 + 68 + kServerLine)}};
   const Rect picture{{view.min.x, parts.words.max.y + px(4)}, {split, floor}};
   const float middle = picture.width() / scale() < 700 ? picture.max.x : picture.min.x + std::round(picture.width() * 0.54f);
   parts.stage = {picture.min, {middle, picture.max.y}};
@@ -179,12 +181,17 @@ void AuthorScreen::draw_words(Context& context, const Rect& area) {
                                   card.title, {.face = Font::semibold, .css_size = 36, .hint = "Type a title", .takes_focus = focused_now_ == CardField::title});
   if (entered && !ImGui::GetIO().KeyCtrl) focus(CardField::text);
   draw_count({{area.min.x, area.min.y + px(56)}, {area.max.x, area.min.y + px(57)}}, area.min.y + px(32), card.title, kMostDraftTitleWords);
-  const Rect box{{area.min.x, area.min.y + px(64)}, area.max};
+  const Rect box{{area.min.x, area.min.y + px(64)}, {area.max.x, area.max.y - px(kServerLine)}};
   rounded_rect(canvas(), box, px(6), ink.bg2, 0, 0);
   const bool left = text_field(context, concat("text ", card.event), {box.min, {box.max.x - count, box.max.y}}, concat("Text of step ", number), card.text,
              {Font::regular, card.text.size() > 200 ? 14.0f : 16.0f, "Describe what happens in a sentence or two", 600, true, focused_now_ == CardField::text});
   if (left && ImGui::IsKeyDown(ImGui::GetKeyIndex(ImGuiKey_Tab))) focus(CardField::question);
   draw_count({{box.min.x, box.max.y - px(2)}, box.max}, box.min.y + px(18), card.text, kMostDraftWords);
+  const std::string servers = server_line(card);
+  if (servers.empty()) return;
+  const Rect line{{box.min.x + px(4), box.max.y + px(2)}, area.max};
+  text({line.min.x, line.middle().y}, Font::regular, 12, ink.text2, servers, line.width());
+  context.semantics.add("server words", SemanticRole::text, "Words that are servers", servers, line);
 }
 
 /// As students see it, and where tools are used.

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "scenarios/file/server_marks.h"
 #include "scenarios/run/run.h"
 #include "scenarios/solve/question_link.h"
 #include "scenarios/solve/solution_runs.h"
@@ -82,7 +83,9 @@ std::unique_ptr<Run> SolveScreen::start_run(std::string_view claim) {
   Result<std::unique_ptr<Run>> run = Run::create(proof->scenario, {});
   if (!run) return give_up(run.error());
   if (!proof->moves.empty())
-    if (const Result<void> played = (*run)->branches().play(claim, proof->moves); !played)
+    if (const Result<void> played =
+            (*run)->branches().play(named_claim(claim, (*run)->names()), proof->moves);
+        !played)
       return give_up(played.error());
   return std::move(*run);
 }

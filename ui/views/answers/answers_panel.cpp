@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "scenarios/answers/answer_sheet.h"
+#include "scenarios/file/server_marks.h"
 #include "scenarios/run/proof_branch.h"
 #include "scenarios/run/run.h"
 #include "ui/kit/names.h"
@@ -74,7 +75,7 @@ void open_wanted_proof(Context& context, AnswersMemory& kept) {
   kept.proof = {claim, run.branches().size(), static_cast<size_t>(earlier + added),
                 run.event() + moves->size()};
   kept.failed_claim.clear();
-  ask(context, cmd::PlayBranch{claim, std::move(*moves)});
+  ask(context, cmd::PlayBranch{named_claim(claim, run.names()), std::move(*moves)});
   context.animating = true;
 }
 
@@ -109,16 +110,11 @@ class AnswersColumn {
  private:
   static float button_height() { return px(phone() ? 44 : 26); }
 
-  /// Only a claim's first letter can be a server. A later one is a value.
-  [[nodiscard]] std::string named_claim(const std::string& claim) const {
-    return with_names(context_.frame.observation, claim.substr(0, 1)) + claim.substr(1);
-  }
-
   /// Returns the banner's height.
   float draw_banner() {
     const OpenProof& proof = *kept_.proof;
-    const std::string words =
-        without_markup(concat("This branch shows that ", named_claim(proof.claim), "."));
+    const std::string words = without_markup(
+        concat("This branch shows that ", named_claim(proof.claim, context_.frame.observation.names), "."));
     const float width = px(72), room = right_ - left_ - width - px(12);
     const float text_height = paragraph(nullptr, {0, 0}, room, 13, 18, 0, words);
     const float height = std::max(text_height, button_height()) + px(phone() ? 8 : 16);
@@ -251,8 +247,8 @@ class AnswersColumn {
     }
     for (const ProofOffer& offer : row.proofs) {
       const bool is_open = kept_.proof && kept_.proof->claim == offer.claim;
-      if (press("Show that " + named_claim(offer.claim), place(offer.label), offer.label, icon::play,
-                is_open))
+      if (press("Show that " + named_claim(offer.claim, context_.frame.observation.names), place(offer.label),
+                offer.label, icon::play, is_open))
         want(offer.claim);
     }
     if (x > indent) y_ += button_height() + px(6);

@@ -7,6 +7,7 @@
 #include "ui/kit/widgets.h"
 #include "view/describe_text.h"
 #include "view/lookup.h"
+#include "view/named_text.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -62,9 +63,8 @@ std::string armed_prompt(const Context& context) {
       return "Click the server whose timeout expires";
     case ArmedAction::partition:
       if (!can_apply_partition(context)) return "Click the servers on one side of the partition";
-      return concat(
-          "Add more servers, or press Apply to cut off ",
-          with_names(context.frame.observation, instance_labels(picked_instances(context.selection))));
+      return concat("Add more servers, or press Apply to cut off ",
+                    instance_labels(picked_instances(context.selection), context.frame.observation.names));
   }
   return {};
 }
@@ -101,13 +101,13 @@ bool act_on_server(Context& context, ServerId id) {
   return true;
 }
 
-std::string instance_labels(const InstanceSet& instances) {
+std::string instance_labels(const InstanceSet& instances, const std::vector<std::string>& names) {
   std::vector<ServerId> addresses;
   for (const ServerId id : servers_in(instances.originals | instances.twins)) {
     if (contains(instances.originals, id)) addresses.push_back(id);
     if (contains(instances.twins, id)) addresses.push_back(twin_address(id));
   }
-  return labels_of(addresses);
+  return name_list(names, addresses);
 }
 
 Action partition_between(const InstanceSet& one, const InstanceSet& other) {

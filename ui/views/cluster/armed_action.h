@@ -26,7 +26,7 @@ inline InstanceSet picked_instances(const Selection& selection) {
   return {selection.picked, selection.picked_twins};
 }
 /// Returns "A, A′, B".
-std::string instance_labels(const InstanceSet& instances);
+std::string instance_labels(const InstanceSet& instances, const std::vector<std::string>& names);
 Action partition_between(const InstanceSet& one, const InstanceSet& other);
 
 /// Returns whether the picked servers leave someone on each side of a partition.

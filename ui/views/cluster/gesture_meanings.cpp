@@ -65,9 +65,9 @@ void choose(const std::vector<Known>& crossed, StrokeMeaning& meaning) {
     if (all_cut || !link.cut) meaning.links.push_back(link.ends);
 }
 
-std::string links_words(const std::vector<LinkEnds>& links) {
+std::string links_words(const std::vector<LinkEnds>& links, const std::vector<std::string>& names) {
   if (links.size() != 1) return concat(links.size(), " links");
-  return concat(server_label(links[0].a), links[0].directed ? "\xe2\x86\x92" : "\xe2\x80\x93", server_label(links[0].b));
+  return concat(server_name(names, links[0].a), links[0].directed ? "\xe2\x86\x92" : "\xe2\x80\x93", server_name(names, links[0].b));
 }
 
 }  // namespace
@@ -139,13 +139,13 @@ std::string words_of(const DragMeaning& meaning) {
   }
 }
 
-std::string words_of(const StrokeMeaning& meaning) {
+std::string words_of(const StrokeMeaning& meaning, const std::vector<std::string>& names) {
   switch (meaning.kind) {
-    case StrokeMeaning::Kind::cut: return "Cut " + links_words(meaning.links);
-    case StrokeMeaning::Kind::heal: return "Heal " + links_words(meaning.links);
+    case StrokeMeaning::Kind::cut: return "Cut " + links_words(meaning.links, names);
+    case StrokeMeaning::Kind::heal: return "Heal " + links_words(meaning.links, names);
     case StrokeMeaning::Kind::partition:
-      return concat("Partition ", instance_labels(meaning.enclosed()), " from ", instance_labels(meaning.excluded()));
-    case StrokeMeaning::Kind::rejoin: return concat("Reconnect ", instance_labels(meaning.enclosed()), " and ", instance_labels(meaning.excluded()));
+      return concat("Partition ", instance_labels(meaning.enclosed(), names), " from ", instance_labels(meaning.excluded(), names));
+    case StrokeMeaning::Kind::rejoin: return concat("Reconnect ", instance_labels(meaning.enclosed(), names), " and ", instance_labels(meaning.excluded(), names));
     default: return "Draw across links or around servers";
   }
 }

@@ -133,7 +133,7 @@ void draw_stroke(Context& context, const Rect& area, const StageLayout& layout, 
   canvas().PushClipRect(area.min, area.max, true);
   draw_line(line, nothing ? ink.text2 : ink.accent, meaning.enclosed() != InstanceSet{});
   canvas().PopClipRect();
-  draw_hint(context, area, nothing ? icon::ellipsis : up ? icon::check : icon::times, colour, with_names(context.frame.observation, words_of(meaning)));
+  draw_hint(context, area, nothing ? icon::ellipsis : up ? icon::check : icon::times, colour, words_of(meaning, context.frame.observation.names));
 }
 
 /// Moves a server to the region in which it is dropped, which reruns the scenario.

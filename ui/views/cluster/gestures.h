@@ -52,7 +52,7 @@ Action action_of(const StrokeMeaning& meaning);
 
 /// "Hold 40 ms longer", "Cut 3 links", "Partition A, B from C, D, E"
 std::string words_of(const DragMeaning& meaning);
-std::string words_of(const StrokeMeaning& meaning);
+std::string words_of(const StrokeMeaning& meaning, const std::vector<std::string>& names = {});
 
 /// Puts the message that is held where the hand has it. Before drawing.
 void hold_message(const Context& context, const StageLayout& layout, std::vector<Capsule>& capsules);

@@ -63,9 +63,9 @@ class StatusLabelPainter {
     const std::string number = server_.epoch ? epoch_name(frame_.observation, server_.epoch) : "";
     const bool marked = quorum_mark_wanted && chip_width(number, 11) + px(16) <= box_.width();
     const float mark = marked ? px(16) : 0;
-    std::string words = server_.epoch ? with_names(frame_.observation,
-                                                   epoch_chip_text(server_.epoch, frame_.observation.words))
-                                      : "";
+    std::string words =
+        server_.epoch ? epoch_chip_text(server_.epoch, frame_.observation.words, frame_.observation.names)
+                      : "";
     if (chip_width(words, 11) + mark > box_.width()) words = number;
     if (chip_width(words, 11) > box_.width()) words = std::to_string(server_.epoch.number);
     const bool roomy = box_.height() >= px(kStatusChipHeight) && chip_width(words, 12) + mark <= box_.width();

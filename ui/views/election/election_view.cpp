@@ -13,6 +13,7 @@
 #include "ui/views/election/election_text.h"
 #include "ui/views/following/server_following.h"
 #include "view/lookup.h"
+#include "view/named_text.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -87,7 +88,7 @@ class ElectionTable {
     if (explained_ == nullptr) return;
     y += size(30);
     const float height = explanation(&context, y);
-    const std::string spoken = without_marks(with_names(seen_, election_explanation(*explained_)));
+    const std::string spoken = without_marks(election_explanation(*explained_));
     context.semantics.add("election explanation", SemanticRole::text, "Explanation", spoken,
                           Rect{{left_, y}, {right_, y + height}});
   }
@@ -108,7 +109,7 @@ class ElectionTable {
 
   float explanation(const Context* drawing, float top) const {
     return paragraph(drawing != nullptr ? &canvas() : nullptr, {left_, top}, right_ - left_, type(13),
-                     type(20), ink.body, with_names(seen_, election_explanation(*explained_)));
+                     type(20), ink.body, election_explanation(*explained_));
   }
 
   float label(float x, float middle, std::string_view words, ImU32 colour = ink.text2,
@@ -197,7 +198,7 @@ class ElectionTable {
     x += chip_width_ + size(6);
     canvas().AddLine({x, middle}, {x + size(14), middle}, ink.text2, line_width(1));
     arrow_head(canvas(), {x + size(18), middle}, {1, 0}, size(6), ink.text2);
-    label(x + size(24), middle, with_names(seen_, hand_over_text(election)), ink.text, right_ - x - size(24));
+    label(x + size(24), middle, hand_over_summary(seen_.names, election), ink.text, right_ - x - size(24));
   }
 
   static std::string heard_words(const ElectionView& election) {
@@ -214,8 +215,8 @@ class ElectionTable {
     const std::string key = concat("election ", server.id);
     const std::string name = concat("Election at ", server_name(seen_, server.id));
     if (!style_.explanation)
-      context.semantics.add(key, SemanticRole::text, name, with_names(seen_, election_summary(server)), row);
-    else if (hot_area(context, key, row, name, with_names(seen_, election_summary(server))))
+      context.semantics.add(key, SemanticRole::text, name, election_summary(server), row);
+    else if (hot_area(context, key, row, name, election_summary(server)))
       ask(context, cmd::SelectServer{server.id});
     if (!server.election) {
       label(own_x_, middle, concat(server.role_text, ": not in the election"));

@@ -10,7 +10,7 @@
 #include "ui/kit/widgets.h"
 #include "ui/views/log_view/entry_claims.h"
 #include "ui/views/log_view/proposals.h"
-#include "view/server_names.h"
+#include "view/named_text.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -151,7 +151,7 @@ void draw_awaited(const Rect& rect, FutureState state, const EpochColours& colou
 std::string cell_epoch_label(const LogCell& cell, const std::vector<std::string>& names) {
   Epoch epoch = cell.epoch;
   epoch.configuration = 1;
-  return names.empty() ? epoch_label(epoch) : with_server_names(epoch_label(epoch), names);
+  return ballot_name(names, epoch);
 }
 
 std::string_view cell_command(const LogCell& cell) {

@@ -6,7 +6,7 @@
 #include "ui/kit/draw.h"
 #include "ui/views/log_view/byzantine_marks.h"
 #include "ui/views/log_view/log_view.h"
-#include "view/server_names.h"
+#include "view/named_text.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -56,8 +56,7 @@ LogStyle teaching_log_style(const Observation& seen, float text_size) {
     std::string entries;
     for (const LogCell& cell : server.cells) {
       append_item(entries, "; ", "index ", cell.index, ": ", cell_command(cell), is_typed(cell) ? "" : ", ",
-                  words.epoch, " ", with_server_names(epoch_label(cell.epoch), names), ", ",
-                  entry_state(server, cell, words));
+                  words.epoch, " ", ballot_name(names, cell.epoch), ", ", entry_state(server, cell, words));
     }
     return entries.empty() ? "empty" : entries;
   };

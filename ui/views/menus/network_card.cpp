@@ -163,7 +163,7 @@ bool draw_sides_card(Context& context, ImVec2 at, bool fresh, InstanceSet& away)
   }
   const bool ready = (meaning.inside | meaning.inside_twins) != 0 && (meaning.outside | meaning.outside_twins) != 0;
   const Rect foot = card.row(y, kFoot);
-  const std::string words = ready ? with_names(context.frame.observation, words_of(meaning)) : "Select the servers to separate";
+  const std::string words = ready ? words_of(meaning, context.frame.observation.names) : "Select the servers to separate";
   const Rect rect{{foot.min.x, foot.min.y + px(10)}, {foot.max.x, foot.max.y - px(6)}};
   if (button(context, "part sides", rect, ButtonStyle::outline, words, words, nullptr, ready)) {
     perform(context, action_of(meaning));

@@ -15,6 +15,7 @@
 #include "ui/views/panels/inspector.h"
 #include "view/describe_text.h"
 #include "view/fields.h"
+#include "view/named_text.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -48,9 +49,10 @@ std::vector<StateRow> rows_of(const ServerView& server, StateGroup group) {
 std::optional<Field> low_water_marks(const Observation& seen, const ServerView& server) {
   std::string marks;
   for (const LowWaterMark& mark : server.shadow_log.marks)
-    append_item(marks, ", ", shadow_name({mark.proposer, mark.incarnation, mark.counter, {}}));
+    append_item(marks, ", ",
+                shadow_entry_name(seen.names, {mark.proposer, mark.incarnation, mark.counter, {}}));
   if (marks.empty()) return std::nullopt;
-  return Field{.name = "Low-water marks", .value = text_value(with_names(seen, marks))};
+  return Field{.name = "Low-water marks", .value = text_value(marks)};
 }
 
 class StateGroups {

@@ -98,7 +98,7 @@ void PendingRows::draw_words(const Rect& area, const MessageView& message, size_
   float detail_left = left;
   std::string detail = pending_detail(message);
   if (epoch && frame.observation.byzantine.is_signed) {  // A coloured chip would look like a request.
-    detail = concat(epoch_chip_text(epoch, frame.observation.words), ", ", detail);
+    detail = concat(epoch_chip_text(epoch, frame.observation.words, frame.observation.names), ", ", detail);
   } else if (epoch) {
     // The chip follows the name if it fits there, and otherwise begins the second line.
     const float chip = epoch_chip(nullptr, 0, 0, epoch, frame, true);

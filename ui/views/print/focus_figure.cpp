@@ -7,6 +7,7 @@
 #include "ui/kit/names.h"
 #include "ui/views/cluster/shop_view.h"
 #include "ui/views/election/election_text.h"
+#include "view/named_text.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -15,12 +16,12 @@ std::string focus_description(const Observation& seen, const StepFocus& focus) {
   std::string words;
   if (focus.view == StepView::election)
     for (const ServerView& server : seen.servers)
-      words += concat(server_name(seen, server.id), ": ", with_names(seen, election_summary(server)), " ");
+      words += concat(server_name(seen, server.id), ": ", election_summary(server), " ");
   if (const FutureLife* life = focus.view == StepView::shadow_log ? focused_life(seen, focus) : nullptr)
     for (const LifeAttempt& attempt : life->attempts)
       for (const LifeStage& stage : attempt.stages)
         words +=
-            concat(with_names(seen, shadow_name(attempt.entry)), ": ", stage.title, ", ", stage.detail, ". ");
+            concat(shadow_entry_name(seen.names, attempt.entry), ": ", stage.title, ", ", stage.detail, ". ");
   return words;
 }
 

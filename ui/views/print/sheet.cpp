@@ -23,7 +23,7 @@ constexpr char kStyle[] =
 
 class PrintedSheet {
  public:
-  explicit PrintedSheet(Run& run) : run_(run), scenario_(run.scenario()), lesson_(run.lesson()) {}
+  explicit PrintedSheet(Run& run) : run_(run), scenario_(run.named_scenario()), lesson_(run.lesson()) {}
 
   Result<std::string> write() {
     const Lesson& about = *scenario_.lesson;

@@ -6,6 +6,7 @@
 #include "base/quantity.h"
 #include "base/text.h"
 #include "scenarios/debug/diagnosis.h"
+#include "scenarios/file/server_marks.h"
 #include "scenarios/file/setup_edit.h"
 #include "scenarios/lesson/play.h"
 #include "scenarios/run/run.h"
@@ -14,7 +15,6 @@
 #include "ui/kit/widgets.h"
 #include "ui/views/algorithm/counterexample_view.h"
 #include "ui/views/script/predict.h"
-#include "view/server_names.h"
 #include "view/spoken.h"
 
 namespace paxoscope::ui {
@@ -203,7 +203,7 @@ Expected expectation(const Frame& frame, size_t i) {
   if (i >= frame.scenario.expectations.size()) return {(*results)[i].text, true, false};
   const Expectation& written = frame.scenario.expectations[i];
   const bool names_invariant = written.kind == Expectation::Kind::violated && !written.name.empty() && written.side == Side::both;
-  const std::string named = with_server_names(accurate_text(written), frame.observation.names, letters_in(written.state.text));
+  const std::string named = named_claim(accurate_text(written), frame.observation.names);
   Expected expected{frame.observation.words.say(named), false, false, written.kind == Expectation::Kind::violated};
   if (results != nullptr && i < results->size()) expected.known = (*results)[i].known, expected.held = (*results)[i].held;
   if (names_invariant) {
@@ -291,9 +291,10 @@ void draw_all_steps(Context& context, const Rect& area) {
     y += used + px(12);
   }
   if (present < 0) {
+    const std::string summary = named_label(context.frame.scenario.summary, narration_names(context.frame.scenario));
     const float used = paragraph(&canvas(), {area.min.x + px(16), y + px(4)}, area.width() - px(32), 13, 20,
-                                 ink.body, context.frame.scenario.summary);
-    context.semantics.add("summary", SemanticRole::text, "Summary", context.frame.scenario.summary,
+                                 ink.body, summary);
+    context.semantics.add("summary", SemanticRole::text, "Summary", summary,
                           {area.min.x, y}, {area.max.x, y + used});
     y += used + px(12);
   }

@@ -29,19 +29,6 @@ Scenario two_proposers_scenario() {
   return std::move(*scenario);
 }
 
-/// The loader writes the servers' names into the narration. This reads the narration again without them.
-void restore_lettered_narration(Scenario& scenario) {
-  std::string source = scenario.edited_source;
-  const size_t line = source.find("\nnames = ");
-  if (line == std::string::npos) return;
-  source.erase(line, source.find('\n', line + 1) - line);
-  if (Result<Scenario> lettered = load_scenario(source, scenario.id)) {
-    scenario.summary = std::move(lettered->summary);
-    scenario.steps = std::move(lettered->steps);
-    scenario.lesson = std::move(lettered->lesson);
-  }
-}
-
 void toggle_numbered_names(Context& context) {
   const Scenario& scenario = context.frame.scenario;
   std::vector<std::string> names(scenario.world.names.empty() ? scenario.world.servers.back() : 0);
@@ -56,7 +43,6 @@ void toggle_numbered_names(Context& context) {
 }  // namespace
 
 Result<std::string> renamed_source(Scenario scenario, std::vector<std::string> names) {
-  restore_lettered_narration(scenario);
   // A log that began with an old name would go to another server, or bring that name back.
   if (!scenario.world.names.empty())
     for (InitialLog& log : scenario.world.initial_logs) log.name.clear();

@@ -28,8 +28,8 @@ refusal_replies = true
 at = "0s"
 do = ["delay Accept 150ms", "latency B>C,B>D,B>E 21ms"]
 say = "Stage a duel"
-text = """**Propose** at P1 and at P2, then press **Play**. Accepts are slow, and backoff is disabled, \
-so each proposer retries as soon as it is refused, and preempts the other. P2 is a little slower, so the duel ends after several rounds."""
+text = """**Propose** at **A** and at **B**, then press **Play**. Accepts are slow, and backoff is disabled, \
+so each proposer retries as soon as it is refused, and preempts the other. **B** is a little slower, so the duel ends after several rounds."""
 )";
 /// The event by which that lab has slowed its messages, and says how to stage a duel.
 inline constexpr uint64_t kTwoProposersStart = 2;

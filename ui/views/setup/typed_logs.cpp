@@ -11,7 +11,7 @@
 #include "scenarios/file/typed_text.h"
 #include "ui/kit/reveal.h"
 #include "view/describe_text.h"
-#include "view/server_names.h"
+#include "view/named_text.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -28,8 +28,8 @@ std::string remarks_on(const WorldConfig& world, const ProtocolInfo& protocol) {
   }
   std::string remarks = names.empty() ? "" : names + ".";
   if (untyped != 0)
-    remarks += concat(" ", with_server_names(labels_of(untyped), world.names),
-                      count_of(untyped) == 1 ? " starts" : " start", " empty.");
+    remarks += concat(" ", name_list(world.names, untyped), count_of(untyped) == 1 ? " starts" : " start",
+                      " empty.");
   const std::string ignored = ignored_initial_state(world, protocol);
   return ignored.empty() ? remarks : concat(remarks, " ", ignored, ".");
 }
@@ -130,8 +130,8 @@ bool TypedLogs::edit(Fields& fields, bool has_keyboard) {
   if (!hides_verdict()) mark_line(marked_line_, ink.danger);
   return fields.lines(
       kFieldName, {box.min, {has_preview ? split : box.max.x, box.max.y}}, text_,
-      with_server_names(has_acceptors_ ? "A: promised 5 accepted 3 x\nB: promised 5" : "A: 1 1 2\nB: 1 1",
-                        names_));
+      concat(server_name(names_, 1), has_acceptors_ ? ": promised 5 accepted 3 x\n" : ": 1 1 2\n",
+             server_name(names_, 2), has_acceptors_ ? ": promised 5" : ": 1 1"));
 }
 
 void TypedLogs::draw_preview(const Rect& area) const {

@@ -18,6 +18,7 @@
 #include "ui/views/shadow/shadow_entries.h"
 #include "view/describe_text.h"
 #include "view/lookup.h"
+#include "view/named_text.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -50,7 +51,7 @@ const char* verdict_question(const FutureLife& life) {
 
 /// Draws a shadow entry on a chip that begins at `left_middle`, and returns the chip.
 Rect draw_attempt_chip(const Observation& seen, ImVec2 left_middle, const ShadowEntry& entry) {
-  const float width = std::ceil(text_width(Font::mono, 14, with_names(seen, shadow_label(entry)))) + px(16);
+  const float width = std::ceil(text_width(Font::mono, 14, shadow_entry_label(seen.names, entry))) + px(16);
   const Rect chip{{left_middle.x, left_middle.y - px(11)}, {left_middle.x + width, left_middle.y + px(11)}};
   draw_shadow_chip(seen, chip, entry, {14, true});
   return chip;
@@ -130,7 +131,7 @@ class FutureStages {
         draw_attempt_chip(context_.frame.observation, {left_ + width + px(10), middle}, attempt.entry);
     context_.semantics.add(concat("life attempt ", number), SemanticRole::text, name,
                            concat(life.id, " ", life.command, ", shadow entry ",
-                                  with_names(context_.frame.observation, shadow_label(attempt.entry))),
+                                  shadow_entry_label(context_.frame.observation.names, attempt.entry)),
                            scroll_.clipped(chip));
     y_ += px(42);
   }
@@ -167,7 +168,7 @@ class FutureStages {
       arrow_head(canvas(), {symbol.x, y_}, {0, 1}, px(9), ink.text2);
     }
 
-    const std::string name = concat(with_names(context_.frame.observation, shadow_name(attempt.entry)),
+    const std::string name = concat(shadow_entry_name(context_.frame.observation.names, attempt.entry),
                                     " stage ", row.number, ": ", title);
     if (!hot_area(context_, "life " + name, target, name, concat(detail, ", at ", time_label(stage.time_us))))
       return;
@@ -240,7 +241,7 @@ void draw_future_title(Context& context, const Rect& row, const FutureLife& life
   const ShadowEntry& first = retry_chain(context.frame.observation, life).front()->attempts.front().entry;
   const float middle = std::round(row.middle().y);
   const float chip =
-      text_width(Font::mono, 14, with_names(context.frame.observation, shadow_label(first))) + px(26);
+      text_width(Font::mono, 14, shadow_entry_label(context.frame.observation.names, first)) + px(26);
   float x = row.min.x + text({row.min.x, middle}, Font::semibold, 16, ink.text, "Future of ");
   const bool has_chip = row.max.x - x - chip >= std::min(px(72), text_width(Font::mono, 16, life.command));
   x +=
@@ -249,7 +250,7 @@ void draw_future_title(Context& context, const Rect& row, const FutureLife& life
   context.semantics.add(
       "selected future", SemanticRole::text, "Selected future",
       concat(life.id, " ", life.command, ", shadow entry ",
-             with_names(context.frame.observation, shadow_label(life.attempts.front().entry))),
+             shadow_entry_label(context.frame.observation.names, life.attempts.front().entry)),
       row);
 }
 

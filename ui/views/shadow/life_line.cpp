@@ -9,6 +9,7 @@
 #include "ui/kit/names.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/log_view/proposals.h"
+#include "view/named_text.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -63,7 +64,7 @@ class LifeCard {
     for (const LifeAttempt& attempt : life.attempts)
       name_width_ = std::max(
           name_width_,
-          text_width(Font::mono, type(12), with_names(seen_, shadow_label(attempt.entry))) + size(32));
+          text_width(Font::mono, type(12), shadow_entry_label(seen_.names, attempt.entry)) + size(32));
     stage_width_ = std::min(size(kMaxStageWidth),
                             std::floor((right_ - left_ - name_width_) / static_cast<float>(most_stages)));
     vertical_ = stage_width_ < size(kMinStageWidth);
@@ -118,7 +119,7 @@ class LifeCard {
   float attempt_downwards(size_t number, float top) {
     const LifeAttempt& attempt = life_.attempts[number];
     const float command_x =
-        left_ + text_width(Font::mono, type(12), with_names(seen_, shadow_label(attempt.entry))) + size(26);
+        left_ + text_width(Font::mono, type(12), shadow_entry_label(seen_.names, attempt.entry)) + size(26);
     draw_name(number, {left_, top + size(10)}, {left_, top + size(32)}, {command_x, top + size(32)},
               right_ - command_x);
     float y = top + size(48);
@@ -177,7 +178,7 @@ class LifeCard {
   void draw_name(size_t number, ImVec2 caption_at, ImVec2 chip_at, ImVec2 command_at, float command_width) {
     if (context_ == nullptr) return;
     const std::string caption = number == 0 ? concat("Future ", life_.id) : concat("Retry ", number);
-    const std::string label = with_names(seen_, shadow_label(life_.attempts[number].entry));
+    const std::string label = shadow_entry_label(seen_.names, life_.attempts[number].entry);
     text(caption_at, Font::regular, type(12), ink.text2, caption);
     const Rect chip{{chip_at.x, chip_at.y - size(10)},
                     {chip_at.x + text_width(Font::mono, type(12), label) + size(16), chip_at.y + size(10)}};
@@ -231,7 +232,7 @@ class LifeCard {
     const LifeStage& stage = attempt.stages[position];
     const std::string key = concat("life stage ", number, " ", position);
     const std::string label =
-        concat(with_names(seen_, shadow_name(attempt.entry)), " stage ", position + 1, ": ", stage.title);
+        concat(shadow_entry_name(seen_.names, attempt.entry), " stage ", position + 1, ": ", stage.title);
     const std::string value = concat(stage.detail, ", at ", time_label(stage.time_us));
     context_->semantics.add(key, SemanticRole::text, label, value, rect);
   }

@@ -7,6 +7,7 @@
 #include "ui/kit/names.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/log_view/log_cells.h"
+#include "view/named_text.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -48,7 +49,7 @@ uint64_t unlisted_pending(const ServerView& server) {
 
 std::string unplaced_name(const Observation& seen, const UnplacedEntry& entry) {
   return concat(entry.cancelled ? "Cancelled" : "Pending", " shadow entry ",
-                with_names(seen, shadow_label(entry.entry)));
+                shadow_entry_label(seen.names, entry.entry));
 }
 
 bool belongs_to(const ShadowEntry& entry, const FutureLife* life) {
@@ -67,10 +68,10 @@ void draw_shadow_chip(const Observation& seen, const Rect& chip, const ShadowEnt
   const ImU32 colour = look.cleaned_up ? ink.text3 : look.selected ? ink.on_accent : ink.text;
   // The ballot's configuration goes first, because the stop-signs show it too.
   ShadowEntry shown = entry;
-  if (text_width(Font::mono, 12, with_names(seen, shadow_label(entry))) > chip.width() - px(4))
+  if (text_width(Font::mono, 12, shadow_entry_label(seen.names, entry)) > chip.width() - px(4))
     shown.ballot.configuration = 1;
-  draw_band_text(chip, Font::mono, look.text_size, colour, with_names(seen, shadow_label(shown)),
-                 with_names(seen, shadow_name(entry)));
+  draw_band_text(chip, Font::mono, look.text_size, colour, shadow_entry_label(seen.names, shown),
+                 shadow_entry_name(seen.names, entry));
 }
 
 void draw_shadow_band(const Observation& seen, const Rect& band, const LogCell& cell,

@@ -13,6 +13,7 @@
 #include "ui/views/log_view/log_view.h"
 #include "ui/views/log_view/proposals.h"
 #include "ui/views/shadow/shadow_entries.h"
+#include "view/named_text.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -26,9 +27,10 @@ constexpr float kShadowPitch = 104;
 constexpr float kNarrowShadowPitch = 86;
 constexpr float kPendingColumn = 280;
 
-std::string describe_shadow_entry(const LogCell& cell) {
+std::string describe_shadow_entry(const Observation& seen, const LogCell& cell) {
   if (!cell.shadow) return "shadow entry cleaned up";
-  return concat("shadow entry ", shadow_label(cell.shadow), cell.cleaned_up ? ", cleaned up" : "");
+  return concat("shadow entry ", shadow_entry_label(seen.names, cell.shadow),
+                cell.cleaned_up ? ", cleaned up" : "");
 }
 
 std::string describe_shadow_row(const Observation& seen, const ServerView& server) {
@@ -36,8 +38,7 @@ std::string describe_shadow_row(const Observation& seen, const ServerView& serve
   for (const LogCell& cell : server.cells) {
     if (cell.index <= server.trimmed_to) continue;
     append_item(words, "; ", "index ", cell.index, ": ", cell.label,
-                cell.index <= server.decided_index ? ", decided, " : ", ",
-                with_names(seen, describe_shadow_entry(cell)));
+                cell.index <= server.decided_index ? ", decided, " : ", ", describe_shadow_entry(seen, cell));
   }
   return words.empty() ? "empty" : words;
 }
@@ -164,7 +165,7 @@ class ShadowRows {
     bool moved = false;
     for (const LowWaterMark& mark : server.shadow_log.marks) {
       append_item(marks, ", ",
-                  with_names(seen_, shadow_name({mark.proposer, mark.incarnation, mark.counter, {}})));
+                  shadow_entry_name(seen_.names, {mark.proposer, mark.incarnation, mark.counter, {}}));
       moved |= mark.counter > 1;
     }
     if (!moved) return 0;

@@ -12,6 +12,7 @@
 #include "ui/kit/widgets.h"
 #include "ui/views/shadow/shadow_entries.h"
 #include "ui/views/state_area/progress_markers.h"
+#include "view/named_text.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -105,7 +106,7 @@ std::vector<LegendItem> band_items(const Observation& seen, const GridSymbols& s
   }
   if (const ShadowEntry entry = symbols.shadow) {
     const float width =
-        (text_width(Font::mono, text_size, with_names(seen, shadow_label(entry))) + px(10)) / px(text_size);
+        (text_width(Font::mono, text_size, shadow_entry_label(seen.names, entry)) + px(10)) / px(text_size);
     items.push_back({explain_shadow_entry(seen, entry), width,
                      [entry, text_size](const Context& context, const Rect& rect) {
                        draw_shadow_chip(context.frame.observation,

@@ -14,6 +14,7 @@
 #include "ui/views/state_area/log_scroll.h"
 #include "ui/views/state_area/progress_markers.h"
 #include "view/difference.h"
+#include "view/named_text.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -101,7 +102,7 @@ ColumnWidths LabLogGrid::column_widths(float room) const {
         term = std::max(term, text_width(Font::semibold, 12, cell_epoch_label(cell, seen_.names)));
       command = std::max(command, text_width(Font::mono, 12, cell_command(cell)));
       if (has_shadow_bands() && cell.shadow)
-        shadow = std::max(shadow, text_width(Font::mono, 11, with_names(seen_, shadow_name(cell.shadow))));
+        shadow = std::max(shadow, text_width(Font::mono, 11, shadow_entry_name(seen_.names, cell.shadow)));
     }
   }
   ColumnWidths widths{.room = room, .fold = folded_cell_width(extent_.longest) + px(10)};

@@ -9,13 +9,14 @@
 #include "ui/kit/widgets.h"
 #include "ui/views/log_view/proposals.h"
 #include "ui/views/shadow/future_selection.h"
+#include "view/named_text.h"
 
 namespace paxoscope::ui {
 namespace {
 
 /// Returns the width of a chip that shares a cell with its entry's command.
 float inline_chip_width(const Observation& seen, const ShadowEntry& entry) {
-  return std::ceil(text_width(Font::mono, 11, with_names(seen, shadow_name(entry)))) + px(6);
+  return std::ceil(text_width(Font::mono, 11, shadow_entry_name(seen.names, entry))) + px(6);
 }
 
 }  // namespace
@@ -49,7 +50,7 @@ void GridShadows::draw_band(const ServerView& server, const LogCell& cell, const
              cell.shadow.counter, ", ballot ", epoch_name(context_.frame.observation, cell.shadow.ballot),
              ", low-water mark ", cell.low_water_mark, cell.cleaned_up ? "; cleaned up" : "");
   offer(concat("shadow ", server.id, " ", cell.index), band,
-        concat(with_names(context_.frame.observation, shadow_name(cell.shadow)), " at index ", cell.index,
+        concat(shadow_entry_name(context_.frame.observation.names, cell.shadow), " at index ", cell.index,
                " on ", server_name(context_.frame.observation, server.id)),
         words, cell.attempt_id);
   if (hovered(band)) tooltip(words);

@@ -12,7 +12,6 @@
 #include "ui/views/log_view/request_colours.h"
 #include "ui/views/recording/tested_frame.h"
 #include "view/message_text.h"
-#include "view/server_names.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -48,7 +47,7 @@ struct ArrowLabel {
 ArrowLabel label_of_arrow(const std::vector<std::string>& names, const ArrowRecord& arrow,
                           size_t lane_count) {
   const ReplyKind reply = arrow.traits.reply;
-  std::string value = with_server_names(brief_text(arrow), names, ~ServerSet{0});
+  std::string value = brief_text(arrow, names);
   if (arrow.held) append_item(value, ", ", traces::held_text(arrow));
   if (reply != ReplyKind::positive && reply != ReplyKind::negative) return {arrow.name, std::move(value)};
   if (lane_count > kMaxLanesWithReplyWords || value.empty()) return {"", "", reply};
@@ -130,7 +129,7 @@ std::vector<PlacedArrow> place_arrows(const Context& context, const EventPlane& 
 }
 
 std::string describe_arrow(const Observation& seen, const ArrowRecord& arrow) {
-  const std::string value = with_server_names(brief_text(arrow), seen.names, ~ServerSet{0});
+  const std::string value = brief_text(arrow, seen.names);
   const std::string words =
       concat(arrow.name, value.empty() ? "" : " (" + value + ")", " from ", server_name(seen, arrow.from),
              " to ", server_name(seen, arrow.to), arrow.held ? ", " + traces::held_text(arrow) : "");

@@ -11,7 +11,7 @@
 #include "ui/kit/view.h"
 #include "ui/views/log_view/request_colours.h"
 #include "view/describe_text.h"
-#include "view/server_names.h"
+#include "view/named_text.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -79,7 +79,7 @@ bool user_empties_tray(const Run& run) {
 }
 
 std::string tray_position(const Observation& seen, const TrayEntry& entry) {
-  std::string position = entry.epoch ? with_names(seen, epoch_chip_text(entry.epoch, seen.words)) : "";
+  std::string position = entry.epoch ? epoch_chip_text(entry.epoch, seen.words, seen.names) : "";
   if (entry.slot.index != 0)
     append_item(position, ", ", "index ", entry.slot.index);
   else if (entry.slot.request != 0)
@@ -168,8 +168,8 @@ std::string standing_lie_sentence(const StandingLie& standing, const Observation
 
 std::string exemption_phrase(const ByzantineView& byzantine, const std::vector<std::string>& names) {
   if (byzantine.marked == 0) return {};
-  return concat(with_server_names(listed_servers(byzantine.marked), names),
-                count_of(byzantine.marked) == 1 ? " is" : " are", " exempt");
+  return concat(listed_names(names, byzantine.marked), count_of(byzantine.marked) == 1 ? " is" : " are",
+                " exempt");
 }
 
 std::string tolerance_warning(const Observation& seen) {
