@@ -267,7 +267,7 @@ std::string arrow_label(const History& history, const Ordering& ordering) {
     case Rule::write_order:
       break;
   }
-  return concat(process(ordering.read), " sees them in this order");
+  return concat(process(ordering.read), " later reads ", history.operations[ordering.read].phrase.value);
 }
 
 /// Returns the sentence that justifies a stale_read or a write_order.

@@ -308,6 +308,14 @@ TEST_CASE("solve history: the largest histories are answered within the step lim
   }
 }
 
+TEST_CASE("solve history: an arrow between two writes names the read that orders them") {
+  const solve::Solution solution = solved("p: W(x)1 1-5\nq: W(x)2 2-3\nr: R(x)2 6-7 R(x)1 8-9");
+  std::string arrows;
+  for (const solve::DiagramArrow& arrow : solution.answers[0].evidence.arrows)
+    append_item(arrows, "; ", arrow.from, " ", arrow.label);
+  CHECK(arrows == "0 r later reads 2; 1 r later reads 1");
+}
+
 TEST_CASE("solve history: a stale read is a cycle of three arrows") {
   const solve::Solution solution = solved(
       "P1: write(x,1) 0-2\nP1: write(x,2) 3-11\nP2: read(x)=2 4-6\nP3: read(x)=1 7-9\nP3: read(x)=2 10-12");
