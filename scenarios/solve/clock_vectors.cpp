@@ -1,6 +1,7 @@
 // Reads a question that gives vector timestamps, such as "f: (2,7,1)", instead of an execution.
 #include <algorithm>
 #include <functional>
+#include <optional>
 
 #include "base/quantity.h"
 #include "base/text.h"
@@ -24,19 +25,24 @@ std::string take_name_before(Statement& statement, size_t& at) {
   return name;
 }
 
-/// Returns whether a question asks if the second vector precedes the first. They stood at `first` and
-/// `second`. Only the first relation counts, so "Is [1,0] before [1,1] after the merge?" is not reversed.
-bool asks_in_reverse(const Statement& statement, size_t first, size_t second) {
+/// Returns whether a question asks if the second vector precedes the first, or nothing if that is unclear.
+/// They stood at `first` and `second`. A relation between them decides, so "Is [1,0] before [1,1] after the
+/// merge?" is not reversed.
+std::optional<bool> asks_in_reverse(Statement& statement, size_t first, size_t second) {
   const auto find_word = [&](std::string_view words, size_t at) {
     while (at < statement.size() && !notation::is_listed(statement.words[at].text, words)) ++at;
     return at;
   };
-  const size_t relation = find_word("before after < > -> <-", first);
+  constexpr std::string_view kRelations = "before after precede precedes ≺ < > -> <-";
+  const size_t relation = find_word(kRelations, first);
   if (relation < second) return statement.reverses_order(first, second);
+  if (relation == statement.size() || statement.find(kCompare, first) < second) return false;
+  if (find_word(kRelations, relation + 1) < statement.size()) return std::nullopt;
   // As in "Given [1,0] and [1,1], does the second happen after the first?"
   const size_t latter = find_word("second latter", second);
-  if (relation == statement.size() || latter == statement.size()) return false;
-  return statement.reverses_order(relation, relation + 1) != (latter < relation);
+  const bool is_reversed = statement.reverses_order(relation, relation + 1) != (latter < relation);
+  if (latter < statement.size()) statement.erase(latter);
+  return is_reversed;
 }
 
 /// Returns whether the statement has ≤ or ≥, in any spelling.
@@ -75,7 +81,11 @@ Result<void> read_vectors(Statement& statement, Execution& execution) {
     return refuse(statement.line, concat("cannot read ", quote(statement.text), "; ", kVectorForm));
   if (compares && count == 2 && execution.compared.size() < size_t{2} * kMaxQuestions) {
     const auto first = static_cast<uint32_t>(before);
-    const uint32_t swap = asks_in_reverse(statement, first_place, last_place) ? 1 : 0;
+    const std::optional<bool> is_reversed = asks_in_reverse(statement, first_place, last_place);
+    if (!is_reversed)
+      return refuse(statement.line,
+                    "it is unclear which vector should be the earlier; ask as in 'Is [1,0] < [1,1]?'");
+    const uint32_t swap = *is_reversed ? 1 : 0;
     execution.compared.insert(execution.compared.end(), {first + swap, first + 1 - swap});
   }
   execution.skip_unknown_words(statement);

@@ -44,12 +44,15 @@ TEST_CASE("solve clocks: an order is told from messages and cuts, and keeps its 
   CHECK(
       understood(kClocks, "P1: a b\nP2: c\norder a -> c -> b").starts_with("line 3: this could be an order"));
   for (const char* question :
-       {"Is [1,1] > [1,0]?", "After the run, is [1,0] before [1,1]?", "Is VC1 = [1,0] < VC2 = [1,1]?",
-        "Given [1,1] and [1,0], does the first happen after the second?",
+       {"Is [1,1] > [1,0]?", "Given [1,1] and [1,0], does the first happen after?",
+        "Does [1,0] precede [1,1] after the run?", "After the run, is [1,0] before [1,1]?",
+        "Is VC1 = [1,0] < VC2 = [1,1]?", "Given [1,1] and [1,0], does the first happen after the second?",
         "Is [1,0] before [1,1] after the run?", "Is [1,0] < [1,1] after the merge?",
         "Given [1,0] and [1,1], does the second happen after the first?",
         "Given [1,1] and [1,0], does the second happen before the first?"})
     CHECK(verdicts(solved({kClocks, question}).value()) == "Yes; None");
+  CHECK(understood(kClocks, "Given [1,0] and [1,1], after the merge is the first before the second?")
+            .starts_with("line 1: it is unclear"));
   for (const char* relation : {">=", "<=", "=<", "≥", "≤"})
     CHECK(understood(kClocks, concat("Is [1,1] ", relation, " [1,1]?"))
               .starts_with("line 1: compare with < or >"));
