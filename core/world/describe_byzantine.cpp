@@ -5,6 +5,7 @@
 
 #include "replica/byzantine_support.h"
 #include "world/describe.h"
+#include "world/describe_names.h"
 #include "world/signing_clients.h"
 #include "world/traitors.h"
 
@@ -29,7 +30,7 @@ void describe_traitors(const World& world, const Traitors& traitors, Observation
   for (const TrayMessage& held : traitors.tray()) {
     view.tray.push_back(describe_tray_entry(world.protocol(), held));
     if (!held.is_held()) continue;
-    MessageView message = describe(world.protocol(), held.info, held.message);
+    MessageView message = describe_with_names(world.protocol(), held.info, held.message, seen.names);
     message.tray = held.state;
     message.deliver_us = world.now_us();
     const auto later = std::find_if(seen.messages.begin(), seen.messages.end(),

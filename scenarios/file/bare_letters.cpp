@@ -96,12 +96,6 @@ std::string_view word_before(std::string_view text) {
   return text.substr(begin, text.size() - 1 - begin);
 }
 
-bool has_word(std::string_view text, std::string_view word) {
-  for (size_t at = 0; at < text.size(); at += std::max<size_t>(word_size(text.substr(at)), 1))
-    if (text.substr(at, word_size(text.substr(at))) == word) return true;
-  return false;
-}
-
 bool begins_sentence(std::string_view before) {
   if (before.ends_with("“") || before.ends_with('"')) return true;
   const size_t last = before.find_last_not_of(" *(");
@@ -146,10 +140,10 @@ class ServerMarker {
       const size_t size = word_size(text_.substr(at));
       const std::string_view word = text_.substr(at, std::max<size_t>(size, 1));
       in_code ^= word == "`";
-      const ServerId id = size == 0 ? 0 : server_called(word);
+      const ServerId id = size == 0 ? 0 : subject_.server_called(word);
       const std::string_view before = text_.substr(0, at);
       const std::string_view after = text_.substr(at + word.size());
-      if (id != 0 && is_in_server_notation(before, after))
+      if (id != 0 && is_in_server_notation(before, after, in_code))
         result_.text += server_label(id);
       else if (id != 0 && !in_code)
         add_candidate(id, before, word, after);
@@ -161,13 +155,6 @@ class ServerMarker {
   }
 
  private:
-  /// A name that is a number may be anything else, so it never counts.
-  [[nodiscard]] ServerId server_called(std::string_view word) const {
-    for (ServerId id = 1; id <= subject_.names.size(); ++id)
-      if (word == server_label(id) || (word == subject_.names[id - 1] && !is_ascii_digit(word[0]))) return id;
-    return 0;
-  }
-
   void add_candidate(ServerId id, std::string_view before, std::string_view word, std::string_view after) {
     const bool is_marked = before.ends_with("**") && (after.starts_with("**") || after.starts_with("′**"));
     const LetterReading reading = is_marked ? LetterReading::server : read(before, word, after);
@@ -198,13 +185,15 @@ class ServerMarker {
     const std::string_view joined = after.substr(1, word_size(after.substr(1)));
     if (joined.empty()) return after[0] == '+' && !after.substr(1).starts_with("**");
     if (after[0] == '-') return joined[0] >= 'a' && joined[0] <= 'z';
-    return joins(after[0]) && server_called(joined) == 0 && (after[0] == '.' || !is_ascii_digit(joined[0]));
+    return joins(after[0]) && subject_.server_called(joined) == 0 &&
+           (after[0] == '.' || !is_ascii_digit(joined[0]));
   }
 
   [[nodiscard]] LetterReading read(std::string_view before, std::string_view word,
                                    std::string_view after) const {
     if (is_part_of_term(before, after)) return LetterReading::other;
-    const std::string left = ascii_lowercase(word_before(before));
+    const bool follows_letter = previous_end_ != 0 && previous_end_ + 1 == before.size();
+    const std::string left = follows_letter ? "" : ascii_lowercase(word_before(before));
     if (left == "rule") return LetterReading::other;  // Paxos has rules called S1 to S6.
     // "B and C" belong together, whatever they are.
     if (previous_end_ != 0 && previous_ != LetterReading::server && previous_ != LetterReading::article) {
@@ -215,14 +204,13 @@ class ServerMarker {
     if (is_noun_in(left, kServerNouns)) return LetterReading::server;
     if (is_word_in(left, kLabelNouns)) return LetterReading::ambiguous;
     if (after.starts_with("'s") || after.starts_with("’s")) return LetterReading::server;
-    const auto mentions = [&](const std::string& command) { return has_word(command, word); };
-    const bool is_value = std::any_of(subject_.commands.begin(), subject_.commands.end(), mentions);
     const LetterReading by_grammar = word.size() > 1 ? LetterReading::server
                                      : word == "I"   ? LetterReading::ambiguous
                                      : word == "A" && begins_sentence(before)
                                          ? read_initial_a(after)
                                          : read_by_neighbours(left, word_after(after));
-    return is_value && by_grammar == LetterReading::server ? LetterReading::ambiguous : by_grammar;
+    return subject_.is_value(word) && by_grammar == LetterReading::server ? LetterReading::ambiguous
+                                                                          : by_grammar;
   }
 
   /// After an unknown noun, a letter may be its label, unless it is the subject of a verb.
@@ -242,34 +230,56 @@ class ServerMarker {
 };
 
 TextSubject subject_of(const Scenario& scenario) {
-  TextSubject subject{narration_names(scenario), {}};
-  while (subject.names.size() < scenario.world.servers.back())
-    subject.names.push_back(server_label(static_cast<ServerId>(subject.names.size() + 1)));
-  for (const InitialLog& log : scenario.world.initial_logs) subject.commands.push_back(log.value);
+  std::vector<std::string> names = narration_names(scenario);
+  while (names.size() < scenario.world.servers.back())
+    names.push_back(server_label(static_cast<ServerId>(names.size() + 1)));
+  TextSubject subject(std::move(names));
+  for (const InitialLog& log : scenario.world.initial_logs) subject.add_command(log.value);
   for (const ScenarioStep& step : scenario.steps)
     for (const Action& action : step.actions)
-      if (action.kind == ActionKind::propose) subject.commands.push_back(action.text);
+      if (action.kind == ActionKind::propose) subject.add_command(action.text);
   return subject;
 }
 
 }  // namespace
 
+void TextSubject::add_command(std::string_view command) {
+  while (!command.empty()) {
+    const std::string_view word = command.substr(0, std::max<size_t>(word_size(command), 1));
+    if (server_called(word) != 0 && !is_value(word)) values_.emplace_back(word);
+    command.remove_prefix(word.size());
+  }
+}
+
+ServerId TextSubject::server_called(std::string_view word) const {
+  const bool can_be_name =
+      is_ascii_letter(word[0]) && (word[0] != ascii_lower(word[0]) || is_ascii_digit(word.back()));
+  for (ServerId id = 1; can_be_name && id <= names_.size(); ++id)
+    if (word == names_[id - 1] || word == server_label(id)) return id;
+  return 0;
+}
+
+bool TextSubject::is_value(std::string_view word) const {
+  return std::find(values_.begin(), values_.end(), word) != values_.end();
+}
+
 MarkedText mark_bare_servers(std::string_view text, const TextSubject& subject) {
   return ServerMarker(text, subject).mark();
 }
 
-std::vector<std::string> mark_bare_servers(Scenario& scenario) {
-  std::vector<std::string> ambiguous;
-  if (scenario.marks_servers || scenario.world.servers.empty()) return ambiguous;
+void mark_bare_servers(Scenario& scenario) {
+  constexpr size_t kMaxReported = 20;
+  if (std::exchange(scenario.marks_servers, true) || scenario.world.servers.empty()) return;
+  std::vector<std::string>& ambiguous = scenario.ambiguous_letters;
   const TextSubject subject = subject_of(scenario);
   for_each_text(scenario, [&](std::string& text, TextKind /*kind*/) {
     MarkedText marked = mark_bare_servers(text, subject);
     text = std::move(marked.text);
     for (std::string& words : marked.ambiguous)
-      if (std::find(ambiguous.begin(), ambiguous.end(), words) == ambiguous.end())
+      if (ambiguous.size() < kMaxReported &&
+          std::find(ambiguous.begin(), ambiguous.end(), words) == ambiguous.end())
         ambiguous.push_back(std::move(words));
   });
-  return ambiguous;
 }
 
 }  // namespace paxoscope

@@ -6,6 +6,7 @@
 
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "scenarios/file/scenario.h"
@@ -13,9 +14,22 @@
 namespace paxoscope {
 
 /// What the words of a text may refer to.
-struct TextSubject {
-  std::vector<std::string> names;     ///< One for each server. It is its letter if it has no other.
-  std::vector<std::string> commands;  ///< A word in one of these may be a key or a value.
+class TextSubject {
+ public:
+  /// `names` has one for each server, which is its letter if it has no other.
+  explicit TextSubject(std::vector<std::string> names) : names_(std::move(names)) {}
+
+  /// Notes that the words of `command` are keys or values.
+  void add_command(std::string_view command);
+  /// Returns the server that has this letter or name, or 0. A name such as "a" or "2" is too common a word
+  /// to count.
+  [[nodiscard]] ServerId server_called(std::string_view word) const;
+  /// Returns whether a server's letter or name is also a key or a value.
+  [[nodiscard]] bool is_value(std::string_view word) const;
+
+ private:
+  std::vector<std::string> names_;
+  std::vector<std::string> values_;
 };
 
 struct MarkedText {
@@ -26,9 +40,10 @@ struct MarkedText {
   std::vector<std::string> articles = {};  ///< Each "A" that was taken for the article, as in "A leader".
 };
 
-/// Marks the servers that `text` calls by their letters or names. Doing it again changes nothing.
+/// Marks the servers that `text` calls by their letters or names.
 MarkedText mark_bare_servers(std::string_view text, const TextSubject& subject);
-/// Does so in all of a scenario's texts, unless Scenario::marks_servers is set. Returns what is ambiguous.
-std::vector<std::string> mark_bare_servers(Scenario& scenario);
+/// Does so in all of a scenario's texts, unless Scenario::marks_servers is set. It then sets that, and
+/// Scenario::ambiguous_letters.
+void mark_bare_servers(Scenario& scenario);
 
 }  // namespace paxoscope

@@ -197,6 +197,9 @@ class Wording {
 
   void cover(const std::string& where, const std::string& text, const Covered& covered) {
     std::set<std::string> told;
+    // Loading has marked the servers that a series of names would have, as in "If D and E joined".
+    const size_t named = narration_names(scenario_).size();
+    for (ServerId id = scenario_.world.servers.back() + 1; id <= named; ++id) told.insert(server_label(id));
     for (const std::string& thing : things_in(text))
       if (!covered.has(thing) && told.insert(thing).second)
         say(concat(where, " mentions ", quote(thing), ", which has not appeared on screen or in a 'shows' claim"));

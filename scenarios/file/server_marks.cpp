@@ -58,19 +58,19 @@ std::string with_marks_filled(std::string_view text, const std::vector<std::stri
     const std::string_view rest = text.substr(at);
     if (const size_t size = mark_size(rest); size != 0) {
       const bool stays_bold = kind == TextKind::prose && !in_bold && !in_code &&
-                              !is_in_server_notation(before, rest.substr(size));
+                              !is_in_server_notation(before, rest.substr(size), in_code);
       const std::string_view edge = stays_bold ? kBold : "";
       shown += concat(edge, name_for_letter(rest[2], names), rest.substr(3, size - 5), edge);
       at += size;
-    } else if (rest.starts_with(kBold)) {
+    } else if (rest.starts_with(kBold) &&
+               mark_size(rest.substr(1)) == 0) {  // In 2***C**, one is a times sign.
       in_bold = !in_bold;
       shown += kBold;
       at += kBold.size();
     } else {
       in_code ^= rest[0] == '`';
-      const bool is_server = has_lone_letter(text, at) &&
-                             (is_in_server_notation(before, rest.substr(1)) ||
-                              (in_code && before.ends_with('[') && rest.substr(1).starts_with(']')));
+      const bool is_server =
+          has_lone_letter(text, at) && is_in_server_notation(before, rest.substr(1), in_code);
       shown += is_server ? name_for_letter(rest[0], names) : std::string(1, rest[0]);
       ++at;
     }
@@ -78,14 +78,17 @@ std::string with_marks_filled(std::string_view text, const std::vector<std::stri
   return shown;
 }
 
-/// Asks the parser whether the letter at `at` is a server: only a value can be replaced by any word. Claims
-/// about elections are an exception, because they accept the names in typed logs.
-bool is_server_in_claim(std::string_view claim, size_t at) {
-  const Result<Expectation> other =
-      parse_expectation(concat(claim.substr(0, at), "zz", claim.substr(at + 1)), 1);
-  if (!other) return true;
-  const Result<AnswerClaim> answer = parse_answer_claim(other->state.written);
-  return answer && answer->kind <= AnswerKind::log_adopted;
+/// Names the servers in a claim or an action. `has_value` is given the text with another word in place of a
+/// letter, and asks the parser: only a value can be replaced like that.
+std::string with_operands_named(std::string_view text, const std::vector<std::string>& names,
+                                bool (*has_value)(const std::string& changed)) {
+  std::string named;
+  for (size_t at = 0; at < text.size(); ++at)
+    named += !names.empty() && has_lone_letter(text, at) &&
+                     !has_value(concat(text.substr(0, at), "zz", text.substr(at + 1)))
+                 ? server_name(names, static_cast<ServerId>(text[at] - 'A' + 1))
+                 : std::string(1, text[at]);
+  return named;
 }
 
 void for_each_answer(std::vector<Answer>& answers, const std::function<void(std::string&, TextKind)>& visit) {
@@ -107,16 +110,23 @@ std::string named_label(std::string_view text, const std::vector<std::string>& n
 
 std::string named_claim(std::string_view claim, const std::vector<std::string>& names) {
   if (names.empty() || !parse_expectation(claim, 1)) return std::string(claim);
-  std::string named;
-  for (size_t at = 0; at < claim.size(); ++at)
-    named += has_lone_letter(claim, at) && is_server_in_claim(claim, at)
-                 ? server_name(names, static_cast<ServerId>(claim[at] - 'A' + 1))
-                 : std::string(1, claim[at]);
-  return named;
+  return with_operands_named(claim, names, [](const std::string& changed) {
+    const Result<Expectation> parsed = parse_expectation(changed, 1);
+    if (!parsed) return false;
+    // A claim about elections accepts any word as a server, because typed logs may have any names.
+    const Result<AnswerClaim> answer = parse_answer_claim(parsed->state.written);
+    return !answer || answer->kind > AnswerKind::log_adopted;
+  });
 }
 
-bool is_in_server_notation(std::string_view before, std::string_view after) {
-  return ends_with_ballot_number(before) || begins_with_shadow_counter(after);
+std::string named_action(std::string_view action, const std::vector<std::string>& names) {
+  return with_operands_named(action, names,
+                             [](const std::string& changed) { return parse_action(changed).has_value(); });
+}
+
+bool is_in_server_notation(std::string_view before, std::string_view after, bool in_code) {
+  return ends_with_ballot_number(before) || begins_with_shadow_counter(after) ||
+         (in_code && before.ends_with('[') && after.starts_with(']'));
 }
 
 size_t unmarked_size(std::string_view text) {

@@ -20,9 +20,12 @@ std::string named_text(std::string_view text, const std::vector<std::string>& na
 std::string named_label(std::string_view text, const std::vector<std::string>& names);
 /// Returns a claim, as parse_expectation() reads it, with `names` for its servers but not for its values.
 std::string named_claim(std::string_view claim, const std::vector<std::string>& names);
+/// Does the same for an action, as parse_action() reads it.
+std::string named_action(std::string_view action, const std::vector<std::string>& names);
 
-/// Returns whether what stands between `before` and `after` owns a ballot or a shadow entry.
-bool is_in_server_notation(std::string_view before, std::string_view after);
+/// Returns whether what stands between `before` and `after` owns a ballot or a shadow entry, or is an index
+/// in code.
+bool is_in_server_notation(std::string_view before, std::string_view after, bool in_code);
 /// Returns the size of `text` without its servers' marks. Limits apply to this size, so that marking a text
 /// never makes it too long.
 size_t unmarked_size(std::string_view text);

@@ -33,11 +33,11 @@ std::vector<std::string> values_in(const Observation& seen) {
 }
 
 TextSubject subject_at(const Observation& seen) {
-  TextSubject subject;
+  std::vector<std::string> names;
   for (const ServerView& server : seen.servers)
-    while (!is_twin(server.id) && subject.names.size() < server.id)
-      subject.names.push_back(server_name(seen, static_cast<ServerId>(subject.names.size() + 1)));
-  for (const OperationView& operation : seen.operations) subject.commands.push_back(operation.command);
+    while (!is_twin(server.id) && names.size() < server.id) names.push_back(server_name(seen, static_cast<ServerId>(names.size() + 1)));
+  TextSubject subject(std::move(names));
+  for (const OperationView& operation : seen.operations) subject.add_command(operation.command);
   return subject;
 }
 
@@ -47,7 +47,7 @@ std::string as_typed(const std::string& text, std::string plain, const Observati
   std::vector<std::string> probes;
   for (ServerId id = 1; id <= kMaxServers; ++id) probes.push_back(concat("<", id, ">"));
   const auto with_probes = [&](const std::string& form) { return without_marks(named_label(mark_typed_servers(form, seen).text, probes)); };
-  return with_probes(plain) == with_probes(text) ? plain : named_text(text, seen.names);
+  return with_probes(plain) == with_probes(text) ? plain : text;
 }
 
 void describe(DraftCard& card, const Run& run) {

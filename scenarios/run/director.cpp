@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "scenarios/file/server_marks.h"
 #include "scenarios/run/run_state.h"
 
 namespace paxoscope {
@@ -84,7 +85,7 @@ TimeUs Director::due_us(TimeUs now_us, const Progress& progress) const {
 }
 
 void Director::action_done(TimeUs now_us, uint64_t event, const Progress& progress, const std::string& error) {
-  if (!error.empty()) errors_.push_back(concat("the scripted action '", format_action(due_action()), "' could not be performed: ", error));
+  if (!error.empty()) errors_.push_back(concat("the scripted action '", named_action(format_action(due_action()), narration_names(*scenario_)), "' could not be performed: ", error));
   if (++action_ == actions().size()) reach(now_us, event, progress);
 }
 

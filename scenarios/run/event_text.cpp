@@ -10,6 +10,7 @@
 #include "view/lookup.h"
 #include "view/spoken.h"
 #include "world/describe.h"
+#include "world/describe_names.h"
 #include "world/step_facts.h"
 
 namespace paxoscope {
@@ -35,7 +36,7 @@ bool performs(const EventInfo& info, ActionKind kind) {
 }
 
 /// Returns the message that an action names by its type, sender and receiver: the newest one that fits.
-std::optional<MessageView> message_named_by(const Action& action, const World& world) {
+std::optional<MessageView> message_named_by(const Action& action, const World& world, const std::vector<std::string>& names) {
   const bool names_message = action.kind == ActionKind::deliver || action.kind == ActionKind::drop ||
                              action.kind == ActionKind::duplicate || action.kind == ActionKind::delay;
   std::optional<MessageView> newest;
@@ -43,9 +44,9 @@ std::optional<MessageView> message_named_by(const Action& action, const World& w
   for (const World::Flight* flight : world.flights())
     if (flight->info.from == action.a && flight->info.to == action.b &&
         type_of(world.protocol().label(flight->message)) == action.text)
-      newest = describe(world.protocol(), flight->info, flight->message);
+      newest = describe_with_names(world.protocol(), flight->info, flight->message, names);
   if (newest || world.traitors() == nullptr) return newest;
-  for (const MessageView& held : describe(world, {1, 0}).messages)
+  for (const MessageView& held : describe_with_names(world, {1, 0}, names).messages)
     if (action.message_id != 0 ? held.id == action.message_id : held.from == action.a && held.to == action.b && type_of(held) == action.text)
       newest = held;
   return newest;
@@ -249,7 +250,7 @@ std::string cause_text_of(const EventParts& parts, const Observation& after) {
 
 void explain_event(EventParts& parts, const World& before, const World& after, const PseudoCode& code,
                    std::span<const ExecutedLine> lines) {
-  if (!parts.arrived && is_performed(parts.info)) parts.arrived = message_named_by(parts.info.action, before);
+  if (!parts.arrived && is_performed(parts.info)) parts.arrived = message_named_by(parts.info.action, before, parts.names);
   const std::vector<const World::Flight*> flights = after.flights();
   for (const MessageView& message : parts.sent)
     if (message.tray == TrayState::sent &&

@@ -46,9 +46,10 @@ int lesson(const LessonArguments& arguments) {
         faults.empty() ? "passed" : quantity(faults.size(), "problem"));
     for (const std::string& fault : faults) say("  ", fault);
     Scenario marked = *scenario;
-    for (const std::string& words : mark_bare_servers(marked))
+    mark_bare_servers(marked);  // Loading does so only if the servers have names.
+    for (const std::string& words : marked.ambiguous_letters)
       say("  note: the letter in ", quote(words), " may be a server, but will not get the server's name. ",
-          "If it is one, write it as **A**, **B**…; if not, set marks_servers = true");
+          "Mark every server as **A**, **B**…, and then set marks_servers = true");
     if (!faults.empty()) worst = kNotHeld;
   }
   return worst;

@@ -1,10 +1,11 @@
 // How authored text marks its servers, and how text without marks gets them.
 #include "base/rng.h"
 #include "base/text.h"
-#include "scenarios/builtin.h"
 #include "scenarios/file/bare_letters.h"
+#include "scenarios/file/lesson_text.h"
 #include "scenarios/file/server_marks.h"
 #include "scenarios/file/writer.h"
+#include "scenarios/lesson/check.h"
 #include "tests/scenarios/fixture.h"
 #include "tests/server_letters.h"
 
@@ -14,8 +15,11 @@ std::vector<std::string> three_names() {
   return {"S1", "S2", "S3"};
 }
 
-MarkedText marked(std::string_view text, std::vector<std::string> commands = {}) {
-  return mark_bare_servers(text, {three_names(), std::move(commands)});
+MarkedText marked(std::string_view text, std::string_view command = "",
+                  std::vector<std::string> names = three_names()) {
+  TextSubject subject(std::move(names));
+  subject.add_command(command);
+  return mark_bare_servers(text, subject);
 }
 
 Scenario with_title(const std::string& head, const std::string& title) {
@@ -66,6 +70,8 @@ TEST_CASE("server marks: a claim's servers get their names, and its values do no
   CHECK(named_claim("ballot C 2·B", three_names()) == "ballot S3 2·S2");
   CHECK(named_claim("left B votes for A", three_names()) == "left S2 votes for S1");
   CHECK(named_claim("only A,B can be chosen", three_names()) == "only A,B can be chosen");
+  CHECK(named_action("propose A B", three_names()) == "propose S1 B");
+  CHECK(named_action("partition A,B|C", three_names()) == "partition S1,S2|S3");
 }
 
 TEST_CASE("server marks: a bare letter is marked only if it must be a server") {
@@ -85,13 +91,19 @@ TEST_CASE("server marks: a bare letter is marked only if it must be a server") {
   CHECK(marked("A leads. A committed entry 3, and **S2** has `2·S3`.").text ==
         "**A** leads. **A** committed entry 3, and **B** has `2·C`.");
   CHECK(marked("A/B, B+C and B#2 at S3.").text == "**A**/**B**, **B**+**C** and B#2 at **C**.");
-  CHECK(marked("server B learned B from C", {"B"}).text == "server **B** learned B from **C**");
+  CHECK(marked("server B learned B from C", "x=B").text == "server **B** learned B from **C**");
+  CHECK(marked("It tells A B is down in `next[S2]`").text == "It tells **A** **B** is down in `next[B]`");
+  CHECK(marked("Sending a write to 2", "", {"a", "2"}).text == "Sending a write to 2");
+  CHECK(named_label(marked("Only *B* and 2*C").text, three_names()) == "Only *S2* and 2*S3");
 }
 
 TEST_CASE("server marks: a file with names gets them when it loads, unless it says that it has them") {
   const std::string names = "[cluster]\nnames = 'S1'";
   CHECK(with_title("", "B crashes").steps[0].title == "B crashes");
   CHECK(with_title(names, "B crashes").steps[0].title == "**B** crashes");
+  const Scenario doubtful = with_title(names, "A lost S2");
+  CHECK(doubtful.ambiguous_letters == std::vector<std::string>{"A lost"});
+  CHECK(load(*write_scenario(doubtful)).steps[0].title == doubtful.steps[0].title);
   const Scenario exact = with_title("marks_servers = true\n" + names, "Written in C");
   CHECK(load(*write_scenario(exact)).steps[0].title == "Written in C");
 
@@ -104,25 +116,32 @@ TEST_CASE("server marks: a file with names gets them when it loads, unless it sa
       concat("title = 'x'\nduration = '1s'\n[[step]]\nat = '1ms'\nsay = '", longest, "x'"), "x"));
 }
 
-TEST_CASE("server marks: the built-in scenarios mark all of their servers") {
-  for (const BuiltinScenario& builtin : all_builtins())
-    for (const char* toml : {builtin.toml, builtin.released}) {
-      if (toml == nullptr) continue;
-      const std::string id = builtin.id;
+TEST_CASE("server marks: our own scenarios mark all of their servers") {
+  std::vector<std::string> names;
+  for (ServerId server = 1; server <= kMaxServers; ++server) names.push_back(concat("z", server));
+  for (const char* directory : {"", "released/", "broken/"})
+    for (const std::string& id : scenario_ids(directory)) {
       CAPTURE(id);
-      const Scenario scenario = load(toml);
+      Scenario scenario = load_file(id);
       Scenario converted = scenario;
-      CHECK(mark_bare_servers(converted).empty());
+      mark_bare_servers(converted);
+      CHECK(converted.ambiguous_letters.empty());
+      scenario.marks_servers = true;
       CHECK(*write_scenario(converted) == *write_scenario(scenario));
-      std::vector<std::string> names;
-      for (ServerId server = 1; server <= kMaxServers; ++server) names.push_back(concat("z", server));
       Scenario named = with_named_texts(scenario, names);
       for_each_text(named, [](std::string& text, TextKind /*kind*/) {
         std::replace(text.begin(), text.end(), 'A',
-                     'a');  // The first check has covered it, and it is also the article.
+                     'a');  // The checks above cover it, and it is also the article.
         CHECK_MESSAGE(!has_server_letter(text, 'H'), text);
       });
     }
+}
+
+TEST_CASE("server marks: a lesson with a series of names may imagine more servers") {
+  Scenario lesson = load_file("raft-one-entry");
+  lesson.world.names = three_names();
+  lesson.steps[told_steps(lesson)[0]].text = "If D and E joined, nothing would change.";
+  CHECK(check_lesson(load(*write_scenario(lesson)), 1).empty());
 }
 
 }  // namespace paxoscope::test::server_marks_test

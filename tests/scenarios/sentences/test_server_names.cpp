@@ -151,6 +151,18 @@ TEST_CASE("server names: a violation has them on screen, and letters in a trace"
   CHECK(checks.size() > 10);
 }
 
+TEST_CASE("server names: a traitor's tray and a failed step have them") {
+  const auto run =
+      start(load(scenario_text("pbft", "servers = 4\nnames = 'z1'",
+                               "[[step]]\nat = '1ms'\ndo = ['restart z2', 'play z1', 'propose z1 x=1']")));
+  run->run_until(50'000);
+  REQUIRE_FALSE(run->observe({1, 1}).byzantine.tray.empty());
+  DisplayTexts texts;
+  texts.add_present_event(*run);
+  texts.add({run->expectations().at(0).text});
+  for (const std::string& text : texts.all) CHECK_MESSAGE(!has_server_letter(text, 'D'), text);
+}
+
 TEST_CASE("server names: a value that looks like a server is not renamed") {
   const auto run =
       start(load(scenario_text("paxos", "names = 'n1'", "[[step]]\nat = '1ms'\ndo = 'propose n2 B'")));

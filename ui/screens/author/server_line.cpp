@@ -25,8 +25,8 @@ std::string server_line(const DraftCard& card) {
   std::string line = servers == 0 ? "" : concat("Servers: ", name_list(card.seen.names, servers), ".");
   if (!others.empty()) append_item(line, " ", "Not servers: ", others, ".");
   if (!line.empty())
-    line += concat(" To change that, type **", server_name(card.seen, 1),
-                   "** for a server, or `A` for plain text.");
+    line += concat(" To change that, type **A** for server ", server_name(card.seen, 1),
+                   ", or `A` for plain text.");
   return line;
 }
 

@@ -9,7 +9,6 @@
 #include "scenarios/debug/breakpoints.h"
 #include "scenarios/debug/counterexample.h"
 #include "scenarios/debug/counterexample_script.h"
-#include "scenarios/file/bare_letters.h"
 #include "scenarios/file/setup_edit.h"
 #include "scenarios/file/writer.h"
 #include "scenarios/run/run.h"
@@ -255,7 +254,6 @@ void LabDebugger::open_counterexample(const CounterexampleProgress& found, const
   if (const Run* open = runs_.current();
       open != nullptr && !name_continuing(open->scenario().world.names, 0).empty()) {
     scenario->world.names = resize_server_names(open->scenario().world.names, scenario->world.servers.back());
-    mark_bare_servers(*scenario);
   }
   auto run = Run::create(
       *scenario, {.protocol = query.protocol, .seed = found.seed, .switches_off = query.switches_off});
