@@ -252,8 +252,8 @@ void TextSubject::add_command(std::string_view command) {
 }
 
 ServerId TextSubject::server_called(std::string_view word) const {
-  const bool can_be_name =
-      is_ascii_letter(word[0]) && (word[0] != ascii_lower(word[0]) || is_ascii_digit(word.back()));
+  const bool can_be_name = !word.empty() && is_ascii_letter(word[0]) &&
+                           (word[0] != ascii_lower(word[0]) || is_ascii_digit(word.back()));
   for (ServerId id = 1; can_be_name && id <= names_.size(); ++id)
     if (word == names_[id - 1] || word == server_label(id)) return id;
   return 0;
@@ -270,7 +270,7 @@ MarkedText mark_bare_servers(std::string_view text, const TextSubject& subject) 
 void mark_bare_servers(Scenario& scenario) {
   constexpr size_t kMaxReported = 20;
   if (std::exchange(scenario.marks_servers, true) || scenario.world.servers.empty()) return;
-  std::vector<std::string>& ambiguous = scenario.ambiguous_letters;
+  std::vector<std::string>& ambiguous = scenario.ambiguous_letters.emplace();
   const TextSubject subject = subject_of(scenario);
   for_each_text(scenario, [&](std::string& text, TextKind /*kind*/) {
     MarkedText marked = mark_bare_servers(text, subject);

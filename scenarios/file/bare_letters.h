@@ -21,8 +21,8 @@ class TextSubject {
 
   /// Notes that the words of `command` are keys or values.
   void add_command(std::string_view command);
-  /// Returns the server that has this letter or name, or 0. A name such as "a" or "2" is too common a word
-  /// to count.
+  /// Returns the server that has this letter or name, or 0. A name counts only if it begins with a capital
+  /// or is like "n1", because "a", "on" or "2" may be an ordinary word.
   [[nodiscard]] ServerId server_called(std::string_view word) const;
   /// Returns whether a server's letter or name is also a key or a value.
   [[nodiscard]] bool is_value(std::string_view word) const;

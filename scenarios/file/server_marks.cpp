@@ -85,7 +85,7 @@ std::string with_operands_named(std::string_view text, const std::vector<std::st
   std::string named;
   for (size_t at = 0; at < text.size(); ++at)
     named += !names.empty() && has_lone_letter(text, at) &&
-                     !has_value(concat(text.substr(0, at), "zz", text.substr(at + 1)))
+                     !has_value(concat(text.substr(0, at), "_", text.substr(at + 1)))
                  ? server_name(names, static_cast<ServerId>(text[at] - 'A' + 1))
                  : std::string(1, text[at]);
   return named;

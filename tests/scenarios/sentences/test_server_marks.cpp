@@ -70,7 +70,8 @@ TEST_CASE("server marks: a claim's servers get their names, and its values do no
   CHECK(named_claim("ballot C 2·B", three_names()) == "ballot S3 2·S2");
   CHECK(named_claim("left B votes for A", three_names()) == "left S2 votes for S1");
   CHECK(named_claim("only A,B can be chosen", three_names()) == "only A,B can be chosen");
-  CHECK(named_action("propose A B", three_names()) == "propose S1 B");
+  CHECK(named_action("propose A the-longest-key-there=B", three_names()) ==
+        "propose S1 the-longest-key-there=B");
   CHECK(named_action("partition A,B|C", three_names()) == "partition S1,S2|S3");
 }
 
@@ -125,7 +126,7 @@ TEST_CASE("server marks: our own scenarios mark all of their servers") {
       Scenario scenario = load_file(id);
       Scenario converted = scenario;
       mark_bare_servers(converted);
-      CHECK(converted.ambiguous_letters.empty());
+      CHECK(converted.ambiguous_letters == std::vector<std::string>());
       scenario.marks_servers = true;
       CHECK(*write_scenario(converted) == *write_scenario(scenario));
       Scenario named = with_named_texts(scenario, names);
@@ -142,6 +143,9 @@ TEST_CASE("server marks: a lesson with a series of names may imagine more server
   lesson.world.names = three_names();
   lesson.steps[told_steps(lesson)[0]].text = "If D and E joined, nothing would change.";
   CHECK(check_lesson(load(*write_scenario(lesson)), 1).empty());
+  lesson.marks_servers = true;
+  lesson.steps[told_steps(lesson)[0]].text = "**D** has joined.";
+  CHECK(check_lesson(load(*write_scenario(lesson)), 1).size() == 1);
 }
 
 }  // namespace paxoscope::test::server_marks_test

@@ -252,9 +252,8 @@ void LabDebugger::open_counterexample(const CounterexampleProgress& found, const
   scenario->id.clear();
   // Only a series carries over. Other names, such as P1 and A1, may state roles that do not apply here.
   if (const Run* open = runs_.current();
-      open != nullptr && !name_continuing(open->scenario().world.names, 0).empty()) {
+      open != nullptr && !name_continuing(open->scenario().world.names, 0).empty())
     scenario->world.names = resize_server_names(open->scenario().world.names, scenario->world.servers.back());
-  }
   auto run = Run::create(
       *scenario, {.protocol = query.protocol, .seed = found.seed, .switches_off = query.switches_off});
   if (!run) return shell_.notice.show_error(run.error().text);
