@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "base/words.h"
 #include "notation/tokens.h"
+#include "notation/vocabulary.h"
 #include "protocols.h"
 #include "scenarios/answers/running_servers.h"
 #include "scenarios/file/typed_text.h"
@@ -228,11 +229,23 @@ Result<TypedServers> read_servers(const Question& question) {
   return typed;
 }
 
+/// Returns the first line whose skipped text mentions a crash, as "… if S1 has crashed?" does, or 0.
+static uint32_t skipped_crash_line(const std::vector<notation::SkippedText>& skipped) {
+  for (const notation::SkippedText& part : skipped)
+    for (const notation::Line& line : notation::tokenize(part.text))
+      for (const notation::Token& token : line.tokens)
+        if (token.is(notation::kDownWords) || token.is("crash fail fails")) return part.line;
+  return 0;
+}
+
 Solution begin_solution(const TypedServers& typed, const char* noun, const std::string& contents) {
   Solution solution{.understood = quantity(typed.logs().size(), noun),
                     .warning = typed.warning,
                     .plain = plain_lines(typed),
                     .skipped = typed.reading.skipped};
+  if (const uint32_t line = skipped_crash_line(solution.skipped); line != 0)
+    append_item(solution.warning, "; ", "the crash that line ", line,
+                " mentions is not counted, so add 'down' after that server's state if it has crashed");
   uint32_t lowest = UINT32_MAX, highest = 0;
   for (const InitialLog& log : typed.logs()) {
     solution.diagram.rows.push_back({typed.name(log.server), log.is_down});

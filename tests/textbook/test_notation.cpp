@@ -94,6 +94,18 @@ TEST_CASE("notation: different names stay apart") {
                "A: accepted 1 value v | B: accepted 2 value v' | C: accepted 1 value v"}});
 }
 
+TEST_CASE("notation: a crash in skipped text gets a warning, because it would change the answers") {
+  const auto warning = [](const std::string& question) {
+    return solve::solve_question({QuestionKind::logs, "A: 1 2\nB: 1\nC: 1\n" + question},
+                                 solve::Depth::questions)
+        .value()
+        .warning;
+  };
+  CHECK(
+      warning("Who can win if A has crashed?").starts_with("the crash that line 4 mentions is not counted"));
+  CHECK(warning("Who can win?").empty());
+}
+
 TEST_CASE("notation: a question states no fact") {
   for (const char* question : {"Question: a -> d", "Q: a -> d", "Question 2: a -> d", "Prove: a -> d"})
     check_each(QuestionKind::clocks,
