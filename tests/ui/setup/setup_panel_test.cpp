@@ -191,4 +191,17 @@ TEST_CASE("empty lab: the end is announced, and Play extends the run") {
   CHECK(shown.app.run()->end_us() == 120'000'000);
 }
 
+TEST_CASE("setup panel: a text box that is higher than the panel fills it while the user types") {
+  Lab lab;
+  lab.start(1366, 600);
+  lab.settle();
+  lab.fill("Initial logs as terms", "A 1");
+  const int fitting = lab.find("Initial logs as terms")->height;
+  std::string more;
+  for (int i = 0; i < 16; ++i) more += "\n# a remark";
+  ImGui::GetIO().AddInputCharactersUTF8((more + "\nB is slow").c_str());
+  for (int i = 0; i < 4; ++i) lab.settle();
+  CHECK(lab.find("Initial logs as terms")->height > fitting);
+}
+
 }  // namespace paxoscope::ui::setup_panel_test

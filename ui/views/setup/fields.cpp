@@ -67,9 +67,10 @@ void Fields::finish() {
     state_.menu_choice = static_cast<size_t>(chosen);
 }
 
-void Fields::keep_visible(const Rect& rect) {
-  if (rect.height() + px(2) <= area_.height() && !inside(rect, area_))
-    state_.scroll.reveal(context_, rect.min.y - px(1), rect.max.y + px(1));
+bool Fields::keep_visible(const Rect& rect) {
+  const Rect part{rect.min, {rect.max.x, std::min(rect.max.y, rect.min.y + area_.height() - px(4))}};
+  if (!inside(part, area_)) state_.scroll.reveal(context_, part.min.y - px(1), part.max.y + px(1));
+  return part.max.y == rect.max.y;
 }
 
 Rect Fields::row(float height) {

@@ -56,8 +56,9 @@ class Fields {
   void columns(int count);
   /// Reserves a full row of `height` device pixels for the caller to draw in.
   Rect row(float height);
-  /// Scrolls until all of `rect` can be seen, if the column is high enough for that.
-  void keep_visible(const Rect& rect);
+  /// Scrolls until all of `rect` can be seen. If the column is too low for that, it shows the top and returns
+  /// false.
+  bool keep_visible(const Rect& rect);
   [[nodiscard]] float width() const { return right_ - left_; }
 
   /// `caption` is drawn above the field; if it is empty, `name` is.

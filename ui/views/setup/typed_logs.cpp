@@ -98,11 +98,12 @@ void TypedLogs::judge(const WorldConfig& world, const ProtocolInfo& protocol) {
 
 bool TypedLogs::edit(Fields& fields, bool has_keyboard) {
   // The text must not scroll inside its box, or it would part from the marker and the preview. So the box has
-  // a spare line, and stays wholly in view while the user types.
+  // a spare line, and stays wholly in view while the user types. If the panel is too low for that, they are
+  // hidden meanwhile.
   const auto line_count = std::clamp<std::ptrdiff_t>(std::count(text_.begin(), text_.end(), '\n') + 2, 5, 18);
   const Rect box = fields.row(Fields::line_height() * static_cast<float>(line_count) +
                               2 * Fields::lines_padding() + px(2));
-  if (has_keyboard) fields.keep_visible(box);
+  const bool is_aligned = !has_keyboard || fields.keep_visible(box);
   rounded_rect(canvas(), box, px(6), ink.bg0, has_keyboard ? ink.accent : ink.line2, px(1));
 
   // The preview gives way to long lines, and has no row for a second log on one line.
@@ -113,13 +114,13 @@ bool TypedLogs::edit(Fields& fields, bool has_keyboard) {
   }
   const float needed = text_width(Font::mono, 13, "0") * static_cast<float>(longest + 1) + px(20);
   const float split = box.min.x + std::round(std::max(box.width() * 0.5f, needed));
-  const bool has_preview = !text_.empty() && split < box.max.x - px(60) &&
+  const bool has_preview = is_aligned && !text_.empty() && split < box.max.x - px(60) &&
                            std::adjacent_find(lines_.begin(), lines_.end()) == lines_.end();
   if (has_preview)
     draw_preview({{split, box.min.y + Fields::lines_padding()},
                   {box.max.x - px(4), box.max.y - Fields::lines_padding()}});
   const auto mark_line = [&](size_t line, ImU32 colour) {
-    if (line == 0 || line > static_cast<size_t>(line_count)) return;
+    if (!is_aligned || line == 0 || line > static_cast<size_t>(line_count)) return;
     const float top =
         box.min.y + Fields::lines_padding() + Fields::line_height() * static_cast<float>(line - 1);
     canvas().AddRectFilled({box.min.x + px(2), top}, {box.min.x + px(5), top + Fields::line_height()},
