@@ -157,9 +157,11 @@ class ServerMarker {
  private:
   void add_candidate(ServerId id, std::string_view before, std::string_view word, std::string_view after) {
     const bool is_marked = before.ends_with("**") && (after.starts_with("**") || after.starts_with("′**"));
-    const LetterReading reading = is_marked ? LetterReading::server : read(before, word, after);
+    const LetterReading reading = is_marked                          ? LetterReading::server
+                                  : subject_.needs_no_mark(word, id) ? read(before, word, after)
+                                                                     : LetterReading::other;
     previous_ = reading;
-    previous_end_ = before.size() + word.size();
+    previous_end_ = is_marked || subject_.needs_no_mark(word, id) ? before.size() + word.size() : 0;
     if (reading == LetterReading::server) {
       result_.text += is_marked ? server_label(id) : concat("**", server_label(id), "**");
       result_.servers |= server_bit(id);

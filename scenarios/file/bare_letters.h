@@ -16,19 +16,26 @@ namespace paxoscope {
 /// What the words of a text may refer to.
 class TextSubject {
  public:
-  /// `names` has one for each server, which is its letter if it has no other.
-  explicit TextSubject(std::vector<std::string> names) : names_(std::move(names)) {}
+  /// `names` has one for each server, which is its letter if it has no other. Without `uses_letters`, a bare
+  /// letter is not a server that has another name.
+  explicit TextSubject(std::vector<std::string> names, bool uses_letters = true)
+      : names_(std::move(names)), uses_letters_(uses_letters) {}
 
   /// Notes that the words of `command` are keys or values.
   void add_command(std::string_view command);
   /// Returns the server that has this letter or name, or 0. A name counts only if it begins with a capital
   /// or is like "n1", because "a", "on" or "2" may be an ordinary word.
   [[nodiscard]] ServerId server_called(std::string_view word) const;
+  /// Returns whether `word` can stand for server `id` without a mark.
+  [[nodiscard]] bool needs_no_mark(std::string_view word, ServerId id) const {
+    return uses_letters_ || word == names_[id - 1];
+  }
   /// Returns whether a server's letter or name is also a key or a value.
   [[nodiscard]] bool is_value(std::string_view word) const;
 
  private:
   std::vector<std::string> names_;
+  bool uses_letters_;
   std::vector<std::string> values_;
 };
 

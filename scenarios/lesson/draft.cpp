@@ -36,7 +36,7 @@ TextSubject subject_at(const Observation& seen) {
   std::vector<std::string> names;
   for (const ServerView& server : seen.servers)
     while (!is_twin(server.id) && names.size() < server.id) names.push_back(server_name(seen, static_cast<ServerId>(names.size() + 1)));
-  TextSubject subject(std::move(names));
+  TextSubject subject(std::move(names), false);  // The author sees only the names.
   for (const OperationView& operation : seen.operations) subject.add_command(operation.command);
   return subject;
 }

@@ -180,10 +180,10 @@ TEST_CASE("editor: a lesson keeps the run's server names") {
   const auto run = required(Run::create(scenario, {}));
   Draft draft;
   draft.capture(*run);
-  draft.cards.front().title = "S2 waits";
+  draft.cards.front().title = "S2 waits in C";
   const Scenario lesson = required(draft.lesson(*run));
   CHECK(lesson.world.names == scenario.world.names);
-  CHECK(lesson.steps.back().title == "**B** waits");
+  CHECK(lesson.steps.back().title == "**B** waits in C");
   CHECK(draft.meanings(0).front() == Meaning{"S1 is the leader", "role A leader"});
 }
 

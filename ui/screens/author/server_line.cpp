@@ -1,5 +1,6 @@
 #include "ui/screens/author/server_line.h"
 
+#include <algorithm>
 #include <vector>
 
 #include "base/text.h"
@@ -12,21 +13,18 @@ std::string server_line(const DraftCard& card) {
   if (!card.question.empty())
     for (const DraftAnswer& answer : card.answers) texts.push_back(&answer.words);
   ServerSet servers = 0;
-  std::string ambiguous;
-  std::string articles;
+  std::vector<std::string> others;
   for (const std::string* text : texts) {
     const MarkedText marked = mark_typed_servers(*text, card.seen);
     servers |= marked.servers;
-    for (const std::string& words : marked.ambiguous) append_item(ambiguous, ", ", "“", words, "”");
-    for (const std::string& words : marked.articles) append_item(articles, ", ", "“", words, "”");
+    for (const std::vector<std::string>* found : {&marked.ambiguous, &marked.articles})
+      for (const std::string& words : *found)
+        if (std::find(others.begin(), others.end(), words) == others.end()) others.push_back(words);
   }
-  std::string others = ambiguous;
-  if (!articles.empty()) append_item(others, ", ", articles);
   std::string line = servers == 0 ? "" : concat("Servers: ", name_list(card.seen.names, servers), ".");
-  if (!others.empty()) append_item(line, " ", "Not servers: ", others, ".");
-  if (!line.empty())
-    line += concat(" To change that, type **A** for server ", server_name(card.seen, 1),
-                   ", or `A` for plain text.");
+  for (size_t i = 0; i < others.size(); ++i)
+    append_item(line, " ", i == 0 ? "Not servers: “" : "“", others[i], i + 1 < others.size() ? "”," : "”.");
+  if (!line.empty()) line += " Double asterisks around a name make it a server, and backticks make it text.";
   return line;
 }
 
