@@ -236,11 +236,12 @@ size_t read_word(const Line& line, size_t at, const Names& names, Statement& sta
   } else if ((token.is("a") && is_article(line, at) && !contains(names, next)) ||
              (token.is(kProcessTitles) && kind_of(next) == kName)) {
     kind = kFiller;
-  } else if (statement.ends_with(kVector) &&
-             (token.is("follow follows") || (token.is("later") && next.is("than")))) {
+  } else if (statement.has(kVector) && !line[at - 1].is("as") &&
+             (token.is("follow follows") ||
+              (token.is("later") && (next.is("than") || line.tokens.back().is("?"))))) {
     kind = kAfter;
     word.text = "after";
-    end += token.is("later") ? 1 : 0;
+    end += next.is("than") ? 1 : 0;
   } else if (token.is("reads") && line[at - 1].is("clock")) {
     kind = kStart;
   } else if (statement.words.empty() && token.is("is are does did do was were can compute") &&

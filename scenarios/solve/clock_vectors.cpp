@@ -26,26 +26,35 @@ std::string take_name_before(Statement& statement, size_t& at) {
 }
 
 /// Returns whether a question asks if the second vector precedes the first, or nothing if that is unclear.
-/// They stood at `first` and `second`. A relation between them decides, so "Is [1,0] before [1,1] after the
-/// merge?" is not reversed.
-std::optional<bool> asks_in_reverse(const Statement& statement, size_t first, size_t second) {
+/// They stood at `first` and `second`. The direction comes from a relation between them, or from one that
+/// relates the word "second", which is then erased.
+std::optional<bool> asks_in_reverse(Statement& statement, size_t first, size_t second) {
   const auto find_word = [&](std::string_view words, size_t at) {
     while (at < statement.size() && !notation::is_listed(statement.words[at].text, words)) ++at;
     return at;
   };
+  // An unknown word may be a relation, as in "[1,0] is preceded by [1,1]", unless it labels a vector.
+  for (size_t at = first; at < second; ++at)
+    if (statement.is(at, kOther | kWord) && !statement.is(at + 1, kAssignment) &&
+        !notation::is_listed(statement.words[at].text, "versus or equal equals come comes occur occurs"))
+      return std::nullopt;
   constexpr std::string_view kRelations = "before after precede precedes ≺ < > -> <-";
   const size_t relation = find_word(kRelations, first);
   if (relation < second) return statement.reverses_order(first, second);
-  // Otherwise the relation must end the question: "…, does the first happen after the second?" The word
-  // "first" is a filler, so "…, is the second before the first?" also ends with its relation.
-  const size_t last = statement.size() - 1;
-  const size_t latter = find_word("second latter", second);
-  const bool names_second = latter <= last && !statement.is(latter - 1, kAt);
-  const size_t ending = names_second && latter == last ? last - 1 : last;
-  if (relation == statement.size() || statement.mentions("or") || find_word(kRelations, ending) != ending)
+  // A request to compare the two has no direction.
+  if (relation == statement.size() ||
+      statement.mentions("compare concurrent relation relationship related ||"))
     return false;
-  if (relation != ending) return std::nullopt;
-  return statement.reverses_order(relation, relation + 1) != (names_second && latter < relation);
+  if (find_word(kRelations, relation + 1) < statement.size())
+    return statement.is(relation + 1, kOther) && statement.words[relation + 1].text == "or"
+               ? std::optional(false)
+               : std::nullopt;
+  // As in "Given [1,0] and [1,1], does the second happen after the first?"
+  const size_t latter = find_word("second latter", second);
+  if (latter == statement.size() || statement.is(latter - 1, kAt)) return std::nullopt;
+  const bool is_reversed = statement.reverses_order(relation, relation + 1) != (latter < relation);
+  statement.erase(latter);
+  return is_reversed;
 }
 
 /// Returns whether the statement has ≤ or ≥, in any spelling.
