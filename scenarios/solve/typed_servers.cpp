@@ -191,6 +191,16 @@ void add_warnings(TypedServers& typed) {
     append_item(typed.warning, "; ", without_letters(ignored, typed));
 }
 
+/// Returns the first line whose skipped text mentions a crash, as "… if S1 has crashed?" does, or 0.
+uint32_t skipped_crash_line(const std::vector<notation::SkippedText>& skipped) {
+  for (const notation::SkippedText& part : skipped)
+    for (const notation::Line& line : notation::tokenize(part.text))
+      for (size_t at = 0; at < line.tokens.size(); ++at)
+        if ((line[at].is(notation::kDownWords) || line[at].is("fails crashing")) && !line[at - 1].is("write"))
+          return part.line;
+  return 0;
+}
+
 }  // namespace
 
 Result<TypedServers> read_servers(const Question& question) {
@@ -229,21 +239,12 @@ Result<TypedServers> read_servers(const Question& question) {
   return typed;
 }
 
-/// Returns the first line whose skipped text mentions a crash, as "… if S1 has crashed?" does, or 0.
-static uint32_t skipped_crash_line(const std::vector<notation::SkippedText>& skipped) {
-  for (const notation::SkippedText& part : skipped)
-    for (const notation::Line& line : notation::tokenize(part.text))
-      for (const notation::Token& token : line.tokens)
-        if (token.is(notation::kDownWords) || token.is("crash fail fails")) return part.line;
-  return 0;
-}
-
 Solution begin_solution(const TypedServers& typed, const char* noun, const std::string& contents) {
   Solution solution{.understood = quantity(typed.logs().size(), noun),
                     .warning = typed.warning,
                     .plain = plain_lines(typed),
                     .skipped = typed.reading.skipped};
-  if (const uint32_t line = skipped_crash_line(solution.skipped); line != 0)
+  if (const uint32_t line = skipped_crash_line(solution.skipped); line != 0 && typed.down == 0)
     append_item(solution.warning, "; ", "the crash that line ", line,
                 " mentions is not counted, so add 'down' after that server's state if it has crashed");
   uint32_t lowest = UINT32_MAX, highest = 0;

@@ -103,7 +103,7 @@ TEST_CASE("notation: a crash in skipped text gets a warning, because it would ch
   };
   CHECK(
       warning("Who can win if A has crashed?").starts_with("the crash that line 4 mentions is not counted"));
-  CHECK(warning("Who can win?").empty());
+  CHECK(warning("Who can win? Write down why.").empty());
 }
 
 TEST_CASE("notation: a question states no fact") {
