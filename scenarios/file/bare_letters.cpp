@@ -140,13 +140,14 @@ class ServerMarker {
       const size_t size = word_size(text_.substr(at));
       const std::string_view word = text_.substr(at, std::max<size_t>(size, 1));
       in_code ^= word == "`";
-      const ServerId id = size == 0 ? 0 : subject_.server_called(word);
       const std::string_view before = text_.substr(0, at);
       const std::string_view after = text_.substr(at + word.size());
+      const bool is_marked = before.ends_with("**") && (after.starts_with("**") || after.starts_with("′**"));
+      const ServerId id = subject_.server_called(word, is_marked);
       if (id != 0 && is_in_server_notation(before, after, in_code))
         result_.text += server_label(id);
-      else if (id != 0 && !in_code)
-        add_candidate(id, before, word, after);
+      else if (id != 0 && !in_code && (is_marked || subject_.needs_no_mark(word, id)))
+        add_candidate(id, is_marked, before, word, after);
       else
         result_.text += word;
       at += word.size();
@@ -155,13 +156,11 @@ class ServerMarker {
   }
 
  private:
-  void add_candidate(ServerId id, std::string_view before, std::string_view word, std::string_view after) {
-    const bool is_marked = before.ends_with("**") && (after.starts_with("**") || after.starts_with("′**"));
-    const LetterReading reading = is_marked                          ? LetterReading::server
-                                  : subject_.needs_no_mark(word, id) ? read(before, word, after)
-                                                                     : LetterReading::other;
+  void add_candidate(ServerId id, bool is_marked, std::string_view before, std::string_view word,
+                     std::string_view after) {
+    const LetterReading reading = is_marked ? LetterReading::server : read(before, word, after);
     previous_ = reading;
-    previous_end_ = is_marked || subject_.needs_no_mark(word, id) ? before.size() + word.size() : 0;
+    previous_end_ = before.size() + word.size();
     if (reading == LetterReading::server) {
       result_.text += is_marked ? server_label(id) : concat("**", server_label(id), "**");
       result_.servers |= server_bit(id);
@@ -253,9 +252,9 @@ void TextSubject::add_command(std::string_view command) {
   }
 }
 
-ServerId TextSubject::server_called(std::string_view word) const {
+ServerId TextSubject::server_called(std::string_view word, bool is_marked) const {
   const bool can_be_name = !word.empty() && is_ascii_letter(word[0]) &&
-                           (word[0] != ascii_lower(word[0]) || is_ascii_digit(word.back()));
+                           (is_marked || word[0] != ascii_lower(word[0]) || is_ascii_digit(word.back()));
   for (ServerId id = 1; can_be_name && id <= names_.size(); ++id)
     if (word == names_[id - 1] || word == server_label(id)) return id;
   return 0;
@@ -272,7 +271,7 @@ MarkedText mark_bare_servers(std::string_view text, const TextSubject& subject) 
 void mark_bare_servers(Scenario& scenario) {
   constexpr size_t kMaxReported = 20;
   if (std::exchange(scenario.marks_servers, true) || scenario.world.servers.empty()) return;
-  std::vector<std::string>& ambiguous = scenario.ambiguous_letters.emplace();
+  std::vector<std::string>& ambiguous = scenario.ambiguous_letters;
   const TextSubject subject = subject_of(scenario);
   for_each_text(scenario, [&](std::string& text, TextKind /*kind*/) {
     MarkedText marked = mark_bare_servers(text, subject);

@@ -23,9 +23,9 @@ class TextSubject {
 
   /// Notes that the words of `command` are keys or values.
   void add_command(std::string_view command);
-  /// Returns the server that has this letter or name, or 0. A name counts only if it begins with a capital
-  /// or is like "n1", because "a", "on" or "2" may be an ordinary word.
-  [[nodiscard]] ServerId server_called(std::string_view word) const;
+  /// Returns the server that has this letter or name, or 0. Without a mark, a name counts only if it begins
+  /// with a capital or is like "n1", because "a", "on" or "2" may be an ordinary word.
+  [[nodiscard]] ServerId server_called(std::string_view word, bool is_marked = false) const;
   /// Returns whether `word` can stand for server `id` without a mark.
   [[nodiscard]] bool needs_no_mark(std::string_view word, ServerId id) const {
     return uses_letters_ || word == names_[id - 1];

@@ -197,8 +197,8 @@ class Wording {
 
   void cover(const std::string& where, const std::string& text, const Covered& covered) {
     std::set<std::string> told;
-    // A conversion has marked the servers that a series of names would have, as in "If D and E joined".
-    const size_t named = scenario_.ambiguous_letters ? narration_names(scenario_).size() : 0;
+    // With a series of names, a text may imagine more servers, as in "If D and E joined".
+    const size_t named = narration_names(scenario_).size();
     for (ServerId id = scenario_.world.servers.back() + 1; id <= named; ++id) told.insert(server_label(id));
     for (const std::string& thing : things_in(text))
       if (!covered.has(thing) && told.insert(thing).second)

@@ -218,8 +218,7 @@ struct Scenario {
   std::string logs_warning = {};   ///< The ParsedLogs::warning of its initial logs.
   bool separate_events = true;     ///< False: logical clocks count a receipt and the reply to it as one event.
   bool marks_servers = false;      ///< Its texts mark every server (server_marks.h), so no bare letter is one.
-  /// Set if mark_bare_servers() has converted the texts: the first few letters that it left, as in "Plan B". Not saved.
-  std::optional<std::vector<std::string>> ambiguous_letters = {};
+  std::vector<std::string> ambiguous_letters = {};  ///< The first few that mark_bare_servers() has left: "Plan B". Not saved.
 };
 
 /// The view that a step shows, and the future that is selected in it.

@@ -47,7 +47,7 @@ int lesson(const LessonArguments& arguments) {
     for (const std::string& fault : faults) say("  ", fault);
     Scenario marked = *scenario;
     mark_bare_servers(marked);  // Loading does so only if the servers have names.
-    for (const std::string& words : marked.ambiguous_letters.value_or(std::vector<std::string>()))
+    for (const std::string& words : marked.ambiguous_letters)
       say("  note: the letter in ", quote(words), " may be a server, but will not get the server's name. ",
           "Mark every server as **A**, **B**…, and then set marks_servers = true");
     if (!faults.empty()) worst = kNotHeld;

@@ -94,7 +94,7 @@ TEST_CASE("server marks: a bare letter is marked only if it must be a server") {
   CHECK(marked("A/B, B+C and B#2 at S3.").text == "**A**/**B**, **B**+**C** and B#2 at **C**.");
   CHECK(marked("server B learned B from C", "x=B").text == "server **B** learned B from **C**");
   CHECK(marked("It tells A B is down in `next[S2]`").text == "It tells **A** **B** is down in `next[B]`");
-  CHECK(marked("Sending a write to 2", "", {"a", "2"}).text == "Sending a write to 2");
+  CHECK(marked("**a** sends a write to 2", "", {"a", "2"}).text == "**A** sends a write to 2");
   CHECK(named_label(marked("Only *B* and 2*C").text, three_names()) == "Only *S2* and 2*S3");
 }
 
@@ -126,7 +126,7 @@ TEST_CASE("server marks: our own scenarios mark all of their servers") {
       Scenario scenario = load_file(id);
       Scenario converted = scenario;
       mark_bare_servers(converted);
-      CHECK(converted.ambiguous_letters == std::vector<std::string>());
+      CHECK(converted.ambiguous_letters.empty());
       scenario.marks_servers = true;
       CHECK(*write_scenario(converted) == *write_scenario(scenario));
       Scenario named = with_named_texts(scenario, names);
@@ -143,7 +143,7 @@ TEST_CASE("server marks: a lesson with a series of names may imagine more server
   lesson.world.names = three_names();
   lesson.steps[told_steps(lesson)[0]].text = "If D and E joined, nothing would change.";
   CHECK(check_lesson(load(*write_scenario(lesson)), 1).empty());
-  lesson.marks_servers = true;
+  lesson.world.names.clear();
   lesson.steps[told_steps(lesson)[0]].text = "**D** has joined.";
   CHECK(check_lesson(load(*write_scenario(lesson)), 1).size() == 1);
 }
