@@ -236,9 +236,8 @@ size_t read_word(const Line& line, size_t at, const Names& names, Statement& sta
   } else if ((token.is("a") && is_article(line, at) && !contains(names, next)) ||
              (token.is(kProcessTitles) && kind_of(next) == kName)) {
     kind = kFiller;
-  } else if (statement.has(kVector) && !line[at - 1].is("as") &&
-             (token.is("follow follows") ||
-              (token.is("later") && (next.is("than") || line.tokens.back().is("?"))))) {
+  } else if (statement.has(kVector) && !line[at - 1].is("as that which") &&
+             (token.is("follow follows") || (token.is("later") && next.is("than ?")))) {
     kind = kAfter;
     word.text = "after";
     end += next.is("than") ? 1 : 0;

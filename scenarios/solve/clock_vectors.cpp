@@ -41,16 +41,14 @@ std::optional<bool> asks_in_reverse(Statement& statement, size_t first, size_t s
   constexpr std::string_view kRelations = "before after precede precedes ≺ < > -> <-";
   const size_t relation = find_word(kRelations, first);
   if (relation < second) return statement.reverses_order(first, second);
-  // A request to compare the two has no direction.
-  if (relation == statement.size() ||
-      statement.mentions("compare concurrent relation relationship related ||"))
-    return false;
-  if (find_word(kRelations, relation + 1) < statement.size())
-    return statement.is(relation + 1, kOther) && statement.words[relation + 1].text == "or"
-               ? std::optional(false)
-               : std::nullopt;
-  // As in "Given [1,0] and [1,1], does the second happen after the first?"
   const size_t latter = find_word("second latter", second);
+  // Neither a request to compare the two nor "before or after" has a direction.
+  const bool only_compares =
+      latter == statement.size() && statement.mentions("compare concurrent relation relationship related ||");
+  if (relation == statement.size() || only_compares) return false;
+  if (find_word(kRelations, relation + 1) < statement.size())
+    return find_word("or", relation) == relation + 1 ? std::optional(false) : std::nullopt;
+  // As in "Given [1,0] and [1,1], does the second happen after the first?"
   if (latter == statement.size() || statement.is(latter - 1, kAt)) return std::nullopt;
   const bool is_reversed = statement.reverses_order(relation, relation + 1) != (latter < relation);
   statement.erase(latter);

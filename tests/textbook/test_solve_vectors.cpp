@@ -44,8 +44,10 @@ TEST_CASE("solve clocks: an order is told from messages and cuts, and keeps its 
   CHECK(
       understood(kClocks, "P1: a b\nP2: c\norder a -> c -> b").starts_with("line 3: this could be an order"));
   for (const char* question :
-       {"Is [1,1] > [1,0]?", "Does [1,1] causally follow [1,0]?",
-        "Given [1,1] and [1,0], does the latter precede the former?",
+       {"Is [1,1] > [1,0]?", "Is [1,0] before the later timestamp [1,1]?",
+        "Does [1,0] happen before the event that follows, [1,1]?",
+        "Compare [1,1] and [1,0]: does the second happen before the first?",
+        "Does [1,1] causally follow [1,0]?", "Given [1,1] and [1,0], does the latter precede the former?",
         "True or false: given [1,1] and [1,0], does the first happen after the second in this run?",
         "Is [1,1] later than [1,0]?", "Is it true that [1,1] follows [1,0]?",
         "Compare [1,0] and [1,1]: before, after or concurrent?", "Does [1,0] precede [1,1] after the run?",
