@@ -196,7 +196,9 @@ uint32_t skipped_crash_line(const std::vector<notation::SkippedText>& skipped) {
   for (const notation::SkippedText& part : skipped)
     for (const notation::Line& line : notation::tokenize(part.text))
       for (size_t at = 0; at < line.tokens.size(); ++at)
-        if ((line[at].is(notation::kDownWords) || line[at].is("fails crashing")) && !line[at - 1].is("write"))
+        if (line[at].is("down")
+                ? !line[at - 1].is("write note it")
+                : line[at].is(notation::kDownWords) || line[at].is("crash crashing fail fails"))
           return part.line;
   return 0;
 }
@@ -244,9 +246,9 @@ Solution begin_solution(const TypedServers& typed, const char* noun, const std::
                     .warning = typed.warning,
                     .plain = plain_lines(typed),
                     .skipped = typed.reading.skipped};
-  if (const uint32_t line = skipped_crash_line(solution.skipped); line != 0 && typed.down == 0)
-    append_item(solution.warning, "; ", "the crash that line ", line,
-                " mentions is not counted, so add 'down' after that server's state if it has crashed");
+  if (const uint32_t line = skipped_crash_line(solution.skipped); line != 0)
+    append_item(solution.warning, "; ", "line ", line,
+                " mentions a crash, but a server counts as crashed only if its state ends with 'down'");
   uint32_t lowest = UINT32_MAX, highest = 0;
   for (const InitialLog& log : typed.logs()) {
     solution.diagram.rows.push_back({typed.name(log.server), log.is_down});

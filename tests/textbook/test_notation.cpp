@@ -101,8 +101,8 @@ TEST_CASE("notation: a crash in skipped text gets a warning, because it would ch
         .value()
         .warning;
   };
-  CHECK(
-      warning("Who can win if A has crashed?").starts_with("the crash that line 4 mentions is not counted"));
+  for (const char* condition : {"A has crashed", "A and B fail", "A is down"})
+    CHECK(warning(concat("Who can win if ", condition, "?")).starts_with("line 4 mentions a crash"));
   CHECK(warning("Who can win? Write down why.").empty());
 }
 
