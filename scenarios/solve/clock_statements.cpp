@@ -236,7 +236,7 @@ size_t read_word(const Line& line, size_t at, const Names& names, Statement& sta
   } else if ((token.is("a") && is_article(line, at) && !contains(names, next)) ||
              (token.is(kProcessTitles) && kind_of(next) == kName)) {
     kind = kFiller;
-  } else if (statement.has(kVector) && !line[at - 1].is("as that which") &&
+  } else if (statement.has(kVector) && !line[at - 1].is("as") && !next.is(", :") &&
              (token.is("follow follows") || (token.is("later") && next.is("than ?")))) {
     kind = kAfter;
     word.text = "after";

@@ -49,7 +49,8 @@ std::optional<bool> asks_in_reverse(Statement& statement, size_t first, size_t s
   if (find_word(kRelations, relation + 1) < statement.size())
     return find_word("or", relation) == relation + 1 ? std::optional(false) : std::nullopt;
   // As in "Given [1,0] and [1,1], does the second happen after the first?"
-  if (latter == statement.size() || statement.is(latter - 1, kAt)) return std::nullopt;
+  if (latter == statement.size() || statement.is(latter - 1, kAt) || find_word("or", latter) < relation)
+    return std::nullopt;
   const bool is_reversed = statement.reverses_order(relation, relation + 1) != (latter < relation);
   statement.erase(latter);
   return is_reversed;
