@@ -40,7 +40,11 @@ std::optional<bool> asks_in_reverse(Statement& statement, size_t first, size_t s
       return std::nullopt;
   constexpr std::string_view kRelations = "before after precede precedes ≺ < > -> <-";
   const size_t relation = find_word(kRelations, first);
-  if (relation < second) return statement.reverses_order(first, second);
+  if (relation < second) {
+    // Of two relations, as in "before the event that follows", only "before or after" is clear.
+    if (find_word(kRelations, relation + 1) < second && find_word("or", first) >= second) return std::nullopt;
+    return statement.reverses_order(first, second);
+  }
   const size_t latter = find_word("second latter", second);
   // Neither a request to compare the two nor "before or after" has a direction.
   const bool only_compares =

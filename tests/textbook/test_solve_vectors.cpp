@@ -60,7 +60,7 @@ TEST_CASE("solve clocks: an order is told from messages and cuts, and keeps its 
     CHECK(verdicts(solved({kClocks, question}).value()) == "Yes; None");
   for (const char* unclear :
        {"Given [1,0] and [1,1], after the merge is the first before the second?",
-        "Is [1,0] preceded by [1,1]?",
+        "Is [1,0] preceded by [1,1]?", "Does [1,0] happen before the event that follows ([1,1])?",
         "Compare [1,0] and [1,1]: is the first concurrent with the second or before it?",
         "Is [1,0] less than [1,1] after that?",
         "Given [1,0] and [1,1] at the second process, does the first happen before the other?"})
