@@ -41,8 +41,11 @@ std::optional<bool> asks_in_reverse(Statement& statement, size_t first, size_t s
   constexpr std::string_view kRelations = "before after precede precedes ≺ < > -> <-";
   const size_t relation = find_word(kRelations, first);
   if (relation < second) {
-    // Of two relations, as in "before the event that follows", only "before or after" is clear.
-    if (find_word(kRelations, relation + 1) < second && find_word("or", first) >= second) return std::nullopt;
+    // Opposite relations are clear in a list, such as "before or after", but not in "before the one after".
+    for (size_t at = relation, next = 0; (next = find_word(kRelations, at + 1)) < second; at = next)
+      if (statement.reverses_order(at, at + 1) != statement.reverses_order(next, next + 1) &&
+          next != at + 1 && find_word("or ,", at) != next - 1)
+        return std::nullopt;
     return statement.reverses_order(first, second);
   }
   const size_t latter = find_word("second latter", second);

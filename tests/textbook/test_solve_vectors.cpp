@@ -44,17 +44,25 @@ TEST_CASE("solve clocks: an order is told from messages and cuts, and keeps its 
   CHECK(
       understood(kClocks, "P1: a b\nP2: c\norder a -> c -> b").starts_with("line 3: this could be an order"));
   for (const char* question :
-       {"Is [1,1] > [1,0]?", "Is [1,1] the event that follows [1,0]?",
+       {"Is [1,1] > [1,0]?",
+        "Is [1,1] the event that follows [1,0]?",
         "Is [1,0] before the later timestamp [1,1]?",
         "Does [1,0] happen before the event that follows, [1,1]?",
         "Compare [1,1] and [1,0]: does the second happen before the first?",
-        "Does [1,1] causally follow [1,0]?", "Given [1,1] and [1,0], does the latter precede the former?",
+        "Does [1,1] causally follow [1,0]?",
+        "Given [1,1] and [1,0], does the latter precede the former?",
         "True or false: given [1,1] and [1,0], does the first happen after the second in this run?",
-        "Is [1,1] later than [1,0]?", "Is it true that [1,1] follows [1,0]?",
-        "Compare [1,0] and [1,1]: before, after or concurrent?", "Does [1,0] precede [1,1] after the run?",
-        "After the run, is [1,0] before [1,1]?", "Is VC1 = [1,0] < VC2 = [1,1]?",
+        "Does [1,0] precede (<) [1,1]?",
+        "Does [1,1] happen before or after [1,0]?",
+        "Is [1,1] later than [1,0]?",
+        "Is it true that [1,1] follows [1,0]?",
+        "Compare [1,0] and [1,1]: before, after or concurrent?",
+        "Does [1,0] precede [1,1] after the run?",
+        "After the run, is [1,0] before [1,1]?",
+        "Is VC1 = [1,0] < VC2 = [1,1]?",
         "Given [1,1] and [1,0], does the first happen after the second?",
-        "Is [1,0] before [1,1] after the run?", "Is [1,0] < [1,1] after the merge?",
+        "Is [1,0] before [1,1] after the run?",
+        "Is [1,0] < [1,1] after the merge?",
         "Given [1,0] and [1,1], does the second happen after the first?",
         "Given [1,1] and [1,0], does the second happen before the first?"})
     CHECK(verdicts(solved({kClocks, question}).value()) == "Yes; None");
@@ -62,7 +70,7 @@ TEST_CASE("solve clocks: an order is told from messages and cuts, and keeps its 
        {"Given [1,0] and [1,1], after the merge is the first before the second?",
         "Is [1,0] preceded by [1,1]?", "Does [1,0] happen before the event that follows ([1,1])?",
         "Compare [1,0] and [1,1]: is the first concurrent with the second or before it?",
-        "Is [1,0] less than [1,1] after that?",
+        "Is [1,0] before or equal to the event that follows ([1,1])?", "Is [1,0] less than [1,1] after that?",
         "Given [1,0] and [1,1] at the second process, does the first happen before the other?"})
     CHECK(understood(kClocks, unclear).starts_with("line 1: it is unclear"));
   CHECK(
