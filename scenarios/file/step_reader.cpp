@@ -245,6 +245,7 @@ void StepReader::read_action(const TomlString& text, std::vector<Action>& action
   const auto is_action = [](std::string_view words) { return parse_action(words).has_value(); };
   const auto action = reader_.take(parse_action(with_server_letters(text.text, scenario_.world.names, is_action)), *text.node);
   if (!action) return;
+  if (action->kind == ActionKind::add_spare) added_spares_.push_back(action->a);
   check_server(action->a, *text.node);
   check_server(action->b, *text.node);
   for (ServerSet group : action->groups) check_servers(group, *text.node);

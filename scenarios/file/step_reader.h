@@ -43,7 +43,7 @@ class StepReader {
   static bool among(const std::vector<ServerId>& servers, ServerId id) {
     return std::find(servers.begin(), servers.end(), id) != servers.end();
   }
-  bool exists(ServerId id) const { return among(scenario_.world.servers, id); }
+  bool exists(ServerId id) const { return among(scenario_.world.servers, id) || among(added_spares_, id); }
   /// Reports a server, or a twin's server or a client, that is not in the scenario; 0 is no server.
   void check_server(ServerId id, const TomlNode& node);
   void check_servers(ServerSet set, const TomlNode& node);
@@ -76,6 +76,7 @@ class StepReader {
   void check_state(const StateClaim& claim, const TomlNode& node);
 
   size_t added_clients_ = 0;  ///< by the steps read so far
+  std::vector<ServerId> added_spares_;  ///< The servers that those steps have started.
 };
 
 }  // namespace paxoscope
