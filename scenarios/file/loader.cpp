@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "base/words.h"
 #include "protocols.h"
 #include "scenarios/file/bare_letters.h"
 #include "scenarios/file/lesson_reader.h"
@@ -25,7 +26,7 @@ class Loader : private StepReader {
     reader_.check_keys(root, "in the scenario",
                        {"title", "topic", "summary", "protocols", "duration", "without", "cluster", "network", "disk", "options",
                         "client", "step", "expect", "lesson", "task", "concept", "right", "region", "server", "optimizations",
-                        "byzantine", "separate_events", "marks_servers"});
+                        "byzantine", "separate_events", "marks_servers", "seed"});
     for (const char* key : {"title", "duration"}) reader_.require(root, "in the scenario", key);
     read_head(root);
     read_cluster(root);
@@ -69,12 +70,24 @@ class Loader : private StepReader {
       reader_.report(*node, "'protocols' must name at least one protocol");
     if (scenario_.protocols.empty()) scenario_.protocols.emplace_back(protocols()[0]->info().id);
     scenario_.switches_off = read_switches(root, "without");
+    scenario_.seed = read_seed(root).value_or(scenario_.seed);
+  }
+
+  /// A seed from 2^63 on is too large for a TOML integer, so it may also be written in quotes.
+  std::optional<uint64_t> read_seed(const TomlNode& table) {
+    const TomlNode* node = table.get("seed");
+    if (node == nullptr) return std::nullopt;
+    if (!node->is(TomlType::string)) return reader_.integer_of(*node, "seed", 0, INT64_MAX);
+    const auto seed = read_number(node->text, UINT64_MAX);
+    if (!seed) reader_.report(*node, "'seed' must be a whole number from 0 to 18446744073709551615");
+    return seed;
   }
 
   void read_right(const TomlNode& table) {
-    reader_.check_keys(table, "in [right]", {"protocol", "without"});
+    reader_.check_keys(table, "in [right]", {"protocol", "without", "seed"});
     RightSide& right = scenario_.right.emplace();
     right.switches_off = read_switches(table, "without");
+    right.seed = read_seed(table);
     const auto id = reader_.string(table, "protocol");
     if (!id) return;
     right.protocol = id->text;

@@ -218,6 +218,7 @@ struct Scenario {
   std::string logs_warning = {};   ///< The ParsedLogs::warning of its initial logs.
   bool separate_events = true;     ///< False: logical clocks count a receipt and the reply to it as one event.
   bool marks_servers = false;      ///< Its texts mark every server (server_marks.h), so no bare letter is one.
+  uint64_t seed = 1;               ///< Used when the user, or a link, gives no seed.
   std::vector<std::string> ambiguous_letters = {};  ///< The first few that mark_bare_servers() has left: "Plan B". Not saved.
 };
 

@@ -51,6 +51,7 @@ class Writer : TomlWriter {
 
  private:
   void duration(const char* name, TimeUs us) { text(name, duration_text(us)); }
+  void seed(uint64_t value) { value > INT64_MAX ? text("seed", concat(value)) : key("seed", value); }
   void permille(const char* name, uint32_t value) {
     text(name, std::to_string(value / 10) + (value % 10 == 0 ? "" : "." + std::to_string(value % 10)) + "%");
   }
@@ -76,6 +77,7 @@ class Writer : TomlWriter {
     if (!scenario_.summary.empty()) text("summary", scenario_.summary);
     list("protocols", scenario_.protocols);
     duration("duration", scenario_.duration_us);
+    if (scenario_.seed != 1) seed(scenario_.seed);
     list("without", scenario_.switches_off);
     claims("expect", scenario_.expectations);
     const bool by_default = !uses_clock_events(scenario_);
@@ -225,6 +227,7 @@ class Writer : TomlWriter {
     line("\n[right]");
     if (!right.protocol.empty()) text("protocol", right.protocol);
     list("without", right.switches_off);
+    if (right.seed) seed(*right.seed);
   }
   void side(Side which) { text("side", which == Side::left ? "left" : "right"); }
 

@@ -106,10 +106,12 @@ Scenario scenario_as_played(const Run& run, const std::vector<ToldMoment>& told)
   Scenario scenario = run.scenario();
   scenario.protocols = {run.options().protocol};
   for (const std::string& rule : run.options().switches_off) scenario.switches_off.push_back(rule);
+  scenario.seed = run.options().seed;
   scenario.expectations.clear();
   scenario.right.reset();
   if (beside != nullptr) {
     scenario.right = RightSide{beside->options().protocol, beside->options().switches_off};
+    if (beside->options().seed != scenario.seed) scenario.right->seed = beside->options().seed;
     if (scenario.right->protocol != scenario.protocols[0]) scenario.protocols.push_back(scenario.right->protocol);
   }
   Script script(beside != nullptr);

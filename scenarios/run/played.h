@@ -1,5 +1,5 @@
-// A run as a scenario of its own: all that was done in it, by its script and by a person, each thing at its event. With the same
-// seed the new scenario plays the same run, event by event. It is how a run that was changed by hand is saved, and how a lesson
+// A run as a scenario of its own: all that was done in it, by its script and by a person, each thing at its event. It has the
+// run's seed, so the new scenario plays the same run, event by event. It is how a run that was changed by hand is saved, and how a lesson
 // comes of one. Two runs side by side give both sides; a rule that is off on the left is then off on the right, too.
 #pragma once
 

@@ -37,7 +37,7 @@ Result<std::unique_ptr<Run>> start_run(std::string_view toml, const RunInputs& i
   if (!seed) return tl::unexpected<Error>(seed.error());
   RunOptions options;
   options.protocol = inputs.protocol;
-  options.seed = *seed;
+  options.seed = inputs.seed.empty() ? scenario->seed : *seed;
   options.switches_off = split_switches(inputs.off);
   options.servers = inputs.servers;
   options.uses_names = uses_names;
@@ -65,7 +65,7 @@ RightInputs right_inputs(const Run& run) {
   const bool same_seed = options.seed == run.options().seed;
   const RightSide usual = run.scenario().right.value_or(RightSide{kNobody});
   const bool same = (usual.protocol.empty() ? run.options().protocol : usual.protocol) == options.protocol &&
-                    usual.switches_off == options.switches_off && same_seed;
+                    usual.switches_off == options.switches_off && usual.seed.value_or(run.options().seed) == options.seed;
   if (same) return {};
   return {options.protocol, same_seed ? "" : std::to_string(options.seed), switches_text(options.switches_off)};
 }

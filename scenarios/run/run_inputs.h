@@ -17,7 +17,7 @@ std::string link_start(uint32_t version = kLinkVersion);
 struct RunInputs {
   std::string name;      ///< of the scenario, in errors and as its id; empty: "scenario"
   std::string protocol;  ///< empty: the scenario's first
-  std::string seed;      ///< empty: 1
+  std::string seed;      ///< empty: the scenario's
   std::string off;       ///< switches, with commas between
   uint32_t servers = 0;  ///< as in RunOptions
   std::string right;     ///< the protocol that stands beside it, or kNobody; empty: as the scenario says

@@ -24,7 +24,7 @@ struct RunArguments {
   std::string file;
   std::string link;  ///< in place of a file; "-": links on standard input, one per line
   std::string protocol;
-  std::string seed = "1";
+  std::string seed;  ///< empty: the scenario's
   std::string until;
   std::vector<std::string> without;
   bool json = false;
@@ -66,7 +66,7 @@ Result<void> write_fuzz_file(const std::string& path, const std::string& text);
 
 struct ExploreArguments {
   std::string file, link, protocol;
-  std::string seed = "1";
+  std::string seed;  ///< empty: the scenario's
   std::string until;                ///< the search goes on from there; empty: from the beginning
   std::vector<std::string> without;
   std::vector<std::string> goals;

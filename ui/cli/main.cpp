@@ -35,7 +35,7 @@ namespace {
 constexpr const char* kScenarioFileHelp = "Scenario file (TOML), or the ID of a built-in scenario (see 'paxoscope list').";
 constexpr const char* kJobsHelp = "Number of threads. Default: one per core. The results do not depend on it.";
 constexpr const char* kScenarioProtocolHelp = "Protocol ID, such as raft or omnipaxos. Default: the scenario's first protocol.";
-constexpr const char* kSeedHelp = "Random seed. The same seed always gives the same run.";
+constexpr const char* kSeedHelp = "Random seed, in place of the scenario's. The same seed always gives the same run.";
 constexpr const char* kWithoutHelp = "Disable a rule, such as P5.session (see 'paxoscope rules'). May be repeated.";
 constexpr const char* kJsonHelp = "Print the result as one JSON object.";
 
@@ -85,7 +85,7 @@ void describe_run(CLI::App& command, RunArguments& to) {
                                          "Replay a shared link up to the event it points to, instead of FILE.\n"
                                          "With '-', read one link per line from standard input (requires --json).");
   command.add_option("--protocol", to.protocol, kScenarioProtocolHelp)->excludes(link);
-  command.add_option("--seed", to.seed, kSeedHelp)->capture_default_str()->excludes(link);
+  command.add_option("--seed", to.seed, kSeedHelp)->default_str("1")->excludes(link);
   command.add_option("--until", to.until, "Stop at this simulated time, such as 1500ms.")->excludes(link);
   command.add_option("--without", to.without, kWithoutHelp)->expected(1)->take_all()->excludes(link);
   command.add_flag("--answers", to.answers,
@@ -143,7 +143,7 @@ void describe_explore(CLI::App& command, ExploreArguments& to) {
   command.add_option("FILE", to.file, kScenarioFileHelp);
   CLI::Option* explored = command.add_option("--link", to.link, "Start from the state in a shared link, instead of FILE.");
   command.add_option("--protocol", to.protocol, kScenarioProtocolHelp)->excludes(explored);
-  command.add_option("--seed", to.seed, kSeedHelp)->capture_default_str()->excludes(explored);
+  command.add_option("--seed", to.seed, kSeedHelp)->default_str("1")->excludes(explored);
   command.add_option("--until", to.until, "Run the scenario to this simulated time, such as 150ms, and search from there.")
       ->excludes(explored);
   command.add_option("--without", to.without, kWithoutHelp)->expected(1)->take_all()->excludes(explored);

@@ -43,7 +43,6 @@ Result<std::string> fragment_of_scenario(const std::string& id_or_file) {
                " is a saved test case; open the .jsonl file beside it, or use 'paxoscope test --replay'"));
   AskedRun asked;
   asked.file = id_or_file;
-  asked.seed = "1";
   const auto opened = open_file(asked);
   if (!opened) return tl::unexpected<Error>(opened.error());
   Link link;

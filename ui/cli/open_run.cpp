@@ -48,7 +48,7 @@ Result<Opened> open_file(const AskedRun& asked) {
   }
   RunOptions options;
   options.protocol = asked.protocol;
-  const auto seed = read_number(asked.seed, UINT64_MAX);
+  const auto seed = asked.seed.empty() ? scenario->seed : read_number(asked.seed, UINT64_MAX);
   if (!seed) return fail("--seed: " + quote(asked.seed) + " is not a whole number from 0 to 2^64 - 1");
   options.seed = *seed;
   options.switches_off = asked.without;

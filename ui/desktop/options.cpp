@@ -59,7 +59,7 @@ const char* usage() {
   return "Usage: paxoscope-desktop [LINK|SCENARIO|FILE...] [OPTION]...\n"
          "Opens a link, a scenario, a history or the traces of one cluster in a native window; without one, the home screen.\n"
          "\n"
-         "  --seed N              Random seed of the run (default 1).\n"
+         "  --seed N              Random seed of the run (default 1, or the scenario's).\n"
          "  --theme NAME          dark, light or projector.\n"
          "  --step N              Start at step N of a lesson.\n"
          "  --at-event N          Start at event N.\n"

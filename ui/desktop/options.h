@@ -14,7 +14,7 @@ namespace paxoscope::ui {
 struct DesktopOptions {
   std::string scenario;  ///< a link, a file or the id of a built-in scenario; empty: the home screen
   std::vector<std::string> more_files;  ///< The traces after the first, which is `scenario`.
-  uint64_t seed = 1;
+  std::optional<uint64_t> seed;    ///< nothing: the scenario's
   std::optional<ThemeName> theme;  ///< nothing: as last time, else dark
   std::string screenshot;          ///< write a picture here and end
   std::string film;                ///< instead, a picture for each moment of what moves, into this folder

@@ -76,7 +76,7 @@ Result<void> Sharing::open_link_text(const std::string& text) {
   return {};
 }
 
-Result<void> Sharing::open(const std::string& what, uint64_t seed) {
+Result<void> Sharing::open(const std::string& what, std::optional<uint64_t> seed) {
   if (what.find(kProgressLink) != std::string::npos) {
     tell(concat("progress imported, lessons completed: ", app_.take_progress(what)));
     app_.show_home();
@@ -92,7 +92,7 @@ Result<void> Sharing::open(const std::string& what, uint64_t seed) {
   }
   RunInputs inputs;
   inputs.name = what;
-  inputs.seed = std::to_string(seed);
+  if (seed) inputs.seed = std::to_string(*seed);
   auto run = start_run(source, inputs);
   if (!run) return tl::unexpected<Error>(run.error());
   load(std::move(*run), std::move(source));
@@ -100,7 +100,7 @@ Result<void> Sharing::open(const std::string& what, uint64_t seed) {
 }
 
 void Sharing::show(const std::string& what) {
-  if (const auto opened = open(what, 1); !opened) app_.show_error(opened.error().text);
+  if (const auto opened = open(what, std::nullopt); !opened) app_.show_error(opened.error().text);
   app_.wake();
 }
 

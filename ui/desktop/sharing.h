@@ -16,7 +16,7 @@ class Sharing {
   explicit Sharing(App& app) : app_(app) {}
 
   /// Shows a link at its moment, a built-in scenario by id, or a file. `seed`: of what is no link.
-  Result<void> open(const std::string& what, uint64_t seed);
+  Result<void> open(const std::string& what, std::optional<uint64_t> seed);
   /// The same for what a person opens while the window is there: an error is a card.
   void show(const std::string& what);
   /// Shows a scenario file, a history or the traces of one cluster. An error is a card.
