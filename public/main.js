@@ -54,7 +54,7 @@ async function start() {
     onExam: (exam) => drawAhead(exam), onSearch: (order) => startSearch(order, library, () => frames.wake()),
     counterexamples: () => library.counterexamples(() => frames.wake()),
     onTextsWanted: () => library.supplyTexts().then(() => frames.wake()),
-    onShare: (kind, words) => ({text: text.toggle, code: lecture.toggleCode}[kind] ?? share.share)(kind, words),
+    onShare: (kind, words, about) => ({text: text.toggle, code: lecture.toggleCode}[kind] ?? share.share)(kind, words, about),
   });
   const drawable = app._ui_open() !== 0;
   const drawAhead = createAhead(app);

@@ -17,7 +17,6 @@ const kTypes = {
   shiviz: ['shiviz.log', 'text/plain'],
   trace: ['jsonl', 'application/jsonl'],
   metrics: ['metrics.csv', 'text/csv'],
-  toml: ['toml', 'application/toml'],
 };
 const kSayMs = 4000;
 const kSheets = 30;  // as many as a class has students
@@ -61,8 +60,11 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
   const draftHash = (source) => encodeLink({protocol: '', seed: simulation.position().seed, source});
   const linkTo = async (source) => location.href.replace(/#.*/s, '') + await draftHash(source);
 
-  /** @param {string} draft the text of the editor's lesson, or '' to embed the exam, lesson or run in front */
-  async function embed(draft) {
+  /**
+   * @param {string} draft the text of the editor's lesson, or '' to embed the exam, lesson or run in front
+   * @param {string} title the name of the user's experiment, or ''
+   */
+  async function embed(draft, title) {
     try {
       if (inLmsPackage || 'live' in document.documentElement.dataset) throw new Error('This copy of Paxoscope cannot be shown in another page.');
       const {openEmbedDialog, scenarioTitle} = await import('./embed-dialog.js');
@@ -72,7 +74,7 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
       if (lesson === null) throw new Error('To embed a draft, go back to the editor and choose Share.');
       // Without a step, a lesson begins with its opening example.
       const step = app.lessonStep() > 1 ? app.lessonStep() : 0;
-      await openEmbedDialog(await (lesson ? encodeLink({...lesson, step}) : simulation.permalink()), scenarioTitle(simulation.toml()));
+      await openEmbedDialog(await (lesson ? encodeLink({...lesson, step}) : simulation.permalink()), title || scenarioTitle(simulation.toml()));
     } catch (error) {
       say(error.message, 2 * kSayMs);
     }
@@ -143,14 +145,14 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
   const askForFiles = acceptFiles(app, {openScenario: openText, wake});
 
   return {
-    async share(kind, text) {
+    async share(kind, text, {title, stem}) {
       if (inLmsPackage && (kind === 'sheet' || kind === 'sheets')) say('Sheets contain answers, so they are not available in an LMS package.', 2 * kSayMs);
       else if (kind === 'link') await copy(await link(), 'Link');
       else if (kind === 'command') await copy(text, 'Command');
       else if (kind === 'progress') await copy(location.href.replace(/#.*/s, '') + text, 'Progress link');
       else if (kind === 'question') await copy(location.href.replace(/#.*/s, '') + text, 'Link');
       else if (kind === 'lesson') await copy(await linkTo(text), 'Lesson link');
-      else if (kind === 'embed') await embed(text);
+      else if (kind === 'embed') await embed(text, title);
       else if (kind === 'report') await copy(`${text}Link: ${await link()}\nBrowser: ${navigator.userAgent}\n`, 'Report');
       else if (kind === 'scorm') await saveScormFile(text);
       else if (kind === 'sheets') await saveSheets(text || app.examId());
@@ -172,7 +174,8 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
       else if (kind === 'open') askForFiles();
       else if (kind === 'png' && textual()) say('The text view cannot be saved as a PNG. You can still export the cluster and the timeline as SVG.', 2 * kSayMs);
       else if (kind === 'png') picture = kFramesToPicture;
-      else save(name(kTypes[kind][0]), new Blob([kind === 'toml' && !text ? simulation.toml() : text], {type: kTypes[kind][1]}));
+      else if (kind === 'toml') save(stem ? `${stem}.toml` : name('toml'), new Blob([text || simulation.toml()], {type: 'application/toml'}));
+      else save(name(kTypes[kind][0]), new Blob([text], {type: kTypes[kind][1]}));
       wake();
     },
     /** The canvas keeps its picture only until the frame's task ends. */

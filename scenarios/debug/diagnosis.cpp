@@ -213,7 +213,7 @@ Scenario narrate_violation(Run& run, const std::string& origin) {
     moments.push_back({event, narrate_event(run, findings)});
   }
 
-  Scenario scenario = scenario_as_played(run, moments);
+  Scenario scenario = scenario_as_played(run, run.beside(), moments);
   scenario.title = "Counterexample found";
   scenario.summary = origin;
   scenario.marks_servers = true;

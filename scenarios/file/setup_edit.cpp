@@ -127,6 +127,7 @@ Result<std::string> rewrite_setup(const Scenario& scenario, const WorldConfig& w
                                   const std::string& protocol) {
   Scenario edited;
   edited.title = scenario.title;
+  edited.topic = scenario.topic;
   edited.duration_us = scenario.duration_us;
   edited.switches_off = scenario.switches_off;
   edited.right = scenario.right;
@@ -144,14 +145,7 @@ Result<std::string> rewrite_setup(const Scenario& scenario, const WorldConfig& w
       !std::equal(before.begin(), before.end(), world.regions.begin(), world.regions.end(), same_servers))
     for (ScenarioStep& step : edited.steps) step.title.clear();
   while (!edited.steps.empty() && edited.steps.back().actions.empty()) edited.steps.pop_back();
-
-  Result<std::string> source = write_scenario(edited);
-  if (!source) return source;
-  const Result<Scenario> loaded = load_scenario(*source, "");
-  if (loaded) return source;
-  const std::string& error = loaded.error().text;
-  return fail(
-      error.substr(error.find(' ') + 1));  // The user has not seen the text, so its line number is no help.
+  return write_loadable_scenario(edited);
 }
 
 Result<Scenario> load_edited_scenario(const std::string& source, const std::string& id) {

@@ -360,6 +360,15 @@ Result<std::string> write_scenario(const Scenario& scenario) {
   return text;
 }
 
+Result<std::string> write_loadable_scenario(const Scenario& scenario) {
+  Result<std::string> text = write_scenario(scenario);
+  if (!text) return text;
+  const Result<Scenario> loaded = load_scenario(*text, "");
+  if (loaded) return text;
+  const std::string& error = loaded.error().text;
+  return fail(error.substr(error.find(' ') + 1));  // The user has not seen the text, so its line number is no help.
+}
+
 Scenario scenario_of(const SwarmCase& played, const SwarmResult& result, const std::string& protocol,
                      const std::vector<std::string>& without) {
   const SwarmFailure failure = result.failure.value_or(SwarmFailure{});

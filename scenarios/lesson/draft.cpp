@@ -278,7 +278,7 @@ Result<Scenario> Draft::script(const Run& run) const {
   for (const DraftCard& card : cards)
     if (!card.title.empty() && comes(card, run)) told.push_back(told_of(card, run));
   if (told.empty()) return fail("give at least one step a title first");
-  Scenario scenario = scenario_as_played(run, told);
+  Scenario scenario = scenario_as_played(run, run.beside(), told);
   scenario.id.clear();
   scenario.title = title;
   scenario.summary.clear();
@@ -300,11 +300,8 @@ Result<Scenario> Draft::script(const Run& run) const {
     if (start == told.end()) lesson.task.reset();
     else lesson.task->from = static_cast<uint32_t>(start - told.begin()) + 1;
   }
-  if (lesson.task) {
-    // The task may refer to a side or a server that the edited run lacks, which would make the saved file unreadable.
-    const auto text = write_scenario(scenario);
-    if (text && !load_scenario(*text, "draft")) lesson.task.reset();
-  }
+  // The task may refer to a side or a server that the edited run lacks, which would make the saved file unreadable.
+  if (lesson.task && !write_loadable_scenario(scenario)) lesson.task.reset();
   for (const ToldMoment& moment : told)
     if (!moment.words.question.words.empty()) lesson.learnt = moment.words.question.words;
   return scenario;

@@ -101,19 +101,24 @@ std::vector<ToldMoment> told_moments(const Run& run) {
   return told;
 }
 
-Scenario scenario_as_played(const Run& run, const std::vector<ToldMoment>& told) {
-  const Run* const beside = run.beside();
-  Scenario scenario = run.scenario();
+void use_protocols_of(const Run& run, const Run* beside, Scenario& scenario) {
   scenario.protocols = {run.options().protocol};
-  for (const std::string& rule : run.options().switches_off) scenario.switches_off.push_back(rule);
   scenario.seed = run.options().seed;
-  scenario.expectations.clear();
   scenario.right.reset();
   if (beside != nullptr) {
     scenario.right = RightSide{beside->options().protocol, beside->options().switches_off};
     if (beside->options().seed != scenario.seed) scenario.right->seed = beside->options().seed;
     if (scenario.right->protocol != scenario.protocols[0]) scenario.protocols.push_back(scenario.right->protocol);
   }
+  const auto has_rule = [](const Run* side, const std::string& rule) { return side != nullptr && side->simulation().protocol().info().has_switch(rule); };
+  std::erase_if(scenario.switches_off, [&](const std::string& rule) { return !has_rule(&run, rule) && !has_rule(beside, rule); });
+  for (const std::string& rule : run.options().switches_off) scenario.switches_off.push_back(rule);
+}
+
+Scenario scenario_as_played(const Run& run, const Run* beside, const std::vector<ToldMoment>& told) {
+  Scenario scenario = run.scenario();
+  use_protocols_of(run, beside, scenario);
+  scenario.expectations.clear();
   Script script(beside != nullptr);
   RightDeeds others(beside, script);
   const auto& times = run.timeline().event_times_us;

@@ -18,7 +18,10 @@ struct ToldMoment {
 /// The steps of its script that the run has reached and that say something.
 std::vector<ToldMoment> told_moments(const Run& run);
 
+/// Gives `scenario` the protocols, seeds and disabled rules of `run` and of `beside`, which may be null.
+void use_protocols_of(const Run& run, const Run* beside, Scenario& scenario);
+
 /// `told`: by event, ascending, each event once. What the run's script would have done later is left out.
-Scenario scenario_as_played(const Run& run, const std::vector<ToldMoment>& told);
+Scenario scenario_as_played(const Run& run, const Run* beside, const std::vector<ToldMoment>& told);
 
 }  // namespace paxoscope

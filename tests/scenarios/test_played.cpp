@@ -13,7 +13,7 @@ namespace {
 
 /// The run's scenario as a file gives it back, standing at the same event.
 std::unique_ptr<Run> written_and_read(const Run& run) {
-  const auto text = write_scenario(scenario_as_played(run, told_moments(run)));
+  const auto text = write_scenario(scenario_as_played(run, run.beside(), told_moments(run)));
   REQUIRE_MESSAGE(text, text.error().text);
   auto again = start(load(*text), run.options().seed);
   again->seek(run.event());

@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "protocols.h"
 #include "scenarios/debug/diagnosis.h"
+#include "scenarios/run/experiment_file.h"
 #include "scenarios/run/run.h"
 #include "ui/chrome/lab_menu.h"
 #include "ui/chrome/marks.h"
@@ -25,7 +26,10 @@ namespace {
 
 constexpr float kPickerPadding = 44;  ///< its margins and its chevron
 
-std::string picker_title(const Frame& frame) { return frame.scenario.title.empty() ? "Choose a scenario" : frame.scenario.title; }
+std::string picker_title(const Frame& frame) {
+  if (frame.run != nullptr && frame.scenario.steps.empty()) return experiment_title(*frame.run);
+  return frame.scenario.title.empty() ? "Choose a scenario" : frame.scenario.title;
+}
 
 /// The width of the picker with its title on one line, or on two in smaller type.
 float picker_width(const Frame& frame, bool wrapped) {
@@ -259,7 +263,7 @@ void draw_scenario_picker(Context& context, const Rect& rect, TopBarView& view) 
     draw_chevron({rect.max.x - px(17), middle}, ink.text2);
   }
   view.scenario_left = rect.min.x;
-  if (hot_area(context, "scenario picker", rect, "Scenario", off.empty() ? frame.scenario.title : frame.scenario.title + ", disabled: " + off))
+  if (hot_area(context, "scenario picker", rect, "Scenario", picker_title(frame) + (off.empty() ? "" : ", disabled: " + off)))
     view.toggle(TopMenu::scenarios);
 }
 
@@ -314,7 +318,7 @@ void draw_presenter_bar(Context& context, const Rect& area, bool* panel_open, bo
     draw_narration(context, {{split + px(8), area.min.y + px(2)}, {title.max.x, area.max.y - px(3)}}, frame.lesson[static_cast<size_t>(step)]);
     title.max.x = split;
   }
-  draw_bar_title(title, frame.scenario.title, note, off.empty() ? ink.text2 : ink.danger);
+  draw_bar_title(title, picker_title(frame), note, off.empty() ? ink.text2 : ink.danger);
   context.semantics.add("presenter title", SemanticRole::heading, picker_title(frame), note, title);
 }
 

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "scenarios/file/writer.h"
 #include "scenarios/link/link.h"
+#include "scenarios/run/experiment_file.h"
 #include "scenarios/solve/question_link.h"
 #include "scenarios/run/run_inputs.h"
 #include "ui/chrome/share_menu.h"
@@ -182,8 +183,9 @@ void Sharing::share(const ShareRequest& request) {
       if (run != nullptr) copy(concat(text, "Link: ", encode_link(link_to(*run, source())), "\n"), "report copied");
       return;
     case ShareKind::scenario_file:
-      if (run != nullptr) save("toml", text.empty() ? source() : text);
-      return;
+      if (run == nullptr) return;
+      if (const std::string stem = file_stem(request.name); !stem.empty()) return save_as(unused_name(stem, "toml"), text.empty() ? source() : text);
+      return save("toml", text.empty() ? source() : text);
     case ShareKind::lesson_link: {
       Link link;
       link.source = text;

@@ -8,6 +8,7 @@
 
 #include "imgui_impl_opengl3.h"
 #include "imgui_internal.h"
+#include "scenarios/run/experiment_file.h"
 #include "ui/kit/fonts.h"
 #include "ui/kit/theme.h"
 #include "web/app/glyphs.h"
@@ -26,8 +27,8 @@ EM_JS(int, paxoscope_open_scenario, (const char* id), {
 });
 
 // Implemented by the page (Module.onShare).
-EM_JS(void, paxoscope_share, (const char* kind, const char* text), {
-  if (Module['onShare']) Module['onShare'](UTF8ToString(kind), UTF8ToString(text));
+EM_JS(void, paxoscope_share, (const char* kind, const char* text, const char* title, const char* stem), {
+  if (Module['onShare']) Module['onShare'](UTF8ToString(kind), UTF8ToString(text), {'title': UTF8ToString(title), 'stem': UTF8ToString(stem)});
 });
 
 // Implemented by the page (Module.onExam), which draws the questions of an exam ahead.
@@ -86,10 +87,12 @@ Screen::Screen() {
   platform.open_scenario = [](const std::string& id) { return paxoscope_open_scenario(id.c_str()) != 0; };
   platform.exam_changed = [](const std::string& id) { paxoscope_exam(id.c_str()); };
   platform.fetch_scenario_texts = [] { paxoscope_texts_wanted(); };
-  platform.choose_files = [] { paxoscope_share("open", ""); };
+  platform.choose_files = [] { paxoscope_share("open", "", "", ""); };
   platform.start_search = search_in_worker;
   platform.find_counterexample = find_counterexample_in_worker;
-  platform.share = [](const ui::ShareRequest& request) { paxoscope_share(ui::share_id(request).c_str(), request.text.c_str()); };
+  platform.share = [](const ui::ShareRequest& request) {
+    paxoscope_share(ui::share_id(request).c_str(), request.text.c_str(), request.name.c_str(), file_stem(request.name).c_str());
+  };
 }
 
 Screen& Screen::instance() {

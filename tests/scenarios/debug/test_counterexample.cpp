@@ -145,7 +145,7 @@ TEST_SUITE("debugger") {
       CHECK(linked->state_hash() == held->state_hash());
     }
     SUBCASE("a saved scenario repeats it") {
-      const auto saved = run_of(*write_scenario(scenario_as_played(*held, {})));
+      const auto saved = run_of(*write_scenario(scenario_as_played(*held, nullptr, {})));
       saved->seek(200);
       CHECK(saved->state_hash() == held->state_hash());
     }

@@ -135,9 +135,9 @@ void AuthorHost::export_draft(ShareKind kind) {
   if (!lesson) return shell_.notice.show_error(lesson.error().text);
   RunOptions options;
   options.seed = run_->options().seed;
-  auto text = kind == ShareKind::handout ? lesson_sheet(*lesson, options) : write_scenario(*lesson);
+  auto text = kind == ShareKind::handout ? lesson_sheet(*lesson, options) : write_loadable_scenario(*lesson);
   if (!text) return shell_.notice.show_error(text.error().text);
-  send(cmd::Share{kind, std::move(*text)});
+  shell_.share({kind, std::move(*text), draft().title});
 }
 
 HelpWords AuthorHost::help(const Frame& /*frame*/) const {

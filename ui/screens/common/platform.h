@@ -23,7 +23,7 @@ inline constexpr char kSampleFailureLink[] = "#sample-failure";
 struct ShareRequest {
   ShareKind kind = ShareKind::link;
   std::string text = {};  ///< See ShareKind.
-  std::string name = {};  ///< For a reference sheet: the id of its page.
+  std::string name = {};  ///< A reference sheet's id, or the title of a scenario that the user has made.
 };
 
 /// Returns the name by which JavaScript knows a request: "link", "svg", "reference-raft".

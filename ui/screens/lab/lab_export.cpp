@@ -1,14 +1,10 @@
 #include "ui/screens/lab/lab_export.h"
 
-#include <algorithm>
-
 #include "scenarios/debug/diagnosis.h"
 #include "scenarios/export/diagrams.h"
 #include "scenarios/export/trace.h"
-#include "scenarios/file/writer.h"
 #include "scenarios/recording/live_trace.h"
-#include "scenarios/run/played.h"
-#include "scenarios/run/run_inputs.h"
+#include "scenarios/run/experiment_file.h"
 #include "ui/views/print/figure.h"
 #include "ui/views/print/focus_figure.h"
 #include "ui/views/print/pictures.h"
@@ -18,33 +14,6 @@
 
 namespace paxoscope::ui {
 namespace {
-
-bool only_left_lacks_rule(const Run& run) {
-  if (run.beside() == nullptr) return false;
-  const std::vector<std::string>&left = run.options().switches_off,
-        &right = run.beside()->options().switches_off;
-  return std::any_of(left.begin(), left.end(), [&](const std::string& rule) {
-    return std::find(right.begin(), right.end(), rule) == right.end();
-  });
-}
-
-/// Returns the scenario with the user's actions and comparison; empty if its own text says it all.
-Result<std::string> changed_scenario(const Run& run) {
-  if (only_left_lacks_rule(run))
-    return fail(
-        "This comparison cannot be saved: a scenario file can disable a rule on both sides or on the right "
-        "only, but "
-        "not on the left only. Swap the sides, or copy a link instead.");
-  if (run.journal().empty() && right_inputs(run).protocol.empty()) {
-    if (run.options().switches_off.empty()) return std::string();
-    Scenario scenario = run.scenario();
-    scenario.protocols = {run.options().protocol};
-    scenario.switches_off = disabled_switches(run);
-    scenario.lesson.reset();
-    return write_scenario(scenario).value_or("");
-  }
-  return write_scenario(scenario_as_played(run, told_moments(run))).value_or("");
-}
 
 Result<std::string> export_simulation(ShareKind kind, Run& run, const TimelineView& sight,
                                       const Scenario& lesson) {
@@ -60,7 +29,7 @@ Result<std::string> export_simulation(ShareKind kind, Run& run, const TimelineVi
     case ShareKind::bug_report:
       return problem_report(run);
     case ShareKind::scenario_file:
-      return changed_scenario(run);
+      return experiment_file(run);
     case ShareKind::lms_package:
       return run.scenario().title;
     case ShareKind::handout: {

@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "scenarios/file/setup_edit.h"
 #include "scenarios/recording/recording.h"
+#include "scenarios/run/experiment_file.h"
 #include "trace/text_pool.h"
 #include "ui/chrome/control_bar.h"
 #include "ui/chrome/lab_menu.h"
@@ -595,10 +596,10 @@ void LabScreen::share(const cmd::Share& command) {
     return shell_.share({command.kind, export_view(frame, shell_.bar.figure, selection_)});
   const auto text = export_text(command.kind, frame, player_.simulator(), timeline_view_,
                                 borrows() ? runs_.borrowed()->scenario() : frame.scenario);
-  if (text)
-    shell_.share({command.kind, *text});
-  else
-    shell_.notice.show_error(text.error().text);
+  if (!text) return shell_.notice.show_error(text.error().text);
+  const Run* run = player_.simulator();
+  const bool is_own = run != nullptr && (!run->journal().empty() || run->scenario().topic == kOwnTopic);
+  shell_.share({command.kind, *text, is_own ? experiment_title(*run) : ""});
 }
 
 }  // namespace paxoscope::ui
