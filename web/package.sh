@@ -7,6 +7,7 @@
 # It also packs the command alone for each SYSTEM: linux-x64, linux-arm64, darwin-arm64 or darwin-x64. The default is all that
 # this machine can build. linux-x64 needs apt's static libraries on x86-64, and the others need micromamba or conda for zig.
 # PAXOSCOPE_RELEASE_URL is the address at which the files will be published, and PAXOSCOPE_SITE_URL that of the site.
+# PAXOSCOPE_REPOSITORY_URL is the repository's address, which npm's trusted publishing needs in each npm package.
 set -eu
 cd "$(dirname "$0")/.."
 . core/cmake/install-packages.sh

@@ -1,45 +1,29 @@
-# If the tests pass, publishes the site to GitHub Pages from main, and attaches the packages to a release for a tag such as v1.2.3.
-# In the repository's settings, the source of Pages must be "GitHub Actions". The variable MAINTAINER_EMAIL is the address in the
-# Debian packages. With the secret NPM_TOKEN, a release also goes to npm. A Mac program is published only if it passes on a Mac.
+# For a tag such as v1.2.3, runs every test, publishes the packages as a GitHub release and on npm, and updates the site. A Mac program
+# is published only if it passes on a Mac. "Setting up publishing" in web/docs/testing.md lists the repository's settings.
+# npm's trusted publishers name this file, so renaming it stops the publishing to npm.
 name: Release
 
 on:
   push:
-    branches: [main]
     tags: ['v*']
   workflow_dispatch:
 
 permissions:
   contents: read
 
+concurrency: release-${{ github.ref }}
+
 env:
   # The Go lab's fingerprint is compared between systems, so each must have exactly this Go.
   GO_VERSION: 1.26.3
+  PAXOSCOPE_REPOSITORY_URL: ${{ github.server_url }}/${{ github.repository }}
+  PAXOSCOPE_RELEASE_URL: ${{ github.ref_type == 'tag' && format('{0}/{1}/releases/download/{2}', github.server_url, github.repository, github.ref_name) || '' }}
 
 jobs:
   test:
     uses: ./.github/workflows/test.yml
 
-  # A tag's files have their own address. The site on main points to the latest release, if there is one.
-  address:
-    runs-on: ubuntu-latest
-    outputs:
-      url: ${{ steps.address.outputs.url }}
-    steps:
-      - id: address
-        env:
-          GH_TOKEN: ${{ github.token }}
-          GH_REPO: ${{ github.repository }}
-        run: |
-          releases=$GITHUB_SERVER_URL/$GH_REPO/releases
-          if [ "$GITHUB_REF_TYPE" = tag ]; then
-            echo "url=$releases/download/$GITHUB_REF_NAME" >>"$GITHUB_OUTPUT"
-          elif gh release view --json assets --jq '.assets[].name' | grep -qx install.sh; then
-            echo "url=$releases/latest/download" >>"$GITHUB_OUTPUT"
-          fi
-
   build:
-    needs: address
     runs-on: ubuntu-latest
     # The oldest supported system, so that the programs also run on newer ones.
     container: debian:12
@@ -48,6 +32,10 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
+      - if: github.ref_type != 'tag'
+        run: echo "::notice::This run builds and checks the packages, but publishes nothing, because it is not on a tag."
+      - if: vars.MAINTAINER_EMAIL == ''
+        run: echo "::warning::The Debian packages get a placeholder for the maintainer's address, because the variable MAINTAINER_EMAIL is not set."
       - name: Check that the tag matches the version in package.json
         if: github.ref_type == 'tag'
         run: |
@@ -62,13 +50,11 @@ jobs:
         with:
           go-version: ${{ env.GO_VERSION }}
           cache: false
-      - name: Build the site and the packages
+      # PAXOSCOPE_SITE_URL is not set, because the packaged site is served at other addresses.
+      - name: Build the packages
         env:
           DEBEMAIL: ${{ vars.MAINTAINER_EMAIL }}
-          PAXOSCOPE_RELEASE_URL: ${{ needs.address.outputs.url }}
-        run: |
-          web/package.sh linux-x64 linux-arm64 darwin-arm64 darwin-x64
-          cmake --install build/web --prefix build/site
+        run: web/package.sh linux-x64 linux-arm64 darwin-arm64 darwin-x64
       - name: Install the Debian packages and run a scenario
         run: |
           apt-get install --yes --no-install-recommends ./build/packages/*.deb
@@ -80,9 +66,6 @@ jobs:
           PAXOSCOPE_RELEASE_URL=file://$PWD/build/packages sh build/packages/install.sh
           python3 tests/packages/program/results.py "$HOME/.local/bin/paxoscope" >build/packages/expected
           python3 tests/packages/program/results.py qemu-aarch64 build/linux-arm64/paxoscope | diff build/packages/expected -
-      - uses: actions/upload-pages-artifact@v5
-        with:
-          path: build/site
       - uses: actions/upload-artifact@v7
         with:
           name: packages
@@ -133,29 +116,12 @@ jobs:
           path: packages/*${{ matrix.system }}*
           if-no-files-found: error
 
-  pages:
-    if: github.ref == 'refs/heads/main'
-    needs: [test, build]
-    runs-on: ubuntu-latest
-    permissions:
-      pages: write
-      id-token: write
-    concurrency: pages
-    environment:
-      name: github-pages
-      url: ${{ steps.deployment.outputs.page_url }}
-    steps:
-      - id: deployment
-        uses: actions/deploy-pages@v5
-
   release:
     if: ${{ !cancelled() && github.ref_type == 'tag' && needs.test.result == 'success' && needs.build.result == 'success' }}
-    needs: [address, test, build, macos]
+    needs: [test, build, macos]
     runs-on: ubuntu-latest
     permissions:
       contents: write
-    env:
-      PAXOSCOPE_RELEASE_URL: ${{ needs.address.outputs.url }}
     steps:
       - uses: actions/checkout@v7
         with:
@@ -171,29 +137,56 @@ jobs:
           merge-multiple: true
           path: packages
       - run: web/packaging/write-index.sh packages
-      - name: Attach the packages to the tag's release
+      - uses: actions/upload-artifact@v7
+        with:
+          name: npm-packages
+          path: |
+            packages/paxoscope-[a-z]*.tgz
+            packages/registry
+          if-no-files-found: error
+          overwrite: true
+      - name: Upload the packages to a draft, and publish it
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
-        run: |
-          notes="Install or upgrade with \`curl -fsSL $PAXOSCOPE_RELEASE_URL/install.sh | sh\`. Do not download a Mac archive in a browser: macOS blocks it."
-          for system in darwin-arm64 darwin-x64; do
-            grep -q "$system" packages/SHA256SUMS && continue
-            echo "::warning::The program for $system failed its checks, and is not published."
-            notes="$notes There is no program for $system, because it failed its checks."
-          done
-          case $GITHUB_REF_NAME in *-*) prerelease=true ;; *) prerelease=false ;; esac
-          gh release view "$GITHUB_REF_NAME" >/dev/null 2>&1 ||
-            gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes --notes "$notes" --prerelease=$prerelease
-          gh release upload "$GITHUB_REF_NAME" packages/install.sh packages/SHA256SUMS packages/paxoscope* --clobber
-      - name: Publish to npm, with the programs before the package that lists them
-        env:
+        run: web/packaging/publish-release.sh "$GITHUB_REF_NAME" packages
+
+  # A release that GITHUB_TOKEN publishes starts no workflow, but a dispatch does. The site's workflow runs on main, because the
+  # environment github-pages does not accept a tag by default.
+  site:
+    if: ${{ !cancelled() && needs.release.result == 'success' }}
+    needs: release
+    runs-on: ubuntu-latest
+    permissions:
+      actions: write
+      contents: read
+    steps:
+      - env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
+        run: gh workflow run site.yml --ref main
+
+  npm:
+    if: ${{ !cancelled() && needs.release.result == 'success' }}
+    needs: release
+    runs-on: ubuntu-latest
+    permissions:
+      contents: read
+      id-token: write
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      # Trusted publishing needs Node 22.14 and npm 11.5.1 or later.
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+          package-manager-cache: false
+      - uses: actions/download-artifact@v8
+        with:
+          name: npm-packages
+          path: packages
+      - env:
           NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
-        run: |
-          [ -n "$NPM_TOKEN" ] || exit 0
-          npm config set "$(npm config get registry | sed 's/^https://'):_authToken" "$NPM_TOKEN"
-          case $GITHUB_REF_NAME in *-*) tag=next ;; *) tag=latest ;; esac
-          for package in packages/paxoscope-[a-z]*.tgz packages/registry/*.tgz; do
-            name=$(basename "$package" "-${GITHUB_REF_NAME#v}.tgz")
-            [ -n "$(npm view "$name@${GITHUB_REF_NAME#v}" version 2>/dev/null)" ] || npm publish --tag "$tag" "./$package"
-          done
+          NPM_TRUSTED_PUBLISHING: ${{ vars.NPM_TRUSTED_PUBLISHING }}
+        run: web/packaging/publish-npm.sh "$GITHUB_REF_NAME" packages

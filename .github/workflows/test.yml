@@ -1,7 +1,9 @@
-# Runs the tests, the linters and the sanitizers for each pull request. release.yml calls it before it publishes anything.
+# Runs the tests, the linters and the sanitizers for each pull request and each push to main. release.yml calls it before it publishes.
 name: Test
 
 on:
+  push:
+    branches: [main]
   pull_request:
   workflow_call:
 

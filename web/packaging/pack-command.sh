@@ -3,6 +3,7 @@
 #
 # Packs the command that was built for SYSTEM (such as darwin-arm64) in the directory BUILD. Writes an archive with the site
 # in SITE, which install.sh downloads, and an npm package without the site, to the directory OUTPUT.
+# PAXOSCOPE_REPOSITORY_URL is the repository that the npm package names, for trusted publishing.
 set -eu
 system=$1 build=$2 site=$3 output=$4
 source=$(dirname "$0")/../..
@@ -31,4 +32,6 @@ cat >"$stage/npm/package.json" <<END
   "preferUnplugged": true
 }
 END
+[ -z "${PAXOSCOPE_REPOSITORY_URL:-}" ] ||
+  (cd "$stage/npm" && npm pkg set repository.type=git "repository.url=git+$PAXOSCOPE_REPOSITORY_URL.git")
 npm pack --loglevel=error --pack-destination "$output" "$stage/npm" >/dev/null

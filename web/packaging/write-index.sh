@@ -3,7 +3,7 @@
 #
 # Writes everything that lists the programs in the directory PACKAGES: install.sh, SHA256SUMS, and in registry/ the npm package
 # with its optionalDependencies. The release workflow runs it again once it knows which programs have passed their checks.
-# PAXOSCOPE_RELEASE_URL is the address at which the files will be published.
+# PAXOSCOPE_RELEASE_URL is the address at which the files will be published, and PAXOSCOPE_REPOSITORY_URL that of the repository.
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
 version=$(cd "$here/../.." && node -p 'require("./package.json").version')
@@ -23,6 +23,9 @@ repack() {
 # The scripts are for a checkout, and npm would warn that it has not run them.
 tar -xzf "paxoscope-$version.tgz" -C "$stage"
 (cd "$stage/package" && npm pkg delete scripts)
+# Trusted publishing refuses a package that does not name the repository that publishes it.
+[ -z "${PAXOSCOPE_REPOSITORY_URL:-}" ] ||
+  (cd "$stage/package" && npm pkg set repository.type=git "repository.url=git+$PAXOSCOPE_REPOSITORY_URL.git")
 repack >"paxoscope-$version.tgz"
 
 # Only the registry's copy lists the programs, because `npm ci` fails if an optional dependency has not been published.
