@@ -12,6 +12,7 @@ const kTab = 4;
 const kHeading = 5;
 const kRegion = 6;
 const kTextArea = 7;
+const kStartsTyping = 1 << 31;  // as in ui/kit/semantics.h
 // Longer than any text that the app accepts, so that the app refuses text that was cut here.
 const kMaxTextAreaLength = 20_000;
 
@@ -51,6 +52,7 @@ function element(role) {
 }
 
 function describe(target, role, label, value, state) {
+  target.toggleAttribute('data-typing', role !== kSlider && (state & kStartsTyping) !== 0);
   if (role === kText || role === kHeading) {
     target.textContent = value ? `${label}: ${value}` : label;
     return;

@@ -7,6 +7,9 @@ const kEditingWithControl = new Set(['a', 'c', 'x', 'z', 'y']);
 const kInputMethodKey = 229;
 // The app needs so many frames after Tab to end the editing, or to move it to its next field.
 const kFramesAfterTab = 6;
+// The app needs at most this many frames after a tap to begin the editing.
+const kFramesAfterTap = 12;
+const kStillPx = 8;  // as in pointer.js
 const kFocusable = '#mirror > :is(button, textarea, [tabindex])';
 
 export function createTextField(app, canvas, wake) {
@@ -15,6 +18,27 @@ export function createTextField(app, canvas, wake) {
   let opener = canvas;  // What had the focus before the field, and gets it back.
   /** @type {{from: Element | undefined, step: number, frames: number} | null} A press of Tab that the app is handling. */
   let tab = null;
+  let tapFrames = 0;  // For this many more frames, the field keeps the focus although the app has not asked for it.
+  let touchStart = {clientX: 0, clientY: 0};
+
+  /** @param {Element} from what gets the focus back */
+  function focusField(from) {
+    opener = from;
+    field.value = '';
+    field.hidden = false;
+    moveFocus(field);
+  }
+  /**
+   * An iPhone shows its keyboard only if the focus moves while a tap is being handled, which is before the app has seen the tap.
+   * @param {Element | null} item what was tapped
+   * @param {Element} from
+   */
+  function focusEarly(item, from) {
+    if (!item?.hasAttribute('data-typing')) return;
+    tapFrames = kFramesAfterTap;
+    focusField(from);
+    wake();
+  }
 
   function type(text) {
     for (const character of text.normalize('NFC')) app._ui_char(character.codePointAt(0));
@@ -58,6 +82,14 @@ export function createTextField(app, canvas, wake) {
     moveFocus(next ?? document.querySelector(kFocusable) ?? canvas);
   }
 
+  const screen = canvas.parentElement;
+  screen.addEventListener('touchstart', (event) => { [touchStart] = event.changedTouches; }, {passive: true});
+  screen.addEventListener('touchend', ({changedTouches: [{clientX, clientY}], touches}) => {
+    const isTap = touches.length === 0 && Math.hypot(clientX - touchStart.clientX, clientY - touchStart.clientY) <= kStillPx;
+    if (isTap) focusEarly(document.elementFromPoint(clientX, clientY), canvas);
+  });
+  // A screen reader's double tap arrives as a click without a pointer.
+  screen.addEventListener('click', ({detail, target}) => detail === 0 && focusEarly(target, target));
   field.addEventListener('input', (event) => {
     if (!event.isComposing) takeTyped();
   });
@@ -69,6 +101,7 @@ export function createTextField(app, canvas, wake) {
   });
   field.addEventListener('keydown', (event) => {
     if (event.isComposing || event.keyCode === kInputMethodKey) return;
+    if (wasWanted) tapFrames = 0;  // The key may end the editing.
     if (event.key === 'Tab') {
       event.preventDefault();
       tab = {from: editedItem(), step: event.shiftKey ? -1 : 1, frames: kFramesAfterTab};
@@ -92,16 +125,16 @@ export function createTextField(app, canvas, wake) {
       const opened = !wasWanted && document.activeElement?.matches('#mirror button');
       wasWanted = wanted;
       if (wanted && (opened || document.activeElement === canvas)) {
-        opener = document.activeElement;
-        field.value = '';
-        field.hidden = false;
-        moveFocus(field);
-      } else if (!wanted && !field.hidden) {
+        focusField(document.activeElement);
+      } else if (!wanted && !field.hidden && tapFrames === 0) {
         const focused = document.activeElement === field || document.activeElement === document.body;
         field.hidden = true;
         if (focused) moveFocus(opener.isConnected && !tab ? opener : canvas);
       }
       if (tab) finishTab(wanted);
+      if (tapFrames === 0) return;
+      --tapFrames;
+      wake();
     },
   };
 }

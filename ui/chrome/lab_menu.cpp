@@ -87,7 +87,7 @@ void draw_lab_menu(Context& context, const Rect& whole, float top, TopBarView& v
   menu.add_command({.label = "Text-only view", .hint = key("O"), .icon = icon::bars},
                    cmd::Share{ShareKind::text_view});
   if (phone()) {
-    menu.add_command({.label = "Search", .icon = icon::book}, cmd::OpenSearch{});
+    menu.add_command({.label = "Search", .icon = icon::book, .starts_typing = true}, cmd::OpenSearch{});
     menu.add({.label = "Legend", .icon = icon::question_circle}, [&] { context.selection.legend = 1; });
   } else if (!context.frame.read_only &&
              !in_lms_package()) {  // The editor shows the answers that an LMS scores.

@@ -32,6 +32,7 @@ float draw_key_cap(ImVec2 right_middle, std::string_view name) {
 
 bool search_button(Context& context, const Rect& rect, ButtonStyle style) {
   const bool activated = button(context, "open search", rect, style, "Search", "", nullptr);
+  context.semantics.mark_starts_typing();
   draw_magnifier(rect.middle(), style == ButtonStyle::plain ? ink.text2 : ink.text);
   return activated;
 }

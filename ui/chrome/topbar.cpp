@@ -202,6 +202,7 @@ class BarTools {
     if (bar_button(context, "menu", take(menu_), menu_)) view.toggle(TopMenu::more);
     const Rect search = bar.take(32);
     if (bar_button(context, "open search", search, {.label = "Search"})) ask(context, cmd::OpenSearch{});
+    context.semantics.mark_starts_typing();
     draw_magnifier(search.middle(), ink.text);
     if (bar_button(context, "share", take(share_), share_)) view.toggle(TopMenu::share);
     if (bar_button(context, "present", take(present_), present_)) ask(context, cmd::TogglePresenter{});

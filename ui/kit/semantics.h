@@ -34,6 +34,9 @@ inline uint32_t slider_state(int64_t at_us, int64_t end_us) {
   return slider_state(static_cast<int>(static_cast<double>(at) * 1000 / static_cast<double>(end)), 1000);
 }
 
+/// A bit in the state of an item that starts text input. Phones show a keyboard only for a field that gets the focus within the tap.
+inline constexpr uint32_t kStartsTyping = 1U << 31U;
+
 class Semantics {
  public:
   void begin_frame();
@@ -44,6 +47,11 @@ class Semantics {
            uint32_t state = 0);
   bool add(std::string_view key, SemanticRole role, std::string_view label, std::string_view value, ImVec2 min, ImVec2 max) {
     return add(key, role, label, value, Rect{min, max});
+  }
+  /// Sets kStartsTyping on the item that was added last.
+  void mark_starts_typing() {
+    items_.back().state |= kStartsTyping;
+    items_.back().hash ^= kStartsTyping;
   }
   /// What is added from now on is seen only in this part of the view; each frame begins with all of it.
   void confine(ImVec2 min, ImVec2 max) { seen_min_ = min, seen_max_ = max; }

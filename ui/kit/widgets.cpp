@@ -316,7 +316,7 @@ int popup_menu(Context& context, std::string_view key, ImVec2 at, const Rect& vi
     if (!entries[i].enabled) {
       context.semantics.add(row_key, SemanticRole::text, entries[i].label, "unavailable", row);
     } else if (hot_area(context, row_key, row, entries[i].label, entries[i].hint, SemanticRole::button,
-                        entries[i].checked ? 1 : 0, 4) &&
+                        (entries[i].checked ? 1 : 0) | (entries[i].starts_typing ? kStartsTyping : 0), 4) &&
                !dragged && !opening_click) {
       chosen = static_cast<int>(i);
     }

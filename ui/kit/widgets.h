@@ -114,6 +114,7 @@ struct MenuEntry {
   bool checked = false;
   bool separator_above = false;
   bool heading = false;  ///< It names the entries below it, and cannot be chosen.
+  bool starts_typing = false;  ///< Choosing it opens a text field.
 };
 constexpr int kMenuOpen = -1, kMenuClosed = -2;
 /// Draws a context menu whose upper left corner is at `at` (moved to stay inside `view`). Returns the index

@@ -39,7 +39,9 @@ void SearchField::reset(std::string_view content) {
 
 bool SearchField::draw_idle(Context& context, const Rect& box) {
   draw_search_hint(draw_search_box(box, false));
-  return hot_area(context, "open search", box, "Search", "");
+  const bool pressed = hot_area(context, "open search", box, "Search", "");
+  context.semantics.mark_starts_typing();
+  return pressed;
 }
 
 void SearchField::draw(Context& context, const Rect& box) {
@@ -50,6 +52,7 @@ void SearchField::draw(Context& context, const Rect& box) {
   if (content().empty()) draw_search_hint(line);
   if (wants_focus_) context.animating = true;
   context.semantics.add("search query", SemanticRole::text, "Search", content(), box);
+  context.semantics.mark_starts_typing();
 }
 
 /// ImGui takes a few frames to focus a field. This keeps what a fast typist enters in the meantime.

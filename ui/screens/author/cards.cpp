@@ -87,7 +87,7 @@ bool AuthorScreen::draw_cards(Context& context, const Rect& row, const Run& run)
   text(canvas(), {middle, more.min.y + height * 0.28f}, Align::centre, Font::icon, 20, ink.accent, icon::plus);
   text(canvas(), {middle, more.min.y + height * 0.56f}, Align::centre, Font::semibold, 13, ink.text, "Add a step");
   text(canvas(), {middle, more.min.y + height * 0.8f}, Align::centre, Font::regular, 12, ink.text2, concat(when, " (Enter)"));
-  return hot_area(context, "capture", more, "Add a step", when, SemanticRole::button, 0, 8);
+  return hot_area(context, "capture", more, "Add a step", when, SemanticRole::button, kStartsTyping, 8);
 }
 
 }  // namespace paxoscope::ui

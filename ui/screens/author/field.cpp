@@ -83,6 +83,7 @@ bool text_field(Context& context, std::string_view key, const Rect& rect, std::s
   if (const FieldWindow window(name.c_str(), rect, {px(4), px(4)}); window.visible()) {
     ImGui::PushFont(font(look.face, look.css_size));
     if (context.semantics.add(key, SemanticRole::button, label, value, rect) || look.takes_focus) ImGui::SetKeyboardFocusHere();
+    context.semantics.mark_starts_typing();
     if (look.wraps) {
       WrappedField field{value, look.most_bytes, rect.width() - px(12) - ImGui::GetStyle().ScrollbarSize};
       const std::string wrapped = field.wrap(value);

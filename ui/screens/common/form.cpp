@@ -202,6 +202,7 @@ bool Form::edit_in(const Rect& box, std::string_view label, std::string& value, 
                    ImFont* face) {
   const std::string_view spoken_value = options.lines == 1 ? std::string_view(value) : std::string_view();
   const bool activated = context_.semantics.add(label, SemanticRole::button, label, spoken_value, box);
+  context_.semantics.mark_starts_typing();
   if (context_.semantics.focused(label)) focus_ring(box, 6);
   scroll_.follow_focus(context_, label, box);
   // ImGui's window lies above the canvas and ignores its clip rectangle.

@@ -105,6 +105,7 @@ int text_card(Context& context, ImVec2 at, std::string_view title, const char* h
     ImGui::TextDisabled("%s", hint);
     ImGui::PopFont();
     context.semantics.add(label, SemanticRole::text, label, words, card);
+    context.semantics.mark_starts_typing();
   }
   ImGui::End();
   cover({{0, 0}, view});
@@ -147,7 +148,7 @@ void draw_menus(Context& context) {
   if (context.frame.task != nullptr) std::erase_if(choices, [&](const Choice& one) { return !suits_task(context.frame, one); });
   if (choices.empty()) return close(context);
   std::vector<MenuEntry> entries;
-  for (const Choice& choice : choices) entries.push_back(choice.entry);
+  for (const Choice& choice : choices) entries.emplace_back(choice.entry).starts_typing = choice.next == Page::propose;
   const ImVec2 view = ImGui::GetIO().DisplaySize;
   const int chosen = popup_menu(context, "menu", kept.at, {{0, 0}, view}, title, entries, 200);
   const bool fresh = std::exchange(kept.fresh, false);

@@ -169,6 +169,7 @@ std::vector<Row> branch_rows(const RunMenu& menu, const Frame& frame, bool shows
     if (i != frame.run->branches().current())
       rows.push_back(asking("Compare with " + frame.run->branches()[i].name, cmd::MarkBranch{i}, "at the same simulated time"));
   rows.push_back(to_page("Rename this branch\xe2\x80\xa6", RunPage::branch_name));
+  rows.back().entry.starts_typing = true;
   rows.push_back(asking("Delete this branch", cmd::DeleteBranch{frame.run->branches().current()}));
   rows.back().entry.enabled = frame.run->branches().current() != 0;
   rows.push_back(asking("Show chosen values (global view)", cmd::ToggleChosen{}, "U"));

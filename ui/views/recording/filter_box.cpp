@@ -14,6 +14,7 @@ void draw_filter_box(Context& context, const Rect& box, const char* label, Filte
   const Rect field{{box.min.x + px(10), box.min.y}, {box.max.x - px(8), box.max.y}};
   if (state.query[0] == 0) text({field.min.x, box.middle().y}, Font::regular, 13, ink.text2, label);
   const bool activated = context.semantics.add(label, SemanticRole::button, label, state.query.data(), box);
+  context.semantics.mark_starts_typing();
   if (context.semantics.focused(label)) focus_ring(box, 6);
   // ImGui's window lies above menus and cards, so it exists only while the field is in use.
   state.focus_frames = activated || clicked(box) ? 4 : std::max(state.focus_frames - 1, 0);

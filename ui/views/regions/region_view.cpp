@@ -121,7 +121,9 @@ void react_to_region_line(Context& context, const ShownRegion& one, const ShownR
   const std::string key = concat("regions ", one.position, "-", other.position),
                     latency = bundle_latency(bundle);
   const Rect tag = latency_tag(ends.first, ends.second, latency);
-  if (!context.frame.read_only && hot_area(context, key + " latency", tag, "Latency" + between, latency) &&
+  if (!context.frame.read_only &&
+      hot_area(context, key + " latency", tag, "Latency" + between, latency, SemanticRole::button,
+               kStartsTyping) &&
       !(pointer_taken && hovered(tag))) {
     context.memory.of<RegionPair>(kEditedRegionPair) = {one.position, other.position};
     open_menu(context, kRegionLatencyMenu, {tag.min.x, tag.max.y + px(4)});

@@ -127,8 +127,12 @@ bool Fields::press(const std::string& name, const Rect& rect, std::string_view v
   return true;
 }
 
-void Fields::begin_edit(const std::string& name, std::string typed) {
+/// Begins to edit `typed` when the field is pressed. `value` is what a screen reader says.
+void Fields::offer_edit(const std::string& name, const Rect& box, std::string_view value, std::string typed) {
   constexpr int kFocusFrames = 5;
+  const bool pressed = press(name, box, value);
+  context_.semantics.mark_starts_typing();
+  if (!pressed) return;
   state_.editing = name;
   state_.typed = std::move(typed);
   state_.frames_to_focus = kFocusFrames;
@@ -184,8 +188,8 @@ std::optional<int64_t> Fields::edit_number(const std::string& name, const Rect& 
     still_invalid_.insert(*invalid);
   }
   const bool is_unset = shown.empty() && format.unset != nullptr;
-  if (press(name, box, is_unset ? format.unset : concat(shown, *format.unit == 0 ? "" : " ", format.unit)))
-    begin_edit(name, shown);
+  offer_edit(name, box, is_unset ? format.unset : concat(shown, *format.unit == 0 ? "" : " ", format.unit),
+             shown);
   if (state_.editing != name) {
     const ImVec2 at{align == Align::centre ? box.middle().x : box.min.x + px(10), box.middle().y};
     elided_text(at, is_unset ? Font::regular : Font::mono, 13, is_unset ? ink.text2 : ink.text,
@@ -232,7 +236,7 @@ bool Fields::line(const std::string& name, std::string& value, std::string_view 
   const Rect box = next_field(name);
   draw_frame(name, box);
   if (!is_valid) rounded_rect(canvas(), box, px(6), 0, ink.danger, px(1));
-  if (press(name, box, value)) begin_edit(name, value);
+  offer_edit(name, box, value, value);
   if (state_.editing != name) {
     elided_text({box.min.x + px(10), box.middle().y}, value.empty() ? Font::regular : Font::mono, 13,
                 value.empty() ? ink.text2 : ink.text, value.empty() ? example : value, box.width() - px(16));
@@ -281,7 +285,7 @@ float Fields::line_height() {
 }
 
 bool Fields::lines(const std::string& name, const Rect& box, std::string& value, std::string_view example) {
-  if (press(name, box, value)) begin_edit(name, value);
+  offer_edit(name, box, value, value);
   const bool editing = state_.editing == name;
   const bool changed = editing && run_input(box, true, kMaxLinesBytes);
   if (changed) value = state_.typed;

@@ -87,7 +87,7 @@ class Fields {
   Rect next_field(std::string_view caption);
   std::optional<int64_t> edit_number(const std::string& name, const Rect& box, int64_t value,
                                      const NumberFormat& format, Align align);
-  void begin_edit(const std::string& name, std::string typed);
+  void offer_edit(const std::string& name, const Rect& box, std::string_view value, std::string typed);
   bool run_input(const Rect& box, bool multiline, size_t max_bytes);
   void draw_frame(const std::string& name, const Rect& box) const;
 
