@@ -89,6 +89,8 @@ int text_card(Context& context, ImVec2 at, std::string_view title, const char* h
                                       ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoScrollbar |
                                       ImGuiWindowFlags_NoSavedSettings | ImGuiWindowFlags_NoNav;
   bool done = false;
+  bool& edited = context.memory.of<bool>("text card edited");
+  if (fresh) edited = false;
   if (ImGui::Begin("##card", nullptr, kFlags)) {
     ImGui::PushFont(font(Font::semibold, 13));
     use_letters(title);
@@ -99,6 +101,7 @@ int text_card(Context& context, ImVec2 at, std::string_view title, const char* h
     ImGui::SetNextItemWidth(-1);
     done = ImGui::InputText("##words", words, size,
                             ImGuiInputTextFlags_EnterReturnsTrue | ImGuiInputTextFlags_AutoSelectAll);
+    edited |= ImGui::IsItemEdited();
     use_letters(words);
     ImGui::PopFont();
     ImGui::PushFont(font(Font::regular, 12));
@@ -113,9 +116,9 @@ int text_card(Context& context, ImVec2 at, std::string_view title, const char* h
   const ImGuiIO& io = ImGui::GetIO();
   const bool beside = (io.MouseReleased[0] || io.MouseReleased[1]) && !card.contains(io.MousePos) &&
                       !card.contains(io.MouseClickedPos[0]);
-  if (done && words[0] != 0) return 0;
-  const bool closed = (beside && !fresh) || ImGui::IsKeyPressed(ImGui::GetKeyIndex(ImGuiKey_Escape), false) ||
-                      ImGui::IsKeyPressed(ImGui::GetKeyIndex(ImGuiKey_Tab), false);
+  const bool tabbed = ImGui::IsKeyPressed(ImGui::GetKeyIndex(ImGuiKey_Tab), false);
+  if ((done || (tabbed && edited)) && words[0] != 0) return 0;
+  const bool closed = (beside && !fresh) || ImGui::IsKeyPressed(ImGui::GetKeyIndex(ImGuiKey_Escape), false) || tabbed;
   return closed ? kMenuClosed : kMenuOpen;
 }
 
