@@ -12,6 +12,7 @@ const kUsedOnSliders = new Set(['ArrowUp', 'ArrowDown', 'Delete']);
 const kSliders = '[role=slider]';
 const kNext = new Set(['ArrowRight', 'PageDown', ' ', 'n']), kBack = new Set(['ArrowLeft', 'PageUp', 'p']);
 const kWithControl = new Set(['ArrowLeft', 'ArrowRight', 'z']);
+const kIsMac = /^(Mac|iP)/.test(navigator.platform);
 // Quick find stays the browser's; in a frame of another page so does what opens the map of all lessons.
 const kFramed = window.parent !== window;
 const kBrowserCharacters = new Set(kFramed ? ['/', '\''] : ['\'']);
@@ -21,8 +22,9 @@ export function keyNumber(event) {
   return kKeys[event.key.length === 1 ? event.key.toLowerCase() : event.key] ?? 0;
 }
 
+/** Ctrl and Cmd both arrive as the one that this system's shortcuts use. */
 export function modifiers(event) {
-  return (event.ctrlKey ? 1 : 0) | (event.shiftKey ? 2 : 0) | (event.altKey ? 4 : 0) | (event.metaKey ? 8 : 0);
+  return (event.ctrlKey || event.metaKey ? (kIsMac ? 8 : 1) : 0) | (event.shiftKey ? 2 : 0) | (event.altKey ? 4 : 0);
 }
 
 /** Moves the focus within the page. From a page around this one only a person takes it. */
@@ -32,6 +34,7 @@ export function moveFocus(element) {
 
 export function listenToKeys(app, screen, canvas, wake) {
   const mirror = document.getElementById('mirror');
+  app._ui_mac_keys(kIsMac);
 
   function isOurs(event) {
     if (event.key === 'Tab' || event.isComposing || event.target instanceof HTMLTextAreaElement) return false;
@@ -50,8 +53,8 @@ export function listenToKeys(app, screen, canvas, wake) {
 
   function isUsed(event) {
     const key = nameOf(event);
-    if (event.ctrlKey) return kWithControl.has(key);
-    if (event.altKey || event.metaKey) return event.metaKey && key === 'z';
+    if (event.ctrlKey || event.metaKey) return kWithControl.has(key);
+    if (event.altKey) return false;
     return kUsed.has(key) || (kUsedInLessons.has(key) && app.teaching()) || (kCharacters.has(key) && app._ui_letter_keys() !== 0) ||
       (kUsedOnSliders.has(key) && event.target.matches(kSliders));
   }
@@ -62,6 +65,8 @@ export function listenToKeys(app, screen, canvas, wake) {
     const command = event.ctrlKey || event.altKey || event.metaKey;
     const character = down && !command && [...event.key].length === 1 && !kBrowserCharacters.has(event.key);
     app._ui_key(keyNumber(event), down, modifiers(event));
+    // A Mac reports no release of a key that was pressed together with Cmd.
+    if (down && event.metaKey) app._ui_key(keyNumber(event), 0, modifiers(event));
     if (character) app._ui_char(event.key.codePointAt(0));
     if (down && isUsed(event)) event.preventDefault();
     wake();

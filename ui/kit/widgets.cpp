@@ -118,6 +118,10 @@ bool key_pressed(int imgui_key, bool repeat) {
   return index >= 0 && ImGui::IsKeyPressed(index, repeat);
 }
 
+std::string shortcut_name(std::string_view keys) {
+  return concat(ImGui::GetIO().ConfigMacOSXBehaviors ? "Cmd " : "Ctrl ", keys);
+}
+
 void cover(const Rect& rect) {
   covers_next.push_back(rect);
 }

@@ -33,6 +33,7 @@ PAXO_EXPORT unsigned ui_frames() { return screen().frames(); }
 PAXO_EXPORT void ui_move(float x, float y) { input().move(x, y), app().wake(); }
 PAXO_EXPORT void ui_button(int which, int down) { input().button(which, down != 0), app().wake(); }
 PAXO_EXPORT void ui_wheel(float x, float y) { input().wheel(x, y), app().wake(); }
+PAXO_EXPORT void ui_mac_keys(int on) { screen(), ImGui::GetIO().ConfigMacOSXBehaviors = on != 0; }  // screen() makes the context
 PAXO_EXPORT void ui_key(int key, int down, int modifiers) { input().key(key, down != 0, modifiers), app().wake(); }
 PAXO_EXPORT void ui_char(unsigned code_point) { input().character(code_point), app().wake(); }
 PAXO_EXPORT void ui_fingers(float ax, float ay, float bx, float by) { app().fingers().put({ax, ay}, {bx, by}), app().wake(); }

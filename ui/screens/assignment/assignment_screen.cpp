@@ -198,7 +198,7 @@ bool AssignmentScreen::wants_zoom(ImVec2 pointer) const {
 HelpWords AssignmentScreen::help(const Frame& /*frame*/) const {
   return {{{"↑  ↓", "choose a pending message"},
            {"Enter  Delete", "deliver or drop it"},
-           {"Ctrl Z", "undo the last action"},
+           {shortcut_name("Z"), "undo the last action"},
            {"→  ←", "step through your moves"},
            {"Space", "replay or pause"},
            {"Home  End", "jump to the start or end"},

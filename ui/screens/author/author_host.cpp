@@ -143,8 +143,8 @@ void AuthorHost::export_draft(ShareKind kind) {
 HelpWords AuthorHost::help(const Frame& /*frame*/) const {
   std::vector<KeyLine> keys = transport_key_lines();
   keys.push_back({"Enter", "add a step"});
-  keys.push_back({"Ctrl Enter", "go to the next step"});
-  keys.push_back({"Ctrl Z", "undo the last action"});
+  keys.push_back({shortcut_name("Enter"), "go to the next step"});
+  keys.push_back({shortcut_name("Z"), "undo the last action"});
   return {keys, "How to write a lesson",
           "Play the run and use the tools to act on it. Add a step at each moment that students should see, "
           "and give it a title, a sentence and, if you like, a question. Share then copies a link for "

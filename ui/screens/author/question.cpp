@@ -37,7 +37,7 @@ void AuthorScreen::draw_question(Context& context, const Rect& area, const Run& 
     return;
   }
   DraftCard& card = draft_->cards[*present_];
-  const bool control = ImGui::GetIO().KeyCtrl, last = *present_ + 1 == draft_->cards.size();
+  const bool control = shortcut_held(), last = *present_ + 1 == draft_->cards.size();
   // Unlike key_pressed(), this works while something is typed.
   if (control && ImGui::IsKeyPressed(ImGui::GetKeyIndex(ImGuiKey_Enter), false) && !last && Draft::comes(draft_->cards[*present_ + 1], run))
     ask(context, cmd::SeekEvent{draft_->cards[*present_ + 1].event});
@@ -102,7 +102,7 @@ void AuthorScreen::draw_answer(Context& context, const Rect& row, size_t number)
   const Rect field{{row.min.x + px(50), top}, {card.marks_answer ? mark.min.x - px(4) : row.max.x - px(96), top + px(28)}};
   const bool entered = text_field(context, concat("answer ", card.event, " ", number), field, concat("Answer ", number + 1), answer.words,
                                   {.hint = "Type an answer", .most_bytes = 40, .takes_focus = focused_now_ == CardField::answer && answer_to_focus_ == number});
-  if (entered && !ImGui::GetIO().KeyCtrl && number + 1 < card.answers.size()) {
+  if (entered && !shortcut_held() && number + 1 < card.answers.size()) {
     focus(CardField::answer, number + 1);
     focused_now_ = CardField::none;
   }

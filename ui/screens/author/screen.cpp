@@ -124,7 +124,7 @@ AuthorScreen::Wish AuthorScreen::draw(Context& context, const Rect& view, const 
   if (const auto dragged = dragged_card(context)) present_ = dragged;
   show_whole_run(context, *draft_, run);
   focused_now_ = std::exchange(field_to_focus_, CardField::none);
-  bool adds_step = key_pressed(ImGuiKey_Enter) && !ImGui::GetIO().KeyCtrl && bar.menu == TopMenu::none && !menu_;
+  bool adds_step = key_pressed(ImGuiKey_Enter) && !shortcut_held() && bar.menu == TopMenu::none && !menu_;
   if (key_pressed(ImGuiKey_Escape)) hand_.reset();
   const Parts parts = lay_out(view, seen_.servers.size());
   canvas().AddRectFilled(view.min, view.max, ink.bg0);
@@ -179,7 +179,7 @@ void AuthorScreen::draw_words(Context& context, const Rect& area) {
   const float count = px(104);
   const bool entered = text_field(context, concat("title ", card.event), {area.min, {area.max.x - count, area.min.y + px(54)}}, concat("Title of step ", number),
                                   card.title, {.face = Font::semibold, .css_size = 36, .hint = "Type a title", .takes_focus = focused_now_ == CardField::title});
-  if (entered && !ImGui::GetIO().KeyCtrl) focus(CardField::text);
+  if (entered && !shortcut_held()) focus(CardField::text);
   draw_count({{area.min.x, area.min.y + px(56)}, {area.max.x, area.min.y + px(57)}}, area.min.y + px(32), card.title, kMostDraftTitleWords);
   const Rect box{{area.min.x, area.min.y + px(64)}, {area.max.x, area.max.y - px(kServerLine)}};
   rounded_rect(canvas(), box, px(6), ink.bg2, 0, 0);

@@ -234,13 +234,15 @@ void handle_transport_keys(Context& context) {
   const ImGuiIO& io = ImGui::GetIO();
   if (io.WantTextInput) return;
   if (!std::exchange(context.selection.slider, false)) {  // A focused slider takes the arrows itself.
-    const StepUnit unit = io.KeyShift ? StepUnit::leader : io.KeyCtrl ? StepUnit::event : StepUnit::change;
+    const StepUnit unit = io.KeyShift       ? StepUnit::leader
+                          : shortcut_held() ? StepUnit::event
+                                            : StepUnit::change;
     if (key_pressed(ImGuiKey_RightArrow, true)) ask(context, cmd::Step{unit});
     if (key_pressed(ImGuiKey_LeftArrow, true)) ask(context, cmd::StepBack{unit});
     if (key_pressed(ImGuiKey_Home)) ask(context, cmd::ToStart{});
     if (key_pressed(ImGuiKey_End)) ask(context, cmd::ToEnd{});
   }
-  if (io.KeyCtrl && key_pressed(ImGuiKey_Z)) ask(context, cmd::Undo{});
+  if (shortcut_held() && key_pressed(ImGuiKey_Z)) ask(context, cmd::Undo{});
   for (const unsigned character : typed_shortcuts())
     if (character == ' ') ask(context, play_or_pause(context.frame.playing));
 }
@@ -248,7 +250,7 @@ void handle_transport_keys(Context& context) {
 std::vector<KeyLine> transport_key_lines() {
   return {{"Space", "play or pause"},
           {"→  ←", "step forward or back"},
-          {"Ctrl →  ←", "step by a single event"},
+          {shortcut_name("→  ←"), "step by a single event"},
           {"Shift →  ←", "next or previous leader change"},
           {"Home  End", "jump to the start or end"}};
 }

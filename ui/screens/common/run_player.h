@@ -84,7 +84,7 @@ class RunPlayer {
   bool stale_ = true;
 };
 
-/// Turns Space, the arrows, Home, End and Ctrl+Z into commands.
+/// Turns Space, the arrows, Home, End and Ctrl+Z or Cmd+Z into commands.
 void handle_transport_keys(Context& context);
 /// Returns the help card's lines for those keys.
 std::vector<KeyLine> transport_key_lines();

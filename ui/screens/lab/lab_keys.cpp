@@ -126,7 +126,7 @@ HelpWords lab_help(const Frame& frame) {
        {"U", "show chosen values (global view)"},
        {"M", "filter messages"}});
   if (!frame.read_only)
-    add({{"X", "inject a fault"}, {"L", "network settings"}, {"Ctrl Z", "undo the last action"}});
+    add({{"X", "inject a fault"}, {"L", "network settings"}, {shortcut_name("Z"), "undo the last action"}});
   add({{"J", "back to the lesson"},
        {"N  P", failed_run(frame) != nullptr ? "next or previous step of the failure"
                                              : "next or previous lesson step"}});

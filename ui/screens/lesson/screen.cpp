@@ -355,7 +355,7 @@ LessonScreen::Wish LessonScreen::take_keys(TopBarView& bar) {
     else set_lecture(false);
   }
   if (what_if_) return what_if_->take_keys(), Wish::none;
-  if (io.KeyCtrl && key_pressed(ImGuiKey_Z) && play_->place() == LessonPlace::task) undo();
+  if (shortcut_held() && key_pressed(ImGuiKey_Z) && play_->place() == LessonPlace::task) undo();
   if (key_pressed(ImGuiKey_PageUp) || key_pressed(ImGuiKey_LeftArrow)) go_back();
   const bool on = key_pressed(ImGuiKey_PageDown) || key_pressed(ImGuiKey_RightArrow);
   if (on && play_->place() != LessonPlace::end) go_on();  // one press too many of a remote begins no other lesson

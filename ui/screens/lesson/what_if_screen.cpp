@@ -203,7 +203,7 @@ void WhatIfScreen::take_keys() {
   if (key_pressed(ImGuiKey_PageDown) || key_pressed(ImGuiKey_RightArrow) || key_pressed(ImGuiKey_DownArrow))
     press(kStep);
   if (key_pressed(ImGuiKey_PageUp) || key_pressed(ImGuiKey_LeftArrow) || key_pressed(ImGuiKey_UpArrow) ||
-      (ImGui::GetIO().KeyCtrl && key_pressed(ImGuiKey_Z)))
+      (shortcut_held() && key_pressed(ImGuiKey_Z)))
     step_back();
 }
 
