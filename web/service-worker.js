@@ -15,6 +15,12 @@ async function hashOf(response) {
   return [...new Uint8Array(bytes)].map((byte) => byte.toString(16).padStart(2, '0')).join('');
 }
 
+/**
+ * Some hosts redirect x.html to x. Browsers refuse to open a page from a response that remembers a redirect.
+ * @param {Response} response
+ */
+const withoutRedirect = (response) => (response.redirected ? new Response(response.body, response) : response);
+
 /** The kept file, fetched and checked if it is not here yet; the browser's own cache may be a build behind. */
 async function keep(name) {
   const cache = await caches.open(kCache);
@@ -56,7 +62,7 @@ async function respond(request, name) {
     return new Response(reload, {headers: {'content-type': 'text/html'}});
   }
   // If the browser has evicted the file, the network's copy may be newer. The page checks for that (build.js).
-  return keep(name).catch(() => fetch(request));
+  return keep(name).then(withoutRedirect, () => fetch(request));
 }
 
 // All files are cached up front, and a new build waits until no page uses the old one. So an open page keeps getting
@@ -71,6 +77,7 @@ addEventListener('fetch', (event) => {
   const {method, url} = event.request;
   const {href, pathname} = new URL(new URL(url).pathname, url);
   if (method !== 'GET' || !href.startsWith(kScope)) return;
-  const name = pathname.slice(new URL(kScope).pathname.length).replace(/^(index\.html)?$/, './').replace(/^book\/$/, 'book/index.html');
-  if (Object.hasOwn(kFiles, name)) event.respondWith(respond(event.request, name));
+  const path = pathname.slice(new URL(kScope).pathname.length).replace(/^(index\.html)?$/, './').replace(/^book\/$/, 'book/index.html');
+  const name = [path, `${path}.html`].find((candidate) => Object.hasOwn(kFiles, candidate));
+  if (name) event.respondWith(respond(event.request, name));
 });
