@@ -134,8 +134,22 @@ export async function serve(folder, port = 0, host = '127.0.0.1', intercept = ()
   };
 }
 
+/**
+ * Serves `folder` as serve() does, for a command that will exit, so that browsers keep no service worker for its port.
+ * @param {string} folder
+ * @param {number} port
+ * @param {string} [host]
+ * @param {(request: http.IncomingMessage, response: http.ServerResponse) => boolean} [intercept]
+ */
+export function serveTemporarily(folder, port, host, intercept = () => false) {
+  return serve(folder, port, host, (request, response) => {
+    if (request.url === '/service-worker.js') request.url = '/retired-worker.js';
+    return intercept(request, response);
+  });
+}
+
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const folder = process.argv[2] ?? fileURLToPath(new URL('../build/web', import.meta.url));
-  const {address} = await serve(folder, Number(process.argv[3] ?? 8080), process.argv[4]);
+  const {address} = await serveTemporarily(folder, Number(process.argv[3] ?? 8080), process.argv[4]);
   console.log(`Paxoscope is running at ${address}   (press Ctrl-C to stop)`);
 }

@@ -7,6 +7,7 @@ const kBook = @BOOK@;  // The app works without these, so one that is missing do
 const kFiles = {...kFirst, ...kLater, ...kBook};
 const kScope = registration.scope;
 const kCache = `paxoscope ${kScope}`;
+const kIsLoopback = /^((.+\.)?localhost|127(\.\d+){3}|\[::1\])$/.test(new URL(kScope).hostname);
 
 const keyOf = (name) => new URL(`${name}?${kFiles[name]}`, kScope).href;
 
@@ -55,12 +56,29 @@ async function handOver(reloaded) {
   return true;
 }
 
+/**
+ * Unregisters this worker if another program, or a live view, now answers on its loopback port.
+ * @returns {Promise<boolean>} whether it did
+ */
+async function yieldPort() {
+  if (!kIsLoopback) return false;
+  const page = await fetch(kScope, {cache: 'no-store'}).then((response) => (response.ok ? response.text() : null), () => null);
+  if (page === null || /<html (?![^>]*data-live)[^>]*data-app-bytes=/.test(page)) return false;
+  await Promise.all([registration.unregister(), caches.delete(kCache)]);
+  return true;
+}
+
+/**
+ * @param {Request} request
+ * @param {string | undefined} name the file of this build that is meant, if any
+ */
 async function respond(request, name) {
-  if (request.mode === 'navigate' && await handOver(request.cache === 'no-cache')) {
-    // The newer build activates once this response is complete. A Refresh header would not reload a URL with a hash.
+  if (request.mode === 'navigate' && (await yieldPort() || (name && await handOver(request.cache === 'no-cache')))) {
+    // This worker ends once this response is complete. A Refresh header would not reload a URL with a hash.
     const reload = '<!doctype html><title>Paxoscope</title><script>setTimeout(() => location.reload(), 200)</script>';
     return new Response(reload, {headers: {'content-type': 'text/html'}});
   }
+  if (!name) return fetch(request);
   // If the browser has evicted the file, the network's copy may be newer. The page checks for that (build.js).
   return keep(name).then(withoutRedirect, () => fetch(request));
 }
@@ -79,5 +97,5 @@ addEventListener('fetch', (event) => {
   if (method !== 'GET' || !href.startsWith(kScope)) return;
   const path = pathname.slice(new URL(kScope).pathname.length).replace(/^(index\.html)?$/, './').replace(/^book\/$/, 'book/index.html');
   const name = [path, `${path}.html`].find((candidate) => Object.hasOwn(kFiles, candidate));
-  if (name) event.respondWith(respond(event.request, name));
+  if (name || (kIsLoopback && event.request.mode === 'navigate')) event.respondWith(respond(event.request, name));
 });

@@ -121,7 +121,9 @@ int open_visualizer(const OpenArguments& arguments) {
   if (!directory) return bad_input(directory.error().text);
 
   const native::StaticSite site(*directory);
-  native::SiteServer server([&](const native::SiteRequest& request) {
+  native::SiteServer server([&](native::SiteRequest request) {
+    // A service worker would outlast this command, and hide the next program that uses the port.
+    if (request.path == "/service-worker.js") request.path = "/retired-worker.js";
     auto response = opened_file_response(*files, request.path);
     return response ? std::move(*response) : site.get(request);
   });

@@ -9,7 +9,7 @@ import {fileURLToPath} from 'node:url';
 import {parseArgs} from 'node:util';
 
 import {kMaxSourceBytes} from '../link.js';
-import {serve} from '../serve.mjs';
+import {serveTemporarily} from '../serve.mjs';
 import {findNativeProgram, kManifest, kNativeSubcommands, runNativeProgram} from './native.mjs';
 
 const kSite = new URL('../../build/npm/', import.meta.url);
@@ -171,7 +171,7 @@ async function main() {
   const recorded = targets.length > 1 || targets.some(holdsRecordedData);
   const openedFiles = recorded ? openedFilesHandler(targets) : undefined;
   const fragment = recorded ? '#opened' : targets.length ? await fragmentOf(targets[0]) : '';
-  const {address} = await serve(fileURLToPath(kSite), Number(port), undefined, openedFiles);
+  const {address} = await serveTemporarily(fileURLToPath(kSite), Number(port), undefined, openedFiles);
   printLine(process.stdout, `Paxoscope is running at ${address}${fragment}   (press Ctrl-C to stop)`);
   if (!values['no-browser'] && !await launchBrowser(address + fragment)) {
     printLine(process.stderr, 'paxoscope: could not start a browser; open the URL above yourself');

@@ -55,7 +55,7 @@ test('the installed site is the page, the headless module, the book, the manual 
     const page = [...worker.matchAll(/"([^"]+)": ?"[0-9a-f]{64}"/g)].map(([, name]) => (name === './' ? 'index.html' : name))
       .filter((name) => !name.startsWith('book/'));
     const headless = ['engine.mjs', 'engine.wasm', 'paxoscope.js', 'paxoscope.d.ts'];
-    const files = [...page, 'service-worker.js', ...headless].flatMap((name) => [name, `${name}.br`, `${name}.gz`]);
+    const files = [...page, 'service-worker.js', 'retired-worker.js', ...headless].flatMap((name) => [name, `${name}.br`, `${name}.gz`]);
     assert.deepEqual(readdirSync(folder).sort(), [...files, 'book', 'docs'].sort());
     assert.ok(readdirSync(path.join(folder, 'docs')).includes('index.html'));
     assert.ok(readdirSync(path.join(folder, 'book')).includes('index.html'));
