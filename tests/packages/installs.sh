@@ -85,6 +85,7 @@ install_npm() {
 }
 
 install_git() {
+  export npm_config_allow_git=root  # npm 12 refuses a git URL otherwise.
   (cd "$source" && make_repository "$scratch/repository")
   check_npm git "git+file://$scratch/repository"
 }
