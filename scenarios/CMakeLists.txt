@@ -58,9 +58,9 @@ add_custom_command(
   COMMENT "Embedding counterexamples" VERBATIM)
 add_custom_target(scenario-sources DEPENDS ${generated}/builtin.h ${generated}/counterexamples.json)
 
-file(GLOB sources CONFIGURE_DEPENDS answers/*.cpp assignment/*.cpp debug/*.cpp file/*.cpp run/*.cpp run/analysis/*.cpp lesson/*.cpp measure/*.cpp metrics/*.cpp export/*.cpp exam/*.cpp grading/*.cpp reference/*.cpp recording/*.cpp solve/*.cpp)
-if(EMSCRIPTEN)  # only the command writes it
-  list(FILTER sources EXCLUDE REGEX "/export/etcd_[a-z]+\\.cpp$")
+file(GLOB sources CONFIGURE_DEPENDS answers/*.cpp assignment/*.cpp debug/*.cpp file/*.cpp run/*.cpp run/analysis/*.cpp lesson/*.cpp measure/*.cpp metrics/*.cpp export/*.cpp exam/*.cpp grading/*.cpp reference/*.cpp recording/*.cpp solve/*.cpp work/*.cpp)
+if(EMSCRIPTEN)  # Only the native programs use these.
+  list(FILTER sources EXCLUDE REGEX "/(export/etcd_[a-z]+|work/work_directory)\\.cpp$")
 endif()
 list(APPEND sources ${CMAKE_CURRENT_SOURCE_DIR}/link/url_text.cpp)  # The page needs base64url for assignments, but not the rest of link/.
 if(PAXOSCOPE_PUBLISHING)  # These record or measure every event of a run, so the page does not compile them for size alone.

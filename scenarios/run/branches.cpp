@@ -111,7 +111,7 @@ bool Branches::undo() {
 
 bool Branches::switch_to(size_t branch) {
   if (branch >= branches_.size() || branch == current_) return false;
-  save_current();
+  save_into(branches_[current_]);
   current_ = branch;
   const Branch& target = branches_[branch];
   simulation_.switch_rules(target.switches_off);
@@ -170,8 +170,13 @@ bool Branches::is_valid(const std::vector<Branch>& branches) const {
   return true;
 }
 
-void Branches::save_current() {
-  Branch& branch = branches_[current_];
+std::vector<Branch> Branches::up_to_date() const {
+  std::vector<Branch> branches = branches_;
+  save_into(branches[current_]);
+  return branches;
+}
+
+void Branches::save_into(Branch& branch) const {
   branch.journal = simulation_.journal();
   branch.switches_off = simulation_.options().switches_off;
   branch.event = simulation_.event();
@@ -180,7 +185,7 @@ void Branches::save_current() {
 
 void Branches::fork(Branch child) {
   PAXO_ASSERT(branches_.size() < kMaxBranches);
-  save_current();
+  save_into(branches_[current_]);
   child.parent = static_cast<uint32_t>(current_);
   current_ = branches_.size();
   branches_.push_back(std::move(child));

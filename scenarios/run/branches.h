@@ -24,6 +24,8 @@ class Branches {
   Branches& operator=(const Branches&) = delete;
 
   [[nodiscard]] const std::vector<Branch>& all() const { return branches_; }
+  /// Returns all(), with the simulation's journal, rules and position in the current branch.
+  [[nodiscard]] std::vector<Branch> up_to_date() const;
   [[nodiscard]] size_t size() const { return branches_.size(); }
   [[nodiscard]] const Branch& operator[](size_t branch) const { return branches_[branch]; }
   [[nodiscard]] size_t current() const { return current_; }
@@ -61,8 +63,8 @@ class Branches {
   [[nodiscard]] bool is_valid(const std::vector<Branch>& branches) const;
   /// Returns whether the current branch differs from its parent by its rules, and has no action of its own.
   [[nodiscard]] bool undo_restores_rules() const;
-  /// Saves the simulation's inputs and position in the current branch.
-  void save_current();
+  /// Saves the simulation's inputs and position in `branch`.
+  void save_into(Branch& branch) const;
   /// Leaves the current branch for `child`.
   void fork(Branch child);
   void erase(size_t branch);

@@ -9,7 +9,7 @@
 #include "scenarios/exam/question_text.h"
 #include "scenarios/file/setup_edit.h"
 #include "scenarios/solve/question_link.h"
-#include "ui/app/run_memo.h"
+#include "scenarios/work/run_memo.h"
 #include "ui/chrome/lab_menu.h"
 #include "ui/chrome/navigation.h"
 #include "ui/kit/widgets.h"
@@ -489,7 +489,7 @@ void App::recall(std::string_view memo) {
 }
 
 std::string App::run_memo() const {
-  return run() == nullptr ? "" : write_run_memo(*run(), run_owner_ == &author_ ? &author_.draft() : nullptr);
+  return run() == nullptr ? "" : write_run_memo(run_memo_of(*run(), run_owner_ == &author_ ? &author_.draft() : nullptr));
 }
 
 void App::recall_run(std::string_view memo) {

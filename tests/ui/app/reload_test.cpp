@@ -2,8 +2,8 @@
 #include "scenarios/builtin.h"
 #include "scenarios/run/journal_text.h"
 #include "scenarios/run/run_inputs.h"
+#include "scenarios/work/run_memo.h"
 #include "tests/ui/input.h"
-#include "ui/app/run_memo.h"
 
 namespace paxoscope::ui::reload_test {
 
