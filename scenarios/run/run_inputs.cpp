@@ -33,11 +33,15 @@ std::string link_start(uint32_t version) { return concat("#v", version, "/"); }
 Result<std::unique_ptr<Run>> start_run(std::string_view toml, const RunInputs& inputs, bool uses_names) {
   auto scenario = load_scenario(toml, inputs.name.empty() ? "scenario" : inputs.name);
   if (!scenario) return tl::unexpected<Error>(scenario.error());
+  return start_run(*scenario, inputs, uses_names);
+}
+
+Result<std::unique_ptr<Run>> start_run(const Scenario& scenario, const RunInputs& inputs, bool uses_names) {
   const auto seed = parse_seed(inputs.seed);
   if (!seed) return tl::unexpected<Error>(seed.error());
   RunOptions options;
   options.protocol = inputs.protocol;
-  options.seed = inputs.seed.empty() ? scenario->seed : *seed;
+  options.seed = inputs.seed.empty() ? scenario.seed : *seed;
   options.switches_off = split_switches(inputs.off);
   options.servers = inputs.servers;
   options.uses_names = uses_names;
@@ -47,7 +51,7 @@ Result<std::unique_ptr<Run>> start_run(std::string_view toml, const RunInputs& i
     options.right = RightSide{inputs.right, split_switches(inputs.right_off), std::nullopt};
     if (!inputs.right_seed.empty()) options.right->seed = *right_seed;
   }
-  auto run = Run::create(*scenario, options);
+  auto run = Run::create(scenario, options);
   if (!run) return run;
   auto journal = parse_journal(inputs.journal);
   if (!journal) return tl::unexpected<Error>(journal.error());

@@ -30,6 +30,8 @@ struct RunInputs {
 
 /// The run at event 0, or a sentence.
 Result<std::unique_ptr<Run>> start_run(std::string_view toml, const RunInputs& inputs, bool uses_names = true);
+/// The same for a scenario that has been loaded.
+Result<std::unique_ptr<Run>> start_run(const Scenario& scenario, const RunInputs& inputs, bool uses_names = true);
 /// What brings back what stands beside a run; all empty where the scenario says it already.
 struct RightInputs {
   std::string protocol, seed, off;
