@@ -87,7 +87,8 @@ void Checker::check_server(const World& world, const World::Host& host,
   if (exempt_ != 0 && contains(exempt_, host.id)) return note_unconfirmed(host, seen);
   if (host.state_lost) {
     seen = Seen{};
-    registers_.forget(static_cast<size_t>(&seen - seen_.data()));
+    // `registers_` has no place for a spare that started later, which a register's cluster cannot have.
+    if (world.kind().has_registers) registers_.forget(static_cast<size_t>(&seen - seen_.data()));
     return;
   }
   if (world.kind().has_registers) return check_registers(world, host);
