@@ -139,6 +139,10 @@ Draft Draft::of(Run& run) {
   Draft draft;
   draft.title = run.scenario().title;
   const uint64_t event = run.event();
+  // The steps that the run has not come to yet belong to the draft too.
+  const size_t steps = run.scenario().steps.size();
+  const bool is_narrated = !run.lesson().empty();
+  while (is_narrated && run.simulation().state().director.reached().size() < steps && run.seek(run.event() + 1)) continue;
   for (const ToldMoment& moment : told_moments(run)) {
     run.seek(moment.event);
     DraftCard& card = draft.cards.emplace_back();

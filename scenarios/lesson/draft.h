@@ -51,7 +51,7 @@ class Draft {
   std::optional<LessonTask> task = {};    ///< That lesson's task. It is saved only while the step it starts from is still a card.
   uint64_t task_event = 0;                ///< The event of that step. Unused if the task starts a new run.
 
-  /// What the run tells already becomes cards. It is left where it stands.
+  /// Each narrated step that the run reaches, now or later, becomes a card. It is left where it stands.
   static Draft of(Run& run);
 
   /// Completes a draft that was stored as text: takes the cards' pictures and the task from `run`, which is left where it stands.
