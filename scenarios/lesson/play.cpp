@@ -6,6 +6,7 @@
 #include "base/sort_items.h"
 #include "base/text.h"
 #include "base/words.h"
+#include "scenarios/lesson/draft.h"
 
 namespace paxoscope {
 
@@ -226,14 +227,21 @@ bool LessonPlay::next() {
   if (place_ == LessonPlace::step && breaks && !std::exchange(led_to_task_, true)) return begin_task();
   if (place_ == LessonPlace::step && lesson().concept_question) return stand_at_end(LessonPlace::last_question);
   if (place_ == LessonPlace::recall) return stand_at_end(LessonPlace::end);
-  return (place_ != LessonPlace::hook_again && begin_hook(LessonPlace::hook_again)) || stand_at_end(LessonPlace::recall);
+  return (place_ != LessonPlace::hook_again && begin_hook(LessonPlace::hook_again)) || stand_at_end(has_closing_question() ? LessonPlace::recall : LessonPlace::end);
+}
+
+bool LessonPlay::has_closing_question() const {
+  const auto asks = [](const ScenarioStep& step) { return !step.question.words.empty(); };
+  return !is_from_editor(scenario_) || std::any_of(scenario_.steps.begin(), scenario_.steps.end(), asks);
 }
 
 bool LessonPlay::back() {
   switch (place_) {
     case LessonPlace::task:
     case LessonPlace::rule_off: leave_side(); return true;
-    case LessonPlace::end: return stand_at_end(LessonPlace::recall);
+    case LessonPlace::end:
+      if (has_closing_question()) return stand_at_end(LessonPlace::recall);
+      [[fallthrough]];
     case LessonPlace::recall:
       if (begin_hook(LessonPlace::hook_again)) return true;
       [[fallthrough]];

@@ -143,6 +143,8 @@ class LessonPlay {
   TimeUs time_of(uint64_t event) const;
   bool begin_hook(LessonPlace place);
   void stand(LessonPlace place, TimeUs from_us);
+  /// The editor closes a lesson with its last question, so one without questions has none.
+  bool has_closing_question() const;
   bool stand_at_end(LessonPlace place);
   void leave_side();
   void let_run(TimeUs until_us);
