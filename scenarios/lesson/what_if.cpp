@@ -6,6 +6,9 @@
 #include "base/address.h"
 #include "base/assert.h"
 #include "base/text.h"
+#include "scenarios/file/step_reader.h"
+#include "scenarios/run/experiment_file.h"
+#include "scenarios/run/run_inputs.h"
 #include "view/lookup.h"
 
 namespace paxoscope {
@@ -143,6 +146,23 @@ WhatIf::WhatIf(const Run& source) {
 
 TimeUs WhatIf::now_us() const {
   return std::max(runs_[0]->now_us(), runs_[sides() - 1]->now_us());
+}
+
+Result<std::unique_ptr<Run>> WhatIf::as_experiment(const std::string& lesson_title) const {
+  constexpr TimeUs kMinuteUs = 60'000'000;
+  Result<Scenario> scenario = experiment_scenario(*runs_[0], runs_[1].get(), false);
+  if (!scenario) return fail(scenario.error().text);
+  const std::string title = concat("What if: ", lesson_title);
+  scenario->title = title.size() <= kMaxTitleBytes ? title : lesson_title;
+  scenario->duration_us = std::min((now_us() / kMinuteUs + 1) * kMinuteUs, kMaxScenarioDurationUs);
+  auto run = start_run(*scenario, {});
+  if (!run) return run;
+  // A lesson has an event for each step at which it only pauses, and an experiment has none.
+  uint64_t event = runs_[0]->event();
+  for (const PerformedAction& performed : runs_[0]->simulation().performed_actions())
+    if (!performed.action && performed.event <= runs_[0]->event()) --event;
+  (*run)->seek(event);
+  return run;
 }
 
 void WhatIf::record(Move move) {

@@ -3,6 +3,7 @@
 
 #include <array>
 #include <memory>
+#include <string>
 #include <vector>
 
 #include "scenarios/run/run.h"
@@ -35,6 +36,9 @@ class WhatIf {
   [[nodiscard]] bool has_news(size_t side) const { return moves_.back().has_news[side]; }
   /// Returns the actions so far, oldest first.
   [[nodiscard]] const std::vector<Action>& changes() const { return changes_; }
+  /// Returns a run whose script does all that has happened here, at the same moment. It is named after the
+  /// lesson.
+  [[nodiscard]] Result<std::unique_ptr<Run>> as_experiment(const std::string& lesson_title) const;
 
  private:
   /// Where a step or an action has led.
