@@ -18,6 +18,7 @@ void NoticeCard::show_error(std::string message) {
   message_ = std::move(message);
   is_error_ = true;
   expires_s_.reset();
+  offer_.reset();
   scroll_.to_top();
   semantics_.say(message_);
 }
@@ -38,7 +39,7 @@ void NoticeCard::dismiss_notice() {
 }
 
 float NoticeCard::text_height(float card_width) const {
-  return paragraph(nullptr, {}, card_width - px(kNoticeMargins), 13, 20, 0, message_) + px(24);
+  return paragraph(nullptr, {}, card_width - px(kNoticeMargins), 13, 20, 0, message_) + px(offer_ ? 64 : 24);
 }
 
 Rect NoticeCard::card_in(const Rect& area, NoticePlace place) const {
@@ -79,6 +80,15 @@ void NoticeCard::draw(Context& context, const Rect& area, NoticePlace place) {
   scroll_.end(height);
   if (height > card.height()) draw_chevron({card.max.x - px(24), card.max.y - px(14)}, ink.text2);
   context.semantics.add("error", SemanticRole::text, is_error_ ? "Error" : "Notice", message_, card);
+  if (offer_) {
+    const ImVec2 corner{left + px(kNoticeIndent), card.max.y - px(44)};
+    const Rect place{corner,
+                     {corner.x + text_width(Font::regular, 13, offer_->label) + px(32), corner.y + px(32)}};
+    if (button(context, "notice offer", place, ButtonStyle::primary, offer_->label, offer_->label, nullptr)) {
+      ask(context, offer_->command);
+      dismiss();
+    }
+  }
   const Rect close{{card.max.x - px(40), top + px(6)}, {card.max.x - px(8), top + px(38)}};
   if (button(context, "close error", close, ButtonStyle::plain,
              is_error_ ? "Dismiss the error" : "Dismiss the notice", "", icon::times))

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "ui/kit/scroll.h"
 #include "ui/kit/view.h"
@@ -24,6 +25,8 @@ class NoticeCard {
   void show_error(std::string message);
   /// Appends a message that is not an error.
   void add_notice(const std::string& message);
+  /// Adds a button to the present card, which closes the card and issues `command`.
+  void offer(const char* label, Command command) { offer_ = Offer{label, std::move(command)}; }
   /// Closes the present notice once there has been time to read it, unless more is added to it. No frame is
   /// requested for that, so the card goes with the next input.
   void expire_after_reading(double now_s);
@@ -38,6 +41,11 @@ class NoticeCard {
   void draw(Context& context, const Rect& area, NoticePlace place = NoticePlace::top);
 
  private:
+  struct Offer {
+    const char* label;
+    Command command;
+  };
+
   [[nodiscard]] float text_height(float card_width) const;
   [[nodiscard]] Rect card_in(const Rect& area, NoticePlace place) const;
 
@@ -46,6 +54,7 @@ class NoticeCard {
   Scroll scroll_;
   bool is_error_ = false;
   std::optional<double> expires_s_;
+  std::optional<Offer> offer_;
 };
 
 }  // namespace paxoscope::ui
