@@ -12,7 +12,7 @@ const kStride = 20_000;
 const kProgress = '#progress/';
 const kSayMs = 8000;
 // The hashes that open a section, in the order of ui::Section, which begins with the home screen.
-const kSections = ['#home', '#course', '#lab', '#practice', '#reference', '#teachers', '#solve'];
+const kSections = ['#home', '#course', '#lab', '#practice', '#reference', '#teachers', '#solve', '#work'];
 const kQuestion = '#solve/';
 /** @param {unknown} link */
 const isQuestion = (link) => typeof link === 'string' && link.startsWith(kQuestion);

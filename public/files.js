@@ -1,4 +1,4 @@
-// Opens files: a scenario, a history, or the traces of one cluster. They are read in the page and never uploaded.
+// Opens files: a scenario, exported work, a history, or the traces of one cluster. They are read in the page and never uploaded.
 
 // One byte more than a scenario may have, so that the loader reports the limit.
 const kMaxScenarioBytes = 256 * 1024 + 1;
@@ -16,6 +16,9 @@ export const kSampleFailure = '#sample-failure';
  * @property {(name: string, head: ArrayBuffer) => boolean} isScenarioFile
  * @property {(name: string, bytes: ArrayBuffer) => void} addFile
  * @property {() => string} openAddedFiles
+ * @property {(name: string, head: ArrayBuffer) => boolean} isWorkFile
+ * @property {(bytes: number) => string} checkWorkFile
+ * @property {(bytes: ArrayBuffer) => string} importWork
  */
 
 /**
@@ -90,7 +93,12 @@ export function acceptFiles(app, {openScenario, wake}) {
     if (files.length === 0) return;
     try {
       const [first] = files;
-      if (files.length === 1 && app.isScenarioFile(first.name, await first.slice(0, kSniffedBytes).arrayBuffer())) {
+      const head = await first.slice(0, kSniffedBytes).arrayBuffer();
+      if (app.isWorkFile(first.name, head)) {
+        if (files.length > 1) throw new Error('Import one file of exported work at a time.');
+        const error = app.checkWorkFile(first.size) || app.importWork(await first.arrayBuffer());
+        if (error) throw new Error(error);
+      } else if (files.length === 1 && app.isScenarioFile(first.name, head)) {
         await openScenario(await first.slice(0, kMaxScenarioBytes).text());
       } else {
         await openRecorded(app, files);

@@ -21,6 +21,7 @@ import {createShare} from './share.js';
 import {createTextField} from './textfield.js';
 import {createTextView} from './textview.js';
 import {watchTheme} from './theme.js';
+import {keepWork, readStoredWork} from './work-store.js';
 import {createAhead, startSearch} from './workers.js';
 
 /** Whether a server or a watcher of a running cluster has served this page. */
@@ -41,6 +42,7 @@ const showStop = (error) => showFailure('The simulator stopped', `${error.messag
 
 async function start() {
   prefetchFor(location.hash);
+  const storedWork = readStoredWork();
   // While the app is on its way: a browser may take a tenth of a second for it. ImGui smooths its own edges and needs neither
   // depth nor stencil. Resizing the drawing buffer later would make the start wait for the graphics process.
   canvas.width = Math.round(canvas.clientWidth * devicePixelRatio);
@@ -50,7 +52,7 @@ async function start() {
     onProgress: showProgress,
     drawGlyph: (codePoint, face, em) => (isEuropeanLetter(codePoint) && library.awaitsFonts(() => frames.wake())
       ? blankGlyph(0.6 * em) : drawGlyph(codePoint, face, em)),
-    onCopy: copyToClipboard, onScenario: (id) => address.openScenario(id),
+    onCopy: copyToClipboard, onScenario: (id) => address.openScenario(id), onScenarioText: (toml) => address.openText(toml),
     onExam: (exam) => drawAhead(exam), onSearch: (order) => startSearch(order, library, () => frames.wake()),
     counterexamples: () => library.counterexamples(() => frames.wake()),
     onTextsWanted: () => library.supplyTexts().then(() => frames.wake()),
@@ -64,10 +66,12 @@ async function start() {
   const mirror = createMirror(app, canvas, () => frames.wake(), () => text.on());
   const field = createTextField(app, canvas, () => frames.wake());
   const settings = rememberSettings(app);
+  const work = keepWork(app, storedWork, () => frames.wake());
   const theme = watchTheme(app, () => frames.wake());
   const pointer = listenToPointer(app, screen, canvas, () => frames.wake());
   const frames = createFrames(app, canvas, {
     afterFrame(more) {
+      work.flush();
       share.afterFrame();
       pointer.showCursor();
       mirror.update(more);
@@ -116,7 +120,7 @@ async function start() {
       app._ui_frame(performance.now());
       return app._ui_cost_ms();
     },
-    idle: () => frames.idle() && !library.busy(),
+    idle: () => frames.idle() && !library.busy() && !work.busy(),
     /** Resolves when the texts of all scenarios are here, for Simulation.builtin() and fromBuiltin(). */
     fetchScenarios: library.fetchTexts,
   };

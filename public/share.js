@@ -57,8 +57,8 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
   const linkToExam = () => app.examId() && kLinkStart + app.examId();
   const link = async () => location.href.replace(/#.*/s, '') + (linkToExam() || await simulation.permalink());
 
-  const draftHash = (source) => encodeLink({protocol: '', seed: simulation.position().seed, source});
-  const linkTo = async (source) => location.href.replace(/#.*/s, '') + await draftHash(source);
+  const draftHash = (source, at) => encodeLink({protocol: '', seed: simulation.position().seed, source, at});
+  const linkTo = async (source, at) => location.href.replace(/#.*/s, '') + await draftHash(source, at);
 
   /**
    * @param {string} draft the text of the editor's lesson, or '' to embed the exam, lesson or run in front
@@ -145,13 +145,14 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
   const askForFiles = acceptFiles(app, {openScenario: openText, wake});
 
   return {
-    async share(kind, text, {title, stem}) {
+    async share(kind, text, {title, stem, event}) {
       if (inLmsPackage && (kind === 'sheet' || kind === 'sheets')) say('Sheets contain answers, so they are not available in an LMS package.', 2 * kSayMs);
       else if (kind === 'link') await copy(await link(), 'Link');
       else if (kind === 'command') await copy(text, 'Command');
       else if (kind === 'progress') await copy(location.href.replace(/#.*/s, '') + text, 'Progress link');
       else if (kind === 'question') await copy(location.href.replace(/#.*/s, '') + text, 'Link');
-      else if (kind === 'lesson') await copy(await linkTo(text), 'Lesson link');
+      else if (kind === 'lesson') await copy(await linkTo(text, event), event ? 'Link' : 'Lesson link');
+      else if (kind === 'work') save(`${stem || 'my-work'}.paxoscope`, new Blob([text], {type: 'application/octet-stream'}));
       else if (kind === 'embed') await embed(text, title);
       else if (kind === 'report') await copy(`${text}Link: ${await link()}\nBrowser: ${navigator.userAgent}\n`, 'Report');
       else if (kind === 'scorm') await saveScormFile(text);

@@ -111,6 +111,11 @@ Result<OpenedRun> open_saved_run(const WorkItem& item) {
   return OpenedRun{std::move(*started), std::move(body->memo.draft)};
 }
 
+Result<std::string> saved_lesson_text(const OpenedRun& opened) {
+  if (!opened.draft) return fail("this item is not a lesson");
+  return opened.draft->lesson(*opened.run).and_then(write_loadable_scenario);
+}
+
 Result<WorkItem> rename_saved_run(WorkItem item, const std::string& name) {
   Result<RunBody> body = read_body(item);
   if (!body) return fail(body.error().text);

@@ -19,6 +19,8 @@ struct OpenedRun {
   std::optional<Draft> draft;
 };
 Result<OpenedRun> open_saved_run(const WorkItem& item);
+/// Returns the scenario file that students get of a saved lesson.
+Result<std::string> saved_lesson_text(const OpenedRun& opened);
 
 /// Returns the item with another name, which is its scenario's or its lesson's title, and so another key.
 Result<WorkItem> rename_saved_run(WorkItem item, const std::string& name);

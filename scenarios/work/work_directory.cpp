@@ -56,8 +56,19 @@ std::string WorkDirectory::write(const WorkWrite& change) const {
   return error ? concat("The directory ", path_.string(), " cannot be written: ", error.message(), ".") : "";
 }
 
-void WorkDirectory::synchronize(WorkLibrary& library) {
-  for (const WorkWrite& change : library.take_writes()) library.finish_write(change.key, write(change));
+bool WorkDirectory::store_changes(WorkLibrary& library) {
+  const std::vector<WorkWrite> changes = library.take_writes();
+  for (const WorkWrite& change : changes) {
+    const std::string error = write(change);
+    library.finish_write(change.key, error);
+    if (!error.empty()) continue;
+    if (!change.key.empty()) known_keys_.insert(change.key);
+    for (const std::string& key : change.obsolete) known_keys_.erase(key);
+  }
+  return !changes.empty();
+}
+
+void WorkDirectory::load_changes(WorkLibrary& library) {
   std::set<std::string> keys;
   std::error_code error;
   for (std::filesystem::directory_iterator file(path_, error), end; !error && file != end;

@@ -15,8 +15,10 @@ class WorkDirectory {
   /// The directory is created by the first write. With an empty `path`, every write fails.
   explicit WorkDirectory(std::filesystem::path path) : path_(std::move(path)) {}
 
-  /// Carries out the library's writes, and then tells it what other programs have added or removed.
-  void synchronize(WorkLibrary& library);
+  /// Carries out the library's writes, and returns whether there were any.
+  bool store_changes(WorkLibrary& library);
+  /// Tells the library which items have been added or removed since the last call.
+  void load_changes(WorkLibrary& library);
 
  private:
   /// Returns a sentence if the write has failed.
@@ -24,7 +26,7 @@ class WorkDirectory {
   [[nodiscard]] std::filesystem::path file_of(const std::string& key) const;
 
   std::filesystem::path path_;
-  std::set<std::string> known_keys_;  ///< The files at the last synchronization.
+  std::set<std::string> known_keys_;  ///< The items that the library knows to be stored.
 };
 
 }  // namespace paxoscope

@@ -4,12 +4,17 @@
 #include <cmath>
 
 #include "base/overloaded.h"
+#include "base/quantity.h"
 #include "base/text.h"
 #include "scenarios/builtin.h"
 #include "scenarios/exam/question_text.h"
 #include "scenarios/file/setup_edit.h"
+#include "scenarios/file/writer.h"
+#include "scenarios/run/run_inputs.h"
 #include "scenarios/solve/question_link.h"
 #include "scenarios/work/run_memo.h"
+#include "scenarios/work/saved_run.h"
+#include "scenarios/work/work_file.h"
 #include "ui/chrome/lab_menu.h"
 #include "ui/chrome/navigation.h"
 #include "ui/kit/widgets.h"
@@ -19,7 +24,12 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr char kNewLessonScenario[] = "empty-lab";
+/// Returns whether this frame's input can have edited something. Moving the pointer or holding a key cannot.
+bool may_edit() {
+  const ImGuiIO& io = ImGui::GetIO();
+  const auto went_down = [](float held) { return held == 0; };
+  return io.MouseReleased[0] || !io.InputQueueCharacters.empty() || std::any_of(std::begin(io.KeysDownDuration), std::end(io.KeysDownDuration), went_down);
+}
 
 bool input_arrived(ImVec2& last_pointer) {
   const ImGuiIO& io = ImGui::GetIO();
@@ -67,6 +77,9 @@ bool App::frame(double now_s) {
   io.DisplaySize = shell_.view.max;
   ImGui::NewFrame();
   if (input_arrived(last_pointer_) || semantics().activation_waiting()) wake();
+  if (std::exchange(may_have_changed_, false)) save_work();
+  keeper_.report_failure();
+  bool edited = may_edit() || semantics().activation_waiting();
   if (io.KeyCtrl && io.MouseWheel != 0) {
     fingers_.zoom(io.MousePos, std::pow(1.25f, io.MouseWheel));
     io.MouseWheel = 0;
@@ -89,11 +102,18 @@ bool App::frame(double now_s) {
     const auto* own = std::get_if<AppCommand>(&command);
     if (own != nullptr && (active_ != &assignment_ || AssignmentScreen::lets_app_handle(command))) apply(*own);
     else active_->apply(command);
+    edited |= !is_command<cmd::SeekTime, cmd::SeekEvent, cmd::Step, cmd::StepBack>(command);  // These come in every frame of a drag.
     wake();
   }
   practice_.report_to_platform();
   if (frames_wanted_ > 0) --frames_wanted_;
-  return playing() || animating || player().playback().gliding() || frames_wanted_ > 0 || semantics().activation_waiting();
+  const bool more = playing() || animating || player().playback().gliding() || frames_wanted_ > 0 || semantics().activation_waiting();
+  if (edited || !more) save_work();
+  return more;
+}
+
+void App::report(const Result<void>& result) {
+  if (!result) show_error(result.error().text);
 }
 
 void App::show_error(std::string sentence) {
@@ -110,6 +130,7 @@ void App::activate(AppScreen& screen) {
     shell_.notice.dismiss_notice();
   }
   active_ = &screen;
+  may_have_changed_ = true;
   shell_.bar.menu = TopMenu::none;
   shell_.bar.help_open = false;
   wake();
@@ -154,7 +175,26 @@ void App::apply(const AppCommand& command) {
                  [&](const cmd::LeaveScreen&) { leave_screen(); },
                  [&](const cmd::LoadScenario& scenario) { choose_scenario(scenario); },
                  [&](const cmd::ReturnToLesson&) { return_to_lesson(); },
-                 [&](const cmd::MakeLesson&) { page_ != nullptr ? write_lesson() : start_authoring(); },
+                 [&](const cmd::MakeLesson&) { page_ != nullptr ? show(new_lesson_) : start_authoring(); },
+                 [&](const cmd::StartLesson& lesson) {
+                   report(load_edited_scenario(lesson.toml, "lesson").and_then([&](const Scenario& scenario) { return edit_scenario(scenario, {}); }));
+                 },
+                 [&](const cmd::EditLesson&) { report(edit_shown_lesson()); },
+                 [&](const cmd::ChooseLecture&) {
+                   navigate_to(Section::course);
+                   presents_next_ = true;
+                   shell_.notice.add_notice("Choose a lesson. It opens in lecture mode.");
+                   shell_.notice.expire_after_reading(shell_.now_s);
+                 },
+                 [&](const cmd::KeepWhatIf& keep) { lesson_.keep_what_if(keep.as_link); },
+                 [&](const cmd::OpenWork& item) { report(open_work(item)); },
+                 [&](const cmd::FollowRename& keys) { keeper_.follow_rename(keys.old_key, keys.new_key); },
+                 [&](const cmd::NameExperiment&) { report(name_experiment()); },
+                 [&](const cmd::NewAssignment&) {
+                   teachers_.design_assignment(blank_assignment_form());
+                   show(teachers_);
+                 },
+                 [&](const cmd::ExportWork&) { shell_.share_work(shell_.work.list()); },
                  [&](const cmd::OpenSearch&) { open_search(); },
                  [&](const cmd::OpenRule& rule) { open_rule(rule.code); },
                  [&](const cmd::ToggleTheme&) { display_.cycle_theme(presenting()); },
@@ -165,13 +205,8 @@ void App::apply(const AppCommand& command) {
                    reference_.open({reference::find_page(open.page_id)});
                    show(reference_);
                  },
-                 [&](const cmd::TryAssignment& task) {
-                   if (const auto opened = open_assignment(task.text, {}, AssignmentMode::preview); !opened) show_error(opened.error().text);
-                 },
-                 [&](const cmd::ReviewHandIn& review) {
-                   const auto opened = open_assignment(review.assignment, review.code, AssignmentMode::review);
-                   if (!opened) show_error(opened.error().text);
-                 },
+                 [&](const cmd::TryAssignment& task) { report(open_assignment(task.text, {}, AssignmentMode::preview)); },
+                 [&](const cmd::ReviewHandIn& review) { report(open_assignment(review.assignment, review.code, AssignmentMode::review)); },
                  [&](const cmd::ShowSolutionRun& run) { show_solution_run(run.claim); },
                  [&](const cmd::TryLesson&) {
                    if (auto play = author_.play_draft()) start_lesson(std::move(*play), true);
@@ -193,12 +228,16 @@ void App::navigate_to(Section section) {
     course_.open(page);
     show(course_);
   };
+  presents_next_ = false;
   switch (section) {
     case Section::home: return show(home_);
     case Section::course: return show_course(CoursePage::lessons);
     case Section::reference: return show(reference_);
     case Section::solve: return show(solve_);
     case Section::teachers: return show(teachers_);
+    case Section::work:
+      shell_.work.retry();
+      return show(work_);
     case Section::practice:
       if (exam_screen().started() && active_ != &practice_) return show(practice_);
       return show_course(CoursePage::practice);
@@ -214,9 +253,16 @@ void App::navigate_to(Section section) {
 }
 
 void App::leave_screen() {
+  presents_next_ = false;
   if (page_ != nullptr) return behind_page_ != nullptr ? show(*behind_page_) : show(home_);
   if (active_ == &assignment_) return show(teachers_);
-  if (active_ == &author_) return end_authoring();
+  if (active_ == &author_) {
+    end_authoring();
+    if (!keeper_.has_saved_lesson()) return;
+    shell_.notice.add_notice("Your lesson is in My work.");
+    shell_.notice.offer("Show My work", cmd::Navigate{Section::work});
+    return shell_.notice.expire_after_reading(shell_.now_s);
+  }
   if (active_ == &lesson_ && lesson_.is_draft()) return navigate_to(Section::lab);
   if (active_ != &practice_) return;
   practice_.exam().stop();
@@ -241,8 +287,11 @@ void App::choose_scenario(const cmd::LoadScenario& command) {
   }
   // Continuing the open lesson keeps its answers and branches.
   const LessonScreen& lesson = lesson_screen();
-  if (lesson.started() && lesson.scenario().id == command.id && lesson.step() > 0 && command.step == lesson.step())
-    return show(lesson_);
+  if (lesson.started() && lesson.scenario().id == command.id && lesson.step() > 0 && command.step == lesson.step()) {
+    show(lesson_);
+    if (std::exchange(presents_next_, false)) lesson_screen().set_lecture(true);
+    return;
+  }
   step_to_open_ = command.step;
   // The platform may take a while, and what it opens takes over from the run that is shown.
   if (page_ != nullptr && page_ != &home_ && behind_page_ != nullptr && behind_page_ != &practice_ && behind_page_ != &assignment_)
@@ -272,19 +321,18 @@ bool App::load_scenario_by_id(std::string_view id) {
 void App::open(std::unique_ptr<Run> run) {
   if (practice_.is_graded()) practice_.exam().stop();
   const std::optional<size_t> step = std::exchange(step_to_open_, {});
-  if (std::exchange(awaits_run_for_author_, false) && run && run->scenario().id == kNewLessonScenario) {
-    load(std::move(run));
-    return start_authoring();
-  }
+  const bool presents = std::exchange(presents_next_, false);
   if (run && run->scenario().lesson && run->event() == 0 && run->journal().empty() && has_narrated_protocols(*run)) {
     if (auto play = LessonPlay::create(run->scenario(), run->options())) {
       if (step) (*play)->go_to(*step);
       start_lesson(std::move(*play), false);
+      if (presents) lesson_screen().set_lecture(true);
       if (prefers_lab_) open_lab();
       return;
     }
   }
   load(std::move(run));
+  if (presents) lab_.apply(cmd::TogglePresenter{});
 }
 
 void App::start_lesson(std::unique_ptr<LessonPlay> play, bool draft) {
@@ -380,15 +428,40 @@ void App::show_solution_run(std::string_view claim) {
 void App::start_authoring() {
   auto copy = lab_.copy_for_author();
   if (!copy) return show_error(copy.error().text);
-  lab_.end_borrowing(false);  // The copy has the user's actions, and trying the draft replaces the lesson.
-  author_.start(std::move(*copy));
+  edit(std::move(*copy));
+}
+
+void App::edit(std::unique_ptr<Run> run, std::optional<Draft> draft) {
+  lab_.end_borrowing(false);  // Trying the draft replaces the lesson whose run the lab may have.
+  if (lesson_.is_draft()) lesson_screen().stop();
+  author_.start(std::move(run));
+  if (draft) author_.resume(std::move(*draft));
+  keeper_.begin_lesson();
   show(author_);
 }
 
-void App::write_lesson() {
-  if (author_.run() != nullptr) return navigate_to(Section::lab);
-  awaits_run_for_author_ = true;
-  choose_scenario({kNewLessonScenario});
+Result<void> App::edit_scenario(const Scenario& scenario, const RunOptions& options) {
+  auto run = Run::create(scenario, options);
+  if (!run) return fail(run.error().text);
+  if (scenario.lesson) play_to_step(**run, 0);
+  edit(std::move(*run));
+  return {};
+}
+
+/// The draft from which the lesson came is continued, if My work has it.
+Result<void> App::edit_shown_lesson() {
+  const Scenario scenario = lesson_screen().scenario();
+  const std::string text = write_scenario(scenario).value_or("");
+  for (const WorkLibrary::Entry* entry : shell_.work.list()) {
+    if (!entry->summary || entry->summary->kind != WorkKind::lesson || entry->summary->name != scenario.title) continue;
+    Result<OpenedRun> opened = read_work_item(entry->text).and_then(open_saved_run);
+    if (!opened || saved_lesson_text(*opened) != text) continue;
+    edit(std::move(opened->run), std::move(opened->draft));
+    return {};
+  }
+  RunOptions options = lesson_screen().options();
+  options.right = RightSide{kNobody};
+  return edit_scenario(scenario, options);
 }
 
 void App::end_authoring() {
@@ -396,6 +469,66 @@ void App::end_authoring() {
   lab_.show_copy(author_.finish());
   if (lesson_.is_draft()) lesson_screen().stop();
   show(lab_);
+}
+
+// --- My work
+
+Result<void> App::open_work(const cmd::OpenWork& command) {
+  const Result<WorkItem> item = shell_.work.read(command.key);
+  if (!item) return fail(item.error().text);
+  if (item->summary.kind == WorkKind::assignment) return open_saved_task(*item, command.use);
+  Result<OpenedRun> opened = open_saved_run(*item);
+  if (!opened) return fail(opened.error().text);
+  if (!opened->draft) {
+    load(std::move(opened->run));
+    if (command.use == WorkUse::present) lab_.apply(cmd::TogglePresenter{});
+    return {};
+  }
+  const Result<std::string> lesson = saved_lesson_text(*opened);
+  if (command.use == WorkUse::edit || !lesson) {
+    edit(std::move(opened->run), std::move(opened->draft));
+    return command.use == WorkUse::edit ? Result<void>() : fail(concat("This lesson cannot be played yet: ", lesson.error().text, "."));
+  }
+  prefers_lab_ = false;
+  presents_next_ = command.use == WorkUse::present;
+  if (platform().open_text) return platform().open_text(*lesson), Result<void>();
+  return start_run(*lesson, {}).map([this](std::unique_ptr<Run> run) { open(std::move(run)); });
+}
+
+/// The designer gets the assignment in any case, because the preview leads back to it.
+Result<void> App::open_saved_task(const WorkItem& item, WorkUse use) {
+  Result<AssignmentForm> form = open_saved_assignment(item);
+  if (!form) return fail(form.error().text);
+  teachers_.design_assignment(std::move(*form));
+  show(teachers_);
+  if (use == WorkUse::edit) return {};
+  const assignment::Assignment* task = teachers_.assignment_setup().current();
+  if (task == nullptr) return fail("This assignment is not finished yet. The end of the form says what it lacks.");
+  Result<void> opened = open_assignment(format_assignment(*task), {}, AssignmentMode::preview);
+  if (opened && use == WorkUse::present) assignment_.present();
+  return opened;
+}
+
+Result<void> App::name_experiment() {
+  const Result<std::string> key = keeper_.keep_experiment();
+  if (!key) return fail(key.error().text);
+  show(work_);
+  work_.show_all();
+  work_.begin_rename(*key);
+  return {};
+}
+
+Result<void> App::import_work(std::string_view text) {
+  const Result<ImportedWork> imported = paxoscope::import_work(text, shell_.work);
+  if (!imported) return fail(imported.error().text);
+  show(work_);
+  work_.show_all();
+  std::string outcome = concat("Imported ", quantity(imported->added, "item"), ".");
+  if (imported->known > 0) outcome += concat(" Skipped ", quantity(imported->known, "item"), " that you have already.");
+  shell_.notice.dismiss();
+  if (imported->unreadable == 0) return shell_.notice.add_notice(outcome), Result<void>();
+  show_error(concat(outcome, " Could not read ", quantity(imported->unreadable, "item"), ", because the file is damaged or incomplete."));
+  return {};
 }
 
 // --- The search and the reference
@@ -463,6 +596,7 @@ Run* App::run() const {
 
 void App::run_changed() {
   wake();
+  may_have_changed_ = true;
   if (run_owner_ != &lesson_) return player().follow_run();
   if (!lesson_screen().at_its_moment()) open_lab();  // a lesson has no other moments
 }
@@ -502,9 +636,13 @@ void App::recall_run(std::string_view memo) {
     run()->seek(kept->event);
   }
   if (kept->draft) start_authoring();
-  if (kept->draft && run_owner_ == &author_) author_.resume(std::move(*kept->draft));
+  if (kept->draft && run_owner_ == &author_) {
+    kept->draft->reattach(*run());
+    author_.resume(std::move(*kept->draft));
+  }
   run()->branches().restore(std::move(kept->branches), kept->branch);
   run_changed();
+  run_owner_ == &author_ ? keeper_.begin_lesson() : keeper_.begin_experiment();
 }
 
 void App::take_question(size_t at, std::string_view text) {

@@ -14,9 +14,11 @@
 #include "scenarios/run/run.h"
 #include "ui/app/display.h"
 #include "ui/app/settings.h"
+#include "ui/app/work_keeper.h"
 #include "ui/chrome/search/search_panel.h"
 #include "ui/screens/assignment/assignment_screen.h"
 #include "ui/screens/author/author_host.h"
+#include "ui/screens/author/new_lesson_screen.h"
 #include "ui/screens/course/map.h"
 #include "ui/screens/history/history_screen.h"
 #include "ui/screens/home/home_screen.h"
@@ -26,6 +28,7 @@
 #include "ui/screens/reference/reference_screen.h"
 #include "ui/screens/solve/solve_screen.h"
 #include "ui/screens/teachers/teachers_screen.h"
+#include "ui/screens/work/work_screen.h"
 #include "ui/views/cluster/fingers.h"
 
 namespace paxoscope::ui {
@@ -141,6 +144,15 @@ class App {
   const AssignmentScreen* shown_assignment() const { return active_ == &assignment_ ? &assignment_ : nullptr; }
   void set_lms_student(assignment::Student student) { assignment_.set_lms_student(std::move(student)); }
 
+  // --- My work
+
+  /// The platform fills this, and carries out its writes after each frame. Wake the App after either.
+  WorkLibrary& work() { return shell_.work; }
+  /// Brings the library up to date at once. Call it before the window closes.
+  void save_work() { keeper_.save(run_owner_ == &lab_); }
+  /// Imports a file that My work has exported, and shows the list. An error changes nothing.
+  Result<void> import_work(std::string_view text);
+
   // --- Preferences
 
   void set_theme(ThemeName name);
@@ -177,8 +189,15 @@ class App {
   void start_lesson(std::unique_ptr<LessonPlay> play, bool draft);
   void return_to_lesson();
   void start_authoring();
-  /// Opens the editor on a new run, unless a draft is being written.
-  void write_lesson();
+  /// Opens the editor on `run`, with a saved draft or else with the run's own steps.
+  void edit(std::unique_ptr<Run> run, std::optional<Draft> draft = {});
+  Result<void> edit_scenario(const Scenario& scenario, const RunOptions& options);
+  Result<void> edit_shown_lesson();
+  Result<void> open_work(const cmd::OpenWork& command);
+  Result<void> open_saved_task(const WorkItem& item, WorkUse use);
+  Result<void> name_experiment();
+  /// Shows the error, if there is one.
+  void report(const Result<void>& result);
   void end_authoring();
   void open_rule(const std::string& code);
   void show_solution_run(std::string_view claim);
@@ -203,6 +222,9 @@ class App {
   LabScreen lab_{shell_};
   AuthorHost author_{shell_};
   AssignmentScreen assignment_{shell_};
+  WorkScreen work_{shell_};
+  NewLessonScreen new_lesson_{shell_};
+  WorkKeeper keeper_{shell_, lab_, author_, teachers_.assignment_setup()};
 
   AppScreen* active_ = &home_;
   PageScreen* page_ = &home_;          ///< The active screen if it is a page; else null.
@@ -211,7 +233,8 @@ class App {
   AppScreen* lab_came_from_ = nullptr; ///< The lesson or the practice screen, whichever was shown last.
   bool search_covers_run_ = false;     ///< Dismissing the search returns to `behind_page_`.
   std::optional<size_t> step_to_open_; ///< In the lesson that the platform is fetching.
-  bool awaits_run_for_author_ = false; ///< The platform is fetching the scenario for write_lesson().
+  bool presents_next_ = false;         ///< The next scenario that is opened fills the display.
+  bool may_have_changed_ = false;      ///< Something outside the frames has driven or replaced a run.
   bool prefers_lab_ = false;           ///< where lessons are opened
   int frames_wanted_ = 3;
   ImVec2 last_pointer_{-1, -1};

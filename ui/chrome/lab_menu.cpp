@@ -122,8 +122,13 @@ void draw_scenario_menu(Context& context, const Rect& whole, float top, TopBarVi
   menu.add_command({.label = "Lessons and experiments…", .icon = icon::map}, cmd::Navigate{Section::course});
   menu.add_command({.label = "New empty lab", .icon = icon::flask, .enabled = !in_lms_package()},
                    cmd::LoadScenario{new_empty_lab(context.frame)});
+  menu.add_command({.label = "My work…", .icon = icon::folder, .enabled = !in_lms_package()},
+                   cmd::Navigate{Section::work});
   menu.add_command({.label = "Open a file…", .icon = icon::external}, cmd::ChooseFiles{});
   menu.separate();
+  if (context.frame.run != nullptr && !in_lms_package())
+    menu.add_command({.label = "Name this experiment…", .icon = icon::pencil, .starts_typing = true},
+                     cmd::NameExperiment{});
   if (context.frame.run != nullptr)
     menu.add_command({.label = "Start over without my actions", .icon = icon::again}, cmd::StartOver{});
   menu.draw("scenario", {view.scenario_left, top}, whole);

@@ -22,7 +22,15 @@ constexpr SectionTab kSectionTabs[] = {{Section::course, "Course", icon::book},
                                        {Section::practice, "Practice", icon::checked_box},
                                        {Section::solve, "Solve", icon::lightbulb},
                                        {Section::reference, "Reference", icon::map}};
+/// Pages have buttons for these, and the other screens have them in their menus.
+constexpr SectionTab kOwnSections[] = {{Section::work, "My work", icon::folder},
+                                       {Section::teachers, "For teachers", icon::graduate}};
 constexpr float kLogoWidth = 52, kSectionsLeft = 158, kMenuButtonWidth = 60;
+
+const SectionTab& section_tab_at(size_t entry) {
+  return entry < std::size(kSectionTabs) ? kSectionTabs[entry]
+                                         : kOwnSections[entry - std::size(kSectionTabs)];
+}
 
 float section_tab_width(const SectionTab& tab) {
   return std::ceil(text_width(Font::semibold, 14, tab.title)) + px(20);
@@ -134,16 +142,18 @@ void NavigationBar::add_search_button() {
 
 std::vector<MenuEntry> section_entries(Section current) {
   std::vector<MenuEntry> entries;
-  for (const SectionTab& tab : kSectionTabs)
+  for (size_t entry = 0; entry < std::size(kSectionTabs) + std::size(kOwnSections); ++entry) {
+    const SectionTab& tab = section_tab_at(entry);
     entries.push_back({.label = tab.title,
                        .icon = tab.icon,
                        .enabled = !in_lms_package(),
                        .checked = tab.section == current});
+  }
   return entries;
 }
 
 Section section_at(size_t entry) {
-  return kSectionTabs[entry].section;
+  return section_tab_at(entry).section;
 }
 
 bool has_book_page(const Frame& frame) {

@@ -11,6 +11,13 @@ namespace paxoscope::ui {
 
 enum class TopMenu : uint8_t { none, sections, scenarios, protocols, beside, rules, more, speeds, share };
 
+/// How the lesson's bar leads to the editor.
+enum class LessonEditing : uint8_t {
+  none,
+  own,    ///< The lesson is not built in, so it can be edited.
+  draft,  ///< The author is trying the editor's draft.
+};
+
 /// What the bar needs beyond the frame and keeps between frames.
 struct TopBarView {
   Section section = Section::home;     ///< highlighted in the navigation
@@ -27,6 +34,7 @@ struct TopBarView {
   bool sections_folded = false;  ///< The lab's bar has no room for the sections, so its Menu lists them.
   bool lesson_left = false;  ///< there is a lesson to go back to
   bool test_left = false;    ///< Another run has replaced a tested run, which the lab can show again.
+  LessonEditing editing = LessonEditing::none;
   int speed_index = 0;       ///< of kSpeeds
   RunMenu::Page run_page = RunMenu::Page::closed;  ///< a menu of the bar asks for this one
 

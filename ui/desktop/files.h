@@ -10,6 +10,8 @@ namespace paxoscope::ui {
 bool write_file(const std::string& path, const std::string& content);
 /// Writes RGB rows, the lowest first (as OpenGL reads them).
 bool write_png(const std::string& path, int width, int height, const std::vector<unsigned char>& rgb);
+/// Returns the directory of My work: paxoscope/work in $XDG_DATA_HOME, else in ~/.local/share. It is empty if neither is known.
+std::string work_directory_path();
 /// Without a file: nothing was chosen.
 Settings read_settings_file();
 /// Says so on stderr if it cannot.

@@ -1,9 +1,12 @@
 #include "ui/desktop/opening.h"
 
 #include <cstdio>
+#include <filesystem>
+#include <fstream>
 
 #include "base/plain_line.h"
 #include "scenarios/recording/opened_files.h"
+#include "scenarios/work/work_file.h"
 #include "ui/app/app.h"
 #include "ui/sample_failure.h"
 
@@ -19,7 +22,25 @@ std::vector<std::string> paths_in(const DesktopOptions& options) {
 }  // namespace
 
 bool are_recorded_files(const std::vector<std::string>& paths) {
-  return paths.size() > 1 || holds_recorded_data(paths.front());
+  return paths.size() > 1 || (holds_recorded_data(paths.front()) && !holds_exported_work(paths.front()));
+}
+
+bool holds_exported_work(const std::string& path) {
+  constexpr std::streamsize kHeadBytes = 64;
+  std::error_code ignored;
+  if (!std::filesystem::is_regular_file(path, ignored)) return false;
+  std::string head(kHeadBytes, '\0');
+  std::ifstream(path, std::ios::binary).read(head.data(), kHeadBytes);
+  return is_work_file(path, head);
+}
+
+Result<void> import_work_path(App& app, const std::string& path) {
+  std::error_code error;
+  const uintmax_t size = std::filesystem::file_size(path, error);
+  if (Result<void> fits = check_work_file_size(error ? 0 : size); !fits) return fits;
+  const auto files = read_named_files({&path, 1});
+  if (!files) return fail(files.error().text);
+  return app.import_work(files->front().text);
 }
 
 Result<Recording*> open_recorded_paths(App& app, const std::vector<std::string>& paths) {

@@ -8,6 +8,9 @@ namespace paxoscope::ui {
 
 /// Returns whether `paths` are several files, or one that holds a trace or a history.
 bool are_recorded_files(const std::vector<std::string>& paths);
+/// Returns whether `path` is a file that My work has exported.
+bool holds_exported_work(const std::string& path);
+Result<void> import_work_path(App& app, const std::string& path);
 /// Reads the files and passes them to open_recorded_files().
 Result<Recording*> open_recorded_paths(App& app, const std::vector<std::string>& paths);
 

@@ -7,17 +7,21 @@
 namespace paxoscope::ui {
 namespace {
 
-/// Empty: there is no place for it.
-std::filesystem::path place() {
-  const char* config = std::getenv("XDG_CONFIG_HOME");
+/// Returns paxoscope/`name` in the directory that `variable` names, or else in ~/`usual`. Empty: there is no place for it.
+std::filesystem::path user_path(const char* variable, const char* usual, const char* name) {
+  const char* chosen = std::getenv(variable);
   const char* home = std::getenv("HOME");
   // A relative path there counts as none.
-  if (config != nullptr && *config == '/') return std::filesystem::path(config) / "paxoscope" / "settings";
-  if (home != nullptr && *home == '/') return std::filesystem::path(home) / ".config" / "paxoscope" / "settings";
+  if (chosen != nullptr && *chosen == '/') return std::filesystem::path(chosen) / "paxoscope" / name;
+  if (home != nullptr && *home == '/') return std::filesystem::path(home) / usual / "paxoscope" / name;
   return {};
 }
 
+std::filesystem::path place() { return user_path("XDG_CONFIG_HOME", ".config", "settings"); }
+
 }  // namespace
+
+std::string work_directory_path() { return user_path("XDG_DATA_HOME", ".local/share", "work"); }
 
 bool write_file(const std::string& path, const std::string& content) {
   std::FILE* file = std::fopen(path.c_str(), "wb");

@@ -9,6 +9,7 @@
 #include "scenarios/run/experiment_file.h"
 #include "scenarios/solve/question_link.h"
 #include "scenarios/run/run_inputs.h"
+#include "scenarios/work/work_file.h"
 #include "ui/chrome/share_menu.h"
 #include "ui/desktop/file_dialog.h"
 #include "ui/desktop/files.h"
@@ -86,6 +87,7 @@ Result<void> Sharing::open(const std::string& what, std::optional<uint64_t> seed
   if (what.find(solve::kQuestionLinkStart) != std::string::npos) return app_.open_question(what);
   if (what.ends_with(kSampleFailureLink)) return open_sample_failure(app_);
   if (exam::names_plan(what)) return app_.open_exam(what);
+  if (holds_exported_work(what)) return import_work_path(app_, what);
   std::string source(builtin_text(what));
   if (source.empty() && !read_file(what, source)) {
     if (what.find('#') != std::string::npos || decode_link(what)) return open_link_text(what);
@@ -105,8 +107,14 @@ void Sharing::show(const std::string& what) {
   app_.wake();
 }
 
+void Sharing::show_text(const std::string& toml) {
+  if (auto run = start_run(toml, {})) load(std::move(*run), toml);
+  else app_.show_error(run.error().text);
+}
+
 void Sharing::show_files(const std::vector<std::string>& paths) {
   if (paths.empty()) return;
+  if (holds_exported_work(paths.front()) && paths.size() > 1) return app_.show_error("Import one file of exported work at a time.");
   if (!are_recorded_files(paths)) return show(paths.front());
   if (const auto opened = open_recorded_paths(app_, paths); !opened) app_.show_error(opened.error().text);
 }
@@ -141,6 +149,10 @@ void Sharing::share(const ShareRequest& request) {
   const Run* run = app_.run();
   switch (request.kind) {
     case ShareKind::hand_in_file: return save_as(unused_name("hand-in", "txt"), text);
+    case ShareKind::work_file: {
+      const std::string stem = file_stem(request.name);
+      return save_as(unused_name(stem.empty() ? "my-work" : stem, kWorkFileExtension + 1), text);
+    }
     case ShareKind::task_link:
     case ShareKind::assignment_link: return copy(link_start() + text, "link copied; put your site's URL in front of it");
     case ShareKind::question_link: return copy(text, "link copied; put your site's URL in front of it");
@@ -190,7 +202,8 @@ void Sharing::share(const ShareRequest& request) {
       Link link;
       link.source = text;
       link.seed = std::to_string(run->options().seed);
-      return copy(encode_link(link), "link to the lesson copied");
+      if (request.event != 0) link.at = request.event;
+      return copy(encode_link(link), link.at ? "link copied" : "link to the lesson copied");
     }
   }
 }

@@ -19,7 +19,9 @@ class Sharing {
   Result<void> open(const std::string& what, std::optional<uint64_t> seed);
   /// The same for what a person opens while the window is there: an error is a card.
   void show(const std::string& what);
-  /// Shows a scenario file, a history or the traces of one cluster. An error is a card.
+  /// Shows a scenario that is given as its text.
+  void show_text(const std::string& toml);
+  /// Shows a scenario file, exported work, a history or the traces of one cluster. An error is a card.
   void show_files(const std::vector<std::string>& paths);
   /// Shows the files that the user picks in a dialog.
   void choose_files();

@@ -4,6 +4,7 @@
 #include <GL/gl.h>
 #include <GLFW/glfw3.h>
 
+#include <chrono>
 #include <cmath>
 #include <cstdio>
 #include <ctime>
@@ -16,6 +17,7 @@
 #include "imgui_impl_glfw.h"
 #include "imgui_impl_opengl3.h"
 #include "scenarios/run/search.h"
+#include "scenarios/work/work_directory.h"
 #include "ui/app/app.h"
 #include "ui/desktop/files.h"
 #include "ui/desktop/opening.h"
@@ -274,12 +276,16 @@ void run_window(App& app, GLFWwindow* window, Sharing& sharing, const DesktopOpt
   std::string kept;
   Rect before{};
   accept_drops(window, sharing);
+  app.platform().work_directory = work_directory_path();
+  WorkDirectory work(app.platform().work_directory);
+  work.load_changes(app.work());
   while (glfwWindowShouldClose(window) == 0) {
     if (more) {
       glfwPollEvents();
     } else {
       remember(app, window, kept);
       glfwWaitEvents();
+      work.load_changes(app.work());
       app.wake();
     }
     const Surface surface = surface_of(window, options);
@@ -291,10 +297,13 @@ void run_window(App& app, GLFWwindow* window, Sharing& sharing, const DesktopOpt
     app.set_today(today());
     more = draw(app, window, surface, glfwGetTime());
     finish_sharing(window, sharing, surface);
+    if (work.store_changes(app.work()) && !app.work().error().empty()) more = true;  // The next frame shows the error.
     glfwSwapBuffers(window);
     follow_lecture(app, window, before);
   }
   remember(app, window, kept);
+  app.save_work();
+  work.store_changes(app.work());
 }
 
 int run(DesktopOptions options, const Fixtures& fixtures) {
@@ -317,6 +326,8 @@ int run(DesktopOptions options, const Fixtures& fixtures) {
     App app;
     Sharing sharing(app);
     app.platform().open_scenario = [&](const std::string& id) { return sharing.show(id), true; };
+    app.platform().open_text = [&](const std::string& toml) { sharing.show_text(toml); };
+    app.platform().now_ms = [] { return static_cast<uint64_t>(std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds(1)); };
     app.platform().share = [&](const ShareRequest& request) { sharing.share(request); };
     app.platform().choose_files = [&] { sharing.choose_files(); };
     app.platform().spread = spread_over(0);

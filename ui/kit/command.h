@@ -30,8 +30,34 @@ struct LoadScenario {
   std::optional<size_t> step = {};  ///< The lesson step to open, instead of the first.
 };
 struct ReturnToLesson {};
-/// Opens the lesson editor with the lab's run.
+/// Opens the lesson editor with the lab's run. On a page, it first asks for the lesson's cluster.
 struct MakeLesson {};
+/// Opens the lesson editor with a new run of this scenario.
+struct StartLesson {
+  std::string toml;
+};
+/// Opens the lesson editor with the lesson that is being shown.
+struct EditLesson {};
+/// Shows the course map, from which the next lesson opens in lecture mode.
+struct ChooseLecture {};
+/// Saves the lecturer's departure from the script in My work, or copies a link to it.
+struct KeepWhatIf {
+  bool as_link = false;
+};
+struct OpenWork {
+  std::string key;
+  WorkUse use = WorkUse::open;
+};
+/// Reports that an item has a new name, and so a new key, in case it is open.
+struct FollowRename {
+  std::string old_key;
+  std::string new_key;
+};
+/// Saves the lab's run, and asks for its name.
+struct NameExperiment {};
+struct NewAssignment {};
+/// Saves all of My work as a file.
+struct ExportWork {};
 /// Plays the author's draft.
 struct TryLesson {};
 /// Opens the lab with the run that the current screen shows.
@@ -196,10 +222,12 @@ struct ToggleAttached {};
 
 }  // namespace cmd
 
-using AppCommand = std::variant<cmd::Navigate, cmd::LeaveScreen, cmd::LoadScenario, cmd::ReturnToLesson,
-                                cmd::MakeLesson, cmd::TryLesson, cmd::OpenLab, cmd::OpenSearch, cmd::OpenRule,
-                                cmd::OpenReference, cmd::ToggleTheme, cmd::ChooseFiles, cmd::TryAssignment,
-                                cmd::ReviewHandIn, cmd::ShowSolutionRun>;
+using AppCommand =
+    std::variant<cmd::Navigate, cmd::LeaveScreen, cmd::LoadScenario, cmd::ReturnToLesson, cmd::MakeLesson,
+                 cmd::TryLesson, cmd::OpenLab, cmd::OpenSearch, cmd::OpenRule, cmd::OpenReference,
+                 cmd::ToggleTheme, cmd::ChooseFiles, cmd::TryAssignment, cmd::ReviewHandIn,
+                 cmd::ShowSolutionRun, cmd::StartLesson, cmd::EditLesson, cmd::ChooseLecture, cmd::KeepWhatIf,
+                 cmd::OpenWork, cmd::FollowRename, cmd::NameExperiment, cmd::NewAssignment, cmd::ExportWork>;
 using PlayerCommand =
     std::variant<cmd::Play, cmd::Pause, cmd::SetSpeed, cmd::Perform, cmd::Step, cmd::StepBack, cmd::ToStart,
                  cmd::ToEnd, cmd::SeekEvent, cmd::SeekTime, cmd::SeekNarration, cmd::Undo, cmd::GoToBranch,

@@ -6,7 +6,7 @@
 namespace paxoscope::ui {
 
 /// A part of the application that the navigation bar leads to.
-enum class Section : uint8_t { home, course, lab, practice, reference, teachers, solve };
+enum class Section : uint8_t { home, course, lab, practice, reference, teachers, solve, work };
 
 /// Something that only the platform can do, because it leaves the canvas: the clipboard, files, other pages.
 /// Each comment says what the request's text holds; where there is none, the text is empty.
@@ -48,6 +48,10 @@ enum class ShareKind : uint8_t {
   book,           ///< Open the book. Text: the name of a page, such as "index" or a lesson's id.
   question_link,  ///< Copy a link to a typed exam question. Text: the URL fragment.
   embed_code,     ///< Copy HTML that embeds the current moment in another page.
+  work_file,      ///< Text: the items exported from My work.
 };
+
+/// What to do with an item of My work.
+enum class WorkUse : uint8_t { open, present, edit };
 
 }  // namespace paxoscope::ui

@@ -83,7 +83,8 @@ inline constexpr char map[] = "\xef\x89\xb9", chevron_down[] = "\xef\x81\xb8", s
                       isolate[] = "\xef\x81\x9e", drive[] = "\xef\x82\xa0", scissors[] = "\xef\x83\x84",
                       plus[] = "\xef\x81\xa7", hand[] = "\xef\x89\x96", bin[] = "\xef\x80\x94", qrcode[] = "\xef\x80\xa9",
                       pencil[] = "\xef\x81\x80", camera[] = "\xef\x80\xb0", save[] = "\xef\x80\x99", link[] = "\xef\x83\x81",
-                      chevron_up[] = "\xef\x81\xb7", checked_box[] = "\xef\x81\x86", graduate[] = "\xef\x86\x9d";
+                      chevron_up[] = "\xef\x81\xb7", checked_box[] = "\xef\x81\x86", graduate[] = "\xef\x86\x9d",
+                      folder[] = "\xef\x81\xbb", upload[] = "\xef\x82\x93", copy[] = "\xef\x83\x85";
 }
 
 }  // namespace paxoscope::ui

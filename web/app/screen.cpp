@@ -26,9 +26,16 @@ EM_JS(int, paxoscope_open_scenario, (const char* id), {
   return 1;
 });
 
+// Implemented by the page (Module.onScenarioText), which needs the text for its links.
+EM_JS(void, paxoscope_open_text, (const char* toml), {
+  if (Module['onScenarioText']) Module['onScenarioText'](UTF8ToString(toml));
+});
+
+EM_JS(double, paxoscope_now_ms, (), { return Date.now(); });
+
 // Implemented by the page (Module.onShare).
-EM_JS(void, paxoscope_share, (const char* kind, const char* text, const char* title, const char* stem), {
-  if (Module['onShare']) Module['onShare'](UTF8ToString(kind), UTF8ToString(text), {'title': UTF8ToString(title), 'stem': UTF8ToString(stem)});
+EM_JS(void, paxoscope_share, (const char* kind, const char* text, const char* title, const char* stem, double event), {
+  if (Module['onShare']) Module['onShare'](UTF8ToString(kind), UTF8ToString(text), {'title': UTF8ToString(title), 'stem': UTF8ToString(stem), 'event': event});
 });
 
 // Implemented by the page (Module.onExam), which draws the questions of an exam ahead.
@@ -85,13 +92,16 @@ Screen::Screen() {
   ui::Platform& platform = app_.platform();
   platform.edits_text = true;
   platform.open_scenario = [](const std::string& id) { return paxoscope_open_scenario(id.c_str()) != 0; };
+  platform.open_text = [](const std::string& toml) { paxoscope_open_text(toml.c_str()); };
+  platform.now_ms = [] { return static_cast<uint64_t>(paxoscope_now_ms()); };
   platform.exam_changed = [](const std::string& id) { paxoscope_exam(id.c_str()); };
   platform.fetch_scenario_texts = [] { paxoscope_texts_wanted(); };
-  platform.choose_files = [] { paxoscope_share("open", "", "", ""); };
+  platform.choose_files = [] { paxoscope_share("open", "", "", "", 0); };
   platform.start_search = search_in_worker;
   platform.find_counterexample = find_counterexample_in_worker;
   platform.share = [](const ui::ShareRequest& request) {
-    paxoscope_share(ui::share_id(request).c_str(), request.text.c_str(), request.name.c_str(), file_stem(request.name).c_str());
+    paxoscope_share(ui::share_id(request).c_str(), request.text.c_str(), request.name.c_str(), file_stem(request.name).c_str(),
+                    static_cast<double>(request.event));
   };
 }
 

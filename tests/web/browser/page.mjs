@@ -135,6 +135,7 @@ async function resetPage(page, address) {
   await page.evaluate(() => {
     localStorage.clear();
     sessionStorage.clear();
+    indexedDB.deleteDatabase('paxoscope-work');
   });
 }
 

@@ -108,6 +108,10 @@ std::string AssignmentScreen::link_path() const {
 
 // --- Drawing
 
+float AssignmentScreen::presentation_scale() const {
+  return presenting_ ? scale_to_fill(shell_.view, {1280, 720}) : 0;
+}
+
 bool AssignmentScreen::draw() {
   bool animating = player_.advance(shell_.now_s);
   const Layout layout = workspace_.layout(shell_.view, false);
@@ -231,7 +235,7 @@ void AssignmentScreen::handle_escape() {
     return;
   selection_.picked = 0;
   if (std::exchange(selection_.armed, ArmedAction::none) != ArmedAction::none ||
-      workspace_.restore_one_level())
+      workspace_.restore_one_level() || std::exchange(presenting_, false))
     return;
   workspace_.sheet = PhoneSheet::none;
   selection_.eyes = 0;
@@ -241,7 +245,7 @@ void AssignmentScreen::handle_escape() {
 // --- Commands
 
 bool AssignmentScreen::lets_app_handle(const Command& command) {
-  return is_command<cmd::Navigate, cmd::LeaveScreen, cmd::ToggleTheme>(command);
+  return is_command<cmd::Navigate, cmd::LeaveScreen, cmd::ToggleTheme, cmd::ExportWork>(command);
 }
 
 void AssignmentScreen::apply(const Command& command) {

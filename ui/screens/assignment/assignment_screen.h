@@ -55,8 +55,14 @@ class AssignmentScreen final : public AppScreen {
 
   bool draw() override;
   void apply(const Command& command) override;
-  void on_hidden() override { player_.play(false); }
+  void on_hidden() override {
+    player_.play(false);
+    presenting_ = false;
+  }
   [[nodiscard]] Section section() const override { return Section::lab; }
+  /// Fills a projector with the preview, until Escape is pressed.
+  void present() { presenting_ = true; }
+  [[nodiscard]] float presentation_scale() const override;
   [[nodiscard]] bool wants_wheel(ImVec2 /*pointer*/) const override { return true; }
   [[nodiscard]] bool wants_zoom(ImVec2 pointer) const override;
 
@@ -86,6 +92,7 @@ class AssignmentScreen final : public AppScreen {
   /// Outlasts opening the assignment's link again, so that the same student can sign in and continue.
   std::unique_ptr<StudentAttempt> attempt_;
   bool signed_in_ = false;
+  bool presenting_ = false;
   HandedIn handed_in_;
 
   SignInForm sign_in_form_;

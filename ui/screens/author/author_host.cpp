@@ -9,30 +9,16 @@
 #include "ui/views/print/sheet.h"
 
 namespace paxoscope::ui {
-namespace {
-
-/// Draws the open menu of the editor's top bar, and returns the index of the chosen entry, or a negative
-/// number.
-int draw_editor_menu(Context& context, Shell& shell, std::string_view key, std::string_view title,
-                     const std::vector<MenuEntry>& entries) {
-  const ImVec2 corner{shell.view.max.x - px(420), navigation_area(shell.view).max.y - px(4)};
-  const int chosen = popup_menu(context, key, corner, shell.view, title, entries);
-  if (chosen != kMenuOpen) shell.bar.menu = TopMenu::none;
-  context.animating |= chosen != kMenuOpen;
-  return chosen;
-}
-
-}  // namespace
 
 void AuthorHost::start(std::unique_ptr<Run> run) {
   reset_views();
+  player_.show(nullptr);
   run_ = std::move(run);
   player_.show(std::make_unique<SimulatedSource>(*run_));
   editor_.begin(*run_);
 }
 
 void AuthorHost::resume(Draft draft) {
-  draft.reattach(*run_);
   editor_.begin(std::move(draft));
 }
 
@@ -61,24 +47,11 @@ bool AuthorHost::draw() {
   Context context = begin_frame(frame, animating);
   handle_transport_keys(context);
   if (key_pressed(ImGuiKey_Escape) && shell_.bar.menu == TopMenu::none) dismiss_cards();
-  const AuthorScreen::Wish wish = editor_.draw(context, shell_.view, *run_, shell_.bar);
+  const AuthorScreen::Wish wish =
+      editor_.draw(context, shell_.view, *run_, shell_.bar, shell_.work.error().empty());
   if (shell_.bar.menu == TopMenu::share) draw_share_menu(context);
-  if (shell_.bar.menu == TopMenu::more) {
-    enum Entry : uint8_t { kStay, kSave, kDiscard };
-    const int chosen = draw_editor_menu(context, shell_, "leave", "Leaving discards your draft",
-                                        {{.label = "Keep editing"},
-                                         {.label = "Save the lesson", .hint = "TOML"},
-                                         {.label = "Discard the draft and leave", .danger = true}});
-    if (chosen == kSave) export_draft(ShareKind::scenario_file);
-    if (chosen == kDiscard) send(cmd::LeaveScreen{});
-  }
   end_frame(context, {{shell_.view.min.x, shell_.view.min.y + px(48)}, shell_.view.max});
-  if (wish == AuthorScreen::Wish::leave) {
-    if (draft().cards.empty() && draft().summary.empty())
-      send(cmd::LeaveScreen{});
-    else
-      shell_.bar.menu = TopMenu::more;
-  }
+  if (wish == AuthorScreen::Wish::leave) send(cmd::LeaveScreen{});
   if (wish == AuthorScreen::Wish::try_it) send(cmd::TryLesson{});
   if (wish == AuthorScreen::Wish::add_step) add_step();
   return animating || wish != AuthorScreen::Wish::none;
@@ -115,7 +88,11 @@ void AuthorHost::draw_share_menu(Context& context) {
       {.label = "Export a handout with its answer key", .hint = "HTML", .separator_above = true},
       {.label = "Save the lesson", .hint = "TOML"},
   };
-  const int chosen = draw_editor_menu(context, shell_, "share", "", entries);
+  const ImVec2 corner{shell_.view.max.x - px(420), navigation_area(shell_.view).max.y - px(4)};
+  const int chosen = popup_menu(context, "share", corner, shell_.view, "", entries);
+  if (chosen == kMenuOpen) return;
+  shell_.bar.menu = TopMenu::none;
+  context.animating = true;
   if (chosen >= 0) export_draft(kKinds[chosen]);
 }
 
@@ -148,7 +125,7 @@ HelpWords AuthorHost::help(const Frame& /*frame*/) const {
   return {keys, "How to write a lesson",
           "Play the run and use the tools to act on it. Add a step at each moment that students should see, "
           "and give it a title, a sentence and, if you like, a question. Share then copies a link for "
-          "students."};
+          "students. The lesson is saved in My work as you go."};
 }
 
 }  // namespace paxoscope::ui

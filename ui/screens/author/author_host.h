@@ -15,11 +15,11 @@ class AuthorHost final : public AppScreen {
   using AppScreen::AppScreen;
 
   void start(std::unique_ptr<Run> run);
-  /// Replaces the draft, after start(), by one that was made of the same run before a reload.
+  /// Replaces the draft, after start(), by a saved one that has been reattached to the run.
   void resume(Draft draft);
   /// A lesson must be being written.
   [[nodiscard]] const Draft& draft() const { return editor_.draft(); }
-  /// Discards the draft and returns the run, with everything that the author did in it.
+  /// Closes the draft and returns the run, with everything that the author did in it.
   std::unique_ptr<Run> finish();
   /// Returns null unless a lesson is being written.
   [[nodiscard]] Run* run() const { return run_.get(); }

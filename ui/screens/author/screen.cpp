@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "scenarios/run/experiment_file.h"
 #include "ui/chrome/navigation.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/author/field.h"
@@ -48,7 +49,7 @@ void draw_count(const Rect& line, float middle, const std::string& words, size_t
 
 void AuthorScreen::begin(Run& run) {
   begin(Draft::of(run));
-  if (draft_->cards.empty()) draft_->title = "My lesson";
+  if (draft_->cards.empty() && run.scenario().topic != kOwnTopic) draft_->title = "My lesson";
 }
 
 void AuthorScreen::begin(Draft draft) {
@@ -119,7 +120,7 @@ AuthorScreen::Parts AuthorScreen::lay_out(const Rect& view, size_t servers) cons
   return parts;
 }
 
-AuthorScreen::Wish AuthorScreen::draw(Context& context, const Rect& view, const Run& run, TopBarView& bar) {
+AuthorScreen::Wish AuthorScreen::draw(Context& context, const Rect& view, const Run& run, TopBarView& bar, bool is_saved) {
   look_at(run);
   if (const auto dragged = dragged_card(context)) present_ = dragged;
   show_whole_run(context, *draft_, run);
@@ -139,14 +140,14 @@ AuthorScreen::Wish AuthorScreen::draw(Context& context, const Rect& view, const 
   adds_step |= draw_cards(context, parts.cards, run);
   draw_timeline(context, parts.timeline);
   draw_moments(context, CardRow(parts.cards, draft_->cards.size(), present_), parts.timeline, *draft_, present_, run);
-  const Wish wish = draw_bar(context, parts.bar, bar);
+  const Wish wish = draw_bar(context, parts.bar, bar, is_saved);
   draw_meanings(context, view);
   context.animating |= frames_until_focus_ > 0;
   return adds_step ? Wish::add_step : wish;
 }
 
-AuthorScreen::Wish AuthorScreen::draw_bar(Context& context, const Rect& bar, TopBarView& top) {
-  NavigationBar navigation(context, bar, top, px(772));
+AuthorScreen::Wish AuthorScreen::draw_bar(Context& context, const Rect& bar, TopBarView& top, bool is_saved) {
+  NavigationBar navigation(context, bar, top, px(860));
   const auto place = [&](float css_width) { return navigation.take(css_width); };
   Wish wish = Wish::none;
   const bool ready = std::any_of(draft_->cards.begin(), draft_->cards.end(), [](const DraftCard& card) { return !card.title.empty(); });
@@ -154,9 +155,15 @@ AuthorScreen::Wish AuthorScreen::draw_bar(Context& context, const Rect& bar, Top
   navigation.add_search_button();
   if (button(context, "leave author", place(120), ButtonStyle::outline, "Back to the lab", "Back to the lab", nullptr)) wish = Wish::leave;
   if (button(context, "share lesson", place(84), ButtonStyle::primary, "Share the lesson", "Share", icon::share, ready)) top.toggle(TopMenu::share);
-  if (button(context, "try lesson", place(80), ButtonStyle::outline, "Try it", "Try it", icon::play, ready)) wish = Wish::try_it;
+  const Rect try_it = place(80);
+  if (button(context, "try lesson", try_it, ButtonStyle::outline, "Try it", "Try it", icon::play, ready)) wish = Wish::try_it;
+  if (!ready && hovered(try_it)) tooltip("Add a step and give it a title first.");
   if (button(context, "lesson ending", place(88), ButtonStyle::outline, "Edit the summary", "Summary", nullptr, true, edits_ending_))
     edits_ending_ = !edits_ending_;
+  if (navigation.remaining().width() >= px(260) &&
+      button(context, "my work", place(is_saved ? 80 : 104), ButtonStyle::plain, is_saved ? "Saved in My work" : "Not saved: see My work",
+             is_saved ? "Saved" : "Not saved", is_saved ? icon::check : icon::times))
+    navigate(context, Section::work);
   Rect name = navigation.remaining();
   name.max.x = std::min(name.min.x + px(368), name.max.x);
   rounded_rect(canvas(), name, px(6), ink.bg0, ink.line2, px(1));

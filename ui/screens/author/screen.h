@@ -29,7 +29,7 @@ class AuthorScreen {
 
   /// What a press leads to outside of it.
   enum class Wish : uint8_t { none, try_it, add_step, leave };
-  Wish draw(Context& context, const Rect& view, const Run& run, TopBarView& bar);
+  Wish draw(Context& context, const Rect& view, const Run& run, TopBarView& bar, bool is_saved);
   /// Makes the run's present moment a step, and gives its title the keyboard.
   void capture(const Run& run);
 
@@ -39,7 +39,7 @@ class AuthorScreen {
   };
   Parts lay_out(const Rect& view, size_t servers) const;
   void look_at(const Run& run);
-  Wish draw_bar(Context& context, const Rect& bar, TopBarView& top);
+  Wish draw_bar(Context& context, const Rect& bar, TopBarView& top, bool is_saved);
   void draw_words(Context& context, const Rect& area);
   void draw_picture(Context& context, const Parts& parts);
   void draw_question(Context& context, const Rect& area, const Run& run);

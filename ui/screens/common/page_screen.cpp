@@ -2,8 +2,10 @@
 
 #include <algorithm>
 
+#include "ui/chrome/lms_package.h"
 #include "ui/chrome/navigation.h"
 #include "ui/chrome/search/search_field.h"
+#include "ui/kit/open_menu.h"
 
 namespace paxoscope::ui {
 
@@ -39,23 +41,31 @@ bool PageScreen::draw() {
 }
 
 void PageScreen::handle_keys() {
-  if (shell_.bar.menu != TopMenu::none) return;
+  if (shell_.bar.menu != TopMenu::none || menu_is_open()) return;
   if (key_pressed(ImGuiKey_Escape) && !dismiss_cards() && section() != Section::home)
     send(cmd::LeaveScreen{});
   for (const unsigned character : typed_shortcuts()) handle_common_key(character);
 }
 
 void PageScreen::draw_bar(Context& context, const Rect& area) {
-  NavigationBar bar(context, area, shell_.bar, px(phone() ? 52 : 120) + px(closable() ? 44 : 0));
+  NavigationBar bar(context, area, shell_.bar, px(phone() ? 52 : 200) + px(closable() ? 44 : 0));
   if (closable() &&
       button(context, "close course", bar.take(phone() ? 44 : 32),
              phone() ? ButtonStyle::plain : ButtonStyle::outline, "Close this page", "", icon::times))
     ask(context, cmd::LeaveScreen{});
   bar.add_help_and_theme();
-  if (bar.remaining().width() >= px(340) &&
-      button(context, "for teachers", bar.take(132), ButtonStyle::outline, "For teachers", "For teachers",
-             icon::graduate))
-    open_teachers_page(context);
+  // A phone has these in its menu. Elsewhere they lose their words before they leave the bar.
+  const auto add_section = [&](Section target, const char* name, const char* shape, float width,
+                               float needed) {
+    const float room = bar.remaining().width();
+    if (phone() || in_lms_package() || room < px(72)) return;
+    const bool has_word = room >= px(needed);
+    if (button(context, name, bar.take(has_word ? width : 32), ButtonStyle::outline, name,
+               has_word ? name : "", shape, true, section() == target))
+      navigate(context, target);
+  };
+  add_section(Section::teachers, "For teachers", icon::graduate, 132, 290);
+  add_section(Section::work, "My work", icon::folder, 104, 150);
   const Rect rest = bar.remaining();
   search_box_ = {{std::max(rest.max.x - px(328), area.min.x + px(8)), rest.min.y}, rest.max};
   if (shell_.searching) return;

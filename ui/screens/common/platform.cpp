@@ -77,6 +77,8 @@ std::string share_id(const ShareRequest& request) {
       return "connectivity-table";
     case ShareKind::history_html:
       return "history";
+    case ShareKind::work_file:
+      return "work";
     case ShareKind::command_line:
       return "command";
   }

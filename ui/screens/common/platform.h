@@ -1,6 +1,7 @@
 // What the application asks of its platform: the web page, the desktop window or a test.
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <string>
 
@@ -23,7 +24,8 @@ inline constexpr char kSampleFailureLink[] = "#sample-failure";
 struct ShareRequest {
   ShareKind kind = ShareKind::link;
   std::string text = {};  ///< See ShareKind.
-  std::string name = {};  ///< A reference sheet's id, or the title of a scenario that the user has made.
+  std::string name = {};  ///< A reference sheet's id, or the title of something that the user has made.
+  uint64_t event = 0;     ///< For a link that contains its scenario: the event at which it opens.
 };
 
 /// Returns the name by which JavaScript knows a request: "link", "svg", "reference-raft".
@@ -35,6 +37,13 @@ struct Platform {
   /// Opens the scenario that the user chose, given as an id or a link, by calling App::open() now or later.
   /// If this is unset or returns false, the App opens the built-in scenario itself.
   std::function<bool(const std::string& id)> open_scenario;
+  /// Opens a scenario's text by calling App::open(), now or later, so that links can contain that text. If
+  /// this is unset, the App opens the text itself.
+  std::function<void(const std::string& toml)> open_text;
+  /// Returns the milliseconds since 1970, which date the items of My work.
+  std::function<uint64_t()> now_ms;
+  /// The directory that holds My work. It is empty in a browser.
+  std::string work_directory;
   /// Reports that an exam has begun, so that the platform can generate questions ahead for
   /// App::take_question(). An empty id means that the exam is over.
   std::function<void(const std::string& id)> exam_changed;

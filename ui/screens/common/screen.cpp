@@ -1,5 +1,9 @@
 #include "ui/screens/common/screen.h"
 
+#include <algorithm>
+#include <cmath>
+
+#include "scenarios/work/work_file.h"
 #include "ui/chrome/navigation.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
@@ -11,6 +15,12 @@ void Shell::share(const ShareRequest& request) {
     platform.share(request);
   else
     notice.show_error("Copying and saving are not available in this window.");
+}
+
+void Shell::share_work(std::span<const WorkLibrary::Entry* const> entries, const std::string& name) {
+  Result<std::string> text = export_work(entries);
+  if (!text) return notice.show_error(text.error().text);
+  share({ShareKind::work_file, std::move(*text), name.empty() ? "My work" : name});
 }
 
 void AppScreen::apply(const Command& command) {
@@ -77,6 +87,11 @@ void AppScreen::reset_views() {
   selection_ = {};
   timeline_view_ = {};
   memory_.forget();
+}
+
+float scale_to_fill(const Rect& view, ImVec2 css_size) {
+  const float fitting = std::min(view.width() / css_size.x, view.height() / css_size.y);
+  return std::clamp(std::floor(fitting * 8) / 8, 0.5f, 4.0f);  // Eighths keep lines sharp.
 }
 
 std::vector<unsigned> typed_shortcuts() {

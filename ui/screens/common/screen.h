@@ -2,9 +2,11 @@
 #pragma once
 
 #include <cstdint>
+#include <span>
 #include <utility>
 #include <vector>
 
+#include "scenarios/work/work_library.h"
 #include "ui/chrome/help_card.h"
 #include "ui/chrome/notice.h"
 #include "ui/chrome/topbar.h"
@@ -23,6 +25,7 @@ struct Shell {
   NoticeCard notice{semantics};
   TopBarView bar;
   Progress progress;
+  WorkLibrary work;
   const RevisionRoute* route = nullptr;  ///< The revision route that is selected on the course map, if any.
   uint32_t today = 0;                    ///< Days since 1970; 0 if the platform has not said.
   bool reduced_motion = false;
@@ -38,6 +41,10 @@ struct Shell {
 
   /// Passes `request` to the platform, or shows an error if the platform cannot share.
   void share(const ShareRequest& request);
+  /// Saves these items of My work as a file.
+  void share_work(std::span<const WorkLibrary::Entry* const> entries, const std::string& name = {});
+  /// Returns the milliseconds since 1970, or 0 if the platform has no clock.
+  [[nodiscard]] uint64_t now_ms() const { return platform.now_ms ? platform.now_ms() : 0; }
 };
 
 /// One screen of the App. It keeps its run and its state while another screen is shown.
@@ -88,6 +95,9 @@ class AppScreen {
   TimelineView timeline_view_;
   Memory memory_;
 };
+
+/// Returns the presentation scale at which a layout of at least `css_size` fills `view`.
+float scale_to_fill(const Rect& view, ImVec2 css_size);
 
 /// Returns the characters typed in this frame that may be shortcuts: none while a text field has the keyboard
 /// or a modifier key is held.

@@ -87,16 +87,19 @@ void LabRuns::keep_current(std::vector<JournalEntry> successor_actions) {
 }
 
 void LabRuns::replace(std::unique_ptr<Run> run) {
+  ++openings_;
   keep_current({});
   set(std::move(run));
 }
 
 void LabRuns::replace_with_copy(std::unique_ptr<Run> run) {
+  ++openings_;
   if (own_ && (own_->branches().size() > 1 || own_->beside() != nullptr)) keep_current({});
   set(std::move(run));
 }
 
 void LabRuns::replace_undoably(std::unique_ptr<Run> run) {
+  ++openings_;
   if (own_)
     previous_.push(std::move(own_), run->journal());
   else
@@ -105,12 +108,14 @@ void LabRuns::replace_undoably(std::unique_ptr<Run> run) {
 }
 
 void LabRuns::borrow(BorrowedRun lesson) {
+  ++openings_;
   if (!borrowed_) replace(nullptr);
   borrowed_ = std::move(lesson);
 }
 
 void LabRuns::end_borrowing(bool keep_actions) {
   if (!borrowed_) return;
+  ++openings_;
   std::unique_ptr<Run> kept;
   if (keep_actions && !current()->journal().empty())
     if (auto copied = copy(current()->options())) kept = std::move(*copied);

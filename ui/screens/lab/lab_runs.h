@@ -26,6 +26,8 @@ class LabRuns {
   [[nodiscard]] const BorrowedRun* borrowed() const { return borrowed_ ? &*borrowed_ : nullptr; }
   [[nodiscard]] std::unique_ptr<RunSource> source() const;
   [[nodiscard]] const PreviousRuns& previous() const { return previous_; }
+  /// Returns a number that changes when something else is opened, but not when the user edits the run.
+  [[nodiscard]] uint32_t openings() const { return openings_; }
 
   /// Makes `run`, which may be null, the current run. The old one is kept for Undo if the user has acted in
   /// it.
@@ -62,6 +64,7 @@ class LabRuns {
   std::unique_ptr<Run> own_;
   std::optional<BorrowedRun> borrowed_;
   PreviousRuns previous_;
+  uint32_t openings_ = 0;
 };
 
 /// Returns the options that recreate `run` with whatever it is being compared with now.

@@ -1,7 +1,6 @@
 #include "ui/screens/lab/lab_screen.h"
 
 #include <algorithm>
-#include <cmath>
 #include <utility>
 
 #include "base/assert.h"
@@ -221,9 +220,7 @@ Layout LabScreen::make_layout() const {
 
 float LabScreen::presentation_scale() const {
   if (!workspace_.presenting) return 0;
-  const ImVec2 size = compares() ? kComparedPresenterSize : kPresenterSize;
-  const float fitting = std::min(shell_.view.width() / size.x, shell_.view.height() / size.y);
-  return std::clamp(std::floor(fitting * 8) / 8, 0.5f, 4.0f);  // Eighths keep lines sharp.
+  return scale_to_fill(shell_.view, compares() ? kComparedPresenterSize : kPresenterSize);
 }
 
 bool LabScreen::wants_zoom(ImVec2 pointer) const {

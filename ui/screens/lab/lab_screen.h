@@ -37,6 +37,8 @@ class LabScreen final : public AppScreen {
   /// Must be called before the lender's run is destroyed.
   void end_borrowing(bool keep_actions);
   [[nodiscard]] bool borrows() const { return runs_.borrowed() != nullptr; }
+  /// See LabRuns::openings().
+  [[nodiscard]] uint32_t openings() const { return runs_.openings(); }
 
   /// Returns a copy of the simulation's current branch without a second side.
   [[nodiscard]] Result<std::unique_ptr<Run>> copy_for_author() const;

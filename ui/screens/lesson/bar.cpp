@@ -32,17 +32,21 @@ void draw_name(Context& context, const Rect& rect, const std::string& track) {
 }  // namespace
 
 BarPress draw_lesson_bar(Context& context, const Rect& area, const std::string& track, TopBarView& view) {
+  const bool is_draft = view.editing == LessonEditing::draft, is_own = view.editing == LessonEditing::own;
+  const char *way_out = is_draft ? "Back to the editor" : "Open the lab", *way_out_icon = is_draft ? icon::reply : icon::flask;
   if (phone()) {
     NavigationBar bar(context, area, view, area.width());
-    const bool lab = button(context, "lesson lab", bar.take(44), ButtonStyle::plain, "Open the lab", "", icon::flask);
+    const bool lab = button(context, "lesson lab", bar.take(44), ButtonStyle::plain, way_out, "", way_out_icon);
     bar.add_search_button();
     draw_name(context, bar.remaining(), track);
     return lab ? BarPress::lab : BarPress::none;
   }
-  const BigButton lab{"lesson lab", "Open the lab", icon::flask, 13}, lecture{"lesson lecture", "Lecture", icon::desktop, 13};
+  const BigButton lab{"lesson lab", way_out, way_out_icon, 13, is_draft}, lecture{"lesson lecture", "Lecture", icon::desktop, 13};
+  const BigButton edit{"lesson edit", "Edit", icon::pencil, 13};
   const float title = std::ceil(text_width(Font::semibold, 13, context.frame.scenario.title)) + px(kNamePadding);
   const bool has_page = has_book_page(context.frame);
-  NavigationBar bar(context, area, view, px(4 * 40 + 16 + (has_page ? 40 : 0)) + width_of(lab, 16) + width_of(lecture, 16) + title);
+  NavigationBar bar(context, area, view, px(4 * 40 + 16 + (has_page ? 40 : 0)) + width_of(lab, 16) + width_of(lecture, 16) +
+                    (is_own ? width_of(edit, 16) + px(8) : 0) + title);
   bar.add_help_and_theme();
   bar.add_search_button();
   if (button(context, "lesson figure", bar.take(32), ButtonStyle::outline, "Export a figure", "", icon::camera, true, view.menu == TopMenu::share))
@@ -52,6 +56,7 @@ BarPress draw_lesson_bar(Context& context, const Rect& area, const std::string& 
   BarPress press = BarPress::none;
   if (big_button(context, bar.take(width_of(lab, 16) / scale()), lab)) press = BarPress::lab;
   if (big_button(context, bar.take(width_of(lecture, 16) / scale()), lecture)) press = BarPress::lecture;
+  if (is_own && big_button(context, bar.take(width_of(edit, 16) / scale()), edit)) ask(context, cmd::EditLesson{});
   const Rect rest = bar.remaining();
   draw_name(context, {rest.min, {std::min(rest.min.x + title + std::ceil(text_width(Font::regular, 13, track)) + px(12), rest.max.x), rest.max.y}}, track);
   return press;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "ui/chrome/lms_package.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lesson/focus_layout.h"
 #include "ui/views/certificates/certificate_rows.h"
@@ -216,6 +217,8 @@ bool WhatIfScreen::take_character(unsigned character, bool letters) {
     if (armed_ != kNone && is_named && !is_twin(server.id)) return pick(server.id), true;
   }
   if (key == 'P') return step_back(), true;
+  if ((key == 'S' || key == 'L') && !in_lms_package())
+    return typed_request_ = cmd::KeepWhatIf{key == 'L'}, true;
   for (uint8_t control = 0; control < kReturn; ++control)
     if (key == static_cast<unsigned>(kWhatIfButtons[control].key))
       return press(static_cast<Control>(control)), true;
@@ -252,6 +255,15 @@ void WhatIfScreen::draw_head(Context& context, const Rect& area) const {
                    {area.min.x + slide_px(136), area.min.y + slide_px(50)}};
   rounded_rect(canvas(), badge, badge.height() / 2, mix(ink.bg0, ink.accent, 0.12f), 0, 0);
   text(canvas(), badge.middle(), Align::centre, Font::semibold, 20, ink.accent, "What if…");
+  for (const bool as_link : {false, true}) {
+    const float right = area.max.x - slide_px(as_link ? 0 : 70);
+    const Rect rect{{right - slide_px(66), badge.min.y}, {right, badge.max.y}};
+    const char *word = as_link ? "Link" : "Keep", *label = as_link ? "Copy a link" : "Keep in My work";
+    if (in_lms_package()) break;
+    if (hovered(rect)) tooltip(concat(label, ". Key: ", as_link ? "L" : "S"));
+    if (big_button(context, rect, {.key = label, .word = word, .css_size = 18, .label = label}))
+      ask(context, cmd::KeepWhatIf{as_link});
+  }
 
   const float left = badge.max.x + slide_px(12), width = area.width() - 2 * (left - area.min.x);
   const SentenceStyle title =
@@ -415,6 +427,7 @@ bool WhatIfScreen::draw(Context& context, const Rect& view) {
 
   // These change what the frame was drawn from, so they come last.
   if (picked != 0) pick(picked);
+  if (const auto request = std::exchange(typed_request_, {})) ask(context, *request);
   if (pressed < kReturn) press(pressed);
   context.animating |= playing_ || !announcement_.empty();
   if (!announcement_.empty()) context.semantics.say(std::exchange(announcement_, {}));

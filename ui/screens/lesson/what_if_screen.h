@@ -2,6 +2,7 @@
 #pragma once
 
 #include <array>
+#include <optional>
 #include <string>
 
 #include "base/address.h"
@@ -35,6 +36,7 @@ class WhatIfScreen {
   bool disarm();
   /// Returns the part of the last frame that the wheel scrolls, if any.
   [[nodiscard]] Rect scrolling() const { return scrolling_; }
+  [[nodiscard]] const WhatIf& what_if() const { return what_if_; }
 
  private:
   /// The buttons, from left to right.
@@ -84,6 +86,8 @@ class WhatIfScreen {
   bool playing_ = false;
   double next_step_s_ = 0;
   Rect scrolling_;
+  std::optional<cmd::KeepWhatIf>
+      typed_request_;  ///< A key has asked for it, and the next frame passes it on.
 };
 
 }  // namespace paxoscope::ui

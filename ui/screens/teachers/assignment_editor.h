@@ -1,23 +1,26 @@
 // The fields with which a teacher designs an assignment.
 #pragma once
 
-#include <string>
+#include <utility>
 
 #include "replica/protocol_info.h"
-#include "scenarios/assignment/assignment.h"
+#include "scenarios/work/saved_assignment.h"
 #include "ui/screens/common/form.h"
 
 namespace paxoscope::ui {
 
+AssignmentForm form_of(assignment::Assignment task);
+/// Returns a form with an empty cluster and no goal.
+AssignmentForm blank_assignment_form();
+
 class AssignmentEditor {
  public:
-  /// Starts with an empty cluster and no goal.
-  AssignmentEditor();
-  explicit AssignmentEditor(assignment::Assignment start);
+  explicit AssignmentEditor(AssignmentForm start = blank_assignment_form()) : form_(std::move(start)) {}
 
   void draw(Form& form);
   /// Returns what the fields say, which may be invalid.
   [[nodiscard]] assignment::Assignment draft() const;
+  [[nodiscard]] const AssignmentForm& contents() const { return form_; }
 
  private:
   void draw_protocols(Form& form);
@@ -26,11 +29,7 @@ class AssignmentEditor {
   void draw_permissions(Form& form);
   void draw_goal(Form& form, const ProtocolInfo& protocol);
 
-  assignment::Assignment choices_;  ///< draft() replaces the fields that are typed into the boxes below.
-  std::string logs_;
-  std::string opening_;
-  std::string goal_;
-  std::string max_moves_;
+  AssignmentForm form_;
   bool lists_all_rules_ = false;
 };
 

@@ -1,5 +1,7 @@
 #include "ui/screens/teachers/assignment_setup.h"
 
+#include <utility>
+
 #include "base/text.h"
 #include "protocols.h"
 #include "scenarios/assignment/referee.h"
@@ -12,7 +14,8 @@ void AssignmentSetup::draw(Context& context, Form& form, PageScroll& scroll) {
       "In an assignment, students construct a run: they deliver messages, time out servers and inject faults "
       "until they reach your goal.");
   if (form.choice("Assignment", "Ready-made", !designing_)) designing_ = false;
-  if (form.choice("Assignment", "Design your own", designing_)) designing_ = true;
+  if (form.choice("Assignment", "Design your own", designing_) && !std::exchange(designing_, true))
+    ++openings_;
   const auto previous_task = chosen_task_;
   designing_ ? editor_.draw(form) : draw_ready_made(form);
   form.heading("Variants");
@@ -30,15 +33,30 @@ void AssignmentSetup::draw(Context& context, Form& form, PageScroll& scroll) {
         "Paxoscope does not check that your goal can be reached, so solve the assignment yourself first.",
         ink.text2);
   } else if (form.action("Edit this task")) {
-    editor_ = AssignmentEditor(draft);
+    design(form_of(draft));
     scroll.to_top();
-    designing_ = true;
   }
   form.paragraph(
-      "Keep the link: you need it to mark the codes. Any change makes a new assignment with a new link.",
+      "The assignment is saved in My work. Any change gives it a new link, and codes are marked against the "
+      "link that students had, so keep that link or duplicate the assignment first.",
       ink.text2);
   // The list fills a small window, so choosing a task would otherwise seem to do nothing.
   if (const float end = form.row(0).max.y; chosen_task_ != previous_task) scroll.reveal(context, end, end);
+}
+
+void AssignmentSetup::design(AssignmentForm form) {
+  has_variants_ = form.choices.has_variants;
+  editor_ = AssignmentEditor(std::move(form));
+  designing_ = true;
+  ++openings_;
+  check(editor_.draft());
+}
+
+std::optional<AssignmentForm> AssignmentSetup::designed_form() const {
+  if (!designing_) return std::nullopt;
+  AssignmentForm form = editor_.contents();
+  form.choices.has_variants = has_variants_;
+  return form;
 }
 
 void AssignmentSetup::draw_ready_made(Form& form) {

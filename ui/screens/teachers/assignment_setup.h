@@ -18,6 +18,12 @@ class AssignmentSetup {
   [[nodiscard]] const assignment::Assignment* current() const {
     return checked_ && error_.empty() ? &*checked_ : nullptr;
   }
+  /// Replaces what is being designed, and checks it.
+  void design(AssignmentForm form);
+  /// Returns what is being designed, or nothing while the ready-made tasks are shown.
+  [[nodiscard]] std::optional<AssignmentForm> designed_form() const;
+  /// Returns a number that changes whenever the designer is opened, rather than edited.
+  [[nodiscard]] uint32_t openings() const { return openings_; }
 
  private:
   void draw_ready_made(Form& form);
@@ -29,6 +35,7 @@ class AssignmentSetup {
   bool designing_ = false;
   bool has_variants_ = true;
   AssignmentEditor editor_;
+  uint32_t openings_ = 0;
 
   std::optional<assignment::Assignment> checked_;  ///< The members below describe this draft.
   std::string error_;

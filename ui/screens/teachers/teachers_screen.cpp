@@ -5,15 +5,27 @@
 
 namespace paxoscope::ui {
 
+void TeachersScreen::apply(const Command& command) {
+  // An assignment that has been handed out is needed again for marking, even if it is a ready-made one.
+  const auto* share = std::get_if<cmd::Share>(&command);
+  if (share != nullptr && (share->kind == ShareKind::task_link || share->kind == ShareKind::task_package))
+    if (const assignment::Assignment* task = assignment_setup_.current()) {
+      WorkItem item = save_assignment(assignment_setup_.designed_form().value_or(form_of(*task)));
+      item.summary.changed_ms = shell_.now_ms();
+      shell_.work.put(std::move(item));
+    }
+  PageScreen::apply(command);
+}
+
 void TeachersScreen::draw_page(Context& context, const Rect& area) {
   const Tab shown = tab_;
   Form form(context, scroll_, area, 920);
   form.title("Teaching with Paxoscope");
+  if (form.tab("Teach a class", shown == Tab::teaching)) tab_ = Tab::teaching;
   if (form.tab("Set an exam", shown == Tab::exam)) tab_ = Tab::exam;
   if (form.tab("View results", shown == Tab::results)) tab_ = Tab::results;
   if (form.tab("Set an assignment", shown == Tab::assignment)) tab_ = Tab::assignment;
   if (form.tab("Mark an assignment", shown == Tab::marking)) tab_ = Tab::marking;
-  if (form.tab("Teach a class", shown == Tab::teaching)) tab_ = Tab::teaching;
   if (!phone() && form.action("Write a lesson", ButtonStyle::filled)) ask(context, cmd::MakeLesson{});
   const Rect rule = form.row(px(12));
   hairline(canvas(), {rule.min.x, rule.min.y + px(4)}, {rule.max.x, rule.min.y + px(4)}, ink.line);
@@ -43,7 +55,8 @@ void TeachersScreen::draw_teaching(Context& context, Form& form) {
       "In any lesson, choose Lecture or press Q to present it full screen. A presentation remote moves "
       "between steps, the number keys count a show of hands, and K shows a QR code for students' phones. "
       "What if… lets you try out a student's question, and then returns to the step.");
-  if (form.action("Choose a lesson to present")) navigate(context, Section::course);
+  if (form.action("Choose a lesson to present")) ask(context, cmd::ChooseLecture{});
+  if (form.action("Present your own work")) navigate(context, Section::work);
   form.heading("Figures");
   form.paragraph(
       "The camera button in a lesson exports the current step as SVG or PNG, with or without its title and "

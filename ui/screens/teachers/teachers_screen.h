@@ -20,7 +20,15 @@ class TeachersScreen final : public PageScreen {
     if (target == reference::TargetScreen::assignment_setup) tab_ = Tab::assignment;
     if (target == reference::TargetScreen::marking) tab_ = Tab::marking;
   }
+  /// Shows `form` in the assignment editor.
+  void design_assignment(AssignmentForm form) {
+    tab_ = Tab::assignment;
+    scroll_.to_top();
+    assignment_setup_.design(std::move(form));
+  }
+  [[nodiscard]] AssignmentSetup& assignment_setup() { return assignment_setup_; }
 
+  void apply(const Command& command) override;
   [[nodiscard]] Section section() const override { return Section::teachers; }
 
  private:
@@ -29,7 +37,7 @@ class TeachersScreen final : public PageScreen {
   void draw_page(Context& context, const Rect& area) override;
   void draw_teaching(Context& context, Form& form);
 
-  Tab tab_ = Tab::exam;
+  Tab tab_ = Tab::teaching;
   PageScroll scroll_;
   ExamSetup setup_;
   ResultsView results_;

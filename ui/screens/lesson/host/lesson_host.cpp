@@ -5,6 +5,10 @@
 #include <utility>
 
 #include "scenarios/builtin.h"
+#include "scenarios/file/writer.h"
+#include "scenarios/lesson/what_if.h"
+#include "scenarios/work/saved_run.h"
+#include "ui/chrome/lms_package.h"
 #include "ui/screens/common/revision.h"
 #include "ui/screens/lesson/host/figure_menu.h"
 #include "ui/views/print/sheet.h"
@@ -39,6 +43,8 @@ float LessonHost::presentation_scale() const {
 
 bool LessonHost::draw() {
   choose_next();  // The route can change on the course map while this lesson stays open.
+  const bool is_own = find_builtin(lesson_.scenario().id) == nullptr && !in_lms_package();
+  shell_.bar.editing = draft_ ? LessonEditing::draft : is_own ? LessonEditing::own : LessonEditing::none;
   handle_keys();
   bool animating = lesson_.advance(shell_.now_s, shell_.reduced_motion);
   use_phone(shell_.view.width() < px(600));
@@ -91,6 +97,25 @@ void LessonHost::export_handout() {
   send(cmd::Share{ShareKind::handout, std::move(*sheet)});
 }
 
+void LessonHost::keep_what_if(bool as_link) {
+  const WhatIf* what_if = lesson_.what_if();
+  if (what_if == nullptr) return;
+  shell_.notice.dismiss();
+  const Result<std::unique_ptr<Run>> run = what_if->as_experiment(lesson_.scenario().title);
+  if (!run) return shell_.notice.show_error(run.error().text);
+  if (as_link) {
+    const Result<std::string> text = write_scenario((*run)->scenario());
+    if (!text) return shell_.notice.show_error(text.error().text);
+    return shell_.share({.kind = ShareKind::lesson_link, .text = *text, .event = (*run)->event()});
+  }
+  Result<WorkItem> item = save_run(**run, nullptr);
+  if (!item) return shell_.notice.show_error(item.error().text);
+  item->summary.changed_ms = shell_.now_ms();
+  shell_.work.put(std::move(*item));
+  shell_.notice.add_notice("Kept in My work as an experiment.");
+  shell_.notice.expire_after_reading(shell_.now_s);
+}
+
 HelpWords LessonHost::help(const Frame& /*frame*/) const {
   if (lesson_.in_what_if())
     return {{{"Space", "step (also PageDown, →)"},
@@ -99,9 +124,12 @@ HelpWords LessonHost::help(const Frame& /*frame*/) const {
              {"V C R", "propose, crash, restart"},
              {"X H E", "partition, heal, time out"},
              {"A–I, 1–9", "choose the action's server"},
+             {"S", "keep it in My work"},
+             {"L", "copy a link to it"},
              {"Esc", "back to the lesson (also W)"}},
             "What if…",
-            "You are acting on a copy of the run, without the script. Going back discards your changes."};
+            "You are acting on a copy of the run, without the script. Going back discards your changes, "
+            "unless you keep them."};
   return {{{"Space", "continue, or skip the animation"},
            {"PageDown", "continue (also →)"},
            {"PageUp", "go back (also ←)"},

@@ -19,6 +19,8 @@ class LessonHost final : public AppScreen {
   LessonScreen& lesson() { return lesson_; }
   [[nodiscard]] const LessonScreen& lesson() const { return lesson_; }
   [[nodiscard]] bool is_draft() const { return draft_ && lesson_.started(); }
+  /// Saves the open "What if…" in My work, or copies a link to it.
+  void keep_what_if(bool as_link);
 
   bool draw() override;
   [[nodiscard]] Section section() const override { return Section::course; }

@@ -1,0 +1,128 @@
+// Stores My work in IndexedDB, and tells the site's other tabs about each change. The app decides what to write
+// (scenarios/work/work_library.h). Unlike localStorage, IndexedDB reports a failed write and survives a killed browser.
+
+const kName = 'paxoscope-work';
+const kStore = 'items';
+
+/**
+ * @typedef {{key: string, text: string, obsolete: string[]}} WorkWrite
+ * @typedef {object} WorkBindings
+ * @property {(key: string, text: string) => void} noteWorkStored
+ * @property {(key: string) => void} noteWorkRemoved
+ * @property {() => WorkWrite[]} takeWorkWrites
+ * @property {(key: string, error: string) => boolean} finishWorkWrite
+ * @property {() => void} saveWork
+ * @property {() => boolean} hasUnsavedWork
+ */
+
+/** @type {Promise<IDBDatabase> | null} */
+let connection = null;
+
+/** @returns {Promise<IDBDatabase>} */
+function connect() {
+  return new Promise((resolve, reject) => {
+    const request = indexedDB.open(kName);
+    request.onupgradeneeded = () => request.result.createObjectStore(kStore);
+    request.onerror = () => reject(request.error);
+    request.onsuccess = () => {
+      const database = request.result;
+      database.onclose = database.onversionchange = () => {
+        database.close();
+        connection = null;
+      };
+      resolve(database);
+    };
+  });
+}
+
+/**
+ * Runs `body` in a transaction, and resolves to its result once that is committed.
+ * @template T
+ * @param {IDBTransactionMode} mode
+ * @param {(store: IDBObjectStore) => T} body
+ * @returns {Promise<T>}
+ */
+async function transact(mode, body) {
+  try {
+    const transaction = (await (connection ??= connect())).transaction(kStore, mode);
+    const result = body(transaction.objectStore(kStore));
+    transaction.commit();  // A page that is being closed would not get to commit by itself.
+    await new Promise((resolve, reject) => {
+      transaction.oncomplete = resolve;
+      transaction.onabort = () => reject(transaction.error);
+    });
+    return result;
+  } catch (error) {
+    connection = null;  // Safari drops connections in the background, so the next write opens another.
+    throw error;
+  }
+}
+
+/** @param {unknown} error */
+function explain(error) {
+  const name = error instanceof DOMException ? error.name : '';
+  return name === 'QuotaExceededError' ? 'The browser\'s storage is full.' : 'The browser does not let this page store data.';
+}
+
+/**
+ * Starts to read the stored items, so that they arrive together with the app.
+ * @returns {Promise<[string, string][] | string>} keys and texts, or why they cannot be read
+ */
+export function readStoredWork() {
+  return transact('readonly', (store) => [store.getAllKeys(), store.getAll()]).then(
+    ([keys, texts]) => keys.result.map((key, i) => /** @type {[string, string]} */ ([String(key), String(texts.result[i])])), explain);
+}
+
+/**
+ * @param {WorkBindings} app
+ * @param {ReturnType<typeof readStoredWork>} stored
+ * @param {() => void} wake
+ */
+export function keepWork(app, stored, wake) {
+  const otherTabs = new BroadcastChannel(kName);
+  let writing = 0;
+  // Visitors to a page that embeds a sandboxed lab are not warned at their first click. My work still says so.
+  let isMuted = false;
+
+  const loaded = stored.then((items) => {
+    if (typeof items === 'string') {
+      app.finishWorkWrite('', items);
+      isMuted = window.parent !== window;
+    } else {
+      for (const [key, text] of items) app.noteWorkStored(key, text);
+    }
+    if (items.length > 0) wake();
+  });
+
+  otherTabs.onmessage = async (/** @type {MessageEvent<WorkWrite>} */ {data: {key, text, obsolete}}) => {
+    await loaded;
+    if (key) app.noteWorkStored(key, text);
+    for (const old of obsolete) app.noteWorkRemoved(old);
+    wake();
+  };
+
+  /** @param {WorkWrite} change */
+  async function write(change) {
+    ++writing;
+    const error = await transact('readwrite', (store) => {
+      if (change.key) store.put(change.text, change.key);
+      for (const key of change.obsolete) store.delete(key);
+    }).then(() => '', explain);
+    if (!error) otherTabs.postMessage(change);
+    if (app.finishWorkWrite(change.key, error)) wake();
+    --writing;
+  }
+
+  function flush() {
+    if (!isMuted) app.takeWorkWrites().forEach(write);
+  }
+  function saveNow() {
+    app.saveWork();
+    flush();
+  }
+  window.addEventListener('pagehide', saveNow);
+  document.addEventListener('visibilitychange', () => document.hidden && saveNow());
+  window.addEventListener('beforeunload', (event) => app.hasUnsavedWork() && event.preventDefault());
+
+  return {flush, busy: () => writing > 0};
+}

@@ -1,0 +1,148 @@
+// Storing My work: several windows, failed writes, damaged items, and the exported file.
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <set>
+
+#include "base/text.h"
+#include "scenarios/work/autosave.h"
+#include "scenarios/work/saved_assignment.h"
+#include "scenarios/work/work_directory.h"
+#include "scenarios/work/work_file.h"
+#include "tests/files.h"
+#include "tests/required.h"
+
+namespace paxoscope::work_library_test {
+
+using Lineage = Autosave::Lineage;
+
+WorkItem item_named(const std::string& name) {
+  AssignmentForm form;
+  form.choices.title = name;
+  form.choices.protocol = "raft";
+  form.goal = "one\r\ntwo \\n";
+  return save_assignment(form);
+}
+
+/// Returns the names in alphabetical order, with "?" for an unreadable item.
+std::string names_in(const WorkLibrary& library) {
+  std::multiset<std::string> sorted;
+  for (const WorkLibrary::Entry* entry : library.list())
+    sorted.insert(entry->summary ? entry->summary->name : "?");
+  std::string names;
+  for (const std::string& name : sorted) append_item(names, " ", name);
+  return names;
+}
+
+struct Window {
+  explicit Window(const std::filesystem::path& path) : directory(path) { directory.load_changes(library); }
+  void edit(const std::string& name, Lineage lineage = Lineage::edited) {
+    autosave.update(item_named(name), lineage, 1, library);
+    directory.store_changes(library);
+  }
+
+  WorkDirectory directory;
+  WorkLibrary library;
+  Autosave autosave;
+};
+
+TEST_CASE("my work: an edit replaces its item, and two windows that edit one item keep both versions") {
+  const test::Scratch scratch;
+  const std::filesystem::path path = scratch.file("work");
+  Window first(path);
+  first.autosave.begin(item_named("blank"));
+  first.edit("blank");
+  CHECK_FALSE(std::filesystem::exists(path));
+  first.edit("a");
+  first.edit("ab");
+  Window second(path);
+  CHECK(names_in(second.library) == "ab");
+  second.autosave.begin(item_named("ab"));
+  first.edit("abc");
+  second.edit("abd");
+  first.directory.load_changes(first.library);
+  CHECK(names_in(first.library) == "abc abd");
+  CHECK(names_in(Window(path).library) == "abc abd");
+}
+
+TEST_CASE("my work: starting over, and passing through another item's contents, leave that item alone") {
+  const test::Scratch scratch;
+  Window window(scratch.file(""));
+  window.edit("a");
+  window.edit("b", Lineage::replaced);
+  window.autosave.begin(item_named("blank"));
+  window.edit("a");
+  window.edit("ac");
+  CHECK(names_in(Window(scratch.file("")).library) == "a ac b");
+}
+
+TEST_CASE("my work: after failed writes, the old version stays stored until a later one is") {
+  WorkLibrary library;
+  const std::string old_key = item_named("a").summary.key;
+  library.note_stored(old_key, write_work_item(item_named("a")));
+  library.put(item_named("b"), old_key);
+  for (const WorkWrite& write : library.take_writes()) library.finish_write(write.key, "It is full.");
+  CHECK(library.failed_count() == 1);
+  CHECK(library.take_writes().empty());
+  library.put(item_named("c"), item_named("b").summary.key);
+  const std::vector<WorkWrite> writes = library.take_writes();
+  REQUIRE(writes.size() == 1);
+  CHECK(std::count(writes[0].obsolete.begin(), writes[0].obsolete.end(), old_key) == 1);
+  CHECK(library.error() == "It is full.");
+  library.finish_write(writes[0].key, "");
+  CHECK(library.error().empty());
+}
+
+TEST_CASE("my work: a directory that cannot be written is reported, and a damaged file hides nothing") {
+  const test::Scratch scratch;
+  scratch.write("file", "in the way");
+  Window blocked(scratch.file("file/work"));
+  blocked.edit("a");
+  CHECK(blocked.library.error().find("cannot be written") != std::string::npos);
+  CHECK(names_in(blocked.library) == "a");
+
+  scratch.write("broken.item", "Paxoscope work item 1\n");
+  Window window(scratch.file(""));
+  window.edit("a");
+  CHECK(names_in(Window(scratch.file("")).library) == "? a");
+}
+
+TEST_CASE("my work: any truncated or altered item is refused, and a newer one says so") {
+  const std::string text = write_work_item(item_named("a"));
+  CHECK(required(open_saved_assignment(required(read_work_item(text)))).goal == "one\r\ntwo \\n");
+  for (size_t at = 0; at < text.size(); ++at) {
+    std::string altered = text;
+    altered[at] ^= 1;
+    CHECK_FALSE(read_work_item(altered));
+    CHECK_FALSE(read_work_item(text.substr(0, at)));
+  }
+  CHECK(read_work_item("Paxoscope work item 2\n").error().text.find("newer version") != std::string::npos);
+  WorkItem escaping = item_named("a");
+  escaping.summary.key = "../../0123456789";
+  CHECK_FALSE(read_work_item(write_work_item(escaping)));
+}
+
+TEST_CASE("my work: an import adds what is intact, counts the rest and never overwrites") {
+  WorkLibrary source;
+  for (const char* name : {"a", "b", "c"}) source.put(item_named(name));
+  const std::string file = required(export_work(source.list()));
+  const auto outcome = [](const std::string& text, WorkLibrary library = {}) {
+    const Result<ImportedWork> imported = import_work(text, library);
+    return imported ? concat(imported->added, " ", imported->known, " ", imported->unreadable)
+                    : imported.error().text;
+  };
+  CHECK(outcome(file) == "3 0 0");
+  CHECK(outcome(file, source) == "0 3 0");
+  CHECK(outcome(file.substr(0, file.size() - 1)) == "3 0 0");
+  CHECK(outcome(file.substr(0, file.size() - 9)) == "2 0 1");
+  CHECK(outcome(file.substr(0, file.rfind('\n', file.size() - 2))) == "2 0 1");
+  std::string mailed = "\xef\xbb\xbf";
+  for (const char character : file) mailed += character == '\n' ? "\r\n" : std::string(1, character);
+  CHECK(outcome(mailed) == "3 0 0");
+  CHECK(outcome("title = \"x\"\n").starts_with("This file was not exported"));
+  CHECK(outcome("Paxoscope work file 2\n0\n").find("newer version") != std::string::npos);
+  CHECK(outcome("Paxoscope work file 1\n5001\n").starts_with("This file has too many items"));
+  CHECK_FALSE(check_work_file_size(kMaxWorkFileBytes + 1));
+}
+
+}  // namespace paxoscope::work_library_test

@@ -1,0 +1,173 @@
+// My work: what is saved and when, and what its page does with the items.
+#include "scenarios/builtin.h"
+#include "scenarios/run/run_inputs.h"
+#include "scenarios/work/saved_run.h"
+#include "tests/ui/input.h"
+#include "tests/ui/layout/layout_faults_of.h"
+
+namespace paxoscope::ui::my_work_test {
+
+std::string names_in(Shown& shown) {
+  std::multiset<std::string> sorted;
+  for (const WorkLibrary::Entry* entry : shown.app.work().list()) sorted.insert(entry->summary->name);
+  std::string names;
+  for (const std::string& name : sorted) append_item(names, "; ", name);
+  return names;
+}
+
+void act(Shown& shown, const char* action) {
+  REQUIRE(shown.app.run()->perform(required(parse_action(action))));
+  shown.refresh();
+}
+
+void show_work(Shown& shown) {
+  shown.app.navigate_to(Section::work);
+  shown.settle();
+}
+
+void enter_name(Shown& shown, const char* name) {
+  type_text(shown, name);
+  press_key(shown, ImGuiKey_Enter);
+}
+
+TEST_CASE("my work: looking at a lesson, a link or another protocol saves nothing") {
+  Shown shown("lab", 0, 1440);
+  shown.to(500'000);
+  shown.press("Protocol");
+  shown.press("Raft");
+  RunInputs link;
+  link.journal = "5 crash A\n";
+  shown.app.open(required(start_run(find_builtin("lab")->toml, link)));
+  shown.to(300'000);
+  shown.app.open(required(start_run(find_builtin("raft-one-entry")->toml, {})));
+  for (const char key : std::string_view("nnn1nj")) shown.type(key);
+  shown.choose("Create a lesson from this run");
+  shown.press("Step back");
+  shown.press("Back to the lab");
+  CHECK(names_in(shown).empty());
+}
+
+TEST_CASE("my work: an experiment is one item, with its branches and its position") {
+  Shown shown("lab", 0, 1440);
+  shown.to(500'000);
+  act(shown, "crash A");
+  shown.to(900'000);
+  shown.to(400'000);
+  act(shown, "crash B");
+  shown.to(1'200'000);
+  const uint64_t state = shown.app.run()->state_hash();
+  shown.press("Scenario");
+  shown.press("Start over without my actions");
+  CHECK(names_in(shown) == "B crashes");
+  act(shown, "crash C");
+  CHECK(names_in(shown) == "B crashes; C crashes");
+  show_work(shown);
+  shown.press("Present B crashes");
+  CHECK(shown.app.presenting());
+  CHECK(shown.app.run()->state_hash() == state);
+  CHECK(shown.app.run()->branches().size() == 2);
+  act(shown, "crash D");
+  CHECK(names_in(shown) == "B crashes, D crashes; C crashes");
+}
+
+TEST_CASE("my work: a name reaches the open run and stays, even if a built-in scenario has it") {
+  Shown shown("lab", 0, 1440);
+  act(shown, "crash A");
+  shown.press("Scenario");
+  shown.press("Name this experiment…");
+  enter_name(shown, "Empty lab");
+  shown.press("Close this page");
+  act(shown, "crash B");
+  CHECK(shown.value("Scenario") == "Empty lab");
+  CHECK(names_in(shown) == "Empty lab");
+}
+
+TEST_CASE("my work: renaming, duplicating and deleting can each be undone") {
+  Shown shown("lab", 0, 1440);
+  act(shown, "crash A");
+  show_work(shown);
+  const auto choose = [&](const std::string& item, const char* entry) {
+    shown.press("More for " + item);
+    shown.press(entry);
+  };
+  shown.press("More for A crashes");
+  press_key(shown, ImGuiKey_Escape);
+  choose("A crashes", "Rename");
+  enter_name(shown, "Hub");
+  choose("Hub", "Duplicate");
+  choose("Hub", "Duplicate");
+  choose("Hub", "Delete");
+  CHECK(names_in(shown) == "Hub (copy 2); Hub (copy)");
+  shown.press("Undo");
+  CHECK(names_in(shown) == "Hub; Hub (copy 2); Hub (copy)");
+  for (int i = 0; i < 3; ++i) shown.press("Undo the last change");
+  CHECK(names_in(shown) == "A crashes");
+}
+
+TEST_CASE("my work: a draft outlasts another run, and is presented and edited as one item") {
+  Shown shown("empty-lab", 0, 1440);
+  shown.choose("Create a lesson from this run");
+  for (const char* title : {"One", "Two"}) {
+    shown.press("Run to the next committed entry");
+    shown.press("Add a step");
+    type_text(shown, title);
+  }
+  REQUIRE(shown.app.load_scenario_by_id("lab"));
+  show_work(shown);
+  CHECK(shown.value("My lesson").starts_with("Lesson · Raft · 2 steps"));
+  shown.press("Present My lesson");
+  CHECK(shown.app.lesson_screen().lecture());
+  press_key(shown, ImGuiKey_Escape);
+  shown.press("Edit");
+  shown.press("Text of step 2");
+  type_text(shown, "More");
+  show_work(shown);
+  CHECK(names_in(shown) == "My lesson");
+  shown.press("Edit My lesson");
+  CHECK(shown.value("Text of step 2") == "More");
+}
+
+TEST_CASE("my work: an unfinished assignment is kept as typed, and a ready-made one once it is handed out") {
+  Shown shown(App::Fixed(), 1440, 2400);
+  shown.app.platform().share = [](const ShareRequest&) {};
+  show_work(shown);
+  shown.press("New");
+  shown.press("Assignment");
+  CHECK(names_in(shown).empty());
+  shown.press("Instructions for students");
+  type_text(shown, "Lose it");
+  shown.press("Assignment: Ready-made");
+  const std::string task = shown.beginning("Task: ");
+  shown.press(task);
+  CHECK(shown.app.work().list().size() == 1);
+  shown.press("Copy the link for students");
+  show_work(shown);
+  shown.press("Present " + task.substr(6, task.rfind(" (") - 6));
+  CHECK(shown.app.shown_assignment() != nullptr);
+  CHECK(shown.app.presenting());
+  show_work(shown);
+  shown.press("Open Assignment 1");
+  CHECK(shown.value("Error").starts_with("This assignment is not finished"));
+  CHECK(shown.value("Instructions for students") == "Lose it");
+}
+
+TEST_CASE("my work: a long list fits every screen, draws only what is near, and can be filtered") {
+  for (const auto& [width, height] :
+       {std::pair{1440, 900}, std::pair{1280, 720}, std::pair{700, 600}, std::pair{390, 844}}) {
+    const int captured = width;
+    CAPTURE(captured);
+    Shown shown(App::Fixed(), width, height);
+    const WorkItem item = required(save_run(*required(start_run(find_builtin("lab")->toml, {})), nullptr));
+    for (int i = 0; i < 60; ++i) shown.app.work().put(required(rename_saved_run(item, concat("Week ", i))));
+    shown.app.work().note_stored("broken", "?");
+    show_work(shown);
+    CHECK(layout_faults_of(shown) == "");
+    CHECK(shown.count("More for ") <= 20);
+    shown.press("Filter by name");
+    type_text(shown, "READABLE");
+    CHECK(shown.count("More for ") == 1);
+    CHECK(shown.find("Export 1 item") != nullptr);
+  }
+}
+
+}  // namespace paxoscope::ui::my_work_test

@@ -1,0 +1,58 @@
+// Saves what the user does in the lab, the lesson editor and the assignment designer to My work.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "scenarios/work/autosave.h"
+#include "ui/screens/author/author_host.h"
+#include "ui/screens/lab/lab_screen.h"
+#include "ui/screens/teachers/assignment_setup.h"
+
+namespace paxoscope::ui {
+
+class WorkKeeper {
+ public:
+  WorkKeeper(Shell& shell, LabScreen& lab, AuthorHost& author, AssignmentSetup& designer)
+      : shell_(shell), lab_(lab), author_(author), designer_(designer) {}
+
+  /// Saves each editor's changes. The lab's run counts only if the user `controls_lab`, and not a lesson.
+  void save(bool controls_lab);
+  /// These take the present contents as what was opened, so that they are not saved until they change.
+  void begin_experiment();
+  void begin_lesson();
+  /// Saves the lab's run even if it has not changed, and returns its key.
+  Result<std::string> keep_experiment();
+  /// Shows an error, with an offer to download everything, once for each time that storing begins to fail.
+  void report_failure();
+
+  /// Returns whether the lesson that is being written is in the library.
+  [[nodiscard]] bool has_saved_lesson() const { return shell_.work.find(lesson_.key()) != nullptr; }
+  /// Loads the item `new_key` into whichever editor has the item `old_key` open.
+  void follow_rename(const std::string& old_key, const std::string& new_key);
+
+ private:
+  /// What tells whether a run that replaces the lab's has all of its work.
+  struct Extent {
+    const Run* run = nullptr;  ///< Only compared, because it may be gone.
+    size_t actions = 0;
+    size_t branches = 0;
+    uint64_t setup = 0;  ///< A hash of the edited scenario.
+  };
+  static Extent extent_of(const Run& run);
+  void save_experiment();
+  void report_unsavable(const Error& error);
+
+  Shell& shell_;
+  LabScreen& lab_;
+  AuthorHost& author_;
+  AssignmentSetup& designer_;
+  Autosave experiment_, lesson_, assignment_;
+  Extent extent_;
+  uint32_t lab_openings_ = 0;
+  uint32_t designer_openings_ = 0;
+  bool reported_failure_ = false;
+  bool reported_unsavable_ = false;
+};
+
+}  // namespace paxoscope::ui
