@@ -113,7 +113,7 @@ void check_file(const Run& run, const std::string& source) {
   CAPTURE(text);
   const std::unique_ptr<Run> reopened = required(start_run(text.empty() ? source : text, {}));
   if (!run.scenario().lesson) return check_same_moment(*reopened, run);
-  reopened->seek_time(run.now_us());
+  while (reopened->seek_time(run.now_us())) continue;  // It pauses at each violation.
   CHECK(cluster_state(*reopened) == cluster_state(run));
   if (run.beside() != nullptr) CHECK(cluster_state(*reopened->beside()) == cluster_state(*run.beside()));
 }
@@ -199,7 +199,7 @@ TEST_CASE("reopening: every built-in scenario after a crash, as a file and as an
     const std::unique_ptr<Run> run = required(start_run(source, {}));
     run->seek(60);
     (void)run->perform({.kind = ActionKind::crash, .a = run->scenario().world.servers.back()});
-    run->seek_time(run->now_us() + 50'000);
+    for (const TimeUs until_us = run->now_us() + 50'000; run->seek_time(until_us);) continue;
     check_file(*run, source);
     check_item(*run);
   }

@@ -1,5 +1,5 @@
 // Opens the built page in headless Chromium for the tests, and notes everything that should not happen there.
-import {existsSync} from 'node:fs';
+import {existsSync, readdirSync, readFileSync} from 'node:fs';
 import {chromium} from 'playwright-core';
 import {serve} from '../../../web/serve.mjs';
 import {effort, kSite} from '../module/native.mjs';
@@ -73,6 +73,26 @@ export async function stop() {
   server = undefined;
   await (await serving)?.close();
   await Promise.all(launched.map(async (browser) => closeBrowser(await browser)));
+}
+
+/** Starts a browser of its own that keeps its data in `profile`. `kill()` ends its processes without any warning. */
+export async function launchWithProfile(profile) {
+  const context = await chromium.launchPersistentContext(profile,
+    {...kNotPainting, timeout: kHangMs, reducedMotion: 'reduce', viewport: {width: 1440, height: 900}, serviceWorkers: 'block'});
+  context.setDefaultTimeout(kHangMs);
+  await context.addInitScript(installVirtualTime, 4000);
+  const closed = new Promise((resolve) => context.once('close', resolve));
+  return {context, async kill() {
+    for (const id of readdirSync('/proc').filter(Number)) {
+      try {
+        // Playwright makes the browser the leader of a process group.
+        if (readFileSync(`/proc/${id}/cmdline`, 'utf8').includes(`--user-data-dir=${profile}`)) process.kill(-id, 'SIGKILL');
+      } catch {
+        // The process has ended, or leads no group.
+      }
+    }
+    await closed;
+  }};
 }
 
 /** Opens the page's URL afresh. A reload would restore the tab's stored work, and so prove nothing about the URL. */
@@ -228,7 +248,7 @@ export async function clickButton(frame, name, options) {
   else await frame.getByRole('button', {name, exact: true}).click(options);
 }
 
-function pageTools(page, address) {
+export function pageTools(page, address) {
   const tools = {
     address,
     /** The app has started and is at rest. With animations, which may never end, it has drawn the frames that arrange the screen. */

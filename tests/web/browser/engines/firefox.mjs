@@ -11,6 +11,7 @@ export async function startFirefox() {
     open: (url) => page.goto(url),
     evaluate: (script) => page.evaluate(`(() => {${script}})()`),
     press: () => page.keyboard.press('Space'),
+    type: (text) => page.keyboard.type(text),
     close: () => browser.close(),
   };
 }

@@ -1,4 +1,4 @@
-// The first lesson, and the way from there to the lab, in the engines of other browsers: Firefox, and WebKitGTK for Safari.
+// The first lesson, the way from there to the lab, and saved work, in the engines of other browsers: Firefox, and WebKitGTK for Safari.
 // Both need a screen (xvfb-run).
 import assert from 'node:assert/strict';
 import {readdirSync} from 'node:fs';
@@ -18,7 +18,9 @@ async function startWebKit() {
   const engine = readdirSync(folder).find((name) => name.startsWith('webkit2gtk-4'));
   const browser = await startBrowser('WebKitWebDriver', 4455, {browserName: 'MiniBrowser',
     'webkitgtk:browserOptions': {binary: `${folder}/${engine}/MiniBrowser`, args: ['--automation']}});
-  return {...browser, press: () => browser.press(' ')};
+  return {...browser, press: () => browser.press(' '), async type(text) {
+    for (const key of text) await browser.press(key === '\n' ? '\uE007' : key);
+  }};
 }
 
 for (const [name, launch] of [['Firefox', startFirefox], ['WebKit', startWebKit]]) {
@@ -50,6 +52,28 @@ for (const [name, launch] of [['Firefox', startFirefox], ['WebKit', startWebKit]
       await until(() => has('Open the lab'), 'the lesson begins');
       await browser.evaluate('document.querySelector(\'[aria-label="Open the lab"]\').click()');
       await until(() => has('Step forward'), 'the lab is there');
+    } finally {
+      await browser.close();
+    }
+  });
+
+  test(`an experiment is named and saved in ${name}, and is there on the next visit`, async () => {
+    const browser = await launch();
+    try {
+      const has = (label) => browser.evaluate(`return document.querySelector('[aria-label="${label}"]') !== null && window.paxoscope.idle()`);
+      const press = async (label) => {
+        await until(() => has(label), `${label} is there`);
+        await browser.evaluate(`document.querySelector('[aria-label="${label}"]').click()`);
+      };
+      await browser.open(`${server.address}#v1/lab/raft`);
+      for (const label of ['Link A–B', 'Scenario', 'Name this experiment…']) await press(label);
+      await until(() => browser.evaluate("return document.activeElement.id === 'field' && window.paxoscope.idle()"), 'the name can be typed');
+      await browser.type('week 6\n');
+      await until(() => has('Open week 6'), 'the item has its name');
+      await browser.open(`${server.address}icon.svg`);
+      await browser.open(`${server.address}#work`);
+      await press('Open week 6');
+      await until(() => browser.evaluate('return /cut A-B/.test(window.paxoscope.simulation.position()?.journal)'), 'the experiment opens');
     } finally {
       await browser.close();
     }

@@ -1,0 +1,80 @@
+// The service worker on hosts that redirect, and on a loopback port that other programs use too.
+import assert from 'node:assert/strict';
+import {spawn} from 'node:child_process';
+import {once} from 'node:events';
+import path from 'node:path';
+import {after, test} from 'node:test';
+import {serve} from '../../../web/serve.mjs';
+import {kRoot, kSite} from '../module/native.mjs';
+import {newContext, stop, until} from './page.mjs';
+
+after(stop);
+
+/** Runs `body` once a service worker controls the page of a server whose requests `intercept` sees first. */
+async function withWorker(intercept, body) {
+  const server = await serve(kSite, 0, '127.0.0.1', intercept);
+  const context = await newContext({});
+  try {
+    const page = await context.newPage();
+    await page.goto(server.address);
+    await until(() => page.evaluate(() => Boolean(navigator.serviceWorker.controller)), 'the service worker takes over');
+    await body(page, server);
+  } finally {
+    await context.close();
+    await server.close();
+  }
+}
+
+const leftBehind = (page) => page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length + (await caches.keys()).length);
+
+test('the book opens on a host that redirects x.html to x, also offline', async () => {
+  function cleanUrls(request, response) {
+    if (request.url.endsWith('.html')) {
+      response.writeHead(308, {location: request.url.replace(/(index)?\.html$/, '')}).end();
+      return true;
+    }
+    if (/\/[\w-]+$/.test(request.url)) request.url += '.html';
+    return false;
+  }
+  await withWorker(cleanUrls, async (page, server) => {
+    await server.close();
+    for (const name of ['book/index.html', 'book/', 'book/raft-one-entry.html', 'book/raft-one-entry']) {
+      assert.equal((await page.goto(server.address + name)).status(), 200, name);
+    }
+  });
+});
+
+test('the service worker gives way to another program on its loopback port', async () => {
+  let replaced = false;
+  const otherProgram = (_, response) => replaced && Boolean(response.writeHead(200, {'content-type': 'text/html'}).end('<title>My own app</title>'));
+  await withWorker(otherProgram, async (page, server) => {
+    replaced = true;
+    await page.goto(server.address);
+    await until(async () => await page.title().catch(() => '') === 'My own app', 'the other program is shown');
+    assert.equal(await leftBehind(page), 0);
+  });
+});
+
+const kCommands = {
+  'web/serve.mjs': (port) => spawn(process.execPath, [path.join(kRoot, 'web/serve.mjs'), kSite, port]),
+  'paxoscope open': (port) => spawn(path.join(kRoot, 'build/native/paxoscope'), ['open', '--no-browser', '--port', port], {env: {...process.env, PAXOSCOPE_SITE: kSite}}),
+};
+for (const [name, launch] of Object.entries(kCommands)) {
+  test(`${name} removes the service worker that an earlier release left, and leaves none`, async () => {
+    await withWorker(undefined, async (page, server) => {
+      await server.close();
+      const command = launch(new URL(server.address).port);
+      try {
+        await once(command.stdout, 'data');
+        for (let visits = 0; visits < 2; ++visits) {
+          await page.goto('about:blank');
+          await page.goto(server.address);
+          await until(() => page.evaluate(() => Boolean(window.paxoscope)), 'the app starts');
+          await until(async () => await leftBehind(page) === 0, 'no service worker or cache is left');
+        }
+      } finally {
+        command.kill();
+      }
+    });
+  });
+}
