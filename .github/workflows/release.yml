@@ -1,6 +1,6 @@
 # For a tag such as v1.2.3, runs every test, publishes the packages as a GitHub release and on npm, and updates the site. A Mac program
 # is published only if it passes on a Mac. "Setting up publishing" in web/docs/testing.md lists the repository's settings.
-# npm's trusted publishers name this file, so renaming it stops the publishing to npm.
+# npm's trusted publishers name this file, so renaming it breaks publishing to npm.
 name: Release
 
 on:

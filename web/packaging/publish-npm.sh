@@ -33,7 +33,7 @@ for package in paxoscope-[a-z]*-"$version.tgz" "registry/paxoscope-$version.tgz"
   if published=$(npm view "$name@$version" version 2>/dev/null) && [ -n "$published" ]; then
     echo "::notice::Skipped $name@$version, because it is already on npm."
   elif ! npm publish --tag $dist_tag "./$package"; then
-    echo "::error::Publishing $name@$version failed, so the remaining packages were skipped. A new package cannot use trusted publishing. $help"
+    echo "::error::Publishing $name@$version failed, so the remaining packages were skipped. If the package is new, publish it by hand first. $help"
     exit 1
   fi
 done
