@@ -95,7 +95,7 @@ std::string make_lesson() {
   author.press("Try it");
   REQUIRE(author.app.lesson_screen().in_front());
   CHECK(author.find("A leads") != nullptr);
-  author.press("Open the lab");  // back to the draft
+  author.press("Back to the editor");
   CHECK(author.find("Try it") != nullptr);
   author.share();
   return author.shared;

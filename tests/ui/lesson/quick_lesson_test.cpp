@@ -3,7 +3,6 @@
 #include <string>
 
 #include "base/text.h"
-#include "scenarios/builtin.h"
 #include "tests/ui/input.h"
 #include "tests/ui/layout/layout_faults_of.h"
 #include "ui/chrome/lms_package.h"
@@ -55,6 +54,7 @@ TEST_CASE("editor: three steps and a marked answer lead from the home screen to 
   teacher.settle();
   teacher.press("Open: For teachers");
   teacher.press("Write a lesson");
+  teacher.press("Start writing");
   for (const char* title : {"Asking", "Voting", "Elected"}) teacher.add_step(title);
   CHECK(teacher.app.run()->observe({1, 1}).servers[0].role == Role::leader);
   teacher.press("Question");
@@ -74,7 +74,7 @@ TEST_CASE("editor: three steps and a marked answer lead from the home screen to 
   const std::string lesson = teacher.link_text();
   CHECK(layout_faults_of(teacher) == "");
 
-  for (const char* control : {"Back to the lab", "Discard the draft and leave"}) teacher.press(control);
+  teacher.press("Back to the lab");
   Teacher& student = teacher;
   student.open(lesson);
   for (const char* control : {"Next", "Next", "Answer: B / C"}) student.press(control);
@@ -92,42 +92,14 @@ TEST_CASE("editor: three steps and a marked answer lead from the home screen to 
   CHECK(teacher.link_text().find("Only **A** | right") != std::string::npos);
 }
 
-TEST_CASE("editor: Back to the lab asks before it discards a draft") {
+TEST_CASE("editor: Back to the lab says where the draft is") {
   Teacher teacher;
   teacher.edit(lab_of("raft", 3));
-  teacher.press("Back to the lab");  // There is nothing to lose yet.
+  teacher.press("Back to the lab");
+  CHECK(teacher.find("Show My work") == nullptr);  // Nothing has been written.
   teacher.choose("Create a lesson from this run");
   teacher.add_step("Mine");
-  for (const char* choice : {"Keep editing", "Save the lesson"}) {
-    teacher.press("Back to the lab");
-    teacher.press(choice);
-    CHECK(teacher.value("Step 1") == "Mine");
-  }
-  CHECK(teacher.shared.value_or(ShareRequest()).text.find("say = \"Mine\"") != std::string::npos);
-  teacher.press("Back to the lab");
-  teacher.press("Discard the draft and leave");
-  CHECK(teacher.find("Add a step") == nullptr);
-}
-
-TEST_CASE(
-    "editor: Write a lesson waits for the scenario that the platform fetches, and later returns to the "
-    "draft") {
-  Teacher teacher;
-  std::string fetched;
-  teacher.app.platform().open_scenario = [&](const std::string& id) { return !(fetched = id).empty(); };
-  const auto write_lesson = [&] {
-    teacher.app.navigate_to(Section::teachers);
-    teacher.settle();
-    teacher.press("Write a lesson");
-  };
-  write_lesson();
-  const BuiltinScenario* lab = find_builtin(fetched);
-  REQUIRE(lab != nullptr);
-  teacher.app.open(required(Run::create(required(load_scenario({lab->toml, lab->size}, lab->id)), {})));
-  teacher.app.run_changed();
-  teacher.settle();
-  teacher.add_step("Mine");
-  write_lesson();
+  for (const char* control : {"Back to the lab", "Show My work", "Edit My lesson"}) teacher.press(control);
   CHECK(teacher.value("Step 1") == "Mine");
 }
 

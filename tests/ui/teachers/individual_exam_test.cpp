@@ -138,8 +138,8 @@ TEST_CASE("layout: an individual exam is failed, points to lessons, and is read 
     shown.app.show_home();
     shown.settle();
     for (const char* control :
-         {"Open: For teachers", "Topic: Log replication", "Students: Give each their own questions",
-          "Students: Ask for a student number"})
+         {"Open: For teachers", "Set an exam", "Topic: Log replication",
+          "Students: Give each their own questions", "Students: Ask for a student number"})
       shown.press(control);
     CHECK(shown.value("Exam ID").ends_with("-10-individual-number-pass50"));
     shown.press("View results");

@@ -27,6 +27,7 @@ struct Visitor : Shown {
     app.show_home();
     settle();
     press("Open: For teachers");
+    press("Set an exam");
   }
   void enter(const std::string& text) {
     ImGui::GetIO().AddInputCharactersUTF8(text.c_str());

@@ -39,6 +39,7 @@ const textBoxFocused = (page) =>
 test('a teacher sets an exam on two topics, three students take it, and their codes fill the table', async () => {
   await withPage({hash: '', permissions: kClipboard}, async (page, {address, button, press, ready, settled}) => {
     await press('Open: For teachers');
+    await press('Set an exam');
     for (const choice of ['Topic: Quorums and partitions', 'Topic: Ballots and promises', 'Questions: 3', 'Level: easy', 'Pass mark: 60%']) {
       await press(choice);
     }
