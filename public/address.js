@@ -70,6 +70,7 @@ export function watchAddress(app, simulation, library, wake) {
     if (link.memo) app.recall(link.memo);
     await goTo(link.at, mine);
     if (link.runMemo && mine === asked) app.recallRun(link.runMemo);
+    if (link.isCopy && mine === asked) app.workOnCopy();
   }
 
   /** In strides, so that a far moment does not hold the page up; events beyond the end are not there. */

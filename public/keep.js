@@ -76,7 +76,7 @@ export function keepWhenUnloaded(simulation, app) {
       return link ? 'lesson' : 'lab';
     }
     const place = simulation.place();
-    if (place) links.lab = {...place, version, runMemo: app.runMemo()};
+    if (place) links.lab = {...place, version, runMemo: app.runMemo(), isCopy: app.worksOnCopy()};
     return place ? 'lab' : null;
   }
 

@@ -24,12 +24,10 @@ void Autosave::update(WorkItem current, Lineage lineage, uint64_t now_ms, WorkLi
     library.put(std::move(current));
   } else if (existing == nullptr) {
     current.summary.changed_ms = now_ms;
-    library.put(std::move(current), owns_item_ && lineage != Lineage::replaced ? previous : std::string());
+    library.put(std::move(current), owns_item_ && lineage == Lineage::edited ? previous : std::string());
     owns_item_ = true;
-  } else if (lineage == Lineage::edited) {
-    if (std::exchange(owns_item_, false)) library.remove(previous);
-  } else {
-    owns_item_ = true;  // Undo has brought back an earlier run.
+  } else if (std::exchange(owns_item_, false) && lineage == Lineage::edited) {
+    library.remove(previous);
   }
 }
 

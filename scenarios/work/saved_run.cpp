@@ -77,12 +77,11 @@ Result<WorkItem> save_run(const Run& run, const Draft* draft) {
   if (!source) return fail(source.error().text);
   const RightInputs right = right_inputs(run);
   WorkItem item;
-  item.summary = {
-      .kind = draft != nullptr ? WorkKind::lesson : WorkKind::experiment,
-      .name = draft != nullptr ? draft->title : experiment_title(run),
-      .protocol = run.options().protocol,
-      .steps = static_cast<uint32_t>(draft != nullptr ? draft->cards.size() : run.journal().size()),
-      .sketch = sketch_of(run)};
+  item.summary = {.kind = draft != nullptr ? WorkKind::lesson : WorkKind::experiment,
+                  .name = draft != nullptr ? draft->title : experiment_title(run),
+                  .protocol = run.options().protocol,
+                  .steps = static_cast<uint32_t>(draft != nullptr ? draft->cards.size() : 0),
+                  .sketch = sketch_of(run)};
   RunBody body{std::move(*source), {}, run_memo_of(run, draft)};
   body.inputs.protocol = run.options().protocol;
   body.inputs.seed = concat(run.options().seed);

@@ -40,8 +40,9 @@ struct WorkSummary {
   WorkKind kind = WorkKind::experiment;
   std::string name = {};
   std::string protocol = {};
-  uint32_t steps = 0;       ///< A lesson's steps, or an experiment's actions.
-  uint64_t changed_ms = 0;  ///< Milliseconds since 1970.
+  uint32_t steps = 0;          ///< A lesson's steps.
+  uint64_t changed_ms = 0;     ///< Milliseconds since 1970.
+  bool is_handed_out = false;  ///< An assignment's link or package has been made, so edits go to a copy.
   ClusterSketch sketch = {};
 };
 

@@ -177,7 +177,7 @@ void App::apply(const AppCommand& command) {
                  [&](const cmd::ReturnToLesson&) { return_to_lesson(); },
                  [&](const cmd::MakeLesson&) { page_ != nullptr ? show(new_lesson_) : start_authoring(); },
                  [&](const cmd::StartLesson& lesson) {
-                   report(load_edited_scenario(lesson.toml, "lesson").and_then([&](const Scenario& scenario) { return edit_scenario(scenario, {}); }));
+                   report(begin_lesson(lesson.toml));
                  },
                  [&](const cmd::EditLesson&) { report(edit_shown_lesson()); },
                  [&](const cmd::ChooseLecture&) {
@@ -448,6 +448,14 @@ Result<void> App::edit_scenario(const Scenario& scenario, const RunOptions& opti
   return {};
 }
 
+Result<void> App::begin_lesson(const std::string& toml) {
+  const Result<Scenario> scenario = load_edited_scenario(toml, "lesson");
+  if (!scenario) return fail(scenario.error().text);
+  if (Result<void> opened = edit_scenario(*scenario, {}); !opened) return opened;
+  if (const Result<std::string> key = keeper_.keep_lesson(); !key) return fail(key.error().text);
+  return {};
+}
+
 /// The draft from which the lesson came is continued, if My work has it.
 Result<void> App::edit_shown_lesson() {
   const Scenario scenario = lesson_screen().scenario();
@@ -481,7 +489,11 @@ Result<void> App::open_work(const cmd::OpenWork& command) {
   if (!opened) return fail(opened.error().text);
   if (!opened->draft) {
     load(std::move(opened->run));
-    if (command.use == WorkUse::present) lab_.apply(cmd::TogglePresenter{});
+    if (command.use != WorkUse::present) return {};
+    lab_.apply(cmd::TogglePresenter{});
+    // What happens in class must not change what was prepared for it.
+    keeper_.begin_experiment();
+    autosave().work_on_copy();
     return {};
   }
   const Result<std::string> lesson = saved_lesson_text(*opened);
@@ -527,7 +539,7 @@ Result<void> App::import_work(std::string_view text) {
   if (imported->known > 0) outcome += concat(" Skipped ", quantity(imported->known, "item"), " that you have already.");
   shell_.notice.dismiss();
   if (imported->unreadable == 0) return shell_.notice.add_notice(outcome), Result<void>();
-  show_error(concat(outcome, " Could not read ", quantity(imported->unreadable, "item"), ", because the file is damaged or incomplete."));
+  show_error(concat(outcome, " Could not read ", quantity(imported->unreadable, "item"), ". The file is damaged or incomplete, or partly from a newer version."));
   return {};
 }
 

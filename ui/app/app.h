@@ -150,6 +150,8 @@ class App {
   WorkLibrary& work() { return shell_.work; }
   /// Brings the library up to date at once. Call it before the window closes.
   void save_work() { keeper_.save(run_owner_ == &lab_); }
+  /// Returns what saves run().
+  Autosave& autosave() { return keeper_.autosave(run_owner_ == &author_); }
   /// Imports a file that My work has exported, and shows the list. An error changes nothing.
   Result<void> import_work(std::string_view text);
 
@@ -192,6 +194,7 @@ class App {
   /// Opens the editor on `run`, with a saved draft or else with the run's own steps.
   void edit(std::unique_ptr<Run> run, std::optional<Draft> draft = {});
   Result<void> edit_scenario(const Scenario& scenario, const RunOptions& options);
+  Result<void> begin_lesson(const std::string& toml);
   Result<void> edit_shown_lesson();
   Result<void> open_work(const cmd::OpenWork& command);
   Result<void> open_saved_task(const WorkItem& item, WorkUse use);

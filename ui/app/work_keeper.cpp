@@ -1,47 +1,71 @@
 #include "ui/app/work_keeper.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "base/hash.h"
 #include "base/text.h"
+#include "scenarios/file/writer.h"
 #include "scenarios/work/saved_run.h"
 #include "ui/chrome/lms_package.h"
 
 namespace paxoscope::ui {
 
-WorkKeeper::Extent WorkKeeper::extent_of(const Run& run) {
-  return {&run, run.journal().size(), run.branches().size(), hash_of(run.scenario().edited_source)};
+WorkKeeper::Extent WorkKeeper::extent_of(const Run& run) const {
+  Extent extent{.run = &run, .protocol = run.options().protocol, .setup = extent_.setup};
+  for (const Branch& branch : run.branches().up_to_date())
+    extent.actions += branch.journal.size() - std::min(branch.inherited, branch.journal.size());
+  if (&run == extent_.run) return extent;
+  Scenario scenario = run.scenario();
+  scenario.duration_us = 0;  // Playing past the end extends it.
+  extent.setup = hash_of(write_scenario(scenario).value_or(""));
+  return extent;
+}
+
+Autosave::Lineage WorkKeeper::lineage_of(const Extent& now) const {
+  const bool is_replaced = now.run != extent_.run;
+  const bool drops_work = is_replaced && (now.actions < extent_.actions || now.protocol != extent_.protocol);
+  // Undo has no redo, so it never takes from an item what that had when it was opened.
+  const bool alters_prepared =
+      prepared_actions_ && (now.actions < *prepared_actions_ || now.setup != extent_.setup);
+  return drops_work || alters_prepared ? Autosave::Lineage::derived : Autosave::Lineage::edited;
 }
 
 void WorkKeeper::begin_experiment() {
   lab_openings_ = lab_.openings();
   experiment_ = {};
+  extent_ = {};
+  prepared_actions_.reset();
+  reported_unsavable_ = false;
   const Run* run = lab_.player().simulator();
   if (run == nullptr) return;
   extent_ = extent_of(*run);
   if (const Result<WorkItem> item = save_run(*run, nullptr)) experiment_.begin(*item);
+  if (shell_.work.find(experiment_.key()) != nullptr) prepared_actions_ = extent_.actions;
 }
 
 void WorkKeeper::begin_lesson() {
   lesson_ = {};
+  reported_unsavable_ = false;
   if (const Result<WorkItem> item = save_run(*author_.run(), &author_.draft())) lesson_.begin(*item);
 }
 
 void WorkKeeper::save_experiment() {
-  using Lineage = Autosave::Lineage;
   if (lab_openings_ != lab_.openings()) return begin_experiment();
   const Run* run = lab_.player().simulator();
   if (run == nullptr) return;
-  const Extent now = extent_of(*run), before = std::exchange(extent_, now);
   Result<WorkItem> item = save_run(*run, nullptr);
   if (!item) return report_unsavable(item.error());
-  const Lineage lineage = now.run == before.run ? Lineage::edited
-                          : now.actions >= before.actions && now.branches >= before.branches
-                              ? Lineage::continued
-                              : Lineage::replaced;
-  // Trying another protocol or starting over is not work worth an item of its own.
-  const bool has_item = lineage != Lineage::replaced && shell_.work.find(experiment_.key()) != nullptr;
-  if (!has_item && !has_user_actions(*run) && now.setup == before.setup) return experiment_.begin(*item);
+  const Extent now = extent_of(*run);
+  const Autosave::Lineage lineage = lineage_of(now);
+  const bool has_item =
+      lineage == Autosave::Lineage::edited && shell_.work.find(experiment_.key()) != nullptr;
+  const bool has_new_setup = now.setup != extent_.setup && !run->scenario().edited_source.empty();
+  // An untouched run gets no item, for example after starting over or choosing another protocol.
+  if (!has_item && !has_user_actions(*run) && !has_new_setup && item->summary.key != experiment_.key())
+    return begin_experiment();
+  if (lineage == Autosave::Lineage::derived) prepared_actions_.reset();
+  extent_ = now;
   experiment_.update(std::move(*item), lineage, shell_.now_ms(), shell_.work);
 }
 
@@ -54,25 +78,40 @@ void WorkKeeper::save(bool controls_lab) {
       lesson_.update(std::move(*item), Lineage::edited, shell_.now_ms(), shell_.work);
     else
       report_unsavable(item.error());
+    const WorkLibrary::Entry* entry = shell_.work.find(lesson_.key());
+    author_.show_saving(entry == nullptr                                      ? Saving::not_needed
+                        : shell_.work.error().empty() && !reported_unsavable_ ? Saving::done
+                                                                              : Saving::failed);
   }
   if (std::optional<AssignmentForm> form = designer_.designed_form()) {
     WorkItem item = save_assignment(std::move(*form));
+    // Marking needs exactly what the students got.
+    const WorkLibrary::Entry* entry = shell_.work.find(assignment_.key());
+    const bool is_handed_out = entry != nullptr && entry->summary && entry->summary->is_handed_out;
     if (std::exchange(designer_openings_, designer_.openings()) != designer_.openings())
       assignment_.begin(item);
     else
-      assignment_.update(std::move(item), Lineage::edited, shell_.now_ms(), shell_.work);
+      assignment_.update(std::move(item), is_handed_out ? Lineage::derived : Lineage::edited, shell_.now_ms(),
+                         shell_.work);
   }
+}
+
+Result<std::string> WorkKeeper::keep(Result<WorkItem> item, Autosave& autosave) {
+  if (!item) return fail(item.error().text);
+  autosave.begin(*item);
+  item->summary.changed_ms = shell_.now_ms();
+  shell_.work.put(std::move(*item));
+  return autosave.key();
 }
 
 Result<std::string> WorkKeeper::keep_experiment() {
   const Run* run = lab_.player().simulator();
   if (run == nullptr) return fail("Only a simulated run can be saved in My work.");
-  Result<WorkItem> item = save_run(*run, nullptr);
-  if (!item) return fail(item.error().text);
-  experiment_.begin(*item);
-  item->summary.changed_ms = shell_.now_ms();
-  shell_.work.put(std::move(*item));
-  return experiment_.key();
+  return keep(save_run(*run, nullptr), experiment_);
+}
+
+Result<std::string> WorkKeeper::keep_lesson() {
+  return keep(save_run(*author_.run(), &author_.draft()), lesson_);
 }
 
 void WorkKeeper::report_unsavable(const Error& error) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 
 #include "scenarios/work/autosave.h"
@@ -23,6 +24,9 @@ class WorkKeeper {
   void begin_lesson();
   /// Saves the lab's run even if it has not changed, and returns its key.
   Result<std::string> keep_experiment();
+  Result<std::string> keep_lesson();
+  /// Returns the autosave of the lesson that is being written if `in_editor`, and otherwise the lab's.
+  Autosave& autosave(bool in_editor) { return in_editor ? lesson_ : experiment_; }
   /// Shows an error, with an offer to download everything, once for each time that storing begins to fail.
   void report_failure();
 
@@ -32,14 +36,17 @@ class WorkKeeper {
   void follow_rename(const std::string& old_key, const std::string& new_key);
 
  private:
-  /// What tells whether a run that replaces the lab's has all of its work.
+  /// A summary of the lab's run, from which save_experiment() learns whether a change drops some of the work.
   struct Extent {
     const Run* run = nullptr;  ///< Only compared, because it may be gone.
-    size_t actions = 0;
-    size_t branches = 0;
-    uint64_t setup = 0;  ///< A hash of the edited scenario.
+    size_t actions = 0;        ///< Each branch's own, added up.
+    std::string protocol = {};
+    uint64_t setup = 0;  ///< A hash of the scenario, apart from its duration.
   };
-  static Extent extent_of(const Run& run);
+  [[nodiscard]] Extent extent_of(const Run& run) const;
+  [[nodiscard]] Autosave::Lineage lineage_of(const Extent& now) const;
+  /// Makes sure that the library has `item`, and lets `autosave` follow it.
+  Result<std::string> keep(Result<WorkItem> item, Autosave& autosave);
   void save_experiment();
   void report_unsavable(const Error& error);
 
@@ -49,6 +56,9 @@ class WorkKeeper {
   AssignmentSetup& designer_;
   Autosave experiment_, lesson_, assignment_;
   Extent extent_;
+  /// Set while the lab's changes go to an item that existed before it was opened: that item's number of
+  /// actions.
+  std::optional<size_t> prepared_actions_;
   uint32_t lab_openings_ = 0;
   uint32_t designer_openings_ = 0;
   bool reported_failure_ = false;

@@ -45,6 +45,15 @@ void save_work_now() {
   Screen::instance().app().save_work();
 }
 
+/// A reload has to restore this, or the run would take over the item that it equals.
+bool works_on_copy() {
+  return Screen::instance().app().autosave().works_on_copy();
+}
+
+void work_on_copy() {
+  Screen::instance().app().autosave().work_on_copy();
+}
+
 bool has_unsaved_work() {
   return work_library().failed_count() > 0;
 }
@@ -72,6 +81,8 @@ EMSCRIPTEN_BINDINGS(paxoscope_my_work) {
   emscripten::function("takeWorkWrites", &take_work_writes);
   emscripten::function("finishWorkWrite", &finish_work_write);
   emscripten::function("saveWork", &save_work_now);
+  emscripten::function("worksOnCopy", &works_on_copy);
+  emscripten::function("workOnCopy", &work_on_copy);
   emscripten::function("hasUnsavedWork", &has_unsaved_work);
   emscripten::function("isWorkFile", &names_work_file);
   emscripten::function("checkWorkFile", &check_work_file);

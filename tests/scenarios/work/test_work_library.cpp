@@ -69,7 +69,7 @@ TEST_CASE("my work: starting over, and passing through another item's contents, 
   const test::Scratch scratch;
   Window window(scratch.file(""));
   window.edit("a");
-  window.edit("b", Lineage::replaced);
+  window.edit("b", Lineage::derived);
   window.autosave.begin(item_named("blank"));
   window.edit("a");
   window.edit("ac");

@@ -47,8 +47,7 @@ bool AuthorHost::draw() {
   Context context = begin_frame(frame, animating);
   handle_transport_keys(context);
   if (key_pressed(ImGuiKey_Escape) && shell_.bar.menu == TopMenu::none) dismiss_cards();
-  const AuthorScreen::Wish wish =
-      editor_.draw(context, shell_.view, *run_, shell_.bar, shell_.work.error().empty());
+  const AuthorScreen::Wish wish = editor_.draw(context, shell_.view, *run_, shell_.bar, saving_);
   if (shell_.bar.menu == TopMenu::share) draw_share_menu(context);
   end_frame(context, {{shell_.view.min.x, shell_.view.min.y + px(48)}, shell_.view.max});
   if (wish == AuthorScreen::Wish::leave) send(cmd::LeaveScreen{});

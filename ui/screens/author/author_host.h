@@ -25,6 +25,7 @@ class AuthorHost final : public AppScreen {
   [[nodiscard]] Run* run() const { return run_.get(); }
   RunPlayer& player() { return player_; }
   [[nodiscard]] const RunPlayer& player() const { return player_; }
+  void show_saving(Saving saving) { saving_ = saving; }
   /// Returns the draft, ready to be played from its beginning.
   [[nodiscard]] Result<std::unique_ptr<LessonPlay>> play_draft() const;
 
@@ -44,6 +45,7 @@ class AuthorHost final : public AppScreen {
   std::unique_ptr<Run> run_;
   RunPlayer player_;
   AuthorScreen editor_;
+  Saving saving_ = Saving::not_needed;
 };
 
 }  // namespace paxoscope::ui

@@ -120,7 +120,7 @@ AuthorScreen::Parts AuthorScreen::lay_out(const Rect& view, size_t servers) cons
   return parts;
 }
 
-AuthorScreen::Wish AuthorScreen::draw(Context& context, const Rect& view, const Run& run, TopBarView& bar, bool is_saved) {
+AuthorScreen::Wish AuthorScreen::draw(Context& context, const Rect& view, const Run& run, TopBarView& bar, Saving saving) {
   look_at(run);
   if (const auto dragged = dragged_card(context)) present_ = dragged;
   show_whole_run(context, *draft_, run);
@@ -140,13 +140,13 @@ AuthorScreen::Wish AuthorScreen::draw(Context& context, const Rect& view, const 
   adds_step |= draw_cards(context, parts.cards, run);
   draw_timeline(context, parts.timeline);
   draw_moments(context, CardRow(parts.cards, draft_->cards.size(), present_), parts.timeline, *draft_, present_, run);
-  const Wish wish = draw_bar(context, parts.bar, bar, is_saved);
+  const Wish wish = draw_bar(context, parts.bar, bar, saving);
   draw_meanings(context, view);
   context.animating |= frames_until_focus_ > 0;
   return adds_step ? Wish::add_step : wish;
 }
 
-AuthorScreen::Wish AuthorScreen::draw_bar(Context& context, const Rect& bar, TopBarView& top, bool is_saved) {
+AuthorScreen::Wish AuthorScreen::draw_bar(Context& context, const Rect& bar, TopBarView& top, Saving saving) {
   NavigationBar navigation(context, bar, top, px(860));
   const auto place = [&](float css_width) { return navigation.take(css_width); };
   Wish wish = Wish::none;
@@ -160,7 +160,8 @@ AuthorScreen::Wish AuthorScreen::draw_bar(Context& context, const Rect& bar, Top
   if (!ready && hovered(try_it)) tooltip("Add a step and give it a title first.");
   if (button(context, "lesson ending", place(88), ButtonStyle::outline, "Edit the summary", "Summary", nullptr, true, edits_ending_))
     edits_ending_ = !edits_ending_;
-  if (navigation.remaining().width() >= px(260) &&
+  const bool is_saved = saving == Saving::done;
+  if (saving != Saving::not_needed && navigation.remaining().width() >= px(260) &&
       button(context, "my work", place(is_saved ? 80 : 104), ButtonStyle::plain, is_saved ? "Saved in My work" : "Not saved: see My work",
              is_saved ? "Saved" : "Not saved", is_saved ? icon::check : icon::times))
     navigate(context, Section::work);

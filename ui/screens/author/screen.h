@@ -14,6 +14,9 @@
 
 namespace paxoscope::ui {
 
+/// Whether the draft is in My work. It need not be while it is still as it was opened.
+enum class Saving : uint8_t { not_needed, done, failed };
+
 class AuthorScreen {
  public:
   /// What this run tells already becomes cards.
@@ -29,7 +32,7 @@ class AuthorScreen {
 
   /// What a press leads to outside of it.
   enum class Wish : uint8_t { none, try_it, add_step, leave };
-  Wish draw(Context& context, const Rect& view, const Run& run, TopBarView& bar, bool is_saved);
+  Wish draw(Context& context, const Rect& view, const Run& run, TopBarView& bar, Saving saving);
   /// Makes the run's present moment a step, and gives its title the keyboard.
   void capture(const Run& run);
 
@@ -39,7 +42,7 @@ class AuthorScreen {
   };
   Parts lay_out(const Rect& view, size_t servers) const;
   void look_at(const Run& run);
-  Wish draw_bar(Context& context, const Rect& bar, TopBarView& top, bool is_saved);
+  Wish draw_bar(Context& context, const Rect& bar, TopBarView& top, Saving saving);
   void draw_words(Context& context, const Rect& area);
   void draw_picture(Context& context, const Parts& parts);
   void draw_question(Context& context, const Rect& area, const Run& run);

@@ -199,6 +199,7 @@ Result<void> LabRuns::extend() {
 
 bool LabRuns::restore_previous() {
   if (previous_.top() == nullptr) return false;
+  ++openings_;
   const bool untouched = previous_.undo_restores(*current()) && current()->branches().size() == 1;
   std::unique_ptr<Run> restored = previous_.pop();
   if (!untouched) keep_current({});

@@ -37,8 +37,8 @@ void AssignmentSetup::draw(Context& context, Form& form, PageScroll& scroll) {
     scroll.to_top();
   }
   form.paragraph(
-      "The assignment is saved in My work. Any change gives it a new link, and codes are marked against the "
-      "link that students had, so keep that link or duplicate the assignment first.",
+      "You need this link to mark the codes, so My work keeps the assignment as you hand it out. A later "
+      "change makes a copy with a new link.",
       ink.text2);
   // The list fills a small window, so choosing a task would otherwise seem to do nothing.
   if (const float end = form.row(0).max.y; chosen_task_ != previous_task) scroll.reveal(context, end, end);

@@ -12,6 +12,7 @@ void TeachersScreen::apply(const Command& command) {
     if (const assignment::Assignment* task = assignment_setup_.current()) {
       WorkItem item = save_assignment(assignment_setup_.designed_form().value_or(form_of(*task)));
       item.summary.changed_ms = shell_.now_ms();
+      item.summary.is_handed_out = true;
       shell_.work.put(std::move(item));
     }
   PageScreen::apply(command);

@@ -57,6 +57,7 @@ std::string draw_work_caption(const Rect& line, const WorkLibrary::Entry& entry,
   const std::string age = is_unsaved ? "Not saved" : age_text(summary.changed_ms, now_ms);
   std::string details = concat(" · ", protocol_name(summary.protocol));
   if (summary.kind == WorkKind::lesson) details += concat(" · ", quantity(summary.steps, "step"));
+  if (summary.is_handed_out) details = concat(" · handed out", details);
   const float middle = line.middle().y;
   const float right = line.max.x - px(8) -
                       text(canvas(), {line.max.x, middle}, Align::right, Font::regular, 12,

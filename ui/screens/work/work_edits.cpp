@@ -37,6 +37,11 @@ std::string name_of_copy(std::string name, int number) {
 Result<std::string> WorkEdits::rename(const std::string& key, const std::string& typed_name) {
   const std::string name(trim_spaces(plain_line(typed_name)));
   if (name.empty()) return fail("A name cannot be blank.");
+  if (const auto* entry = library_.find(key);
+      entry != nullptr && entry->summary && entry->summary->is_handed_out)
+    return fail(
+        "This assignment has been handed out, and its title is part of its link. Duplicate it, and rename "
+        "the copy.");
   const Result<WorkItem> item =
       library_.read(key).and_then([&](const WorkItem& old) { return renamed_item(old, name); });
   if (!item) return fail(item.error().text);
