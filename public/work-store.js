@@ -83,8 +83,11 @@ export function keepWork(app, stored, wake) {
   let writing = 0;
   // Visitors to a page that embeds a sandboxed lab are not warned at their first click. My work still says so.
   let isMuted = false;
+  let needsReading = false;
 
-  const loaded = stored.then((items) => {
+  /** @param {Awaited<typeof stored>} items */
+  function load(items) {
+    needsReading = typeof items === 'string';
     if (typeof items === 'string') {
       app.finishWorkWrite('', items);
       isMuted = window.parent !== window;
@@ -92,7 +95,8 @@ export function keepWork(app, stored, wake) {
       for (const [key, text] of items) app.noteWorkStored(key, text);
     }
     if (items.length > 0) wake();
-  });
+  }
+  const loaded = stored.then(load);
 
   otherTabs.onmessage = async (/** @type {MessageEvent<WorkWrite>} */ {data: {key, text, obsolete}}) => {
     await loaded;
@@ -110,6 +114,8 @@ export function keepWork(app, stored, wake) {
     }).then(() => '', explain);
     if (!error) otherTabs.postMessage(change);
     if (app.finishWorkWrite(change.key, error)) wake();
+    // The storage works again, so the older items must not look deleted.
+    if (!error && needsReading && writing === 1) load(await readStoredWork());
     --writing;
   }
 

@@ -62,7 +62,9 @@ async function handOver(reloaded) {
  */
 async function yieldPort() {
   if (!kIsLoopback) return false;
-  const page = await fetch(kScope, {cache: 'no-store'}).then((response) => (response.ok ? response.text() : null), () => null);
+  // An error under a directory, or from a proxy, may only mean that the site is down for a while.
+  const isAnswer = ({ok, status}) => ok || (status < 500 && new URL(kScope).pathname === '/');
+  const page = await fetch(kScope, {cache: 'no-store'}).then((response) => (isAnswer(response) ? response.text() : null), () => null);
   if (page === null || /<html (?![^>]*data-live)[^>]*data-app-bytes=/.test(page)) return false;
   await Promise.all([registration.unregister(), caches.delete(kCache)]);
   return true;

@@ -6,10 +6,19 @@
 
 namespace paxoscope {
 
+namespace {
+
+/// Each of the first characters is written as a backslash and the second at the same position.
+constexpr std::string_view kEscapedCharacters("\n\r\\\0", 4);
+constexpr std::string_view kEscapeLetters = "nr\\0";
+
+}  // namespace
+
 void LineWriter::text(std::string_view value) {
   for (const char character : value) {
-    if (character == '\n' || character == '\r' || character == '\\') written += '\\';
-    written += character == '\n' ? 'n' : character == '\r' ? 'r' : character;
+    const size_t escape = kEscapedCharacters.find(character);
+    if (escape != std::string_view::npos) written += '\\';
+    written += escape != std::string_view::npos ? kEscapeLetters[escape] : character;
   }
   written += '\n';
 }
@@ -20,9 +29,9 @@ std::string LineReader::line() {
   std::string value;
   if (failed) return value;
   for (size_t i = 0; i < end; ++i) {
-    const bool escaped = rest_[i] == '\\' && i + 1 < end;
-    if (escaped) ++i;
-    value += !escaped ? rest_[i] : rest_[i] == 'n' ? '\n' : rest_[i] == 'r' ? '\r' : rest_[i];
+    const size_t escape = rest_[i] == '\\' ? kEscapeLetters.find(rest_[i + 1]) : std::string_view::npos;
+    value += escape != std::string_view::npos ? kEscapedCharacters[escape] : rest_[i];
+    if (escape != std::string_view::npos) ++i;
   }
   rest_.remove_prefix(end + 1);
   return value;

@@ -1,5 +1,6 @@
-// Writes and reads a sequence of values, one per line, with line ends and backslashes escaped. A list begins
-// with its length. One function template that takes either class describes a format in both directions.
+// Writes and reads a sequence of values, one per line, with line ends, NUL and backslashes escaped. A list
+// begins with its length. One function template that takes either class describes a format in both
+// directions.
 #pragma once
 
 #include <cstdint>

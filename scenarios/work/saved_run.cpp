@@ -1,5 +1,7 @@
 #include "scenarios/work/saved_run.h"
 
+#include <utility>
+
 #include "base/address.h"
 #include "base/hash.h"
 #include "base/text.h"
@@ -106,7 +108,14 @@ Result<OpenedRun> open_saved_run(const WorkItem& item) {
   run.seek(current.last_event);
   run.seek(body->memo.event);
   if (!run.branches().restore(std::move(body->memo.branches), body->memo.branch)) return fail(kDamagedItem);
-  if (body->memo.draft) body->memo.draft->reattach(run);
+  if (std::optional<Draft>& draft = body->memo.draft) {
+    draft->reattach(run);
+    uint64_t earliest = 0;
+    for (const DraftCard& card : draft->cards) {
+      const bool is_past_end = Draft::comes(card, run) && card.event > run.timeline().last_event;
+      if (card.event < std::exchange(earliest, card.event) || is_past_end) return fail(kDamagedItem);
+    }
+  }
   return OpenedRun{std::move(*started), std::move(body->memo.draft)};
 }
 

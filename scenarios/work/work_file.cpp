@@ -23,8 +23,8 @@ std::string_view take_work_line(std::string_view& text) {
 }
 
 std::string work_file_limit() {
-  return concat("A work file can have at most ", kMaxWorkFileItems, " items and ", kMaxWorkFileBytes >> 20U,
-                " MiB.");
+  return concat("A file of exported work can have at most ", kMaxWorkFileItems, " items and ",
+                kMaxWorkFileBytes >> 20U, " MiB.");
 }
 
 }  // namespace

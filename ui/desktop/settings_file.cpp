@@ -7,7 +7,7 @@
 namespace paxoscope::ui {
 namespace {
 
-/// Returns paxoscope/`name` in the directory that `variable` names, or else in ~/`usual`. Empty: there is no place for it.
+/// Returns paxoscope/`name` in the directory that `variable` names, or else in ~/`usual`. It is empty if neither is known.
 std::filesystem::path user_path(const char* variable, const char* usual, const char* name) {
   const char* chosen = std::getenv(variable);
   const char* home = std::getenv("HOME");

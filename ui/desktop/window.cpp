@@ -271,14 +271,11 @@ uint32_t today() {
   return static_cast<uint32_t>((now + here.tm_gmtoff) / 86'400);
 }
 
-void run_window(App& app, GLFWwindow* window, Sharing& sharing, const DesktopOptions& options) {
+void run_window(App& app, GLFWwindow* window, Sharing& sharing, WorkDirectory& work, const DesktopOptions& options) {
   bool more = true;
   std::string kept;
   Rect before{};
   accept_drops(window, sharing);
-  app.platform().work_directory = work_directory_path();
-  WorkDirectory work(app.platform().work_directory);
-  work.load_changes(app.work());
   while (glfwWindowShouldClose(window) == 0) {
     if (more) {
       glfwPollEvents();
@@ -303,7 +300,9 @@ void run_window(App& app, GLFWwindow* window, Sharing& sharing, const DesktopOpt
   }
   remember(app, window, kept);
   app.save_work();
+  app.work().retry();
   work.store_changes(app.work());
+  if (app.work().failed_count() > 0) std::fprintf(stderr, "paxoscope-desktop: your latest work was not saved. %s\n", app.work().error().c_str());
 }
 
 int run(DesktopOptions options, const Fixtures& fixtures) {
@@ -333,6 +332,9 @@ int run(DesktopOptions options, const Fixtures& fixtures) {
     app.platform().spread = spread_over(0);
     app.platform().trap = trap_into_debugger;
     app.use(kept);
+    if ((options.screenshot + options.film).empty()) app.platform().work_directory = work_directory_path();
+    WorkDirectory work(app.platform().work_directory);
+    work.load_changes(app.work());
     const Surface surface = surface_of(window, options);
     app.set_size(surface.width, surface.height, surface.scale);
     const bool opened = open_what_is_asked(app, sharing, options, fixtures);
@@ -341,7 +343,7 @@ int run(DesktopOptions options, const Fixtures& fixtures) {
     } else if (!opened && !options.breakpoints.empty()) {
       result = 2;  // Otherwise a debugger would wait for a breakpoint that is not set.
     } else if (options.screenshot.empty()) {
-      run_window(app, window, sharing, options);
+      run_window(app, window, sharing, work, options);
     } else {
       result = opened ? take_picture(app, window, surface, options) : 2;
     }
