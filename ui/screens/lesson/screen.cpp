@@ -96,8 +96,6 @@ void LessonScreen::begin_what_if() {
   what_if_ = std::make_unique<WhatIfScreen>(play_->run(), std::move(paused));
 }
 
-const WhatIf* LessonScreen::what_if() const { return what_if_ ? &what_if_->what_if() : nullptr; }
-
 void LessonScreen::end_what_if() {
   what_if_.reset();
   pointer_s_ = now_s_;

@@ -14,10 +14,6 @@
 #include "ui/screens/lesson/sides.h"
 #include "ui/views/print/figure.h"
 
-namespace paxoscope {
-class WhatIf;  // scenarios/lesson/what_if.h
-}
-
 namespace paxoscope::ui {
 
 class WhatIfScreen;  // ui/screens/lesson/what_if_screen.h
@@ -61,7 +57,7 @@ class LessonScreen {
   /// Returns whether the lecturer has paused the script to act on a copy of the run.
   bool in_what_if() const { return what_if_ != nullptr; }
   /// Returns null unless in_what_if().
-  const WhatIf* what_if() const;
+  WhatIfScreen* what_if_screen() { return what_if_.get(); }
 
   /// Before anything is drawn: goes on with what moves. Returns whether something does.
   bool advance(double now_s, bool still);

@@ -86,6 +86,18 @@ std::string lasting_faults(const Observation& seen) {
   return {};
 }
 
+/// The two buttons balance the badge at the other end of the headline.
+void draw_keep_buttons(Context& context, ImVec2 top_right) {
+  for (const bool as_link : {false, true}) {
+    const float right = top_right.x - slide_px(as_link ? 0 : 72);
+    const Rect rect{{right - slide_px(66), top_right.y}, {right, top_right.y + slide_px(42)}};
+    const char *word = as_link ? "Link" : "Keep", *label = as_link ? "Copy a link" : "Keep in My work";
+    if (hovered(rect)) tooltip(concat(label, ". Key: ", as_link ? "L" : "S"));
+    if (big_button(context, rect, {.key = label, .word = word, .css_size = 16, .label = label}))
+      ask(context, cmd::KeepWhatIf{as_link});
+  }
+}
+
 }  // namespace
 
 WhatIfScreen::WhatIfScreen(const Run& run, PausedLesson lesson)
@@ -255,15 +267,6 @@ void WhatIfScreen::draw_head(Context& context, const Rect& area) const {
                    {area.min.x + slide_px(136), area.min.y + slide_px(50)}};
   rounded_rect(canvas(), badge, badge.height() / 2, mix(ink.bg0, ink.accent, 0.12f), 0, 0);
   text(canvas(), badge.middle(), Align::centre, Font::semibold, 20, ink.accent, "What if…");
-  for (const bool as_link : {false, true}) {
-    const float right = area.max.x - slide_px(as_link ? 0 : 70);
-    const Rect rect{{right - slide_px(66), badge.min.y}, {right, badge.max.y}};
-    const char *word = as_link ? "Link" : "Keep", *label = as_link ? "Copy a link" : "Keep in My work";
-    if (in_lms_package()) break;
-    if (hovered(rect)) tooltip(concat(label, ". Key: ", as_link ? "L" : "S"));
-    if (big_button(context, rect, {.key = label, .word = word, .css_size = 18, .label = label}))
-      ask(context, cmd::KeepWhatIf{as_link});
-  }
 
   const float left = badge.max.x + slide_px(12), width = area.width() - 2 * (left - area.min.x);
   const SentenceStyle title =
@@ -424,6 +427,8 @@ bool WhatIfScreen::draw(Context& context, const Rect& view) {
   const Control above = narrow ? draw_controls(context, upper_row, kPropose, kTimeOut) : kNone;
   const Control pressed =
       std::min(above, draw_controls(context, last_row, narrow ? kStep : kPropose, kReturn));
+
+  if (!in_lms_package()) draw_keep_buttons(context, {right, view.min.y + slide_px(26)});
 
   // These change what the frame was drawn from, so they come last.
   if (picked != 0) pick(picked);

@@ -34,6 +34,8 @@ class WhatIfScreen {
   bool take_character(unsigned character, bool letters);
   /// Cancels the action that waits for a server. Returns false if none does.
   bool disarm();
+  /// Shows a prompt or a refusal in place of the paused step's sentence.
+  void set_status(std::string status, bool is_refusal);
   /// Returns the part of the last frame that the wheel scrolls, if any.
   [[nodiscard]] Rect scrolling() const { return scrolling_; }
   [[nodiscard]] const WhatIf& what_if() const { return what_if_; }
@@ -61,8 +63,6 @@ class WhatIfScreen {
   void step_back();
   /// Observes the runs after they have moved, and words the headline and the list of changes.
   void refresh();
-  /// Shows a prompt or a refusal in place of the paused step's sentence.
-  void set_status(std::string status, bool is_refusal);
 
   [[nodiscard]] LessonLook look_of(size_t side) const;
   void draw_head(Context& context, const Rect& area) const;

@@ -113,7 +113,7 @@ float WorkScreen::draw_header(Context& context, const Rect& row, const Entries& 
              .icon = icon::plus,
              .label = "New",
              .style = ButtonStyle::primary,
-             .opens_menu = has_words,
+
              .bold = true})) {
     popup_ = Popup::new_item;
     popup_at_ = {row.max.x - px(180), row.min.y + height + px(4)};

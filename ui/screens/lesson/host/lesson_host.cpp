@@ -6,11 +6,11 @@
 
 #include "scenarios/builtin.h"
 #include "scenarios/file/writer.h"
-#include "scenarios/lesson/what_if.h"
 #include "scenarios/work/saved_run.h"
 #include "ui/chrome/lms_package.h"
 #include "ui/screens/common/revision.h"
 #include "ui/screens/lesson/host/figure_menu.h"
+#include "ui/screens/lesson/what_if_screen.h"
 #include "ui/views/print/sheet.h"
 
 namespace paxoscope::ui {
@@ -98,10 +98,10 @@ void LessonHost::export_handout() {
 }
 
 void LessonHost::keep_what_if(bool as_link) {
-  const WhatIf* what_if = lesson_.what_if();
-  if (what_if == nullptr) return;
+  WhatIfScreen* screen = lesson_.what_if_screen();
+  if (screen == nullptr) return;
   shell_.notice.dismiss();
-  const Result<std::unique_ptr<Run>> run = what_if->as_experiment(lesson_.scenario().title);
+  const Result<std::unique_ptr<Run>> run = screen->what_if().as_experiment(lesson_.scenario().title);
   if (!run) return shell_.notice.show_error(run.error().text);
   if (as_link) {
     const Result<std::string> text = write_scenario((*run)->scenario());
@@ -112,8 +112,7 @@ void LessonHost::keep_what_if(bool as_link) {
   if (!item) return shell_.notice.show_error(item.error().text);
   item->summary.changed_ms = shell_.now_ms();
   shell_.work.put(std::move(*item));
-  shell_.notice.add_notice("Kept in My work as an experiment.");
-  shell_.notice.expire_after_reading(shell_.now_s);
+  screen->set_status("Kept in My work as an experiment.", false);
 }
 
 HelpWords LessonHost::help(const Frame& /*frame*/) const {
