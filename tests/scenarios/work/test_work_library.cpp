@@ -131,6 +131,7 @@ TEST_CASE("my work: an import adds what is intact, counts the rest and never ove
     return imported ? concat(imported->added, " ", imported->known, " ", imported->unreadable)
                     : imported.error().text;
   };
+  CHECK(write_work_item(item_named({"a\0b", 3})).find('\0') == std::string::npos);
   CHECK(outcome(file) == "3 0 0");
   CHECK(outcome(file, source) == "0 3 0");
   CHECK(outcome(file.substr(0, file.size() - 1)) == "3 0 0");

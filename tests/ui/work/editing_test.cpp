@@ -74,6 +74,9 @@ TEST_CASE("editing: Write a lesson offers the protocol, the size and the names")
   type_text(shown, "2");
   shown.press("Start writing");
   REQUIRE(shown.find("Add a step") != nullptr);
+  CHECK(shown.find("Saved in My work") != nullptr);
+  shown.press("Run to the next decided entry");
+  CHECK(shown.app.run()->event() == 0);
   CHECK(shown.app.run()->options().protocol == "omnipaxos");
   CHECK(shown.app.run()->names() == std::vector<std::string>{"S1", "S2", "S3", "S4", "S5"});
 }

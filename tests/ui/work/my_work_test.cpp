@@ -35,6 +35,9 @@ TEST_CASE("my work: looking at a lesson, a link or another protocol saves nothin
   shown.to(500'000);
   shown.press("Protocol");
   shown.press("Raft");
+  shown.app.lab_screen().apply(cmd::ExtendRun{});
+  shown.app.play(false);
+  shown.refresh();
   RunInputs link;
   link.journal = "5 crash A\n";
   shown.app.open(required(start_run(find_builtin("lab")->toml, link)));
@@ -67,7 +70,40 @@ TEST_CASE("my work: an experiment is one item, with its branches and its positio
   CHECK(shown.app.run()->state_hash() == state);
   CHECK(shown.app.run()->branches().size() == 2);
   act(shown, "crash D");
-  CHECK(names_in(shown) == "B crashes, D crashes; C crashes");
+  CHECK(names_in(shown) == "B crashes; B crashes, D crashes; C crashes");
+}
+
+TEST_CASE("my work: Undo, another protocol and an earlier run leave an opened item as it was") {
+  const std::vector<Command> changes = {cmd::Undo{}, cmd::SetProtocol{"raft"}, cmd::SetServers{3},
+                                        cmd::RestoreRun{}, cmd::StartOver{}};
+  for (size_t i = 0; i < changes.size(); ++i) {
+    CAPTURE(i);
+    Shown shown("lab", 0, 1440);
+    act(shown, "crash A");
+    const std::string key = shown.app.work().list().at(0)->key;
+    RunInputs link;
+    link.journal = "5 crash B\n9 crash C\n";
+    shown.app.open(required(start_run(find_builtin("lab")->toml, link)));
+    show_work(shown);
+    shown.press("Open A crashes");
+    shown.app.lab_screen().apply(changes[i]);
+    shown.refresh();
+    act(shown, "cut A-C");
+    CHECK(shown.app.work().find(key) != nullptr);
+    CHECK(shown.app.work().list().size() == 2);
+  }
+}
+
+TEST_CASE("my work: a lesson whose step lies beyond its run is refused") {
+  Shown shown{App::Fixed()};
+  const std::unique_ptr<Run> run = required(start_run(find_builtin("leader-crash")->toml, {}));
+  Draft draft{.title = "Odd", .cards = {}};
+  draft.cards[draft.capture(*run)].title = "Late";
+  draft.cards[0].event = 400'000'000;
+  shown.app.work().put(required(save_run(*run, &draft)));
+  show_work(shown);
+  shown.press("Open Odd");
+  CHECK(shown.value("Error") == kDamagedItem);
 }
 
 TEST_CASE("my work: a name reaches the open run and stays, even if a built-in scenario has it") {
@@ -141,6 +177,10 @@ TEST_CASE("my work: an unfinished assignment is kept as typed, and a ready-made 
   shown.press(task);
   CHECK(shown.app.work().list().size() == 1);
   shown.press("Copy the link for students");
+  shown.press("Edit this task");
+  shown.press("Assignment title");
+  type_text(shown, "Changed");
+  CHECK(shown.app.work().list().size() == 3);
   show_work(shown);
   shown.press("Present " + task.substr(6, task.rfind(" (") - 6));
   CHECK(shown.app.shown_assignment() != nullptr);

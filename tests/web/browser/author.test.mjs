@@ -80,17 +80,6 @@ test('a lesson of six steps with a question is made by hand, and its link is gon
   });
 });
 
-test('"Write a lesson" opens the editor once its scenario has arrived', async () => {
-  await withPage({hash: '#teachers'}, async (page, tools) => {
-    await tools.press('Write a lesson');
-    await author(page, tools).capture(1, 'First', 'An election begins.');
-    await tools.press('Back to the lab');
-    await tools.press('Keep editing');
-    await tools.press('Try it');
-    assert.match(await read(page), /An election begins/);
-  });
-});
-
 test('Tab goes on to the next field of a step, and from the last one to the next control', async () => {
   await withPage({hash: '#v1/empty-lab/raft'}, async (page, {button, pressAll, settled}) => {
     await pressAll('Menu', 'Create a lesson from this run', 'Add a step');

@@ -59,7 +59,7 @@ test('three experiments and a lesson are whole after the browser has been killed
     made[kMarkup] = made['Cut B–C'];
     delete made['Cut B–C'];
     await tools.settled();
-    await tools.pressAll('New', 'Lesson', 'Start writing', 'Run to the next committed entry', 'Add a step');
+    await tools.pressAll('New', 'Lesson', 'Start writing', 'Add a step');
     await page.keyboard.type('The first leader');
     await tools.settled();
     await browser.kill();
@@ -101,6 +101,16 @@ test('two tabs that change one experiment both keep their versions, and a reload
     await other.pressAll('Scenario', 'My work…');
     await until(async () => (await listed(second)).includes('Cut A–B, cut B–C, …'), 'the second tab hears of the last change');
     assert.deepEqual(await listed(second), ['Cut A–B, cut A–C', 'Cut A–B, cut B–C, …']);
+  });
+});
+
+test('a run that only equals a saved item does not take it over, even after a reload', async () => {
+  await withPage({hash: kLab}, async (page, tools) => {
+    await tools.pressAll('Link A–B', 'Scenario', 'New empty lab', 'Link A–B');
+    await page.reload();
+    await tools.ready();
+    await tools.pressAll('Link A–C', 'Scenario', 'My work…');
+    assert.deepEqual(await listed(page), ['Cut A–B', 'Cut A–B, cut A–C']);
   });
 });
 
