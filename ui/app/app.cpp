@@ -177,7 +177,7 @@ void App::apply(const AppCommand& command) {
                  [&](const cmd::ReturnToLesson&) { return_to_lesson(); },
                  [&](const cmd::MakeLesson&) { page_ != nullptr ? show(new_lesson_) : start_authoring(); },
                  [&](const cmd::StartLesson& lesson) {
-                   report(begin_lesson(lesson.toml));
+                   report(begin_lesson(lesson));
                  },
                  [&](const cmd::EditLesson&) { report(edit_shown_lesson()); },
                  [&](const cmd::ChooseLecture&) {
@@ -244,8 +244,10 @@ void App::navigate_to(Section section) {
     case Section::lab:
       if (behind_page_ == &assignment_ && !assignment_.is_finished()) return show_assignment();
       if (active_ == &lab_) return show_course(CoursePage::experiments);
-      if (author_.run() != nullptr && lesson_.is_draft()) lesson_screen().stop();
-      if (author_.run() != nullptr) return show(author_);
+      if (author_.run() != nullptr && !lab_.player().empty()) {  // The draft is in My work.
+        if (lesson_.is_draft()) lesson_screen().stop();
+        author_.finish();
+      }
       if (lab_.borrows() && run_owner_ != &lab_) return open_lab();
       if (!lab_.player().empty()) return show(lab_);
       return choose_scenario({kEmptyLab});
@@ -263,11 +265,16 @@ void App::leave_screen() {
     shell_.notice.offer("Show My work", cmd::Navigate{Section::work});
     return shell_.notice.expire_after_reading(shell_.now_s);
   }
-  if (active_ == &lesson_ && lesson_.is_draft()) return navigate_to(Section::lab);
+  if (active_ == &lesson_ && lesson_.is_draft()) return return_to_editor();
   if (active_ != &practice_) return;
   practice_.exam().stop();
   behind_page_ = run_owner_ != &lab_ || !lab_.player().empty() ? run_owner_ : nullptr;
   navigate_to(Section::practice);
+}
+
+void App::return_to_editor() {
+  lesson_screen().stop();
+  show(author_);
 }
 
 void App::return_to_lesson() {
@@ -380,7 +387,7 @@ void App::show_fixed(Fixed fixed) {
 void App::open_lab() {
   LessonScreen& lesson = lesson_screen();
   if (!lesson.started()) return;
-  if (lesson_.is_draft()) return navigate_to(Section::lab);
+  if (lesson_.is_draft()) return return_to_editor();
   end_authoring();
   show(lab_);
   lab_.borrow({[&lesson]() -> Run& { return *lesson.run(); }, [&lesson]() -> const Scenario& { return lesson.scenario(); },
@@ -448,10 +455,11 @@ Result<void> App::edit_scenario(const Scenario& scenario, const RunOptions& opti
   return {};
 }
 
-Result<void> App::begin_lesson(const std::string& toml) {
-  const Result<Scenario> scenario = load_edited_scenario(toml, "lesson");
+Result<void> App::begin_lesson(const cmd::StartLesson& command) {
+  const Result<Scenario> scenario = load_edited_scenario(command.toml, "lesson");
   if (!scenario) return fail(scenario.error().text);
   if (Result<void> opened = edit_scenario(*scenario, {}); !opened) return opened;
+  if (!command.title.empty()) author_.resume({.title = command.title, .cards = {}});
   if (const Result<std::string> key = keeper_.keep_lesson(); !key) return fail(key.error().text);
   return {};
 }

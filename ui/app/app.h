@@ -190,11 +190,13 @@ class App {
   std::unique_ptr<Run> builtin_run(std::string_view id);
   void start_lesson(std::unique_ptr<LessonPlay> play, bool draft);
   void return_to_lesson();
+  /// Ends the preview of a draft.
+  void return_to_editor();
   void start_authoring();
   /// Opens the editor on `run`, with a saved draft or else with the run's own steps.
   void edit(std::unique_ptr<Run> run, std::optional<Draft> draft = {});
   Result<void> edit_scenario(const Scenario& scenario, const RunOptions& options);
-  Result<void> begin_lesson(const std::string& toml);
+  Result<void> begin_lesson(const cmd::StartLesson& command);
   Result<void> edit_shown_lesson();
   Result<void> open_work(const cmd::OpenWork& command);
   Result<void> open_saved_task(const WorkItem& item, WorkUse use);

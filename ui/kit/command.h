@@ -35,6 +35,7 @@ struct MakeLesson {};
 /// Opens the lesson editor with a new run of this scenario.
 struct StartLesson {
   std::string toml;
+  std::string title;
 };
 /// Opens the lesson editor with the lesson that is being shown.
 struct EditLesson {};

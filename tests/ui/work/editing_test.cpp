@@ -79,6 +79,14 @@ TEST_CASE("editing: Write a lesson offers the protocol, the size and the names")
   CHECK(shown.app.run()->event() == 0);
   CHECK(shown.app.run()->options().protocol == "omnipaxos");
   CHECK(shown.app.run()->names() == std::vector<std::string>{"S1", "S2", "S3", "S4", "S5"});
+  shown.press("Crash");
+  shown.press("Server S1");
+  shown.press("Run to the next leader");
+  CHECK(shown.count("Notice") == 0);
+  CHECK(shown.app.run()->now_us() > 0);
+  shown.app.navigate_to(Section::lab);
+  shown.settle();
+  CHECK(shown.value("Scenario") == "Empty lab");
 }
 
 TEST_CASE("editing: a preview without a question asks for no answer, and leads back to the editor") {

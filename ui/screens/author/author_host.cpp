@@ -95,23 +95,25 @@ void AuthorHost::draw_share_menu(Context& context) {
   if (chosen >= 0) export_draft(kKinds[chosen]);
 }
 
-void AuthorHost::run_to_next_entry() {
+void AuthorHost::run_to_next(StepUnit unit) {
+  const bool wants_leader = unit == StepUnit::leader;
   const uint64_t event = run_->event();
   shell_.notice.dismiss_notice();
-  player_.apply(cmd::Step{StepUnit::decided}, shell_);
-  if (run_->at_pause() || run_->violated() ||
-      (run_->event() > event && run_->simulation().has_flag(run_->event(), kFlagDecided)))
-    return;
+  player_.apply(cmd::Step{unit}, shell_);
+  const bool arrived = run_->simulation().has_flag(run_->event(), wants_leader ? kFlagLeader : kFlagDecided);
+  if (run_->violated() || (run_->event() > event && arrived)) return;
   // In an idle cluster, the step has gone to the end of the run, where nothing more can happen.
   player_.apply(cmd::SeekEvent{event}, shell_);
-  shell_.notice.add_notice("No further entry is decided in this run. Choose Propose, and then a server.");
+  shell_.notice.add_notice(wants_leader
+                               ? "No further leader is elected. Crash the leader, or time out another server."
+                               : "No further entry is decided. Propose a value once there is a leader.");
   shell_.notice.expire_after_reading(shell_.now_s);
 }
 
 void AuthorHost::apply(const Command& command) {
-  if (const auto* step = command_if<cmd::Step>(command);
-      step != nullptr && step->until.unit == StepUnit::decided)
-    return run_to_next_entry();
+  const auto* step = command_if<cmd::Step>(command);
+  if (step != nullptr && (step->until.unit == StepUnit::decided || step->until.unit == StepUnit::leader))
+    return run_to_next(step->until.unit);
   if (const auto* own = std::get_if<PlayerCommand>(&command)) return player_.apply(*own, shell_);
   AppScreen::apply(command);
 }

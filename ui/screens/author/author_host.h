@@ -39,8 +39,8 @@ class AuthorHost final : public AppScreen {
   [[nodiscard]] HelpWords help(const Frame& frame) const override;
   /// Captures the present moment. If that is a step already, it captures the next event after the last step.
   void add_step();
-  /// Stays where it is, and says so, if no entry follows.
-  void run_to_next_entry();
+  /// Runs to the next decided entry or leader. If none follows, it stays where it is and says so.
+  void run_to_next(StepUnit unit);
   void draw_share_menu(Context& context);
   void export_draft(ShareKind kind);
 

@@ -9,7 +9,6 @@
 #include "scenarios/file/ignored_settings.h"
 #include "scenarios/file/setup_edit.h"
 #include "scenarios/file/writer.h"
-#include "scenarios/run/experiment_file.h"
 #include "ui/chrome/lab_menu.h"
 #include "ui/views/menus/cluster_sizes.h"
 #include "view/server_names.h"
@@ -25,9 +24,6 @@ Result<std::string> NewLessonScreen::scenario_text(std::vector<std::string> name
   const BuiltinScenario* lab = find_builtin(kEmptyLab);
   Result<Scenario> scenario = load_scenario({lab->toml, lab->size}, lab->id);
   if (!scenario) return fail(scenario.error().text);
-  const std::string_view title = trim_spaces(title_);
-  scenario->title = title.empty() ? "My lesson" : title;
-  scenario->topic = kOwnTopic;
   scenario->summary.clear();
   scenario->protocols = {protocol_};
   set_cluster_size(scenario->world, servers_, 0);
@@ -67,8 +63,8 @@ void NewLessonScreen::draw_page(Context& context, const Rect& area) {
   if (!form.action("Start writing", ButtonStyle::primary, names.has_value())) return;
   const Result<std::string> toml = scenario_text(*names);
   if (!toml) return shell_.notice.show_error(toml.error().text);
+  ask(context, cmd::StartLesson{*toml, std::string(trim_spaces(title_))});
   title_.clear();
-  ask(context, cmd::StartLesson{*toml});
 }
 
 }  // namespace paxoscope::ui

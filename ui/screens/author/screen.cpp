@@ -177,9 +177,12 @@ AuthorScreen::Wish AuthorScreen::draw_bar(Context& context, const Rect& bar, Top
 /// Title and sentence, where students will read them.
 void AuthorScreen::draw_words(Context& context, const Rect& area) {
   if (!present_) {
-    text({area.min.x + px(8), area.min.y + px(30)}, Font::semibold, 24, ink.text2, "What should students see?");
+    const bool is_first = draft_->cards.empty();
+    text({area.min.x + px(8), area.min.y + px(30)}, Font::semibold, 24, ink.text2, is_first ? "What should students see?" : "This moment is not a step");
     text({area.min.x + px(8), area.min.y + px(66)}, Font::regular, 14, ink.text2,
-         "Play the run or act on it with the buttons below. At each moment that matters, choose Add a step.", area.width() - px(8));
+         is_first ? "Play the run or act on it with the buttons below. At each moment that matters, choose Add a step."
+                  : "Choose Add a step to make it one. To edit an earlier step, click its card below.",
+         area.width() - px(8));
     return;
   }
   DraftCard& card = draft_->cards[*present_];
@@ -232,16 +235,17 @@ void AuthorScreen::draw_transport(Context& context, const Rect& row) {
     return rect;
   };
   const auto press = [&](const char* key, const char* label, const char* shape, const Command& command, bool enabled = true) {
-    if (button(context, key, place(px(32)), ButtonStyle::outline, label, "", shape, enabled)) ask(context, command);
+    const Rect rect = place(px(32));
+    if (hovered(rect)) tooltip(label);
+    if (button(context, key, rect, ButtonStyle::outline, label, "", shape, enabled)) ask(context, command);
   };
   press("to start", "Jump to start", icon::fast_back, cmd::ToStart{});
   press("step back", "Step back", icon::step_back, cmd::StepBack{});
   const bool playing = context.frame.playing;
   press("play", playing ? "Pause" : "Play", playing ? icon::pause : icon::play, play_or_pause(playing));
   press("step", "Step", icon::step_forward, cmd::Step{});
-  if (const bool there = seen_.has_log; button(context, "next entry", place(px(32)), ButtonStyle::outline, concat("Run to the next ", seen_.words.final, " entry"), "",
-                                               icon::fast_forward, there))
-    ask(context, cmd::Step{StepUnit::decided});
+  press("next entry", concat("Run to the next ", seen_.words.final, " entry").c_str(), icon::fast_forward, cmd::Step{StepUnit::decided}, seen_.has_log);
+  press("next leader", "Run to the next leader", icon::flag, cmd::Step{StepUnit::leader}, seen_.has_log);
   press("undo", "Undo the last action", icon::undo, cmd::Undo{}, context.frame.run->can_undo());
   x += px(8);
   x += text({x, middle}, Font::mono, 13, ink.text, time_label(context.frame.shown_us)) + px(24);
