@@ -121,11 +121,12 @@ export function watchAddress(app, simulation, library, wake) {
   /** The hash of what is shown: empty on the home screen, null if there is nothing to write. */
   async function currentHash() {
     if (app.atHome()) return '';
+    if (app.atWork()) return '#work';
     if (app.questionLink()) return app.questionLink();
     const assignment = app.assignment();
     if (assignment) return kLinkStart + assignment.path;
     const exam = app.examId();
-    if ((app.playing() && !known?.startsWith('#solve')) || (!exam && !simulation.position())) return null;
+    if ((app.playing() && !known?.startsWith('#solve') && known !== '#work') || (!exam && !simulation.position())) return null;
     return (exam ? kLinkStart + exam : await (app.teaching() ? lessonAddress() : simulation.permalink())) || null;
   }
 

@@ -10,6 +10,7 @@
 #include "scenarios/run/experiment_file.h"
 #include "scenarios/run/run_inputs.h"
 #include "view/lookup.h"
+#include "world/describe_names.h"
 
 namespace paxoscope {
 namespace {
@@ -152,7 +153,10 @@ Result<std::unique_ptr<Run>> WhatIf::as_experiment(const std::string& lesson_tit
   constexpr TimeUs kMinuteUs = 60'000'000;
   Result<Scenario> scenario = experiment_scenario(*runs_[0], runs_[1].get(), false);
   if (!scenario) return fail(scenario.error().text);
-  const std::string title = concat("What if: ", lesson_title);
+  const std::string change =
+      changes_.empty() ? "no changes" : describe_action(changes_.front(), runs_[0]->names());
+  const std::string title =
+      concat("What if: ", change, changes_.size() > 1 ? ", …" : "", " (", lesson_title, ")");
   scenario->title = title.size() <= kMaxTitleBytes ? title : lesson_title;
   scenario->duration_us = std::min((now_us() / kMinuteUs + 1) * kMinuteUs, kMaxScenarioDurationUs);
   auto run = start_run(*scenario, {});

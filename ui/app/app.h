@@ -71,6 +71,7 @@ class App {
   /// Goes where a section's tab in the navigation bar leads.
   void navigate_to(Section section);
   bool at_home() const { return active_ == &home_; }
+  bool at_work() const { return active_ == &work_; }
   /// Shows this run from where it stands, in the lab. Null empties the lab and shows the home screen.
   void load(std::unique_ptr<Run> run);
   /// Shows a run that may have no simulator, such as a recording, in the lab.

@@ -54,6 +54,10 @@ void work_on_copy() {
   Screen::instance().app().autosave().work_on_copy();
 }
 
+bool at_my_work() {
+  return Screen::instance().app().at_work();
+}
+
 bool has_unsaved_work() {
   return work_library().failed_count() > 0;
 }
@@ -83,6 +87,7 @@ EMSCRIPTEN_BINDINGS(paxoscope_my_work) {
   emscripten::function("saveWork", &save_work_now);
   emscripten::function("worksOnCopy", &works_on_copy);
   emscripten::function("workOnCopy", &work_on_copy);
+  emscripten::function("atWork", &at_my_work);
   emscripten::function("hasUnsavedWork", &has_unsaved_work);
   emscripten::function("isWorkFile", &names_work_file);
   emscripten::function("checkWorkFile", &check_work_file);

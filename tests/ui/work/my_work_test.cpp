@@ -129,7 +129,8 @@ TEST_CASE("my work: renaming, duplicating and deleting can each be undone") {
   shown.press("More for A crashes");
   press_key(shown, ImGuiKey_Escape);
   choose("A crashes", "Rename");
-  enter_name(shown, "Hub");
+  type_text(shown, "Hub");
+  click_at(shown, {700, 800});
   choose("Hub", "Duplicate");
   choose("Hub", "Duplicate");
   choose("Hub", "Delete");

@@ -155,8 +155,8 @@ test('a damaged import adds what is intact, and a damaged stored item is kept be
         result.transaction('items', 'readwrite').objectStore('items').put({}, 'broken').transaction.oncomplete = resolve;
       };
     }));
-    await page.goto('about:blank');
-    await page.goto(`${tools.address}#work`);
+    await until(() => page.evaluate(() => location.hash === '#work'), 'the address names My work');
+    await page.reload();
     await until(async () => (await listed(page)).length > 0, 'the items are listed');
     assert.deepEqual(await listed(page), ['Cut A–B', 'Unreadable item']);
   });

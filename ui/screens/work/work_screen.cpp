@@ -7,6 +7,7 @@
 #include "base/ascii.h"
 #include "base/quantity.h"
 #include "base/text.h"
+#include "trace/text_pool.h"
 #include "ui/chrome/lab_menu.h"
 #include "ui/chrome/marks.h"
 #include "ui/chrome/wrapped_text.h"
@@ -207,7 +208,8 @@ float WorkScreen::draw_cards(Context& context, const Rect& row, const Entries& l
       selected_ = entry.key;
       popup_at_ = {card.max.x - px(168), card.min.y + px(44)};
     }
-    if (is_selected && popup_ == Popup::rename && scroll_.visible(top, top + px(40)))
+    // On a phone, the card stays at the top, above the keyboard.
+    if (is_selected && popup_ == Popup::rename && !phone() && scroll_.visible(top, top + px(40)))
       popup_at_ = {card.min.x + px(4), std::max(card.min.y, scroll_.area().min.y) + px(4)};
   }
   return top + pitch;
@@ -250,17 +252,18 @@ void WorkScreen::draw_item_menu(Context& context) {
     shell_.semantics.say("The copy is at the top of the list.");
   }
   if (chosen == kDelete) {
+    const std::string name = traces::without_markup(work_name(*entry));
     edits_.remove(selected_);
     shell_.notice.dismiss();
-    shell_.notice.add_notice("The item was deleted.");
+    shell_.notice.add_notice(concat("Deleted “", name, "”."));
     shell_.notice.offer("Undo", cmd::Undo{});
   }
 }
 
 void WorkScreen::draw_rename_card(Context& context) {
-  const int answer =
-      text_card(context, popup_at_, "Rename", "Enter to rename, Esc to cancel", "New name",
-                typed_name_.data(), typed_name_.size(), std::exchange(rename_is_fresh_, false));
+  const int answer = text_card(
+      context, popup_at_, "Rename", phone() ? "Tap outside to finish" : "Enter to rename, Esc to cancel",
+      "New name", typed_name_.data(), typed_name_.size(), std::exchange(rename_is_fresh_, false), true);
   if (answer == kMenuOpen) return;
   popup_ = Popup::none;
   if (answer == kMenuClosed) return;

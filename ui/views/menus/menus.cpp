@@ -78,7 +78,7 @@ bool suits_task(const Frame& frame, const Choice& choice) {
 }  // namespace
 
 int text_card(Context& context, ImVec2 at, std::string_view title, const char* hint, std::string_view label, char* words,
-              size_t size, bool fresh) {
+              size_t size, bool fresh, bool enters_on_leaving) {
   const ImVec2 view = ImGui::GetIO().DisplaySize;
   const float width = px(272), height = px(104);
   const ImVec2 min{std::min(at.x, view.x - width - px(8)), std::min(at.y, view.y - height - px(8))};
@@ -117,7 +117,7 @@ int text_card(Context& context, ImVec2 at, std::string_view title, const char* h
   const bool beside = (io.MouseReleased[0] || io.MouseReleased[1]) && !card.contains(io.MousePos) &&
                       !card.contains(io.MouseClickedPos[0]);
   const bool tabbed = ImGui::IsKeyPressed(ImGui::GetKeyIndex(ImGuiKey_Tab), false);
-  if ((done || (tabbed && edited)) && words[0] != 0) return 0;
+  if ((done || (edited && (tabbed || (beside && enters_on_leaving)))) && words[0] != 0) return 0;
   const bool closed = (beside && !fresh) || ImGui::IsKeyPressed(ImGui::GetKeyIndex(ImGuiKey_Escape), false) || tabbed;
   return closed ? kMenuClosed : kMenuOpen;
 }
