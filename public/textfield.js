@@ -36,6 +36,7 @@ export function createTextField(app, canvas, wake) {
   function focusEarly(item, from) {
     if (!item?.hasAttribute('data-typing')) return;
     tapFrames = kFramesAfterTap;
+    field.blur();  // It may have the focus already, but without a keyboard.
     focusField(from);
     wake();
   }

@@ -10,7 +10,7 @@
 
 namespace paxoscope {
 
-inline constexpr size_t kMaxWorkFileBytes = size_t{64} << 20U;
+inline constexpr size_t kMaxWorkFileBytes = size_t{64} * 1024 * 1024;
 inline constexpr size_t kMaxWorkFileItems = 5000;
 inline constexpr char kWorkFileExtension[] = ".paxoscope";
 

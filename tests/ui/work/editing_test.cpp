@@ -61,7 +61,7 @@ TEST_CASE("editing: a lesson from a file has Edit, and a built-in one has not") 
 }
 
 TEST_CASE("editing: Write a lesson offers the protocol, the size and the names") {
-  Shown shown{App::Fixed()};
+  Shown shown("lab", 0, 1440);
   shown.app.navigate_to(Section::teachers);
   shown.settle();
   shown.press("Write a lesson");

@@ -10,7 +10,12 @@ const kExam = '#v1/exam-textbook-easy-9.4.10-5-3-pass60';
 test('a text field takes the focus within the tap, and another button does not', async () => {
   await withPage({hash: kExam, size: [390, 844], hasTouch: true, isMobile: true}, async (page, tools) => {
     await page.evaluate(() => {
-      window.addEventListener('touchend', () => { globalThis.focusedInTap = document.activeElement.id; });
+      const note = ({target}) => { globalThis.focusedInTap = target.id; };
+      window.addEventListener('touchend', () => {
+        globalThis.focusedInTap = null;
+        window.addEventListener('focusin', note);
+      }, true);
+      window.addEventListener('touchend', () => window.removeEventListener('focusin', note));
     });
     const tap = async (name) => {
       const {x, y} = await tools.middle(name);
@@ -18,11 +23,11 @@ test('a text field takes the focus within the tap, and another button does not',
       await tools.settled();
       return page.evaluate(() => globalThis.focusedInTap);
     };
+    assert.equal(await tap('Start the exam'), null);  // It asks for the name first.
     assert.equal(await tap('Your name'), 'field');
     await page.keyboard.insertText('Zoë');
     await tools.settled();
     assert.equal(await tools.button('Your name').getAttribute('aria-description'), 'Zoë');
-    assert.equal(await tap('Start the exam'), 'stage');
   });
 });
 

@@ -3,14 +3,14 @@ import assert from 'node:assert/strict';
 import {existsSync, readFileSync} from 'node:fs';
 import path from 'node:path';
 import {after, test} from 'node:test';
-import {brotliCompressSync, constants} from 'node:zlib';
+import {brotliCompressSync, constants, gzipSync} from 'node:zlib';
 import {serve} from '../../../web/serve.mjs';
 import {kSite} from '../module/native.mjs';
 import {kBlankPage, kFirstLesson, stop, withPage} from './page.mjs';
 
 after(stop);
 
-const kBudgetBytes = 1_775_000;
+const kBudgetBytes = 1_800_000;
 // The quality of `web/run.sh --publish`. An installed site is 13% smaller, but compressing that well takes 30 times as long.
 const kBrotliQuality = 5;
 const kEntryPoints = ['', kFirstLesson, '#v1/exam-9-1-2'];
@@ -54,7 +54,8 @@ test('a first visit to the home screen, the first lesson or an exam stays within
   const total = files.reduce((sum, {bytes}) => sum + bytes, 0);
   const format = (bytes) => bytes.toLocaleString('en-US');
   const summary = `A first visit downloads ${format(total)} bytes at Brotli quality ${kBrotliQuality}, and the budget is ${format(kBudgetBytes)}.`;
-  t.diagnostic(`| ${summary}`);
+  const gzipped = files.reduce((sum, {name}) => sum + gzipSync(readFileSync(path.join(kSite, name)), {level: 6}).length, 0);
+  t.diagnostic(`| ${summary} With gzip, it downloads ${format(gzipped)}.`);
   assert.ok(total <= kBudgetBytes, [`${summary} Make these files smaller, or load them later:`,
     ...files.map(({name, bytes}) => `${format(bytes).padStart(11)}  ${name}`)].join('\n'));
 });
