@@ -21,10 +21,13 @@ void Autosave::update(WorkItem current, Lineage lineage, uint64_t now_ms, WorkLi
   if (key_ == previous) {
     if (existing == nullptr || !owns_item_) return;
     current.summary.changed_ms = existing->summary->changed_ms;
+    current.summary.namesakes = existing->summary->namesakes;
     library.put(std::move(current));
   } else if (existing == nullptr) {
     current.summary.changed_ms = now_ms;
-    library.put(std::move(current), owns_item_ && lineage == Lineage::edited ? previous : std::string());
+    const std::string replaced = owns_item_ && lineage == Lineage::edited ? previous : std::string();
+    current.summary.namesakes = library.namesakes_for(current.summary.name, replaced);
+    library.put(std::move(current), replaced);
     owns_item_ = true;
   } else if (std::exchange(owns_item_, false) && lineage == Lineage::edited) {
     library.remove(previous);

@@ -139,6 +139,7 @@ Result<WorkItem> rename_saved_run(WorkItem item, const std::string& name) {
     body->source = std::move(*source);
   }
   item.summary.name = name;
+  item.summary.namesakes = 0;
   put_body(std::move(*body), item);
   return item;
 }

@@ -21,6 +21,7 @@ void visit_summary(Archive& archive, WorkSummary& summary, uint8_t& kind) {
   archive.number(summary.steps);
   archive.number(summary.changed_ms);
   archive.number(summary.is_handed_out);
+  archive.number(summary.namesakes);
   for (auto& server : archive.list(summary.sketch.servers)) {
     archive.number(server.id);
     archive.text(server.name);

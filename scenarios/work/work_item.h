@@ -43,6 +43,7 @@ struct WorkSummary {
   uint32_t steps = 0;          ///< A lesson's steps.
   uint64_t changed_ms = 0;     ///< Milliseconds since 1970.
   bool is_handed_out = false;  ///< An assignment's link or package has been made, so edits go to a copy.
+  uint32_t namesakes = 0;  ///< How many earlier items had this name. The list shows the second as "Hub (2)".
   ClusterSketch sketch = {};
 };
 

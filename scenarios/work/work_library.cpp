@@ -37,6 +37,16 @@ std::vector<const WorkLibrary::Entry*> WorkLibrary::list() const {
   return listed;
 }
 
+uint32_t WorkLibrary::namesakes_for(std::string_view name, std::string_view replaced) const {
+  uint32_t namesakes = 0;
+  for (const auto& [key, entry] : entries_) {
+    if (!entry.summary || entry.summary->name != name) continue;
+    if (key == replaced) return entry.summary->namesakes;
+    namesakes = std::max(namesakes, entry.summary->namesakes + 1);
+  }
+  return namesakes;
+}
+
 size_t WorkLibrary::failed_count() const {
   return static_cast<size_t>(std::count_if(entries_.begin(), entries_.end(), [](const auto& entry) {
     return entry.second.state == State::failed;

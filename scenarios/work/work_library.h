@@ -37,6 +37,9 @@ class WorkLibrary {
   [[nodiscard]] Result<WorkItem> read(std::string_view key) const;
   /// Returns all items, the most recently changed first and the damaged ones last.
   [[nodiscard]] std::vector<const Entry*> list() const;
+  /// Returns WorkSummary::namesakes for an item called `name` that takes the place of `replaced`, if that
+  /// exists.
+  [[nodiscard]] uint32_t namesakes_for(std::string_view name, std::string_view replaced) const;
   /// Returns how many items could not be stored.
   [[nodiscard]] size_t failed_count() const;
   /// Returns why storing fails, or "" if it does not.

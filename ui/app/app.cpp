@@ -497,11 +497,8 @@ Result<void> App::open_work(const cmd::OpenWork& command) {
   if (!opened) return fail(opened.error().text);
   if (!opened->draft) {
     load(std::move(opened->run));
-    if (command.use != WorkUse::present) return {};
-    lab_.apply(cmd::TogglePresenter{});
-    // What happens in class must not change what was prepared for it.
-    keeper_.begin_experiment();
-    autosave().work_on_copy();
+    keeper_.open_experiment(command.use == WorkUse::present);
+    if (command.use == WorkUse::present) lab_.apply(cmd::TogglePresenter{});
     return {};
   }
   const Result<std::string> lesson = saved_lesson_text(*opened);

@@ -11,10 +11,20 @@
 
 namespace paxoscope::ui {
 
-WorkKeeper::Extent WorkKeeper::extent_of(const Run& run) const {
-  Extent extent{.run = &run, .protocol = run.options().protocol, .setup = extent_.setup};
+namespace {
+
+/// A branch counts too, because Undo removes one that only disables a rule.
+size_t undoable_count(const Run& run) {
+  size_t count = 0;
   for (const Branch& branch : run.branches().up_to_date())
-    extent.actions += branch.journal.size() - std::min(branch.inherited, branch.journal.size());
+    count += 1 + branch.journal.size() - std::min(branch.inherited, branch.journal.size());
+  return count;
+}
+
+}  // namespace
+
+WorkKeeper::Extent WorkKeeper::extent_of(const Run& run) const {
+  Extent extent{&run, undoable_count(run), run.options().protocol, extent_.setup};
   if (&run == extent_.run) return extent;
   Scenario scenario = run.scenario();
   scenario.duration_us = 0;  // Playing past the end extends it.
@@ -41,13 +51,27 @@ void WorkKeeper::begin_experiment() {
   if (run == nullptr) return;
   extent_ = extent_of(*run);
   if (const Result<WorkItem> item = save_run(*run, nullptr)) experiment_.begin(*item);
-  if (shell_.work.find(experiment_.key()) != nullptr) prepared_actions_ = extent_.actions;
+  if (shell_.work.find(experiment_.key()) != nullptr)
+    prepared_actions_ = extent_.actions;
+  else if (std::erase(superseded_keys_, experiment_.key()) > 0)
+    (void)keep_experiment();
+  if (experiment_.key() == presented_key_) experiment_.work_on_copy();
+}
+
+void WorkKeeper::open_experiment(bool presented) {
+  presented_key_.clear();
+  begin_experiment();
+  if (!presented) return;
+  presented_key_ = experiment_.key();
+  experiment_.work_on_copy();
 }
 
 void WorkKeeper::begin_lesson() {
   lesson_ = {};
   reported_unsavable_ = false;
   if (const Result<WorkItem> item = save_run(*author_.run(), &author_.draft())) lesson_.begin(*item);
+  prepared_lesson_actions_.reset();
+  if (has_saved_lesson()) prepared_lesson_actions_ = undoable_count(*author_.run());
 }
 
 void WorkKeeper::save_experiment() {
@@ -65,24 +89,33 @@ void WorkKeeper::save_experiment() {
   if (!has_item && !has_user_actions(*run) && !has_new_setup && item->summary.key != experiment_.key())
     return begin_experiment();
   if (lineage == Autosave::Lineage::derived) prepared_actions_.reset();
+  if (has_item && now.run != extent_.run) superseded_keys_.push_back(experiment_.key());
   extent_ = now;
   experiment_.update(std::move(*item), lineage, shell_.now_ms(), shell_.work);
+}
+
+void WorkKeeper::save_lesson() {
+  Result<WorkItem> item = save_run(*author_.run(), &author_.draft());
+  if (!item) {
+    author_.show_saving(Saving::failed);
+    return report_unsavable(item.error());
+  }
+  // Undoing an earlier action drops the steps after it.
+  const bool alters_prepared =
+      prepared_lesson_actions_ && undoable_count(*author_.run()) < *prepared_lesson_actions_;
+  if (alters_prepared) prepared_lesson_actions_.reset();
+  lesson_.update(std::move(*item), alters_prepared ? Autosave::Lineage::derived : Autosave::Lineage::edited,
+                 shell_.now_ms(), shell_.work);
+  author_.show_saving(!has_saved_lesson()           ? Saving::not_needed
+                      : shell_.work.error().empty() ? Saving::done
+                                                    : Saving::failed);
 }
 
 void WorkKeeper::save(bool controls_lab) {
   using Lineage = Autosave::Lineage;
   if (in_lms_package()) return;  // A package has no way to My work.
   if (controls_lab) save_experiment();
-  if (author_.run() != nullptr) {
-    if (Result<WorkItem> item = save_run(*author_.run(), &author_.draft()))
-      lesson_.update(std::move(*item), Lineage::edited, shell_.now_ms(), shell_.work);
-    else
-      report_unsavable(item.error());
-    const WorkLibrary::Entry* entry = shell_.work.find(lesson_.key());
-    author_.show_saving(entry == nullptr                                      ? Saving::not_needed
-                        : shell_.work.error().empty() && !reported_unsavable_ ? Saving::done
-                                                                              : Saving::failed);
-  }
+  if (author_.run() != nullptr) save_lesson();
   if (std::optional<AssignmentForm> form = designer_.designed_form()) {
     WorkItem item = save_assignment(std::move(*form));
     // Marking needs exactly what the students got.
@@ -100,6 +133,7 @@ Result<std::string> WorkKeeper::keep(Result<WorkItem> item, Autosave& autosave) 
   if (!item) return fail(item.error().text);
   autosave.begin(*item);
   item->summary.changed_ms = shell_.now_ms();
+  item->summary.namesakes = shell_.work.namesakes_for(item->summary.name, autosave.key());
   shell_.work.put(std::move(*item));
   return autosave.key();
 }

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "scenarios/work/autosave.h"
 #include "ui/screens/author/author_host.h"
@@ -22,6 +23,8 @@ class WorkKeeper {
   /// These take the present contents as what was opened, so that they are not saved until they change.
   void begin_experiment();
   void begin_lesson();
+  /// Reports that the lab has opened an item. What happens in class must not change one that is `presented`.
+  void open_experiment(bool presented);
   /// Saves the lab's run even if it has not changed, and returns its key.
   Result<std::string> keep_experiment();
   Result<std::string> keep_lesson();
@@ -39,7 +42,7 @@ class WorkKeeper {
   /// A summary of the lab's run, from which save_experiment() learns whether a change drops some of the work.
   struct Extent {
     const Run* run = nullptr;  ///< Only compared, because it may be gone.
-    size_t actions = 0;        ///< Each branch's own, added up.
+    size_t actions = 0;        ///< What Undo can remove, on all branches.
     std::string protocol = {};
     uint64_t setup = 0;  ///< A hash of the scenario, apart from its duration.
   };
@@ -48,6 +51,7 @@ class WorkKeeper {
   /// Makes sure that the library has `item`, and lets `autosave` follow it.
   Result<std::string> keep(Result<WorkItem> item, Autosave& autosave);
   void save_experiment();
+  void save_lesson();
   void report_unsavable(const Error& error);
 
   Shell& shell_;
@@ -59,6 +63,10 @@ class WorkKeeper {
   /// Set while the lab's changes go to an item that existed before it was opened: that item's number of
   /// actions.
   std::optional<size_t> prepared_actions_;
+  std::optional<size_t> prepared_lesson_actions_;  ///< The same for the editor.
+  std::string presented_key_;
+  std::vector<std::string>
+      superseded_keys_;  ///< Items that gave way to another setup, and that Undo may bring back.
   uint32_t lab_openings_ = 0;
   uint32_t designer_openings_ = 0;
   bool reported_failure_ = false;

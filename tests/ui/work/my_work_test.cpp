@@ -94,6 +94,49 @@ TEST_CASE("my work: Undo, another protocol and an earlier run leave an opened it
   }
 }
 
+TEST_CASE("my work: a presented item outlasts starting over and Undo, and its copy is told apart") {
+  Shown shown("lab", 0, 1440);
+  act(shown, "crash A");
+  shown.press("Scenario");
+  shown.press("Name this experiment…");
+  enter_name(shown, "Hub");
+  const std::string key = shown.app.work().list().at(0)->key;
+  shown.press("Present Hub");
+  for (const Command& command : {Command(cmd::StartOver{}), Command(cmd::Undo{})}) {
+    shown.app.lab_screen().apply(command);
+    shown.refresh();
+  }
+  act(shown, "crash B");
+  act(shown, "crash C");
+  CHECK(shown.app.work().find(key) != nullptr);
+  show_work(shown);
+  CHECK(shown.find("Open Hub (2)") != nullptr);
+}
+
+TEST_CASE("my work: a run that Undo brings back is saved again") {
+  Shown shown("lab", 0, 1440);
+  act(shown, "crash A");
+  const std::string key = shown.app.work().list().at(0)->key;
+  for (const Command& command : {Command(cmd::SetServers{3}), Command(cmd::Undo{})}) {
+    shown.app.lab_screen().apply(command);
+    shown.refresh();
+  }
+  CHECK(shown.app.work().find(key) != nullptr);
+}
+
+TEST_CASE("my work: Undo in the editor leaves a reopened lesson as it was") {
+  Shown shown("empty-lab", 0, 1440);
+  shown.choose("Create a lesson from this run");
+  act(shown, "crash A");
+  shown.press("Add a step");
+  type_text(shown, "Down");
+  show_work(shown);
+  const std::string key = shown.app.work().list().at(0)->key;
+  shown.press("Edit My lesson");
+  shown.press("Undo the last action");
+  CHECK(shown.app.work().find(key) != nullptr);
+}
+
 TEST_CASE("my work: a lesson whose step lies beyond its run is refused") {
   Shown shown{App::Fixed()};
   const std::unique_ptr<Run> run = required(start_run(find_builtin("leader-crash")->toml, {}));

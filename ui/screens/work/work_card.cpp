@@ -75,7 +75,8 @@ float work_card_height() {
 
 std::string work_name(const WorkLibrary::Entry& entry) {
   if (!entry.summary) return "Unreadable item";
-  return entry.summary->name.empty() ? "Untitled" : plain_line(entry.summary->name);
+  const std::string name = entry.summary->name.empty() ? "Untitled" : plain_line(entry.summary->name);
+  return entry.summary->namesakes == 0 ? name : concat(name, " (", entry.summary->namesakes + 1, ")");
 }
 
 bool draw_work_card(Context& context, PageScroll& scroll, const Rect& card, const WorkLibrary::Entry& entry,

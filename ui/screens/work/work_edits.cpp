@@ -78,11 +78,13 @@ WorkEdits::Change WorkEdits::undo() {
   PAXO_ASSERT(can_undo());
   Change change = std::move(changes_.back());
   changes_.pop_back();
-  // An added item that has been edited since has another key, and so stays.
-  if (change.removed_key.empty())
-    library_.remove(change.added_key);
-  else
+  // An added item stays if it has been handed out since, or edited, which gives it another key.
+  const WorkLibrary::Entry* added = library_.find(change.added_key);
+  if (added != nullptr && added->summary && added->summary->is_handed_out) change.added_key.clear();
+  if (!change.removed_key.empty())
     library_.put(change.removed_key, change.removed_text, change.added_key);
+  else if (!change.added_key.empty())
+    library_.remove(change.added_key);
   return change;
 }
 
