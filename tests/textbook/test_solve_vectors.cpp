@@ -53,6 +53,7 @@ TEST_CASE("solve clocks: an order is told from messages and cuts, and keeps its 
         "Given [1,1] and [1,0], does the latter precede the former?",
         "True or false: given [1,1] and [1,0], does the first happen after the second in this run?",
         "Is [1,1] before, after or concurrent with [1,0]?",
+        "Is [1,1] before, or after [1,0]?",
         "Does [1,0] precede (<) [1,1]?",
         "Does [1,1] happen before or after [1,0]?",
         "Is [1,1] later than [1,0]?",
