@@ -72,8 +72,9 @@ std::string experiment_title(const Run& run) {
     std::vector<Action>& list = entry.action.kind == ActionKind::propose ? writes : faults;
     if (list.size() < kMaxListBytes) list.push_back(entry.action);
   }
-  std::string list = list_actions(faults.empty() ? writes : faults, run.names(), kMaxListBytes);
-  return scenario.steps.empty() ? as_title(std::move(list), run.names()) : concat(scenario.title, ": ", list);
+  const std::string list =
+      as_title(list_actions(faults.empty() ? writes : faults, run.names(), kMaxListBytes), run.names());
+  return scenario.steps.empty() ? list : concat(list, " (", scenario.title, ")");
 }
 
 Result<Scenario> experiment_scenario(const Run& run, const Run* right, bool narrated) {

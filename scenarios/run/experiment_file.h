@@ -11,7 +11,7 @@ namespace paxoscope {
 /// The topic of a scenario whose title is the user's, even if a built-in scenario has the same one.
 inline constexpr char kOwnTopic[] = "My work";
 
-/// Returns the scenario's title. A built-in title is extended by the user's first actions, or replaced by
+/// Returns the scenario's title. A built-in title follows the user's first actions, or is replaced by
 /// them if the scenario has no script: "C crashes, cut A–B".
 std::string experiment_title(const Run& run);
 

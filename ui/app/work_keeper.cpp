@@ -11,20 +11,15 @@
 
 namespace paxoscope::ui {
 
-namespace {
-
-/// A branch counts too, because Undo removes one that only disables a rule.
-size_t undoable_count(const Run& run) {
-  size_t count = 0;
+WorkKeeper::Undoable WorkKeeper::Undoable::of(const Run& run) {
+  Undoable undoable{.branches = run.branches().size()};
   for (const Branch& branch : run.branches().up_to_date())
-    count += 1 + branch.journal.size() - std::min(branch.inherited, branch.journal.size());
-  return count;
+    undoable.actions += branch.journal.size() - std::min(branch.inherited, branch.journal.size());
+  return undoable;
 }
 
-}  // namespace
-
 WorkKeeper::Extent WorkKeeper::extent_of(const Run& run) const {
-  Extent extent{&run, undoable_count(run), run.options().protocol, extent_.setup};
+  Extent extent{&run, Undoable::of(run), run.options().protocol, extent_.setup};
   if (&run == extent_.run) return extent;
   Scenario scenario = run.scenario();
   scenario.duration_us = 0;  // Playing past the end extends it.
@@ -34,27 +29,30 @@ WorkKeeper::Extent WorkKeeper::extent_of(const Run& run) const {
 
 Autosave::Lineage WorkKeeper::lineage_of(const Extent& now) const {
   const bool is_replaced = now.run != extent_.run;
-  const bool drops_work = is_replaced && (now.actions < extent_.actions || now.protocol != extent_.protocol);
+  const bool drops_work =
+      is_replaced && (now.undoable.lacks_some_of(extent_.undoable) || now.protocol != extent_.protocol);
   // Undo has no redo, so it never takes from an item what that had when it was opened.
   const bool alters_prepared =
-      prepared_actions_ && (now.actions < *prepared_actions_ || now.setup != extent_.setup);
+      prepared_ && (now.undoable.lacks_some_of(*prepared_) || now.setup != extent_.setup);
   return drops_work || alters_prepared ? Autosave::Lineage::derived : Autosave::Lineage::edited;
 }
 
 void WorkKeeper::begin_experiment() {
   lab_openings_ = lab_.openings();
-  experiment_ = {};
+  const std::string left_key = std::exchange(experiment_, {}).key();
   extent_ = {};
-  prepared_actions_.reset();
+  prepared_.reset();
   reported_unsavable_ = false;
   const Run* run = lab_.player().simulator();
   if (run == nullptr) return;
   extent_ = extent_of(*run);
   if (const Result<WorkItem> item = save_run(*run, nullptr)) experiment_.begin(*item);
-  if (shell_.work.find(experiment_.key()) != nullptr)
-    prepared_actions_ = extent_.actions;
-  else if (std::erase(superseded_keys_, experiment_.key()) > 0)
+  if (shell_.work.find(experiment_.key()) != nullptr) {
+    prepared_ = extent_.undoable;
+  } else if (const auto undone = successors_.extract(experiment_.key())) {
+    if (undone.mapped() == left_key) shell_.work.remove(left_key);
     (void)keep_experiment();
+  }
   if (experiment_.key() == presented_key_) experiment_.work_on_copy();
 }
 
@@ -70,8 +68,8 @@ void WorkKeeper::begin_lesson() {
   lesson_ = {};
   reported_unsavable_ = false;
   if (const Result<WorkItem> item = save_run(*author_.run(), &author_.draft())) lesson_.begin(*item);
-  prepared_lesson_actions_.reset();
-  if (has_saved_lesson()) prepared_lesson_actions_ = undoable_count(*author_.run());
+  prepared_lesson_.reset();
+  if (has_saved_lesson()) prepared_lesson_ = Undoable::of(*author_.run());
 }
 
 void WorkKeeper::save_experiment() {
@@ -88,8 +86,8 @@ void WorkKeeper::save_experiment() {
   // An untouched run gets no item, for example after starting over or choosing another protocol.
   if (!has_item && !has_user_actions(*run) && !has_new_setup && item->summary.key != experiment_.key())
     return begin_experiment();
-  if (lineage == Autosave::Lineage::derived) prepared_actions_.reset();
-  if (has_item && now.run != extent_.run) superseded_keys_.push_back(experiment_.key());
+  if (lineage == Autosave::Lineage::derived) prepared_.reset();
+  if (has_item && now.run != extent_.run) successors_[experiment_.key()] = item->summary.key;
   extent_ = now;
   experiment_.update(std::move(*item), lineage, shell_.now_ms(), shell_.work);
 }
@@ -102,8 +100,8 @@ void WorkKeeper::save_lesson() {
   }
   // Undoing an earlier action drops the steps after it.
   const bool alters_prepared =
-      prepared_lesson_actions_ && undoable_count(*author_.run()) < *prepared_lesson_actions_;
-  if (alters_prepared) prepared_lesson_actions_.reset();
+      prepared_lesson_ && Undoable::of(*author_.run()).lacks_some_of(*prepared_lesson_);
+  if (alters_prepared) prepared_lesson_.reset();
   lesson_.update(std::move(*item), alters_prepared ? Autosave::Lineage::derived : Autosave::Lineage::edited,
                  shell_.now_ms(), shell_.work);
   author_.show_saving(!has_saved_lesson()           ? Saving::not_needed

@@ -2,9 +2,9 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
-#include <vector>
 
 #include "scenarios/work/autosave.h"
 #include "ui/screens/author/author_host.h"
@@ -39,10 +39,20 @@ class WorkKeeper {
   void follow_rename(const std::string& old_key, const std::string& new_key);
 
  private:
+  /// What Undo can remove from a run. A branch counts even if it only disables a rule.
+  struct Undoable {
+    size_t actions = 0;
+    size_t branches = 0;
+
+    static Undoable of(const Run& run);
+    [[nodiscard]] bool lacks_some_of(const Undoable& other) const {
+      return actions < other.actions || branches < other.branches;
+    }
+  };
   /// A summary of the lab's run, from which save_experiment() learns whether a change drops some of the work.
   struct Extent {
     const Run* run = nullptr;  ///< Only compared, because it may be gone.
-    size_t actions = 0;        ///< What Undo can remove, on all branches.
+    Undoable undoable = {};
     std::string protocol = {};
     uint64_t setup = 0;  ///< A hash of the scenario, apart from its duration.
   };
@@ -60,13 +70,12 @@ class WorkKeeper {
   AssignmentSetup& designer_;
   Autosave experiment_, lesson_, assignment_;
   Extent extent_;
-  /// Set while the lab's changes go to an item that existed before it was opened: that item's number of
-  /// actions.
-  std::optional<size_t> prepared_actions_;
-  std::optional<size_t> prepared_lesson_actions_;  ///< The same for the editor.
+  /// Set while the lab's changes go to an item that existed before it was opened: what that item had.
+  std::optional<Undoable> prepared_;
+  std::optional<Undoable> prepared_lesson_;  ///< The same for the editor.
   std::string presented_key_;
-  std::vector<std::string>
-      superseded_keys_;  ///< Items that gave way to another setup, and that Undo may bring back.
+  /// Items that gave way to another setup and that Undo may bring back, each with the key of its successor.
+  std::map<std::string, std::string> successors_;
   uint32_t lab_openings_ = 0;
   uint32_t designer_openings_ = 0;
   bool reported_failure_ = false;

@@ -13,6 +13,7 @@ void TeachersScreen::apply(const Command& command) {
       WorkItem item = save_assignment(assignment_setup_.designed_form().value_or(form_of(*task)));
       item.summary.changed_ms = shell_.now_ms();
       item.summary.is_handed_out = true;
+      item.summary.namesakes = shell_.work.namesakes_for(item.summary.name, item.summary.key);
       shell_.work.put(std::move(item));
     }
   PageScreen::apply(command);

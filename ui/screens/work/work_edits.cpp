@@ -46,8 +46,9 @@ Result<std::string> WorkEdits::rename(const std::string& key, const std::string&
       library_.read(key).and_then([&](const WorkItem& old) { return renamed_item(old, name); });
   if (!item) return fail(item.error().text);
   const std::string& new_key = item->summary.key;
-  if (new_key == key) return key;
-  if (library_.find(new_key) != nullptr) return fail("An identical item has this name already.");
+  // The same name can still lose its number.
+  if (new_key != key && library_.find(new_key) != nullptr)
+    return fail("An identical item has this name already.");
   changes_.push_back({key, library_.find(key)->text, new_key});
   library_.put(*item, key);
   return new_key;

@@ -41,10 +41,10 @@ void WorkScreen::show_all() {
 
 void WorkScreen::begin_rename(const std::string& key) {
   const WorkLibrary::Entry* entry = shell_.work.find(key);
-  if (entry == nullptr) return;
+  if (entry == nullptr || !entry->summary) return;
   selected_ = key;
   typed_name_ = {};
-  if (const std::string name = work_name(*entry); name.size() <= kMaxWorkNameBytes)
+  if (const std::string& name = entry->summary->name; name.size() <= kMaxWorkNameBytes)
     name.copy(typed_name_.data(), kMaxWorkNameBytes);
   popup_at_ = {shell_.view.middle().x - px(136), shell_.view.min.y + px(120)};
   popup_ = Popup::rename;
