@@ -88,9 +88,9 @@ desktop course.png --press "Show: Course"
 desktop lesson.png raft-five-logs --step 3
 desktop lecture.png raft-one-entry --step 3 --size 1280x720 --press Lecture
 desktop practice.png '#v1/practice-1-1-10'
-desktop teachers.png --press "For teachers" --press "Topic: Leader changes" --press "Topic: Log replication"
-desktop editor.png --press "For teachers" --press "Write a lesson" \
-  --press "Run to the next committed entry" --press "Add a step"
+desktop teachers.png --press "For teachers" --press "Set an exam" --press "Topic: Leader changes" --press "Topic: Log replication"
+desktop editor.png --press "For teachers" --press "Write a lesson" --press "Start writing" \
+  --press "Run to the next leader" --press "Add a step"
 desktop setup.png three-regions --at-us 3000000 --press Setup
 by_hand pending.png '#v1/lab/raft'
 desktop algorithm.png split-vote --at-event 4 --press Algorithm
