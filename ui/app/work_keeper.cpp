@@ -39,7 +39,7 @@ Autosave::Lineage WorkKeeper::lineage_of(const Extent& now) const {
 
 void WorkKeeper::begin_experiment() {
   lab_openings_ = lab_.openings();
-  const std::string left_key = std::exchange(experiment_, {}).key();
+  experiment_ = {};
   extent_ = {};
   prepared_.reset();
   reported_unsavable_ = false;
@@ -49,8 +49,7 @@ void WorkKeeper::begin_experiment() {
   if (const Result<WorkItem> item = save_run(*run, nullptr)) experiment_.begin(*item);
   if (shell_.work.find(experiment_.key()) != nullptr) {
     prepared_ = extent_.undoable;
-  } else if (const auto undone = successors_.extract(experiment_.key())) {
-    if (undone.mapped() == left_key) shell_.work.remove(left_key);
+  } else if (superseded_.erase(experiment_.key()) > 0) {
     (void)keep_experiment();
   }
   if (experiment_.key() == presented_key_) experiment_.work_on_copy();
@@ -87,7 +86,7 @@ void WorkKeeper::save_experiment() {
   if (!has_item && !has_user_actions(*run) && !has_new_setup && item->summary.key != experiment_.key())
     return begin_experiment();
   if (lineage == Autosave::Lineage::derived) prepared_.reset();
-  if (has_item && now.run != extent_.run) successors_[experiment_.key()] = item->summary.key;
+  if (has_item && now.run != extent_.run) superseded_.insert(experiment_.key());
   extent_ = now;
   experiment_.update(std::move(*item), lineage, shell_.now_ms(), shell_.work);
 }

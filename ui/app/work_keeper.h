@@ -2,8 +2,8 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "scenarios/work/autosave.h"
@@ -74,8 +74,8 @@ class WorkKeeper {
   std::optional<Undoable> prepared_;
   std::optional<Undoable> prepared_lesson_;  ///< The same for the editor.
   std::string presented_key_;
-  /// Items that gave way to another setup and that Undo may bring back, each with the key of its successor.
-  std::map<std::string, std::string> successors_;
+  /// Items that gave way to another setup, and that are saved again if Undo brings their run back.
+  std::set<std::string> superseded_;
   uint32_t lab_openings_ = 0;
   uint32_t designer_openings_ = 0;
   bool reported_failure_ = false;

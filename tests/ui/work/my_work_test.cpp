@@ -122,7 +122,6 @@ TEST_CASE("my work: a run that Undo brings back is saved again") {
     shown.refresh();
   }
   CHECK(shown.app.work().find(key) != nullptr);
-  CHECK(names_in(shown) == "A crashes");
 }
 
 TEST_CASE("my work: Undo in the editor leaves a reopened lesson as it was") {

@@ -79,10 +79,13 @@ WorkEdits::Change WorkEdits::undo() {
   PAXO_ASSERT(can_undo());
   Change change = std::move(changes_.back());
   changes_.pop_back();
-  // An added item stays if it has been handed out since, or edited, which gives it another key.
-  const WorkLibrary::Entry* added = library_.find(change.added_key);
-  if (added != nullptr && added->summary && added->summary->is_handed_out) change.added_key.clear();
-  if (!change.removed_key.empty())
+  const auto is_handed_out = [this](const std::string& key) {
+    const WorkLibrary::Entry* entry = library_.find(key);
+    return entry != nullptr && entry->summary && entry->summary->is_handed_out;
+  };
+  // What has been handed out since stays as it is. So does an edited item, because it has another key.
+  if (is_handed_out(change.added_key)) change.added_key.clear();
+  if (!change.removed_key.empty() && !is_handed_out(change.removed_key))
     library_.put(change.removed_key, change.removed_text, change.added_key);
   else if (!change.added_key.empty())
     library_.remove(change.added_key);
