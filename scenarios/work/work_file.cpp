@@ -17,9 +17,10 @@ std::string_view after_byte_order_mark(std::string_view text) {
   return text;
 }
 
-/// Removes the next line that is not empty from `text`, and returns it. Mail may have changed the line ends.
+/// Removes the next line that is not blank from `text`, and returns it. Mail may have changed the line ends.
 std::string_view take_work_line(std::string_view& text) {
-  return take_field(text, "\r\n");
+  text.remove_prefix(std::min(text.find_first_not_of(" \t\r\n"), text.size()));
+  return trim_blanks(take_field(text, "\r\n"));
 }
 
 std::string work_file_limit() {

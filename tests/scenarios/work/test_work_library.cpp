@@ -138,7 +138,7 @@ TEST_CASE("my work: an import adds what is intact, counts the rest and never ove
   CHECK(outcome(file.substr(0, file.size() - 9)) == "2 0 1");
   CHECK(outcome(file.substr(0, file.rfind('\n', file.size() - 2))) == "2 0 1");
   std::string mailed = "\xef\xbb\xbf";
-  for (const char character : file) mailed += character == '\n' ? "\r\n" : std::string(1, character);
+  for (const char character : file) mailed += character == '\n' ? " \r\n \r\n" : std::string(1, character);
   CHECK(outcome(mailed) == "3 0 0");
   CHECK(outcome("title = \"x\"\n").starts_with("This file was not exported"));
   CHECK(outcome("Paxoscope work file 2\n0\n").find("newer version") != std::string::npos);
