@@ -44,7 +44,8 @@ std::optional<bool> asks_in_reverse(Statement& statement, size_t first, size_t s
     // Opposite relations are clear in "before or after", but not in "before the one after".
     for (size_t at = relation, next = 0; (next = find_word(kRelations, at + 1)) < second; at = next)
       if (statement.reverses_order(at, at + 1) != statement.reverses_order(next, next + 1) &&
-          statement.words[next - 1].text != "or" && (statement.words[next - 1].text != "," || next != at + 2))
+          !equal_ignoring_case(statement.words[next - 1].text, "or") &&
+          (statement.words[next - 1].text != "," || next != at + 2))
         return std::nullopt;
     return statement.reverses_order(first, second);
   }

@@ -56,6 +56,7 @@ TEST_CASE("solve clocks: an order is told from messages and cuts, and keeps its 
         "Is [1,1] before, or after [1,0]?",
         "Does [1,0] precede (<) [1,1]?",
         "Does [1,1] happen before or after [1,0]?",
+        "Is [1,1] before OR after [1,0]?",
         "Is [1,1] later than [1,0]?",
         "Is it true that [1,1] follows [1,0]?",
         "Compare [1,0] and [1,1]: before, after or concurrent?",
@@ -73,6 +74,7 @@ TEST_CASE("solve clocks: an order is told from messages and cuts, and keeps its 
         "Is [1,0] preceded by [1,1]?", "Does [1,0] happen before the event that follows ([1,1])?",
         "Compare [1,0] and [1,1]: is the first concurrent with the second or before it?",
         "Is [1,0] before or equal to the event that follows ([1,1])?", "Is [1,0] less than [1,1] after that?",
+        "Is [1,0] before, or equal to, the event that follows ([1,1])?",
         "Given [1,0] and [1,1] at the second process, does the first happen before the other?"})
     CHECK(understood(kClocks, unclear).starts_with("line 1: it is unclear"));
   CHECK(
