@@ -4,6 +4,7 @@
 namespace paxoscope {
 
 inline constexpr char kDefaultProtocol[] = "omnipaxos";
+inline constexpr char kDefaultLessonProtocol[] = "raft";
 inline constexpr char kDefaultServerProtocol[] = "raft-both";
 
 }  // namespace paxoscope

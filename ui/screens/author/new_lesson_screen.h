@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "default_protocols.h"
 #include "ui/screens/common/form.h"
 #include "ui/screens/common/page_screen.h"
 
@@ -24,7 +25,7 @@ class NewLessonScreen final : public PageScreen {
 
   PageScroll scroll_;
   std::string title_;
-  std::string protocol_ = "raft";
+  std::string protocol_ = kDefaultLessonProtocol;
   uint32_t servers_ = 3;
   std::string names_;
 };
