@@ -41,8 +41,8 @@ export function createTextField(app, canvas, wake) {
     wake();
   }
 
-  function type(text) {
-    for (const character of text.normalize('NFC')) app._ui_char(character.codePointAt(0));
+  function type(text, send = app._ui_char) {
+    for (const character of text.normalize('NFC')) send(character.codePointAt(0));
     wake();
   }
   function takeTyped() {
@@ -113,8 +113,9 @@ export function createTextField(app, canvas, wake) {
     if (kEditing.has(event.key) || (control && kEditingWithControl.has(letter))) event.preventDefault();
   });
   document.addEventListener('paste', (event) => {
-    if (event.target !== field && event.target !== canvas) return;
-    type(event.clipboardData.getData('text/plain'));
+    // The button that opens a field still has the focus for a few frames, so the target may be anything but another editor.
+    if (event.target !== field && event.target.closest?.('input, textarea, dialog')) return;
+    type(event.clipboardData.getData('text/plain'), app._ui_pasted);
     event.preventDefault();
   });
 

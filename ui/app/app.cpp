@@ -76,7 +76,8 @@ bool App::frame(double now_s) {
   ImGuiIO& io = ImGui::GetIO();
   io.DisplaySize = shell_.view.max;
   ImGui::NewFrame();
-  if (input_arrived(last_pointer_) || semantics().activation_waiting()) wake();
+  type_ahead_.begin_frame(semantics().activation_waiting());
+  if (input_arrived(last_pointer_) || type_ahead_.waiting() || semantics().activation_waiting()) wake();
   if (std::exchange(may_have_changed_, false)) save_work();
   keeper_.report_failure();
   bool edited = may_edit() || semantics().activation_waiting();
@@ -96,6 +97,7 @@ bool App::frame(double now_s) {
   semantics().begin_frame();
   const bool animating = shell_.searching ? draw_with_search() : active_->draw();
   semantics().end_frame();
+  type_ahead_.end_frame();
   ImGui::Render();
 
   for (const Command& command : std::exchange(shell_.commands, {})) {

@@ -16,6 +16,7 @@
 #include "ui/app/settings.h"
 #include "ui/app/work_keeper.h"
 #include "ui/chrome/search/search_panel.h"
+#include "ui/kit/type_ahead.h"
 #include "ui/screens/assignment/assignment_screen.h"
 #include "ui/screens/author/author_host.h"
 #include "ui/screens/author/new_lesson_screen.h"
@@ -54,6 +55,10 @@ class App {
   /// Call when input arrived or anything outside changed: the next 3 frames are drawn.
   void wake() { frames_wanted_ = 3; }
   Semantics& semantics() { return shell_.semantics; }
+  /// Returns whether a field may be about to get the keyboard. A platform that queues keys holds them back meanwhile.
+  bool awaits_field() const { return type_ahead_.waiting(); }
+  /// Returns whether characters are text at present, and not shortcuts.
+  bool accepts_text() const { return ImGui::GetIO().WantTextInput || search_.is_open(); }
   /// True when the wheel does something at the pointer's place (else the page may scroll).
   bool wants_wheel() const { return shell_.bar.help_open || active_->wants_wheel(ImGui::GetIO().MousePos); }
   /// True when two fingers or the wheel with Ctrl do something at the pointer's place.
@@ -215,6 +220,7 @@ class App {
   Shell shell_;
   Display display_;
   Fingers fingers_;
+  TypeAhead type_ahead_;
   SearchPanel search_;
 
   HomeScreen home_{shell_};

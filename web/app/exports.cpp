@@ -36,6 +36,7 @@ PAXO_EXPORT void ui_wheel(float x, float y) { input().wheel(x, y), app().wake();
 PAXO_EXPORT void ui_mac_keys(int on) { screen(), ImGui::GetIO().ConfigMacOSXBehaviors = on != 0; }  // screen() makes the context
 PAXO_EXPORT void ui_key(int key, int down, int modifiers) { input().key(key, down != 0, modifiers), app().wake(); }
 PAXO_EXPORT void ui_char(unsigned code_point) { input().character(code_point), app().wake(); }
+PAXO_EXPORT void ui_pasted(unsigned code_point) { input().pasted(code_point), app().wake(); }
 PAXO_EXPORT void ui_fingers(float ax, float ay, float bx, float by) { app().fingers().put({ax, ay}, {bx, by}), app().wake(); }
 PAXO_EXPORT void ui_fingers_up() { app().fingers().lift(), app().wake(); }
 PAXO_EXPORT void ui_zoom(float x, float y, float factor) { app().fingers().zoom({x, y}, factor), app().wake(); }
@@ -64,7 +65,7 @@ PAXO_EXPORT const char* sem_text() { return semantics().text().data(); }
 PAXO_EXPORT unsigned sem_live_sequence() { return semantics().live_sequence(); }
 PAXO_EXPORT const char* sem_live() { return semantics().live().data(); }
 PAXO_EXPORT unsigned sem_live_length() { return static_cast<unsigned>(semantics().live().size()); }
-PAXO_EXPORT void sem_activate(unsigned id) { app().semantics().activate(id), app().wake(); }
+PAXO_EXPORT void sem_activate(unsigned id) { input().activate(id), app().wake(); }
 PAXO_EXPORT void sem_focus(unsigned id) { app().semantics().focus(id), app().wake(); }
 
 int main() {}

@@ -21,7 +21,7 @@ void InputQueue::map_keys(ImGuiIO& io) {
   for (const auto& [part, key] : kMap) io.KeyMap[part] = key;
 }
 
-bool InputQueue::apply_one(const Event& event, ImGuiIO& io) {
+bool InputQueue::apply_one(const Event& event, ImGuiIO& io, ui::App& app) {
   switch (event.kind) {
     case Kind::move: io.MousePos = {event.x, event.y}; return false;
     case Kind::wheel:
@@ -42,6 +42,12 @@ bool InputQueue::apply_one(const Event& event, ImGuiIO& io) {
       return known;
     }
     case Kind::character: io.AddInputCharacter(static_cast<unsigned>(event.code)); return false;
+    case Kind::pasted:
+      if (!app.accepts_text()) return false;
+      io.KeyCtrl = io.KeySuper = false;  // ImGui ignores characters while the shortcut's modifier is held.
+      io.AddInputCharacter(static_cast<unsigned>(event.code));
+      return false;
+    case Kind::activate: app.semantics().activate(static_cast<uint32_t>(event.code)); return true;
     case Kind::blur:
       io.AddFocusEvent(false);
       for (bool& down : io.KeysDown) down = false;
@@ -51,18 +57,21 @@ bool InputQueue::apply_one(const Event& event, ImGuiIO& io) {
   return true;
 }
 
-bool InputQueue::apply(ImGuiIO& io) {
+bool InputQueue::apply(ImGuiIO& io, ui::App& app) {
   size_t taken = 0;
   bool changed = false, moved = false;
   for (; taken < events_.size(); ++taken) {
     const Event& event = events_[taken];
     // After a press nothing else belongs to this frame, or a click would land where the pointer went next.
     if (changed && event.kind != Kind::wheel) break;
+    // Text and keys wait together for a field that is opening, so that they stay in order.
+    const bool types = event.kind == Kind::character || event.kind == Kind::pasted || (event.kind == Kind::key && (event.state & 1) != 0);
+    if (types && app.awaits_field()) break;
     // A drag is seen at its last place before it ends.
     const bool release = event.kind == Kind::button && event.state == 0;
     if (release && moved) break;
     moved |= event.kind == Kind::move && (event.x != io.MousePos.x || event.y != io.MousePos.y);
-    changed |= apply_one(event, io);
+    changed |= apply_one(event, io, app);
   }
   events_.erase(events_.begin(), events_.begin() + static_cast<std::ptrdiff_t>(taken));
   return !events_.empty();

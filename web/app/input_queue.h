@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "imgui.h"
+#include "ui/app/app.h"
 
 namespace paxoscope::web {
 
@@ -28,16 +29,20 @@ class InputQueue {
   void character(unsigned code_point) {
     events_.push_back({Kind::character, 0, 0, static_cast<int>(code_point), 0});
   }
+  /// A character from the clipboard. It is text for a field, and never a shortcut.
+  void pasted(unsigned code_point) { events_.push_back({Kind::pasted, 0, 0, static_cast<int>(code_point), 0}); }
+  /// The keyboard or a screen reader pressed a mirrored item.
+  void activate(uint32_t id) { events_.push_back({Kind::activate, 0, 0, static_cast<int>(id), 0}); }
   /// Focus left the canvas: no key is held any more.
   void release_keys() { events_.push_back({Kind::blur, 0, 0, 0, 0}); }
 
   /// Tells ImGui which of our key numbers plays which part. Once per context.
   static void map_keys(ImGuiIO& io);
   /// Hands the next events to ImGui. Returns whether any are left for the frames to come.
-  bool apply(ImGuiIO& io);
+  bool apply(ImGuiIO& io, ui::App& app);
 
  private:
-  enum class Kind { move, button, wheel, key, character, blur };
+  enum class Kind { move, button, wheel, key, character, pasted, activate, blur };
   struct Event {
     Kind kind;
     float x, y;
@@ -45,7 +50,7 @@ class InputQueue {
     int state;  ///< button: down; key: down | modifiers << 1
   };
   /// Returns whether the event must be the last of its frame.
-  static bool apply_one(const Event& event, ImGuiIO& io);
+  static bool apply_one(const Event& event, ImGuiIO& io, ui::App& app);
 
   std::vector<Event> events_;
 };

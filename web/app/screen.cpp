@@ -57,11 +57,6 @@ constexpr double kLongestFrameMs = 100;
 /// The Text view has no window of its own: here nothing needs to be scrolled.
 constexpr int kTextWidth = 1600, kTextHeight = 2400;
 
-std::string& clipboard() {
-  static std::string text;
-  return text;
-}
-
 /// ImGui tells one frame late that it began or stopped to edit text; without that frame the page would miss it.
 bool text_input_changes() {
   return (GImGui->WantTextInputNextFrame > 0) != ImGui::GetIO().WantTextInput;
@@ -79,11 +74,7 @@ Screen::ImGuiOwner::ImGuiOwner() {
   io.BackendPlatformName = "paxoscope_web";
   io.MousePos = {-1e9f, -1e9f};
   io.ConfigInputTextCursorBlink = false;  // a blinking caret would cost a frame every half second
-  io.SetClipboardTextFn = [](void*, const char* text) {
-    clipboard() = text;
-    paxoscope_copy(text);
-  };
-  io.GetClipboardTextFn = [](void*) { return clipboard().c_str(); };
+  io.SetClipboardTextFn = [](void*, const char* text) { paxoscope_copy(text); };  // Pastes arrive through the InputQueue.
   InputQueue::map_keys(io);
   ui::set_glyph_rasterizer(draw_glyph_in_browser);
 }
@@ -175,7 +166,7 @@ bool Screen::frame(double now_ms) {
     app_.frame(now_ms / 1000);
   }
   update_fonts();
-  const bool input_left = input_.apply(io);
+  const bool input_left = input_.apply(io, app_);
 
   const double began_ms = emscripten_get_now();
   if (!textual_) {

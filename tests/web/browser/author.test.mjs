@@ -94,3 +94,37 @@ test('Tab goes on to the next field of a step, and from the last one to the next
     assert.ok(await page.evaluate(() => document.activeElement.matches('#mirror > button')));
   });
 });
+
+test('a paste and the keys after it keep their order when they arrive before the field has the focus', async () => {
+  await withPage({hash: '#v1/empty-lab/raft'}, async (page, {button, press, settled}) => {
+    await press('Menu');
+    await press('Create a lesson from this run');
+    // One task, so that no frame is drawn in between, as on a busy machine.
+    await button('Add a step').evaluate((target) => {
+      const key = (type, options) => target.dispatchEvent(new KeyboardEvent(type, {...options, bubbles: true}));
+      target.focus();
+      target.click();
+      const clipboardData = new DataTransfer();
+      clipboardData.setData('text/plain', 'A leads!');
+      key('keydown', {key: 'v', ctrlKey: true});
+      target.dispatchEvent(new ClipboardEvent('paste', {clipboardData, bubbles: true}));
+      key('keyup', {key: 'v'});
+      for (const type of ['keydown', 'keyup']) key(type, {key: 'Backspace'});
+    });
+    await settled();
+    assert.equal(await button('Title of step 1').getAttribute('aria-description'), 'A leads');
+  });
+});
+
+test('text that is pasted while no field is open does not act as shortcuts', async () => {
+  await withPage({hash: '#v1/empty-lab/raft'}, async (page, {settled}) => {
+    const before = await read(page);
+    await page.locator('#stage').evaluate((target) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData('text/plain', 'n/quorum');
+      target.dispatchEvent(new ClipboardEvent('paste', {clipboardData, bubbles: true}));
+    });
+    await settled();
+    assert.equal(await read(page), before);
+  });
+});

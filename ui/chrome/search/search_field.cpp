@@ -55,7 +55,7 @@ void SearchField::draw(Context& context, const Rect& box) {
   context.semantics.mark_starts_typing();
 }
 
-/// ImGui takes a few frames to focus a field. This keeps what a fast typist enters in the meantime.
+/// While the search is open, typing goes to its field even if that does not have the keyboard.
 void SearchField::take_early_characters() {
   ImGuiIO& io = ImGui::GetIO();
   for (const ImWchar character : io.InputQueueCharacters) {

@@ -39,7 +39,6 @@ Result<std::unique_ptr<LessonPlay>> AuthorHost::play_draft() const {
 bool AuthorHost::draw() {
   bool animating = player_.advance(shell_.now_s);
   use_phone(false);
-  editor_.hold_early_keystrokes();
   player_.refresh([](const Observation& /*last*/) {
     return LogWindow{1, 0};
   });  // The editor reads the logs itself.

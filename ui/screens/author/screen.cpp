@@ -82,22 +82,8 @@ void AuthorScreen::capture(const Run& run) {
 }
 
 void AuthorScreen::focus(CardField field, size_t answer) {
-  constexpr int kMaxFrames = 5;
   field_to_focus_ = field;
   answer_to_focus_ = answer;
-  frames_until_focus_ = kMaxFrames;
-}
-
-void AuthorScreen::hold_early_keystrokes() {
-  if (frames_until_focus_ == 0) return;
-  ImVector<ImWchar>& typed = ImGui::GetIO().InputQueueCharacters;
-  held_keystrokes_.insert(held_keystrokes_.end(), typed.begin(), typed.end());
-  typed.resize(0);
-  const bool focused = field_to_focus_ == CardField::none && ImGui::GetIO().WantTextInput && ImGui::IsAnyItemActive();
-  frames_until_focus_ = focused ? 0 : frames_until_focus_ - 1;
-  if (focused)
-    for (const ImWchar character : held_keystrokes_) typed.push_back(character);
-  if (frames_until_focus_ == 0) held_keystrokes_.clear();
 }
 
 AuthorScreen::Parts AuthorScreen::lay_out(const Rect& view, size_t servers) const {
@@ -142,7 +128,6 @@ AuthorScreen::Wish AuthorScreen::draw(Context& context, const Rect& view, const 
   draw_moments(context, CardRow(parts.cards, draft_->cards.size(), present_), parts.timeline, *draft_, present_, run);
   const Wish wish = draw_bar(context, parts.bar, bar, saving);
   draw_meanings(context, view);
-  context.animating |= frames_until_focus_ > 0;
   return adds_step ? Wish::add_step : wish;
 }
 

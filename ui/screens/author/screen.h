@@ -26,10 +26,6 @@ class AuthorScreen {
   bool started() const { return draft_.has_value(); }
   const Draft& draft() const { return *draft_; }
 
-  /// Call this before any shortcut is read. A field gets the keyboard a few frames after it was asked to; what is typed in between
-  /// is kept for it.
-  void hold_early_keystrokes();
-
   /// What a press leads to outside of it.
   enum class Wish : uint8_t { none, try_it, add_step, leave };
   Wish draw(Context& context, const Rect& view, const Run& run, TopBarView& bar, Saving saving);
@@ -65,8 +61,6 @@ class AuthorScreen {
   CardField field_to_focus_ = CardField::none;
   CardField focused_now_ = CardField::none;  ///< The field that takes the keyboard in this frame.
   size_t answer_to_focus_ = 0;
-  int frames_until_focus_ = 0;  ///< How much longer keystrokes are held for that field.
-  std::vector<ImWchar> held_keystrokes_;
   bool edits_ending_ = false;               ///< The side panel shows draw_ending() instead of the question.
   std::vector<std::string> summary_lines_;  ///< As typed. The draft receives only the lines that are not blank.
   std::optional<size_t> present_;  ///< the card of the present moment

@@ -1,0 +1,54 @@
+// Text that is typed between the press that opens a field and the frame in which the field has the keyboard.
+#include "tests/ui/input.h"
+
+namespace paxoscope::ui::type_ahead_test {
+
+/// Presses the item, and starts typing in the very next frame.
+void press_and_type(Shown& shown, std::string_view label, std::string_view text, bool by_pointer) {
+  if (by_pointer) {
+    shown.point(label);
+    ImGui::GetIO().MouseDown[0] = true;
+    shown.settle();
+    ImGui::GetIO().MouseDown[0] = false;
+  } else {
+    REQUIRE(shown.find(label) != nullptr);
+    shown.app.semantics().activate(shown.find(label)->id);
+  }
+  shown.app.frame(shown.now += 0.02);
+  type_text(shown, text);
+}
+
+TEST_CASE("type-ahead: every kind of field receives what is typed right after the press that opens it") {
+  for (const bool by_pointer : {true, false}) {
+    CAPTURE(by_pointer);
+    Shown shown("lab", 0, 1440);
+    const auto saved_name = [&] { return shown.app.work().list().at(0)->summary->name; };
+    shown.press("Scenario");
+    press_and_type(shown, "Name this experiment…", "Hub and spokes", by_pointer);
+    press_key(shown, ImGuiKey_Enter);
+    REQUIRE(saved_name() == "Hub and spokes");
+
+    shown.press("More for Hub and spokes");
+    press_and_type(shown, "Rename", "A chain", by_pointer);
+    press_key(shown, ImGuiKey_Enter);
+    CHECK(saved_name() == "A chain");
+
+    shown.press("Close this page");
+    shown.choose("Create a lesson from this run");
+    press_and_type(shown, "Add a step", "A is the leader", by_pointer);
+    press_and_type(shown, "Text of step 1", "It won.", by_pointer);
+    press_and_type(shown, "Question", "Who is next?", by_pointer);
+    CHECK(shown.value("Title of step 1") == "A is the leader");
+    CHECK(shown.value("Text of step 1") == "It won.");
+    CHECK(shown.value("Question") == "Who is next?");
+    CHECK_FALSE(shown.app.playing());
+  }
+}
+
+TEST_CASE("type-ahead: a shortcut that follows an ordinary press still acts") {
+  Shown shown("lab", 0, 1440);
+  press_and_type(shown, "Server A", "/quorum", true);
+  CHECK(shown.value("Search") == "quorum");
+}
+
+}  // namespace paxoscope::ui::type_ahead_test
