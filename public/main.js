@@ -31,7 +31,7 @@ const screen = document.getElementById('screen');
 const canvas = document.getElementById('stage');
 
 function copyToClipboard(text) {
-  // Refused without a recent gesture or in a frame without permission; the text then stays in the app's own clipboard.
+  // The browser refuses this without a recent gesture or in a frame without permission.
   navigator.clipboard?.writeText(text).catch(() => {});
 }
 

@@ -18,7 +18,7 @@ void press_and_type(Shown& shown, std::string_view label, std::string_view text,
   type_text(shown, text);
 }
 
-TEST_CASE("type-ahead: every kind of field receives what is typed right after the press that opens it") {
+TEST_CASE("type-ahead: a field receives what is typed right after the press that opens it") {
   for (const bool by_pointer : {true, false}) {
     CAPTURE(by_pointer);
     Shown shown("lab", 0, 1440);
@@ -41,6 +41,8 @@ TEST_CASE("type-ahead: every kind of field receives what is typed right after th
     CHECK(shown.value("Title of step 1") == "A is the leader");
     CHECK(shown.value("Text of step 1") == "It won.");
     CHECK(shown.value("Question") == "Who is next?");
+    press_and_type(shown, "Add an answer", "Only B", by_pointer);
+    CHECK(shown.value("Answer 3") == "Only B");
     CHECK_FALSE(shown.app.playing());
   }
 }

@@ -57,8 +57,8 @@ class App {
   Semantics& semantics() { return shell_.semantics; }
   /// Returns whether a field may be about to get the keyboard. A platform that queues keys holds them back meanwhile.
   bool awaits_field() const { return type_ahead_.waiting(); }
-  /// Returns whether characters are text at present, and not shortcuts.
-  bool accepts_text() const { return ImGui::GetIO().WantTextInput || search_.is_open(); }
+  /// Returns whether the search is open. It takes characters even while its field does not have the keyboard.
+  bool searching() const { return search_.is_open(); }
   /// True when the wheel does something at the pointer's place (else the page may scroll).
   bool wants_wheel() const { return shell_.bar.help_open || active_->wants_wheel(ImGui::GetIO().MousePos); }
   /// True when two fingers or the wheel with Ctrl do something at the pointer's place.

@@ -18,12 +18,10 @@ void TypeAhead::begin_frame(bool activated) {
 }
 
 void TypeAhead::end_frame() {
-  // A field that is scrolled out of view can ask for the keyboard indefinitely.
-  constexpr int kMaxFrames = 8;
+  constexpr int kMaxFrames = 8;  // A safety bound, in case a field keeps asking for the keyboard.
   const ImGuiContext& imgui = *ImGui::GetCurrentContext();
   const bool requested = imgui.NavMoveSubmitted && (imgui.NavMoveFlags & ImGuiNavMoveFlags_FocusApi) != 0;
-  const bool has_keyboard = imgui.WantTextInputNextFrame > 0;
-  waiting_ = (pressed_ || (requested && !has_keyboard)) && frames_waited_ < kMaxFrames;
+  waiting_ = (pressed_ || requested) && frames_waited_ < kMaxFrames;
   frames_waited_ = waiting_ ? frames_waited_ + 1 : 0;
 }
 

@@ -9,6 +9,9 @@ namespace paxoscope::ui {
 
 /// Delays characters while the keyboard may be on its way to a field. They would otherwise be lost, or act
 /// as shortcuts. If no field opens, they arrive one frame late.
+///
+/// It does not delay other keys, such as Backspace. The page does, because its InputQueue holds back all
+/// typing while waiting(); only the desktop app relies on the characters that are kept here.
 class TypeAhead {
  public:
   /// Call this after ImGui::NewFrame(), before anything reads characters. `activated` says whether a screen

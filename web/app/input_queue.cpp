@@ -2,6 +2,9 @@
 
 #include <cstddef>
 
+#include "imgui_internal.h"
+#include "ui/app/app.h"
+
 namespace paxoscope::web {
 
 void InputQueue::key(int key, bool down, int modifiers) {
@@ -43,8 +46,9 @@ bool InputQueue::apply_one(const Event& event, ImGuiIO& io, ui::App& app) {
     }
     case Kind::character: io.AddInputCharacter(static_cast<unsigned>(event.code)); return false;
     case Kind::pasted:
-      if (!app.accepts_text()) return false;
-      io.KeyCtrl = io.KeySuper = false;  // ImGui ignores characters while the shortcut's modifier is held.
+      // `io.WantTextInput` is only brought up to date when the frame begins.
+      if (GImGui->WantTextInputNextFrame <= 0 && !app.searching()) return false;
+      io.KeyCtrl = io.KeySuper = false;  // ImGui ignores characters while Ctrl or Cmd is held.
       io.AddInputCharacter(static_cast<unsigned>(event.code));
       return false;
     case Kind::activate: app.semantics().activate(static_cast<uint32_t>(event.code)); return true;
@@ -67,6 +71,8 @@ bool InputQueue::apply(ImGuiIO& io, ui::App& app) {
     // Text and keys wait together for a field that is opening, so that they stay in order.
     const bool types = event.kind == Kind::character || event.kind == Kind::pasted || (event.kind == Kind::key && (event.state & 1) != 0);
     if (types && app.awaits_field()) break;
+    // A key's modifiers must not apply to the characters before it.
+    if (event.kind == Kind::key && !io.InputQueueCharacters.empty()) break;
     // A drag is seen at its last place before it ends.
     const bool release = event.kind == Kind::button && event.state == 0;
     if (release && moved) break;

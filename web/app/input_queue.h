@@ -2,10 +2,14 @@
 // within one frame would be lost, so at most one button or key changes per frame.
 #pragma once
 
+#include <cstdint>
 #include <vector>
 
 #include "imgui.h"
-#include "ui/app/app.h"
+
+namespace paxoscope::ui {
+class App;
+}
 
 namespace paxoscope::web {
 
@@ -29,9 +33,9 @@ class InputQueue {
   void character(unsigned code_point) {
     events_.push_back({Kind::character, 0, 0, static_cast<int>(code_point), 0});
   }
-  /// A character from the clipboard. It is text for a field, and never a shortcut.
+  /// Queues a character from the clipboard. It is text for a field, and never a shortcut.
   void pasted(unsigned code_point) { events_.push_back({Kind::pasted, 0, 0, static_cast<int>(code_point), 0}); }
-  /// The keyboard or a screen reader pressed a mirrored item.
+  /// Queues a keyboard or screen-reader press of a mirrored item.
   void activate(uint32_t id) { events_.push_back({Kind::activate, 0, 0, static_cast<int>(id), 0}); }
   /// Focus left the canvas: no key is held any more.
   void release_keys() { events_.push_back({Kind::blur, 0, 0, 0, 0}); }

@@ -95,36 +95,47 @@ test('Tab goes on to the next field of a step, and from the last one to the next
   });
 });
 
-test('a paste and the keys after it keep their order when they arrive before the field has the focus', async () => {
+/**
+ * Sends keys and pastes to whatever has the focus, as Windows and Linux do. They arrive within one task, so that no frame is drawn
+ * in between, as on a busy machine. An input that starts with `+` is pasted, and `!` presses the element `start`.
+ */
+function inOneTask(start, inputs) {
+  return start.evaluate((element, all) => {
+    const send = (event) => document.activeElement.dispatchEvent(event);
+    const key = (type, name, ctrlKey = false) => send(new KeyboardEvent(type, {key: name, ctrlKey, bubbles: true}));
+    for (const input of all) {
+      if (input === '!') {
+        element.focus();
+        element.click();
+      } else if (input === 'canvas') {
+        document.getElementById('stage').focus();
+      } else if (input.startsWith('+')) {
+        const clipboardData = new DataTransfer();
+        clipboardData.setData('text/plain', input.slice(1));
+        key('keydown', 'v', true);
+        send(new ClipboardEvent('paste', {clipboardData, bubbles: true}));
+        key('keyup', 'v', true);
+        key('keyup', 'Control');
+      } else {
+        key('keydown', input);
+        key('keyup', input);
+      }
+    }
+  }, inputs);
+}
+
+test('pastes and keys that arrive before a field has the focus reach it in order, and a paste is never a shortcut', async () => {
   await withPage({hash: '#v1/empty-lab/raft'}, async (page, {button, press, settled}) => {
+    const value = (name) => button(name).getAttribute('aria-description');
     await press('Menu');
     await press('Create a lesson from this run');
-    // One task, so that no frame is drawn in between, as on a busy machine.
-    await button('Add a step').evaluate((target) => {
-      const key = (type, options) => target.dispatchEvent(new KeyboardEvent(type, {...options, bubbles: true}));
-      target.focus();
-      target.click();
-      const clipboardData = new DataTransfer();
-      clipboardData.setData('text/plain', 'A leads!');
-      key('keydown', {key: 'v', ctrlKey: true});
-      target.dispatchEvent(new ClipboardEvent('paste', {clipboardData, bubbles: true}));
-      key('keyup', {key: 'v'});
-      for (const type of ['keydown', 'keyup']) key(type, {key: 'Backspace'});
-    });
+    await inOneTask(button('Add a step'), ['!', '+A leads!', 'Backspace', 'Enter', '+It won.', 'Enter', '+/quorum']);
     await settled();
-    assert.equal(await button('Title of step 1').getAttribute('aria-description'), 'A leads');
-  });
-});
-
-test('text that is pasted while no field is open does not act as shortcuts', async () => {
-  await withPage({hash: '#v1/empty-lab/raft'}, async (page, {settled}) => {
-    const before = await read(page);
-    await page.locator('#stage').evaluate((target) => {
-      const clipboardData = new DataTransfer();
-      clipboardData.setData('text/plain', 'n/quorum');
-      target.dispatchEvent(new ClipboardEvent('paste', {clipboardData, bubbles: true}));
-    });
+    assert.equal(await value('Title of step 1'), 'A leads');
+    assert.equal(await value('Text of step 1'), 'It won.');
+    // After a click with the mouse, the canvas has the focus until the field opens.
+    await inOneTask(button('Question'), ['!', 'canvas', '+Who is next?']);
     await settled();
-    assert.equal(await read(page), before);
+    assert.equal(await value('Question'), 'Who is next?');
   });
 });

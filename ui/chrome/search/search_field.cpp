@@ -47,7 +47,7 @@ bool SearchField::draw_idle(Context& context, const Rect& box) {
 void SearchField::draw(Context& context, const Rect& box) {
   const Rect line = draw_search_box(box, true);
   if (clicked(box)) wants_focus_ = true;
-  if (!active_) take_early_characters();
+  if (!active_) take_stray_characters();
   edit(line);
   if (content().empty()) draw_search_hint(line);
   if (wants_focus_) context.animating = true;
@@ -56,7 +56,7 @@ void SearchField::draw(Context& context, const Rect& box) {
 }
 
 /// While the search is open, typing goes to its field even if that does not have the keyboard.
-void SearchField::take_early_characters() {
+void SearchField::take_stray_characters() {
   ImGuiIO& io = ImGui::GetIO();
   for (const ImWchar character : io.InputQueueCharacters) {
     const size_t length = content().size();

@@ -22,7 +22,7 @@ class SearchField {
   void draw(Context& context, const Rect& box);
 
  private:
-  void take_early_characters();
+  void take_stray_characters();
   void edit(const Rect& line);
 
   std::array<char, reference::SearchIndex::kMaxQueryBytes + 1> buffer_{};

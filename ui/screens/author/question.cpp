@@ -78,6 +78,7 @@ void AuthorScreen::draw_question(Context& context, const Rect& area, const Run& 
     card.answers.push_back(no_answer());
     focus(CardField::answer, card.answers.size() - 1);
   }
+  if (card.answers.size() < kMaxAnswers) context.semantics.mark_starts_typing();
   constexpr char kRunDecides[] = "Let the run decide";
   if (checkbox(context, "run decides", {{right - checkbox_width(kRunDecides), more.min.y}, {right, more.max.y}}, kRunDecides, !card.marks_answer)) {
     card.marks_answer = !card.marks_answer;
