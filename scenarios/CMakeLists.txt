@@ -58,7 +58,7 @@ add_custom_command(
   COMMENT "Embedding counterexamples" VERBATIM)
 add_custom_target(scenario-sources DEPENDS ${generated}/builtin.h ${generated}/counterexamples.json)
 
-file(GLOB sources CONFIGURE_DEPENDS answers/*.cpp assignment/*.cpp debug/*.cpp file/*.cpp run/*.cpp run/analysis/*.cpp lesson/*.cpp measure/*.cpp metrics/*.cpp export/*.cpp exam/*.cpp grading/*.cpp reference/*.cpp recording/*.cpp solve/*.cpp work/*.cpp)
+file(GLOB sources CONFIGURE_DEPENDS answers/*.cpp assignment/*.cpp debug/*.cpp diagram/*.cpp file/*.cpp run/*.cpp run/analysis/*.cpp lesson/*.cpp measure/*.cpp metrics/*.cpp export/*.cpp exam/*.cpp grading/*.cpp reference/*.cpp recording/*.cpp solve/*.cpp work/*.cpp)
 if(EMSCRIPTEN)  # Only the native programs use these.
   list(FILTER sources EXCLUDE REGEX "/(export/etcd_[a-z]+|work/work_directory)\\.cpp$")
 endif()

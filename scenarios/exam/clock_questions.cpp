@@ -151,31 +151,4 @@ StepView explaining_view(const Question& question) {
   return clock_task(question) == ClockTask::lamport ? StepView::lamport_clocks : StepView::vector_clocks;
 }
 
-std::string clock_question_svg(const Question& question) {
-  const std::unique_ptr<Run> run = open(question.at);
-  const Timeline& timeline = run->timeline();
-  const LogicalClocks clocks = clocks_of(*run);
-  const size_t pitch = 580 / std::max<size_t>(clocks.size(), 10);
-  const auto x_of = [&](size_t event) { return 50 + pitch * event; };
-  const auto y_of = [](ServerId id) { return 60 * id - 40; };
-  std::string svg = concat("<svg width=\"620\" height=\"", y_of(clocks.processes().back()) + 20,
-                           "\" font-size=\"11\" text-anchor=\"middle\">");
-  std::string boxes;
-  for (const ServerId id : clocks.processes())
-    svg += concat("<text x=\"8\" y=\"", y_of(id) + 4, "\">", server_label(id), "</text><path d=\"M20 ",
-                  y_of(id), "H620\" stroke=\"#aaa\"/>");
-  for (size_t event = 0; event < clocks.size(); ++event) {
-    const size_t x = x_of(event), y = y_of(clocks[event].name.server);
-    for (const MessageEnd& end : clocks.messages(event))
-      if (const auto sent = end.received ? clocks.sender(timeline, timeline.arrows[end.arrow]) : std::nullopt)
-        svg += concat("<path d=\"M", x_of(*sent), " ", y_of(clocks[*sent].name.server), "L", x, " ", y,
-                      "\" stroke=\"#333\"/>");
-    boxes += concat("<rect x=\"", x - 12, "\" y=\"", y - 9,
-                    "\" width=\"24\" height=\"18\" fill=\"#fff\" stroke=\"#333\"/><text x=\"", x, "\" y=\"",
-                    y + 4, "\">", event_label(clocks[event].name), "</text>");
-  }
-  return concat(svg, boxes,
-                "</svg><p><small>Each slanted line is a message, sent at its left end.</small></p>");
-}
-
 }  // namespace paxoscope::exam

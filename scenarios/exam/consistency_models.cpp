@@ -61,6 +61,13 @@ std::string keyed_caption(const OperationView& operation) {
   return concat("read ", operation.key, "=", operation.result.empty() ? "nil" : operation.result);
 }
 
+std::string effect_caption(const OperationView& operation) {
+  if (parse_operation(operation.command).kind != OperationKind::get)
+    return "writes " + operation.command.substr(operation.command.find('=') + 1);
+  if (operation.returned_us < 0) return "reads\u2026";
+  return operation.result.empty() ? "reads no value" : "reads " + operation.result;
+}
+
 bool draw_consistency_models(Rng& rng, Level level, Question& question) {
   const uint32_t count = by_level(level, 4, 5, 6);
   const Draft run = run_with_local_reads(rng, count);

@@ -10,6 +10,7 @@
 #include "scenarios/exam/consistency_models.h"
 #include "scenarios/exam/marked_html.h"
 #include "scenarios/exam/new_views.h"
+#include "scenarios/exam/sheet_diagrams.h"
 #include "scenarios/exam/timeline_questions.h"
 #include "scenarios/export/xml_text.h"
 #include "scenarios/run/run_inputs.h"
@@ -69,24 +70,6 @@ std::string view_changes(const Run& run) {
   return html + "</tr></table>";
 }
 
-std::string history(const Observation& seen, bool names_keys) {
-  constexpr int kWidth = 620, kLane = 56;
-  const auto x_of = [&](uint64_t event) { return 30 + (kWidth - (names_keys ? 100 : 60)) * place_permille(event, seen.operations) / 1000; };
-  std::string svg = concat("<svg width=\"", kWidth, "\" height=\"", kLane * seen.servers.size(), "\" font-size=\"11\">");
-  for (const ServerView& server : seen.servers)
-    svg += concat("<text x=\"4\" y=\"", kLane * (server.id - 1) + 32, "\" font-weight=\"bold\">", server_label(server.id), "</text>");
-  for (size_t i = 0; i < seen.operations.size(); ++i) {
-    const OperationView& one = seen.operations[i];
-    const int left = x_of(one.invoked_event), width = std::max(x_of(one.returned_event) - left, 14);
-    const uint32_t top = kLane * (one.server - 1) + 18;
-    const bool reads = parse_operation(one.command).kind == OperationKind::get;
-    svg += concat("<rect x=\"", left, "\" y=\"", top, "\" width=\"", width, "\" height=\"20\" fill=\"", reads ? "#fff" : "#d5e4f3", "\" stroke=\"#333\"/><text x=\"", left + 4,
-                  "\" y=\"", top + 14, "\">", operation_letter(i), "</text><text x=\"", left, "\" y=\"", top - 4, "\">",
-                  xml_escaped(names_keys ? keyed_caption(one) : reads ? concat("reads ", one.result.empty() ? "no value" : one.result) : "writes " + one.command.substr(2)), "</text>");
-  }
-  return svg + "</svg>";
-}
-
 /// Servers in a ring, and the links that work both ways.
 std::string links(const Observation& seen) {
   constexpr double kMiddle = 110, kRadius = 85;
@@ -114,8 +97,8 @@ std::string picture(const Question& question) {
   switch (question.kind) {
     case 4:
     case 5: return acceptors(seen);
-    case 6: return history(seen, false);
-    case kConsistencyModelsKind: return history(seen, true);
+    case 6: return history_svg(seen, false);
+    case kConsistencyModelsKind: return history_svg(seen, true);
     case 9:
     case 21:
     case 14:
@@ -124,7 +107,7 @@ std::string picture(const Question& question) {
     case 10:
     case 22:
     case 11: return links(seen);
-    case kLogicalClocksKind: return clock_question_svg(question);
+    case kLogicalClocksKind: return clock_diagram_svg(*open(question.at));
     case kFailureDetectorsKind: return detector_question_html(question);
     default: return logs(seen, question.hidden);
   }

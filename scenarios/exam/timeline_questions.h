@@ -22,8 +22,6 @@ bool draw_failure_detectors(Rng& rng, Level level, Question& question);
 /// Returns the view whose timestamps explain the answer to a question on logical clocks.
 StepView explaining_view(const Question& question);
 
-/// Returns the space-time diagram of a question on logical clocks, for a printed sheet.
-std::string clock_question_svg(const Question& question);
 /// Returns the table of a question on failure detectors, for a printed sheet.
 std::string detector_question_html(const Question& question);
 

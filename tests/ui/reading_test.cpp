@@ -39,7 +39,7 @@ TEST_CASE("the steps under the pointer light their messages on the timeline") {
   go_to_chain(shown, 3);
   shown.press("Simulated time");
   shown.press("Why?");
-  const ImU32 full = ink.epochs[0].stroke;  // other messages are fainter
+  const ImU32 full = ink.accent;
   const int before = shown.drawn(full);
   shown.point("Cause 2");
   CHECK(shown.drawn(full) > before);

@@ -99,7 +99,7 @@ TEST_CASE("the timeline marks stop-signs, the start of a configuration and who j
   for (const char* label : {"A: stop-sign decided", "B: stop-sign decided", "C: stop-sign decided",
                             "config 2 starts", "D joins configuration 2"}) {
     CAPTURE(label);
-    CHECK(shown.find(label) != nullptr);
+    CHECK(shown.count(label) == 1);
   }
 }
 

@@ -142,9 +142,9 @@ TEST_CASE("on the timeline a candidate has no crown, and is not said to lead") {
     Shown shown(std::move(fixed));
     return shown.drawn(ink.text);
   };
-  const int label = 4 * 3;  // a glyph has four corners
-  CHECK(crowned(false) == without() + label);
-  CHECK(crowned(true) > without() + label);
+  constexpr int kCorners = 4;  // of each letter in "Candidate, 5·A" or "Leader, 5·A"
+  CHECK(crowned(false) == without() + 13 * kCorners);
+  CHECK(crowned(true) > without() + 10 * kCorners);
 }
 
 }  // namespace

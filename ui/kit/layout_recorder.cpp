@@ -35,6 +35,20 @@ void register_label(const Rect& rect, std::string_view name) {
   if (is_recording()) active_recorder->boxes.push_back({LayoutBox::Kind::label, rect, std::string(name)});
 }
 
+void register_diagram_label(const Rect& rect, std::string_view name) {
+  if (active_recorder != nullptr)
+    active_recorder->boxes.push_back({LayoutBox::Kind::diagram_label, rect, std::string(name)});
+}
+
+bool has_layout_recorder() {
+  return active_recorder != nullptr;
+}
+
+void register_arrowhead(const Rect& rect) {
+  if (active_recorder != nullptr)
+    active_recorder->boxes.push_back({LayoutBox::Kind::arrowhead, rect, "an arrowhead"});
+}
+
 void register_server(ImVec2 centre, float radius) {
   if (is_recording())
     active_recorder->boxes.push_back({LayoutBox::Kind::server, around(centre, radius, radius), "a server"});

@@ -13,7 +13,7 @@ namespace paxoscope::ui {
 
 /// One registered rectangle, in device pixels.
 struct LayoutBox {
-  enum class Kind : uint8_t { text, label, server, cluster, scroll_area, sheet };
+  enum class Kind : uint8_t { text, label, server, cluster, scroll_area, sheet, diagram_label, arrowhead };
   Kind kind = Kind::text;
   Rect rect;
   std::string name = {};
@@ -40,6 +40,12 @@ void register_text(const TextRun& run, const Rect& clip, bool on_overlay);
 /// Registers a framed label, such as a message or a log cell. No other label or server may overlap it, and
 /// text must lie wholly inside or outside it.
 void register_label(const Rect& rect, std::string_view name);
+/// Registers a label of a space-time diagram, also in a figure. It may cover no arrowhead or other label.
+void register_diagram_label(const Rect& rect, std::string_view name);
+/// Returns whether a recorder exists, so that a caller can skip the work of measuring.
+bool has_layout_recorder();
+/// Registers the end of an arrow in such a diagram.
+void register_arrowhead(const Rect& rect);
 /// Registers a server's disc.
 void register_server(ImVec2 centre, float radius);
 /// Registers the area that a cluster view was given, and the radius of its servers.

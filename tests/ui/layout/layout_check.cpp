@@ -46,6 +46,7 @@ std::vector<LayoutBox> visible_boxes(const std::vector<LayoutBox>& boxes, std::s
       std::erase_if(visible, [&](const LayoutBox& under) {
         return !under.on_overlay && overlap(under.rect, box.rect);
       });
+    if (box.kind == BoxKind::diagram_label) box.kind = BoxKind::label;
     if (box.kind == BoxKind::label || box.kind == BoxKind::server) visible.push_back(box);
     if (box.kind != BoxKind::text) continue;
     if (box.truncated) faults += concat("truncated: ", describe_box(box.name, box.rect), "\n");
@@ -96,6 +97,21 @@ void check_controls(const std::vector<LayoutBox>& boxes, const Semantics& semant
 }
 
 }  // namespace
+
+std::string diagram_faults(const std::vector<LayoutBox>& boxes) {
+  std::string faults;
+  for (const LayoutBox& label : boxes) {
+    if (label.kind != BoxKind::diagram_label) continue;
+    for (const LayoutBox& other : boxes) {
+      const bool counts =
+          other.kind == BoxKind::arrowhead || (other.kind == BoxKind::diagram_label && &other < &label);
+      if (counts && collide(label.rect, other.rect))
+        faults += concat("covered: ", describe_box(other.name, other.rect), " by ",
+                         describe_box(label.name, label.rect), "\n");
+    }
+  }
+  return faults;
+}
 
 std::string layout_faults(const std::vector<LayoutBox>& boxes, const Semantics& semantics,
                           const ClusterMinimum& minimum) {

@@ -21,4 +21,7 @@ struct ClusterMinimum {
 std::string layout_faults(const std::vector<LayoutBox>& boxes, const Semantics& semantics,
                           const ClusterMinimum& minimum);
 
+/// Returns a line for each label of a space-time diagram that covers an arrowhead or another label.
+std::string diagram_faults(const std::vector<LayoutBox>& boxes);
+
 }  // namespace paxoscope::ui

@@ -3,16 +3,11 @@
 #include <algorithm>
 #include <cfloat>
 
-#include "base/ascii.h"
 #include "base/text.h"
-#include "scenarios/run/analysis/logical_clocks.h"
-#include "scenarios/run/mark_labels.h"
-#include "scenarios/run/run.h"
-#include "ui/app/slides/named_arrows.h"
+#include "ui/app/slides/slide_scene.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/clocks/clock_diagram.h"
 #include "ui/views/print/figure.h"
-#include "ui/views/timeline/event_lanes.h"
+#include "ui/views/spacetime/message_arrows.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -29,10 +24,6 @@ bool hides_kind(const Frame& frame, const std::string& kind) {
   return is_hidden(frame, MessageFamily::request, kind);
 }
 
-bool never_arrives(const ArrowRecord& arrow) {
-  return arrow.fate == MessageFate::lost || arrow.fate == MessageFate::dropped;
-}
-
 /// Decides which messages a diagram shows, and how much room each event gets.
 struct SlideDiagram {
   const Frame& frame;
@@ -44,7 +35,7 @@ struct SlideDiagram {
     if (view.clocks) return true;  // Clocks count every message.
     return (heartbeats || arrow.family != MessageFamily::heartbeat) &&
            !hides_kind(frame, diagram_kind(arrow)) &&
-           !(never_arrives(arrow) && hides_kind(frame, kLostMessages));
+           !(never_arrives(arrow.fate) && hides_kind(frame, kLostMessages));
   }
 
   /// Returns the room after `event`, in CSS pixels.
@@ -89,89 +80,21 @@ struct SlideDiagram {
   }
 };
 
-void draw_slide_timestamps(const Frame& frame, const EventPlane& plane, bool vectors, LabelRoom& room,
-                           LabelRoom& between_lanes) {
-  const LogicalClocks clocks(frame.timeline, plane.columns.last(),
-                             {.separate_events = frame.scenario.separate_events});
-  const std::vector<ServerId> processes = clock_processes(frame.observation, clocks);
-  for (size_t event = 0; event < clocks.size(); ++event) {
-    if (!plane.columns.shows(clocks[event].run_event)) continue;
-    const std::string label =
-        vectors ? vector_label(clocks, event, processes) : concat(clocks[event].lamport);
-    const float half = text_width(Font::mono, 12, label) / 2 + px(4);
-    ImVec2 centre = plane.at(clocks[event].run_event, clocks[event].name.server);
-    centre.x = std::max(plane.lanes.min.x + half + 1, std::min(centre.x, plane.end() - half - 1));
-    // A receipt and its reply share a point, so their timestamps are stacked, and stick out of the lane.
-    const bool above = clocks.step_continues(event);
-    if (above || (event > 0 && clocks.step_continues(event - 1))) {
-      const float side = above ? -1.0f : 1.0f;
-      between_lanes.take(around({centre.x, centre.y + side * px(13.5f)}, half, px(3)));
-      centre.y += side * px(8.5f);
-    }
-    const Rect box = around(centre, half, px(8));
-    if (!room.take(box)) continue;
-    rounded_rect(canvas(), box, px(3), ink.text, 0, 0);
-    text(canvas(), centre, Align::centre, Font::mono, 12, ink.bg0, label);
-  }
-}
-
-/// Names violations, and then actions, above their server's lane or at the top.
-void draw_slide_marks(const Frame& frame, const EventPlane& plane, LabelRoom& room) {
-  for (const MarkKind kind : {MarkKind::violation, MarkKind::action}) {
-    if (kind == MarkKind::action && hides_kind(frame, kActionLabels)) continue;
-    const ImU32 colour = kind == MarkKind::violation ? ink.danger : ink.text2;
-    for (const MarkRecord& mark : frame.timeline.marks) {
-      if (mark.kind != kind || !plane.columns.shows(mark.event)) continue;
-      const std::string label = frame.run != nullptr
-                                    ? mark_label(frame.run->simulation(), mark, frame.observation.names)
-                                    : mark.label;
-      const float x = plane.along(mark.event), half = text_width(Font::regular, 11, label) / 2 + px(3);
-      const float tip =
-          mark.server != 0 ? plane.across(mark.server) - plane.span_half() : plane.lanes.min.y + px(20);
-      const Rect box =
-          around({std::max(plane.lanes.min.x + half + 1, std::min(x, plane.end() - half - 1)), tip - px(12)},
-                 half, px(7));
-      const bool named = room.take(box);
-      if (named || kind == MarkKind::violation) arrow_head(canvas(), {x, tip}, {0, 1}, px(6), colour);
-      if (!named) continue;
-      rounded_rect(canvas(), box, px(3), with_alpha(ink.bg0, 0.85f), 0, 0);
-      text(canvas(), box.middle(), Align::centre, Font::regular, 11, colour, label);
-    }
-  }
-}
-
 SymbolSet draw_slide_diagram(Context& context, const Rect& area, const SlideDiagram& content,
                              SlideRange events) {
   const Frame& frame = context.frame;
-  const Rect lanes{{area.min.x + px(36), area.min.y}, area.max};
-  const EventPlane plane{false, lanes, lane_addresses(frame.observation),
-                         content.columns(events, lanes.width() - px(56))};
+  const LanePlane plane({{area.min.x + px(36), area.min.y}, area.max}, lane_addresses(frame.observation));
+  const EventColumns columns = content.columns(events, plane.plot.width() - px(56));
+  const Scene scene = slide_scene(context, event_order_axis(frame.timeline, plane, columns), area.min.x,
+                                  {.messages = content.messages(events),
+                                   .timestamps = !content.view.clocks         ? Timestamps::none
+                                                 : content.view.vector_clocks ? Timestamps::vector
+                                                                              : Timestamps::lamport,
+                                   .actions = !hides_kind(frame, kActionLabels)});
+  paint_scene(context, scene);
   SymbolSet symbols;
   symbols.add(Symbol::epochs);
-  std::vector<NamedArrow> arrows;
-  for (const ArrowRecord* message : content.messages(events)) {
-    arrows.push_back(place_named_arrow(frame.timeline, plane, *message, content.view.clocks));
-    symbols.add(Symbol::lost,
-                arrows.back().fate == MessageFate::lost || arrows.back().fate == MessageFate::dropped);
-  }
-
-  LabelRoom room(lanes);
-  canvas().PushClipRect(lanes.min, lanes.max, true);
-  draw_event_lanes(context, plane);
-  draw_named_arrows(frame, arrows);
-  // Names keep off the lanes, where they would look like events.
-  LabelRoom between_lanes(lanes);
-  for (const ServerId lane : plane.servers)
-    between_lanes.take(plane.band(lanes.min.x, lanes.max.x, plane.across(lane), plane.span_half()));
-  if (content.view.clocks)
-    draw_slide_timestamps(frame, plane, content.view.vector_clocks, room, between_lanes);
-  else
-    draw_event_spans(context, plane, room);
-  draw_arrow_names(frame, arrows, between_lanes);
-  draw_slide_marks(frame, plane, between_lanes);
-  canvas().PopClipRect();
-  for (const ServerId lane : plane.servers)
-    draw_lane_name(context, plane.band(area.min.x, area.min.x + px(24), plane.across(lane), px(12)), lane);
+  for (const SceneArrow& arrow : scene.arrows) symbols.add(Symbol::lost, arrow.end == SceneArrow::End::cross);
   return symbols;
 }
 
@@ -189,7 +112,7 @@ std::vector<std::string> diagram_kinds(const Frame& frame, const TimelineView& v
   bool loses = false;
   for (const ArrowRecord* arrow : SlideDiagram{whole, view}.messages(events)) {
     add_diagram_kind(kinds, diagram_kind(*arrow));
-    loses |= never_arrives(*arrow);
+    loses |= never_arrives(arrow->fate);
   }
   if (loses) kinds.emplace_back(kLostMessages);
   for (const MarkRecord& mark : frame.timeline.marks)

@@ -1,5 +1,5 @@
-// A space-time diagram of a range of events, with named messages. It shares its lanes with the lab's
-// timeline, which is too low to name replies and lost messages.
+// A space-time diagram of a range of events, with named messages. The lab's timeline is too low to name
+// replies and lost messages.
 #pragma once
 
 #include <string>

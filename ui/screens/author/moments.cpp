@@ -4,7 +4,7 @@
 
 #include "base/text.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/timeline/timeline_parts.h"
+#include "ui/views/timeline/time_axis.h"
 
 namespace paxoscope::ui {
 namespace {

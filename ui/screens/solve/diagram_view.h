@@ -29,7 +29,7 @@ DrawnDiagram draw_question_diagram(Context& context, const Rect& area, const Dia
                                    float pan);
 
 /// Draws an entry, an operation or the like, without its label.
-void draw_item_box(const Rect& box, const solve::DiagramItem& item, float alpha = 1);
+void draw_item_box(const Rect& box, const solve::DiagramItem& item);
 ImU32 tone_colour(AnswerTone tone);
 /// Draws a tick, a ring or a cross in a disc.
 void draw_tone_badge(ImVec2 centre, float css_radius, AnswerTone tone);

@@ -2,12 +2,13 @@
 
 #include <algorithm>
 #include <cmath>
-#include <map>
 
 #include "base/text.h"
-#include "ui/kit/layout_recorder.h"
+#include "scenarios/diagram/clock_layout.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/clocks/clock_captions.h"
+#include "ui/views/spacetime/message_arrows.h"
+#include "ui/views/spacetime/run_markers.h"
 #include "view/lookup.h"
 
 namespace paxoscope::ui {
@@ -18,24 +19,22 @@ constexpr float kClockDiscRadius = 24, kClockStampLine = 30, kClockCaptionLine =
 constexpr float kClockStampSize = 22, kClockCaptionSize = 17;
 
 /// The past is a solid band and the future a hatched one, so that they differ without colour.
-void draw_causal_band(const Rect& band, CausalOrder order) {
-  if (band.width() <= 0) return;
-  if (order == CausalOrder::before) canvas().AddRectFilled(band.min, band.max, with_alpha(ink.accent, 0.3f));
-  if (order == CausalOrder::after) hatch(canvas(), band, with_alpha(ink.ok, 0.6f), px(6));
+SceneSpan causal_band(const Rect& band, CausalOrder order) {
+  if (order == CausalOrder::before) return {band, {with_alpha(ink.accent, 0.3f)}, SceneLayer::ground};
+  return {band, {with_alpha(ink.ok, 0.6f)}, SceneLayer::ground, SceneSpan::Pattern::hatched};
 }
 
-void draw_event_box(const Rect& box, std::optional<CausalOrder> order, bool is_disc = false) {
-  const float radius = is_disc ? box.height() / 2 : px(5), dash = px(is_disc ? 7 : 3);
-  rounded_rect(canvas(), box, radius,
-               order == CausalOrder::same ? ink.accent
-               : is_disc                  ? ink.bg1
-                                          : ink.bg2,
-               0, 0);
+BoxStyle clock_event_style(const Rect& box, std::optional<CausalOrder> order, bool is_disc = false) {
+  const float radius = is_disc ? box.height() / 2 : px(5);
+  const ImU32 fill = order == CausalOrder::same ? ink.accent : is_disc ? ink.bg1 : ink.bg2;
   if (order == CausalOrder::concurrent)
-    return dashed_rect(canvas(), box, radius, ink.text, line_width(is_disc ? 4 : 1.5f), dash, dash);
+    return {fill, ink.text, radius, line_width(is_disc ? 4 : 1.5f), px(is_disc ? 7 : 3)};
   const ImU32 plain = is_disc ? ink.text : ink.text3;
-  const ImU32 outline = !order ? plain : order == CausalOrder::after ? ink.ok : ink.accent;
-  rounded_rect(canvas(), box, radius, 0, outline, line_width(is_disc ? 2 : 1.5f));
+  return {fill,
+          !order                        ? plain
+          : order == CausalOrder::after ? ink.ok
+                                        : ink.accent,
+          radius, line_width(is_disc ? 2 : 1.5f)};
 }
 
 const char* causal_order_name(CausalOrder order) {
@@ -173,89 +172,72 @@ bool ClockDiagram::shows_receipt(const ArrowRecord& arrow) const {
   return box_of(event) != nullptr;
 }
 
+float ClockDiagram::half_height() const {
+  return scaled(style_.discs ? kClockDiscRadius : has_two_lines() ? 17 : row_pitch() < scaled(36) ? 9 : 12);
+}
+
+float ClockDiagram::half_width_of(size_t event, bool with_texts) const {
+  const float name_width = text_width(Font::semibold, font_size(), name_of(event));
+  const float disc_half = std::max(half_height(), std::ceil(name_width / 2) + scaled(8));
+  if (style_.discs && !with_texts) return disc_half;
+  float width = text_width(Font::mono, style_.discs ? std::round(kClockStampSize * style_.zoom) : font_size(),
+                           drawn_timestamp_of(event));
+  if (style_.discs) width = std::max(width, 2 * disc_half);
+  if (style_.captions)
+    width = std::max(width, text_width(Font::regular, std::round(kClockCaptionSize * style_.zoom),
+                                       clock_event_caption(context_.frame, clocks_, event)));
+  if (has_two_lines() || style_.timestamps == Timestamps::none || style_.hides_timestamps)
+    width = std::max(width, name_width);
+  return std::min(std::max(std::ceil(width / 2) + scaled(is_narrow() ? 3 : 5), scaled(12)),
+                  (plot_.width() - scaled(20)) / 2);
+}
+
 size_t ClockDiagram::place_up_to(size_t last, bool in_run_order) {
-  const Timeline& timeline = context_.frame.timeline;
-  const float half_height = scaled(style_.discs               ? kClockDiscRadius
-                                   : has_two_lines()          ? 17
-                                   : row_pitch() < scaled(36) ? 9
-                                                              : 12);
-  const float room = plot_.width() - scaled(20), gap = scaled(is_narrow() ? 4 : 8);
-  const float padding = scaled(is_narrow() ? 3 : 5);
-  // Where rows are lower than the boxes, neighbours must not share a column.
-  const bool own_columns = row_pitch() < 2 * half_height;
-  const float least_step = scaled(style_.discs ? 36 : plot_.width() < px(480) ? 14 : 22);
-  // Events are packed leftwards from x = 0, and then moved into the plot.
-  std::vector<float> free_until(processes_.size(), 0);
-  std::map<size_t, float> sender_limits;
-  float x = 0, left = 0;
-  boxes_.clear();
-  for (first_ = last + 1; first_ > 0; --first_) {
-    const size_t event = first_ - 1;
-    const ServerId process = clocks_[event].name.server;
-    const float name_width = text_width(Font::semibold, font_size(), name_of(event));
-    const float disc_half = std::max(half_height, std::ceil(name_width / 2) + scaled(8));
-    float width =
-        text_width(Font::mono, style_.discs ? std::round(kClockStampSize * style_.zoom) : font_size(),
-                   drawn_timestamp_of(event));
-    if (style_.discs) width = std::max(width, 2 * disc_half);
-    if (style_.captions)
-      width = std::max(width, text_width(Font::regular, std::round(kClockCaptionSize * style_.zoom),
-                                         clock_event_caption(context_.frame, clocks_, event)));
-    if (has_two_lines() || style_.timestamps == Timestamps::none || style_.hides_timestamps)
-      width = std::max(width, name_width);
-    const float half = std::min(std::max(std::ceil(width / 2) + padding, scaled(12)), room / 2);
-    float& row_end = free_until[own_columns ? 0 : row_of(process)];
-    // Discs are wide, so a reply may stand beyond the next steps' events. That keeps a broadcast's receipts
-    // together.
-    const bool overhangs = style_.discs && event > 0 && clocks_.step_continues(event - 1);
-    const float latest = overhangs ? x + 2 * half : (in_run_order ? x : 0) - least_step;
-    const float at = std::min({latest, row_end - half, sender_limits[event]});
-    if (half - at > room && !boxes_.empty()) break;
-    if (!overhangs) x = at;
-    boxes_.push_back(around({at, row_y(process)}, style_.discs ? disc_half : half, half_height));
-    row_end = at - half - gap;
-    left = std::min(left, at - half);
-    for (const MessageEnd& end : clocks_.messages(event))
-      if (const auto sent =
-              end.received ? clocks_.sender(timeline, timeline.arrows[end.arrow]) : std::nullopt)
-        sender_limits[*sent] = at - (style_.discs ? 3.5f : 2) * least_step;
-  }
-  std::reverse(boxes_.begin(), boxes_.end());
-  const float stretch = std::clamp(room / std::max(-left, 1.0f), 1.0f, 3.0f);
-  for (Rect& box : boxes_) {
-    const float middle = plot_.min.x + scaled(4) + (box.middle().x - left) * stretch;
-    box = around({std::round(middle), box.middle().y}, box.width() / 2, half_height);
-  }
+  const float min_step = scaled(style_.discs ? 36 : plot_.width() < px(480) ? 14 : 22);
+  const ClockLayout layout =
+      lay_out_clock_events(clocks_, context_.frame.timeline, last,
+                           {.room = plot_.width() - scaled(20),
+                            .gap = scaled(is_narrow() ? 4 : 8),
+                            .min_step = min_step,
+                            .message_step = (style_.discs ? 3.5f : 2) * min_step,
+                            .half_width = [this](size_t event) { return half_width_of(event, true); },
+                            .in_run_order = in_run_order,
+                            .own_columns = row_pitch() < 2 * half_height(),
+                            .replies_overhang = style_.discs});
+  first_ = layout.first;
+  centres_ = layout.centres;
   return first_;
 }
 
-void ClockDiagram::draw_row_head(ServerId process) const {
-  const ServerView* server = server_of(context_.frame.observation, process);
-  const EpochColours colours =
-      colours_of(server != nullptr ? server->epoch : Epoch(), context_.frame.timeline);
-  const float radius = scaled(kClockDiscRadius + 2);
-  const ImVec2 centre{area_.min.x + radius, row_y(process)};
-  rounded_rect(canvas(), around(centre, radius, radius), radius, colours.fill, colours.stroke, line_width(2));
-  server_name_in_disc(canvas(), centre, radius, std::round(kClockStampSize * style_.zoom), colours.text,
-                      server_name(context_.frame.observation, process));
-  if (server != nullptr && server->role == Role::leader && server->status == ServerStatus::up)
-    crown(canvas(), {centre.x, centre.y - radius - scaled(14)}, scaled(24), colours.stroke, true);
-}
-
-void ClockDiagram::draw_rows() const {
+void ClockDiagram::add_rows(Scene& scene) const {
+  const Frame& frame = context_.frame;
   float free_from = 0;
   for (const ServerId process : processes_) {
     const float y = row_y(process);
-    canvas().AddLine({plot_.min.x, y}, {plot_.max.x, y}, ink.line2, line_width(1.5f));
-    if (style_.discs) draw_row_head(process);
-    if (style_.discs || y < free_from) continue;
-    text({area_.min.x, y}, Font::semibold, font_size(), ink.text2,
-         server_name(context_.frame.observation, process));
-    free_from = y + scaled(13);
+    const std::string name = server_name(frame.observation, process);
+    SceneLane& lane = scene.lanes.emplace_back(SceneLane{y, ink.line2, line_width(1.5f)});
+    if (!style_.discs) {
+      if (y < free_from) continue;
+      lane.head = {{area_.min.x, y}, {area_.min.x + text_width(Font::semibold, font_size(), name), y}};
+      lane.name.first = {name, Font::semibold, font_size(), ink.text2};
+      free_from = y + scaled(13);
+      continue;
+    }
+    const ServerView* server = server_of(frame.observation, process);
+    const EpochColours colours = colours_of(server != nullptr ? server->epoch : Epoch(), frame.timeline);
+    const float radius = scaled(kClockDiscRadius + 2);
+    const float size =
+        fitting_size(Font::semibold, std::round(kClockStampSize * style_.zoom), 11, name, radius * 1.3f);
+    lane.head = around({area_.min.x + radius, y}, radius, radius);
+    lane.name = {.first = {name, Font::semibold, size, colours.text},
+                 .box = {colours.fill, colours.stroke, radius, line_width(2)}};
+    if (server != nullptr && server->role == Role::leader && server->status == ServerStatus::up)
+      scene.markers.push_back(
+          {{lane.head.middle().x, y - radius - scaled(14)}, {GlyphShape::crown, scaled(12), colours.stroke}});
   }
 }
 
-void ClockDiagram::draw_shading(size_t selected) const {
+void ClockDiagram::add_shading(Scene& scene, size_t selected) const {
   // On each row, the past is a prefix of the events and the future is a suffix.
   const float half = std::min(row_pitch() / 2 - px(2), scaled(style_.discs      ? kClockDiscRadius + 3
                                                               : has_two_lines() ? 21
@@ -270,22 +252,27 @@ void ClockDiagram::draw_shading(size_t selected) const {
       if (order == CausalOrder::after) future_start = std::min(future_start, boxes_[i].min.x - scaled(4));
     }
     const float y = row_y(process);
-    draw_causal_band({{plot_.min.x, y - half}, {past_end, y + half}}, CausalOrder::before);
-    draw_causal_band({{future_start, y - half}, {plot_.max.x, y + half}}, CausalOrder::after);
+    scene.spans.push_back(causal_band({{plot_.min.x, y - half}, {past_end, y + half}}, CausalOrder::before));
+    scene.spans.push_back(
+        causal_band({{future_start, y - half}, {plot_.max.x, y + half}}, CausalOrder::after));
   }
 }
 
-void ClockDiagram::draw_message(size_t event, const MessageEnd& end, float alpha) const {
+void ClockDiagram::add_message(Scene& scene, size_t event, const MessageEnd& end) const {
   const Timeline& timeline = context_.frame.timeline;
-  const ArrowRecord& arrow = timeline.arrows[end.arrow];
-  if (arrow.from == arrow.to) return;
+  const ArrowRecord& message = timeline.arrows[end.arrow];
+  if (message.from == message.to) return;
   const Rect& box = boxes_[event - first_];
-  const ImU32 colour =
-      style_.discs ? with_alpha(colours_of(arrow.epoch, timeline).stroke, alpha)
-                   : with_alpha(ink.text2, arrow.family == MessageFamily::heartbeat ? 0.45f * alpha : alpha);
+  const ImU32 colour = style_.discs
+                           ? colours_of(message.epoch, timeline).stroke
+                           : with_alpha(ink.text2, message.family == MessageFamily::heartbeat ? 0.45f : 1);
   const float weight = style_.discs ? 2 : 1;
+  SceneArrow arrow{.colour = colour,
+                   .thickness = line_width(1.25f * weight),
+                   .end_size = scaled(7 * weight),
+                   .end_colour = colour};
   if (end.received) {
-    const std::optional<size_t> sent = clocks_.sender(timeline, arrow);
+    const std::optional<size_t> sent = clocks_.sender(timeline, message);
     if (!sent) return;
     const Rect* source = box_of(sent);
     // Where there is room, an arrow runs between the rows, clear of the events beside its ends.
@@ -294,93 +281,116 @@ void ClockDiagram::draw_message(size_t event, const MessageEnd& end, float alpha
       if (style_.discs) return along(own.middle(), direction(own.middle(), other), own.width() / 2 + px(2));
       return edge_towards(own, {between_rows ? own.middle().x : other.x, other.y});
     };
-    const ImVec2 from =
-        source != nullptr ? end_at(*source, box.middle()) : ImVec2{plot_.min.x, row_y(arrow.from)};
-    const ImVec2 tip = end_at(box, from);
-    const ImVec2 unit = direction(from, tip);
-    canvas().AddLine(from, along(tip, unit, style_.discs ? -scaled(8) : 0), colour,
-                     line_width(1.25f * weight));
-    return arrow_head(canvas(), tip, unit, scaled(7 * weight), colour);
+    arrow.from = source != nullptr ? end_at(*source, box.middle()) : ImVec2{plot_.min.x, row_y(message.from)};
+    arrow.to = end_at(box, arrow.from);
+    return scene.arrows.push_back(arrow);
   }
-  const bool ended = arrow.fate != MessageFate::flying && arrow.end_event <= style_.last_run_event;
-  const bool delivered = ended && arrow.fate == MessageFate::delivered;
-  if (delivered && shows_receipt(arrow)) return;
+  const bool ended = message.fate != MessageFate::flying && message.end_event <= style_.last_run_event;
+  if (ended && message.fate == MessageFate::delivered && shows_receipt(message)) return;
   // A message whose receipt is not in the picture is a stub that points towards the receiver's row.
-  const ImVec2 target{box.middle().x + row_pitch() * 0.7f, row_y(arrow.to)};
-  const ImVec2 from = edge_towards(box, target), unit = direction(box.middle(), target);
-  const ImVec2 tip = along(from, unit, std::min(scaled(20 * weight), row_pitch() * 0.4f));
-  dashed_line(canvas(), from, tip, colour, line_width(1.25f * weight), px(3 * weight), px(2 * weight));
-  if (ended && !delivered)
-    cross(canvas(), tip, scaled(3 * weight), with_alpha(ink.danger, alpha), line_width(1.5f));
-  else
-    arrow_head(canvas(), tip, unit, scaled(5 * weight), colour);
+  const ImVec2 target{box.middle().x + row_pitch() * 0.7f, row_y(message.to)};
+  const bool lost = ended && never_arrives(message.fate);
+  arrow.from = edge_towards(box, target);
+  arrow.to =
+      along(arrow.from, direction(box.middle(), target), std::min(scaled(20 * weight), row_pitch() * 0.4f));
+  arrow.dash = px(3 * weight);
+  arrow.end = lost ? SceneArrow::End::cross : SceneArrow::End::head;
+  arrow.end_size = scaled((lost ? 3.0f : 5.0f) * weight);
+  if (lost) arrow.end_colour = ink.danger;
+  scene.arrows.push_back(arrow);
 }
 
-void ClockDiagram::draw_messages(float alpha) const {
-  canvas().PushClipRect(plot_.min, plot_.max, true);
-  for (size_t event = first_; event < first_ + boxes_.size(); ++event)
-    for (const MessageEnd& message : clocks_.messages(event)) draw_message(event, message, alpha);
-  canvas().PopClipRect();
-}
-
-void ClockDiagram::draw_beside_disc(size_t event, bool selected) const {
+void ClockDiagram::add_texts_beside_disc(Scene& scene, size_t event, bool selected) const {
   // No arrow runs above the first row or below the last.
-  const float side = row_of(clocks_[event].name.server) == 0 ? -1 : 1;
+  const float outside = row_of(clocks_[event].name.server) == 0 ? -1 : 1;
   const ImVec2 middle = boxes_[event - first_].middle();
-  const auto write = [&](float offset, Font face, float css_size, ImU32 colour, const std::string& words) {
+  const auto add_text = [&](float offset, Font face, float css_size, ImU32 colour, const std::string& words) {
     const float size = std::round(css_size * style_.zoom);
-    const ImVec2 at{middle.x, middle.y + side * scaled(kClockDiscRadius + offset)};
-    rounded_rect(canvas(), around(at, text_width(face, size, words) / 2, px(size * 0.6f)), px(4), ink.bg1, 0,
-                 0);
-    elided_text(at, face, size, colour, words, plot_.width() - scaled(30), Align::centre);
+    SceneLabel label{
+        .chip = {.first = {shortened(face, size, words, plot_.width() - scaled(30)), face, size, colour},
+                 .box = {.fill = ink.bg1, .radius = px(4)}},
+        .bounds = area_,
+        .slides = true,
+        .required = true};
+    if (label.chip.first.text != words) label.target = {.tooltip = words};
+    for (const float side : {outside, -outside})
+      for (const float pivot : {0.5f, 0.25f, 0.75f, 0.0f, 1.0f})
+        label.places.push_back(
+            {{middle.x, middle.y + side * scaled(kClockDiscRadius + offset)}, {pivot, 0.5f}});
+    scene.labels.push_back(std::move(label));
   };
   if (!style_.hides_timestamps)
-    write(18, Font::mono, kClockStampSize, selected ? ink.accent : ink.text, timestamp_of(event));
+    add_text(18, Font::mono, kClockStampSize, selected ? ink.accent : ink.text, timestamp_of(event));
   if (style_.captions)
-    write(style_.hides_timestamps ? 18 : 18 + kClockCaptionLine, Font::regular, kClockCaptionSize, ink.text2,
-          clock_event_caption(context_.frame, clocks_, event));
+    add_text(style_.hides_timestamps ? 18 : 18 + kClockCaptionLine, Font::regular, kClockCaptionSize,
+             ink.text2, clock_event_caption(context_.frame, clocks_, event));
 }
 
-bool ClockDiagram::draw_event(size_t event, std::optional<CausalOrder> order) const {
+void ClockDiagram::add_event(Scene& scene, size_t event, std::optional<CausalOrder> order) const {
   const Rect& box = boxes_[event - first_];
   const std::string name = name_of(event), label = "Event " + name, description = describe(event, order);
-  const CanvasGroup group([&] { return concat(label, ": ", description); });
   const bool selected = order == CausalOrder::same;
   const ImU32 colour = selected ? ink.on_accent : ink.text;
-  const ImVec2 middle = box.middle();
   const bool holds_timestamp =
       style_.timestamps != Timestamps::none && !style_.hides_timestamps && !style_.discs;
-  const float offset = holds_timestamp && has_two_lines() ? scaled(8) : 0;
-  draw_event_box(box, order, style_.discs);
-  register_label(box, label);
-  if (has_two_lines() || !holds_timestamp)
-    text(canvas(), {middle.x, middle.y - offset}, Align::centre, Font::semibold, font_size(), colour, name);
-  if (holds_timestamp)
-    elided_text({middle.x, middle.y + offset}, Font::mono, font_size(), colour, drawn_timestamp_of(event),
-                box.width() - px(4), Align::centre);
-  if (hovered(box)) tooltip(concat(name, " ", description));
-  const std::string key = concat("clock event ", event);
-  if (style_.selectable)
-    return hot_area(context_, key, box, label, description, SemanticRole::toggle, selected ? 1 : 0);
-  context_.semantics.add(key, SemanticRole::text, label, description, box);
-  return false;
+  scene.events.push_back(
+      {box,
+       {.first = {has_two_lines() || !holds_timestamp ? name : "", Font::semibold, font_size(), colour},
+        .second = {holds_timestamp ? drawn_timestamp_of(event) : "", Font::mono, font_size(), colour},
+        .box = clock_event_style(box, order, style_.discs),
+        .line_pitch = scaled(16)},
+       SceneLayer::front,
+       concat(label, ": ", description)});
+  scene.targets.push_back({box, concat("clock event ", event), label, description,
+                           concat(name, " ", description),
+                           style_.selectable ? SceneTarget::Press::choose : SceneTarget::Press::nothing,
+                           event, style_.selectable ? SemanticRole::toggle : SemanticRole::text, selected});
+}
+
+/// A marker follows the events up to its own. If the last of them is its server's, it stands at that event's
+/// corner.
+void ClockDiagram::add_markers(Scene& scene) const {
+  const size_t end = first_ + boxes_.size();
+  const uint64_t first = first_ == 0 ? 0 : clocks_[first_].run_event;
+  const uint64_t last =
+      std::min(style_.last_run_event, end < clocks_.size() ? clocks_[end - 1].run_event : UINT64_MAX);
+  const std::vector<TimeUs>& times = context_.frame.timeline.event_times_us;
+  if (first >= times.size()) return;
+  for (const RunMarker& marker : run_markers(context_.frame, {first, times[first]},
+                                             {last, last < times.size() ? times[last] : INT64_MAX})) {
+    if (marker.scope != MarkerScope::server ||
+        !std::binary_search(processes_.begin(), processes_.end(), marker.server))
+      continue;
+    const size_t before = clocks_.count_until(marker.at.event);
+    const Rect* previous = before == 0 ? nullptr : box_of(before - 1);
+    ImVec2 at{(previous != nullptr ? previous->max.x : plot_.min.x) + scaled(6), row_y(marker.server)};
+    for (const Rect& box : boxes_)
+      if (grown(box, px(4)).contains(at)) at = {at.x, box.min.y - marker.glyph.radius};
+    add_marker(scene, marker, at, concat("event ", marker.at.event), px(220), scene.new_group(), false);
+  }
 }
 
 std::optional<size_t> ClockDiagram::draw(std::optional<size_t> selected) {
-  const size_t end = first_ + boxes_.size();
-  if (selected && style_.shades) draw_shading(*selected);
-  draw_rows();
-  draw_messages(1);
-  std::optional<size_t> chosen;
-  for (size_t event = first_; event < end; ++event) {
+  boxes_.clear();
+  for (size_t i = 0; i < centres_.size(); ++i)
+    boxes_.push_back(
+        around({std::round(plot_.min.x + scaled(4) + centres_[i]), row_y(clocks_[first_ + i].name.server)},
+               half_width_of(first_ + i, false), half_height()));
+  // An arrow that passes behind a box shows through, or it would seem to end there.
+  Scene scene{.plot = plot_,
+              .clip = {{plot_.min.x, plot_.min.y - px(8)}, {plot_.max.x, plot_.max.y + px(8)}},
+              .arrows_show_through = true};
+  if (selected && style_.shades) add_shading(scene, *selected);
+  add_rows(scene);
+  for (size_t event = first_; event < first_ + boxes_.size(); ++event) {
     const bool tells_order = selected && (style_.shades || event == *selected);
-    if (draw_event(event, tells_order ? std::optional(clocks_.order(event, *selected)) : std::nullopt))
-      chosen = event;
+    add_event(scene, event, tells_order ? std::optional(clocks_.order(event, *selected)) : std::nullopt);
+    for (const MessageEnd& message : clocks_.messages(event)) add_message(scene, event, message);
+    if (style_.discs) add_texts_beside_disc(scene, event, event == selected);
   }
-  draw_messages(0.3f);  // An arrow that passes behind a box shows through, or it would seem to end there.
-  for (size_t event = first_; style_.discs && event < end; ++event)
-    draw_beside_disc(event, event == selected);
-  return chosen;
+  add_markers(scene);
+  const std::optional<uint64_t> chosen = paint_scene(context_, scene).chosen;
+  return chosen ? std::optional(static_cast<size_t>(*chosen)) : std::nullopt;
 }
 
 float draw_causal_legend(Context& context, const Rect& row, const std::string& selected, float zoom) {
@@ -390,9 +400,9 @@ float draw_causal_legend(Context& context, const Rect& row, const std::string& s
        {CausalOrder::same, CausalOrder::before, CausalOrder::after, CausalOrder::concurrent}) {
     const Rect swatch{{x, y - px(7 * zoom)}, {x + px(18 * zoom), y + px(7 * zoom)}};
     if (order == CausalOrder::before || order == CausalOrder::after)
-      draw_causal_band(swatch, order);
+      paint_span(causal_band(swatch, order));
     else
-      draw_event_box(swatch, order);
+      paint_box(swatch, clock_event_style(swatch, order));
     x = swatch.max.x + px(5 * zoom);
     x += std::ceil(text({x, y}, Font::regular, std::round(12 * zoom), ink.text2,
                         order == CausalOrder::same ? selected : causal_order_name(order)));

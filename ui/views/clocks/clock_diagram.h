@@ -7,6 +7,7 @@
 
 #include "scenarios/run/analysis/logical_clocks.h"
 #include "ui/kit/view.h"
+#include "ui/views/spacetime/scene.h"
 
 namespace paxoscope::ui {
 
@@ -26,7 +27,8 @@ struct ClockDiagramStyle {
 /// Returns the style with the largest discs that `rows` have room for in `area`, or else the one with boxes.
 ClockDiagramStyle fitting_clock_style(const Rect& area, size_t rows);
 
-/// Lives for one frame. Events stand from left to right in the order of the run, on a row per process.
+/// The axis of logical clocks. Lives for one frame. Events stand from left to right in the order of the run,
+/// on a row per process.
 class ClockDiagram {
  public:
   ClockDiagram(Context& context, const LogicalClocks& clocks, const Rect& area,
@@ -59,13 +61,16 @@ class ClockDiagram {
   [[nodiscard]] const Rect* box_of(std::optional<size_t> event) const;
   [[nodiscard]] bool shows_receipt(const ArrowRecord& arrow) const;
 
-  void draw_row_head(ServerId process) const;
-  void draw_rows() const;
-  void draw_shading(size_t selected) const;
-  void draw_message(size_t event, const MessageEnd& end, float alpha) const;
-  void draw_messages(float alpha) const;
-  void draw_beside_disc(size_t event, bool selected) const;
-  [[nodiscard]] bool draw_event(size_t event, std::optional<CausalOrder> order) const;
+  /// Returns half the width that an event needs for its box, and for the texts beside it if `with_texts`.
+  [[nodiscard]] float half_width_of(size_t event, bool with_texts) const;
+  [[nodiscard]] float half_height() const;
+
+  void add_rows(Scene& scene) const;
+  void add_shading(Scene& scene, size_t selected) const;
+  void add_message(Scene& scene, size_t event, const MessageEnd& end) const;
+  void add_texts_beside_disc(Scene& scene, size_t event, bool selected) const;
+  void add_event(Scene& scene, size_t event, std::optional<CausalOrder> order) const;
+  void add_markers(Scene& scene) const;
 
   Context& context_;
   const LogicalClocks& clocks_;
@@ -74,7 +79,8 @@ class ClockDiagram {
   Rect area_;
   Rect plot_;  ///< The part of `area_` to the right of the rows' names.
   size_t first_ = 0;
-  std::vector<Rect> boxes_;  ///< One for each event from `first_` on.
+  std::vector<float> centres_;  ///< One for each event from `first_` on.
+  std::vector<Rect> boxes_;     ///< The same events, once they are being drawn.
 };
 
 /// Returns every server, followed by the other processes that have events.

@@ -11,7 +11,7 @@
 #include "ui/views/log_view/byzantine_marks.h"
 #include "ui/views/log_view/proposals.h"
 #include "ui/views/recording/tested_frame.h"
-#include "ui/views/timeline/in_sight.h"
+#include "ui/views/spacetime/in_sight.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -11,8 +11,9 @@
 #include "ui/views/history/sequential_check.h"
 #include "ui/views/legend/legend.h"
 #include "ui/views/log_view/proposals.h"
-#include "ui/views/timeline/lane_order.h"
-#include "ui/views/timeline/timeline_parts.h"
+#include "ui/views/spacetime/label_placer.h"
+#include "ui/views/spacetime/lane_order.h"
+#include "ui/views/timeline/time_axis.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -58,7 +59,7 @@ class ZonesView {
     if (zone.clashes) hatch(canvas(), bar, with_alpha(ink.danger, 0.45f), px(6));
     const std::string value = zone.value.empty() ? "nothing" : zone.value;
     const float width = text_width(Font::mono, 11, value) + px(8);
-    if (width <= bar.width() && labels_.take(bar.min.x, bar.min.x + width))
+    if (width <= bar.width() && labels_.take({bar.min, {bar.min.x + width, bar.max.y}}))
       text({bar.min.x + px(5), bar.middle().y}, Font::mono, 11, ink.text, value);
     const std::string words = concat(zone.held ? "must be the value from " : "must be the value at some point from ", time_label(zone.from_us), " to ",
                                       time_label(zone.to_us), zone.clashes ? ", which conflicts with another value" : "");
@@ -69,7 +70,7 @@ class ZonesView {
   Context& context_;
   const Lanes& times_;
   float top_;
-  Places labels_;  ///< Of the current row, whose zones may overlap.
+  LabelRoom labels_;  ///< Of the current row, whose zones may overlap.
 };
 
 /// Says what is wrong, or nothing.
@@ -160,7 +161,7 @@ void draw_history_lanes(Context& context, const Rect& area) {
   const Lanes times(context.frame, {area.min, {area.max.x, area.max.y - legend}}, context.timeline_view);
   const Rect ground{{times.left, times.top}, {times.right, times.bottom}};
   canvas().PushClipRect({times.left - px(1), area.min.y}, {times.right + px(1), times.area.max.y}, true);
-  draw_grid(times);
+  draw_time_grid(context, times);
   canvas().PopClipRect();
 
   Scroll& scroll = history_scroll(context);
@@ -173,10 +174,7 @@ void draw_history_lanes(Context& context, const Rect& area) {
     text(canvas(), {(times.left + times.right) / 2, times.bottom - px(18)}, Align::centre, Font::regular, 12,
          ink.text2, "No operations in this time range", times.right - times.left);
 
-  Places places;
-  keep_off_playhead(context.frame, times, places);
-  draw_ticks(times, places);
-  draw_playhead(context, times);
+  draw_time_header(context, times);
   const float left = area.min.x + px(16), right = area.max.x - px(16), foot = area.max.y - legend;
   if (legend > px(6)) draw_history_legend(context, {{left, foot}, {right, area.max.y}});
   if (context.selection.hovering.kind != Item::Kind::none || !hovered(ground)) return;

@@ -38,13 +38,6 @@ std::string describe_outcome(const Observation& seen, const OperationView& opera
   return words;
 }
 
-/// Returns "writes 2" or "reads 1".
-std::string describe_effect(const OperationView& operation) {
-  if (!is_read(operation)) return "writes " + operation.command.substr(operation.command.find('=') + 1);
-  if (operation.returned_us < 0) return "reads\u2026";
-  return operation.result.empty() ? "reads no value" : "reads " + operation.result;
-}
-
 /// Returns "50% writes, 50% reads".
 std::string mix_in_percent(const std::array<uint16_t, kOperationKinds>& mix) {
   static constexpr const char* kPlurals[kOperationKinds] = {"writes", "reads", "deletes", "appends", "CAS"};
@@ -277,7 +270,8 @@ void HistoryView::draw_lettered(size_t number, const Rect& bar, const HistoryAxi
   // Captions alternate between above and below, so that short neighbours have room for theirs.
   const auto same_lane = [&](const Slot& slot) { return slot.lane == slots_[number].lane; };
   const bool above = std::count_if(slots_.data(), &slots_[number], same_lane) % 2 == 0;
-  const std::string effect = style_.names_keys ? exam::keyed_caption(operation) : describe_effect(operation);
+  const std::string effect =
+      style_.names_keys ? exam::keyed_caption(operation) : exam::effect_caption(operation);
   text({std::min(bar.min.x, axis.right - text_width(Font::semibold, size, effect)),
         above ? bar.min.y - px(size * 0.95f) : bar.max.y + px(size * 0.85f)},
        Font::semibold, size, violates ? ink.danger : ink.text, effect);

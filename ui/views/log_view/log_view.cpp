@@ -154,7 +154,7 @@ class LogPainter {
           faulty ? mix(ink.bg0, ink.danger, 0.13f) : mix(ink.bg0, ink.accent, selected ? 0.1f : 0.05f),
           px(6));
     }
-    draw_badge(badge, server);
+    if (style_.badges) draw_badge(badge, server);
     if (server.id == style_.hidden_server) {
       text({grid_.cells_left, badge.y}, Font::regular, 14, ink.text2, "hidden (length unknown)");
     } else {

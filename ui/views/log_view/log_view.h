@@ -26,6 +26,7 @@ struct LogStyle {
   bool centred = false;
 
   bool inspectable = false;      ///< Adds tooltips, selection and the global view.
+  bool badges = true;            ///< Otherwise the caller names the rows.
   bool crowns = false;           ///< Marks the leader's row.
   bool coloured_badges = false;  ///< Colours each badge by its term, for screens without a cluster view.
   bool decided_line = true;

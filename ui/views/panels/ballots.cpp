@@ -7,7 +7,7 @@
 #include "ui/kit/names.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/panels/panels.h"
-#include "ui/views/timeline/timeline_parts.h"
+#include "ui/views/timeline/time_axis.h"
 #include "view/describe_text.h"
 
 namespace paxoscope::ui {
@@ -277,17 +277,14 @@ void draw_ballots(Context& context, const Rect& area) {
   const Lanes lanes(context.frame, diagram, context.timeline_view, {}, false);
   const Rect ground{{lanes.left, lanes.area.min.y}, {lanes.right, lanes.bottom}};
   canvas().PushClipRect({lanes.left - px(1), diagram.min.y}, {lanes.right + px(1), diagram.max.y}, true);
-  draw_grid(lanes);
+  draw_time_grid(context, lanes);
   BallotsView drawn(context, lanes);
   for (const ServerView& server : context.frame.observation.servers) drawn.draw_lane(server);
   const float playhead = std::max(lanes.x_of(context.frame.shown_us), lanes.left);
   if (playhead < lanes.right)
     canvas().AddRectFilled({playhead, lanes.top}, {lanes.right + px(1), lanes.bottom}, with_alpha(ink.bg0, 0.62f));
   canvas().PopClipRect();
-  Places places;
-  keep_off_playhead(context.frame, lanes, places);
-  draw_ticks(lanes, places);
-  draw_playhead(context, lanes);
+  draw_time_header(context, lanes);
   draw_heads(context, lanes);
   if (wide)
     draw_table(context, {{diagram.max.x + px(8), diagram.min.y}, {area.max.x - px(16), lanes.bottom}}, lanes);

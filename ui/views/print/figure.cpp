@@ -13,11 +13,11 @@
 #include "ui/views/cluster/links.h"
 #include "ui/views/cluster/nodes.h"
 #include "ui/views/print/pictures.h"
+#include "ui/views/spacetime/lane_order.h"
 #include "ui/views/state_area/log_grid.h"
 #include "ui/views/state_area/registers.h"
 #include "ui/views/state_table/state_table.h"
 #include "ui/views/timeline/lab_timeline.h"
-#include "ui/views/timeline/lane_order.h"
 #include "ui/views/timeline/phase_diagram.h"
 
 namespace paxoscope::ui {

@@ -1,7 +1,10 @@
 // The messages on the timeline in event order, and their names.
 #pragma once
 
-#include "ui/views/timeline/event_plane.h"
+#include <vector>
+
+#include "ui/views/spacetime/painter.h"
+#include "ui/views/spacetime/run_scene.h"
 
 namespace paxoscope::ui {
 
@@ -9,10 +12,12 @@ namespace paxoscope::ui {
 /// little if it only concerns heartbeats.
 float event_gap(const Frame& frame, uint64_t event, bool downwards);
 
-/// Draws the messages that have ended, and of those in flight the current step's and the selected one.
-void draw_event_arrows(Context& context, const EventPlane& plane);
-/// Names the arrows where `room` allows. Those with one sender, name and value share a label. `of_story`
-/// chooses between the messages of a failure's story and all others.
-void draw_event_arrow_labels(Context& context, const EventPlane& plane, LabelRoom& room, bool of_story);
+/// Adds the messages that have ended, and of those in flight the current step's and the selected one.
+void add_event_arrows(Context& context, Scene& scene, const RunAxis& axis);
+/// Names the scene's arrows. Those with one sender, name and value share a label. `of_story` chooses between
+/// the messages of a failure's story and all others.
+void add_event_arrow_labels(const Frame& frame, Scene& scene, const RunAxis& axis, bool of_story);
+/// Tells screen readers about the arrows whose labels have found room.
+void describe_named_arrows(Context& context, const Scene& scene, const PaintedScene& painted);
 
 }  // namespace paxoscope::ui

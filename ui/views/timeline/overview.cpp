@@ -9,7 +9,7 @@
 #include "scenarios/run/run.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/recording/tested_frame.h"
-#include "ui/views/timeline/event_plane.h"
+#include "ui/views/spacetime/label_placer.h"
 #include "ui/views/timeline/timeline.h"
 
 namespace paxoscope::ui {
@@ -76,9 +76,10 @@ Command seek_in_strip(const Frame& frame, const StripScale& strip_scale, float x
 void draw_strip_labels(const Frame& frame, const Rect& strip, const StripScale& strip_scale) {
   const Timeline& timeline = frame.timeline;
   const float middle = strip.middle().y - px(1);
-  LabelRoom room(strip);
+  LabelRoom room;
   const auto take = [&](float left, float width) {
-    return room.take({{left, strip.min.y}, {left + width + px(6), strip.max.y}});
+    const Rect label{{left, strip.min.y}, {left + width + px(6), strip.max.y}};
+    return inside(label, strip) && room.take(label);
   };
   for (auto span = timeline.leaders.rbegin();
        span != timeline.leaders.rend() && kind_of(frame.observation).elects_leaders; ++span) {

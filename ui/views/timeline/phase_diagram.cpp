@@ -10,11 +10,9 @@
 #include "base/quantity.h"
 #include "base/text.h"
 #include "ui/kit/bar_button.h"
-#include "ui/kit/layout_recorder.h"
 #include "ui/views/certificates/certificate_view.h"
-#include "ui/views/log_view/request_colours.h"
-#include "ui/views/timeline/event_plane.h"
-#include "ui/views/timeline/lane_order.h"
+#include "ui/views/spacetime/lane_plane.h"
+#include "ui/views/spacetime/message_arrows.h"
 #include "ui/views/timeline/phase_plan.h"
 #include "ui/views/timeline/timeline.h"
 #include "view/lookup.h"
@@ -34,7 +32,12 @@ std::string slot_name(const Observation& seen, const PhaseSlot& slot) {
   return slot.index == 0 ? "new requests" : concat(seen.words.epoch, " ", slot.view, ", index ", slot.index);
 }
 
-/// "Along" is the direction in which phases follow each other, and "across" the one in which lanes do.
+Rect phase_plot(const Rect& area, bool downwards) {
+  return {{area.min.x + px(downwards ? 84 : 72), area.min.y + px(downwards ? (phone() ? 72 : 56) : 24)},
+          {area.max.x - px(downwards ? 4 : 16), area.max.y - px(2)}};
+}
+
+/// The axis of phases. Lives for one frame.
 class PhaseDiagram {
  public:
   PhaseDiagram(Context& context, const Rect& area)
@@ -44,52 +47,32 @@ class PhaseDiagram {
         downwards_(area.width() < px(kMinAcrossWidth)),
         plan_(plan_phases(seen_, context.frame.timeline,
                           {context.timeline_view.pinned_view, context.timeline_view.pinned_index})),
-        lanes_(lane_addresses(seen_)),
+        plane_(phase_plot(area, downwards_), lane_addresses(seen_), downwards_),
         colours_(seen_, context.frame.timeline),
-        field_{
-            {area.min.x + px(downwards_ ? 84 : 72), area.min.y + px(downwards_ ? (phone() ? 72 : 56) : 24)},
-            {area.max.x - px(downwards_ ? 4 : 16), area.max.y - px(2)}},
-        room_(field_) {}
+        scene_(scene_with_lanes(context, plane_, downwards_ ? plane_.start() - px(26) : area.min.x + px(18),
+                                px(24))) {
+    scene_.clip = area;
+  }
 
   void draw() {
     canvas().AddRectFilled(area_.min, area_.max, ink.bg1);
-    const auto count = static_cast<float>(plan_.columns.size());
-    const float first = downwards_ ? field_.min.y : field_.min.x;
-    const float length = downwards_ ? field_.height() : field_.width();
     const auto edge = [&](size_t column) {
-      return std::round(first + length * static_cast<float>(column) / count);
+      const float share = static_cast<float>(column) / static_cast<float>(plan_.columns.size());
+      return std::round(std::lerp(plane_.start(), plane_.end(), share));
     };
-    for (size_t i = 0; i < plan_.columns.size(); ++i)
-      draw_band(plan_.columns[i], edge(i), edge(i + 1), i % 2 == 1);
-    draw_lanes(first, first + length);
-    std::vector<std::vector<Stroke>> strokes;
+    mark_traitors();
     for (size_t i = 0; i < plan_.columns.size(); ++i) {
-      strokes.push_back(place_strokes(plan_.columns[i], edge(i), edge(i + 1)));
-      for (const Stroke& stroke : strokes.back()) draw_stroke(stroke);
+      const size_t first_arrow = arrows_.size();
+      add_band(plan_.columns[i], edge(i), edge(i + 1), i % 2 == 1);
+      add_arrows(plan_.columns[i], edge(i), edge(i + 1));
+      add_chips(plan_.columns[i], first_arrow, edge(i));
     }
-    for (size_t i = 0; i < plan_.columns.size(); ++i) draw_chips(plan_.columns[i], strokes[i], edge(i));
-    for (const std::vector<Stroke>& column : strokes) find_pointed(column);
-    react_to_pointer();
+    if (const std::optional<uint64_t> pointed = paint_scene(context_, scene_).pointed_arrow)
+      react_to_pointer(*arrows_[static_cast<size_t>(*pointed)]);
     draw_slot_button();
   }
 
  private:
-  struct Stroke {
-    const PhaseArrow* arrow;
-    ImVec2 from, to;
-  };
-
-  [[nodiscard]] ImVec2 point(float along, float across) const {
-    return downwards_ ? ImVec2{across, along} : ImVec2{along, across};
-  }
-  [[nodiscard]] float pitch() const {
-    return (downwards_ ? field_.width() : field_.height()) / static_cast<float>(lanes_.size());
-  }
-  [[nodiscard]] float across(ServerId address) const {
-    return std::round((downwards_ ? field_.min.x : field_.min.y) +
-                      pitch() * (static_cast<float>(lane_position(lanes_, address)) + 0.5f));
-  }
-
   [[nodiscard]] std::string describe(const PhaseArrow& arrow) const {
     const ArrowRecord& record = *arrow.record;
     return concat(record.name,
@@ -102,39 +85,37 @@ class PhaseDiagram {
                   ", ", phase_arrow_state(arrow.state));
   }
 
-  void draw_band(const PhaseColumn& column, float from, float to, bool shaded) {
+  void add_band(const PhaseColumn& column, float from, float to, bool shaded) {
     const Rect band = downwards_ ? Rect{{area_.min.x, from}, {area_.max.x, to}}
                                  : Rect{{from, area_.min.y}, {to, area_.max.y}};
-    if (shaded) canvas().AddRectFilled(band.min, band.max, mix(ink.bg1, ink.bg2, 0.7f));
+    if (shaded) scene_.spans.push_back({band, {mix(ink.bg1, ink.bg2, 0.7f)}, SceneLayer::ground});
     const char* name = seen_.byzantine.phases[column.phase - 1U];
     const bool changes_view = column.phase > seen_.byzantine.normal_phases;
-    const ImU32 colour = column.arrows.empty() ? ink.text2 : ink.text;
-    if (downwards_)
-      text({band.min.x + px(8), band.middle().y}, Font::semibold, 12, colour, name);
-    else
-      text(canvas(), {std::max(band.middle().x, area_.min.x + px(180)), area_.min.y + px(12)}, Align::centre,
-           Font::semibold, 13, colour, name);
+    const LabelPlace place =
+        downwards_ ? LabelPlace{{band.min.x + px(8), band.middle().y}, kLeftMiddle}
+                   : LabelPlace{{std::max(band.middle().x, area_.min.x + px(180)), area_.min.y + px(12)}};
+    scene_.labels.push_back({.chip = {{name, Font::semibold, downwards_ ? 12.0f : 13.0f,
+                                       column.arrows.empty() ? ink.text2 : ink.text}},
+                             .places = {place},
+                             .bounds = area_,
+                             .required = true});
     constexpr size_t kMaxSpoken = 12;
     std::string value = quantity(column.arrows.size(), "message");
     if (changes_view) value += concat(" for ", seen_.words.epoch, " ", plan_.new_view);
     for (size_t i = 0; i < std::min(column.arrows.size(), kMaxSpoken); ++i)
       value += concat(i == 0 ? ": " : "; ", describe(column.arrows[i]));
-    context_.semantics.add(concat("phase ", name), SemanticRole::text, concat(name, " phase"), value, band);
+    scene_.targets.push_back({band, concat("phase ", name), concat(name, " phase"), value});
   }
 
-  void draw_lanes(float from, float to) {
-    const bool staggered = !downwards_ && pitch() < px(16);
-    bool second = false;
-    for (const ServerId lane : lanes_) {
-      const bool marked = contains(seen_.byzantine.marked, lane);
-      const float at = across(lane), half = staggered ? pitch() : std::min(std::floor(pitch() / 2), px(12));
-      canvas().AddLine(point(from, at), point(to, at), marked ? ink.danger : ink.line2, line_width(1));
-      const float start = downwards_ ? from - px(26) : area_.min.x + px(second ? 36 : 18);
-      const Rect cell{point(start, at - half), point(start + px(staggered ? 16 : 24), at + half)};
-      draw_lane_name(context_, cell, lane);
-      if (!downwards_ && !staggered && contains(seen_.byzantine.played, lane))
-        text({cell.max.x + px(3), at}, Font::regular, 12, ink.danger, "you");
-      second = staggered && !second;
+  void mark_traitors() {
+    for (size_t i = 0; i < plane_.lanes.size(); ++i) {
+      SceneLane& lane = scene_.lanes[i];
+      if (contains(seen_.byzantine.marked, plane_.lanes[i])) lane.colour = ink.danger;
+      if (downwards_ || lane.head.width() < px(24) || !contains(seen_.byzantine.played, plane_.lanes[i]))
+        continue;
+      scene_.labels.push_back({.chip = {{"you", Font::regular, 12, ink.danger}},
+                               .places = {{{lane.head.max.x + px(3), lane.across}, kLeftMiddle}},
+                               .bounds = area_});
     }
   }
 
@@ -151,7 +132,7 @@ class PhaseDiagram {
 
   /// Arrows from different senders end at different points, so that their heads can be told apart. Clients
   /// share a lane, so their arrows also begin at different points.
-  [[nodiscard]] std::vector<Stroke> place_strokes(const PhaseColumn& column, float from, float to) const {
+  void add_arrows(const PhaseColumn& column, float from, float to) {
     std::vector<ServerId> senders;
     senders.reserve(column.arrows.size());
     for (const PhaseArrow& arrow : column.arrows) senders.push_back(arrow.record->from);
@@ -159,7 +140,6 @@ class PhaseDiagram {
     std::sort(senders.begin(), senders.end());
     senders.erase(std::unique(senders.begin(), senders.end()), senders.end());
     const float length = to - from, last_rank = static_cast<float>(senders.size()) - 1;
-    std::vector<Stroke> strokes;
     for (const PhaseArrow& arrow : column.arrows) {
       const ArrowRecord& record = *arrow.record;
       // A relayed request has no rank of its own, and ends with the last client's.
@@ -173,39 +153,38 @@ class PhaseDiagram {
       const float spread = is_client(record.from) ? 0.55f : downwards_ ? 0.1f : 0.3f;
       const float offset = is_client(record.from) ? length * spread * rank / std::max(last_rank, 1.0f) : 0;
       const float early = length * spread * (last_rank - rank) / std::max(last_rank, 1.0f);
-      Stroke stroke{&arrow, point(from + px(downwards_ ? 2 : 8) + indent + offset, across(record.from)),
-                    point(to - px(downwards_ ? 2 : 8) - early, across(record.to))};
-      if (arrow.state != TrayState::sent && arrow.state != TrayState::delivered)
-        stroke.to = lerp(stroke.from, stroke.to, 0.75f);
-      if (across(record.from) != across(record.to)) strokes.push_back(stroke);
+      const float sender = plane_.across(record.from), receiver = plane_.across(record.to);
+      if (sender == receiver) continue;
+      add_arrow(arrow, plane_.point(from + px(downwards_ ? 2 : 8) + indent + offset, sender),
+                plane_.point(to - px(downwards_ ? 2 : 8) - early, receiver));
     }
-    return strokes;
   }
 
-  void draw_stroke(const Stroke& stroke) const {
-    const PhaseArrow& arrow = *stroke.arrow;
-    const bool lit = context_.selection.lit({Item::Kind::message, 0, 0, arrow.record->message_id}) ||
+  void add_arrow(const PhaseArrow& arrow, ImVec2 from, ImVec2 to) {
+    const bool lit = is_message_lit(context_.selection, *arrow.record) ||
                      (arrow.state == TrayState::delivered && arrow.last_event == seen_.event.number &&
                       drawing_on_screen());
-    const bool held = arrow.state == TrayState::waiting || arrow.state == TrayState::withheld;
-    const ImU32 colour = lit    ? ink.accent
-                         : held ? ink.text3
-                                : colours_.of(arrow.record->slot.request, arrow.record->epoch).stroke;
-    const float thickness = line_width(lit ? 2 : 1);
-    const ImVec2 unit = direction(stroke.from, stroke.to);
-    if (held || arrow.state == TrayState::sent)
-      dashed_line(canvas(), stroke.from, stroke.to, colour, thickness, px(held ? 2 : 4), px(3));
-    else
-      canvas().AddLine(stroke.from, stroke.to, colour, thickness);
-    if (arrow.state == TrayState::lost)
-      cross(canvas(), stroke.to, px(3), ink.danger, line_width(1.5f));
-    else if (arrow.state == TrayState::waiting)
-      canvas().AddCircle(stroke.to, px(3), ink.accent, 0, line_width(1.5f));
-    else if (held)
-      canvas().AddLine(along(stroke.to, {-unit.y, unit.x}, px(5)), along(stroke.to, {unit.y, -unit.x}, px(5)),
-                       ink.text2, line_width(2));
-    else
-      arrow_head(canvas(), stroke.to, unit, 8 * scale(), colour);
+    const MessageFate fate = arrow.state == TrayState::delivered ? MessageFate::delivered
+                             : arrow.state == TrayState::lost    ? MessageFate::lost
+                                                                 : MessageFate::flying;
+    if (arrow.state != TrayState::sent && arrow.state != TrayState::delivered) to = lerp(from, to, 0.75f);
+    SceneArrow shown = message_arrow(colours_, *arrow.record, from, to, fate,
+                                     lit ? ArrowEmphasis::current : ArrowEmphasis::normal);
+    if (is_held(arrow)) {
+      const bool waits = arrow.state == TrayState::waiting;
+      if (!lit) shown.colour = ink.text3;
+      shown.dash = px(2);
+      shown.end = waits ? SceneArrow::End::ring : SceneArrow::End::bar;
+      shown.end_size = px(waits ? 4 : 5);
+      shown.end_colour = waits ? ink.accent : ink.text2;
+    }
+    shown.id = arrows_.size();
+    arrows_.push_back(&arrow);
+    scene_.arrows.push_back(shown);
+  }
+
+  static bool is_held(const PhaseArrow& arrow) {
+    return arrow.state == TrayState::waiting || arrow.state == TrayState::withheld;
   }
 
   /// Returns the certificate that lets a correct server send the messages of `column`, or null.
@@ -236,79 +215,68 @@ class PhaseDiagram {
     return std::ceil(text_width(Font::semibold, kPhaseChipSize, words)) + px(12);
   }
 
-  bool draw_chip(ImVec2 centre, const std::string& words, const EpochColours& colours, bool filled) {
-    const Rect rect = around({std::round(centre.x), std::round(centre.y)}, std::ceil(chip_width(words) / 2),
-                             px(kPhaseChipHalf));
-    if (!room_.take(rect)) return false;
-    rounded_rect(canvas(), rect, px(kPhaseChipHalf), filled ? colours.fill : ink.bg1, colours.stroke,
-                 line_width(1));
-    register_label(rect, words);
-    text(canvas(), rect.middle(), Align::centre, Font::semibold, kPhaseChipSize, colours.text, words);
-    return true;
+  SceneLabel& add_chip(std::string words, const EpochColours& colours, ImU32 fill) {
+    return scene_.labels.emplace_back(
+        SceneLabel{.chip = {.first = {std::move(words), Font::semibold, kPhaseChipSize, colours.text},
+                            .box = {fill, colours.stroke, px(kPhaseChipHalf), line_width(1)}},
+                   .padding = px(6),
+                   .height = px(2 * kPhaseChipHalf)});
   }
 
   /// Names the request on each arrow whose sender has no chip. A client's request is named only once, however
   /// often it is repeated and relayed.
-  void draw_arrow_chips(const PhaseColumn& column, const std::vector<Stroke>& strokes) {
-    std::vector<uint64_t> named;
-    for (const Stroke& stroke : strokes) {
-      const ArrowRecord& record = *stroke.arrow->record;
+  void add_arrow_chips(const PhaseColumn& column, size_t first_arrow) {
+    const uint32_t first_group = scene_.last_group + 1;
+    std::vector<uint64_t> requests;  // One for each group.
+    for (size_t i = first_arrow; i < arrows_.size(); ++i) {
+      const ArrowRecord& record = *arrows_[i]->record;
       const uint64_t request = record.slot.request;
-      if (request == 0 || shares_chip(column, record) || stroke.arrow->state == TrayState::waiting ||
-          stroke.arrow->state == TrayState::withheld ||
-          std::find(named.begin(), named.end(), request) != named.end())
-        continue;
-      for (const float share : {column.phase == 1 ? 0.5f : 0.7f, 0.5f, 0.35f, 0.85f, 0.2f}) {
-        if (!draw_chip(lerp(stroke.from, stroke.to, share), request_name(seen_, request),
-                       colours_.of(request, record.epoch), true))
-          continue;
-        if (column.phase == 1) named.push_back(request);
-        break;
-      }
+      if (request == 0 || shares_chip(column, record) || is_held(*arrows_[i])) continue;
+      const EpochColours colours = colours_.of(request, record.epoch);
+      SceneLabel& label = add_chip(request_name(seen_, request), colours, colours.fill);
+      label.arrow = i;
+      label.share = column.phase == 1 ? 0.5f : 0.85f;
+      if (column.phase != 1) continue;
+      const auto position =
+          static_cast<uint32_t>(std::find(requests.begin(), requests.end(), request) - requests.begin());
+      if (position == requests.size()) requests.push_back(request);
+      label.group = first_group + position;
+      scene_.last_group = std::max(scene_.last_group, label.group);
     }
   }
 
-  void draw_chips(const PhaseColumn& column, const std::vector<Stroke>& strokes, float from) {
-    const auto at_sender = [&](ServerId id, const std::string& words) {
-      return point(from + (downwards_ ? px(2 + kPhaseChipHalf) : px(8) + chip_width(words) / 2), across(id));
+  /// Labels the arrows of `column`, which begin at `first_arrow`.
+  void add_chips(const PhaseColumn& column, size_t first_arrow, float from) {
+    const auto at_sender = [&](ServerId id) {
+      return LabelPlace{plane_.point(from + px(downwards_ ? 2 : 8), plane_.across(id)),
+                        downwards_ ? LabelPivot{0.5f, 0} : kLeftMiddle};
     };
     ServerSet senders = 0;
-    for (const Stroke& stroke : strokes) {
-      const ArrowRecord& record = *stroke.arrow->record;
+    for (size_t i = first_arrow; i < arrows_.size(); ++i) {
+      const ArrowRecord& record = *arrows_[i]->record;
       senders |= server_bit(record.from);
       if (!shares_chip(column, record)) continue;
       // Only the first of a sender's identical chips finds room.
-      const std::string words = sender_chip(record);
-      draw_chip(at_sender(record.from, words), words, colours_.of(record.slot.request, record.epoch), true);
+      const EpochColours colours = colours_.of(record.slot.request, record.epoch);
+      add_chip(sender_chip(record), colours, colours.fill).places = {at_sender(record.from)};
     }
-    draw_arrow_chips(column, strokes);
-    for (const ServerId lane : lanes_) {
+    add_arrow_chips(column, first_arrow);
+    for (const ServerId lane : plane_.lanes) {
       const CertificateView* certificate = needed_certificate(column, lane);
       if (downwards_ || senders == 0 || contains(senders, lane) || certificate == nullptr ||
           certificate->counted >= certificate->needed)
         continue;
-      const std::string words = concat(
-          "not ", certificate->kind == CertificateKind::commit ? seen_.words.final : seen_.words.certified);
-      draw_chip(at_sender(lane, words), words, ink.neutral, false);
+      const char* state =
+          certificate->kind == CertificateKind::commit ? seen_.words.final : seen_.words.certified;
+      add_chip(concat("not ", state), ink.neutral, ink.bg1).places = {at_sender(lane)};
     }
   }
 
-  void find_pointed(const std::vector<Stroke>& strokes) {
-    if (!hovered(field_)) return;
-    for (const Stroke& stroke : strokes) {
-      const float away = distance(ImGui::GetIO().MousePos, stroke.from, stroke.to);
-      if (away >= pointed_distance_) continue;
-      pointed_distance_ = away;
-      pointed_ = stroke.arrow;
-    }
-  }
-
-  void react_to_pointer() {
-    if (pointed_ == nullptr) return;
-    context_.selection.hovering = {Item::Kind::message, 0, 0, pointed_->record->message_id};
-    tooltip(describe(*pointed_));
+  void react_to_pointer(const PhaseArrow& pointed) {
+    context_.selection.hovering = {Item::Kind::message, 0, 0, pointed.record->message_id};
+    tooltip(describe(pointed));
     hand_cursor();
-    if (clicked(field_)) ask(context_, cmd::SeekEvent{pointed_->last_event});
+    if (clicked(plane_.plot)) ask(context_, cmd::SeekEvent{pointed.last_event});
   }
 
   /// Names the slot in the corner, from where the user can choose another.
@@ -346,12 +314,10 @@ class PhaseDiagram {
   Rect area_;
   bool downwards_;
   PhasePlan plan_;
-  std::vector<ServerId> lanes_;
+  LanePlane plane_;
   RequestColours colours_;
-  Rect field_;  ///< The part in which lanes and arrows are drawn.
-  LabelRoom room_;
-  const PhaseArrow* pointed_ = nullptr;
-  float pointed_distance_ = px(5);
+  Scene scene_;
+  std::vector<const PhaseArrow*> arrows_;  ///< One for each of the scene's.
 };
 
 }  // namespace

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <span>
 
-#include "ui/views/timeline/event_columns.h"
-#include "ui/views/timeline/lane_order.h"
+#include "ui/views/spacetime/event_columns.h"
+#include "ui/views/spacetime/lane_order.h"
 
 namespace paxoscope::ui {
 namespace {

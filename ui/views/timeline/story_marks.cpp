@@ -7,11 +7,10 @@
 
 #include "base/text.h"
 #include "scenarios/recording/recording.h"
-#include "ui/kit/layout_recorder.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/recording/tested_frame.h"
 #include "ui/views/recording/verbatim_text.h"
-#include "ui/views/timeline/markers.h"
+#include "ui/views/spacetime/label_placer.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -61,23 +60,40 @@ void draw_print_card(const Recording& recording, std::span<const RecordedPrint> 
 
 }  // namespace
 
-StoryMarks::StoryMarks(Context& context, uint64_t first, uint64_t last, Place place, LabelRoom& room)
-    : context_(context), first_(first), last_(last), place_(std::move(place)), room_(room) {
+StoryMarks::StoryMarks(Context& context, Scene& scene, const RunAxis& axis, uint64_t first, uint64_t last)
+    : context_(context), scene_(scene), axis_(axis), first_(first), last_(last) {
   const TestedRun* test = failed_run(context.frame);
+  const auto first_target = static_cast<std::ptrdiff_t>(scene.targets.size());
+  LabelRoom room;  // Later steps get their room first.
   for (size_t position = test != nullptr ? test->story.size() : 0; position-- > 0;) {
     const StoryEvent& step = test->story[position];
     if (step.event < first || step.event > last) continue;
-    const ImVec2 exact = place_(step.event, step.server), centre{std::round(exact.x), std::round(exact.y)};
-    if (room.take(around(centre, px(kStoryNumberRadius), px(kStoryNumberRadius))))
-      numbers_.insert(numbers_.begin(), {position, centre});
+    const Rect disc = around(place(step.event, step.server), px(kStoryNumberRadius), px(kStoryNumberRadius));
+    if (!room.take(disc)) continue;
+    const std::string label = concat("Step ", position + 1, " on the timeline");
+    scene.events.push_back(
+        {disc,
+         {.first = {concat(position + 1), Font::semibold, 12, ink.bg0},
+          .box = {.fill = step.event == test->event ? ink.danger : ink.text, .radius = disc.height()}},
+         SceneLayer::top,
+         label});
+    scene.targets.insert(scene.targets.begin() + first_target,
+                         {disc, label, label, step.title, traces::without_markup(step.title),
+                          SceneTarget::Press::seek, step.event, SemanticRole::button});
   }
 }
 
-void StoryMarks::draw_other_prints() {
-  if (context_.frame.observation.servers.size() <= kMaxLanesWithAllPrints) draw_prints(false);
+ImVec2 StoryMarks::place(uint64_t event, ServerId server) const {
+  const LanePlane& plane = axis_.plane;
+  return plane.point(std::round(axis_.along({event, context_.frame.timeline.event_times_us[event]})),
+                     plane.across(server != 0 || plane.lanes.empty() ? server : plane.lanes.front()));
 }
 
-void StoryMarks::draw_prints(bool important) {
+void StoryMarks::add_other_prints() {
+  if (context_.frame.observation.servers.size() <= kMaxLanesWithAllPrints) add_prints(false);
+}
+
+void StoryMarks::add_prints(bool important) {
   const Frame& frame = context_.frame;
   if (frame.recording == nullptr || !TestViewOptions::of(context_.memory).prints) return;
   const TestedRun* test = tested_run(frame);
@@ -95,57 +111,49 @@ void StoryMarks::draw_prints(bool important) {
     const bool is_important =
         event == frame.observation.event.number || (test != nullptr && test->story_at(event) != nullptr);
     if (is_important == important) {
-      draw_print_label(all.subspan(begin, end - begin));
+      add_print_label(all.subspan(begin, end - begin));
       ++labels;
     }
     end = begin;
   }
 }
 
-void StoryMarks::draw_print_label(std::span<const RecordedPrint> prints) {
+void StoryMarks::add_print_label(std::span<const RecordedPrint> prints) {
   const Frame& frame = context_.frame;
   const RecordedPrint& print = prints.front();
   const TestedRun* test = failed_run(frame);
   const bool in_story = test != nullptr && test->story_at(print.event) != nullptr && !phone();
   const std::string words = print_label_text(*frame.recording, prints,
                                              in_story ? kStoryPrintLabelCharacters : kPrintLabelCharacters);
-  const ImVec2 at = place_(print.event, print.server);
-  const float width = std::ceil(text_width(Font::mono, 11, words)) + px(12), height = px(16),
-              gap = px(kStoryNumberRadius + 1);
+  const ImVec2 at = place(print.event, print.server);
+  const ImU32 outline = test != nullptr && test->event == print.event ? ink.danger : ink.line2;
+  SceneLabel label{
+      .chip = {.first = {words, Font::mono, 11, ink.body}, .box = {ink.bg0, outline, px(4), px(1)}},
+      .padding = px(6),
+      .height = px(16),
+      .bounds = axis_.by_time ? grown(scene_.plot, px(6)) : scene_.plot,
+      .stem = SceneLine{.to = at, .colour = ink.text2},
+      .stem_end = {GlyphShape::dot, px(2.5f), ink.text},
+      .target = SceneTarget{.key = concat("timeline print ", print.event),
+                            .name = concat("Print at event ", print.event),
+                            .value = words,
+                            .press = SceneTarget::Press::seek,
+                            .number = print.event}};
   // The playhead would run through the text of a label that reaches across its event.
   const float reach = px(print.event == frame.observation.event.number ? -1 : 8);
-  for (const float left : {at.x - reach, at.x + reach - width, at.x - width / 2}) {
-    for (const float top : {at.y - gap - height, at.y + gap}) {
-      const Rect rect{{std::round(left), std::round(top)},
-                      {std::round(left) + width, std::round(top) + height}};
-      if (!room_.take(rect)) continue;
-      canvas().AddLine({at.x, at.y + px(top < at.y ? -3 : 3)}, {at.x, rect.middle().y}, ink.text3,
-                       line_width(1));
-      if (room_.take(around(at, px(3), px(3)))) canvas().AddCircleFilled(at, px(3), ink.text);
-      rounded_rect(canvas(), rect, px(4), ink.bg0,
-                   test != nullptr && test->event == print.event ? ink.danger : ink.line2, px(1));
-      register_label(rect, words);
-      text({rect.min.x + px(6), rect.middle().y}, Font::mono, 11, ink.body, words);
-      context_.semantics.add(concat("timeline print ", print.event), SemanticRole::text,
-                             concat("Print at event ", print.event), words, rect);
-      if (hovered(rect)) draw_print_card(*frame.recording, prints, rect);
-      seek_on_click(context_, rect, print.event);
-      return;
-    }
-  }
+  for (const float gap : {px(kStoryNumberRadius + 1), px(kStoryNumberRadius + 9)})
+    for (const LabelPlace& across :
+         {LabelPlace{{at.x - reach, 0}, kLeftMiddle}, {{at.x + reach, 0}, kRightMiddle}, {at}})
+      for (const float side : {-1.0f, 1.0f})
+        label.places.push_back({{across.at.x, at.y + side * (gap + px(8))}, across.pivot});
+  labels_.push_back({scene_.labels.size(), prints});
+  scene_.labels.push_back(std::move(label));
 }
 
-void StoryMarks::draw_numbers() {
-  for (const Number& number : numbers_) {
-    const TestedRun& test = *failed_run(context_.frame);
-    const StoryEvent& step = test.story[number.position];
-    const Rect spot = around(number.centre, px(kStoryNumberRadius), px(kStoryNumberRadius));
-    const std::string label = concat("Step ", number.position + 1, " on the timeline");
-    draw_story_number(number.centre, px(kStoryNumberRadius), number.position + 1, step.event == test.event);
-    if (hovered(spot)) tooltip(traces::without_markup(step.title));
-    if (hot_area(context_, label, spot, label, step.title, SemanticRole::button, 0, kStoryNumberRadius))
-      ask(context_, cmd::SeekEvent{step.event});
-  }
+void StoryMarks::show_pointed_prints(const PaintedScene& painted) const {
+  for (const PrintLabel& print : labels_)
+    if (const std::optional<Rect>& area = painted.labels[print.label]; area && hovered(*area))
+      draw_print_card(*context_.frame.recording, print.prints, *area);
 }
 
 }  // namespace paxoscope::ui

@@ -1,44 +1,42 @@
 // A tested run on the timeline: the numbers of its story, and what its program printed.
 #pragma once
 
-#include <functional>
 #include <span>
 #include <vector>
 
 #include "scenarios/recording/tested_run.h"
-#include "ui/views/timeline/event_plane.h"
+#include "ui/views/spacetime/painter.h"
+#include "ui/views/spacetime/run_scene.h"
 
 namespace paxoscope::ui {
 
 class StoryMarks {
  public:
-  /// Returns where an event of a server is drawn.
-  using Place = std::function<ImVec2(uint64_t event, ServerId server)>;
+  /// Adds the story's numbers among the events `first` to `last` to `scene`. Each leads to its event.
+  StoryMarks(Context& context, Scene& scene, const RunAxis& axis, uint64_t first, uint64_t last);
 
-  /// Takes the room for the story's numbers among the events `first` to `last`. Draws nothing.
-  StoryMarks(Context& context, uint64_t first, uint64_t last, Place place, LabelRoom& room);
-
-  /// Labels the prints of the story's events and of the current one, where there is room.
-  void draw_story_prints() { draw_prints(true); }
+  /// Labels the prints of the story's events and of the current one.
+  void add_story_prints() { add_prints(true); }
   /// Labels the prints of the other events, unless there are too many lanes for that.
-  void draw_other_prints();
-  /// Draws the numbers, which lead to their events.
-  void draw_numbers();
+  void add_other_prints();
+  /// Shows all of an event's prints if the pointer is on their label.
+  void show_pointed_prints(const PaintedScene& painted) const;
 
  private:
-  struct Number {
-    size_t position = 0;  ///< In the story.
-    ImVec2 centre;
+  struct PrintLabel {
+    size_t label = 0;  ///< Its position in the scene.
+    std::span<const RecordedPrint> prints;
   };
 
-  void draw_prints(bool important);
-  void draw_print_label(std::span<const RecordedPrint> prints);
+  [[nodiscard]] ImVec2 place(uint64_t event, ServerId server) const;
+  void add_prints(bool important);
+  void add_print_label(std::span<const RecordedPrint> prints);
 
   Context& context_;
+  Scene& scene_;
+  const RunAxis& axis_;
   uint64_t first_, last_;
-  Place place_;
-  LabelRoom& room_;
-  std::vector<Number> numbers_;
+  std::vector<PrintLabel> labels_;
 };
 
 }  // namespace paxoscope::ui

@@ -3,13 +3,11 @@
 #include <algorithm>
 #include <cmath>
 
-#include "base/text.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/timeline/lane_order.h"
-#include "ui/views/timeline/markers.h"
+#include "ui/views/spacetime/message_arrows.h"
 #include "ui/views/timeline/story_marks.h"
-#include "ui/views/timeline/timeline_parts.h"
-#include "view/lookup.h"
+#include "ui/views/timeline/time_extras.h"
+#include "ui/views/timeline/time_messages.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -52,39 +50,6 @@ void handle_pointer(Context& context, TimelineView& view, const Lanes& lanes) {
   if (!io.MouseDown[0]) view.scrubbing = false;
   if (!view.scrubbing || !(io.MouseClicked[0] || io.MouseDelta.x != 0)) return;
   ask_time(context, std::clamp<TimeUs>(lanes.time_at(std::clamp(io.MousePos.x, lanes.left, lanes.right)), 0, end));
-}
-
-/// Letters at the left. Where the lanes are closer than a letter is high, they alternate between two columns.
-void draw_letters(Context& context, const Lanes& lanes) {
-  const bool staggered = lanes.pitch < px(16);
-  bool second = false;
-  for (const ServerId lane : lanes.servers) {
-    const float y = lanes.y_of(lane), half = staggered ? lanes.pitch : lanes.pitch / 2;
-    const float left = lanes.area.min.x + px(second ? 28 : 12);
-    draw_lane_name(context, {{left, y - half}, {left + px(staggered ? 16 : 32), y + half}}, lane);
-    second = staggered && !second;
-    const ServerView* server = server_of(context.frame.observation, lane);
-    if (server != nullptr && server->clock_offset_us != 0 && !staggered) {
-      const std::string skew = concat(server->clock_offset_us > 0 ? "+" : "\xe2\x88\x92",
-                                       std::llabs(server->clock_offset_us) / 1000);
-      text({lanes.area.min.x + px(38), y}, Font::mono, 11, ink.text3, skew);
-    }
-  }
-}
-
-/// Draws a recording's prints and the numbers of its story.
-void draw_recorded_marks(Context& context, const Lanes& lanes) {
-  const std::vector<TimeUs>& times = context.frame.timeline.event_times_us;
-  const auto first = std::lower_bound(times.begin(), times.end(), lanes.from_us), end = std::upper_bound(first, times.end(), lanes.to_us);
-  if (context.frame.recording == nullptr || first == end || lanes.servers.empty()) return;
-  LabelRoom room({{lanes.left - px(10), lanes.top}, {lanes.area.max.x, lanes.area.max.y}});
-  const auto place = [&](uint64_t event, ServerId server) { return ImVec2{lanes.x_of(times[event]), lanes.y_of(server != 0 ? server : lanes.servers.front())}; };
-  StoryMarks marks(context, static_cast<uint64_t>(first - times.begin()), static_cast<uint64_t>(end - times.begin()) - 1, place, room);
-  if (lanes.pitch >= px(34)) {  // Closer lanes have no room for a label between them.
-    marks.draw_story_prints();
-    marks.draw_other_prints();
-  }
-  marks.draw_numbers();
 }
 
 }  // namespace
@@ -132,30 +97,43 @@ void draw_timeline(Context& context, const Rect& area) {
   hairline(list, area.min, {area.max.x, area.min.y}, ink.line);
   const Lanes lanes(context.frame, area, view, context.memory.of<Folds>(kFolds));
 
-  list.PushClipRect({lanes.left, area.min.y}, {lanes.right + px(1), area.max.y}, true);
-  draw_grid(lanes);
-  draw_bands(context, lanes);
-  draw_lane_lines(context, lanes);
-  const std::vector<Bead> beads = place_beads(context.frame, lanes, view);
-  draw_arrows(context, lanes, beads);
-  draw_spans(context, lanes);
-  draw_stop_signs(context, lanes);
-  draw_proposals(context, lanes);
-  draw_beads(context, lanes, beads, view);
-  const float playhead = lanes.x_of(context.frame.shown_us);
-  if (playhead < lanes.right)
-    list.AddRectFilled({std::max(playhead, lanes.left), lanes.top}, {lanes.right + px(1), lanes.bottom},
-                       with_alpha(ink.bg1, 0.62f));
-  draw_folds(lanes);
-  draw_span_labels(context, lanes);
-  list.PopClipRect();
+  const Frame& frame = context.frame;
+  const RunAxis axis = lanes.axis();
+  Scene scene = scene_with_lanes(context, axis.plane, area.min.x + px(12), px(32));
+  scene.clip = {{lanes.left, area.min.y}, {lanes.right + px(1), area.max.y}};
+  const std::vector<Bead> beads = place_beads(frame, lanes, view);
+  add_time_grid(scene, lanes);
+  add_time_folds(scene, lanes);
+  add_time_playhead(frame, scene, lanes);
+  add_memberships(frame, scene, lanes);
+  add_run_background(frame, scene, axis);
+  add_run_leaders(context, scene, axis);
+  add_time_messages(context, scene, lanes, axis, beads);
+  add_beads(frame, scene, lanes, beads);
+  add_cut_labels(frame, scene, lanes);
+  add_run_markers(scene, axis, run_markers(frame, axis.first, axis.last));
+  add_time_ticks(scene, lanes);
+  add_clock_skews(frame, scene, lanes);
+  add_future_veil(scene, axis.plane, lanes.x_of(frame.shown_us));
+
+  const std::vector<TimeUs>& times = frame.timeline.event_times_us;
+  const auto first = std::lower_bound(times.begin(), times.end(), lanes.from_us), end = std::upper_bound(first, times.end(), lanes.to_us);
+  std::optional<StoryMarks> story;
+  if (frame.recording != nullptr && first != end)
+    story.emplace(context, scene, axis, static_cast<uint64_t>(first - times.begin()), static_cast<uint64_t>(end - times.begin()) - 1);
+  if (story && lanes.pitch >= px(34)) {  // Closer lanes have no room for a label between them.
+    story->add_story_prints();
+    story->add_other_prints();
+  }
 
   list.PushClipRect(area.min, area.max, true);
-  draw_axis(context, lanes);
-  draw_letters(context, lanes);
-  draw_playhead(context, lanes);
-  draw_recorded_marks(context, lanes);
+  const PaintedScene painted = paint_scene(context, scene);
+  draw_lit_futures(context, lanes);
   list.PopClipRect();
+  show_pointed_message(context, painted, true);
+  if (story) story->show_pointed_prints(painted);
+  if (painted.chosen) toggle_bead(frame.timeline, beads[static_cast<size_t>(*painted.chosen)], view);
+  context.animating |= painted.chosen.has_value();
   context.semantics.add("timeline", SemanticRole::slider, "Timeline", time_label(context.frame.shown_us),
                         {{lanes.left, area.min.y}, area.max}, slider_state(context.frame.shown_us, context.frame.end_us));
   handle_pointer(context, view, lanes);

@@ -1,4 +1,4 @@
-// The lanes that all modes of the timeline share, and the names at their starts.
+// The lanes that all diagrams of a run share.
 #pragma once
 
 #include <vector>
@@ -17,9 +17,6 @@ size_t lane_position(const std::vector<ServerId>& lanes, ServerId address);
 /// Returns the colours of a lane or a leader's bar in `epoch`. They are neutral while colour stands for
 /// requests.
 EpochColours lane_colours(const Frame& frame, const Epoch& epoch);
-
-/// Draws a lane's name in `cell`. Pressing a server's name selects it.
-void draw_lane_name(Context& context, const Rect& cell, ServerId lane);
 
 /// Returns by how much a diagram that needs `css_height` is magnified in `area`. It is 1 unless the diagram
 /// has most of the stage.

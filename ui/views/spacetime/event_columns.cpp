@@ -1,4 +1,4 @@
-#include "ui/views/timeline/event_columns.h"
+#include "ui/views/spacetime/event_columns.h"
 
 #include <algorithm>
 #include <deque>
