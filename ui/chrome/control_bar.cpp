@@ -8,7 +8,7 @@
 
 #include "scenarios/run/run.h"
 #include "ui/kit/bar_button.h"
-#include "ui/views/cluster/armed_action.h"
+#include "ui/views/cluster/lab_picking.h"
 #include "ui/views/cluster/stage.h"
 #include "ui/views/menus/menu_choices.h"
 #include "ui/views/menus/menus.h"
@@ -71,14 +71,14 @@ Controls playback_controls(Context& context, RunMenu& menu, RowDensity density) 
 }
 
 Control armed_control(Context& context, const char* key, const char* word, const char* shape,
-                      ArmedAction action) {
+                      PickableAction action) {
   return {key,
           {.word = word,
            .icon = shape,
            .style = ButtonStyle::filled,
-           .selected = context.selection.armed == action,
+           .selected = context.selection.picker.action() == action,
            .toggles = true},
-          [&context, action](const Rect&) { toggle_armed(context, action); }};
+          [&context, action](const Rect&) { toggle_pick(context, action); }};
 }
 
 Control menu_control(Context& context, const char* key, const char* word, const Item& item,
@@ -86,7 +86,7 @@ Control menu_control(Context& context, const char* key, const char* word, const 
   return {key,
           {.word = word, .style = ButtonStyle::filled, .opens_menu = true},
           [&context, item, proposes](const Rect& rect) {
-            disarm(context);
+            cancel_pick(context);
             open_menu(context, item, {rect.min.x, rect.max.y + px(4)});
             context.memory.of<MenuRequest>(kMenuRequest).proposes = proposes;
           }};
@@ -95,25 +95,28 @@ Control menu_control(Context& context, const char* key, const char* word, const 
 /// While an action waits for clicks, its own buttons take the place of the two menus.
 void add_menu_controls(Context& context, Controls& controls) {
   constexpr Item kWholeCluster{Item::Kind::server, 0, 0, 0};
-  const ArmedAction armed = context.selection.armed;
-  if (armed == ArmedAction::none) {
+  const PickableAction armed = context.selection.picker.action();
+  if (armed == PickableAction::none) {
     if (context.frame.task != nullptr) return;
     controls.push_back(menu_control(context, "add fault", "More faults", kWholeCluster));
     const char* manage = manages_only_clients(context.frame.observation) ? "Clients" : "Reconfigure";
     controls.push_back(menu_control(context, "manage", manage, kManageMenu));
     return;
   }
-  if (armed == ArmedAction::propose)
+  if (armed == PickableAction::propose)
     controls.push_back(menu_control(context, "proposal options", "Options", kWholeCluster, true));
-  if (armed == ArmedAction::partition)
+  if (armed == PickableAction::partition)
     controls.push_back({"apply partition",
                         {.word = "Apply",
                          .icon = icon::check,
                          .label = "Apply the partition",
                          .style = ButtonStyle::primary,
-                         .enabled = can_apply_partition(context)},
-                        [&context](const Rect&) { apply_partition(context); }});
-  controls.push_back({"cancel action", {.word = "Cancel"}, [&context](const Rect&) { disarm(context); }});
+                         .enabled = context.selection.picker.can_apply(context.frame.observation)},
+                        [&context](const Rect&) {
+                          perform(context, context.selection.picker.apply(context.frame.observation));
+                        }});
+  controls.push_back(
+      {"cancel action", {.word = "Cancel"}, [&context](const Rect&) { cancel_pick(context); }});
 }
 
 Controls action_controls(Context& context, RowDensity density) {
@@ -124,12 +127,14 @@ Controls action_controls(Context& context, RowDensity density) {
   const auto offer = [&](ActionKind kind, Control control) {
     if (offers_action(context.frame, kind)) controls.push_back(std::move(control));
   };
-  offer(ActionKind::propose, armed_control(context, "propose", "Propose", icon::plus, ArmedAction::propose));
-  offer(ActionKind::crash, armed_control(context, "crash", "Crash", icon::bolt, ArmedAction::crash));
+  offer(ActionKind::propose,
+        armed_control(context, "propose", "Propose", icon::plus, PickableAction::propose));
+  offer(ActionKind::crash, armed_control(context, "crash", "Crash", icon::bolt, PickableAction::crash));
   if (!offers_action(context.frame, ActionKind::crash))
-    offer(ActionKind::restart, armed_control(context, "crash", "Restart", icon::power, ArmedAction::crash));
+    offer(ActionKind::restart,
+          armed_control(context, "crash", "Restart", icon::power, PickableAction::restart));
   offer(ActionKind::partition,
-        armed_control(context, "partition", "Partition", icon::scissors, ArmedAction::partition));
+        armed_control(context, "partition", "Partition", icon::scissors, PickableAction::partition));
   // The menu of faults, which an assignment lacks, heals too, and Pending fires timeouts.
   if (density != RowDensity::essentials || context.frame.task != nullptr) {
     offer(ActionKind::heal_all,
@@ -137,7 +142,7 @@ Controls action_controls(Context& context, RowDensity density) {
                           {.word = "Heal", .icon = icon::link, .style = ButtonStyle::filled, .enabled = cut},
                           cmd::Perform{{.kind = ActionKind::heal_all}}));
     offer(ActionKind::fire,
-          armed_control(context, "time out", "Time out", icon::clock, ArmedAction::time_out));
+          armed_control(context, "time out", "Time out", icon::clock, PickableAction::time_out));
   }
   if (density >= RowDensity::no_action_icons)
     for (Control& control : controls) control.look.icon = nullptr;
@@ -230,8 +235,7 @@ void draw_act_sheet(Context& context, const Rect& area) {
   if (context.frame.run != nullptr)
     controls.insert(controls.begin() + std::min<std::ptrdiff_t>(5, std::ssize(controls)),
                     undo_control(context, "Undo the last action", has_action_to_undo(context.frame), true));
-  if (context.frame.run != nullptr && context.frame.task == nullptr &&
-      context.selection.armed == ArmedAction::none)
+  if (context.frame.run != nullptr && context.frame.task == nullptr && !context.selection.picker.waits())
     controls.push_back(command_control(
         context, "open traitor",
         {.word = "Traitor", .icon = icon::user, .label = "Play the traitor", .style = ButtonStyle::filled},

@@ -9,6 +9,7 @@
 
 #include "explore/spread.h"
 #include "scenarios/run/run_types.h"
+#include "ui/kit/action_picker.h"
 #include "ui/kit/command.h"
 #include "ui/kit/memory.h"
 #include "ui/kit/semantics.h"
@@ -38,9 +39,6 @@ struct StageZoom {
   bool operator==(const StageZoom& o) const { return factor == o.factor && shift.x == o.shift.x && shift.y == o.shift.y; }
 };
 
-/// An action that waits for the user to click the servers to which it applies.
-enum class ArmedAction : uint8_t { none, propose, crash, partition, time_out };
-
 /// Shared by all views; `hovered` is what was hovered in the last frame, views set `hovering` for the next.
 struct Selection {
   ServerId server = 0;  ///< shown by the inspector
@@ -56,9 +54,7 @@ struct Selection {
   StageZoom zoom;
   std::vector<uint64_t> path;  ///< messages of the chain of causes under the pointer: lit on the timeline
   Item chosen;          ///< a clicked message, which the inspector shows, or a proposal, until something else is clicked
-  ArmedAction armed = ArmedAction::none;
-  ServerSet picked = 0;  ///< The servers that have been clicked for a partition's first side.
-  ServerSet picked_twins = 0;  ///< The servers whose twins have been clicked for it.
+  ActionPicker picker;  ///< The lab's action that waits for a click.
   /// While Pending is open, the messages in its list. The cluster marks each with its position, counted from 1.
   std::vector<uint64_t> numbered_messages;
 

@@ -58,8 +58,8 @@ TEST_CASE("what if: the buttons elect another leader, and return to the same sli
   CHECK(lecturer.app.semantics().live().starts_with(lecturer.headline()));
 
   lecturer.press_all({"Restart", "Server A", "Partition", "Server A", "Server B", "Server C"});
-  CHECK(lecturer.find("A partition needs a server on each side.") != nullptr);
-  lecturer.press_all({"Heal", "Propose", "Server C"});
+  CHECK(lecturer.find("Apply the partition") == nullptr);
+  lecturer.press_all({"Server C", "Apply the partition", "Heal", "Propose", "Server C"});
   CHECK(lecturer.value("Your changes") ==
         "Crash A, time out C, restart A, cut off A and B, heal, propose x=1 at C");
   lecturer.press("Play");
@@ -75,7 +75,7 @@ TEST_CASE("what if: the buttons elect another leader, and return to the same sli
 
 TEST_CASE("what if: keys act, a clicker steps, and Esc closes one thing at a time") {
   Lecturer lecturer("raft-one-entry", 1);
-  type_text(lecturer, "wcaca");
+  type_text(lecturer, "wcava");
   CHECK(lecturer.find("That is not possible: server A is down.") != nullptr);
   type_text(lecturer, "e3");
   const std::string candidacy = lecturer.headline();

@@ -233,9 +233,7 @@ void AssignmentScreen::handle_escape() {
   if (menu_is_open() || selection_.gesture || selection_.menu.kind != Item::Kind::none ||
       run_menu_.page != RunMenu::Page::closed || selection_.legend != 0 || dismiss_cards())
     return;
-  selection_.picked = 0;
-  if (std::exchange(selection_.armed, ArmedAction::none) != ArmedAction::none ||
-      workspace_.restore_one_level() || std::exchange(presenting_, false))
+  if (selection_.picker.cancel() || workspace_.restore_one_level() || std::exchange(presenting_, false))
     return;
   workspace_.sheet = PhoneSheet::none;
   selection_.eyes = 0;

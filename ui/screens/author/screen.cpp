@@ -23,15 +23,13 @@ constexpr float kServerLine = 20;      ///< The height of the line below the tex
 constexpr LogIndex kMostEntries = 24;  ///< of each log that are looked at: the last ones
 
 struct Tool {
-  ToolKind kind;
-  const char *name, *hint, *shape;
+  PickableAction action;
+  const char *name, *shape;
 };
 constexpr Tool kTools[] = {
-    {ToolKind::propose, "Propose", "Select the server that receives the write", icon::user},
-    {ToolKind::crash, "Crash", "Select the server to crash", icon::power},
-    {ToolKind::cut, "Cut a link", "Select the link to cut", icon::scissors},
-    {ToolKind::fire, "Time out", "Select the server that times out", icon::hourglass},
-    {ToolKind::lose, "Drop a message", "Select the message to drop", icon::bin},
+    {PickableAction::propose, "Propose", icon::user},     {PickableAction::crash, "Crash", icon::power},
+    {PickableAction::cut, "Cut a link", icon::scissors},  {PickableAction::time_out, "Time out", icon::hourglass},
+    {PickableAction::drop, "Drop a message", icon::bin},
 };
 
 /// "9 of 35 words" and a line that fills with them; beyond the limit it says how many are too many.
@@ -57,7 +55,7 @@ void AuthorScreen::begin(Draft draft) {
   summary_lines_ = draft_->summary;
   edits_ending_ = false;
   seen_hash_ = 0;
-  hand_.reset();
+  picker_.cancel();
   menu_.reset();
   judged_.clear();
 }
@@ -112,7 +110,7 @@ AuthorScreen::Wish AuthorScreen::draw(Context& context, const Rect& view, const 
   show_whole_run(context, *draft_, run);
   focused_now_ = std::exchange(field_to_focus_, CardField::none);
   bool adds_step = key_pressed(ImGuiKey_Enter) && !shortcut_held() && bar.menu == TopMenu::none && !menu_;
-  if (key_pressed(ImGuiKey_Escape)) hand_.reset();
+  if (key_pressed(ImGuiKey_Escape)) picker_.cancel();
   const Parts parts = lay_out(view, seen_.servers.size());
   canvas().AddRectFilled(view.min, view.max, ink.bg0);
   draw_words(context, parts.words);
@@ -196,7 +194,7 @@ void AuthorScreen::draw_picture(Context& context, const Parts& parts) {
   LessonLook look{seen_, context.frame.timeline, context.frame.shown_us, context.frame.reduced_motion, form, sizes_of(form, seen_.servers.size()), entry_in_question(seen_)};
   look.rests = !context.frame.playing;
   look.clients = true;
-  if (hand_) look.aim = aim_of(*hand_);
+  look.aim = picker_.aim();
   draw_lesson_stage(context, parts.stage, look);
   if (parts.logs.width() > 0 && has_certificates(seen_)) {
     const Frame frame = frame_of(context, look);
@@ -205,9 +203,11 @@ void AuthorScreen::draw_picture(Context& context, const Parts& parts) {
   } else if (parts.logs.width() > 0) {
     draw_lesson_state(context, parts.logs, look);
   }
-  if (!look.picked || !hand_) return;
-  perform(context, action_of(*hand_, *look.picked, seen_));
-  hand_.reset();
+  if (!look.picked || !picker_.waits()) return;
+  const auto picked = picker_.pick(*look.picked, seen_);
+  refusal_ = picked ? "" : concat("That is not possible: ", picked.error().text, ".");
+  if (!picked) context.semantics.say(refusal_);
+  if (picked && *picked) perform(context, **picked);
 }
 
 void AuthorScreen::draw_transport(Context& context, const Rect& row) {
@@ -234,13 +234,15 @@ void AuthorScreen::draw_transport(Context& context, const Rect& row) {
   press("undo", "Undo the last action", icon::undo, cmd::Undo{}, context.frame.run->can_undo());
   x += px(8);
   x += text({x, middle}, Font::mono, 13, ink.text, time_label(context.frame.shown_us)) + px(24);
-  std::string_view note;
+  std::string note;
   const auto wide = [&](const char* name) { return tight ? px(32) : std::ceil(text_width(Font::semibold, 13, name)) + px(44); };
   for (const Tool& tool : kTools) {
-    const bool held = hand_ == tool.kind;
-    if (held) note = tool.hint;
-    if (button(context, concat("tool ", tool.name), place(wide(tool.name)), ButtonStyle::outline, tool.name, tight ? "" : tool.name, tool.shape, true, held))
-      hand_ = held ? std::optional<ToolKind>() : tool.kind;
+    const bool held = picker_.action() == tool.action;
+    if (held) note = refusal_.empty() ? picker_.prompt(seen_) : refusal_;
+    if (button(context, concat("tool ", tool.name), place(wide(tool.name)), ButtonStyle::outline, tool.name, tight ? "" : tool.name, tool.shape, true, held)) {
+      refusal_.clear();
+      picker_.toggle(tool.action);
+    }
   }
   // What is broken can be mended at once.
   const auto cut = [](const LinkView& link) { return !link.up; };

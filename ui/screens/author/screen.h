@@ -66,7 +66,8 @@ class AuthorScreen {
   std::optional<size_t> present_;  ///< the card of the present moment
   Observation seen_;
   uint64_t seen_hash_ = 0;
-  std::optional<ToolKind> hand_;
+  ActionPicker picker_;
+  std::string refusal_;  ///< Why the picker has refused the last target, or empty.
   struct Menu { size_t answer; ImVec2 at; };
   std::optional<Menu> menu_;       ///< of what an answer may mean
   std::vector<size_t> right_;      ///< answers of the present card

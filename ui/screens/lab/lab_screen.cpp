@@ -387,10 +387,7 @@ void LabScreen::handle_escape() {
       shell_.bar.menu != TopMenu::none || run_menu_.page != RunMenu::Page::closed || selection_.legend != 0 ||
       std::exchange(shell_.bar.help_open, false) || dismiss_cards())
     return;
-  if (std::exchange(selection_.armed, ArmedAction::none) != ArmedAction::none) {
-    selection_.picked = selection_.picked_twins = 0;
-    return;
-  }
+  if (selection_.picker.cancel()) return;
   if (workspace_.restore_one_level()) return;
   if (workspace_.presenting) {
     send(cmd::TogglePresenter{});

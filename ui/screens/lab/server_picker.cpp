@@ -5,7 +5,7 @@
 
 #include "base/text.h"
 #include "ui/kit/bar_button.h"
-#include "ui/views/cluster/armed_action.h"
+#include "ui/views/cluster/lab_picking.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -36,7 +36,7 @@ struct PickerRows {
 }  // namespace
 
 float server_picker_height(const Context& context, float width) {
-  if (context.selection.armed == ArmedAction::none) return 0;
+  if (!context.selection.picker.waits()) return 0;
   const Observation& seen = context.frame.observation;
   PickerRows rows{{{0, 0}, {width, 0}}};
   for (const ServerView& server : seen.servers) rows.place(picker_word(seen, server));
@@ -44,7 +44,7 @@ float server_picker_height(const Context& context, float width) {
 }
 
 void draw_server_picker(Context& context, const Rect& area) {
-  const std::string prompt = armed_prompt(context);
+  const std::string prompt = context.selection.picker.prompt(context.frame.observation);
   if (prompt.empty()) return;
   canvas().AddRectFilled(area.min, area.max, mix(ink.bg1, ink.accent, 0.12f));
   hairline(canvas(), area.min, {area.max.x, area.min.y}, ink.accent);
@@ -64,9 +64,9 @@ void draw_server_picker(Context& context, const Rect& area) {
              .label = label,
              .value = server.status == ServerStatus::down ? std::string_view("Down") : server.role_text,
              .style = ButtonStyle::filled,
-             .selected = picked_instances(context.selection).has(server.id),
-             .toggles = context.selection.armed == ArmedAction::partition}))
-      act_on_server(context, server.id);
+             .selected = context.selection.picker.side().has(server.id),
+             .toggles = context.selection.picker.action() == PickableAction::partition}))
+      pick_server(context, server.id);
   }
 }
 

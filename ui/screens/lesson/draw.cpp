@@ -201,6 +201,7 @@ void LessonScreen::draw_traitor_task(Context& context, const Rect& body, LessonL
   look.scrolling = body;
   const TraitorMoves moves = draw_traitor_tools(context, layout.tools, look, tools_);
   if (!look.rests) return;  // The tray shows a moment that the run is about to leave.
+  if (look.picked) use_tool(*look.picked);
   for (const Action& action : moves.actions) use_in_task(action);
   act(moves.free_act);
 }
@@ -298,7 +299,7 @@ LessonLook LessonScreen::look_of(const Observation& seen, const Timeline& timeli
   // Without its rule the run has two truths: neither replaces the other.
   look.hides = play_->hides() || told_.place == LessonPlace::rule_off;
   for (const LessonPlay::ToolLeft& tool : tools_.tools) look.timers |= tool.kind == ToolKind::fire;
-  look.aim = tools_.restarts ? Aim::down_server : tools_.hand ? aim_of(*tools_.hand) : Aim::nothing;
+  look.aim = tools_.picker.aim();
   return look;
 }
 

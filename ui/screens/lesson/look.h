@@ -63,6 +63,7 @@ struct LessonLook {
   bool rests = true;      ///< the run does not move
   bool hides = false;     ///< a question is open: nothing from outside that would answer it
   Aim aim = Aim::nothing;
+  InstanceSet side = {};  ///< ActionPicker::side()
   bool no_stage = false;  ///< the rows of the logs stand for the servers
   bool links = false;     ///< those that work are drawn, also where nothing is on them, and no others
   SymbolSet drawn = {};   ///< in this frame, for the legend

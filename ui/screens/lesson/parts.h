@@ -70,20 +70,16 @@ std::optional<size_t> draw_option_row(Context& context, const Rect& row, const L
 /// Tools, what they are used on, and what is free.
 struct ToolBox {
   std::vector<LessonPlay::ToolLeft> tools;
-  std::optional<ToolKind> hand;  ///< the tool that was taken up
-  bool restarts = false;         ///< in place of a tool: the next press restarts a server
+  ActionPicker picker;
   uint32_t budget = 0;           ///< uses of all tools together that are left
-  std::vector<ServerId> down;    ///< can be restarted
+  bool has_down_server = false;
   bool links_cut = false;
   size_t hints_left = 0;         ///< before the solution is offered
   std::vector<LessonPlay::Station> stations;
 };
 float tools_height(const LessonLook& look, const ToolBox& box);
-Aim aim_of(ToolKind tool);
 /// Nothing here is used on links or messages.
 bool aim_at_servers(const ToolBox& box);
-/// What this tool does to this item. `seen` tells what is still free to be proposed.
-Action action_of(ToolKind tool, const Item& item, const Observation& seen);
 /// The way to the goal in one row: what was passed says its words.
 void draw_stations(Context& context, const Rect& row, const LessonLook& look, const ToolBox& box, bool reached);
 enum class FreeAct : uint8_t { none, join_links, restart, wait, hint, show_one_way, leave };

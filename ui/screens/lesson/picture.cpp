@@ -80,6 +80,7 @@ ClusterStyle cluster_style_of(const LessonLook& look) {
   if (look.links) style.links = ClusterStyle::Links::only_working;
   if (look.timers) style.timers = ClusterStyle::Timers::election;
   style.aim = look.aim;
+  style.picked = look.side;
   style.heartbeats = look.heartbeats;
   style.decisions = look.news;
   style.clients = look.clients;
@@ -120,7 +121,8 @@ void draw_lesson_logs(Context& context, const Rect& area, LessonLook& look) {
   if (!look.no_stage) return;
   ClusterResult offered;
   for (size_t row = 0; row < grid.servers.size(); ++row)
-    offer_server(of_look, *grid.servers[row], grid.badge(row), grid.badge_radius, look.aim, offered);
+    offer_server(of_look, *grid.servers[row], grid.badge(row), grid.badge_radius, look.aim, look.side,
+                 offered);
   look.drawn.bits |= offered.symbols.bits;
   look.picked = offered.picked;
 }

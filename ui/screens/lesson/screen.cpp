@@ -170,7 +170,7 @@ bool LessonScreen::advance(double now_s, bool still) {
 void LessonScreen::go_on() {
   if (!movement_.way.empty()) return arrive();
   refusal_.clear();
-  tools_.hand.reset();
+  tools_.picker.cancel();
   if ((play_->place() == LessonPlace::last_question || (lecture_ && reveals_here_)) && play_->question() != nullptr) {
     play_->skip();  // no run shows what is right
     return arrive();
@@ -264,12 +264,12 @@ void LessonScreen::type_count(unsigned character) {
 // --- tasks
 
 void LessonScreen::read_tools() {
-  tools_.down.clear();
-  tools_.restarts = false;
+  tools_.has_down_server = false;
   tools_.links_cut = false;
   if (play_->place() != LessonPlace::task) {
     hints_ = 0;
     solution_shown_ = false;
+    tools_.picker.cancel();
     return tools_.tools.clear();
   }
   if (!play_->can_undo()) solution_shown_ = false;
@@ -278,34 +278,26 @@ void LessonScreen::read_tools() {
   tools_.budget = play_->budget_left();
   tools_.stations = play_->stations();
   tools_.hints_left = play_->lesson().task->hints.size() - hints_;
-  for (const ServerView& server : seen_.servers)
-    if (server.status == ServerStatus::down) tools_.down.push_back(server.id);
+  for (const ServerView& server : seen_.servers) tools_.has_down_server |= server.status == ServerStatus::down;
+  // A goal may name a value, and the student cannot type one. So the solution's values are proposed, in order.
+  int earlier = 0;
+  tools_.picker.set_write({});
+  for (const JournalEntry& entry : play_->run().journal()) earlier += entry.action.kind == ActionKind::propose ? 1 : 0;
+  for (const TaskMove& move : play_->lesson().task->solution)
+    if (move.action && move.action->kind == ActionKind::propose && earlier-- == 0) tools_.picker.set_write(move.action->text);
   for (const LinkView& link : seen_.links) tools_.links_cut |= !link.up;
 }
 
 void LessonScreen::use_tool(const Item& item) {
-  if (tools_.restarts) return restart(item.a);
-  if (!tools_.hand) return;
-  Action action = action_of(*tools_.hand, item, seen_);
-  if (action.kind == ActionKind::propose) {
-    // A goal may name a value, and the student cannot type one. So the solution's values are proposed, in order.
-    int earlier = 0;
-    for (const JournalEntry& entry : play_->run().journal()) earlier += entry.action.kind == ActionKind::propose;
-    for (const TaskMove& move : play_->lesson().task->solution)
-      if (move.action && move.action->kind == ActionKind::propose && earlier-- == 0) action.text = move.action->text;
-  }
-  use_in_task(action);
+  if (!tools_.picker.waits()) return;
+  const auto picked = tools_.picker.pick(item, seen_);
+  if (!picked) refusal_ = picked.error().text;
+  if (picked && *picked) use_in_task(**picked);
 }
 
 void LessonScreen::use_in_task(const Action& action) {
   const auto used = play_->use(action);
   refusal_ = used ? "" : used.error().text;
-  if (used) tools_.hand.reset();  // each use takes the tool up anew
-  arrive();
-}
-
-void LessonScreen::restart(ServerId id) {
-  (void)play_->use({.kind = ActionKind::restart, .a = id});
   arrive();
 }
 
@@ -321,11 +313,7 @@ void LessonScreen::act(FreeAct what) {
     case FreeAct::join_links:
       (void)play_->use({.kind = ActionKind::heal_all});
       return arrive();
-    case FreeAct::restart:
-      if (tools_.down.size() == 1) return restart(tools_.down[0]);
-      tools_.hand.reset();
-      tools_.restarts = !tools_.restarts;
-      return;
+    case FreeAct::restart: return tools_.picker.toggle(PickableAction::restart);
     case FreeAct::wait: return play_->wait() ? move_here() : arrive();
     case FreeAct::hint: ++hints_; return arrive();
     case FreeAct::show_one_way: play_->show_one_way(); solution_shown_ = true; return move_here();
@@ -351,8 +339,7 @@ LessonScreen::Wish LessonScreen::take_keys(TopBarView& bar) {
     if (bar.help_open) bar.help_open = false;
     else if (what_if_) what_if_->disarm() ? void() : end_what_if();
     else if (asked_.typing != SIZE_MAX) asked_.typing = SIZE_MAX;
-    else if (tools_.hand || tools_.restarts) tools_.hand.reset(), tools_.restarts = false;
-    else set_lecture(false);
+    else if (!tools_.picker.cancel()) set_lecture(false);
   }
   if (what_if_) return what_if_->take_keys(), Wish::none;
   if (shortcut_held() && key_pressed(ImGuiKey_Z) && play_->place() == LessonPlace::task) undo();

@@ -125,7 +125,6 @@ class LessonScreen {
   void type_count(unsigned character);
   void use_tool(const Item& item);
   void use_in_task(const Action& action);
-  void restart(ServerId id);
   void act(FreeAct what);
   void undo();
   void read_tools();

@@ -12,29 +12,17 @@ namespace paxoscope::ui {
 namespace {
 
 struct ToolWords {
-  const char *name, *hint, *shape;
-  Aim aim;
-  ActionKind does;
-  const char* how = "";  ///< Action::text
+  const char *name, *shape;
 };
 
 const ToolWords& words_of(ToolKind kind) {
   static constexpr ToolWords kWords[] = {
-      {"Cut a link", "Now select a link", icon::scissors, Aim::link, ActionKind::cut},
-      {"Isolate a server", "Now select a server", icon::isolate, Aim::server, ActionKind::isolate},
-      {"Crash a server", "Now select a server", icon::power, Aim::running_server, ActionKind::crash},
-      {"Time out", "Now select a server", icon::hourglass, Aim::running_server, ActionKind::fire, "election"},
-      {"Propose", "Now select a server", icon::plus, Aim::running_server, ActionKind::propose},
-      {"Drop a message", "Now select a message", icon::bin, Aim::message, ActionKind::drop},
-      {"Delay a message", "Now select a message", icon::clock, Aim::message, ActionKind::delay},
-      {"Fill a disk", "Now select a server", icon::drive, Aim::running_server, ActionKind::set_disk, disk_state_name(DiskState::full)},
-      {"Tell a lie", "Now choose in the tray", icon::pencil, Aim::nothing, ActionKind::lie},
-      {"Recruit a server", "Now select a server", icon::plus, Aim::running_server, ActionKind::play_as},
+      {"Cut a link", icon::scissors}, {"Isolate a server", icon::isolate}, {"Crash a server", icon::power}, {"Time out", icon::hourglass},
+      {"Propose", icon::plus},        {"Drop a message", icon::bin},       {"Delay a message", icon::clock}, {"Fill a disk", icon::drive},
+      {"Tell a lie", icon::pencil},   {"Recruit a server", icon::plus},
   };
   return kWords[static_cast<size_t>(kind)];
 }
-
-constexpr TimeUs kDelayUs = 100'000;  ///< long enough that whatever else is on its way arrives first
 
 /// A token for each use: filled while it is left.
 void draw_tokens(const Rect& row, const LessonPlay::ToolLeft& tool, const ToolWords& words) {
@@ -50,42 +38,35 @@ void draw_tokens(const Rect& row, const LessonPlay::ToolLeft& tool, const ToolWo
   }
 }
 
-void draw_tool(Context& context, const Rect& row, const LessonPlay::ToolLeft& tool, ToolBox& box) {
+void draw_tool(Context& context, const Rect& row, const LessonPlay::ToolLeft& tool, const Observation& seen, ToolBox& box) {
   const ToolWords& words = words_of(tool.kind);
-  const bool held = box.hand == tool.kind, left = tool.left > 0;
+  const bool held = box.picker.waits() && box.picker.action() == action_of(tool.kind), left = tool.left > 0;
   const ImU32 ground = held ? mix(ink.bg2, ink.accent, 0.12f) : left && hovered(row) ? ink.bg3 : ink.bg2;
   rounded_rect(canvas(), row, px(10), ground, held ? ink.accent : 0, px(2));
   const float middle = row.middle().y;
   const bool hint = held && row.height() > px(42);
   text(canvas(), {row.min.x + px(30), middle}, Align::centre, Font::icon, 20, held ? ink.accent : left ? ink.text2 : ink.text3, words.shape);
   text({row.min.x + px(58), middle - px(hint ? 9 : 0)}, Font::semibold, 16, left ? ink.text : ink.text2, words.name);
-  if (hint) text({row.min.x + px(58), middle + px(12)}, Font::regular, 14, ink.text, words.hint);
+  if (hint) {
+    const std::string prompt = box.picker.prompt(seen);
+    const float room = row.width() - px(58 + 12 + 34 * static_cast<float>(std::min<uint32_t>(tool.of, 5)));
+    elided_text({row.min.x + px(58), middle + px(12)}, Font::regular, fitting_size(Font::regular, 14, 11, prompt, room), ink.text, prompt, room);
+  }
   draw_tokens(row, tool, words);
   const std::string key = concat("tool ", static_cast<int>(tool.kind)), value = concat(tool.left, " of ", tool.of, " left");
   if (!left) {
     context.semantics.add(key, SemanticRole::text, words.name, value, row);
   } else if (hot_area(context, key, row, words.name, value, SemanticRole::toggle, held, 10)) {
-    box.hand = held ? std::optional<ToolKind>() : tool.kind;
-    box.restarts = false;
+    box.picker.toggle(action_of(tool.kind));
   }
 }
 
 }  // namespace
 
-Aim aim_of(ToolKind tool) { return words_of(tool).aim; }
-
-Action action_of(ToolKind tool, const Item& item, const Observation& seen) {
-  const ToolWords& words = words_of(tool);
-  Action action{.kind = words.does, .a = item.a, .b = item.b, .message_id = item.number, .text = words.how};
-  if (tool == ToolKind::propose) action.text = concat("x=", seen.operations.size() + 1);
-  if (tool == ToolKind::delay) action.amount = kDelayUs;
-  if (tool == ToolKind::recruit) action.amount = 1;  // "play A", not "play A off"
-  return action;
-}
-
 bool aim_at_servers(const ToolBox& box) {
   return std::all_of(box.tools.begin(), box.tools.end(), [](const LessonPlay::ToolLeft& tool) {
-    return aim_of(tool.kind) == Aim::server || aim_of(tool.kind) == Aim::running_server;
+    const Aim aim = aim_of(action_of(tool.kind));
+    return aim == Aim::server || aim == Aim::running_server;
   });
 }
 
@@ -110,7 +91,7 @@ FreeAct draw_tools(Context& context, const Rect& area, const LessonLook& look, T
            quantity(box.budget, "move left", "moves left in total"));
   }
   for (const LessonPlay::ToolLeft& tool : box.tools) {
-    draw_tool(context, {{area.min.x + margin, y}, {area.max.x - margin, y + pitch - px(8)}}, tool, box);
+    draw_tool(context, {{area.min.x + margin, y}, {area.max.x - margin, y + pitch - px(8)}}, tool, look.seen, box);
     y += pitch;
   }
   return draw_free_acts(context, {{area.min.x + margin, y}, {area.max.x - margin, y + px(phone ? 44 : 36)}}, box, area.width() < px(420));
@@ -127,7 +108,7 @@ FreeAct draw_free_acts(Context& context, const Rect& row, const ToolBox& box, bo
     x += width + px(8);
   };
   offer({"join links", "Heal", nullptr, 14, false, box.links_cut, {}, "Heal all links"}, FreeAct::join_links);
-  offer({"restart", box.restarts ? "Which one?" : "Restart", nullptr, 14, false, !box.down.empty(), {}, "Restart"}, FreeAct::restart);
+  offer({"restart", box.picker.action() == PickableAction::restart ? "Which one?" : "Restart", nullptr, 14, false, box.has_down_server, {}, "Restart"}, FreeAct::restart);
   const bool stalled = uses_tray(box) && is_stalled_on_tray(context.frame.observation);
   offer({"wait", "Wait", nullptr, 14, false, !stalled, {}, "Wait for the next event"}, FreeAct::wait);
   if (box.hints_left > 0) offer({"hint", "Hint", nullptr, 14, false, true, {}, "Show a hint"}, FreeAct::hint);

@@ -39,7 +39,7 @@ void draw_lie_budget(Context& context, const Rect& row, const LessonLook& look, 
     const std::string label = concat("Recruit ", name);
     if (big_button(context, {{x, row.min.y}, {x + row.height(), row.max.y}},
                    {.key = key, .word = name, .css_size = name.size() > 2 ? 11.0f : 14.0f, .label = label}))
-      actions.push_back(action_of(ToolKind::recruit, {.a = id}, look.seen));
+      actions.push_back({.kind = ActionKind::play_as, .a = id, .amount = 1});
     x += pitch;
   }
 }

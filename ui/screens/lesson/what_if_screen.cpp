@@ -10,7 +10,6 @@
 #include "ui/screens/lesson/focus_layout.h"
 #include "ui/views/certificates/certificate_rows.h"
 #include "ui/views/certificates/certificate_view.h"
-#include "ui/views/cluster/armed_action.h"
 #include "view/describe_text.h"
 #include "view/spoken.h"
 
@@ -18,26 +17,24 @@ namespace paxoscope::ui {
 namespace {
 
 constexpr double kSecondsPerEvent = 2;
+constexpr char kNothingMore[] = "Nothing more happens until you change something.";
 
 struct WhatIfButton {
   const char* word;
   const char* icon;
   char key;
-  const char* prompt = nullptr;  ///< Null unless it waits for a server.
-  ActionKind action = ActionKind::heal_all;
+  PickableAction action = PickableAction::none;
 };
 /// Indexed by WhatIfScreen::Control.
-constexpr WhatIfButton kWhatIfButtons[] = {
-    {"Propose", icon::plus, 'V', "Click the server that receives a new write.", ActionKind::propose},
-    {"Crash", icon::bolt, 'C', "Click the server that crashes.", ActionKind::crash},
-    {"Restart", icon::again, 'R', "Click the server that restarts.", ActionKind::restart},
-    {"Partition", icon::scissors, 'X', "Click each server to cut off from the rest, then press Step.",
-     ActionKind::partition},
-    {"Heal", icon::link, 'H'},
-    {"Time out", icon::clock, 'E', "Click the server whose timeout expires.", ActionKind::fire},
-    {"Step", icon::step_forward, 'N'},
-    {"Play", icon::play, 'G'},
-    {"Back to the lesson", icon::reply, 'W'}};
+constexpr WhatIfButton kWhatIfButtons[] = {{"Propose", icon::plus, 'V', PickableAction::propose},
+                                           {"Crash", icon::bolt, 'C', PickableAction::crash},
+                                           {"Restart", icon::again, 'R', PickableAction::restart},
+                                           {"Partition", icon::scissors, 'X', PickableAction::partition},
+                                           {"Heal", icon::link, 'H'},
+                                           {"Time out", icon::clock, 'E', PickableAction::time_out},
+                                           {"Step", icon::step_forward, 'N'},
+                                           {"Play", icon::play, 'G'},
+                                           {"Back to the lesson", icon::reply, 'W'}};
 
 /// Converts pixels of a 1280×720 slide to device pixels.
 float slide_px(float length) {
@@ -57,17 +54,6 @@ std::string change_text(const Action& action, const Observation& seen) {
   for (const ServerView& one : seen.servers)
     if (side.has(one.id)) names.push_back(server_name(seen, one.id));
   return concat("cut off ", list_in_words(names));
-}
-
-/// Returns what Propose sends. A register's picture shows a single key, so the write goes to that one.
-std::string visible_write(const Observation& seen) {
-  std::string write = next_write(seen);
-  if (!one_value(seen) || seen.decides_one_value) return write;
-  for (const ServerView& server : seen.servers)
-    for (const LogCell& cell : server.cells)
-      if (const size_t end = cell.label.find('='); end != std::string::npos)
-        return write.replace(0, write.find('='), cell.label, 0, end);
-  return write;
 }
 
 /// Returns what the script has left in force although no button here can end it, or "".
@@ -121,7 +107,7 @@ void WhatIfScreen::refresh() {
         server.support = concat(seen.words.epoch, " ", epoch_name(seen, server.epoch));
     }
     if (side == 0) {
-      next_write_ = visible_write(seen);
+      picker_.set_write(next_write(seen));  // Before the older requests are erased.
       reasons_ += lasting_faults(seen);
     }
     // Requests that ended during the script would crowd the picture. A comparison shows only the latest
@@ -142,8 +128,7 @@ void WhatIfScreen::refresh() {
     }
   }
   changes_.clear();
-  for (const Action& action : what_if_.changes()) append_item(changes_, ", ", change_text(action, seen_[0]));
-  changes_ = changes_.empty() ? "None yet" : capital(changes_);
+  for (const Action& action : what_if_.changes()) changes_.push_back(change_text(action, seen_[0]));
   status_.clear();
   if (title_.ends_with('.')) title_.pop_back();
   announcement_ = spoken(concat(title_, ". ", reasons_));
@@ -154,56 +139,40 @@ void WhatIfScreen::set_status(std::string status, bool is_refusal) {
   is_refusal_ = is_refusal;
 }
 
-void WhatIfScreen::act(const Action& action) {
+void WhatIfScreen::act(Action action) {
+  if (action.kind == ActionKind::fire) action.text.clear();  // Each side of a comparison has its own timers.
   const Result<void> done = what_if_.act(action);
   refresh();
   if (!done) set_status(concat("That is not possible: ", done.error().text, "."), true);
 }
 
 bool WhatIfScreen::disarm() {
-  cut_off_ = {};
   status_.clear();
-  return std::exchange(armed_, kNone) != kNone;
+  return picker_.cancel();
 }
 
 void WhatIfScreen::press(Control control) {
-  const bool was_armed = armed_ == control;
-  disarm();
+  if (control == kPartition && picker_.can_apply(seen_[0])) return act(picker_.apply(seen_[0]));
+  picker_.toggle(kWhatIfButtons[control].action);
+  status_.clear();
   playing_ = control == kPlay && !playing_;
   next_step_s_ = 0;
   if (control == kStep) {
     if (what_if_.step()) return refresh();
-    set_status("Nothing more happens until you change something.", false);
+    set_status(kNothingMore, false);
   } else if (control == kHeal) {
     if (has_cut_link_) return act({.kind = ActionKind::heal_all});
     set_status("There is nothing to heal: no link is cut.", true);
-  } else if (kWhatIfButtons[control].prompt != nullptr && !was_armed) {
-    armed_ = control;
-    set_status(kWhatIfButtons[control].prompt, false);
+  } else if (picker_.waits()) {
+    set_status(picker_.prompt(seen_[0]), false);
   }
 }
 
 void WhatIfScreen::pick(ServerId id) {
-  if (armed_ == kPartition) return pick_for_partition(id);
-  const Action action{
-      .kind = kWhatIfButtons[armed_].action, .a = id, .text = armed_ == kPropose ? next_write_ : ""};
-  disarm();
-  act(action);
-}
-
-/// Each click takes effect at once and replaces the partition of the click before, so nothing needs
-/// confirming.
-void WhatIfScreen::pick_for_partition(ServerId id) {
-  InstanceSet picked, rest;
-  for (const ServerView& server : seen_[0].servers)
-    (cut_off_.has(server.id) != (server.id == id) ? picked : rest).add(server.id);
-  if (rest == InstanceSet{}) return set_status("A partition needs a server on each side.", true);
-  if (cut_off_ != InstanceSet{}) what_if_.back();
-  if (picked != InstanceSet{} && !what_if_.act(partition_between(picked, rest))) picked = {};
-  cut_off_ = picked;
-  refresh();
-  status_ = kWhatIfButtons[kPartition].prompt;
-  is_refusal_ = false;
+  const auto picked = picker_.pick({Item::Kind::server, id}, seen_[0]);
+  if (!picked) return set_status(concat("That is not possible: ", picked.error().text, "."), true);
+  if (const std::optional<Action>& action = *picked) return act(*action);
+  set_status(picker_.prompt(seen_[0]), false);
 }
 
 void WhatIfScreen::step_back() {
@@ -226,7 +195,7 @@ bool WhatIfScreen::take_character(unsigned character, bool letters) {
   const unsigned key = character >= 'a' && character <= 'z' ? character - 'a' + 'A' : character;
   for (const ServerView& server : seen_[0].servers) {
     const bool is_named = key == 'A' + server.id - 1 || (server.id <= 9 && key == '0' + server.id);
-    if (armed_ != kNone && is_named && !is_twin(server.id)) return pick(server.id), true;
+    if (picker_.waits() && is_named && !is_twin(server.id)) return pick(server.id), true;
   }
   if (key == 'P') return step_back(), true;
   if ((key == 'S' || key == 'L') && !in_lms_package())
@@ -251,13 +220,11 @@ LessonLook WhatIfScreen::look_of(size_t side) const {
                   sizes_of(LessonForm::lecture, seen.servers.size()),
                   alone ? EntryInQuestion() : entry_in_question(seen)};
   look.heartbeats = look.waits = look.news = true;
-  look.timers = armed_ == kNone;  // Their rings would hide those of the servers that can be clicked.
+  look.timers = !picker_.waits();  // Their rings would hide those of the servers that can be clicked.
   look.clients = alone;
   look.hides = lesson_.hides;
-  look.aim = armed_ == kNone        ? Aim::nothing
-             : armed_ == kPartition ? Aim::server
-             : armed_ == kRestart   ? Aim::down_server
-                                    : Aim::running_server;
+  look.aim = picker_.aim();
+  look.side = picker_.side();
   return look;
 }
 
@@ -343,12 +310,15 @@ void WhatIfScreen::draw_changes(Context& context, const Rect& area, bool one_lin
   one_line ? at.x += heading + slide_px(16) : at.y += slide_px(32);
   // The oldest changes give way to the newest.
   const float room = area.max.x - at.x;
-  std::string shown = changes_;
-  for (size_t comma = 0; text_width(Font::regular, 20, shown) > room &&
-                         (comma = changes_.find(", ", comma + 1)) != std::string::npos;)
-    shown = concat("…", std::string_view(changes_).substr(comma));
-  elided_text(at, Font::regular, 20, ink.text, shown, room);
-  context.semantics.add("what if changes", SemanticRole::text, "Your changes", changes_, area);
+  const auto list_from = [&](size_t first) {
+    std::string list = first == 0 ? "" : "…";
+    for (size_t i = first; i < changes_.size(); ++i) append_item(list, ", ", changes_[i]);
+    return list.empty() ? "None yet" : capital(list);
+  };
+  size_t first = 0;
+  while (first + 1 < changes_.size() && text_width(Font::regular, 20, list_from(first)) > room) ++first;
+  elided_text(at, Font::regular, 20, ink.text, list_from(first), room);
+  context.semantics.add("what if changes", SemanticRole::text, "Your changes", list_from(0), area);
 }
 
 void WhatIfScreen::draw_status(Context& context, const Rect& row) const {
@@ -380,7 +350,7 @@ WhatIfScreen::Control WhatIfScreen::draw_controls(Context& context, const Rect& 
                   i == kReturn && lesson_.at_step ? std::string_view(back) : button.word,
                   button.icon,
                   18,
-                  i == kReturn || i == armed_,
+                  i == kReturn || (picker_.waits() && button.action == picker_.action()),
                   (i != kHeal || has_cut_link_) && (i != kRestart || has_down_server_)};
     spare -= width_of(buttons[i], 0) + gap;
   }
@@ -391,6 +361,11 @@ WhatIfScreen::Control WhatIfScreen::draw_controls(Context& context, const Rect& 
     const float width = width_of(button, 0) + spare / static_cast<float>(last - first + 1);
     const Rect rect{{std::round(left), row.min.y}, {std::round(left + width), row.max.y}};
     left += width + gap;
+    if (i == kPartition && picker_.can_apply(seen_[0])) {
+      button.word = "Apply";
+      button.label = "Apply the partition";
+      button.shape = icon::check;
+    }
     if (i == kPlay && playing_) {
       button.word = "Pause";
       button.shape = icon::pause;
@@ -408,8 +383,8 @@ WhatIfScreen::Control WhatIfScreen::draw_controls(Context& context, const Rect& 
 
 bool WhatIfScreen::draw(Context& context, const Rect& view) {
   if (playing_ && context.frame.now_s >= next_step_s_) {
-    press(kStep);
-    playing_ = status_.empty();
+    playing_ = what_if_.step();
+    playing_ ? refresh() : set_status(kNothingMore, false);
     next_step_s_ = context.frame.now_s + kSecondsPerEvent;
   }
   const bool narrow = view.width() < std::max(view.height(), slide_px(1200));
@@ -431,7 +406,7 @@ bool WhatIfScreen::draw(Context& context, const Rect& view) {
   if (!in_lms_package()) draw_keep_buttons(context, {right, view.min.y + slide_px(26)});
 
   // These change what the frame was drawn from, so they come last.
-  if (picked != 0) pick(picked);
+  if (picked != 0 && picker_.waits()) pick(picked);
   if (const auto request = std::exchange(typed_request_, {})) ask(context, *request);
   if (pressed < kReturn) press(pressed);
   context.animating |= playing_ || !announcement_.empty();

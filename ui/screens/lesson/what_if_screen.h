@@ -5,7 +5,6 @@
 #include <optional>
 #include <string>
 
-#include "base/address.h"
 #include "scenarios/lesson/what_if.h"
 #include "ui/screens/lesson/parts.h"
 #include "ui/screens/lesson/sides.h"
@@ -56,10 +55,9 @@ class WhatIfScreen {
   };
 
   void press(Control control);
-  /// Applies the armed action to a server.
+  /// Gives the waiting action a server.
   void pick(ServerId id);
-  void pick_for_partition(ServerId id);
-  void act(const Action& action);
+  void act(Action action);
   void step_back();
   /// Observes the runs after they have moved, and words the headline and the list of changes.
   void refresh();
@@ -76,13 +74,12 @@ class WhatIfScreen {
   PausedLesson lesson_;
   uint64_t first_event_;
   std::array<Observation, 2> seen_;
-  std::string next_write_;  ///< What Propose sends.
-  std::string title_, reasons_, changes_, status_;
-  std::string announcement_;  ///< For screen readers; empty once it has been spoken.
+  std::string title_, reasons_, status_;
+  std::vector<std::string> changes_;  ///< One for each action, oldest first.
+  std::string announcement_;          ///< For screen readers; empty once it has been spoken.
   bool is_refusal_ = false;
   bool has_down_server_ = false, has_cut_link_ = false;
-  Control armed_ = kNone;
-  InstanceSet cut_off_;  ///< While Partition is armed: the servers that the latest action has cut off.
+  ActionPicker picker_;
   bool playing_ = false;
   double next_step_s_ = 0;
   Rect scrolling_;

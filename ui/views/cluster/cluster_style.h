@@ -4,12 +4,10 @@
 #include <cstdint>
 
 #include "base/types.h"
+#include "ui/kit/action_picker.h"
 #include "ui/kit/geometry.h"
 
 namespace paxoscope::ui {
-
-/// What a lesson's tool can be used on.
-enum class Aim : uint8_t { nothing, server, running_server, down_server, link, message };
 
 /// Sizes are in CSS pixels. The defaults are the lab's.
 struct ClusterStyle {
@@ -38,6 +36,7 @@ struct ClusterStyle {
   Timers timers = Timers::all;
   Input input = Input::all;
   Aim aim = Aim::nothing;
+  InstanceSet picked = {};  ///< With `aim`: the servers that have been clicked for a partition.
 
   float max_radius = 32;
   float min_radius = 0;  ///< Labels are dropped before servers get smaller than this.

@@ -341,7 +341,7 @@ class ClusterPainter {
   void offer_parts() {
     for (const ServerView& server : seen_.servers) {
       if (const NodePlace* place = layout_.node(server.id))
-        offer_server(context_, server, place->centre, layout_.radius, style_.aim, result_);
+        offer_server(context_, server, place->centre, layout_.radius, style_.aim, style_.picked, result_);
     }
     if (style_.input == ClusterStyle::Input::links) {
       react_to_links(context_, layout_, memory_.pairs, memory_.capsules, false, false);
@@ -446,19 +446,23 @@ ClusterResult draw_cluster(Context& context, const Rect& area, const ClusterStyl
 }
 
 void offer_server(Context& context, const ServerView& server, ImVec2 centre, float radius, Aim aim,
-                  ClusterResult& result) {
+                  const InstanceSet& picked, ClusterResult& result) {
   const Rect area = around(centre, radius, radius);
   const std::string key = concat("server ", server.id);
   const std::string name = "Server " + server_name(context.frame.observation, server.id);
   const std::string state = brief_server_state(server, context.frame.observation);
-  const bool down = server.status == ServerStatus::down;
-  if (aim != Aim::server && aim != (down ? Aim::down_server : Aim::running_server)) {
+  if (!aims_at(aim, server)) {
     context.semantics.add(key, SemanticRole::text, name, state, area);
     return;
   }
   result.symbols.add(Symbol::target);
-  dashed_circle(canvas(), centre, radius * 1.36f, ink.accent, px(2), px(7), px(6));
-  if (hot_area(context, key, area, name, state, SemanticRole::button, 0, 42))
+  const bool is_picked = picked.has(server.id);
+  if (is_picked)
+    canvas().AddCircle(centre, radius * 1.28f, ink.accent, 0, radius * 0.25f);
+  else
+    dashed_circle(canvas(), centre, radius * 1.36f, ink.accent, px(2), px(7), px(6));
+  if (hot_area(context, key, area, name, state, is_picked ? SemanticRole::toggle : SemanticRole::button,
+               is_picked ? 1 : 0, 42))
     result.picked = Item{Item::Kind::server, server.id, 0, 0};
 }
 

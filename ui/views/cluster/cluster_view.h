@@ -20,6 +20,6 @@ ClusterResult draw_cluster(Context& context, const Rect& area, const ClusterStyl
 
 /// Registers a server that is drawn as a disc at `centre`, and marks it if `aim` includes it.
 void offer_server(Context& context, const ServerView& server, ImVec2 centre, float radius, Aim aim,
-                  ClusterResult& result);
+                  const InstanceSet& picked, ClusterResult& result);
 
 }  // namespace paxoscope::ui

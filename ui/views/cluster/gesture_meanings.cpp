@@ -3,7 +3,6 @@
 #include <cmath>
 
 #include "base/text.h"
-#include "ui/views/cluster/armed_action.h"
 #include "ui/views/cluster/gestures.h"
 
 namespace paxoscope::ui {

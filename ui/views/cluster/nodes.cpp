@@ -4,7 +4,7 @@
 #include "ui/kit/draw.h"
 #include "ui/kit/layout_recorder.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/cluster/armed_action.h"
+#include "ui/views/cluster/lab_picking.h"
 #include "ui/views/log_view/byzantine_marks.h"
 #include "ui/views/log_view/chosen.h"
 #include "ui/views/recording/tested_frame.h"
@@ -87,11 +87,13 @@ const Field* changed_epoch(const ServerView& server) {
   return nullptr;
 }
 
-/// While an action waits for a click, every server is a target, and those already picked are filled.
+/// While an action waits for a click, the servers that it suits are targets, and those already picked are filled.
 void draw_target(const Context& context, const StageLayout& layout, const NodePlace& place) {
   const Selection& selection = context.selection;
+  const ServerView* server = server_of(context.frame.observation, place.id);
+  if (server == nullptr || !aims_at(selection.picker.aim(), *server)) return;
   const float radius = layout.radius * 1.43f;
-  const bool picked = picked_instances(selection).has(place.id);
+  const bool picked = selection.picker.side().has(place.id);
   if (picked) canvas().AddCircleFilled(place.centre, radius, with_alpha(ink.accent, 0.45f));
   if (picked || selection.hovered == Item{Item::Kind::server, place.id, 0, 0})
     canvas().AddCircle(place.centre, radius, ink.accent, 0, line_width(3));
@@ -102,7 +104,7 @@ void draw_target(const Context& context, const StageLayout& layout, const NodePl
 void draw_highlight(const Context& context, const StageLayout& layout, const NodePlace& place) {
   const Item self{Item::Kind::server, place.id, 0, 0};
   const Selection& selection = context.selection;
-  if (selection.armed != ArmedAction::none) return draw_target(context, layout, place);
+  if (selection.picker.waits()) return draw_target(context, layout, place);
   const bool selected = selection.server == place.id;
   const bool lit = selection.hovered == self || selection.menu == self;
   const bool faulty = faulty_server(context.frame) == place.id;
@@ -279,12 +281,12 @@ bool react_to_nodes(Context& context, const StageLayout& layout) {
       context.selection.hovering = {Item::Kind::server, server.id, 0, 0};
       const Rect& hit = over ? area : place->facts;
       hand_cursor();
-      if (context.selection.armed == ArmedAction::none && !context.selection.gesture)
+      if (!context.selection.picker.waits() && !context.selection.gesture)
         tooltip(server_tooltip(server, context.frame.observation));
       selected |= clicked(grown(hit, px(8)));
       if (menu_clicked(grown(hit, px(8)))) open_menu(context, context.selection.hovering, pointer);
     }
-    if (!selected || act_on_server(context, server.id)) continue;
+    if (!selected || pick_server(context, server.id)) continue;
     ask(context, cmd::SelectServer{server.id});
     context.selection.chosen = {};
   }

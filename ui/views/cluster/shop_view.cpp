@@ -163,7 +163,7 @@ class ShopPainter {
     ServerView plain;
     plain.id = server.id;
     plain.status = server.status;
-    offer_server(context_, plain, centre, radius, style_.aim, result_);
+    offer_server(context_, plain, centre, radius, style_.aim, style_.picked, result_);
 
     const float side = side_of(server.id);
     const ImVec2 middle =

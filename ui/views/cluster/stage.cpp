@@ -6,7 +6,6 @@
 #include "base/quantity.h"
 #include "base/text.h"
 #include "ui/kit/bar_button.h"
-#include "ui/views/cluster/armed_action.h"
 #include "ui/views/cluster/cluster_view.h"
 #include "ui/views/cluster/links.h"
 #include "ui/views/live/live_view.h"
@@ -91,7 +90,7 @@ void draw_prompt(Context& context, const Rect& row, const std::string& prompt) {
 
 void draw_stage_heading(Context& context, const Rect& row, const StageStyle& style) {
   const bool shares_row = style.heading_right > 0;
-  if (const std::string prompt = armed_prompt(context); !prompt.empty())
+  if (const std::string prompt = context.selection.picker.prompt(context.frame.observation); !prompt.empty())
     return draw_prompt(context, {row.min, {shares_row ? style.heading_right : row.max.x, row.max.y}}, prompt);
   const float right =
       draw_stage_buttons(context, row, shares_row ? style.heading_right - px(4) : row.max.x - px(6), !phone());

@@ -7,7 +7,6 @@
 #include "kinds/kinds.h"
 #include "protocols.h"
 #include "ui/kit/names.h"
-#include "ui/views/cluster/armed_action.h"
 #include "ui/views/cluster/links.h"
 #include "ui/views/cluster/messages.h"
 #include "ui/views/cluster/stage.h"

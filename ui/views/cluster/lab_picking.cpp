@@ -1,0 +1,37 @@
+#include "ui/views/cluster/lab_picking.h"
+
+#include "ui/kit/widgets.h"
+#include "view/describe_text.h"
+
+namespace paxoscope::ui {
+namespace {
+
+void announce_pick(Context& context) {
+  const ActionPicker& picker = context.selection.picker;
+  if (picker.waits()) context.semantics.say(picker.prompt(context.frame.observation));
+  context.animating = true;
+}
+
+}  // namespace
+
+void toggle_pick(Context& context, PickableAction action) {
+  context.selection.picker.toggle(action);
+  announce_pick(context);
+}
+
+void cancel_pick(Context& context) {
+  context.animating |= context.selection.picker.cancel();
+}
+
+bool pick_server(Context& context, ServerId id) {
+  if (!context.selection.picker.waits() || context.frame.read_only) return false;
+  const auto picked = context.selection.picker.pick({Item::Kind::server, id}, context.frame.observation);
+  announce_pick(context);
+  if (!picked)
+    context.semantics.say(capital(picked.error().text) + ".");
+  else if (const std::optional<Action>& action = *picked)
+    perform(context, *action);
+  return true;
+}
+
+}  // namespace paxoscope::ui
