@@ -1,4 +1,5 @@
 // What the end of a lesson offers beside the next one.
+#include "base/text.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lesson/parts.h"
@@ -24,7 +25,7 @@ std::optional<size_t> draw_offers(Context& context, const Rect& area, const Less
     text(canvas(), {card.min.x + px(css * 1.5f), middle}, Align::centre, Font::icon, css * 1.15f, ink.accent, offer.shape);
     text({left, middle - px(css * 0.72f)}, Font::semibold, css, ink.text, offer.word, width);
     text({left, middle + px(css * 0.72f)}, Font::regular, css * 0.8f, ink.text2, offer.text, width);
-    if (hot_area(context, offer.key, card, offer.word, offer.text, SemanticRole::button, 0, 10)) pressed = i;
+    if (hot_area(context, concat("offer ", static_cast<int>(offer.kind)), card, offer.word, offer.text, SemanticRole::button, 0, 10)) pressed = i;
   }
   return pressed;
 }

@@ -1,32 +1,22 @@
-// Playing a lesson: from place to place, the movement between them, questions, hands, tools and keys.
+// Playing a lesson: it moves from place to place, takes keys and presses, and has its parts draw each frame.
 #include "ui/screens/lesson/screen.h"
 
 #include <algorithm>
 
-#include "base/ascii.h"
 #include "base/text.h"
 #include "ui/kit/widgets.h"
+#include "ui/screens/common/revision.h"
+#include "ui/screens/lesson/bare_comparison.h"
 #include "ui/screens/lesson/focus_layout.h"
+#include "ui/screens/lesson/lesson_head.h"
+#include "ui/screens/lesson/lesson_words.h"
 #include "ui/screens/lesson/traitor_tools.h"
 #include "ui/screens/lesson/what_if_screen.h"
 
 namespace paxoscope::ui {
 namespace {
 
-constexpr double kLessonUsPerSecond = 12'500;  ///< a message that flies 10 ms takes 0.8 s
-constexpr double kLeastSeconds = 0.6, kMostSeconds = 4;
-
-/// The moment of the run when this share of the way is behind.
-TimeUs moment_at(const std::vector<LessonPlay::Stretch>& way, double share) {
-  TimeUs length = 0;
-  for (const LessonPlay::Stretch& part : way) length += part.to_us - part.from_us;
-  auto left = static_cast<TimeUs>(static_cast<double>(length) * share);
-  for (const LessonPlay::Stretch& part : way) {
-    if (left <= part.to_us - part.from_us) return part.from_us + left;
-    left -= part.to_us - part.from_us;
-  }
-  return way.back().to_us;
-}
+constexpr double kFootStays = 3;  ///< seconds after the pointer moved, in a lecture
 
 /// What a keyboard gives for Shift and a digit differs by country.
 int digit_with_shift(unsigned character) {
@@ -47,12 +37,8 @@ void LessonScreen::start(std::unique_ptr<LessonPlay> play) {
   play_ = std::move(play);
   if (in_lab_) lecture_ = false;  // Only the lesson that was left for the lab returns as a lecture.
   in_lab_ = black_ = false;
-  counted_ = nullptr;
-  asked_ = {};
-  tools_ = {};
-  refusal_.clear();
-  lacked_.clear();
-  hints_ = 0;
+  question_ = {};
+  task_ = {};
   arrive();
 }
 
@@ -63,7 +49,7 @@ bool LessonScreen::go_to(size_t step) {
 }
 
 void LessonScreen::open_lab() {
-  if (!movement_.way.empty()) arrive();
+  if (playhead_.moving()) arrive();
   in_lab_ = true;
   what_if_.reset();
 }
@@ -82,96 +68,63 @@ void LessonScreen::set_lecture(bool on) {
 }
 
 void LessonScreen::begin_what_if() {
-  if (!movement_.way.empty()) arrive();
+  if (playhead_.moving()) arrive();
+  const ShownLesson lesson = state();
+  const bool asks = question_.asked().open;
   PausedLesson paused;
   paused.progress = foot("");
-  paused.at_step = told_.place == LessonPlace::step || told_.place == LessonPlace::question;
-  paused.sentence = spoken(asked_.open || told_.text.empty() || told_.place == LessonPlace::recall ? heading() : told_.text);
-  if (const size_t end = paused.sentence.find(". "); end != std::string::npos && !asked_.open) paused.sentence.resize(end + 1);
+  paused.at_step = lesson.is_at_step();
+  paused.sentence = spoken(asks || told_.text.empty() || told_.place == LessonPlace::recall ? lesson_heading(lesson) : told_.text);
+  if (const size_t end = paused.sentence.find(". "); end != std::string::npos && !asks) paused.sentence.resize(end + 1);
   const LessonLook look = look_in(LessonForm::lecture);
   paused.hides = look.hides;
-  paused.focus = uses_tray(tools_) ? StepFocus{.view = StepView::certificates} : focus_style_of(*play_, look).focus;
-  if (beside_) paused.side_names = names_of_sides();
-  asked_.typing = SIZE_MAX;
+  paused.focus = uses_tray(task_.tools()) ? StepFocus{.view = StepView::certificates} : focus_style_of(*play_, look).focus;
+  if (playhead_.beside() != nullptr) paused.side_names = names_of_sides();
+  question_.stop_typing();
   what_if_ = std::make_unique<WhatIfScreen>(play_->run(), std::move(paused));
 }
 
 void LessonScreen::end_what_if() {
   what_if_.reset();
   pointer_s_ = now_s_;
-  news_ = news();
+  news_ = lesson_announcement(state());
 }
 
 // --- from place to place
 
 void LessonScreen::arrive() {
   what_if_.reset();
-  movement_ = {};
-  Run& run = play_->run();
-  run.seek(play_->moment());
-  look();
-  shown_us_ = run.now_us();
+  playhead_.stand(*play_);
   told_ = {play_->title(), play_->text(), play_->step(), play_->place(), play_->draws()};
-  read_question();
-  read_terms();
-  read_tools();
-  news_ = news();
-}
-
-/// What a screen reader says of the place where the lesson now stands.
-std::string LessonScreen::news() const {
-  if ((told_.place == LessonPlace::last_question || (lecture_ && reveals_here_)) && !asked_.open && asked_.right)
-    return concat("The answer is: ", spoken(asked_.options[*asked_.right].words), ". ", spoken(asked_.because));
-  if (told_.place == LessonPlace::task && play_->judged() != LessonPlay::Judged::open) return spoken(verdict());
-  std::string said;
-  if (told_.place == LessonPlace::step || told_.place == LessonPlace::question)
-    said = concat("Step ", told_.step + 1, " of ", play_->steps(), ": ");
-  said += spoken(told_.title);
-  if (!said.ends_with('?')) said += '.';
-  for (const std::string& words : {told_.text, asked_.open ? asked_.words : std::string()})
-    if (!words.empty()) said += concat(" ", spoken(words));
-  if (told_.place == LessonPlace::end && !play_->lesson().summary.empty()) {
-    said += " Summary:";
-    for (const std::string& line : play_->lesson().summary) said += concat(" ", spoken(line));
-  }
-  return said;
-}
-
-void LessonScreen::look() {
-  seen_ = observe_log_end(play_->run());
-  if (play_->place() != LessonPlace::task) show_as_scripted(seen_);
-  beside_.reset();
-  if (const Run* right = play_->run().beside()) beside_ = observe_log_end(*right);
+  question_.read(*play_);
+  task_.read(*play_, seen());
+  terms_ = lesson_terms(state());
+  news_ = lesson_announcement(state());
 }
 
 void LessonScreen::move_here() {
-  const std::vector<LessonPlay::Stretch> way = play_->stretches();
-  TimeUs length = 0;
-  for (const LessonPlay::Stretch& part : way) length += part.to_us - part.from_us;
-  if (still_ || length <= 0) return arrive();
-  movement_ = {way, -1, std::clamp(static_cast<double>(length) / kLessonUsPerSecond, kLeastSeconds, kMostSeconds)};
+  if (!playhead_.begin_moving(*play_)) arrive();
+}
+
+void LessonScreen::follow(TaskEffect effect) {
+  if (effect == TaskEffect::jump) arrive();
+  if (effect == TaskEffect::play) move_here();
 }
 
 bool LessonScreen::advance(double now_s, bool still) {
   const ImVec2 moved = ImGui::GetIO().MouseDelta;
   if (moved.x != 0 || moved.y != 0 || still) pointer_s_ = now_s;
   now_s_ = now_s;
-  still_ = still;
-  if (movement_.way.empty()) return lecture_ && !still && now_s < pointer_s_ + 3.5;
-  if (movement_.start_s < 0) movement_.start_s = now_s;
-  const double share = (now_s - movement_.start_s) / movement_.length_s;
-  if (share >= 1 || still) return arrive(), true;
-  shown_us_ = moment_at(movement_.way, share);
-  play_->run().seek_time(shown_us_);
-  look();
+  playhead_.set_still(still);
+  if (!playhead_.moving()) return lecture_ && !still && now_s < pointer_s_ + 3.5;
+  if (!playhead_.advance(*play_, now_s)) arrive();
   return true;
 }
 
 void LessonScreen::go_on() {
-  if (!movement_.way.empty()) return arrive();
-  refusal_.clear();
-  tools_.picker.cancel();
-  if ((play_->place() == LessonPlace::last_question || (lecture_ && reveals_here_)) && play_->question() != nullptr) {
+  if (playhead_.moving()) return arrive();
+  task_.dismiss();
+  if ((play_->place() == LessonPlace::last_question || state().reveals_here()) && play_->question() != nullptr) {
     play_->skip();  // no run shows what is right
     return arrive();
   }
@@ -179,149 +132,30 @@ void LessonScreen::go_on() {
 }
 
 void LessonScreen::go_back() {
-  if (play_->place() == LessonPlace::task) return undo();
+  task_.dismiss();
+  if (play_->place() == LessonPlace::task) return play_->undo(), arrive();
   if (play_->back()) arrive();
 }
 
 void LessonScreen::go_again() {
+  task_.dismiss();
   if (play_->place() == LessonPlace::task) {
-    refusal_.clear();
     if (play_->begin_task()) arrive();
   } else if (play_->again()) {
     move_here();
   }
 }
 
-// --- questions
-
-void LessonScreen::read_question() {
-  said_ = {};
-  if (const LessonPlay::Verdict verdict = play_->verdict(); verdict.question != nullptr && verdict.given && verdict.right) {
-    const Answer& mine = verdict.question->answers[*verdict.given];
-    said_ = {mine.words, mine.because, verdict.given == verdict.right};
-    if (said_.because.empty()) said_.because = concat("The answer is: ", verdict.question->answers[*verdict.right].words);
-  }
-  const Question* question = play_->asked();
-  if (question != counted_) asked_ = {};
-  counted_ = question;
-  asked_.open = play_->question() != nullptr;
-  reveals_here_ = false;
-  if (question == nullptr) return;
-  if (play_->place() != LessonPlace::last_question) {
-    const std::vector<LessonStep> steps = play_->run().lesson();
-    const size_t judging = play_->step() + std::max<size_t>(1, question->judged);
-    reveals_here_ = steps[play_->step()].question != nullptr && (judging >= steps.size() || steps[judging].question != nullptr);
-  }
-  // A concept question is the title already.
-  asked_.words = play_->place() == LessonPlace::last_question ? "" : question->words;
-  asked_.about = question->about;
-  asked_.entry = question->entry;
-  asked_.options.resize(question->answers.size());
-  for (size_t i = 0; i < question->answers.size(); ++i) asked_.options[i].words = question->answers[i].words;
-  asked_.given = play_->given();
-  asked_.right = asked_.open ? std::optional<size_t>() : play_->right();
-  const std::optional<size_t> told = asked_.given ? asked_.given : asked_.right;
-  asked_.because = !asked_.open && told ? question->answers[*told].because : "";
-  if (!asked_.open) asked_.typing = SIZE_MAX;
-}
-
-void LessonScreen::read_terms() {
-  terms_ = {};
-  terms_.resting = ImGui::GetIO().MousePos;
-  if (play_->lesson().hook && told_.place != LessonPlace::hook) terms_.met = play_->lesson().hook->text;
-  const bool at_step = told_.place == LessonPlace::step || told_.place == LessonPlace::question;
-  size_t narrated = 0;
-  for (const ScenarioStep& step : play_->scenario().steps) {
-    if (told_.place == LessonPlace::hook || (at_step && !step.title.empty() && narrated++ == told_.step)) break;
-    terms_.met += " " + step.text;
-  }
-  terms_.met = ascii_lowercase(terms_.met);
-  if (play_->question() != nullptr) terms_.tells = play_->question()->tells;
-}
-
 void LessonScreen::choose(size_t option) {
-  if (!asked_.open || option >= asked_.options.size()) return;
-  if (lecture_) return count(option, 1);
+  if (!question_.accepts(option)) return;
+  if (lecture_) return question_.vote(option, true);
   play_->answer(option);
   // After the last step, there is no other to show the verdict.
   if (play_->place() == LessonPlace::last_question || play_->step() + 1 == play_->steps()) return arrive();
   go_on();
 }
 
-void LessonScreen::count(size_t option, int by) {
-  if (!asked_.open || option >= asked_.options.size()) return;
-  uint32_t& hands = asked_.options[option].hands;
-  if (by > 0) hands = std::min(hands + 1, kMostHands);
-  else if (hands > 0) --hands;
-}
-
-void LessonScreen::type_count(unsigned character) {
-  uint32_t& hands = asked_.options[asked_.typing].hands;
-  const uint32_t more = hands * 10 + (character - '0');
-  if (more <= kMostHands) hands = more;
-}
-
-// --- tasks
-
-void LessonScreen::read_tools() {
-  tools_.has_down_server = false;
-  tools_.links_cut = false;
-  if (play_->place() != LessonPlace::task) {
-    hints_ = 0;
-    solution_shown_ = false;
-    tools_.picker.cancel();
-    return tools_.tools.clear();
-  }
-  if (!play_->can_undo()) solution_shown_ = false;
-  lacked_ = play_->lacked();
-  tools_.tools = play_->tools();
-  tools_.budget = play_->budget_left();
-  tools_.stations = play_->stations();
-  tools_.hints_left = play_->lesson().task->hints.size() - hints_;
-  for (const ServerView& server : seen_.servers) tools_.has_down_server |= server.status == ServerStatus::down;
-  // A goal may name a value, and the student cannot type one. So the solution's values are proposed, in order.
-  int earlier = 0;
-  tools_.picker.set_write({});
-  for (const JournalEntry& entry : play_->run().journal()) earlier += entry.action.kind == ActionKind::propose ? 1 : 0;
-  for (const TaskMove& move : play_->lesson().task->solution)
-    if (move.action && move.action->kind == ActionKind::propose && earlier-- == 0) tools_.picker.set_write(move.action->text);
-  for (const LinkView& link : seen_.links) tools_.links_cut |= !link.up;
-}
-
-void LessonScreen::use_tool(const Item& item) {
-  if (!tools_.picker.waits()) return;
-  const auto picked = tools_.picker.pick(item, seen_);
-  if (!picked) refusal_ = picked.error().text;
-  if (picked && *picked) use_in_task(**picked);
-}
-
-void LessonScreen::use_in_task(const Action& action) {
-  const auto used = play_->use(action);
-  refusal_ = used ? "" : used.error().text;
-  arrive();
-}
-
-void LessonScreen::undo() {
-  play_->undo();
-  refusal_.clear();
-  arrive();
-}
-
-void LessonScreen::act(FreeAct what) {
-  switch (what) {
-    case FreeAct::none: return;
-    case FreeAct::join_links:
-      (void)play_->use({.kind = ActionKind::heal_all});
-      return arrive();
-    case FreeAct::restart: return tools_.picker.toggle(PickableAction::restart);
-    case FreeAct::wait: return play_->wait() ? move_here() : arrive();
-    case FreeAct::hint: ++hints_; return arrive();
-    case FreeAct::show_one_way: play_->show_one_way(); solution_shown_ = true; return move_here();
-    case FreeAct::leave: play_->leave_task(); return arrive();
-  }
-}
-
-// --- keys
+// --- keys and presses
 
 LessonScreen::Wish LessonScreen::take_keys(TopBarView& bar) {
   ImGuiIO& io = ImGui::GetIO();
@@ -333,16 +167,16 @@ LessonScreen::Wish LessonScreen::take_keys(TopBarView& bar) {
     io.InputQueueCharacters.resize(0);  // the key that returns does nothing else
     return Wish::none;
   }
-  if (asked_.typing != SIZE_MAX && key_pressed(ImGuiKey_Backspace)) asked_.options[asked_.typing].hands /= 10;
-  if (asked_.typing != SIZE_MAX && key_pressed(ImGuiKey_Enter)) asked_.typing = SIZE_MAX;
+  if (question_.is_typing() && key_pressed(ImGuiKey_Backspace)) question_.erase_digit();
+  if (key_pressed(ImGuiKey_Enter)) question_.stop_typing();
   if (key_pressed(ImGuiKey_Escape) && bar.menu == TopMenu::none) {
     if (bar.help_open) bar.help_open = false;
     else if (what_if_) what_if_->disarm() ? void() : end_what_if();
-    else if (asked_.typing != SIZE_MAX) asked_.typing = SIZE_MAX;
-    else if (!tools_.picker.cancel()) set_lecture(false);
+    else if (question_.is_typing()) question_.stop_typing();
+    else if (!task_.tools().picker.cancel()) set_lecture(false);
   }
   if (what_if_) return what_if_->take_keys(), Wish::none;
-  if (shortcut_held() && key_pressed(ImGuiKey_Z) && play_->place() == LessonPlace::task) undo();
+  if (shortcut_held() && key_pressed(ImGuiKey_Z) && play_->place() == LessonPlace::task) go_back();
   if (key_pressed(ImGuiKey_PageUp) || key_pressed(ImGuiKey_LeftArrow)) go_back();
   const bool on = key_pressed(ImGuiKey_PageDown) || key_pressed(ImGuiKey_RightArrow);
   if (on && play_->place() != LessonPlace::end) go_on();  // one press too many of a remote begins no other lesson
@@ -360,11 +194,11 @@ bool LessonScreen::take_character(unsigned character, bool shift, bool letters, 
   if (lecture_ && letters && (character == 'w' || character == 'W')) return what_if_ ? end_what_if() : begin_what_if(), true;
   // Votes and answers wait with the lesson.
   if (what_if_ && (character < 'A' || digit_with_shift(character) != 0)) return false;
-  if (const int number = digit_with_shift(character); number != 0 && lecture_ && asked_.open)
-    return count(static_cast<size_t>(number - 1), -1), true;
+  if (const int number = digit_with_shift(character); number != 0 && lecture_ && question_.asked().open)
+    return question_.vote(static_cast<size_t>(number - 1), false), true;
   if (character >= '0' && character <= '9') {
-    if (asked_.typing != SIZE_MAX) type_count(character);
-    else choose(asked_.option_of(character));
+    if (question_.is_typing()) question_.type_digit(character - '0');
+    else choose(question_.asked().option_of(character));
     return true;
   }
   if (!letters) return false;
@@ -386,6 +220,133 @@ bool LessonScreen::take_character(unsigned character, bool shift, bool letters, 
       return true;
     default: return false;
   }
+}
+
+LessonScreen::Wish LessonScreen::press_next() {
+  if (told_.place == LessonPlace::end && !playhead_.moving()) return Wish::next_lesson;
+  go_on();
+  return Wish::none;
+}
+
+LessonScreen::Wish LessonScreen::take_press(FootPress press) {
+  switch (press) {
+    case FootPress::none: break;
+    case FootPress::next: return press_next();
+    case FootPress::back: go_back(); break;
+    case FootPress::again: go_again(); break;
+    case FootPress::code: return Wish::code;
+    case FootPress::exit: set_lecture(false); break;
+    case FootPress::what_if: begin_what_if(); break;
+  }
+  return Wish::none;
+}
+
+LessonScreen::Wish LessonScreen::take_offer(Context& context, Offer::Kind kind) {
+  if (kind == Offer::Kind::sheet) return Wish::sheet;
+  if (kind == Offer::Kind::scorm) return Wish::scorm;
+  if (kind == Offer::Kind::practice) {
+    const std::string_view id = scenario().id;
+    context.commands.push_back(practise_lessons({&id, 1}, now_s_));
+  } else if (kind == Offer::Kind::task ? play_->begin_task() : play_->without_rule()) {
+    move_here();
+  }
+  return Wish::none;
+}
+
+// --- frames
+
+FootLook LessonScreen::foot(const std::string& next_title) const {
+  FootLook foot = lesson_foot(state(), next_title, ends_route_);
+  foot.faded = static_cast<float>(std::clamp((now_s_ - pointer_s_ - kFootStays) / 0.4, 0.0, 1.0));
+  return foot;
+}
+
+LessonScreen::Wish LessonScreen::draw_side(Context& context, const Rect& area, const LessonLook& look) {
+  if (told_.place == LessonPlace::task) {
+    const FreeAct pressed = draw_tools(context, area, look, task_.tools());
+    if (look.picked) follow(task_.pick(*play_, *look.picked, seen()));
+    follow(task_.use(*play_, pressed));
+  } else if (told_.place == LessonPlace::end) {
+    const std::vector<Offer> offers = lesson_offers(state());
+    if (const std::optional<size_t> pressed = draw_offers(context, area, look, offers)) return take_offer(context, offers[*pressed].kind);
+  } else if (const std::optional<size_t> option = draw_options(context, area, look, question_.asked())) {
+    choose(*option);
+  }
+  return Wish::none;
+}
+
+void LessonScreen::draw_traitor_task(Context& context, const Rect& body, LessonLook& look) {
+  const TraitorLayout layout = lay_out_traitor_task(look.form, body);
+  const FocusStyle focus{.focus = {.view = StepView::certificates}, .verdict = false};
+  if (has_focus_view(seen(), focus.focus)) draw_focused_picture(context, layout.picture, 0, focus, look);
+  else draw_lesson_stage(context, layout.picture, look);
+  look.scrolling = body;
+  const TraitorMoves moves = draw_traitor_tools(context, layout.tools, look, task_.tools());
+  if (!look.rests) return;  // The tray shows a moment that the run is about to leave.
+  if (look.picked) follow(task_.pick(*play_, *look.picked, seen()));
+  for (const Action& action : moves.actions) follow(task_.use(*play_, action));
+  follow(task_.use(*play_, moves.free_act));
+}
+
+LessonScreen::Wish LessonScreen::draw_bare_comparison(Context& context, const Rect& view, TopBarView& bar, const std::string& next_title) {
+  const ShownLesson lesson = state();
+  const LessonForm form = lecture_ ? LessonForm::lecture : LessonForm::phone;
+  LessonLook left = lesson_look(lesson, form, bare_comparison_sizes(form));
+  LessonLook right = lesson_look(lesson, form, bare_comparison_sizes(form), true);
+  left.clients = right.clients = false;  // the corners speak of them
+  Asked& asked = question_.asked();
+  const JudgedAnswer& answer = question_.judged();
+  const bool asks = asked.open && !asked.words.empty();
+  BareComparison shown{asks ? asked.words : lesson_heading(lesson), lesson_sentence(lesson), names_of_sides(), {&left, &right}, foot(next_title)};
+  if (lesson_side_height(lesson, left, view) > 0) shown.asked = &asked;
+  if (left.rests && !lecture_ && !answer.words.empty()) {
+    shown.verdict = [&](ImVec2 at) { draw_judged_answer(context, at, answer, form); };
+    if (!answer.right && !answer.because.empty()) shown.because = concat("**", answer.words, "?** ", answer.because);
+  }
+  const BarePress press = ui::draw_bare_comparison(context, view, shown, terms_);
+  if (press.option) choose(*press.option);
+  Wish wish = take_press(press.foot);
+  if (form == LessonForm::phone && draw_lesson_bar(context, press.bar, play_->lesson().track, bar) == BarPress::lab) wish = Wish::lab;
+  return wish;
+}
+
+LessonScreen::Wish LessonScreen::draw(Context& outer, const Rect& view, TopBarView& bar, const std::string& next_title) {
+  Frame timed = outer.frame;
+  timed.now_s = now_s_;
+  Context context = outer.with(timed);
+  scrolling_ = {};
+  if (black_) {
+    canvas().AddRectFilled(view.min, view.max, IM_COL32_BLACK);
+    black_ = !hot_area(context, "black screen", view, "Show the lesson again", "");
+    return Wish::none;
+  }
+  if (what_if_) {
+    if (what_if_->draw(context, view)) end_what_if();
+    else scrolling_ = what_if_->scrolling();
+    return Wish::none;
+  }
+  const ShownLesson lesson = state();
+  const LessonForm form = form_of(view.width() / scale(), view.height() / scale(), lecture_);
+  const bool has_own_layout = lesson.is_at(LessonPlace::last_question) || lesson.is_at(LessonPlace::task) || lesson.is_at(LessonPlace::end);
+  if (playhead_.beside() != nullptr && !has_own_layout && (form == LessonForm::lecture || form == LessonForm::phone))
+    return draw_bare_comparison(context, view, bar, next_title);
+
+  LessonLook look = look_in(form);
+  const float head = draw_lesson_head(context, head_of(form, view), lesson, look, terms_);
+  const LessonLayout layout = draw_lesson_picture(context, view, head, lesson, look);
+  if (lesson.is_at(LessonPlace::task) && uses_tray(task_.tools()))
+    draw_traitor_task(context, {{view.min.x, head + px(8)}, {view.max.x, layout.foot.min.y - px(8)}}, look);
+  scrolling_ = look.scrolling;
+  // What is pressed may change the run that this frame is drawn from: presses come after the picture.
+  Wish wish = layout.side.width() > 0 ? draw_side(context, layout.side, look) : Wish::none;
+  if (const Wish asked = take_press(draw_foot(context, layout.foot, look, foot(next_title))); asked != Wish::none) wish = asked;
+  draw_terms(context, view, look, terms_);
+  if (!lesson.lecture) {
+    const BarPress pressed = draw_lesson_bar(context, layout.bar, play_->lesson().track, bar);
+    if (pressed == BarPress::lecture) set_lecture(true);
+    if (pressed == BarPress::lab) wish = Wish::lab;
+  }
+  return wish;
 }
 
 }  // namespace paxoscope::ui

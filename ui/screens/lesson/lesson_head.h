@@ -1,0 +1,15 @@
+// The text above a lesson's picture.
+#pragma once
+
+#include "ui/screens/lesson/shown_lesson.h"
+
+namespace paxoscope::ui {
+
+/// Draws the heading, the sentence and the verdict on an answer, and notes in `terms` where the sentence's
+/// words are. Returns where the picture may begin.
+float draw_lesson_head(Context& context, const Rect& head, const ShownLesson& lesson, const LessonLook& look,
+                       Terms& terms);
+/// Draws the chip that says what the student answered, and whether that was right.
+void draw_judged_answer(Context& context, ImVec2 left_middle, const JudgedAnswer& answer, LessonForm form);
+
+}  // namespace paxoscope::ui

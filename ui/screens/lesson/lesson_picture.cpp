@@ -1,0 +1,256 @@
+#include "ui/screens/lesson/lesson_picture.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include "scenarios/builtin.h"
+#include "ui/screens/lesson/focus_layout.h"
+#include "ui/screens/lesson/lesson_words.h"
+#include "ui/screens/lesson/shop_layout.h"
+#include "ui/screens/lesson/state_picture.h"
+#include "ui/screens/lesson/traitor_tools.h"
+#include "ui/views/cluster/shop_view.h"
+#include "ui/views/print/focus_figure.h"
+
+namespace paxoscope::ui {
+namespace {
+
+/// Draws two runs side by side. Returns what is left below them for options, tools and offers, if there are
+/// any.
+Rect draw_both_sides(Context& context, const ShownLesson& lesson, const Rect& area, const LessonLook& look) {
+  const Asked& asked = lesson.question.asked();
+  const Observation& seen = lesson.playhead.seen();
+  const bool phone = look.form == LessonForm::phone;
+  const float wanted = lesson_side_height(lesson, look, area),
+              width = phone
+                          ? area.width()
+                          : std::min(area.width() - px(48), px(lesson.is_at(LessonPlace::end) ? 640 : 1392));
+  // The question, and its options in one row or in two.
+  const float question =
+      phone ? wanted - px(look.sizes.option_pitch) * static_cast<float>(asked.options.size()) : px(44);
+  const float options = question + px(look.sizes.option_pitch) * (width > px(1000) ? 1.0f : 2.0f);
+  const float strip = lesson.is_at(LessonPlace::end) ? wanted : std::clamp(options, 0.0f, wanted);
+  const float left = std::round((area.min.x + area.max.x - width) / 2);
+  const Rect above{area.min, {area.max.x, area.max.y - strip}};
+  // Logs have no room for crowns here.
+  const LessonForm form = look.form == LessonForm::wide ? LessonForm::low : look.form;
+  LessonLook one = lesson_look(lesson, form, side_sizes(look.form)),
+             other = lesson_look(lesson, form, side_sizes(look.form), true);
+  one.clients = other.clients = false;  // The bands describe them.
+  draw_sides(context, lay_out_sides(look.form, above, seen.servers.size()), lesson_side_names(lesson),
+             {&one, &other});
+  return strip > 0 ? Rect{{left, above.max.y}, {left + width, area.max.y}} : Rect{};
+}
+
+/// Draws the summary in place of the picture. Returns the area that is left for the offers.
+Rect draw_lesson_ending(Context& context, const ShownLesson& lesson, const Rect& area,
+                        const LessonLook& look) {
+  const std::vector<std::string>& summary = lesson.play.lesson().summary;
+  const float wanted = offers_height(look, lesson_offers(lesson).size());
+  if (look.form == LessonForm::phone) {
+    const float split = area.max.y - wanted;
+    draw_lesson_summary(context, {{area.min.x + px(16), area.min.y}, {area.max.x - px(16), split - px(8)}},
+                        look, summary);
+    return wanted > 0 ? Rect{{area.min.x, split}, area.max} : Rect{};
+  }
+  const float width = std::min(area.width() - px(48), px(wanted > 0 ? 1160 : 800));
+  const float left = std::round(area.middle().x - width / 2),
+              split = left + (wanted > 0 ? std::round(width * 0.58f) : width);
+  draw_lesson_summary(context, {{left, area.min.y}, {split, area.max.y}}, look, summary);
+  const float top = area.min.y + std::max(0.0f, (area.height() - wanted + px(12)) / 2);
+  return wanted > 0 ? Rect{{split + px(24), std::round(top)}, {left + width, area.max.y}} : Rect{};
+}
+
+}  // namespace
+
+LessonLook lesson_look(const ShownLesson& lesson, LessonForm form, const LessonSizes& sizes,
+                       bool right_side) {
+  const Asked& asked = lesson.question.asked();
+  const Observation& seen = right_side ? *lesson.playhead.beside() : lesson.playhead.seen();
+  const Timeline& timeline =
+      right_side ? lesson.play.run().beside()->timeline() : lesson.play.run().timeline();
+  LessonLook look{seen, timeline, lesson.playhead.shown_us(), lesson.playhead.still(),
+                  form, sizes,    entry_in_question(seen)};
+  if (const EntryInQuestion named = entry_named(seen, asked.open ? asked.entry : std::string());
+      named.index != 0)
+    look.entry = named;
+  // While the run moves from one step to the next, the picture has the topics of both.
+  Topics draws = lesson.play.draws();
+  draws.add_all(lesson.told.draws);
+  look.heartbeats = draws.has(Topic::heartbeats);
+  look.clients = draws.has(Topic::clients);
+  look.waits = draws.has(Topic::waiting);
+  look.timers = draws.has(Topic::timers);
+  look.news = draws.has(Topic::decisions);
+  for (const MessageView& message : seen.messages)
+    look.news |= message.family == MessageFamily::decision && draws.has_message_type(type_of(message));
+  look.rests = !lesson.playhead.moving();
+  // Without its rule the run has two truths: neither replaces the other.
+  look.hides = lesson.play.hides() || lesson.is_at(LessonPlace::rule_off);
+  for (const LessonPlay::ToolLeft& tool : lesson.task.tools().tools)
+    look.timers |= tool.kind == ToolKind::fire;
+  look.aim = lesson.task.tools().picker.aim();
+  return look;
+}
+
+std::array<SideName, 2> lesson_side_names(const ShownLesson& lesson) {
+  const Observation &left = lesson.playhead.seen(), &right = *lesson.playhead.beside();
+  return side_names(left, right,
+                    {lesson.play.has_introduced(left.protocol, lesson.told.step),
+                     lesson.play.has_introduced(right.protocol, lesson.told.step)});
+}
+
+float lesson_side_height(const ShownLesson& lesson, const LessonLook& look, const Rect& view) {
+  const Asked& asked = lesson.question.asked();
+  if (lesson.playhead.moving() && !lesson.lecture) return 0;
+  if (lesson.is_at(LessonPlace::task)) return tools_height(look, lesson.task.tools());
+  if (lesson.is_at(LessonPlace::end)) return offers_height(look, lesson_offers(lesson).size());
+  const bool shown =
+      !asked.options.empty() && (asked.open || lesson.lecture || lesson.is_at(LessonPlace::last_question));
+  const float width = view.width() * (look.form == LessonForm::phone ? 1 : 0.36f);
+  return shown ? options_height(look, asked, width) : 0;
+}
+
+LessonLayout draw_lesson_picture(Context& context, const Rect& view, float head, const ShownLesson& lesson,
+                                 LessonLook& look) {
+  const Asked& asked = lesson.question.asked();
+  const Observation& seen = lesson.playhead.seen();
+  const bool compares = lesson.playhead.beside() != nullptr;
+  const LessonForm form = look.form;
+  const bool disks = lesson.is_at(LessonPlace::task) && form == LessonForm::wide && seen.has_log &&
+                     lesson.play.scenario().world.disk.max_us > 0;
+  const size_t rows = seen.servers.size() * (disks ? 2 : 1);
+  const float side = lesson_side_height(lesson, look, view);
+  LessonLayout layout = lay_out_lesson(form, view, head, rows, side);
+  if (form == LessonForm::phone && asked.open && side > 0 &&
+      layout.stage.height() < px(std::max(190.0f, 56 + 24 * static_cast<float>(rows)))) {
+    // Long text has squeezed the picture, so the options stand in two columns.
+    const size_t rows_saved = asked.options.size() / 2;
+    layout = lay_out_lesson(form, view, head, rows,
+                            side - px(look.sizes.option_pitch) * static_cast<float>(rows_saved));
+  }
+  // One value needs no columns: what servers hold stands beside the stage, and below both what is chosen, or
+  // what is asked.
+  const bool single = one_value(seen) && form == LessonForm::wide;
+  Rect below{};
+  if (single) {
+    below = {{view.min.x + px(32), layout.legend.min.y - px(132)},
+             {view.max.x - px(32), layout.legend.min.y - px(4)}};
+    const float split = view.min.x + std::round(view.width() * 0.55f);
+    layout.stage = {{view.min.x, head + px(8)}, {split, below.min.y - px(8)}};
+    layout.logs = {{split + px(24), layout.stage.min.y}, {view.max.x - px(64), layout.stage.max.y}};
+    if (layout.side.width() > 0) layout.side = asked.open ? below : layout.logs;
+    if (layout.side.width() > 0 && !asked.open) layout.logs = {};
+  }
+  const bool about_logs = asked.open || lesson.reveals_here() ||
+                          (lesson.is_at(LessonPlace::task) && aim_at_servers(lesson.task.tools()));
+  if (about_logs && layout.side.width() > 0 && layout.logs.width() <= 0 && logs_differ(seen)) {
+    // Options or tools have taken the place of the logs, which what is asked is about: they take the stage's.
+    look.no_stage = lesson.is_at(LessonPlace::task);
+    const LessonSizes& s = look.sizes;
+    const float wanted = px(s.header + 4 + s.pitch.y * static_cast<float>(seen.servers.size()));
+    layout.logs = grown(layout.stage, -px(8));
+    layout.logs.min.y += std::max(0.0f, (layout.logs.height() - wanted) / 2);
+    layout.stage = {};
+  }
+  if (lesson.is_at(LessonPlace::last_question)) {
+    // The question is not about this run: its options stand alone.
+    const float width = std::min(px(620), view.width());
+    const float middle = view.middle().x;
+    layout.side = {{middle - width / 2, head + px(24)}, {middle + width / 2, layout.foot.min.y - px(24)}};
+  } else if (lesson.is_at(LessonPlace::end) && !lesson.play.lesson().summary.empty()) {
+    layout.side = draw_lesson_ending(
+        context, lesson, {{view.min.x, head + px(12)}, {view.max.x, layout.foot.min.y - px(8)}}, look);
+  } else if (lesson.is_at(LessonPlace::task) && uses_tray(lesson.task.tools())) {
+    layout.side = {};
+  } else if (compares) {
+    layout.side = draw_both_sides(context, lesson,
+                                  {{view.min.x, head + px(8)},
+                                   {view.max.x, layout.foot.min.y - px(form == LessonForm::phone     ? 12
+                                                                       : form == LessonForm::lecture ? 6
+                                                                                                     : 0)}},
+                                  look);
+  } else if (uses_shop_view(lesson.play.scenario(), seen)) {
+    layout.side = draw_shop_lesson(
+        context, view, head, {side, lesson.is_at(LessonPlace::task), lesson.is_at(LessonPlace::hook)}, look);
+  } else if (const FocusStyle focus = focus_style_of(lesson.play, look); has_focus_view(seen, focus.focus)) {
+    const float wanted = form == LessonForm::phone ? layout.side.height() : side;
+    layout.side = draw_focused_picture(
+        context, {{view.min.x, head + px(8)}, {view.max.x, layout.legend.min.y}}, wanted, focus, look);
+    draw_lesson_legend(context, layout.legend, look);
+  } else {
+    // In a lecture, a task's tools reach down into the legend's row.
+    if (form == LessonForm::lecture && lesson.is_at(LessonPlace::task) && layout.side.width() > 0)
+      layout.legend.max.x = layout.side.min.x;
+    if (layout.stage.width() > 0) draw_lesson_stage(context, layout.stage, look);
+    if (disks)
+      draw_memory_and_disk(context, layout.logs, look);
+    else if (layout.logs.width() > 0)
+      find_builtin(lesson.play.scenario().id) != nullptr ? draw_lesson_logs(context, layout.logs, look)
+                                                         : draw_lesson_state(context, layout.logs, look);
+    if (single && seen.has_log && !look.hides && layout.side.width() <= 0)
+      draw_chosen_value(context, below, look);
+    draw_lesson_legend(context, layout.legend, look);
+  }
+  return layout;
+}
+
+Figure lesson_figure(const ShownLesson& lesson) {
+  const Observation& seen = lesson.playhead.seen();
+  const bool compares = lesson.playhead.beside() != nullptr;
+  const size_t servers = seen.servers.size();
+  const LessonSizes& sizes = compares ? side_sizes(LessonForm::wide) : sizes_of(LessonForm::wide, servers);
+  const float logs =
+      sizes.header + (one_value(seen) ? 56 : sizes.pitch.y) * static_cast<float>(servers) + sizes.count;
+  Figure figure{spoken(lesson_heading(lesson)),
+                "",
+                lesson_sentence(lesson),
+                spoken(lesson_sentence(lesson)),
+                {compares ? 1400.0f : 1000.0f, 400 + logs},
+                sizes.legend,
+                {}};
+  const LessonLook present = lesson_look(lesson, LessonForm::wide, sizes);
+  if (!compares && uses_shop_view(lesson.play.scenario(), seen)) {
+    Figure shop = shop_figure(cluster_style_of(present));
+    figure.size = shop.size;
+    figure.draw = std::move(shop.draw);
+    return figure;
+  }
+  if (const FocusStyle focus = focus_style_of(lesson.play, present);
+      !compares && has_focus_view(seen, focus.focus)) {
+    const std::vector<LessonStep> steps;
+    const Figure view = focus_figure(
+        {{lesson.play.scenario(), steps, lesson.playhead.shown_us()}, seen, lesson.play.run().timeline()},
+        focus);
+    figure.size = {view.size.x, 400 + view.size.y};
+    figure.draw = [lesson, &sizes, focus](Context& context, const Rect& area) {
+      LessonLook look = lesson_look(lesson, LessonForm::wide, sizes);
+      const float split = area.min.y + px(400);
+      draw_lesson_stage(context, {area.min, {area.max.x, split}}, look);
+      const Frame frame = frame_of(context, look);
+      Context of_look = context.with(frame);
+      look.drawn.bits |= draw_focus_view(of_look, {{area.min.x, split}, area.max}, focus).bits;
+      return look.drawn;
+    };
+    return figure;
+  }
+  figure.draw = [lesson, &seen, &sizes, compares, logs, servers](Context& context, const Rect& area) {
+    LessonLook look = lesson_look(lesson, compares ? LessonForm::low : LessonForm::wide, sizes);
+    if (compares) {
+      LessonLook other = lesson_look(lesson, look.form, sizes, true);
+      look.clients = other.clients = false;
+      draw_sides(context, lay_out_sides(LessonForm::wide, area, servers, false), lesson_side_names(lesson),
+                 {&look, &other});
+      look.drawn.bits |= other.drawn.bits;
+    } else {
+      const float split = area.max.y - px(logs), margin = one_value(seen) ? area.width() / 4 : 0;
+      draw_lesson_stage(context, {area.min, {area.max.x, split}}, look);
+      draw_lesson_logs(context, {{area.min.x + margin, split}, {area.max.x - margin, area.max.y}}, look);
+    }
+    return look.drawn;
+  };
+  return figure;
+}
+
+}  // namespace paxoscope::ui

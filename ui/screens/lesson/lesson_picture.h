@@ -1,0 +1,28 @@
+// The picture of a lesson's run: on the screen, and as a figure.
+#pragma once
+
+#include <array>
+
+#include "ui/screens/lesson/shown_lesson.h"
+#include "ui/screens/lesson/sides.h"
+#include "ui/views/print/figure.h"
+
+namespace paxoscope::ui {
+
+/// Returns what the picture shows of the run, or of the right side of a comparison.
+LessonLook lesson_look(const ShownLesson& lesson, LessonForm form, const LessonSizes& sizes,
+                       bool right_side = false);
+/// Requires a comparison.
+std::array<SideName, 2> lesson_side_names(const ShownLesson& lesson);
+/// Returns the height that options, tools or offers need in `view`; 0 if there are none.
+float lesson_side_height(const ShownLesson& lesson, const LessonLook& look, const Rect& view);
+
+/// Draws the picture below `head`, and returns the layout. Its `side` is left to the caller, and so is all
+/// between head and foot if the task is played in a traitor's tray.
+LessonLayout draw_lesson_picture(Context& context, const Rect& view, float head, const ShownLesson& lesson,
+                                 LessonLook& look);
+
+/// The figure is valid until the lesson moves on.
+Figure lesson_figure(const ShownLesson& lesson);
+
+}  // namespace paxoscope::ui

@@ -1,0 +1,43 @@
+// What a lesson shows of its run: the moment at which it stands, and the movement to the next one.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "scenarios/lesson/play.h"
+
+namespace paxoscope::ui {
+
+class LessonPlayhead {
+ public:
+  /// Ends any movement, and shows the moment at which `play` stands.
+  void stand(LessonPlay& play);
+  /// Begins to play the way to that moment. Returns false, and does nothing, if there is nothing to play.
+  bool begin_moving(const LessonPlay& play);
+  /// Continues the movement. Returns false once it is over; the caller then calls stand().
+  bool advance(LessonPlay& play, double now_s);
+  /// With reduced motion, nothing is played.
+  void set_still(bool still) { still_ = still; }
+
+  [[nodiscard]] bool moving() const { return !way_.empty(); }
+  [[nodiscard]] bool still() const { return still_; }
+  /// Returns how long the movement lasts; 0 if there is none.
+  [[nodiscard]] double length_s() const { return moving() ? length_s_ : 0; }
+  [[nodiscard]] TimeUs shown_us() const { return shown_us_; }
+  [[nodiscard]] const Observation& seen() const { return seen_; }
+  /// Returns the right side of a comparison, or null.
+  [[nodiscard]] const Observation* beside() const { return beside_ ? &*beside_ : nullptr; }
+
+ private:
+  void observe(const LessonPlay& play);
+
+  std::vector<LessonPlay::Stretch> way_;
+  std::optional<double> start_s_;  ///< Set by the movement's first frame.
+  double length_s_ = 0;
+  bool still_ = false;
+  TimeUs shown_us_ = 0;
+  Observation seen_;
+  std::optional<Observation> beside_;
+};
+
+}  // namespace paxoscope::ui

@@ -1,0 +1,54 @@
+#include "ui/screens/lesson/lesson_question.h"
+
+#include <algorithm>
+
+#include "base/text.h"
+
+namespace paxoscope::ui {
+
+void LessonQuestion::read(const LessonPlay& play) {
+  judged_ = {};
+  if (const LessonPlay::Verdict verdict = play.verdict();
+      verdict.question != nullptr && verdict.given && verdict.right) {
+    const Answer& mine = verdict.question->answers[*verdict.given];
+    judged_ = {mine.words, mine.because, verdict.given == verdict.right};
+    if (judged_.because.empty())
+      judged_.because = concat("The answer is: ", verdict.question->answers[*verdict.right].words);
+  }
+  const Question* question = play.asked();
+  if (question != voted_on_) asked_ = {};
+  voted_on_ = question;
+  asked_.open = play.question() != nullptr;
+  reveals_here_ = false;
+  if (question == nullptr) return;
+  if (play.place() != LessonPlace::last_question) {
+    const std::vector<LessonStep> steps = play.run().lesson();
+    const size_t judging = play.step() + std::max<size_t>(1, question->judged);
+    reveals_here_ = steps[play.step()].question != nullptr &&
+                    (judging >= steps.size() || steps[judging].question != nullptr);
+  }
+  // A concept question is the title already.
+  asked_.words = play.place() == LessonPlace::last_question ? "" : question->words;
+  asked_.about = question->about;
+  asked_.entry = question->entry;
+  asked_.options.resize(question->answers.size());
+  for (size_t i = 0; i < question->answers.size(); ++i) asked_.options[i].words = question->answers[i].words;
+  asked_.given = play.given();
+  asked_.right = asked_.open ? std::optional<size_t>() : play.right();
+  const std::optional<size_t> told = asked_.given ? asked_.given : asked_.right;
+  asked_.because = !asked_.open && told ? question->answers[*told].because : "";
+  if (!asked_.open) stop_typing();
+}
+
+void LessonQuestion::vote(size_t option, bool more) {
+  if (!accepts(option)) return;
+  uint32_t& hands = asked_.options[option].hands;
+  hands = more ? std::min(hands + 1, kMostHands) : std::max(hands, 1U) - 1;
+}
+
+void LessonQuestion::type_digit(unsigned digit) {
+  uint32_t& hands = asked_.options[asked_.typing].hands;
+  if (const uint32_t typed = hands * 10 + digit; typed <= kMostHands) hands = typed;
+}
+
+}  // namespace paxoscope::ui

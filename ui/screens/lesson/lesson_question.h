@@ -1,0 +1,48 @@
+// The question at a lesson's present place: its options, a lecture's votes, and the verdict on the last
+// answer.
+#pragma once
+
+#include <string>
+
+#include "scenarios/lesson/play.h"
+#include "ui/screens/lesson/parts.h"
+
+namespace paxoscope::ui {
+
+/// The student's answer to an earlier question, which this step judges.
+struct JudgedAnswer {
+  std::string words = {};  ///< Empty if this step judges none.
+  std::string because = {};
+  bool right = false;
+};
+
+class LessonQuestion {
+ public:
+  /// Reads the question at `play`'s place. The votes stay for as long as the question does.
+  void read(const LessonPlay& play);
+
+  /// It has no options if nothing is asked or revealed.
+  [[nodiscard]] const Asked& asked() const { return asked_; }
+  Asked& asked() { return asked_; }
+  [[nodiscard]] const JudgedAnswer& judged() const { return judged_; }
+  /// Returns whether no later step can show the answer, so that a lecture shows it here.
+  [[nodiscard]] bool reveals_here() const { return reveals_here_; }
+  [[nodiscard]] bool accepts(size_t option) const { return asked_.open && option < asked_.options.size(); }
+
+  /// Counts one vote more, or one less.
+  void vote(size_t option, bool more);
+  /// Returns whether the lecturer is typing an option's number of votes.
+  [[nodiscard]] bool is_typing() const { return asked_.typing != SIZE_MAX; }
+  /// These two require is_typing().
+  void type_digit(unsigned digit);
+  void erase_digit() { asked_.options[asked_.typing].hands /= 10; }
+  void stop_typing() { asked_.typing = SIZE_MAX; }
+
+ private:
+  Asked asked_;
+  JudgedAnswer judged_;
+  const Question* voted_on_ = nullptr;
+  bool reveals_here_ = false;
+};
+
+}  // namespace paxoscope::ui
