@@ -9,6 +9,7 @@
 #include "scenarios/run/run_inputs.h"
 #include "ui/chrome/control_bar.h"
 #include "ui/chrome/lms_package.h"
+#include "ui/chrome/marks.h"
 #include "ui/chrome/navigation.h"
 #include "ui/views/menus/cluster_sizes.h"
 

@@ -1,7 +1,7 @@
 // The menus of the lab's top bar that lead elsewhere: Menu, and the scenario's menu.
 #pragma once
 
-#include "ui/chrome/topbar.h"
+#include "ui/chrome/top_bar_view.h"
 
 namespace paxoscope::ui {
 

@@ -9,6 +9,12 @@ namespace paxoscope::ui {
 
 void draw_magnifier(ImVec2 centre, ImU32 colour);
 
+/// Draws five servers in a ring, of which a majority agree.
+void draw_logo(ImVec2 centre);
+/// These two describe the theme that follows `present`, for the button that switches to it.
+const char* next_theme_label(ThemeName present);
+const char* next_theme_icon(ThemeName present);
+
 /// Draws a rule's code in a box around `centre`.
 void draw_rule_chip(ImVec2 centre, std::string_view code);
 float rule_chip_width(std::string_view code);

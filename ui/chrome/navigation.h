@@ -4,7 +4,7 @@
 #include <string_view>
 #include <vector>
 
-#include "ui/chrome/topbar.h"
+#include "ui/chrome/top_bar_view.h"
 #include "ui/kit/widgets.h"
 
 namespace paxoscope::ui {

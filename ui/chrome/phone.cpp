@@ -3,6 +3,7 @@
 #include <cmath>
 
 #include "ui/chrome/navigation.h"
+#include "ui/chrome/topbar.h"
 #include "ui/kit/bar_button.h"
 #include "ui/views/pending/task_view.h"
 

@@ -2,7 +2,7 @@
 // deeper.
 #pragma once
 
-#include "ui/chrome/topbar.h"
+#include "ui/chrome/top_bar_view.h"
 
 namespace paxoscope::ui {
 

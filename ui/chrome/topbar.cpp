@@ -224,33 +224,6 @@ class BarTools {
 
 }  // namespace
 
-void draw_logo(ImVec2 centre) {
-  Canvas& list = canvas();
-  const float s = scale();
-  ImVec2 at[5];
-  for (int i = 0; i < 5; ++i) {
-    const float angle = (static_cast<float>(i) / 5 - 0.25f) * 6.2831853f;
-    at[i] = {centre.x + 11 * s * std::cos(angle), centre.y + 11 * s * std::sin(angle)};
-  }
-  list.AddCircle(centre, 11 * s, ink.line2, 0, 1.5f * s);
-  list.AddTriangleFilled(at[0], at[1], at[4], mix(ink.bg1, ink.accent, 0.3f));
-  list.AddTriangle(at[0], at[1], at[4], ink.accent, 1.5f * s);
-  for (int i = 0; i < 5; ++i) {
-    const bool agrees = i == 0 || i == 1 || i == 4;
-    list.AddCircleFilled(at[i], 3.8f * s, agrees ? ink.accent : ink.text2);
-    if (!agrees) list.AddCircleFilled(at[i], 2.3f * s, ink.bg1);
-  }
-}
-
-const char* next_theme_label(ThemeName present) {
-  static constexpr const char* kNames[] = {"Dark theme", "Light theme", "Projector theme"};
-  return kNames[static_cast<int>(next_theme(present))];
-}
-const char* next_theme_icon(ThemeName present) {
-  static constexpr const char* kIcons[] = {icon::moon, icon::sun, icon::desktop};
-  return kIcons[static_cast<int>(next_theme(present))];
-}
-
 void draw_scenario_picker(Context& context, const Rect& rect, TopBarView& view) {
   const Frame& frame = context.frame;
   const std::string off = disabled_rule_name(frame.run), protocol = protocol_name(frame.observation.protocol);

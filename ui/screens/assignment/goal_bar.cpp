@@ -6,6 +6,7 @@
 #include "base/quantity.h"
 #include "base/text.h"
 #include "ui/chrome/lms_package.h"
+#include "ui/chrome/marks.h"
 #include "ui/chrome/navigation.h"
 #include "ui/chrome/wrapped_text.h"
 #include "ui/kit/bar_button.h"

@@ -7,6 +7,7 @@
 #include "scenarios/debug/listings.h"
 #include "scenarios/grading/submission.h"
 #include "ui/chrome/lms_package.h"
+#include "ui/chrome/marks.h"
 #include "ui/chrome/navigation.h"
 #include "ui/views/algorithm/code_listing.h"
 

@@ -5,6 +5,7 @@
 
 #include "scenarios/work/work_file.h"
 #include "ui/chrome/navigation.h"
+#include "ui/chrome/topbar.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
 

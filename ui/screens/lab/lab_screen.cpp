@@ -12,6 +12,7 @@
 #include "trace/text_pool.h"
 #include "ui/chrome/control_bar.h"
 #include "ui/chrome/lab_menu.h"
+#include "ui/chrome/topbar.h"
 #include "ui/chrome/verdict_bar.h"
 #include "ui/kit/open_menu.h"
 #include "ui/kit/widgets.h"
