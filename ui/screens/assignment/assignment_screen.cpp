@@ -287,7 +287,7 @@ void AssignmentScreen::apply_to_view(const Command& command) {
     selection_.chosen = {};
     stop_following_servers(memory_);
   } else if (const auto* panel = command_if<cmd::ShowPanel>(command)) {
-    if (!suits_assignments(panel->id)) return;
+    if (!panel_of(panel->id).in_assignments) return;
     workspace_.show_panel(panel->id);
     stage_ = Stage::work;
   } else if (const auto* menu = command_if<cmd::OpenMenu>(command)) {

@@ -46,15 +46,11 @@ bool plots_replace_timeline(const Panel& panel, const Layout& layout) {
 
 /// Returns how much a tool is magnified when it is maximized.
 float tool_zoom(const Panel& panel, const MaximizeButtons& buttons, bool comparison) {
-  // These two adapt to a large area by themselves.
-  if (panel.id == PanelId::history || panel.id == PanelId::timeline) return 1;
-  // Setup has two wide columns. Most others need room for two narrow ones, which a comparison gives to its
-  // sides.
-  const bool is_small_table = panel.id == PanelId::key_value || panel.id == PanelId::epochs;
-  const bool one_column = panel.id == PanelId::algorithm || (is_small_table && !comparison);
-  return buttons.zoom(buttons.layout.tool, one_column
-                                               ? ImVec2{680, 300}
-                                               : ImVec2{panel.id == PanelId::setup ? 900.0f : 820.0f, 360});
+  if (panel.size == PanelSize::any) return 1;
+  const bool one_column =
+      panel.size == PanelSize::one_column || (panel.size == PanelSize::one_column_per_run && !comparison);
+  const float width = panel.size == PanelSize::two_wide_columns ? 900 : 820;
+  return buttons.zoom(buttons.layout.tool, one_column ? ImVec2{680, 300} : ImVec2{width, 360});
 }
 
 }  // namespace
@@ -70,8 +66,10 @@ Layout Workspace::layout(const Rect& view, bool comparison) const {
     return maximize(layout, is_timeline ? LabPart::timeline : maximized, picker_height_,
                     layout.phone && sheet == PhoneSheet::actions);
   }
-  // These two are lists of events, and choosing one closes the sheet.
-  const bool lists_events = shows_panel(PanelId::failure) || shows_panel(PanelId::prints);
+  const auto is_shown_list = [this](const Panel& panel) {
+    return panel.lists_events && shows_panel(panel.id);
+  };
+  const bool lists_events = std::any_of(panels().begin(), panels().end(), is_shown_list);
   const bool needs_room = (shows_panel(PanelId::traitor) && newest_waiting_ != 0) ||
                           (shows_panel(PanelId::timeline) && shows_phases_);
   if (sheet == PhoneSheet::tools && (lists_events || needs_room)) extend_phone_sheet(layout);

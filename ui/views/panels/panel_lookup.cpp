@@ -14,14 +14,6 @@ const Panel& panel_of(PanelId id) {
   return *found;
 }
 
-bool suits_assignments(PanelId id) {
-  constexpr PanelId kSuitable[] = {PanelId::state,    PanelId::algorithm, PanelId::pending,
-                                   PanelId::task,     PanelId::futures,   PanelId::election,
-                                   PanelId::epochs,   PanelId::key_value, PanelId::history,
-                                   PanelId::timeline, PanelId::why,       PanelId::invariants};
-  return std::find(std::begin(kSuitable), std::end(kSuitable), id) != std::end(kSuitable);
-}
-
 std::string name_of(const Panel& panel, const Observation& observation) {
   return panel.name != nullptr ? panel.name : capital(observation.words.epoch) + "s";
 }

@@ -27,6 +27,15 @@ enum class PanelScope : uint8_t {
   both_runs,  ///< It is drawn once, across the whole width.
 };
 
+/// The size in CSS pixels that a panel is laid out for. When it is maximized, that much is magnified to fill the stage.
+enum class PanelSize : uint8_t {
+  two_columns,
+  two_wide_columns,
+  one_column,
+  one_column_per_run,  ///< A comparison needs two.
+  any,                 ///< It adapts to a large area by itself.
+};
+
 struct Panel {
   PanelId id = PanelId::first_custom;
   const char* name = nullptr;        ///< Null: the protocol's word for its epochs, such as "Terms".
@@ -44,6 +53,9 @@ struct Panel {
   /// Returns how many items are waiting in the panel; empty if none are.
   std::string (*waiting)(const Observation&) = nullptr;
   StepView figure = StepView::logs;  ///< What the Share menu exports in place of the logs while it is open.
+  PanelSize size = PanelSize::two_columns;
+  bool in_assignments = false;  ///< It neither looks ahead nor changes the setup, so an assignment can offer it.
+  bool lists_events = false;    ///< Choosing one of its rows closes a phone's sheet.
 };
 
 /// Returns all panels, in the order of the tabs and of the More menu.
@@ -53,12 +65,9 @@ std::span<const Panel> panels();
 const Panel& panel_of(PanelId id);
 std::string name_of(const Panel& panel, const Observation& observation);
 
-/// Returns whether a tool neither looks ahead nor changes the setup, so that an assignment can offer it.
-bool suits_assignments(PanelId id);
-
 /// Returns whether the lab offers `panel` for this frame's protocol and run.
 inline bool applies(const Panel& panel, const Frame& frame) {
-  if (frame.task != nullptr && !suits_assignments(panel.id)) return false;
+  if (frame.task != nullptr && !panel.in_assignments) return false;
   return panel.applies == nullptr || panel.applies(frame);
 }
 
