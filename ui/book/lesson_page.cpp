@@ -155,7 +155,11 @@ Result<Page> lesson_page(const BuiltinScenario& lesson, ThemedFigures& figures) 
   if (!scenario) return tl::unexpected<Error>(scenario.error());
   auto play = LessonPlay::create(*scenario, {});
   if (!play) return tl::unexpected<Error>(play.error());
-  return LessonWriter(lesson, std::move(*play), figures).write();
+  Result<Page> page = LessonWriter(lesson, std::move(*play), figures).write();
+  if (!figures.are_consistent())
+    return fail(
+        concat("a figure of ", lesson.id, " has other shapes in the dark theme than in the light one"));
+  return page;
 }
 
 }  // namespace paxoscope::ui::book

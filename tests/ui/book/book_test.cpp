@@ -99,6 +99,14 @@ TEST_CASE("book: a figure has the dark theme's colours in classes") {
   const std::string svg = figures.svg({{scenario, steps}, seen, timeline}, figure, "");
   CHECK(svg.find("fill=\"#1b232c\" class=\"fill-e6eaf0\">x=&quot;#1&quot;<") != std::string::npos);
   CHECK(figures.style_sheet().find(".fill-e6eaf0{fill:#e6eaf0}") != std::string::npos);
+  CHECK(figures.are_consistent());
+
+  figure.draw = [](Context&, const Rect& area) {
+    if (ink.name == ThemeName::dark) canvas().AddRectFilled(area.min, area.max, ink.text);
+    return SymbolSet();
+  };
+  figures.svg({{scenario, steps}, seen, timeline}, figure, "");
+  CHECK_FALSE(figures.are_consistent());
 }
 
 TEST_CASE("book: with the site's address, each page has a canonical link and is in the sitemap") {

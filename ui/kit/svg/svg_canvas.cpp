@@ -31,18 +31,6 @@ float opacity_of(ImU32 colour) {
   return static_cast<float>(colour >> IM_COL32_A_SHIFT & 255) / 255;
 }
 
-/// `property` is "fill" or "stroke".
-std::string svg_paint(std::string_view property, ImU32 colour) {
-  std::string paint = concat(" ", property, "=\"", svg_colour(colour), "\"");
-  if (opacity_of(colour) < 1)
-    paint += concat(" ", property, "-opacity=\"", svg_number(opacity_of(colour)), "\"");
-  return paint;
-}
-
-std::string svg_stroke(ImU32 colour, float thickness) {
-  return concat(" fill=\"none\"", svg_paint("stroke", colour), svg_attribute("stroke-width", thickness));
-}
-
 std::string svg_points(const ImVec2* points, int count) {
   std::string list = " points=\"";
   for (int i = 0; i < count; ++i)
@@ -70,6 +58,21 @@ std::string svg_ends(ImVec2 from, ImVec2 to) {
 
 }  // namespace
 
+std::string SvgCanvas::colour_attribute(std::string_view property, ImU32 colour) const {
+  return concat(" ", property, "=\"", svg_colour(colour), "\"", hook_ ? hook_(property, colour) : "");
+}
+
+std::string SvgCanvas::paint(std::string_view property, ImU32 colour) const {
+  const std::string opacity = opacity_of(colour) < 1
+                                  ? concat(" ", property, "-opacity=\"", svg_number(opacity_of(colour)), "\"")
+                                  : "";
+  return colour_attribute(property, colour) + opacity;
+}
+
+std::string SvgCanvas::outline(ImU32 colour, float thickness) const {
+  return concat(" fill=\"none\"", paint("stroke", colour), svg_attribute("stroke-width", thickness));
+}
+
 std::string SvgCanvas::document(const Rect& view, ImU32 background, std::string_view title,
                                 std::string_view description) const {
   const std::string title_id = "title" + id_suffix_;
@@ -79,7 +82,7 @@ std::string SvgCanvas::document(const Rect& view, ImU32 background, std::string_
                 "\" font-family=\"Inter, Helvetica, Arial, sans-serif\" role=\"img\" aria-labelledby=\"",
                 title_id, " ", about_id, "\">\n<title id=\"", title_id, "\">", svg_escaped(title),
                 "</title>\n<desc id=\"", about_id, "\">", svg_escaped(description), "</desc>\n<",
-                svg_rect(view, 0), svg_paint("fill", background), "/>\n", body_, "</svg>\n");
+                svg_rect(view, 0), paint("fill", background), "/>\n", body_, "</svg>\n");
 }
 
 void SvgCanvas::add_element(ImU32 colour, const std::string& name_and_attributes) {
@@ -91,40 +94,40 @@ std::string SvgCanvas::new_id(std::string_view kind) {
 }
 
 void SvgCanvas::AddLine(ImVec2 from, ImVec2 to, ImU32 colour, float thickness) {
-  add_element(colour, concat("line", svg_ends(from, to), svg_paint("stroke", colour),
+  add_element(colour, concat("line", svg_ends(from, to), paint("stroke", colour),
                              svg_attribute("stroke-width", thickness)));
 }
 
 void SvgCanvas::AddRectFilled(ImVec2 min, ImVec2 max, ImU32 colour, float radius, ImDrawFlags /*corners*/) {
-  add_element(colour, svg_rect({min, max}, radius) + svg_paint("fill", colour));
+  add_element(colour, svg_rect({min, max}, radius) + paint("fill", colour));
 }
 
 void SvgCanvas::AddRectOutline(const Rect& rect, ImU32 colour, float radius, float thickness) {
-  add_element(colour, svg_rect(rect, radius) + svg_stroke(colour, thickness));
+  add_element(colour, svg_rect(rect, radius) + outline(colour, thickness));
 }
 
 void SvgCanvas::AddCircle(ImVec2 centre, float radius, ImU32 colour, int /*segments*/, float thickness) {
-  add_element(colour, svg_circle(centre, radius) + svg_stroke(colour, thickness));
+  add_element(colour, svg_circle(centre, radius) + outline(colour, thickness));
 }
 
 void SvgCanvas::AddCircleFilled(ImVec2 centre, float radius, ImU32 colour, int /*segments*/) {
-  add_element(colour, svg_circle(centre, radius) + svg_paint("fill", colour));
+  add_element(colour, svg_circle(centre, radius) + paint("fill", colour));
 }
 
 void SvgCanvas::AddPolyline(const ImVec2* points, int count, ImU32 colour, ImDrawFlags flags,
                             float thickness) {
   const char* name = (flags & ImDrawFlags_Closed) != 0 ? "polygon" : "polyline";
-  add_element(colour, concat(name, svg_points(points, count), svg_stroke(colour, thickness)));
+  add_element(colour, concat(name, svg_points(points, count), outline(colour, thickness)));
 }
 
 void SvgCanvas::AddDashedPolyline(const ImVec2* points, int count, ImU32 colour, float thickness, float on,
                                   float off) {
-  add_element(colour, concat("polyline", svg_points(points, count), svg_stroke(colour, thickness),
+  add_element(colour, concat("polyline", svg_points(points, count), outline(colour, thickness),
                              " stroke-dasharray=\"", svg_length(on), " ", svg_length(off), "\""));
 }
 
 void SvgCanvas::AddConvexPolyFilled(const ImVec2* points, int count, ImU32 colour) {
-  add_element(colour, concat("polygon", svg_points(points, count), svg_paint("fill", colour)));
+  add_element(colour, concat("polygon", svg_points(points, count), paint("fill", colour)));
 }
 
 void SvgCanvas::AddStarPolyFilled(ImVec2 /*centre*/, const ImVec2* points, int count, ImU32 colour) {
@@ -133,7 +136,7 @@ void SvgCanvas::AddStarPolyFilled(ImVec2 /*centre*/, const ImVec2* points, int c
 
 void SvgCanvas::AddFade(ImVec2 from, float from_half, ImVec2 to, float to_half, ImU32 colour) {
   const std::string id = new_id("fade");
-  const std::string stop = concat("<stop stop-color=\"", svg_colour(colour), "\" ");
+  const std::string stop = concat("<stop", colour_attribute("stop-color", colour), " ");
   body_ += concat("<linearGradient id=\"", id, "\" gradientUnits=\"userSpaceOnUse\"", svg_ends(from, to), ">",
                   stop, "offset=\"0\" stop-opacity=\"", svg_number(opacity_of(colour)), "\"/>", stop,
                   "offset=\"1\" stop-opacity=\"0\"/></linearGradient>\n");
@@ -159,7 +162,7 @@ void SvgCanvas::AddText(const TextRun& run) {
                      : run.face == Font::semibold ? " font-weight=\"600\""
                                                   : "";
   body_ += concat("<text", svg_attribute("x", x), svg_attribute("y", run.baseline), " font-size=\"",
-                  svg_number(run.css_size), "\"", face, anchor, svg_paint("fill", run.colour), ">",
+                  svg_number(run.css_size), "\"", face, anchor, paint("fill", run.colour), ">",
                   svg_escaped(run.text), "</text>\n");
 }
 

@@ -1,6 +1,7 @@
 // The SVG back end of Canvas.
 #pragma once
 
+#include <functional>
 #include <string>
 #include <string_view>
 
@@ -8,12 +9,17 @@
 
 namespace paxoscope::ui {
 
+/// Is told of each colour that an SvgCanvas writes, in order. `property` is "fill", "stroke" or "stop-color".
+/// Returns further attributes for that element, each after a space.
+using SvgColourHook = std::function<std::string(std::string_view property, ImU32 colour)>;
+
 /// Writes what is drawn on it as SVG elements. Device pixels become CSS pixels, so a figure's size does not
 /// depend on the display. Text stays text. Icon-font glyphs are left out, because viewers lack that font.
 class SvgCanvas final : public Canvas {
  public:
   /// `id_suffix` is appended to every id, which keeps the ids of several figures in one document apart.
-  explicit SvgCanvas(std::string id_suffix = {}) : id_suffix_(std::move(id_suffix)) {}
+  explicit SvgCanvas(std::string id_suffix = {}, SvgColourHook hook = {})
+      : id_suffix_(std::move(id_suffix)), hook_(std::move(hook)) {}
 
   /// Returns a complete document that shows `view` on `background`. Screen readers announce `title` and
   /// `description`.
@@ -43,8 +49,13 @@ class SvgCanvas final : public Canvas {
   /// Appends an element without content, unless `colour` is fully transparent.
   void add_element(ImU32 colour, const std::string& name_and_attributes);
   std::string new_id(std::string_view kind);
+  [[nodiscard]] std::string colour_attribute(std::string_view property, ImU32 colour) const;
+  /// `property` is "fill" or "stroke".
+  [[nodiscard]] std::string paint(std::string_view property, ImU32 colour) const;
+  [[nodiscard]] std::string outline(ImU32 colour, float thickness) const;
 
   std::string id_suffix_;
+  SvgColourHook hook_;
   std::string body_;
   int id_count_ = 0;
 };

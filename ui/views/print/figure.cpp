@@ -80,7 +80,7 @@ std::string figure_title(const Frame& frame) {
 }
 
 std::string figure_svg(const Frame& frame, const Figure& figure, const FigureOptions& options) {
-  SvgCanvas svg(options.id_suffix);
+  SvgCanvas svg(options.id_suffix, options.colour_hook);
   const CanvasRedirect redirect(svg);
   // A figure has the same layout on every device.
   const bool on_phone = phone();

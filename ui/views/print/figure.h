@@ -5,6 +5,7 @@
 #include <functional>
 #include <string>
 
+#include "ui/kit/svg/svg_canvas.h"
 #include "ui/kit/view.h"
 #include "ui/views/cluster/cluster_style.h"
 #include "ui/views/legend/legend.h"
@@ -44,6 +45,7 @@ struct FigureOptions {
   bool title = true;  ///< Shows the title, subtitle and caption.
   bool legend = true;
   std::string id_suffix = {};  ///< Must differ between figures that are embedded in one document.
+  SvgColourHook colour_hook = {};
 };
 
 /// Returns the scenario's title. The empty lab's says nothing about the run, so it is replaced by a title
