@@ -26,10 +26,18 @@ export async function requireBuild(expected) {
  * @param {string} expected
  * @returns {Promise<any>}
  */
-export async function fetchJson(file, expected) {
+export const fetchJson = async (file, expected) => JSON.parse(await fetchText(file, expected));
+
+/**
+ * The same for a text file.
+ * @param {string} file
+ * @param {string} expected
+ * @returns {Promise<string>}
+ */
+export async function fetchText(file, expected) {
   const response = await fetch(new URL(file, import.meta.url), {credentials: 'same-origin'});
   if (!response.ok) throw new Error(`${response.status} ${response.statusText}`.trim());
-  const content = await response.json();
+  const content = await response.text();
   await requireBuild(expected);
   return content;
 }

@@ -1,13 +1,17 @@
 // The texts of the scenarios. The first is part of the app; the others come in one file, when one of them is wanted or
 // when a person begins to use the page, so that later choices need no network. Released editions, which only
-// older links need, come in a file of their own, and so do the built-in counterexamples and the fonts' rarer letters.
-import {fetchJson, pageBuild} from './build.js';
+// older links need, come in a file of their own, and so do the built-in counterexamples, the fonts' rarer letters
+// and each part of the reference.
+import {fetchJson, fetchText, pageBuild} from './build.js';
 import {decodeLink, kReleasedEdition} from './link.js';
 
 /** The scenarios whose texts are part of the app, as scenarios/cmake/embed_scenarios.py chooses them. */
 export const kEmbeddedScenarios = ['what-is-consensus', 'raft-one-entry', 'lab'];
 /** Exams, practice and assignments have links like scenarios, but no text to fetch. */
 const kGenerated = /^(exam-|practice-|task\d+\.)/;
+
+/** As kDataFileNames in scenarios/reference/data_files.h. */
+const kReferenceFiles = ['glossary.txt', 'sheets.txt', 'search-topics.txt'];
 
 /** The downloads that prefetchFor() has started and the library has not yet taken, by file. */
 const prefetched = new Map();
@@ -27,8 +31,8 @@ export async function prefetchFor(hash) {
   await content.catch(() => {});
 }
 
-/** Gives the app all texts, as far as they have arrived. */
-export function createLibrary(app) {
+/** Gives the app all texts, as far as they have arrived. `wake` asks for a frame. */
+export function createLibrary(app, wake) {
   const scenarios = app.builtinScenarios();
   app.builtinScenarios = () => scenarios;
   let downloads = 0;
@@ -39,14 +43,15 @@ export function createLibrary(app) {
    * Returns a function that resolves when a file is here. What failed is tried again by the next call.
    * @param {string} file
    * @param {(content: any) => void} store Receives the file's content.
+   * @param {string} what Names the content in an error.
    * @returns {() => Promise<void>}
    */
-  function fetcher(file, store) {
+  function fetcher(file, store, what = 'scenarios', fetchFile = fetchJson) {
     let arriving = null;
     async function download() {
       ++downloads;
       try {
-        store(await (prefetched.get(file) ?? fetchJson(file, pageBuild())));
+        store(await (prefetched.get(file) ?? fetchFile(file, pageBuild())));
       } finally {
         prefetched.delete(file);
         --downloads;
@@ -54,7 +59,7 @@ export function createLibrary(app) {
     }
     return () => arriving ??= download().catch((error) => {
       arriving = null;
-      throw new Error(`The scenarios could not be loaded: ${error.message}`);
+      throw new Error(`The ${what} could not be loaded: ${error.message}`);
     });
   }
   /** @param {'toml' | 'released'} member The member of each scenario that a file's texts fill. */
@@ -70,8 +75,18 @@ export function createLibrary(app) {
   /** @type {'unwanted' | 'arriving' | 'settled'} */
   let fonts = 'unwanted';
 
+  const fetchReference = kReferenceFiles.map((file, index) => fetcher(file, (text) => {
+    app.supplyReference(index, text);
+    wake();
+  }, 'reference', fetchText));
+  /** The app asks for a missing part of the reference in every frame. After a failure, the next click or key tries again. */
+  const wantedReference = new Set();
+
   for (const sign of ['pointerdown', 'keydown']) {
-    window.addEventListener(sign, () => Promise.allSettled([fetchTexts(), fetchCounterexamples()]), {once: true, capture: true, passive: true});
+    const options = {capture: true, passive: true};
+    const fetchers = [fetchTexts, fetchCounterexamples, ...fetchReference];
+    window.addEventListener(sign, () => Promise.allSettled(fetchers.map((fetchOne) => fetchOne())), {...options, once: true});
+    window.addEventListener(sign, () => wantedReference.clear(), options);
   }
 
   return {
@@ -93,11 +108,23 @@ export function createLibrary(app) {
     /** Hands all texts to the app's search. If they cannot be fetched, it lacks the captions and asks again when next opened. */
     supplyTexts: () => fetchTexts().then(() => scenarios.forEach(({id, toml}) => app.addScenarioText(id, toml ?? '')), () => {}),
     fetchCounterexamples,
-    /** For web/app/counterexamples.cpp. Returns null until the file is here. The first call fetches it, and calls `wake` on its arrival. */
-    counterexamples(wake) {
+    /** For web/app/counterexamples.cpp. Returns null until the file is here. The first call fetches it, and wakes the app on its arrival. */
+    counterexamples() {
       if (!wantsCounterexamples) fetchCounterexamples().then(wake, () => {});
       wantsCounterexamples = true;
       return counterexamples;
+    },
+    /**
+     * For web/app/reference_files.cpp. Starts to fetch a part of the reference.
+     * @param {number} index
+     */
+    wantReference(index) {
+      if (wantedReference.has(index)) return;
+      wantedReference.add(index);
+      fetchReference[index]().catch(({message}) => {
+        app.failReference(message);
+        wake();
+      });
     },
     busy: () => downloads > 0,
     first: scenarios[0]?.id,

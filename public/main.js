@@ -54,13 +54,13 @@ async function start() {
       ? blankGlyph(0.6 * em) : drawGlyph(codePoint, face, em)),
     onCopy: copyToClipboard, onScenario: (id) => address.openScenario(id), onScenarioText: (toml) => address.openText(toml),
     onExam: (exam) => drawAhead(exam), onSearch: (order) => startSearch(order, library, () => frames.wake()),
-    counterexamples: () => library.counterexamples(() => frames.wake()),
+    counterexamples: () => library.counterexamples(), onReferenceWanted: (index) => library.wantReference(index),
     onTextsWanted: () => library.supplyTexts().then(() => frames.wake()),
     onShare: (kind, words, about) => ({text: text.toggle, code: lecture.toggleCode}[kind] ?? share.share)(kind, words, about),
   });
   const drawable = app._ui_open() !== 0;
   const drawAhead = createAhead(app);
-  const library = createLibrary(app);
+  const library = createLibrary(app, () => frames.wake());
   const Simulation = simulationClass(app);
   const simulation = new Simulation(app.shownEngine());
   const mirror = createMirror(app, canvas, () => frames.wake(), () => text.on());

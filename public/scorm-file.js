@@ -13,7 +13,7 @@ const kNotXml = /[^\t\n\r\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu;
 const escaped = (text) => text.replace(kNotXml, '\uFFFD').replace(/[&<>"']/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
 async function fetchFile(name) {
-  const response = await fetch(new URL(name, import.meta.url), {credentials: 'same-origin'});
+  const response = await fetch(new URL(name, import.meta.url), {credentials: 'same-origin', cache: 'no-cache'});
   if (!response.ok) throw new Error(`${name} could not be loaded: ${response.status} ${response.statusText}`.trim());
   return {name, bytes: new Uint8Array(await response.arrayBuffer())};
 }

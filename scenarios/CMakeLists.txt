@@ -56,7 +56,16 @@ add_custom_command(
   COMMAND ${PAXOSCOPE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cmake/embed_counterexamples.py ${generated}/known_counterexamples.cpp ${counterexample_files}
   DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/cmake/embed_counterexamples.py ${counterexample_files}
   COMMENT "Embedding counterexamples" VERBATIM)
-add_custom_target(scenario-sources DEPENDS ${generated}/builtin.h ${generated}/counterexamples.json)
+
+set(reference_files glossary.txt sheets.txt search-topics.txt)
+list(TRANSFORM reference_files PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/reference/data/)
+set(PAXOSCOPE_REFERENCE_FILES ${reference_files} PARENT_SCOPE)
+add_custom_command(
+  OUTPUT ${generated}/reference_files.cpp
+  COMMAND ${PAXOSCOPE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cmake/embed_reference.py ${generated}/reference_files.cpp ${reference_files}
+  DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/cmake/embed_reference.py ${reference_files}
+  COMMENT "Embedding the reference" VERBATIM)
+add_custom_target(scenario-sources DEPENDS ${generated}/builtin.h ${generated}/counterexamples.json ${generated}/reference_files.cpp)
 
 file(GLOB sources CONFIGURE_DEPENDS answers/*.cpp assignment/*.cpp debug/*.cpp diagram/*.cpp file/*.cpp run/*.cpp run/analysis/*.cpp lesson/*.cpp measure/*.cpp metrics/*.cpp export/*.cpp exam/*.cpp grading/*.cpp reference/*.cpp recording/*.cpp solve/*.cpp work/*.cpp)
 if(EMSCRIPTEN)  # Only the native programs use these.
@@ -67,7 +76,7 @@ if(PAXOSCOPE_PUBLISHING)  # These record or measure every event of a run, so the
   paxoscope_join(sources scenarios_each_event measure run/run_state.cpp run/timeline_builder.cpp OPTIMIZE -O2)
 endif()
 paxoscope_join(sources scenarios)
-paxoscope_library(paxoscope_scenarios ${sources} ${generated}/known_counterexamples.cpp ${generated}/builtin.cpp ${generated}/builtin.h)
+paxoscope_library(paxoscope_scenarios ${sources} ${generated}/known_counterexamples.cpp ${generated}/reference_files.cpp ${generated}/builtin.cpp ${generated}/builtin.h)
 add_dependencies(paxoscope_scenarios scenario-sources)
 paxoscope_without_exceptions(paxoscope_scenarios)
 paxoscope_precompile(paxoscope_scenarios scenarios/run/simulation.h)

@@ -82,9 +82,10 @@ async function answer(root, request, response) {
     'vary': 'accept-encoding',
     'etag': `W/"${found.stat.mtimeMs}-${found.stat.size}"`,
   };
-  // A sandboxed iframe has an opaque origin, so its scripts and fetches are cross-origin requests. Plain text files are
-  // left out: the page fetches none, and a build directory has some that name local paths.
-  if (!headers['content-type'].startsWith('text/plain')) headers['access-control-allow-origin'] = '*';
+  // A sandboxed iframe has an opaque origin, so its scripts and fetches are cross-origin requests. Plain text files that
+  // the page does not fetch are left out, because a build directory has some that name local paths.
+  const isReference = /^(glossary|sheets|search-topics)\.txt$/.test(path.basename(found.file));
+  if (isReference || !headers['content-type'].startsWith('text/plain')) headers['access-control-allow-origin'] = '*';
   if (matchesEtag(request.headers['if-none-match'] ?? '', headers.etag)) {
     response.writeHead(304, headers).end();
     return;

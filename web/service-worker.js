@@ -4,12 +4,13 @@
 const kFirst = @FIRST@;  // name → SHA-256 of what a first visit loads
 const kLater = @LATER@;  // the same for what a page fetches later
 const kBook = @BOOK@;  // The app works without these, so one that is missing does not hold a build back.
+const kEditable = @EDITABLE@;  // The names of the files that a teacher may correct on the site, whose content is not known here.
 const kFiles = {...kFirst, ...kLater, ...kBook};
 const kScope = registration.scope;
 const kCache = `paxoscope ${kScope}`;
 const kIsLoopback = /^((.+\.)?localhost|127(\.\d+){3}|\[::1\])$/.test(new URL(kScope).hostname);
 
-const keyOf = (name) => new URL(`${name}?${kFiles[name]}`, kScope).href;
+const keyOf = (name) => new URL(`${name}?${kFiles[name] ?? kFiles['./']}`, kScope).href;
 
 async function hashOf(response) {
   const bytes = await crypto.subtle.digest('SHA-256', await response.arrayBuffer());
@@ -37,9 +38,33 @@ async function keep(name) {
   throw new Error(`${name} does not belong to this build.`);
 }
 
+/**
+ * Fetches an editable file and keeps it, unless the site has a newer build, whose file may not suit this one.
+ * @param {string} name
+ */
+async function refresh(name) {
+  const options = {cache: 'no-cache', credentials: 'same-origin'};
+  const response = await fetch(new URL(name, kScope), options);
+  if (!response.ok || await hashOf(await fetch(kScope, options)) !== kFiles['./']) throw new Error(`${name} does not belong to this build.`);
+  await (await caches.open(kCache)).put(keyOf(name), withoutRedirect(response));
+}
+
+/**
+ * Answers with the kept file at once, and looks for a correction for the next visit. A request that asks for a
+ * current copy, as an export does, waits for the correction.
+ * @param {FetchEvent} event
+ * @param {string} name
+ */
+async function respondWithEditable(event, name) {
+  const refreshed = refresh(name).catch(() => {});
+  event.waitUntil(refreshed);
+  if (event.request.cache === 'no-cache') await refreshed;
+  return await (await caches.open(kCache)).match(keyOf(name)) ?? fetch(event.request);
+}
+
 async function forgetOldBuilds() {
   const cache = await caches.open(kCache);
-  const wanted = new Set(Object.keys(kFiles).map(keyOf));
+  const wanted = new Set([...Object.keys(kFiles), ...kEditable].map(keyOf));
   for (const {url} of await cache.keys()) if (!wanted.has(url)) await cache.delete(url);
 }
 
@@ -88,7 +113,8 @@ async function respond(request, name) {
 // All files are cached up front, and a new build waits until no page uses the old one. So an open page keeps getting
 // the scenarios and Workers of its own build, whatever is deployed meanwhile.
 addEventListener('install', (event) => event.waitUntil(
-  Promise.all(Object.keys({...kFirst, ...kLater}).map(keep)).then(() => Promise.allSettled(Object.keys(kBook).map(keep)))));
+  Promise.all([...Object.keys({...kFirst, ...kLater}).map(keep), ...kEditable.map(refresh)])
+    .then(() => Promise.allSettled(Object.keys(kBook).map(keep)))));
 addEventListener('activate', (event) => event.waitUntil(Promise.all([forgetOldBuilds(), clients.claim()])));
 addEventListener('message', (event) => {
   if (event.data === 'activate') skipWaiting();
@@ -99,5 +125,6 @@ addEventListener('fetch', (event) => {
   if (method !== 'GET' || !href.startsWith(kScope)) return;
   const path = pathname.slice(new URL(kScope).pathname.length).replace(/^(index\.html)?$/, './').replace(/^book\/$/, 'book/index.html');
   const name = [path, `${path}.html`].find((candidate) => Object.hasOwn(kFiles, candidate));
-  if (name || (kIsLoopback && event.request.mode === 'navigate')) event.respondWith(respond(event.request, name));
+  if (kEditable.includes(path)) event.respondWith(respondWithEditable(event, path));
+  else if (name || (kIsLoopback && event.request.mode === 'navigate')) event.respondWith(respond(event.request, name));
 });

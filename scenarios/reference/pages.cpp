@@ -5,10 +5,12 @@
 #include "base/text.h"
 #include "check/invariant_text.h"
 #include "protocols.h"
-#include "scenarios/file/glossary.h"
 #include "scenarios/reference/code_section.h"
+#include "scenarios/reference/data_files.h"
+#include "scenarios/reference/glossary.h"
 #include "scenarios/reference/paper_sections.h"
 #include "scenarios/reference/protocol_sheets.h"
+#include "scenarios/reference/text_match.h"
 
 namespace paxoscope::reference {
 namespace {
@@ -97,13 +99,19 @@ Page glossary_page() {
   Page page{std::string(kGlossaryPage), "Glossary",
             concat(glossary().size(), " terms from the lessons, the papers and the textbooks."), ""};
   for (const GlossaryTerm& term : glossary()) {
-    const std::string initial(term.term.substr(0, 1));
+    size_t length = 1;
+    while (length < term.term.size() && (static_cast<unsigned char>(term.term[length]) & 0xC0U) == 0x80)
+      ++length;
+    std::string initial(term.term.substr(0, length));
+    if (initial[0] >= 'a' && initial[0] <= 'z') initial[0] = static_cast<char>(initial[0] - 'a' + 'A');
     if (page.sections.empty() || page.sections.back().title != initial)
       page.sections.push_back({SectionKind::terms, initial, ""});
+    const std::vector<std::string_view> synonyms = split_list(term.synonyms, ',');
     page.sections.back().rows.push_back(
-        {std::string(term.term), std::string(term.sentence),
+        {std::string(term.term),
+         std::string(term.sentence),
          term.synonyms.empty() ? "" : concat("Related terms: ", term.synonyms),
-         split_at(term.synonyms, ", ")});
+         {synonyms.begin(), synonyms.end()}});
   }
   return page;
 }
@@ -146,6 +154,9 @@ std::vector<Page> build_pages() {
 }  // namespace
 
 const std::vector<Page>& pages() {
+  static const std::vector<Page> kNone;
+  const bool has_sheets = has_data_file(DataFile::sheets), has_glossary = has_data_file(DataFile::glossary);
+  if (!has_sheets || !has_glossary) return kNone;
   static const std::vector<Page> kPages = build_pages();
   return kPages;
 }

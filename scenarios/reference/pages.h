@@ -59,7 +59,8 @@ struct Location {
   const Row* row = nullptr;  ///< Null for the top of the page.
 };
 
-/// Returns all pages in display order. They are built on the first call and never change afterwards.
+/// Returns all pages in display order. There are none until the page has fetched the glossary and
+/// the sheets, and then they never change.
 const std::vector<Page>& pages();
 
 /// Returns the page with this ID, or null. A protocol variant such as "raft-prevote" yields its protocol's

@@ -4,12 +4,9 @@
 
 #include <span>
 #include <string_view>
+#include <vector>
 
 namespace paxoscope::reference {
-
-inline constexpr std::string_view kPersistent = "Persistent";
-inline constexpr std::string_view kVolatile = "Volatile";
-inline constexpr std::string_view kLeaderOnly = "Volatile, leader only";
 
 /// A state variable, a message or a property.
 struct SheetEntry {
@@ -30,26 +27,16 @@ struct ProtocolSheet {
   std::string_view title;
   std::string_view summary;
   std::string_view paper;
-  std::span<const SheetEntry> state;
+  std::vector<SheetEntry> state;
   std::string_view message_note;
   /// One entry per message type. A type that is displayed under two names has both, separated by " / ".
-  std::span<const SheetEntry> messages;
-  std::span<const RuleTitle> rule_titles;
+  std::vector<SheetEntry> messages;
+  std::vector<RuleTitle> rule_titles;
   /// The properties that the paper proves, with its labels as details. May be empty.
-  std::span<const SheetEntry> properties = {};
+  std::vector<SheetEntry> properties = {};
 };
 
-ProtocolSheet omnipaxos_sheet();
-ProtocolSheet raft_sheet();
-ProtocolSheet paxos_sheet();
-ProtocolSheet multipaxos_sheet();
-ProtocolSheet vr_sheet();
-ProtocolSheet register_sheet();
-ProtocolSheet two_phase_commit_sheet();
-ProtocolSheet three_phase_commit_sheet();
-ProtocolSheet pbft_sheet();
-
-/// Returns the sheets in display order.
+/// Returns the sheets of data/sheets.txt in display order; none until the page has fetched it.
 std::span<const ProtocolSheet> protocol_sheets();
 
 }  // namespace paxoscope::reference

@@ -25,14 +25,11 @@ void add_questions(SearchDocument& document, std::string_view questions) {
 void add_common_questions(SearchDocument& document, const CommonQuestions& common, size_t points) {
   const size_t own_answer = document.passages.size();
   if (!common.answer.empty()) add_passage(document.passages, common.answer);
-  for (std::string_view question : split_list(common.questions, '?')) {
+  for (const CommonQuestion& question : common.questions) {
     document.answers.resize(document.headings.size() + 1);
-    if (question.starts_with('#')) {
-      const auto point = static_cast<size_t>(question[1] - '0');
-      if (point <= points) document.answers.back() = point == 0 ? own_answer : point;
-      question.remove_prefix(std::string_view("#1 ").size());
-    }
-    document.headings.emplace_back(question);
+    if (question.point && *question.point <= points)
+      document.answers.back() = *question.point == 0 ? own_answer : *question.point;
+    document.headings.emplace_back(question.text);
   }
 }
 

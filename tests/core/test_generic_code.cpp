@@ -28,14 +28,10 @@ constexpr const char* kMayNameProtocols[] = {
     // OmniPaxos's futures, which are described only for a protocol with a shadow log.
     "core/world/describe_lives.cpp",
     // Teaching content about particular protocols.
-    "scenarios/reference/sheet_omnipaxos.cpp", "scenarios/reference/sheet_raft.cpp",
-    "scenarios/reference/sheet_paxos.cpp", "scenarios/reference/sheet_multipaxos.cpp",
-    "scenarios/reference/sheet_vr.cpp", "scenarios/reference/sheet_register.cpp",
-    "scenarios/reference/sheet_two_phase_commit.cpp", "scenarios/reference/sheet_three_phase_commit.cpp",
-    "scenarios/reference/sheet_pbft.cpp", "scenarios/file/glossary.cpp", "scenarios/file/lesson_text.cpp",
-    "scenarios/exam/", "scenarios/measure/survival.cpp", "ui/screens/course/topic_cards.cpp",
-    "ui/chrome/search/search_panel.cpp", "scenarios/assignment/ready_made.cpp",
-    "ui/views/clocks/clock_example.h", "ui/views/setup/two_proposers_lab.h",
+    "scenarios/file/lesson_text.cpp", "scenarios/exam/", "scenarios/measure/survival.cpp",
+    "ui/screens/course/topic_cards.cpp", "ui/chrome/search/search_panel.cpp",
+    "scenarios/assignment/ready_made.cpp", "ui/views/clocks/clock_example.h",
+    "ui/views/setup/two_proposers_lab.h",
     // Traces of other systems' implementations of Raft.
     "core/trace/etcd_events.cpp", "core/trace/line_decoder.cpp", "scenarios/recording/safety_checks.cpp",
     // The tests of an outside Raft, which name our rules for its bugs and the lab's package.

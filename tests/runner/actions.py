@@ -3,7 +3,9 @@
 import json
 import os
 import shutil
+import tempfile
 from collections.abc import Callable
+from pathlib import Path
 
 import sanitizers
 from counting import SuiteRun
@@ -90,6 +92,22 @@ def desktop_window(run: SuiteRun) -> None:
     run.expect_exit(0, *command)
     run.check(picture.exists() and picture.stat().st_size > 20_000, f"{picture} is missing or nearly empty")
     run.expect_exit(0, *command, "#v1/exam-1-7-3")  # What Share copies of an exam opens it again.
+
+    def reference_picture(glossary: str | None) -> bytes:
+        with tempfile.TemporaryDirectory() as data_home:
+            if glossary is not None:
+                directory = Path(data_home, "paxoscope/reference")
+                directory.mkdir(parents=True)
+                (directory / "glossary.txt").write_text(glossary)
+            presses = ("--press", "Show: Reference", "--press", "Reference: Glossary")
+            run.expect_exit(0, "env", f"XDG_DATA_HOME={data_home}", *command, *presses)
+        return picture.read_bytes()
+
+    built_in = (ROOT / "scenarios/reference/data/glossary.txt").read_text()
+    original = reference_picture(built_in)
+    run.check(reference_picture(None) == original, "an unchanged copy of the glossary changes the reference")
+    corrected = built_in.replace('name = "ABD"', 'name = "Abacus"')
+    run.check(reference_picture(corrected) != original, "a corrected glossary is ignored")
 
 
 def fuzz_targets() -> list[str]:

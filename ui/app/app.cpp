@@ -204,7 +204,7 @@ void App::apply(const AppCommand& command) {
                    if (platform().choose_files) platform().choose_files();
                  },
                  [&](const cmd::OpenReference& open) {
-                   reference_.open({reference::find_page(open.page_id)});
+                   reference_.open(open.page_id, "");
                    show(reference_);
                  },
                  [&](const cmd::TryAssignment& task) { report(open_assignment(task.text, {}, AssignmentMode::preview)); },
@@ -599,10 +599,17 @@ void App::add_scenario_text(std::string_view id, std::string toml) {
   wake();
 }
 
+void App::set_reference_failure(const std::string& reason) {
+  reference_.set_failure(reason);
+  search_.set_failure(reason);
+  wake();
+}
+
 void App::open_rule(const std::string& code) {
-  const reference::Location rule = reference::find_rule(player().observation().protocol, code);
-  if (rule.page == nullptr) return shell_.notice.add_notice("This protocol has no reference sheet.");
-  reference_.open(rule);
+  const std::string& protocol = player().observation().protocol;
+  if (!reference::pages().empty() && reference::find_page(protocol) == nullptr)
+    return shell_.notice.add_notice("This protocol has no reference sheet.");
+  reference_.open(protocol, code);
   show(reference_);
 }
 

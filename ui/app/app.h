@@ -69,6 +69,8 @@ class App {
   void show_error(std::string sentence);
   /// Supplies the text of a built-in scenario, so that the search covers its captions.
   void add_scenario_text(std::string_view id, std::string toml);
+  /// Says why a data file of the reference is missing. The reference and the search show that in its place.
+  void set_reference_failure(const std::string& reason);
 
   // --- Opening things
 

@@ -6,7 +6,7 @@
 #include "base/text.h"
 #include "scenarios/exam/marked_html.h"
 #include "scenarios/export/xml_text.h"
-#include "scenarios/file/glossary.h"
+#include "scenarios/reference/glossary.h"
 #include "scenarios/reference/page_html.h"
 #include "ui/book/page_frame.h"
 

@@ -2,6 +2,7 @@
 // in ~/.config.
 #pragma once
 
+#include "base/result.h"
 #include "ui/app/settings.h"
 
 namespace paxoscope::ui {
@@ -12,6 +13,9 @@ bool write_file(const std::string& path, const std::string& content);
 bool write_png(const std::string& path, int width, int height, const std::vector<unsigned char>& rgb);
 /// Returns the directory of My work: paxoscope/work in $XDG_DATA_HOME, else in ~/.local/share. It is empty if neither is known.
 std::string work_directory_path();
+/// Uses a teacher's own copies of the reference's data files, from paxoscope/reference beside My work. Returns what is wrong
+/// with one, whose built-in copy is then used.
+Result<void> use_own_reference_files();
 /// Without a file: nothing was chosen.
 Settings read_settings_file();
 /// Says so on stderr if it cannot.

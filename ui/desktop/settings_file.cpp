@@ -3,6 +3,10 @@
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
+#include <fstream>
+
+#include "base/text.h"
+#include "scenarios/reference/data_files.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -22,6 +26,25 @@ std::filesystem::path place() { return user_path("XDG_CONFIG_HOME", ".config", "
 }  // namespace
 
 std::string work_directory_path() { return user_path("XDG_DATA_HOME", ".local/share", "work"); }
+
+Result<void> use_own_reference_files() {
+  const std::filesystem::path directory = user_path("XDG_DATA_HOME", ".local/share", "reference");
+  std::string errors;
+  for (size_t i = 0; i < reference::kDataFileNames.size() && !directory.empty(); ++i) {
+    const std::filesystem::path path = directory / reference::kDataFileNames[i];
+    if (std::error_code error; !std::filesystem::exists(path, error)) continue;
+    std::ifstream file(path, std::ios::binary);
+    std::string text(reference::kMaxDataFileBytes + 1, '\0');
+    text.resize(static_cast<size_t>(file.read(text.data(), static_cast<std::streamsize>(text.size())).gcount()));
+    if (!file.is_open() || file.bad()) {
+      append_item(errors, "; ", concat(path.string(), " could not be read"));
+    } else if (const Result<void> used = reference::supply_data_file(static_cast<reference::DataFile>(i), text); !used) {
+      append_item(errors, "; ", concat(directory.string(), "/", used.error().text));
+    }
+  }
+  if (!errors.empty()) return fail(errors);
+  return {};
+}
 
 bool write_file(const std::string& path, const std::string& content) {
   std::FILE* file = std::fopen(path.c_str(), "wb");

@@ -337,7 +337,9 @@ int run(DesktopOptions options, const Fixtures& fixtures) {
     work.load_changes(app.work());
     const Surface surface = surface_of(window, options);
     app.set_size(surface.width, surface.height, surface.scale);
+    const Result<void> own_reference = use_own_reference_files();
     const bool opened = open_what_is_asked(app, sharing, options, fixtures);
+    if (opened && !own_reference) app.show_error(own_reference.error().text);
     if (!options.film.empty()) {
       result = opened ? take_film(app, window, surface, options) : 2;
     } else if (!opened && !options.breakpoints.empty()) {

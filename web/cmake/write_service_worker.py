@@ -1,5 +1,5 @@
-"""write_service_worker.py TEMPLATE OUTPUT FILE… --later FILE… --book DIRECTORY: the service worker with the SHA-256 of each file: of those a
-first visit loads, of those that a page fetches later, and of the book's. `./` is the page itself."""
+"""write_service_worker.py TEMPLATE OUTPUT FILE… --later FILE… --editable FILE… --book DIRECTORY: the service worker with the SHA-256 of each file: of those a
+first visit loads, of those that a page fetches later, and of the book's. `./` is the page itself. Editable files have only their names."""
 
 import glob
 import hashlib
@@ -18,10 +18,11 @@ def table(paths, directory=""):
 
 
 def main(template, output, *paths):
-    first, later = paths[:paths.index("--later")], paths[paths.index("--later") + 1:paths.index("--book")]
+    first, later = paths[:paths.index("--later")], paths[paths.index("--later") + 1:paths.index("--editable")]
+    editable = json.dumps([os.path.basename(path) for path in paths[paths.index("--editable") + 1:paths.index("--book")]])
     book = [path for pattern in ("*.html", "*.css") for path in glob.glob(os.path.join(glob.escape(paths[-1]), pattern))]
     with open(template, encoding="utf-8") as file:
-        text = file.read()
+        text = file.read().replace("@EDITABLE@", editable)
     with open(output, "w", encoding="utf-8") as file:
         file.write(text.replace("@FIRST@", table(first)).replace("@LATER@", table(later)).replace("@BOOK@", table(book, "book/")))
 

@@ -16,6 +16,7 @@ constexpr const char* kSitePolicy =
     "font-src 'self'; connect-src 'self'; worker-src 'self'; manifest-src 'self'; base-uri 'none'; "
     "form-action 'none'; require-trusted-types-for 'script'; trusted-types paxoscope";
 constexpr std::string_view kSitePlainText = "text/plain; charset=utf-8";
+constexpr std::string_view kSiteReferenceFiles[] = {"glossary.txt", "sheets.txt", "search-topics.txt"};
 
 constexpr std::pair<std::string_view, std::string_view> kSiteMediaTypes[] = {
     {".html", "text/html; charset=utf-8"},
@@ -94,9 +95,10 @@ SiteResponse StaticSite::get(const SiteRequest& request) const {
                       {"Cache-Control", "no-cache"},
                       {"Vary", "accept-encoding"},
                       {"ETag", etag}};
-  // A sandboxed iframe fetches the site cross-origin. Plain text is left out, because a build directory has
-  // text files that name local paths.
-  if (type != kSitePlainText) response.headers.emplace_back("Access-Control-Allow-Origin", "*");
+  // A sandboxed iframe fetches the site cross-origin. Plain text that the page does not fetch is left out,
+  // because a build directory has text files that name local paths.
+  if (type != kSitePlainText || std::ranges::count(kSiteReferenceFiles, relative->filename().string()) != 0)
+    response.headers.emplace_back("Access-Control-Allow-Origin", "*");
   if (matches_etag(request.if_none_match, etag)) {
     response.status = 304;
     return response;

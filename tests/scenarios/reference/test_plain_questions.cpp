@@ -109,9 +109,11 @@ TEST_CASE("plain questions: every reference to an answer leads to one") {
     const auto is_answer = [&](size_t passage) {
       return passage != 0 && document.passages[passage].kind == PassageKind::statement;
     };
+    const auto has_point = [](const CommonQuestion& question) { return question.point.has_value(); };
+    const auto has_own_answer = [](const CommonQuestion& question) { return question.point == 0U; };
     CHECK(std::count_if(document.answers.begin(), document.answers.end(), is_answer) ==
-          std::count(row.questions.begin(), row.questions.end(), '#'));
-    CHECK(row.answer.empty() == (row.questions.find("#0") == std::string_view::npos));
+          std::count_if(row.questions.begin(), row.questions.end(), has_point));
+    CHECK(row.answer.empty() == std::none_of(row.questions.begin(), row.questions.end(), has_own_answer));
   }
 }
 
@@ -133,7 +135,7 @@ TEST_CASE("plain questions: the tables agree with the course") {
     CAPTURE(std::string(row.scenario));
     CHECK(std::any_of(scenarios.begin(), scenarios.end(),
                       [&](const BuiltinScenario& entry) { return row.scenario == entry.id; }));
-    CHECK(uncovered_topic(row.questions).empty());
+    for (const CommonQuestion& question : row.questions) CHECK(uncovered_topic(question.text).empty());
   }
   for (const BuiltinScenario& entry : scenarios) {
     CAPTURE(std::string(entry.id));

@@ -10,7 +10,7 @@
 #include "base/text.h"
 #include "protocols.h"
 #include "scenarios/export/xml_text.h"
-#include "scenarios/file/glossary.h"
+#include "scenarios/reference/glossary.h"
 #include "scenarios/reference/page_html.h"
 #include "tests/files.h"
 #include "tests/scenarios/fixture.h"

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/file/glossary.h"
 #include "scenarios/lesson/play.h"
+#include "scenarios/reference/glossary.h"
 #include "scenarios/reference/search_index.h"
 #include "tests/scenarios/fixture.h"
 

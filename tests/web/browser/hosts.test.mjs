@@ -4,26 +4,11 @@ import {spawn} from 'node:child_process';
 import {once} from 'node:events';
 import path from 'node:path';
 import {after, test} from 'node:test';
-import {serve} from '../../../web/serve.mjs';
 import {kRoot, kSite} from '../module/native.mjs';
-import {newContext, stop, until} from './page.mjs';
+import {stop, until} from './page.mjs';
+import {withWorker} from './with_worker.mjs';
 
 after(stop);
-
-/** Runs `body` once a service worker controls the page of a server whose requests `intercept` sees first. */
-async function withWorker(intercept, body) {
-  const server = await serve(kSite, 0, '127.0.0.1', intercept);
-  const context = await newContext({});
-  try {
-    const page = await context.newPage();
-    await page.goto(server.address);
-    await until(() => page.evaluate(() => Boolean(navigator.serviceWorker.controller)), 'the service worker takes over');
-    await body(page, server);
-  } finally {
-    await context.close();
-    await server.close();
-  }
-}
 
 const leftBehind = (page) => page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length + (await caches.keys()).length);
 
@@ -66,6 +51,9 @@ for (const [name, launch] of Object.entries(kCommands)) {
       const command = launch(new URL(server.address).port);
       try {
         await once(command.stdout, 'data');
+        const allowedOrigin = async (file) => (await fetch(server.address + file)).headers.get('access-control-allow-origin');
+        assert.equal(await allowedOrigin('glossary.txt'), '*', 'a sandboxed iframe may fetch the reference');
+        assert.equal(await allowedOrigin('notices.txt'), null, 'but no other plain text');
         for (let visits = 0; visits < 2; ++visits) {
           await page.goto('about:blank');
           await page.goto(server.address);

@@ -56,8 +56,9 @@ test('the installed site is the page, the headless module, the book, the manual 
       .filter((name) => !name.startsWith('book/'));
     const headless = ['engine.mjs', 'engine.wasm', 'paxoscope.js', 'paxoscope.d.ts'];
     const files = [...page, 'service-worker.js', 'retired-worker.js', ...headless].flatMap((name) => [name, `${name}.br`, `${name}.gz`]);
+    const editable = ['glossary.txt', 'sheets.txt', 'search-topics.txt'];  // A compressed copy would hide a correction.
     // A site has a sitemap only if it was built with its address.
-    assert.deepEqual(readdirSync(folder).filter((name) => name !== 'sitemap.xml').sort(), [...files, 'book', 'docs'].sort());
+    assert.deepEqual(readdirSync(folder).filter((name) => name !== 'sitemap.xml').sort(), [...files, ...editable, 'book', 'docs'].sort());
     assert.ok(readdirSync(path.join(folder, 'docs')).includes('index.html'));
     assert.ok(readdirSync(path.join(folder, 'book')).includes('index.html'));
     writeFileSync(path.join(folder, 'package.json'), '{"type": "module"}');  // as in a project that uses it

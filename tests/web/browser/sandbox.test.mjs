@@ -35,6 +35,14 @@ test('without a link a frame starts with a lesson, and another scenario opens', 
   });
 });
 
+test('the search finds a term of the reference', async () => {
+  await withSandboxedFrame('#v1/lab/raft', async (frame) => {
+    await frame.getByRole('button', {name: 'Search', exact: true}).click();
+    await frame.page().keyboard.type('ABD');
+    await frame.getByRole('button', {name: /^ABD/}).first().waitFor();
+  });
+});
+
 test('an exam generates its questions without a Worker', async () => {
   await withSandboxedFrame('#v1/exam-1-7-3', async (frame) => {
     await until(async () => /election/.test(await frame.locator('#mirror').textContent()), 'the first question is shown');

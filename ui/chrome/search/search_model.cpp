@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "scenarios/reference/data_files.h"
 #include "ui/views/panels/panels.h"
 
 namespace paxoscope::ui {
@@ -59,13 +60,14 @@ void SearchModel::add_scenario_text(std::string_view id, std::string toml) {
 
 bool SearchModel::set_query(std::string_view query) {
   const bool changed = query != query_;
-  if (!changed && (index_ || query.empty())) return false;
+  const bool can_search = !query.empty() && reference::has_all_data_files();
+  if (!changed && (index_ || !can_search)) return false;
   query_ = query;
   groups_.clear();
   suggestions_.clear();
   expanded_.clear();
   selected_ = 0;
-  if (!query.empty()) {
+  if (can_search) {
     if (!index_) index_.emplace(scenarios_with_texts(), tool_documents());
     groups_ = index_->search(query);
     if (groups_.empty()) suggestions_ = index_->nearest_terms(query);

@@ -33,6 +33,8 @@ class SearchModel {
   [[nodiscard]] size_t selected() const { return selected_; }
   [[nodiscard]] const std::string& query() const { return query_; }
   [[nodiscard]] size_t result_count() const;
+  /// Returns whether the query has no results only because the page has not fetched the reference yet.
+  [[nodiscard]] bool awaits_reference() const { return !query_.empty() && !index_; }
   /// Returns the terms to suggest. Empty unless the query has no results.
   [[nodiscard]] const std::vector<std::string>& suggestions() const { return suggestions_; }
   /// Returns the matches in the title of lesson `id`, or null if the query does not match that title.

@@ -137,6 +137,8 @@ void SearchPanel::close() {
 
 std::string SearchPanel::status() const {
   const size_t count = model_.result_count();
+  if (model_.awaits_reference())
+    return failure_.empty() ? "Loading the reference…" : "The search is unavailable";
   if (count == 0) return concat("No results for “", model_.query(), "”");
   return quantity(count, "result");
 }
@@ -270,7 +272,7 @@ float SearchPanel::draw_no_results(Context* context, ImVec2 at, float width) {
   y += wrapped_text(list, {left, y}, inner, {Font::semibold, 13, 20, ink.text}, heading);
   if (context != nullptr)
     context->semantics.add("search status", SemanticRole::text, heading, "", at, {at.x + width, y});
-  const std::string advice = search_advice(model_);
+  const std::string advice = (model_.awaits_reference() ? failure_ : search_advice(model_));
   const float advice_top = y + px(4);
   y += wrapped_text(list, {left, advice_top}, inner, {Font::regular, 12, 20, ink.text2}, advice);
   if (context != nullptr)

@@ -22,6 +22,8 @@ class SearchPanel {
   void close();
   [[nodiscard]] bool is_open() const { return open_; }
   SearchModel& model() { return model_; }
+  /// Says why the reference, which the search needs, is missing.
+  void set_failure(std::string reason) { failure_ = std::move(reason); }
 
   /// Draws the open panel: the field in `box`, and the results below it within `view`. Returns the result
   /// that the user chose. The panel closes when a result is chosen or the user dismisses it.
@@ -41,6 +43,7 @@ class SearchPanel {
   std::optional<reference::SearchTarget> chosen_;
   SearchField field_;
   SearchModel model_;
+  std::string failure_;
   PageScroll scroll_;
 };
 

@@ -78,10 +78,14 @@ float SideCards::draw(Context& context, PageScroll& scroll, ImVec2 top_left, flo
                                                                 : nullptr;
     buttons.push_back({"open page " + page.id, "Reference: " + page.title, page.title, shape});
   }
+  const bool is_loaded = !buttons.empty();  // Otherwise the reference says what has become of its download.
+  if (!is_loaded)
+    buttons.push_back({"open reference", "Open the reference", "Open the reference", icon::book});
   if (const auto chosen = draw_button_card(
           context, scroll, top_left, width, "Reference sheets",
           "State, messages, rules and invariants, on one printable sheet per protocol.", buttons))
-    ask(context, cmd::OpenReference{reference::pages()[*chosen].id});
+    ask(context, cmd::OpenReference{is_loaded ? reference::pages()[*chosen].id
+                                              : std::string(reference::kGlossaryPage)});
   return top_left.y;
 }
 

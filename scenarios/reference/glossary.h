@@ -17,7 +17,7 @@ struct GlossaryTerm {
   std::string_view synonyms = {};  ///< Other names for the same concept, separated by ", ".
 };
 
-/// Returns all terms in alphabetical order.
+/// Returns all terms of data/glossary.txt in alphabetical order; none until the page has fetched it.
 std::span<const GlossaryTerm> glossary();
 /// Returns the term that explains the lower-case `word` in a lesson about `protocol`, or null if there is
 /// none.
