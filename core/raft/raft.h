@@ -15,12 +15,14 @@
 #include "base/rng.h"
 #include "raft/config.h"
 #include "raft/election_backoff.h"
+#include "raft/election_state.h"
 #include "raft/line_hooks.h"
 #include "raft/flush_log.h"
 #include "raft/messages.h"
 #include "raft/pending_acks.h"
 #include "raft/progress.h"
 #include "raft/quorum.h"
+#include "raft/read_state.h"
 #include "raft/steps.h"
 #include "raft/switched_off.h"
 #include "replica/propose_error.h"
@@ -148,13 +150,13 @@ class Raft {
   /// Ticks that the lease lasts from now on; 0: there is none.
   uint64_t lease_ticks_left() const { return lease_holds() ? lease_end() - now_ : 0; }
   /// Reports that the clock will stand at tick 0 for this many ticks, by which a lease that begins now is shortened.
-  void clock_starts_in(uint32_t ticks) { clock_delay_ = std::max(clock_delay_, ticks); }
+  void clock_starts_in(uint32_t ticks) { lease_.delay_clock(ticks); }
   /// Rounds of heartbeats that this leader has sent, and the newest that a quorum has answered (R12).
-  uint64_t round() const { return round_; }
-  uint64_t confirmed_round() const { return confirmed_round_; }
+  uint64_t round() const { return rounds_.newest(); }
+  uint64_t confirmed_round() const { return rounds_.confirmed(); }
   /// Who has voted for this candidate, or said that it would; itself included.
-  const Servers& granted() const { return granted_; }
-  const Servers& refused() const { return refused_; }
+  const Servers& granted() const { return tally_.granted(); }
+  const Servers& refused() const { return tally_.refused(); }
   /// The voters that this leader goes on towards (R10), or null.
   const Servers* wanted_voters() const { return wanted_ ? &*wanted_ : nullptr; }
   /// A follower: its log is the leader's up to there, in this term.
@@ -163,8 +165,8 @@ class Raft {
   bool uses(Optimization which) const { return !kIsSimulated<T> || config_.optimizations.on(static_cast<uint8_t>(which)); }
   const StorageType& storage() const { return storage_; }
   StorageType& storage() { return storage_; }
-  uint32_t election_elapsed_ticks() const { return election_elapsed_; }
-  uint32_t election_timeout_ticks() const { return backoff_.stretch(is_leader() ? config_.election_ticks : election_timeout_); }
+  uint32_t election_elapsed_ticks() const { return election_timer_.elapsed(); }
+  uint32_t election_timeout_ticks() const { return backoff_.stretch(is_leader() ? config_.election_ticks : election_timer_.timeout()); }
   /// Config::election_ticks, or a multiple of it while replies arrive late (R17).
   uint32_t min_election_ticks() const { return backoff_.min_timeout(); }
   uint32_t heartbeat_elapsed_ticks() const { return heartbeat_elapsed_; }
@@ -301,7 +303,9 @@ class Raft {
   void send_empty_append(Progress<T>& p, LogIndex previous);
   void announce_commit(Progress<T>& p);
   void start_round();
-  uint64_t round_field() const { return config_.reads == ReadPath::lease ? RoundField::requesting_promise(round_).bits() : round_; }
+  uint64_t round_field() const {
+    return config_.reads == ReadPath::lease ? RoundField::requesting_promise(rounds_.newest()).bits() : rounds_.newest();
+  }
   /// Reports the lines that follow a client's entry being appended.
   void trace_appended();
   void send_part(Progress<T>& p);
@@ -346,12 +350,10 @@ class Raft {
   void record_promise(Progress<T>& p, const LeasePromise& promise);
   uint64_t majority_promised_until() const;
   uint64_t lease_end() const {
-    const uint64_t end = on(Switch::R12_promise) ? std::min(lease_until_, majority_promised_until()) : lease_until_;
-    const bool began_at_tick_0 = lease_until_ <= config_.lease_ticks();
-    return began_at_tick_0 ? end - std::min<uint64_t>(end, clock_delay_) : end;
+    return lease_.end(on(Switch::R12_promise) ? majority_promised_until() : UINT64_MAX, config_.lease_ticks());
   }
   /// Returns whether a leader's lease may rely on this server, in any term and from before a restart too.
-  bool bound_by_promise() const { return on(Switch::R9_sticky) && now_ < std::max(quiet_until_, promised_until_); }
+  bool bound_by_promise() const { return on(Switch::R9_sticky) && promises_.binds(now_); }
   bool committed_in_term() const {
     return commit_index() > 0 && storage_.marks.term_at(commit_index()) == term();
   }
@@ -404,7 +406,7 @@ class Raft {
 
   Config config_;
   StorageType storage_;
-  uint32_t inherited_promise_ticks_; ///< RaftValues::lease_promise_ticks before this start
+  LeasePromises promises_;
   Write start_write_;                ///< holds the incarnation
   Write term_write_;                 ///< holds term and vote as they are, unless term_dirty_
   FlushLog flush_;
@@ -416,18 +418,13 @@ class Raft {
   MembershipRef membership_;         ///< the newest in the log, committed or not
   LogIndex membership_index_ = 0;
   // time, in ticks since the start
-  Rng rng_;
   uint64_t now_ = 0;
-  uint64_t quiet_until_ = 0;         ///< until then it counts as hearing a leader: a lease may outlive a restart
-  uint64_t promised_until_ = 0;      ///< the end of the newest promise to a leader since this start (R12)
   uint64_t heard_at_ = 0;            ///< when `leader_` was heard
-  uint32_t election_elapsed_ = 0;
-  uint32_t election_timeout_ = 0;    ///< as drawn; backoff_ stretches it
+  ElectionTimer election_timer_{config_.election_ticks, config_.seed};
   ElectionBackoff backoff_{config_.election_ticks};
   uint32_t heartbeat_elapsed_ = 0;
   // candidate
-  Servers granted_;
-  Servers refused_;
+  VoteTally tally_;
   // follower
   LogIndex agreed_ = 0;              ///< the log is the leader's up to there, in this term
   LogIndex reported_ = 0;            ///< and it was told so, as far as it is durable
@@ -443,12 +440,8 @@ class Raft {
   std::vector<Progress<T>> progress_;  ///< of all other members
   bool heartbeat_due_ = false;
   LogIndex persisted_at_collect_ = 0;  ///< own_match() when messages were last collected; see waits_for_own_disk().
-  uint64_t round_ = 0;
-  uint64_t confirmed_round_ = 0;
-  static constexpr uint64_t kRoundsKept = 64;
-  std::array<uint64_t, kRoundsKept> round_sent_at_{};
-  uint32_t clock_delay_ = 0;         ///< See clock_starts_in().
-  uint64_t lease_until_ = 0;         ///< by this server's own configuration; lease_end() also heeds the followers
+  HeartbeatRounds rounds_;
+  LeaderLease lease_;
   MembershipRef commit_membership_;
   std::optional<Servers> wanted_;    ///< voters that it goes on towards
   ServerId transfer_to_ = 0;
@@ -461,8 +454,7 @@ class Raft {
   // clients
   uint64_t proposed_ = 0;  ///< since this start
   std::vector<Waiting> waiting_;
-  Fifo<OwnRead> own_reads_;  ///< those that are answered come first
-  uint32_t next_read_ = 1;
+  OwnReads own_reads_;
   const char* broken_fact_ = nullptr;
   Notes notes_;
   std::vector<Step> steps_;

@@ -6,8 +6,7 @@ namespace paxoscope::raft {
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::reset_election_timer() {
   backoff_.disturb(now_);
-  election_elapsed_ = 0;
-  election_timeout_ = config_.election_ticks + static_cast<uint32_t>(rng_.below(config_.election_ticks));
+  election_timer_.reset();
 }
 
 template <class T, class Log, class State, class Observer>
@@ -21,7 +20,7 @@ Servers Raft<T, Log, State, Observer>::others_who_vote() const {
 /// R9: it has heard a leader within the least election timeout, or leads itself.
 template <class T, class Log, class State, class Observer>
 bool Raft<T, Log, State, Observer>::hears_leader() const {
-  if (role_ == Role::leader || now_ < quiet_until_ || bound_by_promise()) return true;
+  if (role_ == Role::leader || now_ < promises_.inherited_until() || bound_by_promise()) return true;
   return role_ == Role::follower && leader_ != 0 && now_ - heard_at_ < config_.election_ticks;
 }
 
@@ -61,8 +60,7 @@ void Raft<T, Log, State, Observer>::pre_campaign() {
   role_ = Role::pre_candidate;
   leader_ = 0;
   moved(Move::follower);
-  granted_ = {config_.id};
-  refused_ = {};
+  tally_.begin(config_.id);
   note(Rule::R8, "{s} sends PreVote for term {0}: it checks that it could win before it increments its term", {note_count("term", term() + 1)});
   for (ServerId peer : others_who_vote()) {
     PreVoteRequest& request = send<PreVoteRequest>(peer, term() + 1);
@@ -84,8 +82,7 @@ void Raft<T, Log, State, Observer>::hold_election(bool transfer) {
   backoff_.start_election(term());
   role_ = Role::candidate;
   edit().vote = config_.id;
-  granted_ = {config_.id};
-  refused_ = {};
+  tally_.begin(config_.id);
   moved(Move::candidate);
   note(Rule::R1, "{s} becomes a candidate in term {0}: it votes for itself and sends RequestVote",
        {note_count("term", term()), note_index("log length", log_length()),
@@ -106,14 +103,14 @@ void Raft<T, Log, State, Observer>::count_votes(bool after_reply) {
       role_ == Role::pre_candidate || !on(Switch::R1_durable) || term_write_.done(storage_.state.durable());
   const VoteResult result = quorum_vote(*membership_, [&](ServerId id) {
     if (id == config_.id && !own_counts) return Vote::missing;
-    return granted_.contains(id) ? Vote::yes : refused_.contains(id) ? Vote::no : Vote::missing;
+    return tally_.vote_of(id);
   });
   const bool concedes = uses(Optimization::early_concession);
   const bool ends = result == VoteResult::won || (result == VoteResult::lost && concedes);
   if (!ends && !after_reply) return;
-  if (concedes && PAXO_IF(lines_, "tally.lost", result == VoteResult::lost, "{}", line_value(refused_)))
+  if (concedes && PAXO_IF(lines_, "tally.lost", result == VoteResult::lost, "{}", line_value(tally_.refused())))
     return become_follower(term(), 0);
-  if (PAXO_IF(lines_, "tally.pending", result != VoteResult::won, "{}", line_value(granted_), membership_->voters.size() / 2 + 1,
+  if (PAXO_IF(lines_, "tally.pending", result != VoteResult::won, "{}", line_value(tally_.granted()), membership_->voters.size() / 2 + 1,
               membership_->joint(), own_counts, result == VoteResult::lost))
     return;
   if (PAXO_IF(lines_, "tally.prevote", role_ == Role::pre_candidate, ""))
@@ -127,19 +124,20 @@ void Raft<T, Log, State, Observer>::become_leader() {
   PAXO_ASSERT(role_ == Role::candidate && (values().vote == config_.id || !on(Switch::R1_once)));  // Election Safety
   role_ = Role::leader;
   leader_ = config_.id;
-  election_elapsed_ = heartbeat_elapsed_ = 0;
+  election_timer_.restart();
+  heartbeat_elapsed_ = 0;
   heartbeat_due_ = true;
-  lease_until_ = 0;
-  confirmed_round_ = round_;
+  lease_.begin_term();
+  rounds_.begin_term();
   timeout_now_sent_ = false;
   heard_count_ = 0;
   persisted_at_collect_ = own_match();
-  for (OwnRead& read : own_reads_) read.asked_at = 0;
+  own_reads_.request_again();
   progress_.clear();
   refresh_progress();
   moved(Move::leader);
   note(Rule::R1, "{s} becomes leader in term {0}: a majority voted for it",
-       {note_count("term", term()), note_count("votes", granted_.size())});
+       {note_count("term", term()), note_count("votes", tally_.granted().size())});
   PAXO_LINE(lines_, "lead.become", "term {}\n{}", term(), log_length() + 1);
   if (uses(Optimization::no_op) && PAXO_STEP(lines_, "lead.no-op", on(Switch::R5_noop), true, "index {}", log_length() + 1))
     append(T{}, Mark{term(), EntryKind::no_op, nullptr});
@@ -188,10 +186,10 @@ void Raft<T, Log, State, Observer>::follow(ServerId leader) {
   if (role_ != Role::follower) become_follower(term(), 0);
   if (leader_ != leader) {
     leader_ = leader;
-    for (OwnRead& read : own_reads_) read.asked_at = 0;
+    own_reads_.request_again();
   }
   heard_at_ = now_;
-  election_elapsed_ = 0;
+  election_timer_.restart();
   relax_timeout();
 }
 
@@ -211,7 +209,7 @@ bool Raft<T, Log, State, Observer>::take_term(const Message<T>& m) {
     if (answer != nullptr && PAXO_IF(lines_, "term.prevote", answer->granted, "")) return true;
     const auto* request = std::get_if<VoteRequest>(&m.body);
     // R11: a leader that transfers its leadership has given up its lease.
-    if (request != nullptr && request->transfer) promised_until_ = 0;
+    if (request != nullptr && request->transfer) promises_.release();
     if (request != nullptr && !request->transfer && config_.check_quorum &&
         PAXO_RULE(lines_, "vote.sticky", on(Switch::R9_sticky), hears_leader(), "{}", line_server(leader_))) {
       note(Rule::R9, "{s} ignores {0}'s RequestVote: it has recently heard from the leader of term {1}",
@@ -263,8 +261,8 @@ void Raft<T, Log, State, Observer>::handle_pre_vote_request(ServerId from, Term 
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::handle_pre_vote_answer(ServerId from, Term term, const PreVoteAnswer& m) {
   if (PAXO_IF(lines_, "tally.role", role_ != Role::pre_candidate || (m.granted && term != values().term + 1), "")) return;
-  (m.granted ? granted_ : refused_).add(from);
-  PAXO_LINE(lines_, "tally.add", "{}", line_value(granted_));
+  tally_.record(from, m.granted);
+  PAXO_LINE(lines_, "tally.add", "{}", line_value(tally_.granted()));
   count_votes(true);
 }
 
@@ -325,8 +323,8 @@ void Raft<T, Log, State, Observer>::handle_vote_request(ServerId from, const Vot
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::handle_vote_answer(ServerId from, const VoteAnswer& m) {
   if (PAXO_IF(lines_, "tally.role", role_ != Role::candidate, "")) return;
-  (PAXO_IF(lines_, "tally.granted", m.granted, "") ? granted_ : refused_).add(from);
-  PAXO_LINE(lines_, "tally.add", "{}", line_value(granted_));
+  tally_.record(from, PAXO_IF(lines_, "tally.granted", m.granted, ""));
+  PAXO_LINE(lines_, "tally.add", "{}", line_value(tally_.granted()));
   count_votes(true);
 }
 
@@ -335,7 +333,7 @@ void Raft<T, Log, State, Observer>::handle_timeout_now() {
   if (role_ == Role::leader) return;
   note(Rule::R11, "{s} starts an election immediately: the leader sent TimeoutNow to transfer leadership", {note_count("term", term())});
   PAXO_LINE(lines_, "transfer.elect", "");
-  promised_until_ = 0;
+  promises_.release();
   campaign(true);
 }
 

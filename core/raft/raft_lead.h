@@ -162,7 +162,7 @@ void Raft<T, Log, State, Observer>::handle_heartbeat_answer(ServerId from, const
   if (PAXO_IF(lines_, "beat-reply.role", p == nullptr, "")) return;
   p->active = true;
   const RoundField field(m.round);
-  const uint64_t round = field.round(round_);
+  const uint64_t round = field.round(rounds_.newest());
   count_round_reply(*p, field);
   if (!uses(Optimization::pipelining)) return;
   // Answers may take longer than the next heartbeat: one of them at a time is held against what was sent before it.
@@ -171,7 +171,7 @@ void Raft<T, Log, State, Observer>::handle_heartbeat_answer(ServerId from, const
   const auto misses_entries_before = [&](LogIndex next) { return p->mode == Mode::replicate && had + 1 < std::min(next, p->next); };
   if (!on(Switch::R15_window))
     return PAXO_SKIPPED(lines_, "beat-reply.missing",
-                        round == round_ && (p->paused || misses_entries_before(p->next_at_newest_heartbeat)), "has {}", had);
+                        round == rounds_.newest() && (p->paused || misses_entries_before(p->next_at_newest_heartbeat)), "has {}", had);
   p->heartbeat_round = 0;
   p->paused = false;
   if (!PAXO_IF(lines_, "beat-reply.missing", misses_entries_before(p->next_at_heartbeat), "has {}", had)) return;
@@ -285,7 +285,7 @@ void Raft<T, Log, State, Observer>::announce_commit(Progress<T>& p) {
   if (!uses(Optimization::heartbeat_message)) return send_empty_append(p, p.match);
   p.commit_sent = commit;
   Heartbeat& news = send<Heartbeat>(p.id);
-  news.round = round_;
+  news.round = rounds_.newest();
   const bool capped =
       PAXO_STEP(lines_, "send.cap", on(Switch::R6_heartbeat), commit < commit_index(), "min({}, {})", commit_index(), p.match);
   news.commit = capped ? commit : commit_index();
@@ -397,11 +397,10 @@ void Raft<T, Log, State, Observer>::send_part(Progress<T>& p) {
 
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::start_round() {
-  PAXO_ASSERT(role_ == Role::leader && confirmed_round_ <= round_);  // §8: only rounds that were sent confirm a read.
+  PAXO_ASSERT(role_ == Role::leader);
   heartbeat_due_ = false;
-  ++round_;
-  PAXO_LINE(lines_, "beat.round", "{} → {}", round_ - 1, round_);
-  round_sent_at_[round_ % kRoundsKept] = now_;
+  rounds_.start(now_);
+  PAXO_LINE(lines_, "beat.round", "{} → {}", rounds_.newest() - 1, rounds_.newest());
 }
 
 /// R12: heartbeats open a round; what was sent before them is what their answers are held against (R15).
@@ -410,7 +409,7 @@ void Raft<T, Log, State, Observer>::send_heartbeats() {
   start_round();
   for (Progress<T>& p : progress_) {
     if (p.heartbeat_round == 0) {
-      p.heartbeat_round = round_;
+      p.heartbeat_round = rounds_.newest();
       p.next_at_heartbeat = p.next;
     }
     p.commit_sent = std::min(p.match, commit_index());
@@ -421,7 +420,7 @@ void Raft<T, Log, State, Observer>::send_heartbeats() {
                                   commit_index(), p.match);
     heartbeat.commit = capped ? p.commit_sent : commit_index();
     heartbeat.match = p.match;
-    PAXO_LINE(lines_, "beat.send", "{}, {}\n{}, {}", term(), heartbeat.commit, round_, p.match);
+    PAXO_LINE(lines_, "beat.send", "{}, {}\n{}, {}", term(), heartbeat.commit, rounds_.newest(), p.match);
     if constexpr (LineTracerFor<T>::kCompiled) p.next_at_newest_heartbeat = p.next;
   }
   confirm_rounds();

@@ -194,7 +194,7 @@ Result<void> Raft<T, Log, State, Observer>::transfer_leadership(ServerId to) {
   PAXO_LINE(lines_, "transfer.on", "{}", line_server(to));
   transfer_to_ = to;
   timeout_now_due_ = true;
-  election_elapsed_ = 0;
+  election_timer_.restart();
   note(Rule::R11, "{s} transfers leadership to {0}: it appends no proposals in the meantime", {note_server("to", to)});
   return {};
 }

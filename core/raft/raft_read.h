@@ -7,20 +7,16 @@ template <class T, class Log, class State, class Observer>
 Result<uint64_t> Raft<T, Log, State, Observer>::read() {
   if (own_reads_.size() >= config_.max_waiting)
     return fail(std::to_string(config_.max_waiting) + " reads are already pending (max_waiting); try again later");
-  const uint64_t ticket = static_cast<uint64_t>(values().incarnation) << 32 | next_read_++;
   PAXO_LINE(lines_, "read.on", "");
-  own_reads_.push({ticket, 0, 0});
-  return ticket;
+  return own_reads_.add(values().incarnation);
 }
 
 template <class T, class Log, class State, class Observer>
 std::vector<ReadReady> Raft<T, Log, State, Observer>::take_reads() {
   std::vector<ReadReady> ready;
-  for (; !own_reads_.empty(); own_reads_.pop()) {
-    const OwnRead& read = own_reads_.front();
-    if (read.ready_at == 0 || read.ready_at > commit_index() + 1) break;
-    PAXO_LINE(lines_, "read.answer", "{}", read.ready_at - 1);
-    ready.push_back({read.ticket, read.ready_at - 1});
+  while (const std::optional<OwnRead> read = own_reads_.take_ready(commit_index())) {
+    PAXO_LINE(lines_, "read.answer", "{}", read->ready_at - 1);
+    ready.push_back({read->ticket, read->ready_at - 1});
   }
   return ready;
 }
@@ -30,12 +26,7 @@ std::vector<ReadReady> Raft<T, Log, State, Observer>::take_reads() {
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::route_reads() {
   if (leader_ == 0) return;
-  uint64_t newest = 0;
-  for (OwnRead& read : own_reads_) {
-    if (read.ready_at != 0 || (read.asked_at != 0 && now_ + 1 - read.asked_at < config_.election_ticks)) continue;
-    read.asked_at = now_ + 1;
-    newest = read.ticket;
-  }
+  const uint64_t newest = own_reads_.request_due(now_, config_.election_ticks);
   if (newest == 0) return;
   if (!PAXO_IF(lines_, "read.role", role_ != Role::leader, "leader {}", line_server(leader_)))
     accept_read(config_.id, newest);
@@ -56,8 +47,8 @@ template <class T, class Log, class State, class Observer>
 LeasePromise Raft<T, Log, State, Observer>::make_promise() {
   const LeasePromise promise = config_.lease_promise();
   if (promise.ticks == 0) return {};
-  if (promise.ticks > inherited_promise_ticks_ && !start_write_.done(storage_.state.durable())) return {};
-  promised_until_ = now_ + promise.ticks;
+  if (promise.ticks > promises_.stored_ticks() && !start_write_.done(storage_.state.durable())) return {};
+  promises_.promise(now_ + promise.ticks);
   PAXO_LINE(lines_, "heartbeat.promise", "\n{} ms", promise.ticks);
   return promise;
 }
@@ -66,8 +57,9 @@ LeasePromise Raft<T, Log, State, Observer>::make_promise() {
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::record_promise(Progress<T>& p, const LeasePromise& promise) {
   p.lease_ticks = config_.lease_ticks(promise);
-  if (p.lease_ticks == 0 || round_ - p.acked_round >= kRoundsKept) return;
-  p.promised_until = std::max(p.promised_until, round_sent_at_[p.acked_round % kRoundsKept] + p.lease_ticks);
+  const std::optional<uint64_t> sent_at = rounds_.sent_at(p.acked_round);
+  if (p.lease_ticks == 0 || !sent_at) return;
+  p.promised_until = std::max(p.promised_until, *sent_at + p.lease_ticks);
   PAXO_LINE(lines_, "beat-reply.promise", "{} ms", p.promised_until);
 }
 
@@ -117,11 +109,11 @@ void Raft<T, Log, State, Observer>::settle_reads() {
         read.index = commit_index();
         PAXO_LINE(lines_, "read.index", "{}", read.index);
         // R12: heartbeats that left before the read may have been answered before another leader took over.
-        read.round = on(Switch::R12_round) ? round_ + 1 : round_;
-        if (!leased && PAXO_STEP(lines_, "read.round", on(Switch::R12_round), true, "{}", round_ + 1)) heartbeat_due_ = true;
+        read.round = on(Switch::R12_round) ? rounds_.newest() + 1 : rounds_.newest();
+        if (!leased && PAXO_STEP(lines_, "read.round", on(Switch::R12_round), true, "{}", rounds_.newest() + 1)) heartbeat_due_ = true;
       }
       if (!PAXO_IF(lines_, "read.lease", leased, "") &&
-          PAXO_IF(lines_, "read.confirm", confirmed_round_ < read.round, "{} < {}", confirmed_round_, read.round))
+          PAXO_IF(lines_, "read.confirm", rounds_.confirmed() < read.round, "{} < {}", rounds_.confirmed(), read.round))
         return false;
     }
     answer_read(read);
@@ -148,15 +140,13 @@ void Raft<T, Log, State, Observer>::answer_read(const PendingRead& read) {
 
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::handle_read_answer(const ReadAnswer& m) {
-  if (m.ticket >> 32 != values().incarnation) return;
-  for (OwnRead& read : own_reads_)
-    if (read.ticket <= m.ticket && read.ready_at == 0) read.ready_at = m.index + 1;
+  if (m.ticket >> 32 == values().incarnation) own_reads_.answer(m.ticket, m.index);
 }
 
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::count_round_reply(Progress<T>& p, const RoundField& field) {
-  const uint64_t round = field.round(round_);
-  if (round <= p.acked_round || round > round_) return;
+  const uint64_t round = field.round(rounds_.newest());
+  if (round <= p.acked_round || round > rounds_.newest()) return;
   p.acked_round = round;
   record_promise(p, field.promise());
   confirm_rounds();
@@ -166,17 +156,17 @@ void Raft<T, Log, State, Observer>::count_round_reply(Progress<T>& p, const Roun
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::confirm_rounds() {
   const uint64_t confirmed = quorum_reached(*membership_, [&](ServerId id) -> uint64_t {
-    if (id == config_.id) return round_;
+    if (id == config_.id) return rounds_.newest();
     const Progress<T>* p = find(id);
     return p == nullptr ? 0 : p->acked_round;
   });
-  if (!PAXO_IF(lines_, "round.new", confirmed > confirmed_round_ && confirmed <= round_, "")) return;
-  PAXO_LINE(lines_, "round.confirm", "{} → {}", confirmed_round_, confirmed);
-  confirmed_round_ = confirmed;
-  if (round_ - confirmed < kRoundsKept) {
-    const uint64_t sent_at = round_sent_at_[confirmed % kRoundsKept];
+  if (!PAXO_IF(lines_, "round.new", rounds_.is_unconfirmed(confirmed), "")) return;
+  PAXO_LINE(lines_, "round.confirm", "{} → {}", rounds_.confirmed(), confirmed);
+  rounds_.confirm(confirmed);
+  if (const std::optional<uint64_t> remembered = rounds_.sent_at(confirmed)) {
+    const uint64_t sent_at = *remembered;
     const uint64_t since = on(Switch::R12_send) ? sent_at : now_;
-    lease_until_ = std::max(lease_until_, since + config_.lease_ticks());
+    lease_.extend(since + config_.lease_ticks());
     if (!on(Switch::R12_send))
       for (Progress<T>& p : progress_)
         if (p.acked_round >= confirmed && p.lease_ticks != 0) p.promised_until = now_ + p.lease_ticks;
@@ -185,7 +175,7 @@ void Raft<T, Log, State, Observer>::confirm_rounds() {
       PAXO_LINE(lines_, "lease.length", "{} ms", config_.election_ticks);
       (void)PAXO_STEP(lines_, "lease.drift", on(Switch::R12_drift), config_.clock_drift_permille != 0, "{} → {}",
                       config_.election_ticks, config_.lease_ticks());
-      PAXO_LINE(lines_, "lease.extend", "{} ms", lease_until_);
+      PAXO_LINE(lines_, "lease.extend", "{} ms", lease_.until());
     }
   }
   settle_reads();

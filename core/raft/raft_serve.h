@@ -21,26 +21,26 @@ template <class T, class Log, class State, class Observer>
 Raft<T, Log, State, Observer>::Raft(const Config& config, StorageType storage)
     : config_(config),
       storage_(std::move(storage)),
-      inherited_promise_ticks_(storage_.state.values().lease_promise_ticks),
+      promises_(storage_.state.values().lease_promise_ticks),
       start_write_(detail::begin(config_, storage_.state, storage_.log.trimmed_to(), storage_.log.length())),
       term_write_(start_write_),
       flush_(start_write_, storage_.log.length()),
-      rng_(config.seed),
       snapshot_write_(start_write_) {
   PAXO_ASSERT(storage_.log.length() == storage_.marks.length() && storage_.log.trimmed_to() == storage_.marks.base());
   find_membership(log_length());
   reset_election_timer();
   const bool used = values().incarnation > 1;
   reapplies_log_ = used && !uses(Optimization::stored_commit_index) && log_length() > commit_index();
-  if (used && config_.reads == ReadPath::lease) quiet_until_ = config_.election_ticks;
-  if (inherited_promise_ticks_ > config_.lease_promise().ticks) quiet_until_ = inherited_promise_ticks_;
+  if (used && config_.reads == ReadPath::lease) promises_.inherit(config_.election_ticks);
+  if (promises_.stored_ticks() > config_.lease_promise().ticks) promises_.inherit(promises_.stored_ticks());
 }
 
 template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::tick(uint32_t ticks) {
   for (; ticks > 0; --ticks) {
     ++now_;
-    if (++election_elapsed_ >= election_timeout_ticks() && election_timer_runs()) fire_election();
+    election_timer_.advance(1);
+    if (election_timer_.elapsed() >= election_timeout_ticks() && election_timer_runs()) fire_election();
     if (role_ == Role::leader && ++heartbeat_elapsed_ >= config_.heartbeat_ticks) fire_heartbeat();
   }
 }
@@ -49,7 +49,7 @@ template <class T, class Log, class State, class Observer>
 uint32_t Raft<T, Log, State, Observer>::ticks_to_next_timer() const {
   if (!election_timer_runs()) return config_.heartbeat_ticks - heartbeat_elapsed_;
   const uint32_t timeout = election_timeout_ticks();
-  const uint32_t ticks = timeout > election_elapsed_ ? timeout - election_elapsed_ : 1;
+  const uint32_t ticks = timeout > election_timer_.elapsed() ? timeout - election_timer_.elapsed() : 1;
   return role_ == Role::leader ? std::min(ticks, config_.heartbeat_ticks - heartbeat_elapsed_) : ticks;
 }
 
@@ -57,7 +57,7 @@ template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::pass_quiet_ticks(uint32_t ticks) {
   PAXO_ASSERT(ticks < ticks_to_next_timer());
   now_ += ticks;
-  election_elapsed_ += ticks;
+  election_timer_.advance(ticks);
   if (role_ == Role::leader) heartbeat_elapsed_ += ticks;
 }
 
@@ -65,7 +65,7 @@ template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::fire_election() {
   if (role_ != Role::leader) {
     PAXO_LINE(lines_, "timeout.on", "term {}", term());
-    const bool expired = election_elapsed_ >= election_timeout_ticks();
+    const bool expired = election_timer_.elapsed() >= election_timeout_ticks();
     // The host may fire the timer early, and a promise from before a restart may be longer than the timeout.
     if (PAXO_IF(lines_, "timeout.lease",
                 bound_by_promise() || (config_.reads == ReadPath::lease && config_.sticky() && hears_leader()), "")) {
@@ -75,7 +75,7 @@ void Raft<T, Log, State, Observer>::fire_election() {
     if (expired && !expire_election_timer()) return;
     return campaign(false);
   }
-  election_elapsed_ = 0;
+  election_timer_.restart();
   PAXO_LINE(lines_, "check.on", "term {}", term());
   if (PAXO_RULE(lines_, "check.transfer", on(Switch::R11_abort), transfer_to_ != 0, "{}", line_server(transfer_to_))) {
     note(Rule::R11, "{s} aborts the leadership transfer: {0} did not take over in time", {note_server("to", transfer_to_)});
@@ -125,7 +125,7 @@ void Raft<T, Log, State, Observer>::handle(const Message<T>& m) {
 template <class T, class Log, class State, class Observer>
 Write Raft<T, Log, State, Observer>::commit_writes() {
   // Once the promises of earlier starts have run out, the next restart need not wait for them.
-  if (const uint32_t own = config_.lease_promise().ticks; values().lease_promise_ticks > own && now_ >= quiet_until_)
+  if (const uint32_t own = config_.lease_promise().ticks; values().lease_promise_ticks > own && now_ >= promises_.inherited_until())
     edit().lease_promise_ticks = own;
   if constexpr (requires { storage_.state.stage(storage_.marks, storage_.snapshot); })
     if (log_dirty_ || snapshot_dirty_) storage_.state.stage(storage_.marks, storage_.snapshot);
@@ -227,40 +227,36 @@ void Raft<T, Log, State, Observer>::add_to(Hasher& hasher) const {
     if (const auto* answer = std::get_if<AppendAnswer>(&message.body)) hasher.add(answer->match << 1 | (answer->taken ? 1 : 0), answer->beat);
     if (const auto* read = std::get_if<ReadRequest>(&message.body)) hasher.add(read->ticket);
   }
-  rng_.add_to(hasher);
+  election_timer_.rng().add_to(hasher);
   uint64_t flags = static_cast<uint64_t>(role_);
   for (bool flag : {term_dirty_, log_dirty_, answer_due_, snapshot_dirty_, heartbeat_due_, timeout_now_due_,
                     timeout_now_sent_, wanted_.has_value(), incoming_.has_value()})
     flags = flags << 1 | (flag ? 1 : 0);
   hasher.add(flags, leader_, membership_index_);
-  for (uint64_t clock : {now_, quiet_until_, heard_at_, uint64_t{election_elapsed_}, uint64_t{election_timeout_},
+  for (uint64_t clock : {now_, promises_.inherited_until(), heard_at_, uint64_t{election_timer_.elapsed()}, uint64_t{election_timer_.timeout()},
                          uint64_t{heartbeat_elapsed_}})
     hasher.add_clock(clock);
   if (hasher.is_timeless()) hasher.add(hears_leader(), lease_holds());
-  hasher.add(agreed_, reported_, round_, confirmed_round_);
-  hasher.add_clock(lease_until_);
-  if (promised_until_ != 0) hasher.add_clock(promised_until_);
+  hasher.add(agreed_, reported_, rounds_.newest(), rounds_.confirmed());
+  hasher.add_clock(lease_.until());
+  if (promises_.promised_until() != 0) hasher.add_clock(promises_.promised_until());
   backoff_.add_to(hasher);
   due_beat_.add_to(hasher);
   pending_acks_.add_to(hasher);
-  hasher.add(transfer_to_, next_read_, proposed_, granted_, refused_, *membership_);
+  hasher.add(transfer_to_, own_reads_.next_number(), proposed_, tally_.granted(), tally_.refused(), *membership_);
   if (wanted_) wanted_->add_to(hasher);
   if (incoming_) {
     hasher.add(incoming_->index, incoming_->next);
     StateOf<T>::add_to(incoming_->state, hasher);
   }
-  if (role_ == Role::leader)
-    for (uint64_t sent_at : round_sent_at_) hasher.add_clock(sent_at);
+  if (role_ == Role::leader) rounds_.add_times_to(hasher);
   for (const Progress<T>& p : progress_) p.add_to(hasher);
   for (const PendingRead& read : pending_reads_)
     hasher.add((read.ticket << 5) ^ read.from, read.index, read.round << 1 | (read.logged ? 1 : 0));
   for (const Waiting& waiting : waiting_) {
     hasher.add(waiting.entry, waiting.origin, waiting.hops);
   }
-  for (const OwnRead& read : own_reads_) {
-    hasher.add(read.ticket, read.ready_at);
-    hasher.add_clock(read.asked_at);
-  }
+  own_reads_.add_reads_to(hasher);
 }
 
 }  // namespace paxoscope::raft

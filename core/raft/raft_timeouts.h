@@ -38,13 +38,13 @@ void Raft<T, Log, State, Observer>::relax_timeout() {
 template <class T, class Log, class State, class Observer>
 bool Raft<T, Log, State, Observer>::expire_election_timer() {
   if (adapts_to_slow_disk() && values().vote != 0 && !term_write_.done(storage_.state.durable())) {
-    election_elapsed_ = 0;
+    election_timer_.restart();
     PAXO_LINE(lines_, "late.disk", "");
     note(Rule::R17, "{s} restarts its election timer: its slow disk is still writing its vote in term {0}",
          {note_count("term", term())});
     return false;
   }
-  if (role_ == Role::candidate) backoff_.abandon_replies(now_ - election_elapsed_);
+  if (role_ == Role::candidate) backoff_.abandon_replies(now_ - election_timer_.elapsed());
   return true;
 }
 
@@ -53,7 +53,7 @@ template <class T, class Log, class State, class Observer>
 void Raft<T, Log, State, Observer>::notice_disk_progress() {
   const bool term_persisted = backoff_.disk_reached(storage_.state.durable(), term_write_.number());
   if (term_persisted && adapts_to_slow_disk() && values().vote != 0 && role_ != Role::leader)
-    election_elapsed_ = 0;
+    election_timer_.restart();
 }
 
 /// Drops the messages of terms before `term` that still wait for the disk. A server with a slow disk refuses

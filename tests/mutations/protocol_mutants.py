@@ -179,8 +179,8 @@ PROTOCOL_MUTANTS = {
         "A restarted server votes at once, although its leader's lease relies on its silence.",
         Edit(
             "core/raft/raft_serve.h",
-            "quiet_until_ = config_.election_ticks;",
-            "quiet_until_ = MUTANT ? 0 : config_.election_ticks;",
+            "promises_.inherit(config_.election_ticks);",
+            "promises_.inherit(MUTANT ? 0 : config_.election_ticks);",
         ),
         protocol="raft-both",
     ),

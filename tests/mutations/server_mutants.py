@@ -70,13 +70,13 @@ SERVER_MUTANTS = {
         "raft-both",
         {"linearizability"},
         [
-            Edit("core/raft/raft.h", "const uint64_t end = on(", "const uint64_t end = !MUTANT && on("),
+            Edit("core/raft/raft.h", "return lease_.end(on(", "return lease_.end(!MUTANT && on("),
             Edit(
                 "core/raft/raft.h",
                 "bool bound_by_promise() const { return ",
                 "bool bound_by_promise() const { return !MUTANT && ",
             ),
-            unless_mutant("core/raft/raft_serve.h", "quiet_until_ = inherited_promise_ticks_;"),
+            unless_mutant("core/raft/raft_serve.h", "promises_.inherit(promises_.stored_ticks());"),
         ],
     ),
     "lease-after-pause": Mutant(
