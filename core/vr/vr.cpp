@@ -139,10 +139,20 @@ void Vr::repair() {
 // --- leaving
 
 void Vr::send(ServerId to, Body body, uint64_t write) {
+  // §4.3: a recovering replica takes part in neither request processing nor view changes.
+  PAXO_ASSERT(status_ != Status::recovering || std::holds_alternative<Recovery>(body) || !has_all_rules());
+  // §4.1: requests are processed only in the normal status.
+  const bool processes = std::holds_alternative<Prepare>(body) || std::holds_alternative<PrepareOk>(body);
+  PAXO_ASSERT(!processes || status_ == Status::normal || !has_all_rules());
   outbox_.send_after(write, {config_.id, to, std::move(body), starts_});
 }
 
 void Vr::take_outgoing(std::vector<Message>& out) {
+  if (has_all_rules()) {
+    PAXO_ASSERT(log().gone() <= values().commit && values().commit <= log().length());  // §4.1, §5.1
+    // §4.2: the last normal view is the current one exactly while no view change is in progress.
+    PAXO_ASSERT(status_ == Status::changing ? values().last_normal < values().view : values().last_normal == values().view);
+  }
   if (std::exchange(dirty_, false)) storage_.state.commit();
   outbox_.release(out, [&](const Message&) { return storage_.state.durable(); });
 }

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/assert.h"
 #include "base/result.h"
 #include "vr/messages.h"
 #include "vr/rules.h"
@@ -35,6 +36,8 @@ struct Config {
 
 enum class Status : uint8_t { normal, changing, recovering };
 
+/// Assertions state the local forms of the paper's rules and invariants (Liskov and Cowling, 2012). They hold whatever other
+/// servers say, unless a rule is disabled.
 class Vr {
  public:
   static constexpr bool kTalksToItself = true;   ///< by messages
@@ -173,6 +176,7 @@ class Vr {
   }
   bool on(Switch which) const { return config_.on(which); }
   bool uses(Optimization which) const { return config_.uses(which); }
+  bool has_all_rules() const { return config_.switches == SwitchSet(); }
   void note(Rule rule, const char* sentence, std::initializer_list<NoteValue> values) {
     if (config_.explain) notes_.add(static_cast<uint8_t>(rule), config_.id, sentence, values);
   }

@@ -7,6 +7,7 @@ namespace paxoscope::vr {
 
 /// V3. The last normal view stays what it was: it says from when the log is.
 void Vr::change_to(View view) {
+  PAXO_ASSERT(view > values().view);  // §4.2: the view-number only grows.
   note(Rule::V3, "{s} starts a view change from view {0} to view {1}", {note_count("view", values().view), note_count("next view", view)});
   PAXO_LINE(lines_, "change.on", "{}", view);
   adapt_timeout();
@@ -102,6 +103,8 @@ void Vr::handle_start_view_change(ServerId from, const StartViewChange& change) 
 }
 
 void Vr::tell_primary() {
+  // §4.2: DoViewChange follows f StartViewChange messages from other replicas.
+  PAXO_ASSERT(status_ == Status::changing && (told_primary_ || count_of(asked_by_) >= majority() || !on(Switch::V3_wait)));
   told_primary_ = true;
   send(primary_of(values().view), DoViewChange{values().view, values().last_normal, values().commit, log()}, this_write());
 }
@@ -128,6 +131,8 @@ void Vr::handle_do_view_change(ServerId from, const DoViewChange& told) {
 }
 
 void Vr::start_view() {
+  // §4.2: the new primary has f + 1 DoViewChange messages, including its own.
+  PAXO_ASSERT(primary_of(values().view) == config_.id && contains(told_by(), config_.id) && count_of(told_by()) >= majority());
   const auto highest = [&](bool view_first) {
     const auto rank = [&](const From<DoViewChange>& told) {
       const uint64_t view = told.answer.last_normal;
@@ -167,6 +172,7 @@ void Vr::handle_start_view(const StartView& start) {
 
 /// V5: view, last normal view and log in one write.
 void Vr::enter(View view, Log log, LogIndex commit) {
+  PAXO_ASSERT(view >= values().view || !has_all_rules());  // §8.1: a replica never returns to an earlier view.
   const LogIndex known = std::min(std::max(commit, values().commit), log.length()), gone = storage_.log.gone();
   if (gone > log.gone() && gone <= log.length()) {  // what it has summed up is committed, and stays so
     log.operations.trim(gone);

@@ -54,6 +54,7 @@ bool Vr::take_request(const Request& request) {
     if (early_.size() < kMostRequests && std::none_of(early_.begin(), early_.end(), same)) early_.push_back(request);
     return false;
   }
+  PAXO_ASSERT(leads());  // §4.1: only the primary assigns op-numbers.
   edit_log().operations.append({values().view, origin, request.value});
   const LogIndex number = log().length();
   PAXO_LINE(lines_, "request.append", "{} → {}\n{}", number - 1, number, request.value);
