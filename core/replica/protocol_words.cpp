@@ -38,7 +38,10 @@ std::string ProtocolWords::say(std::string_view sentence) const {
       length = written.size();
       break;  // "decided" also begins with "decide"
     }
-    if (length == 0) said += sentence[i], length = 1;
+    if (length == 0) {  // No replacement begins inside a word, so the rest of it is copied at once.
+      for (length = 1; i + length < sentence.size() && is_ascii_letter(sentence[i + length - 1]);) ++length;
+      said += sentence.substr(i, length);
+    }
     i += length;
   }
   return said;

@@ -123,7 +123,7 @@ std::string protocol_name(const std::string& id);
 
 inline constexpr char kHeartbeats[] = "Heartbeats";
 /// A person does not want to see messages of this kind.
-inline bool is_hidden(const Frame& frame, MessageFamily family, const std::string& name) {
+inline bool is_hidden(const Frame& frame, MessageFamily family, std::string_view name) {
   if (frame.hidden == nullptr) return false;
   for (const std::string& kind : *frame.hidden)
     if (kind == name || (family == MessageFamily::heartbeat && kind == kHeartbeats)) return true;

@@ -499,7 +499,7 @@ bool shows_message(const Frame& frame, const MessageView& message, const Cluster
   if (style.explains_messages && message.sent_us > frame.shown_us) return false;
   if (message.family == MessageFamily::heartbeat && !style.heartbeats) return false;
   if (message.family == MessageFamily::decision && message.slot.phase == 0 && !style.decisions) return false;
-  return !is_hidden(frame, message.family, std::string(type_of(message)));
+  return !is_hidden(frame, message.family, type_of(message));
 }
 
 float flight_progress(const MessageView& message, TimeUs shown_us, bool reduced_motion) {

@@ -27,7 +27,7 @@ bool is_background(const Frame& frame, const ArrowRecord& arrow) {
   const bool by_hand = arrow.fate == MessageFate::delivered && arrow.end_event < origins.size() &&
                        origins[arrow.end_event].kind == EventKind::action;
   return (arrow.family == MessageFamily::heartbeat && !by_hand) ||
-         is_hidden(frame, arrow.family, std::string(type_of(arrow)));
+         is_hidden(frame, arrow.family, type_of(arrow));
 }
 
 /// Returns the texts and the glyph of a message's label. A reply goes without its name, which its request
@@ -128,7 +128,7 @@ void add_event_arrows(Context& context, Scene& scene, const RunAxis& axis) {
     const uint64_t last_event = message.fate == MessageFate::delivered ? message.end_event : left_event;
     if (message.from == message.to || is_in_tray(message) || last_event < first) continue;
     const bool lit = is_message_lit(context.selection, message);
-    if (!lit && is_hidden(frame, message.family, std::string(type_of(message)))) continue;
+    if (!lit && is_hidden(frame, message.family, type_of(message))) continue;
     const bool kept = lit || message.held || (test != nullptr && test->mentions(message.message_id));
     if (!kept && message.fate == MessageFate::flying && left_event != frame.observation.event.number)
       continue;

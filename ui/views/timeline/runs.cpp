@@ -39,9 +39,7 @@ struct Moment {
   uint32_t kind;
 };
 
-bool earlier(const Moment& a, const Moment& b) {
-  return a.time_us < b.time_us;
-}
+constexpr auto earlier = [](const Moment& a, const Moment& b) { return a.time_us < b.time_us; };
 
 /// Says whether anything of another kind happens in an interval.
 class Moments {

@@ -112,7 +112,7 @@ std::vector<Bead> place_beads(const Frame& frame, const Lanes& lanes, const Time
     const float from = lanes.x_of(run.from_us), to = lanes.x_of(run.to_us);
     const float left = std::max(from, lanes.left), right = std::min(to, lanes.right);
     if (right < left || to - from > px(kApart) * static_cast<float>(run.count)) continue;
-    if (is_hidden(frame, arrows[run.first].family, std::string(type_of(arrows[run.first])))) continue;
+    if (is_hidden(frame, arrows[run.first].family, type_of(arrows[run.first]))) continue;
     if (lane_position(lanes.servers, run.sender) == lanes.servers.size()) continue;
     const float half =
         std::ceil((text_width(Font::mono, 11, count_words(run)) + px(run.lost > 0 ? 24 : 12)) / 2);
@@ -189,7 +189,7 @@ void add_time_messages(const Context& context, Scene& scene, const Lanes& lanes,
       const bool on_path = std::find(path.begin(), path.end(), message.message_id) != path.end();
       const Bead* bead = bead_of(beads, static_cast<size_t>(&message - timeline.arrows.data()));
       const bool is_noise = heartbeats && !shows_heartbeats && bead == nullptr;
-      if (!on_path && (is_noise || is_hidden(frame, message.family, std::string(type_of(message))))) continue;
+      if (!on_path && (is_noise || is_hidden(frame, message.family, type_of(message)))) continue;
       const bool lit = is_message_lit(context.selection, message) ||
                        std::find(carriers.begin(), carriers.end(), message.message_id) != carriers.end();
       if (!lit && bead != nullptr && !bead->open) continue;
