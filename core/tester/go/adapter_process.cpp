@@ -129,7 +129,8 @@ std::optional<Abort> AdapterProcess::exceeded_limit() {
 }
 
 void AdapterProcess::dump_stacks_and_end(const OutputHandler& output) {
-  process_->signal(SIGQUIT);
+  // Go prints the stack of a running goroutine reliably only on that goroutine's own thread.
+  if (!signal_busiest_thread(process_->id(), SIGQUIT)) process_->signal(SIGQUIT);
   const auto processor_ms = [this] {
     const ProcessUsage usage = process_->usage().value_or(ProcessUsage{});
     return usage.user_ms + usage.system_ms;

@@ -2,6 +2,7 @@
 
 #include <dirent.h>
 #include <fcntl.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -141,6 +142,17 @@ std::vector<ThreadUsage> thread_usages(pid_t process) {
 bool has_ready_thread(pid_t process) {
   const std::vector<ThreadUsage> threads = thread_usages(process);
   return std::any_of(threads.begin(), threads.end(), [](const ThreadUsage& thread) { return thread.ready; });
+}
+
+bool signal_busiest_thread([[maybe_unused]] pid_t process, [[maybe_unused]] int number) {
+#if defined(__linux__)
+  ThreadUsage busiest;
+  for (const ThreadUsage& thread : thread_usages(process))
+    if (thread.progress >= busiest.progress) busiest = thread;
+  return busiest.id != 0 && syscall(SYS_tgkill, process, busiest.id, number) == 0;
+#else
+  return false;
+#endif
 }
 
 int64_t own_run_queue_delay_us() {

@@ -43,6 +43,10 @@ std::vector<ThreadUsage> thread_usages(pid_t process);
 /// Returns whether a process would run if it were given a processor.
 bool has_ready_thread(pid_t process);
 
+/// Signals the thread that has run the longest. Returns false if there is none, and on other systems
+/// than Linux.
+bool signal_busiest_thread(pid_t process, int number);
+
 /// Returns for how long the calling thread has waited for a processor. Only Linux counts that.
 int64_t own_run_queue_delay_us();
 

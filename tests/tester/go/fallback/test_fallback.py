@@ -47,6 +47,16 @@ class FallbackTest(CommandTest):
         # If an old Go preempts the loop at its first instruction, it prints the line of the instruction before that.
         self.assertRegex(failure["stack"], r"^\(\*Raft\)\.misbehaveAsLeader \(bugs\.go:\d+\)")
 
+    def test_an_endless_loop_is_traced_on_another_thread_too(self):
+        # This keeps the loop off the main thread, which gets a process's signals. It also keeps the runtime from
+        # preempting the loop, as a busy machine does.
+        pins = """package raft
+            import ("os/signal"; "runtime"; "syscall")
+            func init() { runtime.LockOSThread(); signal.Ignore(syscall.SIGURG) }
+        """
+        failure = self.first_failure(self.new_lab(lab_files(2025) | {"raft1/pins.go": pins}), "--seeds", 1, bug="loops")
+        self.assertRegex(failure["stack"], r"^\(\*Raft\)\.misbehaveAsLeader \(bugs\.go:\d+\)")
+
     def test_a_crash_or_a_deadlock_is_located(self):
         kinds = {"panics-in-timer": "crash", "logs-fatal": "crash", "locks-twice": "deadlock"}
 
