@@ -231,7 +231,8 @@ void add_run_markers(Scene& scene, const RunAxis& axis, const std::vector<RunMar
     const float across = on_lane ? plane.across(marker.server) : plane.downwards ? edge.x : edge.y;
     RunMarker shown = marker;
     // When several servers do the same in quick succession, one label is enough.
-    if (leading == nullptr || leading->label != marker.label || along - axis.along(leading->at) > px(220)) {
+    if (leading == nullptr || leading->label != marker.label ||
+        std::abs(along - axis.along(leading->at)) > px(220)) {
       leading = &marker;
       group = scene.new_group();
     }

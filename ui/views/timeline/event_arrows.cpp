@@ -185,7 +185,12 @@ void describe_named_arrows(Context& context, const Scene& scene, const PaintedSc
     const std::optional<size_t>& arrow = scene.labels[i].arrow;
     const std::optional<Rect>& area = painted.labels[i];
     if (!arrow || !area) continue;
-    const ArrowRecord& message = *frame.timeline.arrow(scene.arrows[*arrow].id);
+    // A broadcast is described by its preferred message, whichever arrow had room for the label.
+    size_t first = i;
+    while (first > 0 && scene.labels[i].group != 0 && scene.labels[first - 1].group == scene.labels[i].group)
+      --first;
+    const ArrowRecord& message =
+        *frame.timeline.arrow(scene.arrows[scene.labels[first].arrow.value_or(*arrow)].id);
     context.semantics.add(concat("arrow ", message.message_id), SemanticRole::text,
                           concat("Arrow: ", describe_message(frame.observation, message, false)), "", *area);
   }
