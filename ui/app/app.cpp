@@ -608,7 +608,7 @@ void App::set_reference_failure(const std::string& reason) {
 void App::open_rule(const std::string& code) {
   const std::string& protocol = player().observation().protocol;
   if (!reference::pages().empty() && reference::find_page(protocol) == nullptr)
-    return shell_.notice.add_notice("This protocol has no reference sheet.");
+    return shell_.notice.add_notice("The reference has no sheet for this protocol.");
   reference_.open(protocol, code);
   show(reference_);
 }
