@@ -148,7 +148,8 @@ bool signal_busiest_thread([[maybe_unused]] pid_t process, [[maybe_unused]] int 
 #if defined(__linux__)
   ThreadUsage busiest;
   for (const ThreadUsage& thread : thread_usages(process))
-    if (thread.progress >= busiest.progress) busiest = thread;
+    if (std::pair(thread.ready, thread.progress) >= std::pair(busiest.ready, busiest.progress))
+      busiest = thread;
   return busiest.id != 0 && syscall(SYS_tgkill, process, busiest.id, number) == 0;
 #else
   return false;

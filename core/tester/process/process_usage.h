@@ -43,8 +43,8 @@ std::vector<ThreadUsage> thread_usages(pid_t process);
 /// Returns whether a process would run if it were given a processor.
 bool has_ready_thread(pid_t process);
 
-/// Signals the thread that has run the longest. Returns false if there is none, and on other systems
-/// than Linux.
+/// Signals the running thread that has used the most processor time, or else the busiest of all. Returns
+/// false if that fails, and on systems other than Linux.
 bool signal_busiest_thread(pid_t process, int number);
 
 /// Returns for how long the calling thread has waited for a processor. Only Linux counts that.
