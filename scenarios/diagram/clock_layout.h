@@ -15,7 +15,7 @@ struct ClockSpacing {
   float min_step = 0;      ///< From an event's centre to that of the run's next event.
   float message_step = 0;  ///< From a message's sending to its receipt.
   std::function<float(size_t event)> half_width = {};
-  bool in_run_order = true;  ///< Otherwise only happened-before orders the events, so more of them fit.
+  bool in_run_order = true;  ///< If false, only happened-before orders the events, so more of them fit.
   bool own_columns = false;  ///< Events keep their gap even if they are on different rows.
   bool replies_overhang =
       false;  ///< A reply may stand beyond later events, which keeps a broadcast's receipts together.

@@ -10,7 +10,8 @@
 namespace paxoscope::reference {
 
 enum class DataFile : uint8_t { glossary, sheets, search_topics };
-/// By DataFile. They are TOML, but every web host and LMS serves and compresses .txt.
+/// The file names, indexed by DataFile. The files are TOML, but end in .txt, which every web host and LMS
+/// serves and most compress.
 inline constexpr std::array<const char*, 3> kDataFileNames = {"glossary.txt", "sheets.txt",
                                                               "search-topics.txt"};
 inline constexpr size_t kMaxDataFileBytes = 1 << 20;

@@ -49,8 +49,8 @@ class ActionPicker {
   /// Returns what the user should do next; empty if no action is waiting.
   [[nodiscard]] std::string prompt(const Observation& seen) const;
 
-  /// Takes a click on `item` for the waiting action. Returns the action if that completes it, and then
-  /// nothing waits any more. After an error it still waits.
+  /// Takes a click on `item` for the waiting action. Requires waits(). If the click completes the action,
+  /// returns it and ends the wait. After an error, the action keeps waiting.
   Result<std::optional<Action>> pick(const Item& item, const Observation& seen);
   /// Returns whether a partition has someone on each side.
   [[nodiscard]] bool can_apply(const Observation& seen) const;

@@ -17,9 +17,9 @@ struct SlideContent {
   bool actions = true;
 };
 
-/// The messages are named, with their values if that costs no name. A broadcast is named once. In a crowded
-/// diagram, so are all messages of one type that a server sends in one term. The lanes' names begin at
-/// `left`.
+/// Returns the slide's scene. Messages are labelled with their names, and with their values too if no label
+/// is lost as a result. A broadcast is labelled once. In a crowded diagram, so are all messages of one type
+/// that a server sends in one term. The lanes' names begin at `left`.
 Scene slide_scene(const Context& context, const RunAxis& axis, float left, const SlideContent& content);
 
 }  // namespace paxoscope::ui

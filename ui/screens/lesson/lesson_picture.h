@@ -17,8 +17,8 @@ std::array<SideName, 2> lesson_side_names(const ShownLesson& lesson);
 /// Returns the height that options, tools or offers need in `view`; 0 if there are none.
 float lesson_side_height(const ShownLesson& lesson, const LessonLook& look, const Rect& view);
 
-/// Draws the picture below `head`, and returns the layout. Its `side` is left to the caller, and so is all
-/// between head and foot if the task is played in a traitor's tray.
+/// Draws the picture below `head`, and returns the layout. The caller draws the layout's `side`. If the task
+/// uses a traitor's tray, the caller also draws everything between the header and the footer.
 LessonLayout draw_lesson_picture(Context& context, const Rect& view, float head, const ShownLesson& lesson,
                                  LessonLook& look);
 

@@ -1,4 +1,4 @@
-// What a lesson shows of its run: the moment at which it stands, and the movement to the next one.
+// What a lesson shows of its run: the current moment, and the animation to the next one.
 #pragma once
 
 #include <optional>
@@ -10,9 +10,9 @@ namespace paxoscope::ui {
 
 class LessonPlayhead {
  public:
-  /// Ends any movement, and shows the moment at which `play` stands.
+  /// Ends any animation, and shows `play`'s current moment.
   void stand(LessonPlay& play);
-  /// Begins to play the way to that moment. Returns false, and does nothing, if there is nothing to play.
+  /// Starts the animation to that moment. Returns false, and does nothing, if there is nothing to play.
   bool begin_moving(const LessonPlay& play);
   /// Continues the movement. Returns false once it is over; the caller then calls stand().
   bool advance(LessonPlay& play, double now_s);

@@ -34,7 +34,7 @@ class TaskAttempt {
 
   ToolBox tools_;
   std::string refusal_;          ///< Why a tool could not be used.
-  std::string lacked_;           ///< What an attempt lacked that has missed its goal.
+  std::string lacked_;           ///< Why the attempt missed its goal.
   bool solution_shown_ = false;  ///< The moves are those of "Show a solution", not the student's.
   size_t hints_ = 0;             ///< How many have been given.
 };

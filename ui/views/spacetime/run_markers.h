@@ -33,7 +33,7 @@ struct RunMarker {
   MarkerScope scope = MarkerScope::server;
   std::string short_label = {};  ///< Stands beside it if `label` has no room.
   std::string button_name = {};  ///< If set, the keyboard reaches it on its lane, as a button with this name.
-  bool named_on_lane = true;     ///< Otherwise only a header writes the label out.
+  bool named_on_lane = true;     ///< If false, only the header shows the label.
   bool is_action = false;        ///< The user or the script did it.
   bool always_shown =
       false;          ///< It keeps its line and its button in a header that has no room for its label.

@@ -14,7 +14,7 @@ namespace paxoscope::ui {
 /// Says where the moments of a run stand.
 struct RunAxis {
   LanePlane plane;
-  bool by_time = false;  ///< Otherwise every event has a place of its own, even if others share its time.
+  bool by_time = false;  ///< If false, every event has a place of its own, even if others share its time.
   RunMoment first = {};  ///< With `last`, the part of the run that is in view.
   RunMoment last = {};
   std::function<float(RunMoment)> along = {};
