@@ -14,7 +14,7 @@ if(PAXOSCOPE_PUBLISHING)
     check/acceptor_feasibility.cpp check/ballot_feasibility.cpp check/invariant_text.cpp check/log_feasibility.cpp check/slot_feasibility.cpp
     history/causal_consistency.cpp history/run_consistency.cpp history/sequential_consistency.cpp history/sequential_search.cpp
     kinds/atomic_commit.cpp kinds/single_value.cpp replica/configurations.cpp replica/protocol_words.cpp notation trace view
-    world/action.cpp world/action_text.cpp world/describe.cpp world/describe_byzantine.cpp world/describe_clients.cpp
+    world/action.cpp world/action_text.cpp world/connectivity.cpp world/describe.cpp world/describe_byzantine.cpp world/describe_clients.cpp
     world/describe_lives.cpp world/describe_names.cpp world/initial_logs.cpp world/lie_text.cpp world/mix.cpp world/narration.cpp world/optimizations.cpp
     world/state_changes.cpp world/step_facts.cpp world/toml_reader.cpp world/traitor_control.cpp world/world_actions.cpp world/world_config.cpp
     OPTIMIZE ${PAXOSCOPE_FOR_SIZE})

@@ -1,0 +1,62 @@
+// Who can really exchange messages with whom, and so reach a quorum, whatever the servers believe.
+#pragma once
+
+#include <vector>
+
+#include "replica/facts.h"
+
+namespace paxoscope {
+
+class World;  // world/world.h
+
+/// The facts at one moment. A server that is down or paused has no working links, and a link that loses every
+/// message counts as cut. Functions take the address of a server or a twin, and sets contain identities.
+class Connectivity {
+ public:
+  Connectivity() = default;
+  explicit Connectivity(const World& world);
+
+  [[nodiscard]] bool is_running(ServerId server) const { return find(server).peers != 0; }
+  /// Returns the servers whose messages reach `server`, including itself.
+  [[nodiscard]] ServerSet heard_by(ServerId server) const { return find(server).heard; }
+  /// Returns the servers with which `server` can exchange messages in both directions, including itself.
+  [[nodiscard]] ServerSet peers_of(ServerId server) const { return find(server).peers; }
+  /// Returns what `server` needs to decide a new entry. It has no members unless the server runs a
+  /// configuration.
+  [[nodiscard]] const Quorum& quorum_for(ServerId server) const { return find(server).quorum; }
+  /// Returns whether `servers` include such a quorum.
+  [[nodiscard]] bool is_quorum_for(ServerId server, ServerSet servers) const;
+  [[nodiscard]] bool reaches_quorum(ServerId server) const { return is_quorum_for(server, peers_of(server)); }
+
+  [[nodiscard]] ServerSet running() const { return running_; }
+  [[nodiscard]] ServerSet quorum_connected() const { return quorum_connected_; }
+  /// Returns the running servers whose role allows them to lead, propose or coordinate.
+  [[nodiscard]] ServerSet eligible() const { return eligible_; }
+  /// Returns the eligible servers that reach a quorum. Nothing can be decided without one.
+  [[nodiscard]] ServerSet possible_leaders() const { return eligible_ & quorum_connected_; }
+
+  bool operator==(const Connectivity&) const = default;
+
+ private:
+  struct Server {
+    ServerId address = 0;
+    ServerSet heard = 0;
+    ServerSet peers = 0;
+    Quorum quorum;
+
+    bool operator==(const Server&) const = default;
+  };
+
+  /// Returns an empty record for a server that is not running.
+  [[nodiscard]] const Server& find(ServerId address) const;
+
+  std::vector<Server> servers_;
+  ServerSet running_ = 0;
+  ServerSet quorum_connected_ = 0;
+  ServerSet eligible_ = 0;
+};
+
+/// Returns whether a message can cross this link if both ends are running.
+bool link_works(const World& world, ServerId from, ServerId to);
+
+}  // namespace paxoscope
