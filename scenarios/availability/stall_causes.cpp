@@ -1,0 +1,200 @@
+#include "scenarios/availability/stall_causes.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "kinds/kinds.h"
+
+namespace paxoscope {
+namespace {
+
+/// Recognizes obstacles in the final state of a trial.
+class ObstacleFinder {
+ public:
+  explicit ObstacleFinder(const ProgressTrial& trial)
+      : trial_(trial), world_(trial.world()), network_(world_) {}
+
+  [[nodiscard]] const Connectivity& network() const { return network_; }
+
+  /// Returns whether the rule's obstacle holds, and fills in `cause`. Of the servers that could lead, it
+  /// considers only `candidates`.
+  bool find(StallCause& cause, ServerSet candidates) const {
+    switch (cause.rule->obstacle) {
+      case Obstacle::no_quorum:
+        return network_.possible_leaders() == 0;
+      case Obstacle::no_read_quorum:
+        return !has_had_leader() && unreachable_read_quorum(world_, network_) != 0;
+      case Obstacle::in_doubt:
+        cause.servers = running_where([&](ServerId id) { return is_blocked(id); });
+        break;
+      case Obstacle::catching_up:
+        if (where(network_.possible_leaders(), [&](ServerId id) { return manages_without(id, joining()); }) ==
+            0)
+          cause.servers = joining();
+        break;
+      case Obstacle::duel:
+        cause.servers = running_where([&](ServerId id) { return trial_.activity(id).campaigns > 1; });
+        return count_of(cause.servers) > 1 && candidates != 0;
+      case Obstacle::unheard_leader:
+        cause.servers = running_where([&](ServerId id) { return trial_.activity(id).elections > 0; });
+        cause.others = running_where([&](ServerId id) { return trial_.activity(id).deaf_campaigns > 0; });
+        return cause.servers != 0 && cause.others != 0 && candidates != 0;
+      default:
+        for (const ServerId id : servers_in(candidates)) {
+          const ServerSet others = in_the_way_of(id, cause.rule->obstacle);
+          cause.others |= others;
+          if (others != 0) cause.servers |= server_bit(id);
+        }
+    }
+    return cause.servers != 0;
+  }
+
+  /// Returns whether no run from here can decide. With certificates, one-way links may be enough.
+  [[nodiscard]] bool lacks_any_quorum() const {
+    const auto hears_quorum = [&](ServerId id) { return network_.is_quorum_for(id, network_.heard_by(id)); };
+    return network_.possible_leaders() == 0 && joining() == 0 && world_.marked() == 0 &&
+           (!uses_certificates(world_.kind()) || running_where(hears_quorum) == 0);
+  }
+
+ private:
+  template <class Predicate>
+  static ServerSet where(ServerSet servers, const Predicate& holds) {
+    ServerSet found = 0;
+    for (const ServerId id : servers_in(servers))
+      if (holds(id)) found |= server_bit(id);
+    return found;
+  }
+  template <class Predicate>
+  [[nodiscard]] ServerSet running_where(const Predicate& holds) const {
+    return where(network_.running(), [&](ServerId id) { return network_.is_running(id) && holds(id); });
+  }
+
+  [[nodiscard]] const World::Host& host(ServerId id) const { return *world_.host(id); }
+  [[nodiscard]] ServerSet joining() const {
+    return running_where([&](ServerId id) { return host(id).facts.standing == Standing::joining; });
+  }
+  [[nodiscard]] bool manages_without(ServerId id, ServerSet missing) const {
+    return network_.is_quorum_for(id, network_.peers_of(id) & ~missing);
+  }
+
+  /// Returns whether a server that reaches a quorum has led, in which case elections are not the obstacle.
+  [[nodiscard]] bool has_had_leader() const {
+    const auto has_led = [&](ServerId id) {
+      return host(id).facts.leads || trial_.activity(id).elections > 0;
+    };
+    return where(network_.possible_leaders(), has_led) != 0;
+  }
+
+  [[nodiscard]] bool is_blocked(ServerId id) const {
+    const Facts& facts = host(id).facts;
+    const auto knows_outcome = [&](ServerId peer) { return host(peer).facts.decided >= facts.length; };
+    return facts.length > facts.decided && !trial_.activity(id).decided &&
+           !contains(network_.eligible(), id) && where(network_.peers_of(id), knows_outcome) == 0;
+  }
+
+  /// Returns the leader or candidate that the server has kept following although it reaches no quorum, or 0.
+  [[nodiscard]] ServerId futile_leader_of(ServerId id) const {
+    const ServerId leader = host(id).server->aims().follows.owner;
+    const TrialActivity& activity = trial_.activity(id);
+    const bool is_steady = activity.campaigns == 0 && activity.interruptions == 0;
+    return is_steady && contains(network_.heard_by(id), leader) && !network_.reaches_quorum(leader) ? leader
+                                                                                                    : 0;
+  }
+
+  [[nodiscard]] ServerSet with_newer_log_than(ServerId id) const {
+    const auto rank = [&](ServerId server) {
+      const DiskFacts log = host(server).storage().facts();
+      return std::pair(log.last.number, log.length);
+    };
+    return running_where([&](ServerId peer) { return rank(peer) > rank(id); });
+  }
+
+  /// Returns the servers that keep `id` from leading through this obstacle; none if it does not apply.
+  [[nodiscard]] ServerSet in_the_way_of(ServerId id, Obstacle obstacle) const {
+    if (!network_.is_running(id)) return 0;
+    const auto if_needed = [&](ServerSet missing, ServerSet also_missing = 0) {
+      return manages_without(id, missing | also_missing) ? 0 : missing & network_.peers_of(id);
+    };
+    switch (obstacle) {
+      case Obstacle::full_disks:
+        return if_needed(
+            running_where([&](ServerId peer) { return host(peer).disk.state() == DiskState::full; }));
+      case Obstacle::outdated_log:
+        return has_had_leader() ? 0 : if_needed(with_newer_log_than(id));
+      case Obstacle::futile_leader:
+        return server_bit(futile_leader_of(id));
+      case Obstacle::loyal_voters:
+        if (has_had_leader()) return 0;
+        return if_needed(running_where([&](ServerId peer) { return futile_leader_of(peer) != 0; }),
+                         with_newer_log_than(id));
+      case Obstacle::few_connected:
+        return if_needed(running_where(
+            [&](ServerId peer) { return !network_.is_quorum_for(peer, network_.heard_by(peer)); }));
+      case Obstacle::abandoned_view:
+        return if_needed(running_where([&](ServerId peer) { return !host(peer).server->aims().follows; }));
+      case Obstacle::interrupted:
+        return trial_.activity(id).interruptions > 1 ? trial_.activity(id).interrupted_by : 0;
+      default:
+        return 0;
+    }
+  }
+
+  const ProgressTrial& trial_;
+  const World& world_;
+  Connectivity network_;
+};
+
+/// Returns whether messages that are merely late could look like this obstacle.
+bool depends_on_timing(Obstacle obstacle) {
+  constexpr Obstacle kTimeless[] = {Obstacle::no_quorum, Obstacle::no_read_quorum, Obstacle::full_disks,
+                                    Obstacle::in_doubt,  Obstacle::catching_up,    Obstacle::futile_leader};
+  return std::find(std::begin(kTimeless), std::end(kTimeless), obstacle) == std::end(kTimeless);
+}
+
+}  // namespace
+
+uint32_t unreachable_read_quorum(const World& world, const Connectivity& network) {
+  if (!world.traits().flexible_quorums) return 0;
+  ReplicaOptions options;
+  options.read_quorum = world.config().read_quorum;
+  options.write_quorum = world.config().write_quorum;
+  uint32_t size = 0;
+  for (const ServerId id : servers_in(network.possible_leaders())) {
+    const Quorum& quorum = network.quorum_for(id);
+    size = quorum_sizes(options, count_of(quorum.members), false).read;
+    if (quorum.configuration > 1 || count_of(network.peers_of(id) & quorum.members) >= size) return 0;
+  }
+  return size;
+}
+
+ProgressReport report_on(const ProgressTrial& trial) {
+  ProgressReport report{.outcome = trial.outcome(), .causes = {}};
+  if (!report.needs_repair()) return report;
+  const ObstacleFinder finder(trial);
+  const bool is_stuck = report.outcome.verdict == ProgressVerdict::stuck;
+  report.is_certain =
+      is_stuck && finder.lacks_any_quorum() && trial.initial_network().possible_leaders() == 0;
+  for (const World::Flight* flight : trial.world().flights())
+    report.has_long_delays |= flight->info.deliver_us - flight->info.sent_us > report.outcome.length_us / 3;
+  ServerSet candidates = finder.network().possible_leaders();
+  for (const StallRule& rule : stall_rules_of(trial.world().protocol().info())) {
+    if (!is_stuck && rule.obstacle != Obstacle::unheard_leader) continue;
+    if (report.has_long_delays && depends_on_timing(rule.obstacle)) continue;
+    StallCause cause{&rule};
+    if (!finder.find(cause, candidates)) continue;
+    report.causes.push_back(cause);
+    // A cause without others concerns the whole cluster.
+    candidates = cause.others == 0 ? 0 : candidates & ~cause.servers;
+  }
+  if (is_stuck) report.unexplained = candidates;
+  return report;
+}
+
+ProgressReport check_progress(const World& world) {
+  ProgressTrial trial(world);
+  uint64_t budget = UINT64_MAX;
+  trial.advance(budget);
+  return report_on(trial);
+}
+
+}  // namespace paxoscope

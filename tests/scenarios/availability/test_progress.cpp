@@ -1,0 +1,291 @@
+// The verdict on progress, its explanation and its repair, checked against longer runs with real clients.
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <set>
+
+#include "kinds/kinds.h"
+#include "scenarios/availability/progress_text.h"
+#include "tests/scenarios/availability/faulty_runs.h"
+
+namespace paxoscope::test_progress {
+
+using faulty_runs::after;
+
+/// What real clients got in the second half of a 20 s run.
+struct Service {
+  ServerSet answering = 0;
+  uint32_t elections = 0;
+
+  [[nodiscard]] std::string verdict() const {
+    return answering == 0 ? "stuck" : elections > 2 ? "unstable" : "works";
+  }
+};
+
+Service serve_clients(World world) {
+  const TimeUs half_us = world.now_us() + 10'000'000, end_us = half_us + 10'000'000;
+  for (const ServerId id : std::vector(world.config().servers))
+    (void)world.perform(test::action(concat("client add ", server_label(id), " closed 100ms put 1")));
+  Service service;
+  std::map<ServerId, Epoch> leads;
+  while (world.next_event_us() >= 0 && world.next_event_us() < end_us) {
+    world.step();
+    const World::Host* host = world.host(world.touched());
+    if (host == nullptr || !host->server ||
+        std::exchange(leads[host->id], host->facts.leads) == host->facts.leads)
+      continue;
+    if (host->facts.leads && world.now_us() > half_us) ++service.elections;
+  }
+  for (uint64_t at = 1; at <= world.history().length(); ++at)
+    if (const HistoryEvent& event = world.history().at(at);
+        event.kind == HistoryEventKind::ok && event.time_us > half_us)
+      service.answering |= server_bit(event.server);
+  return service;
+}
+
+std::string coarse_verdict(const ProgressReport& report) {
+  return report.needs_repair() ? verdict_id(report.outcome.verdict) : "works";
+}
+
+World repaired(World world, const Repair& repair) {
+  for (const Action& action : repair.actions) REQUIRE(world.perform(action));
+  return world;
+}
+
+/// Returns a `cut` action for each way to cut links among five servers, up to a renaming that keeps A.
+std::vector<std::string> networks_of_five() {
+  std::vector<std::string> cuts;
+  std::set<uint32_t> seen = {0};
+  for (uint32_t links = 1; links < 1024; ++links) {
+    std::array<uint32_t, 5> names = {0, 1, 2, 3, 4};
+    std::string text;
+    uint32_t smallest = UINT32_MAX;
+    do {
+      uint32_t renamed = 0;
+      text.clear();
+      for (uint32_t a = 0, link = 0; a < 5; ++a)
+        for (uint32_t b = a + 1; b < 5; ++b) {
+          if ((links >> link++ & 1) == 0) continue;
+          renamed |= 1U << (5 * std::min(names[a], names[b]) + std::max(names[a], names[b]));
+          append_item(text, ",", server_label(a + 1), "-", server_label(b + 1));
+        }
+      smallest = std::min(smallest, renamed);
+    } while (std::next_permutation(names.begin() + 1, names.end()));
+    if (seen.insert(smallest).second) cuts.push_back("cut " + text);
+  }
+  return cuts;
+}
+
+ProgressText explained(const Run& run) {
+  return explain_progress(run.simulation(), check_progress(run.world()));
+}
+
+TEST_CASE("progress: an idle cluster of every protocol is available, and the trial leaves the run as it is") {
+  for (const Protocol<Command>* protocol : protocols()) {
+    CAPTURE(std::string(protocol->info().id));
+    const auto run = after(protocol->info().id, {});
+    const uint64_t hash = run->state_hash();
+    const ProgressReport report = check_progress(run->world());
+    CHECK(report.outcome.verdict == ProgressVerdict::available);
+    CHECK(report.outcome.answering == 0b11111);
+    CHECK(run->state_hash() == hash);
+    CHECK_FALSE(stall_rules_of(protocol->info()).empty());
+    for (const StallRule& rule : stall_rules_of(protocol->info()))
+      CHECK(protocol->info().has_rule(rule.rule));
+  }
+}
+
+TEST_CASE("progress: a cluster whose leader has crashed is recovering, and says who would take over") {
+  for (const char* protocol : {"omnipaxos", "raft", "multipaxos", "vr", "pbft"}) {
+    CAPTURE(std::string(protocol));
+    const TrialOutcome outcome = check_progress(after(protocol, {"crash A"})->world()).outcome;
+    CHECK(outcome.verdict == ProgressVerdict::recovering);
+    CHECK(outcome.first_leader.owner > 1);
+    CHECK(outcome.answering == 0b11110);
+  }
+}
+
+TEST_CASE("progress: only the majority side of a partition answers clients") {
+  CHECK(check_progress(after("raft", {"partition A,B,C|D,E"})->world()).outcome.answering == 0b00111);
+}
+
+TEST_CASE("progress: each protocol names its own rule for the network with one hub") {
+  const auto rule_of = [](const char* protocol) {
+    const ProgressText text = explained(*after(protocol, {"only E"}));
+    CHECK(text.network.headline == "Only E reaches a quorum.");
+    return text.causes.empty() ? "" : text.causes.front().rule;
+  };
+  CHECK(rule_of("omnipaxos").empty());
+  CHECK(rule_of("raft-prevote") == "R9");
+  CHECK(rule_of("multipaxos") == "M5");
+  CHECK(rule_of("vr") == "V3");
+  CHECK(rule_of("pbft") == "Z4");
+  const ProgressText text =
+      explained(*after("raft-both", {"cut A-E", "propose A y=2", "+50ms", "crash A", "only E"}));
+  CHECK(text.causes.at(0).rule == "R2");
+  CHECK(text.causes.at(0).detail ==
+        "In the trial run, E could not win, because too many of its voters had more up-to-date logs: B, C "
+        "and D.");
+}
+
+TEST_CASE("progress: without a quorum the stall is certain, and the repair restores just enough servers") {
+  const auto run = after("raft", {"crash B", "crash C", "crash D", "pause E"});
+  CHECK(check_progress(run->world()).is_certain);
+  CHECK(explained(*run).network.detail ==
+        "A quorum is 3 of 5 servers. A reaches no other server. B, C and D are down. E is paused.");
+  CHECK(find_repair(run->world()).value_or(Repair()).actions.size() == 2);
+  CHECK_FALSE(check_progress(after("multipaxos", {"only E"})->world()).is_certain);
+}
+
+TEST_CASE("progress: a repair never restarts a server that has lost its disk") {
+  const auto run = after("raft", {"wipe A", "crash B", "crash C"});
+  CHECK(describe_repair(find_repair(run->world()).value_or(Repair()), {}).headline == "Restart B");
+}
+
+TEST_CASE("progress: neither a slow link off the path nor a client that is cut off makes a stall") {
+  const TrialOutcome outcome = check_progress(after("raft", {"latency D-E 5s", "crash A"})->world()).outcome;
+  CHECK(outcome.verdict == ProgressVerdict::recovering);
+  CHECK(outcome.first_answer_us < 500'000);
+  for (const char* wait : {"+1ms", "+200ms"})
+    CHECK_FALSE(check_progress(after("pbft", {"propose A y=2", wait, "isolate k1"})->world()).needs_repair());
+}
+
+TEST_CASE("progress: a stall is blamed on elections only if they fail, and on the quorum that is missing") {
+  CHECK(explained(*after("raft", {"delay AppendEntries 50s"})).causes.at(0).text() ==
+        "The cause is not known. Some messages are delayed for a long time.");
+  const auto run =
+      test::start(test::load(concat(faulty_runs::kFiveServers, "read_quorum = 4\nwrite_quorum = 2\n")), 1, {},
+                  "multipaxos");
+  faulty_runs::play(*run, {"+500ms", "crash A", "crash B"});
+  CHECK(explained(*run).network.headline == "No server reaches the read quorum of 4 servers.");
+  CHECK(explained(*run).causes.at(0).rule == "S3");
+  CHECK_FALSE(
+      check_progress(after("omnipaxos", {"crash D", "crash E", "reconfigure C,D,E"})->world()).is_certain);
+}
+
+TEST_CASE("progress: a read quorum is blamed only where it applies, and a delay hides no other cause") {
+  const auto hub = test::start(
+      test::load(concat(faulty_runs::kFiveServers, "read_quorum = 5\nwrite_quorum = 2\n")), 1, {}, "vr");
+  faulty_runs::play(*hub, {"+500ms", "crash A", "only E"});
+  CHECK(explained(*hub).network.headline == "Only E reaches a quorum.");
+  const auto halved = test::start(
+      test::load(
+          "title = 'Four'\nduration = '9s'\n[cluster]\nservers = 4\nfirst_leader = 'A'\nwrite_quorum = 2\n"),
+      1, {}, "multipaxos");
+  faulty_runs::play(*halved, {"+500ms", "crash A", "crash B"});
+  CHECK(explained(*halved).network.headline == "No server reaches the read quorum of 3 servers.");
+  CHECK(explained(*after("multipaxos", {"only E", "delay Forward 5s"})).causes.at(0).rule == "M5");
+}
+
+TEST_CASE("progress: without room for a trial client, no answer is claimed") {
+  const auto full = [](const std::vector<std::string>& faults) {
+    auto run = after("pbft", std::vector<std::string>(kMaxClients - 1, "client add A"));
+    faulty_runs::play(*run, {"client remove k1", "+100ms"});
+    faulty_runs::play(*run, faults);
+    return run;
+  };
+  CHECK(check_progress(full({"only A"})->world()).outcome.verdict == ProgressVerdict::stuck);
+  const auto run = full({"crash B", "crash C"});
+  for (uint32_t client = 2; client <= kMaxClients; ++client)
+    faulty_runs::play(*run, {concat("client remove k", client)});
+  CHECK(find_repair(run->world()).value_or(Repair{{}, 0}).first_answer_us >= 0);
+}
+
+TEST_CASE("progress: a two-phase commit is blocked while its coordinator is down") {
+  const auto run = after("2pc", {"propose A y=2", "+15ms", "crash A"});
+  const ProgressText text = explained(*run);
+  CHECK(text.network.headline == "The coordinator, A, is not running.");
+  CHECK(text.beliefs.headline == "B, C, D and E have voted Yes, and do not know the outcome.");
+  CHECK(text.causes.at(0).rule == "T4");
+  CHECK(describe_repair(find_repair(run->world()).value_or(Repair()), {}).headline == "Restart A");
+  // Three-phase commit ends the transaction, but only its first server starts new ones.
+  CHECK(explained(*after("3pc", {"propose A y=2", "+15ms", "crash A"})).causes.at(0).rule == "N1");
+}
+
+TEST_CASE("progress: a Paxos duel is blamed on its proposers, and the trial starts none of its own") {
+  const auto run = test::start(test::load_file("broken/S6.backoff"));
+  CHECK(check_progress(run->world()).outcome.verdict == ProgressVerdict::available);
+  run->seek_time(1'000'000);
+  const ProgressText text = explained(*run);
+  CHECK(text.causes.at(0).rule == "S4");
+  CHECK(
+      text.causes.at(0).detail.starts_with("In the trial run, A and C kept preempting each other with higher "
+                                           "ballots. Rule S6.backoff is disabled"));
+}
+
+TEST_CASE("progress: a cause that is not known is not guessed") {
+  const auto run = test::start(test::load(faulty_runs::kFiveServers), 1, {"B3.raise"}, "omnipaxos");
+  faulty_runs::play(*run, {"+500ms", "crash A"});
+  const ProgressPart cause = explained(*run).causes.at(0);
+  CHECK(cause.headline == "The cause is not known.");
+  CHECK(cause.rule.empty());
+  CHECK(cause.detail.starts_with("Rule B3.raise is disabled"));
+}
+
+TEST_CASE("progress: on every network of five, the verdict agrees with real clients, and its repair works") {
+  const std::vector<std::string> networks = networks_of_five();
+  REQUIRE(networks.size() + 1 == 90);
+  size_t number = 0, checked = 0, disagreements = 0;
+  for (const Protocol<Command>* protocol : protocols()) {
+    if (!kind_of(protocol->info()).elects_leaders) continue;
+    for (const std::string& cut : networks) {
+      if (number++ % effort(1, 7, 13) != 0) continue;
+      CAPTURE(concat(protocol->info().id, ": ", cut));
+      const auto run = after(protocol->info().id, {cut});
+      const ProgressReport report = check_progress(run->world());
+      ++checked;
+      // A trial ends after 3 s of silence or 9 s of elections. Random or growing timeouts can outlast either.
+      const bool agrees = coarse_verdict(report) == serve_clients(run->world()).verdict();
+      CHECK((agrees || (report.needs_repair() && !report.is_certain)));
+      disagreements += agrees ? 0 : 1;
+      if (!report.needs_repair()) continue;
+      CHECK((!report.causes.empty() && report.unexplained == 0));
+      const std::optional<Repair> repair = find_repair(run->world());
+      REQUIRE(repair.has_value());
+      CHECK(serve_clients(repaired(run->world(), *repair)).verdict() == "works");
+    }
+  }
+  CHECK(disagreements <= 1 + checked / 40);
+}
+
+TEST_CASE("progress: what is said after random faults is true") {
+  size_t stalls = 0, named = 0;
+  for (const Protocol<Command>* protocol : protocols())
+    for (uint64_t seed = 1; seed <= effort(60, 10, 3); ++seed) {
+      CAPTURE(concat(protocol->info().id, ", seed ", seed));
+      const auto run = faulty_runs::random_run(protocol->info(), seed);
+      const Observation seen = run->observe({1, 0});
+      const Connectivity network(run->world());
+      const auto works = [&](ServerId from, ServerId to) {
+        return std::any_of(seen.links.begin(), seen.links.end(), [&](const LinkView& link) {
+          return link.from == from && link.to == to && link.up && link.loss_permille < 1000;
+        });
+      };
+      for (const ServerView& one : seen.servers)
+        for (const ServerView& other : seen.servers)
+          CHECK(contains(network.peers_of(one.id), other.id) ==
+                (one.status == ServerStatus::up && other.status == ServerStatus::up &&
+                 (one.id == other.id || (works(one.id, other.id) && works(other.id, one.id)))));
+
+      const ProgressReport report = check_progress(run->world());
+      const ProgressText text = explain_progress(run->simulation(), report);
+      CHECK(text.causes.empty() != report.needs_repair());
+      // A proposal after the one value has been chosen is refused, which real clients do not count as
+      // success.
+      if (protocol->info().traits.decides_one_value) continue;
+      const Service service = serve_clients(run->world());
+      if (report.is_certain) CHECK(service.answering == 0);
+      if (!report.needs_repair()) CHECK(service.answering != 0);
+      if (report.outcome.verdict != ProgressVerdict::stuck) continue;
+      ++stalls;
+      named += report.causes.empty() ? 0 : 1;
+      if (const std::optional<Repair> repair = find_repair(run->world()))
+        CHECK(serve_clients(repaired(run->world(), *repair)).answering != 0);
+    }
+  CHECK(stalls > 0);
+  CHECK(named * 10 >= stalls * 9);
+}
+
+}  // namespace paxoscope::test_progress
