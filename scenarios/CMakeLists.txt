@@ -67,7 +67,7 @@ add_custom_command(
   COMMENT "Embedding the reference" VERBATIM)
 add_custom_target(scenario-sources DEPENDS ${generated}/builtin.h ${generated}/counterexamples.json ${generated}/reference_files.cpp)
 
-file(GLOB sources CONFIGURE_DEPENDS answers/*.cpp assignment/*.cpp availability/*.cpp debug/*.cpp diagram/*.cpp file/*.cpp run/*.cpp run/analysis/*.cpp lesson/*.cpp measure/*.cpp metrics/*.cpp export/*.cpp exam/*.cpp grading/*.cpp reference/*.cpp recording/*.cpp solve/*.cpp work/*.cpp)
+file(GLOB sources CONFIGURE_DEPENDS answers/*.cpp assignment/*.cpp availability/*.cpp causes/*.cpp debug/*.cpp diagram/*.cpp file/*.cpp run/*.cpp run/analysis/*.cpp lesson/*.cpp measure/*.cpp metrics/*.cpp export/*.cpp exam/*.cpp grading/*.cpp reference/*.cpp recording/*.cpp solve/*.cpp work/*.cpp)
 if(EMSCRIPTEN)  # Only the native programs use these.
   list(FILTER sources EXCLUDE REGEX "/(export/etcd_[a-z]+|work/work_directory)\\.cpp$")
 endif()
@@ -76,7 +76,7 @@ if(PAXOSCOPE_PUBLISHING)  # These record or measure every event of a run, so the
   paxoscope_join(sources scenarios_each_event measure run/run_state.cpp run/timeline_builder.cpp OPTIMIZE -O2)
 endif()
 if(NOT EMSCRIPTEN)  # The remaining unit is the slowest of a native build.
-  paxoscope_join(sources scenarios_availability availability)
+  paxoscope_join(sources scenarios_availability availability causes)
 endif()
 paxoscope_join(sources scenarios)
 paxoscope_library(paxoscope_scenarios ${sources} ${generated}/known_counterexamples.cpp ${generated}/reference_files.cpp ${generated}/builtin.cpp ${generated}/builtin.h)
