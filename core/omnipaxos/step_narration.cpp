@@ -166,8 +166,8 @@ when adopt.phase(adopted ballot, adopted length) adopt.quorum-(promises, needed)
 - [sync.on(_follower)] {s} synchronizes {all(_follower)} with AcceptSync.
 
 when round.take-over(previous leader, ballot) round.quorum(heard, quorum)
-= [lead.promise] {s} raises its ballot to {ballot} and takes over as leader.
-= {s} raises its ballot to {ballot}.
+= [lead.promise] {s} raises its ballot to {ballot} and runs for leader.
+= {s} raises its own ballot to {ballot}.
 - [{owner(previous leader) = s}] Its own ballot is below {previous leader}, which it had before it restarted.
 | No quorum-connected server answered with the leader's ballot, {previous leader}, so {s} gives up on
   {owner(previous leader)}.
@@ -176,11 +176,12 @@ when round.take-over(previous leader, ballot) round.quorum(heard, quorum)
 - [lead.prepare] It sends Prepare.
 
 when round.raise(_, ballot) round.lost(highest ballot, leader) round.quorum(heard, quorum)
-= {s} raises its ballot to {ballot}.
+= {s} raises its own ballot to {ballot}.
 - [{owner(leader) = s}] Its own ballot is below {leader}, which it had before it restarted.
 | No quorum-connected server answered with the leader's ballot, {leader}, so {s} gives up on {owner(leader)}.
 | No quorum-connected server has a ballot yet.
-- It is not elected yet: the next heartbeat round picks the highest of the raised ballots.
+- [{epoch}] It is not elected yet, so its promised ballot is still {epoch}.
+- The next heartbeat round picks the highest of the raised ballots.
 
 when lead.yield(elected, own ballot)
 = {s} elects {owner(elected)} and steps down.

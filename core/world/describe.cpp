@@ -74,7 +74,7 @@ ServerView describe_host(const World& world, const World::Host& host, const LogW
 void name_old_leaders(Observation& seen) {
   Epoch highest;
   for (const ServerView& view : seen.servers)
-    if (view.leads && std::pair(view.leads.configuration, view.leads.number) > std::pair(highest.configuration, highest.number))
+    if (view.leads && view.role != Role::preparing && std::pair(view.leads.configuration, view.leads.number) > std::pair(highest.configuration, highest.number))
       highest = view.leads;
   for (ServerView& view : seen.servers)
     if (view.role == Role::leader && view.leads != highest && view.leads.number < highest.number) {

@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "view/describe_text.h"
 #include "view/spoken.h"
+#include "world/connectivity.h"
 
 namespace paxoscope {
 
@@ -184,7 +185,8 @@ StepFact vote_of(const StepRecord& step, FactArguments server) {
 }
 
 /// Returns the candidates of a term if its votes were split before the step: there are several, and none
-/// would have a majority even with every running server that has yet to vote.
+/// would have a majority even with every running server that has yet to vote. If none of them reaches a
+/// majority, the network is to blame instead.
 StepFact split_vote(const StepRecord& step, FactArguments term) {
   const uint64_t number = term[0].kind == FieldKind::epoch ? term[0].epoch.number : index_argument(term[0]);
   const ServerSet members = host_before(step).storage().facts().members;
@@ -199,8 +201,10 @@ StepFact split_vote(const StepRecord& step, FactArguments term) {
     if (candidate != 0 || host.server) ++votes[candidate];
   }
   const uint32_t most = *std::max_element(votes.begin() + 1, votes.end()) + votes[0];
-  return count_of(candidates) > 1 && most < majority_of(members) ? servers_value(servers_of(candidates))
-                                                                 : StepFact();
+  const bool could_win = (candidates & Connectivity(step.before).quorum_connected()) != 0;
+  return count_of(candidates) > 1 && most < majority_of(members) && could_win
+             ? servers_value(servers_of(candidates))
+             : StepFact();
 }
 
 StepFact safety_rule_disabled(const StepRecord& step, FactArguments) {

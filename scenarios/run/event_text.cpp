@@ -223,7 +223,7 @@ StepSentences event_sentences(const EventParts& parts, const Observation& after)
                                        "'s own state, and no message is sent."));
   else
     sentences.reasons.emplace_back(parts.arrived ? "The message causes no change and no reply."
-                                                 : "Nothing is due, so nothing is sent.");
+                                                 : "The server has nothing that it can send now.");
   return sentences;
 }
 

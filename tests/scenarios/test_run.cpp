@@ -514,7 +514,7 @@ TEST_SUITE("runs: looking") {
     CHECK(!field(lost.servers[0], "Quorum-connected").old.has_value());
     REQUIRE(run->step(StepUnit::narration));  // A raises its ballot
     const Observation raised = run->observe({});
-    CHECK(raised.event.title == "A raises its ballot to 2·A and takes over as leader.");
+    CHECK(raised.event.title == "A raises its ballot to 2·A and runs for leader.");
     CHECK(raised.event.subtitle == "Only A can reach every server: 4 links up, 6 cut");
     REQUIRE(!raised.event.notes.empty());
     CHECK(raised.event.notes[0].rule == "B3");

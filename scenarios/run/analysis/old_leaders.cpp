@@ -10,7 +10,7 @@ namespace paxoscope {
 void mark_old_leaders(const Timeline& timeline, uint64_t event, Observation& seen) {
   Epoch highest;
   for (const ServerView& server : seen.servers)
-    if (server.leads) highest = std::max(highest, server.leads);
+    if (server.leads && server.role != Role::preparing) highest = std::max(highest, server.leads);
   for (const LeaderSpan& span : timeline.leaders)
     if (span.has_followers && span.elected_event <= event) highest = std::max(highest, span.epoch);
   for (ServerView& server : seen.servers) {

@@ -161,7 +161,7 @@ class FactChecker {
   void check_leadership(const World::Host& was, const World::Host& is) {
     if (says({"becomes leader", "becomes the primary", "remains the leader", "has a quorum of promises"}))
       verify("leader", static_cast<bool>(is.facts.leads));
-    if (says({"takes over as leader", "elects itself", "and leads ballot"}))
+    if (says({"runs for leader", "elects itself", "and leads ballot"}))
       verify("elected", is.facts.promised.owner == is.id);
     if (says({"steps down"})) verify("steps down", !is.facts.leads);
     if (says({"steps down as leader"})) verify("was leader", static_cast<bool>(was.facts.leads));
