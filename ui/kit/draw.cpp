@@ -211,6 +211,13 @@ void quorum_mark(Canvas& list, ImVec2 centre, float css_radius, bool good) {
   else list.AddLine({centre.x - r * .43f, centre.y}, {centre.x + r * .43f, centre.y}, colour, 1.8f * scale());
 }
 
+void belief_mark(Canvas& list, ImVec2 centre, float css_radius, bool good, ImU32 colour) {
+  const float r = css_radius * scale();
+  dashed_circle(list, centre, r, colour, scale(), px(2.5f), px(2));
+  if (good) return tick(list, centre, colour, r * 0.48f);
+  list.AddLine({centre.x - r * .43f, centre.y}, {centre.x + r * .43f, centre.y}, colour, 1.8f * scale());
+}
+
 std::string epoch_chip_text(const Epoch& epoch, const ProtocolWords& words, const std::vector<std::string>& names) {
   const bool bare = epoch && (epoch.is_term || epoch.owner == 0) && epoch.configuration <= 1;
   return bare ? std::string(words.epoch) + " " + epoch_label(epoch) : ballot_name(names, epoch);

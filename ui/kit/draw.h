@@ -58,6 +58,8 @@ void arrow_head(Canvas& list, ImVec2 tip, ImVec2 direction, float length, ImU32 
 void wedge(Canvas& list, ImVec2 tip, ImVec2 base, float half, ImU32 colour);
 /// Ringed tick (ok) or ringed dash (danger), radius in CSS pixels.
 void quorum_mark(Canvas& list, ImVec2 centre, float css_radius, bool good);
+/// Draws the same with a dashed ring, for what a server merely believes.
+void belief_mark(Canvas& list, ImVec2 centre, float css_radius, bool good, ImU32 colour = ink.text2);
 
 /// Returns "term 4", "view 2" or "2·E". A bare number gets the protocol's word, which a ballot does not need.
 std::string epoch_chip_text(const Epoch& epoch, const ProtocolWords& words, const std::vector<std::string>& names = {});

@@ -31,6 +31,8 @@ enum class PanelId : uint8_t {
   failure,
   traitor,
   task,
+  progress,
+  journey,
   first_custom,
 };
 

@@ -54,6 +54,8 @@ struct Selection {
   StageZoom zoom;
   std::vector<uint64_t> path;  ///< messages of the chain of causes under the pointer: lit on the timeline
   Item chosen;          ///< a clicked message, which the inspector shows, or a proposal, until something else is clicked
+  ServerId entry_server = 0;  ///< With `entry_index`, the entry whose journey is shown; 0 if none has been clicked.
+  LogIndex entry_index = 0;
   ActionPicker picker;  ///< The lab's action that waits for a click.
   /// While Pending is open, the messages in its list. The cluster marks each with its position, counted from 1.
   std::vector<uint64_t> numbered_messages;
@@ -80,6 +82,8 @@ using SearchApart = std::function<bool(Exploration& so_far)>;
 /// Has the platform do what search_from() does.
 using StartSearch = SearchApart (*)(const Run& run, const std::string& claim);
 
+class CauseCache;  // ui/views/causes/cause_cache.h
+class ProgressWatch;  // ui/views/progress/progress_watch.h
 struct DebugState;  // ui/views/algorithm/debug_state.h
 struct LiveView;  // ui/views/live/live_view.h
 struct TaskView;  // ui/views/pending/task_view.h
@@ -108,6 +112,9 @@ struct FrameSetting {
   const LiveView* live = nullptr;        ///< Null unless the run is being recorded from a live cluster.
   const std::vector<LogIndex>* differing_indexes = nullptr;  ///< Ascending: where two logs conflict or one has a hole. Null if unknown.
   const TaskView* task = nullptr;        ///< Null unless the run is an attempt at an assignment.
+  const ProgressWatch* progress = nullptr;  ///< Null outside a simulation in the lab, and while it could give away an answer.
+  bool progress_is_hidden = false;          ///< `progress` is null only because a question is open.
+  CauseCache* causes = nullptr;             ///< Null outside a simulation in the lab.
 };
 
 /// Everything that a frame is drawn from. `shown_us` may lie between events while playing: messages move with it.

@@ -58,9 +58,10 @@ struct ClusterStyle {
   bool clients_wait = false;  ///< A pending request reads "waiting" instead of "sent".
   bool shows_overwritten = true;
 
-  bool glides = false;        ///< Servers move smoothly to their new places when the area changes.
-  int instance = 0;           ///< Tells apart several cluster views that share one `Memory`.
-  bool quorum_marks = false;  ///< Shows who is quorum-connected even while no link is cut.
+  bool glides = false;             ///< Servers move smoothly to their new places when the area changes.
+  int instance = 0;                ///< Tells apart several cluster views that share one `Memory`.
+  bool quorum_marks = false;       ///< Shows who is quorum-connected even while no link is cut.
+  bool explains_progress = false;  ///< Marks what the Progress tool says.
 };
 
 /// Returns the style of a lesson, with servers of up to `radius` and labels of `label_size`.

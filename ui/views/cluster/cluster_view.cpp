@@ -17,6 +17,8 @@
 #include "ui/views/cluster/message_label.h"
 #include "ui/views/cluster/messages.h"
 #include "ui/views/cluster/nodes.h"
+#include "ui/views/cluster/progress_marks.h"
+#include "ui/views/cluster/quorum_status.h"
 #include "ui/views/cluster/server_labels.h"
 #include "ui/views/cluster/stage_zoom.h"
 #include "ui/views/cluster/status_label.h"
@@ -253,7 +255,11 @@ class ClusterPainter {
     });
     for (const NodePlace& label : inner_labels_) obstacles_.push_back(label.facts);
     byzantine_tags_ = place_byzantine_tags(seen_, layout_, obstacles_);
+    if (explains_progress())
+      explanation_marks_ = place_explanation_marks(*context_.frame.progress, layout_, obstacles_);
   }
+
+  bool explains_progress() const { return style_.explains_progress && context_.frame.progress != nullptr; }
 
   /// A hovered dot shows a card instead of a label, which might move it away from the pointer. A numbered
   /// disc can have a label, because it keeps reacting at its own place.
@@ -287,11 +293,12 @@ class ClusterPainter {
 
   void paint() {
     const bool status = style_.labels == ClusterStyle::Labels::status;
-    const bool quorum_marks = status && shows_quorum_marks(seen_, style_);
+    const bool quorum_marks = status && shows_quorum_marks(context_.frame, style_);
     if (status) {
       layout_.has_regions ? draw_regions(context_, regions_) : draw_configurations(configurations_);
       describe_configurations(context_, configurations_, area_);
     }
+    if (explains_progress()) draw_repair_marks(*context_.frame.progress, layout_);
     draw_links(context_, layout_, memory_.drawn_pairs, memory_.capsules, style_, result_.symbols);
     if (style_.messages) draw_client_links(context_.frame, layout_);
     if (interactive_) {
@@ -322,6 +329,7 @@ class ClusterPainter {
         if (part.server == &server) draw_label_part(context_, part, style_, colours_, result_.symbols);
       note_symbols(server, quorum_marks);
     }
+    draw_explanation_marks(explanation_marks_);
     if (interactive_ && context_.selection.eyes == 0) draw_difference_marks(context_, layout_);
   }
 
@@ -331,7 +339,9 @@ class ClusterPainter {
     symbols.add(Symbol::down, down);
     symbols.add(Symbol::byzantine, is_byzantine(seen_, server.id));
     symbols.add(Symbol::timer, style_.timers == ClusterStyle::Timers::all);
-    symbols.add(Symbol::quorum, quorum_marks && server.has_quorum_mark);
+    const QuorumStatus quorum = quorum_marks ? quorum_status(context_.frame, server) : QuorumStatus();
+    symbols.add(Symbol::quorum, quorum.fact.has_value());
+    symbols.add(Symbol::quorum_belief, quorum.shows_belief());
     if (server.role != Role::leader || down) return;
     symbols.add(Symbol::leader);
     symbols.leader_name = role_word(server);
@@ -402,6 +412,7 @@ class ClusterPainter {
   const StageLayout& layout_;
   std::vector<LabelPart> label_parts_;
   std::vector<ByzantineTag> byzantine_tags_;
+  std::vector<ExplanationMark> explanation_marks_;
   std::vector<ClientPill> clients_;
   std::vector<ShownRegion> regions_;
   std::vector<ShownConfiguration> configurations_;

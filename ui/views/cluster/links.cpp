@@ -26,10 +26,10 @@ LinkPair& pair_of(std::vector<LinkPair>& pairs, ServerId a, ServerId b) {
   return *pairs.insert(place, pair);
 }
 
-/// "180 ms" or "30 %"; empty: the link is like the others.
+/// "180 ms" or "30% loss"; empty: the link is like the others.
 std::string tag_words(const LinkPair& pair) {
   if (pair.cut()) return {};
-  if (pair.loss_permille > 0 && !pair.one_way()) return concat((pair.loss_permille + 5) / 10, "%");
+  if (pair.loss_permille > 0 && !pair.one_way()) return concat((pair.loss_permille + 5) / 10, "% loss");
   return pair.slow ? concat((pair.latency_us + 500) / 1000, " ms") : std::string();
 }
 

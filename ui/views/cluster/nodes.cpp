@@ -5,6 +5,7 @@
 #include "ui/kit/layout_recorder.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/cluster/lab_picking.h"
+#include "ui/views/cluster/quorum_status.h"
 #include "ui/views/log_view/byzantine_marks.h"
 #include "ui/views/log_view/chosen.h"
 #include "ui/views/recording/tested_frame.h"
@@ -125,10 +126,9 @@ uint64_t fetched_entries(const ServerView& server, uint64_t* needed) {
 }
 
 /// Returns what a server's label has no room for.
-std::string server_tooltip(const ServerView& server, const Observation& seen) {
-  std::string words = concat(server_name(seen, server.id), ": ", server_state(server, seen));
-  if (server.has_quorum_mark && server.status == ServerStatus::up)
-    words += concat(", hears ", server.heard, " of ", server.members, " servers");
+std::string server_tooltip(const ServerView& server, const Frame& frame) {
+  const Observation& seen = frame.observation;
+  std::string words = concat(server_name(seen, server.id), ": ", server_state(server, seen, quorum_fact_text(frame, server)));
   if (server.clock_offset_us != 0)
     words += concat(", clock ", std::abs(server.clock_offset_us) / 1000, server.clock_offset_us > 0 ? " ms ahead" : " ms behind");
   return words;
@@ -243,7 +243,7 @@ std::string role_words(const ServerView& server) {
   return server.status == ServerStatus::paused ? role + ", paused" : role;
 }
 
-std::string server_state(const ServerView& server, const Observation& seen) {
+std::string server_state(const ServerView& server, const Observation& seen, const std::string& quorum_fact) {
   std::string state = role_words(server);
   if (is_byzantine(seen, server.id)) state += concat(", ", byzantine_label(seen, server.id));
   if (server.epoch) state += concat(", ", seen.words.epoch, " ", epoch_name(seen, server.epoch));
@@ -251,8 +251,9 @@ std::string server_state(const ServerView& server, const Observation& seen) {
     state += !seen.has_log              ? ", " + server.activity
              : server.decided_index == 0 ? concat(", knows of nothing ", seen.words.final)
                                          : concat(", ", seen.words.final, " up to index ", server.decided_index);
-  if (server.has_quorum_mark && server.status == ServerStatus::up)
-    state += server.quorum_connected ? ", quorum-connected" : ", not quorum-connected";
+  if (server.election && server.epoch && server.election->ballot.number > server.epoch.number)
+    state += ", own election ballot " + epoch_name(seen, server.election->ballot);
+  state += quorum_fact + quorum_belief_text(server);
   if (server.joining != 0) {
     uint64_t needed = 0;
     const uint64_t fetched = fetched_entries(server, &needed);
@@ -272,7 +273,7 @@ bool react_to_nodes(Context& context, const StageLayout& layout) {
     const Rect area = around(place->centre, layout.radius, layout.radius);
     const std::string key = concat("server ", server.id);
     bool selected = context.semantics.add(key, SemanticRole::button, "Server " + server_name(context.frame.observation, server.id),
-                                          server_state(server, context.frame.observation), area,
+                                          server_state(server, context.frame.observation, quorum_fact_text(context.frame, server)), area,
                                           context.selection.server == server.id);
     if (context.semantics.focused(key)) focus_ring(area, 28);
     const bool over = hovered(grown(area, px(8))) && distance(pointer, place->centre) < layout.radius * 1.35f;
@@ -282,7 +283,7 @@ bool react_to_nodes(Context& context, const StageLayout& layout) {
       const Rect& hit = over ? area : place->facts;
       hand_cursor();
       if (!context.selection.picker.waits() && !context.selection.gesture)
-        tooltip(server_tooltip(server, context.frame.observation));
+        tooltip(server_tooltip(server, context.frame));
       selected |= clicked(grown(hit, px(8)));
       if (menu_clicked(grown(hit, px(8)))) open_menu(context, context.selection.hovering, pointer);
     }

@@ -33,6 +33,6 @@ const RoundView* running_round(const ServerView& server);
 float round_share(const RoundView& round);
 
 /// "Leader, ballot 5·A, decided up to index 7, quorum-connected"
-std::string server_state(const ServerView& server, const Observation& seen);
+std::string server_state(const ServerView& server, const Observation& seen, const std::string& quorum_fact = "");
 
 }  // namespace paxoscope::ui

@@ -149,11 +149,13 @@ void draw_stage(Context& context, const Rect& area, const StageStyle& style) {
   if (server_of(context.frame.observation, eyes) == nullptr) eyes = 0;
   ClusterStyle cluster{.top_margin = kStageHeading};
   cluster.quorum_marks = style.quorum_marks;
+  cluster.explains_progress = style.explains_progress;
   draw_stage_heading(context, {area.min, {area.max.x, area.min.y + px(kStageHeading)}}, style);
   if (eyes == 0) return void(draw_cluster(context, area, cluster));
   const Observation known = as_seen_by(context.frame.observation, context.frame.timeline, eyes);
   const Timeline colours = colours_only(context.frame.timeline);
-  const Frame limited = context.frame.with(known, colours);
+  Frame limited = context.frame.with(known, colours);
+  limited.progress = nullptr;
   Context picture = context.with(limited);
   draw_cluster(picture, {area.min, {area.max.x, area.max.y - draw_beliefs(context, area)}}, cluster);
 }

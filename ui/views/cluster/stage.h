@@ -19,6 +19,7 @@ struct StageStyle {
   std::string_view name = {};  ///< The run's name in a comparison. It replaces the network's description.
   float heading_right = 0;     ///< Where the heading ends if the caller draws the rest of the row; else 0.
   bool quorum_marks = false;  ///< Shows who is quorum-connected even while no link is cut.
+  bool explains_progress = false;  ///< Marks what the Progress tool says.
 };
 
 void draw_stage(Context& context, const Rect& area, const StageStyle& style = {});

@@ -10,6 +10,7 @@
 #include "ui/kit/names.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/cluster/nodes.h"
+#include "ui/views/cluster/quorum_status.h"
 #include "ui/views/cluster/ring_layout.h"
 #include "view/describe_text.h"
 
@@ -57,12 +58,15 @@ class StatusLabelPainter {
                 words, room);
   }
 
-  /// Draws the chip with its word if that fits, then the quorum mark, then the mark's name.
-  void draw_chip(float y, bool quorum_mark_wanted) const {
+  /// Draws the chip with its word if that fits, then the quorum mark, then what the server believes if that
+  /// differs, and then the last mark's name.
+  void draw_chip(float y, const QuorumStatus& quorum) const {
     if (server_.joining != 0 && !server_.catch_up.empty()) return draw_catch_up(y);
     const std::string number = server_.epoch ? epoch_name(frame_.observation, server_.epoch) : "";
-    const bool marked = quorum_mark_wanted && chip_width(number, 11) + px(16) <= box_.width();
-    const float mark = marked ? px(16) : 0;
+    const float room = box_.width() - chip_width(number, 11);
+    const bool has_fact = quorum.fact && room >= px(16);
+    const bool has_belief = quorum.shows_belief() && room >= px(has_fact ? 32 : 16);
+    const float mark = px(has_fact ? 16 : 0) + px(has_belief ? 16 : 0);
     std::string words =
         server_.epoch ? epoch_chip_text(server_.epoch, frame_.observation.words, frame_.observation.names)
                       : "";
@@ -71,9 +75,11 @@ class StatusLabelPainter {
     const bool roomy = box_.height() >= px(kStatusChipHeight) && chip_width(words, 12) + mark <= box_.width();
     const float size = roomy ? 12 : 11;
     const float chip = std::min(chip_width(words, size), box_.width());
-    const char* name = server_.quorum_connected ? "QC" : "no QC";
-    const float name_width = text_width(Font::semibold, 11, name) + px(4);
-    const bool named = marked && chip + mark + name_width <= box_.width();
+    const bool connected = has_belief ? *quorum.belief : quorum.fact.value_or(false);
+    const std::string name = concat(has_belief ? "thinks " : "", connected ? "QC" : "no QC");
+    const Font name_face = has_belief ? Font::regular : Font::semibold;
+    const float name_width = text_width(name_face, 11, name) + px(4);
+    const bool named = mark > 0 && chip + mark + name_width <= box_.width();
     const float half = px(roomy ? 10 : 9);
     const float x = begin_row(chip + mark + (named ? name_width : 0), y, half);
     if (!words.empty()) {
@@ -83,9 +89,13 @@ class StatusLabelPainter {
       rounded_rect(canvas(), rect, px(4), colours.fill, colours.stroke, px(1));
       elided_text(rect.middle(), Font::mono, size, colours.text, words, chip, Align::centre);
     }
-    if (marked) quorum_mark(canvas(), {x + chip + px(9.5f), y}, 6.5f, server_.quorum_connected);
+    if (has_fact) quorum_mark(canvas(), {x + chip + px(9.5f), y}, 6.5f, *quorum.fact);
+    if (has_belief) belief_mark(canvas(), {x + chip + mark - px(6.5f), y}, 6.5f, *quorum.belief);
     if (named)
-      text({x + chip + mark + px(4), y}, Font::semibold, 11, server_.quorum_connected ? ink.ok : ink.danger,
+      text({x + chip + mark + px(4), y}, name_face, 11,
+           has_belief  ? ink.text2
+           : connected ? ink.ok
+                       : ink.danger,
            name);
   }
 
@@ -147,10 +157,12 @@ class StatusLabelPainter {
 
 }  // namespace
 
-bool shows_quorum_marks(const Observation& seen, const ClusterStyle& style) {
+bool shows_quorum_marks(const Frame& frame, const ClusterStyle& style) {
+  const Observation& seen = frame.observation;
   const auto is_cut = [](const LinkView& link) { return !link.up; };
-  const auto lacks_quorum = [](const ServerView& server) {
-    return server.status == ServerStatus::up && server.has_quorum_mark && !server.quorum_connected;
+  const auto lacks_quorum = [&](const ServerView& server) {
+    const QuorumStatus quorum = quorum_status(frame, server);
+    return server.status == ServerStatus::up && !(quorum.fact.value_or(true) && quorum.belief.value_or(true));
   };
   return style.quorum_marks || std::any_of(seen.links.begin(), seen.links.end(), is_cut) ||
          std::any_of(seen.servers.begin(), seen.servers.end(), lacks_quorum);
@@ -160,15 +172,15 @@ void draw_status_label(const Context& context, const NodePlace& place, float rad
                        bool quorum_marks, const RequestColours& colours) {
   const Rect& box = place.facts;
   const StatusLabelPainter painter(context, place, server, colours);
-  const bool marked = quorum_marks && server.has_quorum_mark && server.status != ServerStatus::down;
+  const QuorumStatus quorum = quorum_marks ? quorum_status(context.frame, server) : QuorumStatus();
   if (box.height() >= px(kStatusLabelHeight) - 1) {
-    const bool has_chip = server.epoch || marked || !server.catch_up.empty();
+    const bool has_chip = server.epoch || quorum.fact || quorum.belief || !server.catch_up.empty();
     const float alone = place.side == FactsSide::above ? box.max.y - px(9) : box.min.y + px(9);
     painter.draw_role(has_chip ? box.min.y + px(9) : alone);
-    painter.draw_chip(box.max.y - px(10), marked);
+    painter.draw_chip(box.max.y - px(10), quorum);
     return;
   }
-  if (box.width() > 0) painter.draw_chip(std::round(box.middle().y), marked);
+  if (box.width() > 0) painter.draw_chip(std::round(box.middle().y), quorum);
   if (!wears_crown(server)) return;
   const ImVec2 rim{place.centre.x, place.centre.y - radius * 1.1f};
   canvas().AddCircleFilled(rim, px(7), ink.bg0);

@@ -10,7 +10,7 @@
 namespace paxoscope::ui {
 
 /// Returns whether labels show who is quorum-connected: on request, or while that is in doubt.
-bool shows_quorum_marks(const Observation& seen, const ClusterStyle& style);
+bool shows_quorum_marks(const Frame& frame, const ClusterStyle& style);
 
 /// Draws as much of a server's label as fits into `place.facts`. A label that is only one row high has no
 /// role, and a leader's crown then sits on its disc.

@@ -149,7 +149,8 @@ class ElectionTable {
   /// Draws the two things that a reply carries.
   void draw_reply(float x, float middle, const Epoch& ballot, bool quorum_connected, bool ringed) const {
     draw_ballot(x, middle, ballot, ringed);
-    quorum_mark(canvas(), {x + chip_width_ + size(13), middle}, type(7), quorum_connected);
+    belief_mark(canvas(), {x + chip_width_ + size(13), middle}, type(7), quorum_connected,
+                quorum_connected ? ink.ok : ink.danger);
   }
 
   void draw_reply_of(ServerId sender, float x, float middle, const ElectionView& election) const {
@@ -261,8 +262,10 @@ class ElectionTable {
       x += size(mark_width + 6);
       x += label(x, middle, words) + size(18);
     };
-    entry(14, "quorum-connected", [&](ImVec2 at) { quorum_mark(canvas(), at, type(7), true); });
-    entry(14, "not quorum-connected", [&](ImVec2 at) { quorum_mark(canvas(), at, type(7), false); });
+    entry(14, "reported quorum-connected",
+          [&](ImVec2 at) { belief_mark(canvas(), at, type(7), true, ink.ok); });
+    entry(14, "reported not connected",
+          [&](ImVec2 at) { belief_mark(canvas(), at, type(7), false, ink.danger); });
     entry(22, "highest quorum-connected ballot", [&](ImVec2 at) {
       rounded_rect(canvas(), around(at, size(11), size(7)), size(4), 0, ink.accent, line_width(1.5f));
     });

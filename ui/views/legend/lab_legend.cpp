@@ -17,7 +17,7 @@ namespace paxoscope::ui {
 namespace {
 
 // The most important symbols come first.
-constexpr Symbol kClusterSymbols[] = {Symbol::leader,   Symbol::quorum,  Symbol::request,    Symbol::reply,      Symbol::heartbeat,
+constexpr Symbol kClusterSymbols[] = {Symbol::leader,   Symbol::quorum,  Symbol::quorum_belief, Symbol::request,    Symbol::reply,      Symbol::heartbeat,
                                       Symbol::timer,    Symbol::cut_link, Symbol::refusal,   Symbol::decision,   Symbol::lost,
                                       Symbol::transfer, Symbol::delayed, Symbol::old_leader, Symbol::message_run};
 constexpr Symbol kLogSymbols[] = {Symbol::decided,   Symbol::accepted, Symbol::unpersisted, Symbol::awaited,
@@ -27,7 +27,7 @@ constexpr Symbol kSignedLogSymbols[] = {Symbol::pre_prepared, Symbol::prepared, 
 /// Whether the pictures of this protocol have it.
 bool stands(Symbol symbol, const Observation& seen) {
   // They count whom they hear, though none may have come to the end of it.
-  if (symbol == Symbol::quorum)
+  if (symbol == Symbol::quorum_belief)
     return std::any_of(seen.servers.begin(), seen.servers.end(), [](const ServerView& server) { return server.heard > 0; });
   if (symbol == Symbol::decision && uses_certificates(kind_of(seen))) return false;  // Its Commit is a vote, and has no tick.
   return kind_has_symbol(symbol, seen);
@@ -57,7 +57,7 @@ std::vector<LegendItem> cluster_items(const Frame& frame) {
   const Epoch epoch = sample_epoch(frame);
   std::vector<LegendItem> items;
   for (const Symbol symbol : kClusterSymbols) {
-    if (stands(symbol, frame.observation)) items.push_back(legend_item(symbol, frame, epoch));
+    if (symbol == Symbol::quorum ? frame.progress != nullptr : stands(symbol, frame.observation)) items.push_back(legend_item(symbol, frame, epoch));
     if (symbol != Symbol::reply) continue;
     items.push_back(dot_item("message; hover for its label", 1, epoch));
     items.push_back(dot_item("several messages", 2, epoch));

@@ -61,6 +61,8 @@ void draw_symbol(Symbol symbol, const Context& context, const Rect& rect, const 
       return crown(list, middle, rect.width(), colours.stroke, symbol == Symbol::leader);
     case Symbol::quorum:
       return quorum_mark(list, middle, radius / scale(), true);
+    case Symbol::quorum_belief:
+      return belief_mark(list, middle, radius / scale(), true);
     case Symbol::byzantine:
       return draw_liar_symbol({middle.x, middle.y + px(1)}, radius * 0.75f);
     case Symbol::in_tray:
@@ -210,6 +212,8 @@ LegendItem legend_item(Symbol symbol, const Frame& frame, const Epoch& epoch) {
       return item(meaning(&KindLegend::crown), 1.2f);
     case Symbol::quorum:
       return item("quorum-connected (QC)", 1.2f);
+    case Symbol::quorum_belief:
+      return item("believes it is QC", 1.2f);
     case Symbol::byzantine:
       return item("Byzantine server", 1.2f);
     case Symbol::in_tray:

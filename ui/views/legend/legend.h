@@ -16,6 +16,7 @@ enum class Symbol : uint8_t {
   leader,
   byzantine,
   quorum,
+  quorum_belief,
   request,
   reply,
   in_tray,

@@ -8,6 +8,7 @@
 #include "kinds/kinds.h"
 #include "scenarios/run/run.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/progress/progress_watch.h"
 #include "ui/views/recording/tested_frame.h"
 #include "ui/views/spacetime/label_placer.h"
 #include "ui/views/timeline/timeline.h"
@@ -84,7 +85,12 @@ void draw_strip_labels(const Frame& frame, const Rect& strip, const StripScale& 
   for (auto span = timeline.leaders.rbegin();
        span != timeline.leaders.rend() && kind_of(frame.observation).elects_leaders; ++span) {
     if (!span->has_followers) continue;
-    const std::string words = concat(server_name(frame.observation, span->server), " leads");
+    const uint64_t event = frame.observation.event.number;
+    const bool is_current = leads_from(*span) <= event && (span->to_us < 0 || event < span->to_event);
+    const bool is_cut_off =
+        is_current && frame.progress != nullptr && !frame.progress->network().reaches_quorum(span->server);
+    const std::string words = concat(server_name(frame.observation, span->server),
+                                     is_cut_off ? " leads (no quorum now)" : " leads");
     const float left = std::round(strip_scale.x_of(leads_from(*span), span->from_us)) + px(6);
     if (!take(left, px(18) + text_width(Font::regular, 13, words))) continue;
     crown(canvas(), {left + px(7), middle}, px(13), colours_of(span->epoch, timeline).stroke, true);
