@@ -253,6 +253,19 @@ class LogPainter {
     }
   }
 
+  /// A click on an entry with a future opens that instead, and its page leads on to the journey.
+  void offer_journey(const Rect& rect, const ServerView& server, const LogCell& cell) {
+    if (hovered(rect)) hand_cursor();
+    if (!clicked(rect)) return;
+    context_.selection.entry_server = server.id;
+    context_.selection.entry_index = cell.index;
+    if (cell.attempt_id != 0) context_.selection.chosen = {Item::Kind::entry, 0, 0, cell.attempt_id};
+    const std::vector<FutureLife>& lives = seen_.lives;
+    const auto is_its_life = [&](const FutureLife& life) { return life.attempt_id == cell.attempt_id; };
+    if (std::none_of(lives.begin(), lives.end(), is_its_life))
+      ask(context_, cmd::ShowPanel{PanelId::journey});
+  }
+
   void draw_entry(Rect rect, const ServerView& server, const LogCell& cell) {
     const Item self{Item::Kind::entry, 0, 0, cell.attempt_id};
     const bool selectable = style_.inspectable && cell.attempt_id != 0;
@@ -262,7 +275,9 @@ class LogPainter {
     cell_style.colours = &colours_;
     cell_style.outlined = server.inferred;
     cell_style.fill = cell.changed ? fill_ : 1;
+    const Rect whole = rect;
     if (style_.adjust_cell) style_.adjust_cell(server, cell, rect, cell_style);
+    if (style_.inspectable && context_.frame.causes != nullptr) offer_journey(whole, server, cell);
     const bool decided = is_decided(server, cell);
     draw_log_cell(context_, rect, cell, decided, cell_style);
     if (style_.inspectable && hovered(rect))

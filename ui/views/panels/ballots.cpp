@@ -4,9 +4,12 @@
 #include <cmath>
 
 #include "base/text.h"
+#include "kinds/kinds.h"
 #include "ui/kit/names.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/causes/leaders_view.h"
 #include "ui/views/panels/panels.h"
+#include "ui/views/timeline/mode_switch.h"
 #include "ui/views/timeline/time_axis.h"
 #include "view/describe_text.h"
 
@@ -263,9 +266,7 @@ void draw_legend(Context& context, const Rect& row) {
                                 ". A crown and the line under the bar show the leader that it ", seen.words.chosen, "."), row);
 }
 
-}  // namespace
-
-void draw_ballots(Context& context, const Rect& area) {
+void draw_ballot_lanes(Context& context, const Rect& area) {
   // A trace does not say whom a server follows, which is what the table adds.
   const bool has_table = context.frame.recording == nullptr, wide = has_table && area.width() >= px(kNarrowPanel);
   // In a column the table stands under the diagram, if both have room.
@@ -297,6 +298,19 @@ void draw_ballots(Context& context, const Rect& area) {
   }
   if (hovered(ground)) hand_cursor();
   if (clicked(ground)) ask_time(context, std::max<TimeUs>(lanes.time_at(ImGui::GetIO().MousePos.x), 0));
+}
+
+}  // namespace
+
+void draw_ballots(Context& context, const Rect& area) {
+  if (context.frame.causes == nullptr || !kind_of(context.frame.observation).elects_leaders) return draw_ballot_lanes(context, area);
+  bool& shows_lanes = context.memory.of<bool>("ballots of each server");
+  const float middle = area.min.y + timeline_control_half() + px(6);
+  ModeSwitch modes(context, {area.min.x + px(16), middle});
+  if (modes.add("Leaders", "Leaders", 80, !shows_lanes)) shows_lanes = false;
+  if (modes.add("Each server", "Each server", 104, shows_lanes)) shows_lanes = true;
+  (void)modes.finish();
+  (shows_lanes ? draw_ballot_lanes : draw_leaders)(context, {{area.min.x, 2 * middle - area.min.y}, area.max});
 }
 
 }  // namespace paxoscope::ui

@@ -7,6 +7,7 @@
 #include "ui/kit/scroll.h"
 #include "ui/kit/values.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/causes/cause_cache.h"
 #include "ui/views/panels/inspector.h"
 
 namespace paxoscope::ui {
@@ -159,20 +160,39 @@ const char* sign_of(const Timeline& timeline, uint64_t event) {
   return kind == EventKind::timer ? icon::clock : kind == EventKind::client ? icon::external : icon::bolt;
 }
 
+/// Continues the chain from the timeout at `event` to what was missing, and to the fault behind that. Returns its bottom.
+float draw_timeout_cause(Context& context, Rect row, uint64_t event, const TimeoutCause& cause) {
+  const Timeline& timeline = context.frame.timeline;
+  const ArrowRecord* message = timeline.arrow(cause.message_id);
+  const float pitch = row.height() + px(4);
+  if (draw_cause_row(context, row, "missing", "What was missing", icon::times, message != nullptr ? message->sent_event : event,
+                     describe_timeout_cause(cause, timeline, context.frame.observation.names), false) && message != nullptr)
+    context.selection.path.push_back(message->message_id);
+  if (cause.fault_event == 0) return row.min.y + pitch;
+  row = {{row.min.x, row.min.y + pitch}, {row.max.x, row.max.y + pitch}};
+  draw_cause_row(context, row, "fault", "Root cause", icon::bolt, cause.fault_event, timeline.beginning(cause.fault_event), true);
+  return row.min.y + pitch;
+}
+
 /// The way back to what began it all, a row for each step; a long one is folded in its middle. Returns its bottom.
 float draw_causes(Context& context, const Rect& area, float top) {
   constexpr size_t kAtStart = 2, kUnfolded = 5;
   const Timeline& timeline = context.frame.timeline;
   const EventView& event = context.frame.observation.event;
   const std::vector<CauseStep> steps = causes_of(timeline, event.number);
-  if (event.cause_event == 0 && event.cause_text.empty() && steps.empty()) return top;
+  const uint64_t first = steps.empty() ? event.number : steps.back().event;
+  const std::optional<TimeoutCause> timeout = context.frame.causes != nullptr ? context.frame.causes->timeout_cause(first) : std::nullopt;
+  if (event.cause_event == 0 && event.cause_text.empty() && steps.empty() && !timeout) return top;
   top = draw_why_caption(context, area, top, "Chain of causes");
   const float left = area.min.x + px(16), right = area.max.x - px(16), height = px(phone() ? 44 : 28), pitch = height + px(4);
   Rect row{{left, top}, {right, top + height}};
   const auto next_row = [&] { row.min.y += pitch, row.max.y += pitch; };
   if (steps.empty()) {
-    draw_cause_row(context, row, "cause", "Cause", icon::reply, event.cause_event, event.cause_text, true);
-    return top + pitch;
+    if (event.cause_event != 0 || !event.cause_text.empty()) {
+      draw_cause_row(context, row, "cause", "Cause", icon::reply, event.cause_event, event.cause_text, true);
+      next_row();
+    }
+    return timeout ? draw_timeout_cause(context, row, first, *timeout) : row.min.y;
   }
   const bool folded = steps.size() > kUnfolded && why_memory(context).unfolded != event.number;
   const size_t hidden = folded ? steps.size() - kAtStart - 1 : 0;
@@ -196,14 +216,13 @@ float draw_causes(Context& context, const Rect& area, float top) {
     if (draw_cause_row(context, row, "cause" + number, "Cause" + number, icon::reply, steps[i].event, words, true)) lit = i + 1;
     next_row();
   }
-  const uint64_t first = steps.back().event;
   if (const std::string& words = timeline.beginning(first); !words.empty()) {
-    if (draw_cause_row(context, row, "beginning", "Root cause", sign_of(timeline, first), first, words, false)) lit = steps.size();
+    if (draw_cause_row(context, row, "beginning", timeout ? "Timeout" : "Root cause", sign_of(timeline, first), first, words, false)) lit = steps.size();
     next_row();
   }
   for (size_t i = 0; i < lit; ++i)
     if (steps[i].message != nullptr) context.selection.path.push_back(steps[i].message->message_id);
-  return row.min.y;
+  return timeout ? draw_timeout_cause(context, row, first, *timeout) : row.min.y;
 }
 
 }  // namespace

@@ -12,8 +12,10 @@
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/algorithm/algorithm_panel.h"
+#include "ui/views/causes/journey_view.h"
 #include "ui/views/log_view/log_cells.h"
 #include "ui/views/log_view/proposals.h"
+#include "ui/views/progress/progress_watch.h"
 #include "ui/views/shadow/future_selection.h"
 #include "ui/views/shadow/shadow_entries.h"
 #include "view/describe_text.h"
@@ -26,9 +28,12 @@ namespace {
 // CSS pixels.
 constexpr float kPageMargin = 16;
 constexpr float kStageTextAt = 58;
+constexpr float kTwoColumnPageWidth = 760;
+constexpr size_t kMaxOtherVerdicts = 8;
 
 struct FuturePageState {
   Scroll scroll;
+  Scroll verdicts;  ///< The second column of a wide page.
   std::pair<uint64_t, uint64_t>
       revealed;  ///< The future and the event of the stage that was last scrolled to.
 };
@@ -47,6 +52,35 @@ std::vector<const LifeStage*> lasting_stages(const LifeAttempt& attempt) {
 
 const char* verdict_question(const FutureLife& life) {
   return life.waiting() ? "Why not yet?" : life.certain ? "Why is this certain?" : "Why is this uncertain?";
+}
+
+/// Returns what in the network keeps a waiting future from being decided, or "". Its server cannot know this.
+std::string network_obstacle(const Frame& frame, const FutureLife& life) {
+  const Observation& seen = frame.observation;
+  const ServerView* proposer = server_of(seen, life.server);
+  if (frame.progress == nullptr || !life.waiting() || proposer == nullptr || proposer->epoch.owner == 0)
+    return "";
+  const Connectivity& network = frame.progress->network();
+  const ServerId leader = proposer->epoch.owner;
+  const std::string name = server_name(seen, leader);
+  if (!network.is_running(leader)) return concat(" In fact, the leader, ", name, ", is not running.");
+  if (network.quorum_for(leader).configuration != proposer->epoch.configuration ||
+      network.quorum_for(leader).members == 0)
+    return "";
+  if (network.reaches_quorum(leader))
+    return contains(network.peers_of(leader), life.server)
+               ? ""
+               : concat(" In fact, the link between ", server_name(seen, life.server), " and ", name,
+                        " does not work.");
+  const ServerSet running = network.quorum_for(leader).members & network.running();
+  const ServerSet unheard = running & ~network.heard_by(leader),
+                  unreached = running & ~unheard & ~network.peers_of(leader);
+  std::string reasons;
+  if (unheard != 0) reasons = concat("messages from ", listed_names(seen.names, unheard), " do not reach it");
+  if (unreached != 0)
+    append_item(reasons, ", and ", "its messages do not reach ", listed_names(seen.names, unreached));
+  return concat(" In fact, ", name,
+                " cannot reach a quorum: ", reasons.empty() ? "too few servers are running" : reasons, ".");
 }
 
 /// Draws a shadow entry on a chip that begins at `left_middle`, and returns the chip.
@@ -91,8 +125,12 @@ class FutureStages {
     }
   }
 
-  void draw_verdict(const FutureLife& life) {
-    std::string why = life.why;
+  /// The verdict of another future than the selected one says whose it is.
+  void draw_verdict(const FutureLife& life, bool is_selected = true) {
+    const std::string question =
+        is_selected ? verdict_question(life)
+                    : concat(life.command, ": ", life.last_stage().title, ". ", verdict_question(life));
+    std::string why = life.why + network_obstacle(context_.frame, life);
     if (life.certain && life.last_stage().kind == LifeStageKind::cancelled)
       why +=
           concat(" The client may therefore retry ", life.command, " without the risk of applying it twice.");
@@ -102,10 +140,11 @@ class FutureStages {
     const float earlier = life.earlier.empty() ? 0 : paragraph(nullptr, {}, width, 12, 17, 0, life.earlier);
     const Rect card{{left_, top}, {right_, earlier_top + earlier + px(8)}};
     canvas().AddRectFilled(card.min, card.max, ink.bg2, px(8));
-    text({x, top + px(20)}, Font::semibold, 14, ink.text, verdict_question(life));
+    elided_text({x, top + px(20)}, Font::semibold, 14, ink.text, question, width);
     paragraph(&canvas(), {x, why_top}, width, 14, 20, ink.body, why);
     if (earlier > 0) paragraph(&canvas(), {x, earlier_top}, width, 12, 17, ink.text2, life.earlier);
-    context_.semantics.add("life verdict", SemanticRole::text, verdict_question(life),
+    context_.semantics.add(is_selected ? "life verdict" : concat("verdict of ", life.attempt_id),
+                           SemanticRole::text, question,
                            concat(why, life.earlier.empty() ? "" : " ", life.earlier), scroll_.clipped(card));
     y_ = card.max.y + px(4);
   }
@@ -209,6 +248,21 @@ class FutureStages {
   Rect current_row_;
 };
 
+/// Explains the selected future, and under it the latest others.
+void draw_verdicts(Context& context, Scroll& scroll, const Rect& area, const FutureLife& selected) {
+  const std::vector<FutureLife>& lives = context.frame.observation.lives;
+  scroll.begin(context, area);
+  FutureStages column(context, scroll);
+  column.draw_verdict(selected);
+  size_t count = 0;
+  for (auto life = lives.rbegin(); life != lives.rend() && count < kMaxOtherVerdicts; ++life) {
+    if (&*life == &selected) continue;
+    column.draw_verdict(*life, false);
+    ++count;
+  }
+  scroll.end(column.height());
+}
+
 void draw_future_buttons(Context& context, const Rect& row, const FutureLife& life) {
   constexpr char kShowRule[] = "Show the rule";
   const float half = px(phone() ? 22 : 16), middle = row.middle().y;
@@ -259,10 +313,17 @@ void draw_future_page(Context& context, const Rect& area, const FutureLife& life
   const FutureLife& newest = *chain.back();
   const Rect buttons{{area.min.x, area.max.y - px(48)}, area.max};
   auto& state = context.memory.of<FuturePageState>("future page");
-  state.scroll.begin(context, {area.min, {area.max.x, buttons.min.y}});
+  Rect body{area.min, {area.max.x, buttons.min.y}};
+  body.max.y -= draw_journey_link(context, body, life.attempt_id);
+  const bool is_wide = area.width() >= px(kTwoColumnPageWidth);
+  if (is_wide) {
+    body.max.x = std::round(area.middle().x);
+    draw_verdicts(context, state.verdicts, {{body.max.x, body.min.y}, {area.max.x, body.max.y}}, newest);
+  }
+  state.scroll.begin(context, body);
   FutureStages stages(context, state.scroll);
   stages.draw_attempts(chain);
-  stages.draw_verdict(newest);
+  if (!is_wide) stages.draw_verdict(newest);
   state.scroll.end(stages.height());
   if (const std::pair now(newest.attempt_id, newest.last_stage().event);
       std::exchange(state.revealed, now) != now) {
