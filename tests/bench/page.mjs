@@ -216,11 +216,44 @@ async function simulating(page) {
   return `${median(rates).toFixed(0)} events per ms`;
 }
 
+/** The time from a cut until the verdict on progress appears, and the longest frame while its trials and the search for a repair run. */
+async function verdictAfterCut(page, {button, press, settled}) {
+  if (await button('Verdict on progress').count() === 0) return 'no verdict';
+  await page.evaluate(() => window.paxoscope.simulation.runUntil(1_000_000));
+  await settled();
+  await press('Verdict on progress');
+  const delays = [], frames = [];
+  for (let sample = 0; sample < 10; ++sample) {
+    delays.push(await page.evaluate(async () => {
+      const began = performance.now();
+      window.paxoscope.simulation.perform('only E');
+      window.paxoscope.wake();
+      while (!document.getElementById('mirror').textContent.includes('Requests go unanswered')) {
+        if (performance.now() - began > 10_000) throw new Error('no verdict appears');
+        await new Promise(requestAnimationFrame);
+      }
+      return performance.now() - began;
+    }));
+    frames.push(...await page.evaluate(() => {
+      const {simulation, frameCost: drawFrame} = window.paxoscope;
+      simulation.undo();
+      drawFrame();
+      simulation.perform('only E');
+      const costs = Array.from({length: 12}, drawFrame);
+      simulation.undo();
+      return costs;
+    }));
+    await settled();
+  }
+  return `${median(delays).toFixed(0)} ms, longest frame ${Math.max(...frames).toFixed(1)} ms`;
+}
+
 async function benchmarkFrames(sites) {
   for (const [name, settings, measure] of [
     ['main thread per frame while playing', {hash: kLab, pixels: true, reducedMotion: 'no-preference'}, playing],
     ['2 s idle in the lab', {hash: kLab, reducedMotion: 'no-preference'}, framesWhileIdle],
     ['frame: 5 servers', {hash: '#v1/quorum-loss/omnipaxos?seed=1&at=936'}, frameCost],
+    ['verdict after a cut, 5 servers', {hash: '#v1/lab/multipaxos'}, verdictAfterCut],
     crowded(4, '3ms', 1000),
     crowded(8, '2ms', 2000),
     ['frame: 14,000 log entries', {hash: kLongRun}, longLogs],

@@ -59,6 +59,7 @@ TEST_CASE("Raft's memberships: joint, being replaced, superseded") {
 TEST_CASE("Raft's servers join terms and follow leaders") {
   Shown shown("raft-quorum-loss", 1, 1440);
   shown.open_tool("Terms");
+  shown.press("Each server");
   CHECK(shown.value("A's terms").find("joined 1, follows C") != std::string::npos);
   CHECK(shown.beginning("A has joined") == "A has joined 1");
 }

@@ -197,6 +197,7 @@ TEST_CASE("ballots over time: what is promised, raised and elected, and a press 
   const std::string owner = server_label(raised->server), ballot = epoch_label(epoch);
   shown.to(at_us + 100'000);
   shown.open_tool("Ballots");
+  shown.press("Each server");
   CHECK(shown.value(owner + "'s ballots").find("own " + ballot + ", promised ") == 0);
   CHECK(shown.find(owner + " elected " + owner + " with " + ballot) != nullptr);
   shown.press(owner + " raises its ballot to " + ballot);

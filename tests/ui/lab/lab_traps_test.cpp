@@ -108,7 +108,7 @@ TEST_CASE("expected outcomes and titles have no internal IDs") {
 TEST_CASE("a server's description says what its numbers mean") {
   Lab lab;
   lab.press_all({"Protocol", "Paxos", "Propose", "Server A"});
-  CHECK(lab.value("Server A").ends_with("knows of nothing chosen"));
+  CHECK(lab.value("Server A").ends_with("knows of nothing chosen, reaches 5 servers, which is a quorum"));
 }
 
 }  // namespace paxoscope::ui::lab_traps_test

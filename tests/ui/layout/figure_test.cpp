@@ -13,6 +13,7 @@
 #include "ui/kit/svg/svg.h"
 #include "ui/kit/svg/svg_canvas.h"
 #include "ui/kit/widgets.h"
+#include "ui/views/progress/progress_watch.h"
 
 namespace paxoscope::ui::figure_test {
 
@@ -26,7 +27,10 @@ std::string export_figure(Shown& shown, const std::function<Figure(const Frame&)
   const Run& run = *shown.app.run();
   const Observation seen = run.observe({1, 12});
   const std::vector<LessonStep> steps = run.lesson();
-  const Frame frame{{run.scenario(), steps, run.now_us(), run.end_us()}, seen, run.timeline()};
+  ProgressWatch progress(run.simulation());
+  progress.update(false, false);
+  Frame frame{{run.scenario(), steps, run.now_us(), run.end_us()}, seen, run.timeline()};
+  frame.progress = &progress;
   return figure_svg(frame, describe(frame), options);
 }
 

@@ -64,7 +64,10 @@ std::string sentence_faults(const std::vector<LayoutBox>& boxes, const Semantics
     if (box.name.size() > kEllipsis.size() && box.name.ends_with(kEllipsis) &&
         (in_bar || begins_sentence(semantics, box.name.substr(0, box.name.size() - kEllipsis.size()))))
       faults += concat("elided: \"", box.name, "\"\n");
-    const bool is_button = box.name == "Why?" || box.name == "Safe" || box.name == "Unsafe";
+    constexpr std::string_view kButtons[] = {"Why?",     "Safe",      "Unsafe",     "Checking", "Progress",
+                                             "Starting", "Available", "Recovering", "Unstable", "Stuck"};
+    const bool is_button =
+        std::find(std::begin(kButtons), std::end(kButtons), box.name) != std::end(kButtons);
     if (!is_button && !box.on_overlay && in_bar) drawn += box.name;
   }
   drawn = without_spaces(drawn);

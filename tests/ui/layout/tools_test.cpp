@@ -105,6 +105,9 @@ struct CheckedLab : Shown {
       activate("Why?");
     } else if (panel.id == PanelId::invariants) {
       activate(find("Safe") != nullptr ? "Safe" : "Unsafe");
+    } else if (panel.id == PanelId::progress) {
+      activate("Verdict on progress");
+      settle();  // It plays its trials in the background.
     } else if (tab(name) != nullptr) {
       activate(*tab(name));
     } else {

@@ -43,6 +43,15 @@ struct Lecturer : Shown {
 
 }  // namespace
 
+TEST_CASE("what if: the verdict follows the lecturer's faults, and names the reason for a stall") {
+  Lecturer lecturer("raft-one-entry", 1);
+  lecturer.press("What if…");
+  CHECK(lecturer.value("Verdict on progress").starts_with("Available"));
+  lecturer.press_all({"Crash", "Server B", "Crash", "Server C"});
+  CHECK(lecturer.value("Verdict on progress").starts_with("Stuck"));
+  CHECK(lecturer.beginning("No server reaches a quorum.") != "nothing");
+}
+
 TEST_CASE("what if: the buttons elect another leader, and return to the same slide") {
   Lecturer lecturer("raft-one-entry", 1);
   const std::string slide = lecturer.read();

@@ -127,6 +127,7 @@ void BesideLab::on_side(Context& context, size_t side, const std::function<void(
   FrameSetting setting = context.frame;
   setting.run = nullptr;  // Its branches and what may come next are those of the left one.
   setting.marked = nullptr;
+  analysis_.add_to(setting);
   setting.violations = &violations_;
   setting.differing_indexes = &differing_indexes_;
   const Frame frame{setting, right_, context.frame.run->beside()->timeline()};

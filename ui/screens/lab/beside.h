@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "ui/screens/lab/maximize.h"
+#include "ui/screens/lab/side_analysis.h"
 #include "ui/screens/lab/standing.h"
 #include "ui/views/cluster/stage.h"
 #include "ui/views/panels/panels.h"
@@ -22,6 +23,8 @@ class BesideLab {
   /// Reads the right side of `run` if the run has `moved` or other log entries are wanted. `left` is what was
   /// read of the left side.
   void refresh(const Run& run, const Observation& left, bool moved);
+  /// Returns the right side's analysis, which the caller keeps up to date.
+  SideAnalysis& analysis() { return analysis_; }
 
   // For these, the frame's run must have another one beside it, and must have been read.
 
@@ -42,6 +45,7 @@ class BesideLab {
   std::array<std::string, 2> names_;
   std::array<Standing, 2> standings_;
   size_t tool_side_ = 0;
+  SideAnalysis analysis_;
 
   // The right side's state. The left side has the screen's.
   Observation right_;

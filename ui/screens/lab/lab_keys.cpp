@@ -72,7 +72,10 @@ void handle_lab_key(Context& context, unsigned character, float speed, RunMenu& 
     case '-':
       return zoom_timeline(context.timeline_view, 1 / 1.5f, frame.shown_us, end_us);
     case '0':
-      return fit_timeline(context.timeline_view, end_us);
+      // Without a script, a run's set length says nothing about what has happened in it.
+      return fit_timeline(context.timeline_view, frame.run != nullptr && frame.scenario.steps.empty()
+                                                     ? std::max(frame.timeline.last_time_us, frame.shown_us)
+                                                     : end_us);
     case 'm':
       return menu.open(RunMenu::Page::shown, {px(16), size.y});
     case 'r':

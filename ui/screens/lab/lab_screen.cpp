@@ -162,6 +162,7 @@ void LabScreen::start(std::unique_ptr<RunSource> source) {
   shell_.bar.menu = TopMenu::none;
   run_menu_.page = RunMenu::Page::closed;
   comparison_ = {};
+  analysis_ = {};
   predictions_ = {};
   marked_.clear();
   announced_event_ = announced_step_ = 0;
@@ -207,6 +208,7 @@ Frame LabScreen::make_frame() const {
   frame.debug = &debugger_.state();
   if (frame.run != nullptr) frame.answers = &predictions_.answers();
   marked_.add_to(frame);
+  analysis_.add_to(frame);
   if (live_) live_->add_to(frame);
   return frame;
 }
@@ -247,6 +249,7 @@ bool LabScreen::draw() {
   const Layout layout = make_layout();
   use_phone(layout.phone);
   refresh();
+  animating |= analyse(layout);
   announce_event();
   announce_end();
   update_menus();
@@ -315,6 +318,19 @@ void LabScreen::refresh() {
     step.title = "…";
     step.text.clear();
   }
+}
+
+bool LabScreen::analyse(const Layout& layout) {
+  const Run* run = player_.simulator();
+  if (run == nullptr) return false;
+  const bool shows_verdict =
+      !(borrows() && runs_.borrowed()->hides_future()) && !has_open_question(make_frame());
+  const bool playing = player_.playback().playing();
+  const bool wants_repair = workspace_.shows_tool(layout) && workspace_.shows_panel(PanelId::progress);
+  const bool is_busy = analysis_.update(run->simulation(), playing, shows_verdict, wants_repair);
+  return (compares() &&
+          comparison_.analysis().update(run->beside()->simulation(), playing, shows_verdict, wants_repair)) ||
+         is_busy;
 }
 
 void LabScreen::announce_event() {
@@ -569,6 +585,7 @@ void LabScreen::compare_with(const RightSide& right) {
   }
   Run& run = *player_.simulator();
   shell_.notice.dismiss();
+  comparison_ = {};
   if (right.protocol == kNobody)
     run.stand_alone();
   else if (const auto added = run.stand_beside(right); !added)

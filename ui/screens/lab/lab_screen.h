@@ -10,6 +10,7 @@
 #include "ui/screens/lab/lab_debugger.h"
 #include "ui/screens/lab/lab_runs.h"
 #include "ui/screens/lab/live_session.h"
+#include "ui/screens/lab/side_analysis.h"
 #include "ui/screens/lab/workspace.h"
 
 namespace paxoscope::ui {
@@ -71,6 +72,8 @@ class LabScreen final : public AppScreen {
   [[nodiscard]] bool compares() const;
   [[nodiscard]] Layout make_layout() const;
   void refresh();
+  /// Returns whether work is left for the next frame.
+  bool analyse(const Layout& layout);
   void announce_event();
   void announce_end();
   void update_menus();
@@ -98,6 +101,7 @@ class LabScreen final : public AppScreen {
       tested_;  ///< The tested run that a counterexample or a lesson's run has replaced.
   Workspace workspace_;
   BesideLab comparison_;
+  SideAnalysis analysis_;
   MarkedMoment marked_;
   Predictions predictions_;
   RunMenu run_menu_;

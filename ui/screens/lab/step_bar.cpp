@@ -8,6 +8,8 @@
 #include "trace/text_pool.h"
 #include "ui/kit/bar_button.h"
 #include "ui/screens/lab/step_text.h"
+#include "ui/views/progress/progress_watch.h"
+#include "ui/views/progress/verdict_chip.h"
 #include "ui/views/recording/tested_frame.h"
 #include "ui/views/traitor/tray_model.h"
 
@@ -59,6 +61,35 @@ void draw_safety_button(Context& context, const Rect& row) {
     ask(context, cmd::ShowPanel{test != nullptr ? PanelId::failure : PanelId::invariants});
 }
 
+/// Returns the width of the verdict on progress; 0 if there is none. Where room is short, it has only its
+/// shape.
+float progress_button_width(const Context& context, const Rect& area) {
+  const bool has_verdict = context.frame.progress != nullptr || context.frame.progress_is_hidden;
+  // On a phone, the prompt of a waiting action needs the rest of the row.
+  if (!has_verdict || (phone() && context.selection.picker.waits())) return 0;
+  return px(phone() ? 44 : area.width() < px(600) ? 32 : 112);
+}
+
+void draw_progress_button(Context& context, const Rect& rect) {
+  if (context.frame.progress_is_hidden) {
+    constexpr char kReason[] = "It appears once you have answered the script's questions.";
+    const BarButton look{.word = rect.width() > px(60) ? "Progress" : "",
+                         .icon = icon::lock,
+                         .label = "Hidden verdict on progress",
+                         .value = kReason};
+    if (bar_button(context, "progress", rect, look)) ask(context, cmd::ShowPanel{PanelId::script});
+    if (hovered(rect)) tooltip(concat("The verdict on progress is hidden. ", kReason));
+    return;
+  }
+  const ProgressWatch& progress = *context.frame.progress;
+  draw_verdict_chip(progress, rect, 14, hovered(rect));
+  const std::string summary = progress.summary();
+  if (hovered(rect) && progress.report() != nullptr)
+    tooltip(concat(progress.word(), ". Click for the explanation."));
+  if (hot_area(context, "progress", rect, "Verdict on progress", concat(progress.word(), ". ", summary)))
+    ask(context, cmd::ShowPanel{PanelId::progress});
+}
+
 }  // namespace
 
 bool is_violated(const Observation& seen) {
@@ -70,7 +101,9 @@ float draw_step_bar(Context& context, const Rect& area, const Rect& buttons) {
   const EventView& event = context.frame.observation.event;
   const std::string headline = step_headline(context.frame);
   const std::string& reasons = event.reasons.empty() ? event.subtitle : event.reasons;
-  const float why_right = buttons.max.x - px(84 + (phone() ? 4 : 8));
+  const float gap = px(phone() ? 4 : 8), progress_width = progress_button_width(context, area);
+  const float safety_right = buttons.max.x - (progress_width > 0 ? progress_width + gap : 0);
+  const float why_right = safety_right - px(84) - gap;
   const Rect why{{why_right - px(56), buttons.min.y}, {why_right, buttons.max.y}};
   const bool beside_buttons = inside(buttons, area);
   const Rect box{{area.min.x + px(16), area.min.y + px(beside_buttons ? 9 : 6)},
@@ -94,7 +127,9 @@ float draw_step_bar(Context& context, const Rect& area, const Rect& buttons) {
   if (bar_button(context, "open why", why, {.word = "Why?"})) ask(context, cmd::ShowPanel{PanelId::why});
   // The dot says that the explanation goes on in that tool.
   if (!fitted.complete) canvas().AddCircleFilled({why.max.x - px(2), why.min.y + px(2)}, px(4), ink.accent);
-  draw_safety_button(context, buttons);
+  draw_safety_button(context, {buttons.min, {safety_right, buttons.max.y}});
+  if (progress_width > 0)
+    draw_progress_button(context, {{buttons.max.x - progress_width, buttons.min.y}, buttons.max});
   return why.min.x;
 }
 

@@ -5,7 +5,7 @@
 
 namespace paxoscope::ui {
 
-/// Draws the headline and the reasons. The Why? and Safe buttons stand in `buttons`, from its right edge,
+/// Draws the headline and the reasons. Why? and the two verdicts stand in `buttons`, from its right edge,
 /// which may lie outside `area`. Returns where they begin.
 float draw_step_bar(Context& context, const Rect& area, const Rect& buttons);
 

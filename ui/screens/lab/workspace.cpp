@@ -221,7 +221,9 @@ float Workspace::draw_runs(Context& context, const MaximizeButtons& buttons,
       for (Rect* part : {&run->step, &run->cluster, &run->logs})
         if (overlap(*part, covered)) *part = {};
   }
-  const StageStyle style{.quorum_marks = shows_tool(layout) && shows_panel(PanelId::election)};
+  const bool explains = shows_tool(layout) && shows_panel(PanelId::progress);
+  const StageStyle style{.quorum_marks = explains || (shows_tool(layout) && shows_panel(PanelId::election)),
+                         .explains_progress = explains};
   if (content.comparison != nullptr) return content.comparison->draw_runs(context, layout, style, buttons);
   return draw_run_stage(context, layout.run, content.cluster, style, buttons);
 }

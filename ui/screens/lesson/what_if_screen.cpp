@@ -10,6 +10,7 @@
 #include "ui/screens/lesson/focus_layout.h"
 #include "ui/views/certificates/certificate_rows.h"
 #include "ui/views/certificates/certificate_view.h"
+#include "ui/views/progress/verdict_chip.h"
 #include "view/describe_text.h"
 #include "view/spoken.h"
 
@@ -88,6 +89,8 @@ void draw_keep_buttons(Context& context, ImVec2 top_right) {
 
 WhatIfScreen::WhatIfScreen(const Run& run, PausedLesson lesson)
     : what_if_(run), lesson_(std::move(lesson)), first_event_(run.event()) {
+  for (size_t side = 0; side < what_if_.sides() && !lesson_.hides; ++side)
+    progress_.emplace_back(what_if_.run(side).simulation());
   refresh();
 }
 
@@ -321,13 +324,41 @@ void WhatIfScreen::draw_changes(Context& context, const Rect& area, bool one_lin
   context.semantics.add("what if changes", SemanticRole::text, "Your changes", list_from(0), area);
 }
 
+Rect WhatIfScreen::draw_verdicts(Context& context, Rect row) {
+  const float width = slide_px(row.width() < slide_px(900) ? 40 : 150), half = slide_px(17);
+  for (size_t side = 0; side < progress_.size(); ++side) {
+    ProgressWatch& progress = progress_[side];
+    context.animating |= progress.update(false, false);
+    const float left = side == 0 ? row.min.x : row.max.x - width;
+    const Rect chip{{left, row.middle().y - half}, {left + width, row.middle().y + half}};
+    draw_verdict_chip(progress, chip, 18, false);
+    std::string explanation = progress.summary();
+    if (progress.report() != nullptr && progress.report()->needs_repair())
+      append_item(explanation, " ", progress.text().network.headline, " ",
+                  progress.text().causes.front().text());
+    if (hovered(chip)) tooltip(explanation);
+    context.semantics.add(concat("what if progress ", side), SemanticRole::text,
+                          progress_.size() == 1 ? "Verdict on progress"
+                          : side == 0           ? "Left verdict on progress"
+                                                : "Right verdict on progress",
+                          concat(progress.word(), ". ", explanation), chip);
+    side == 0 ? row.min.x = chip.max.x + slide_px(10) : row.max.x = chip.min.x - slide_px(10);
+  }
+  return row;
+}
+
 void WhatIfScreen::draw_status(Context& context, const Rect& row) const {
   const bool is_paused_text = status_.empty();
-  const std::string lead = !is_paused_text ? status_
-                           : lesson_.at_step
-                               ? concat("Script paused at step ", lesson_.progress.step + 1, ": ")
-                               : "Script paused: ";
-  const std::string_view rest = is_paused_text ? std::string_view(lesson_.sentence) : std::string_view();
+  std::string lead = !is_paused_text   ? status_
+                     : lesson_.at_step ? concat("Script paused at step ", lesson_.progress.step + 1, ": ")
+                                       : "Script paused: ";
+  std::string_view rest = is_paused_text ? std::string_view(lesson_.sentence) : std::string_view();
+  // Once the lecturer has changed something, the reason for a stall matters more than the paused step.
+  const ProgressReport* report = progress_.size() == 1 ? progress_.front().report() : nullptr;
+  if (is_paused_text && !changes_.empty() && report != nullptr && report->needs_repair()) {
+    lead = progress_.front().text().network.headline + " ";
+    rest = progress_.front().text().causes.front().headline;
+  }
   const float size = fitting_size(Font::semibold, is_paused_text ? 18 : 22, 14, lead, row.width());
   const float width = text_width(Font::semibold, size, lead) + text_width(Font::regular, size, rest);
   ImVec2 at{std::round(row.min.x + std::max(0.0f, row.width() - width) / 2), row.middle().y};
@@ -396,7 +427,8 @@ bool WhatIfScreen::draw(Context& context, const Rect& view) {
 
   draw_head(context, {{left, view.min.y + slide_px(18)}, {right, head}});
   const ServerId picked = draw_picture(context, {{left, head}, {right, status}}, narrow);
-  draw_status(context, {{left, status}, {right, foot}});
+  const Rect status_row{{left, status}, {right, foot}};
+  draw_status(context, status_.empty() ? draw_verdicts(context, status_row) : status_row);
   draw_progress({{view.min.x, foot}, view.max}, look_of(0), lesson_.progress);
   const Rect upper_row{{left, last_row.min.y - gap - row}, {right, last_row.min.y - gap}};
   const Control above = narrow ? draw_controls(context, upper_row, kPropose, kTimeOut) : kNone;

@@ -4,10 +4,12 @@
 #include <array>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "scenarios/lesson/what_if.h"
 #include "ui/screens/lesson/parts.h"
 #include "ui/screens/lesson/sides.h"
+#include "ui/views/progress/progress_watch.h"
 
 namespace paxoscope::ui {
 
@@ -67,6 +69,8 @@ class WhatIfScreen {
   /// Returns the server that was clicked, or 0.
   ServerId draw_picture(Context& context, const Rect& area, bool narrow);
   void draw_changes(Context& context, const Rect& area, bool one_line) const;
+  /// Draws each side's verdict at its end of `row`, and returns the rest of the row.
+  Rect draw_verdicts(Context& context, Rect row);
   void draw_status(Context& context, const Rect& row) const;
   [[nodiscard]] Control draw_controls(Context& context, const Rect& row, Control first, Control last) const;
 
@@ -74,6 +78,7 @@ class WhatIfScreen {
   PausedLesson lesson_;
   uint64_t first_event_;
   std::array<Observation, 2> seen_;
+  std::vector<ProgressWatch> progress_;  ///< One for each side; none while a question is open.
   std::string title_, reasons_, status_;
   std::vector<std::string> changes_;  ///< One for each action, oldest first.
   std::string announcement_;          ///< For screen readers; empty once it has been spoken.

@@ -5,12 +5,14 @@
 #include "kinds/kinds.h"
 #include "ui/views/algorithm/algorithm_panel.h"
 #include "ui/views/answers/answers_panel.h"
+#include "ui/views/causes/journey_view.h"
 #include "ui/views/election/election_view.h"
 #include "ui/views/live/live_view.h"
 #include "ui/views/metrics/metrics_panel.h"
 #include "ui/views/panels/inspector.h"
 #include "ui/views/pending/pending_panel.h"
 #include "ui/views/pending/task_view.h"
+#include "ui/views/progress/progress_panel.h"
 #include "ui/views/recording/failure_panel.h"
 #include "ui/views/recording/prints_panel.h"
 #include "ui/views/recording/recording_panel.h"
@@ -79,6 +81,12 @@ bool has_task(const Frame& frame) {
 void draw_task_tool(Context& context, const Rect& area) {
   context.frame.task->draw_task_tool(context, area);
 }
+bool has_progress(const Frame& frame) {
+  return frame.progress != nullptr;
+}
+bool has_journeys(const Frame& frame) {
+  return frame.causes != nullptr && frame.observation.has_log;
+}
 bool has_debugger(const Frame& frame) {
   return has_run(frame) && frame.debug != nullptr;
 }
@@ -115,7 +123,9 @@ constexpr Panel kPanels[] = {
      .applies = has_ballot_election, .draw = draw_election, .figure = StepView::election,
      .in_assignments = true},
     {.id = PanelId::epochs, .key = '4', .scope = kEachRun, .applies = has_epochs, .draw = draw_ballots,
-     .size = PanelSize::one_column_per_run, .in_assignments = true},
+     .size = PanelSize::two_wide_columns, .in_assignments = true},
+    {.id = PanelId::journey, .name = "Journey", .scope = kEachRun, .applies = has_journeys, .draw = draw_journey,
+     .size = PanelSize::one_column_per_run},
     {.id = PanelId::key_value, .name = "Key-value", .key = '3', .scope = kEachRun, .applies = has_stores,
      .draw = draw_stores, .size = PanelSize::one_column_per_run, .in_assignments = true},
     {.id = PanelId::history, .name = "History", .key = '5', .scope = kEachRun, .draw = draw_history,
@@ -133,6 +143,8 @@ constexpr Panel kPanels[] = {
      .in_assignments = true},
     {.id = PanelId::invariants, .name = "Invariants", .place = kUnlisted, .scope = kEachRun,
      .draw = draw_invariants, .in_assignments = true},
+    {.id = PanelId::progress, .name = "Progress", .place = kUnlisted, .scope = kEachRun, .applies = has_progress,
+     .draw = draw_progress_panel},
 };
 // clang-format on
 

@@ -346,6 +346,12 @@ void draw_arrows(Context& context, float right, float middle, ImVec2 css_size) {
   }
 }
 
+bool has_open_question(const Frame& frame) {
+  const int present = present_step(frame.lesson);
+  const size_t open = first_open_question(frame, present);
+  return frame.run != nullptr && !frame.run->journal().empty() ? present >= 0 && open == static_cast<size_t>(present) : open != SIZE_MAX;
+}
+
 bool has_script(const Frame& frame) {
   if (frame.recording != nullptr) return false;
   const std::vector<Expectation>& written = frame.scenario.expectations;

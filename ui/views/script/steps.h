@@ -9,6 +9,8 @@ namespace paxoscope::ui {
 
 /// Returns whether the run has narration, scripted actions or expectations for the Script tool to list.
 bool has_script(const Frame& frame);
+/// Returns whether the current step asks a question that the user has not answered. Until the user acts, later steps count too.
+bool has_open_question(const Frame& frame);
 void draw_script(Context& context, const Rect& area);
 
 /// Position of the current step, else of the last one done, -1 before the first.

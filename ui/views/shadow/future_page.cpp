@@ -61,6 +61,7 @@ std::string network_obstacle(const Frame& frame, const FutureLife& life) {
   if (frame.progress == nullptr || !life.waiting() || proposer == nullptr || proposer->epoch.owner == 0)
     return "";
   const Connectivity& network = frame.progress->network();
+  if (!network.is_running(life.server)) return "";
   const ServerId leader = proposer->epoch.owner;
   const std::string name = server_name(seen, leader);
   if (!network.is_running(leader)) return concat(" In fact, the leader, ", name, ", is not running.");

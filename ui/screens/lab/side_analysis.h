@@ -1,0 +1,38 @@
+// What the lab works out about one side's simulation beyond its observation.
+#pragma once
+
+#include <optional>
+
+#include "ui/kit/view.h"
+#include "ui/views/causes/cause_cache.h"
+#include "ui/views/progress/progress_watch.h"
+
+namespace paxoscope::ui {
+
+/// Refers to a simulation, so it must be reset whenever that is replaced.
+class SideAnalysis {
+ public:
+  /// Call it before each frame. `shows_verdict` is false while a verdict could give away an answer. Returns
+  /// whether work is left.
+  bool update(const Simulation& simulation, bool playing, bool shows_verdict, bool wants_repair) {
+    if (!causes_ || &causes_->simulation() != &simulation) {
+      causes_.emplace(simulation);
+      progress_.reset();
+    }
+    if (!shows_verdict) progress_.reset();
+    if (shows_verdict && !progress_) progress_.emplace(simulation);
+    return progress_ && progress_->update(playing, wants_repair);
+  }
+
+  void add_to(FrameSetting& frame) const {
+    frame.progress = progress_ ? &*progress_ : nullptr;
+    frame.progress_is_hidden = causes_ && !progress_;
+    frame.causes = causes_ ? &*causes_ : nullptr;
+  }
+
+ private:
+  std::optional<ProgressWatch> progress_;
+  mutable std::optional<CauseCache> causes_;
+};
+
+}  // namespace paxoscope::ui
