@@ -45,6 +45,7 @@ EMSCRIPTEN_BINDINGS(paxoscope) {
       .function("warnings", &Engine::warnings)
       .function("lesson", &Engine::lesson)
       .function("summary", &Engine::summary)
+      .function("progress", &Engine::progress)
       .function("metrics", &Engine::metrics)
       .function("script", &Engine::script)
       .function("madeSource", &Engine::made_source)

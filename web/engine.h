@@ -54,6 +54,7 @@ class Engine {
   emscripten::val warnings();
   emscripten::val lesson();
   emscripten::val summary();
+  emscripten::val progress();
   /// Measures the whole run on a copy. Returns {series, csv} or {error}.
   emscripten::val metrics(double window_us, double seeds);
   /// {scenario, protocol, seed, off, event, timeUs, journal, right, rightSeed, rightOff, stateHash}: what a permalink and the page need.

@@ -541,6 +541,25 @@ export interface Summary {
   futures: {resolved: number; cancelled: number; pending: number; unknown: number};
 }
 
+/** The `progress` member of `paxoscope run --json`. Times count from the start of the trial run. */
+export interface Progress {
+  verdict: 'available' | 'recovering' | 'unstable' | 'stuck';
+  /** The cluster is stuck because no quorum exists. Otherwise a stall was only observed. */
+  certain: boolean;
+  trial_us: number;
+  first_answer_us: number | null;
+  /** The servers at which a client would get an answer. */
+  answering: ServerLabel[];
+  /** The verdict, what the network allows and what the servers believe, in sentences. */
+  text: string;
+  network: string;
+  beliefs: string;
+  /** Empty unless the cluster is stuck or unstable. `rule` is empty if the cause is not known. */
+  causes: {rule: string; text: string}[];
+  /** Actions for `perform()` that a trial run has shown to help; empty if none are needed or none were found. */
+  repair: string[];
+}
+
 export interface MetricsOptions {
   /** The length of a window: a whole number of milliseconds, given in microseconds. Default: 500,000. */
   windowUs?: number;
@@ -646,6 +665,8 @@ export declare class Simulation {
   warnings(): string[];
   lesson(): LessonStep[];
   summary(): Summary;
+  /** Says whether the cluster would answer requests now, and if not, why. It plays a copy, so the run stays where it is. */
+  progress(): Progress;
   /** Measures latency and throughput over the whole run. It simulates a copy, so the run stays where it is. */
   metrics(options?: MetricsOptions): Metrics;
   position(): Position;
@@ -711,7 +732,7 @@ export interface EmbedRequest {
   id: number | string;
   /** `open` takes a link's hash, `play` a boolean; the others are those of Simulation. */
   call: 'open' | 'play' | 'step' | 'stepBack' | 'runUntil' | 'seek' | 'runToEnd' | 'perform' | 'undo' | 'observe' | 'pending' |
-    'pseudoCode' | 'executedLines' | 'violations' | 'lesson' | 'summary' | 'position' | 'permalink';
+    'pseudoCode' | 'executedLines' | 'violations' | 'lesson' | 'summary' | 'progress' | 'position' | 'permalink';
   arguments?: unknown[];
 }
 

@@ -203,6 +203,10 @@ export function simulationClass(module) {
     summary() {
       return this.#alive.summary();
     }
+    /** Says whether the cluster would answer requests now, from a trial run on a copy. */
+    progress() {
+      return this.#alive.progress();
+    }
     /** Measures the whole run on a copy, whatever its position. */
     metrics({windowUs = 500_000, seeds = 1} = {}) {
       return unwrap(this.#alive.metrics(Number(windowUs), Number(seeds)));

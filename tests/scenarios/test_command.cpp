@@ -44,8 +44,9 @@ TEST_SUITE("command") {
     const Json json = Json::parse(outcome.out);
     CHECK(keys(json) == std::vector<std::string>{"cut_short", "elected_leader_changes",
                                                  "events", "expectations", "futures", "leader_changes",
-                                                 "longest_stall_us", "protocol", "scenario", "seed", "servers",
+                                                 "longest_stall_us", "progress", "protocol", "scenario", "seed", "servers",
                                                  "state_hash", "time_us", "unreached_steps", "violations", "warnings"});
+    CHECK(json["progress"]["verdict"] == "available");
     CHECK(json["scenario"] == "quorum-loss");
     CHECK(json["seed"] == "5");
     CHECK(keys(json["servers"][0]) == std::vector<std::string>{"decided", "id"});

@@ -14,6 +14,7 @@
 #include "tester/json_writer.h"
 #include "ui/cli/reports/run_answers.h"
 #include "ui/cli/reports/run_metrics.h"
+#include "ui/cli/reports/run_progress.h"
 #include "scenarios/file/warnings.h"
 #include "scenarios/link/link.h"
 #include "scenarios/metrics/experiment.h"
@@ -66,7 +67,7 @@ Json summary_json(const RunSummary& summary) {
   return json;
 }
 
-void print_text(const Scenario& scenario, const RunSummary& summary) {
+void print_text(const Scenario& scenario, const RunSummary& summary, const std::vector<std::string>& progress) {
   say(scenario.title, ": ", summary.protocol, ", seed ", summary.seed);
   say("  ", summary.events, " events in ", time_label(summary.time_us), ", state ", hex16(summary.state_hash));
   std::string counts;
@@ -81,6 +82,7 @@ void print_text(const Scenario& scenario, const RunSummary& summary) {
     say("  keys with a value:", counts);
     say("  operations: ", ended.resolved, " completed, ", ended.pending, " pending, ", ended.unknown, " unknown");
   }
+  for (const std::string& line : progress) say(line);
   for (const Violation& violation : summary.violations)
     say("  VIOLATION ", violation.check, " at event ", violation.events.empty() ? 0 : violation.events.back(), ": ", violation.text);
   for (const ExpectationResult& result : summary.expectations)
@@ -139,6 +141,7 @@ auto read_answers(const RunArguments& arguments, const Opened& opened, Read read
 Json result_json(const RunArguments& arguments, const Opened& opened) {
   Json json = summary_json(summarize(*opened.run));
   json["warnings"] = warnings_of(*opened.run);
+  if (arguments.json) json["progress"] = progress_json(opened.run->simulation());
   if (arguments.print_link) json["link"] = encode_link(link_to(*opened.run, opened.source));
   if (arguments.answers && arguments.json) json["answers"] = read_answers(arguments, opened, answers_json);
   return json;
@@ -196,7 +199,7 @@ int run_one(const RunArguments& arguments, Opened opened) {
     if (!series->empty()) json["metrics"] = metrics_json(*series);
     say(json_line(json));
   } else {
-    print_text(run.scenario(), summary);
+    print_text(run.scenario(), summary, progress_lines(run.simulation()));
     print_metrics(*series);
     if (arguments.print_link) say("  ", json["link"].get<std::string>());
     for (const std::string& line : answers) say(line);

@@ -21,7 +21,7 @@ for (const [index, id] of kScenarios.entries()) {
       withRun(id, {seed}, (run) => {
         run.runToEnd();
         const native = runCommand(id, '--seed', seed);
-        assert.deepEqual({...run.summary(), warnings: run.warnings(), scenario: id}, {...native, scenario: id});
+        assert.deepEqual({...run.summary(), warnings: run.warnings(), progress: run.progress(), scenario: id}, {...native, scenario: id});
       });
     }
   });
