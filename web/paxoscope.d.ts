@@ -313,6 +313,8 @@ export interface Link {
   lossPermille: number;
   slow: boolean;
   duplicationPermille: number;
+  /** The length of each outage and each working phase of a flapping link, or 0. */
+  flapUs: number;
 }
 
 /** A client of the store. */

@@ -315,7 +315,7 @@ val link_value(const LinkView& link) {
   Object object;
   object.set("from", server_label(link.from)).set("to", server_label(link.to)).set("up", link.up);
   object.number("latencyUs", link.latency_us).set("lossPermille", link.loss_permille).set("slow", link.slow);
-  return object.set("duplicationPermille", link.duplication_permille);
+  return object.set("duplicationPermille", link.duplication_permille).number("flapUs", link.flap_us);
 }
 
 val client_value(const ClientView& client) {

@@ -21,15 +21,17 @@ uint64_t content_of(const World& world, const World::Flight& flight) {
 
 Walk::Walk(Situation start, std::vector<Action> wishes) : wishes_(std::move(wishes)) {
   World& world = start.world;
-  bool loses = false, doubles = false;
+  bool loses = false, doubles = false, flaps = false;
   for (const World::Host& from : world.hosts())
     for (const World::Host& to : world.hosts()) {
       if (from.id == to.id) continue;
       loses |= world.link(from.id, to.id).loss_permille != 0;
       doubles |= world.link(from.id, to.id).duplication_permille != 0;
+      flaps |= world.link(from.id, to.id).flap_us != 0;
     }
   if (loses) calming_.push_back({.kind = ActionKind::set_loss});
   if (doubles) calming_.push_back({.kind = ActionKind::set_duplication});
+  if (flaps) calming_.push_back({.kind = ActionKind::flap});
   for (const Action& action : calming_) {
     const bool calmed = world.perform(action).has_value();
     PAXO_ASSERT(calmed);

@@ -46,6 +46,7 @@ std::string link_text(const LinkView& link) {
   std::string text = "up";
   if (link.slow) text += concat(", ", link.latency_us / 1000, " ms");
   if (link.loss_permille > 0) text += concat(", ", link.loss_permille / 10, "% loss");
+  if (link.flap_us > 0) text += ", flapping";
   return text;
 }
 

@@ -240,6 +240,10 @@ struct LinkView {
   bool in_use = false;  ///< a message that is no heartbeat is on it
   bool slow = false;    ///< its latency was raised above the scenario's
   uint32_t duplication_permille = 0;
+  TimeUs flap_us = 0;      ///< The length of each outage and each working phase; 0 unless it flaps.
+  bool in_outage = false;  ///< It flaps, and loses what is sent now.
+
+  PAXO_RELEASED_MEMBERS(from, to, up, latency_us, loss_permille, in_use, slow, duplication_permille);
 };
 
 enum class MessageFamily : uint8_t { request, reply, refusal, decision, heartbeat, transfer };
@@ -469,3 +473,4 @@ struct LogWindow {
 
 PAXO_RELEASED_MEMBER_COUNT(paxoscope::ServerView, 40);
 PAXO_RELEASED_MEMBER_COUNT(paxoscope::MessageView, 23);
+PAXO_RELEASED_MEMBER_COUNT(paxoscope::LinkView, 8);

@@ -82,6 +82,7 @@ constexpr Verb kVerbs[] = {
     {"latency", ActionKind::set_latency, Shape::links_time, "latency A-B 20ms"},
     {"loss", ActionKind::set_loss, Shape::links_percent, "loss A>B 30%"},
     {"duplication", ActionKind::set_duplication, Shape::links_percent, "duplication A>B 10%"},
+    {"flap", ActionKind::flap, Shape::links_time, "flap A-B 150ms"},
     {"clock", ActionKind::set_clock, Shape::server_time, "clock A +120ms"},
     {"rate", ActionKind::set_rate, Shape::server_ppm, "rate A 500ppm"},
     {"reconfigure", ActionKind::reconfigure, Shape::members, "reconfigure A,B,C"},

@@ -13,6 +13,7 @@
 //   delay Accept A>C by 20ms                (the newest one on its way)
 //   delay Accept 20ms                       (every one that is sent from now on)
 //   latency A-B 20ms                        loss A>B 30%                    duplication all 10%   clock A +120ms
+//   flap A-B 150ms                          (down for that long, then up for as long, until it is healed or the time is 0ms)
 //   rate A 500ppm                           disk A full      disk A lies    disk A ok
 //   reconfigure A,B,D                       reconfigure A,B,D lead B        reconfigure A,B,C,D lead B read 3 write 2
 //   priority C 5                            (the priority of C's ballots from now on)
@@ -60,7 +61,7 @@ enum class ActionKind : uint8_t {
   add_client, remove_client,
   set_retry, add_spare,
   mark_byzantine, add_twin, play_as, send_held, withhold, lie, stop_lying,
-  set_priority,
+  set_priority, flap,
 };
 
 /// A link, both ways or from `a` to `b` only.

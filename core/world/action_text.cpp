@@ -169,6 +169,8 @@ std::string describe_action(const Action& action, const std::vector<std::string>
                                               "%");
     case ActionKind::set_duplication:
       return concat("duplication on ", shown_link(action, shown), ": ", decimal(action.amount, 10, 1), "%");
+    case ActionKind::flap:
+      return concat("flapping of ", shown_link(action, shown), action.amount == 0 ? " stops" : " every " + duration_text(action.amount));
     case ActionKind::set_clock: return concat(shown(action.a), "'s clock: ",
                                                with_sign(duration_text(action.amount)));
     case ActionKind::set_rate:

@@ -100,7 +100,8 @@ void describe_links(const World& world, const std::vector<const World::Flight*>&
       if (identity_of(from) == identity_of(to)) continue;
       const auto& link = world.link(from, to);
       LinkView view{from, to, link.up, (link.latency.min_us + link.latency.max_us) / 2, link.loss_permille,
-                    false, link.latency.min_us > link_latency(world.config(), from, to).max_us, link.duplication_permille};
+                    false, link.latency.min_us > link_latency(world.config(), from, to).max_us, link.duplication_permille,
+                    link.flap_us, link.is_in_outage(world.now_us())};
       for (const auto* flight : flights)
         if (flight->info.from == from && flight->info.to == to &&
             world.protocol().label(flight->message).family != MessageFamily::heartbeat)

@@ -351,7 +351,7 @@ void World::route(ServerId from, const Envelope& message, Recorder* recorder) {
 void World::send(FlightInfo info, Envelope&& message, Recorder* recorder, bool was_held) {
   Link& link = links_[link_position(info.from, info.to)];
   const auto report = [&] { was_held ? recorder->released(info, message) : recorder->sent(info, message); };
-  const bool lost = !link.up || flight_count_ >= kMaxFlights || rng_.chance_permille(link.loss_permille);
+  const bool lost = !link.up || link.is_in_outage(now_us_) || flight_count_ >= kMaxFlights || rng_.chance_permille(link.loss_permille);
   if (lost) {
     if (marked_ != 0 && !is_correct(info.from)) traitors_->note_end(info.id, TrayState::lost);
     if (recorder != nullptr) {
@@ -478,6 +478,7 @@ uint64_t World::state_hash() const {
     hasher.add(link.up ? 1 : 0,
                (static_cast<uint64_t>(link.loss_permille) << 32) | link.duplication_permille);
     hasher.add(link.latency.min_us, link.latency.max_us, link.last_deliver_us);
+    if (link.flap_us != 0) hasher.add(link.flap_us, link.flap_start_us);
   }
   for (const Flight* flight : flights()) {
     hasher.add(flight->info.id, flight->info.sent_us, flight->info.due_us());

@@ -12,6 +12,7 @@
 
 #include "base/address.h"
 #include "base/copied.h"
+#include "base/released_members.h"
 #include "base/rng.h"
 #include "base/shared.h"
 #include "replica/command.h"
@@ -50,6 +51,13 @@ class World {
     uint32_t loss_permille = 0;
     uint32_t duplication_permille = 0;
     TimeUs last_deliver_us = 0;
+    TimeUs flap_us = 0;        ///< Unless 0, the link alternates between outages and working phases of this length.
+    TimeUs flap_start_us = 0;  ///< When its first outage began.
+
+    /// Returns whether flapping loses a message that is sent at `time_us`.
+    bool is_in_outage(TimeUs time_us) const { return flap_us != 0 && (time_us - flap_start_us) / flap_us % 2 == 0; }
+
+    PAXO_RELEASED_MEMBERS(up, latency, loss_permille, duplication_permille, last_deliver_us);
   };
   struct Host {
     Host(ServerId server_id, Copied<Durable<Command>> empty) : id(server_id), disk(std::move(empty)) {}
@@ -401,3 +409,5 @@ class World {
 };
 
 }  // namespace paxoscope
+
+PAXO_RELEASED_MEMBER_COUNT(paxoscope::World::Link, 5);

@@ -30,6 +30,7 @@ Result<void> World::check_action(const Action& action) const {
       return {};
     case ActionKind::cut:
     case ActionKind::heal:
+    case ActionKind::flap:
     case ActionKind::set_latency:
     case ActionKind::set_loss:
     case ActionKind::set_duplication: {
@@ -166,6 +167,7 @@ Result<void> World::perform(const Action& action, EventKind kind, Recorder* reco
     case ActionKind::isolate:
     case ActionKind::partition:
     case ActionKind::only:
+    case ActionKind::flap:
     case ActionKind::set_latency:
     case ActionKind::set_loss:
     case ActionKind::set_duplication:
@@ -218,7 +220,10 @@ void World::hold(TimeUs duration_us) {
   for (Key& key : queue_) key.time_us += duration_us;
   for (std::optional<Flight>& flight : slots_)
     if (flight) flight->info.deliver_us += flight->info.deliver_us < 0 ? -duration_us : duration_us;
-  for (Link& link : links_) link.last_deliver_us += duration_us;
+  for (Link& link : links_) {
+    link.last_deliver_us += duration_us;
+    link.flap_start_us += duration_us;
+  }
   for (Client& client : clients_) {
     if (client.next_us >= 0) client.next_us += duration_us;
     for (Waiting& waiting : client.open) waiting.due_us += duration_us;
@@ -349,7 +354,7 @@ void World::act_on_links(const Action& action, Recorder* recorder) {
         if (identity_of(from.id) != identity_of(to.id)) visit(from.id, to.id);
     // Faults that divide the servers leave the clients connected to all of them.
     const bool divides = action.kind == ActionKind::partition || action.kind == ActionKind::only ||
-                         (action.kind == ActionKind::isolate && !is_client(action.a));
+                         (action.kind == ActionKind::isolate && !is_client(action.a)) || (action.kind == ActionKind::flap && action.a == 0);
     for (ServerId client = client_address(1); !divides && has_participant(client); ++client)
       for (const Host& server : hosts_) {
         visit(client, server.id);
@@ -373,9 +378,12 @@ void World::act_on_links(const Action& action, Recorder* recorder) {
         if (action.names(from, to)) set_link(from, to, false, recorder);
         break;
       case ActionKind::heal:
-        if (action.names(from, to)) set_link(from, to, true, recorder);
+        if (!action.names(from, to)) break;
+        link.flap_us = 0;
+        set_link(from, to, true, recorder);
         break;
       case ActionKind::heal_all:
+        link.flap_us = 0;
         if (exists(from, to)) set_link(from, to, true, recorder);
         break;
       case ActionKind::isolate:
@@ -386,6 +394,11 @@ void World::act_on_links(const Action& action, Recorder* recorder) {
         break;
       case ActionKind::partition:
         set_link(from, to, group_of(from) == group_of(to) && group_of(from) >= 0 && (link.up || exists(from, to)), recorder);
+        break;
+      case ActionKind::flap:
+        if (!action.names(from, to)) break;
+        link.flap_us = action.amount;
+        link.flap_start_us = now_us_;
         break;
       case ActionKind::set_latency:
         if (action.names(from, to)) link.latency = {action.amount, action.amount};

@@ -30,6 +30,7 @@ void TrialRun::remove_faults() {
         act({.kind = ActionKind::heal, .a = from, .b = to});  // Not in the topology.
       if (world_.link(from, to).loss_permille != 0) act({.kind = ActionKind::set_loss});
       if (world_.link(from, to).duplication_permille != 0) act({.kind = ActionKind::set_duplication});
+      if (world_.link(from, to).flap_us != 0) act({.kind = ActionKind::flap});
     }
   }
   for (const ServerId id : servers) {

@@ -214,7 +214,7 @@ class ProgressWriter {
     if (world_.marked() != 0) add_sentence(text, subject(world_.marked(), "is Byzantine", "are Byzantine"));
   }
 
-  /// Mentions the faults of links that are easy to overlook: one-way links, loss and delay.
+  /// Mentions the faults of links that are easy to overlook: one-way links, loss, flapping and delay.
   void add_links(std::string& text) const {
     std::vector<std::string> faults;
     for (const ServerId to : servers_in(network_.running())) {
@@ -228,6 +228,8 @@ class ProgressWriter {
         if (const uint32_t loss = std::max(there.loss_permille, back.loss_permille);
             loss > world_.config().loss_permille)
           faults.push_back(concat(link, " has ", (loss + 5) / 10, "% loss"));
+        if (const TimeUs flap_us = std::max(there.flap_us, back.flap_us); flap_us > 0)
+          faults.push_back(concat(link, " flaps every ", rounded_seconds(flap_us)));
         if (latency_us > link_latency(world_.config(), to, from).max_us)
           faults.push_back(concat(link, " takes ", rounded_seconds(latency_us)));
       }
@@ -235,7 +237,7 @@ class ProgressWriter {
         faults.push_back(concat(name(to), " can send to ", list(unheard),
                                 ", but that does not count, because the replies are lost"));
     }
-    if (faults.size() > kMaxListedFaults) faults = {"Several links are lossy, slow or one-way"};
+    if (faults.size() > kMaxListedFaults) faults = {"Several links are lossy, flapping, slow or one-way"};
     for (const std::string& fault : faults) add_sentence(text, fault);
   }
 

@@ -20,13 +20,22 @@ struct SenderRecorder final : Recorder {
   ServerId sender = 0;
 };
 
-TimeUs slowest_link_us(const World& world) {
-  TimeUs slowest = 0;
+/// The longest delays among the working links.
+struct LinkDelays {
+  TimeUs latency_us = 0;
+  TimeUs outage_us = 0;
+};
+
+LinkDelays longest_link_delays(const World& world) {
+  LinkDelays longest;
   for (const World::Host& from : world.hosts())
-    for (const World::Host& to : world.hosts())
-      if (from.id != to.id && link_works(world, from.id, to.id))
-        slowest = std::max(slowest, world.link(from.id, to.id).latency.max_us);
-  return slowest;
+    for (const World::Host& to : world.hosts()) {
+      if (from.id == to.id || !link_works(world, from.id, to.id)) continue;
+      const World::Link& link = world.link(from.id, to.id);
+      longest = {std::max(longest.latency_us, link.latency.max_us),
+                 std::max(longest.outage_us, link.flap_us)};
+    }
+  return longest;
 }
 
 }  // namespace
@@ -52,11 +61,14 @@ ProgressTrial::ProgressTrial(World world)
     timeout_us = std::max(timeout_us, own.election_timeout_us);
     if (own.disk_latency) disk_us = std::max(disk_us, own.disk_latency->max_us);
   }
-  const TimeUs round_trip_us = 2 * slowest_link_us(world_) + disk_us;
+  const LinkDelays delays = longest_link_delays(world_);
+  const TimeUs round_trip_us = 2 * delays.latency_us + disk_us;
   prompt_us_ = std::max(timeout_us, 4 * round_trip_us);
   // A slow link need not be on the path of a request, so it must not delay the next attempt.
   wave_interval_us_ = std::max(kPeriodsPerWave * timeout_us, config.resend_us);
-  period_us_ = std::max(round_trip_us, wave_interval_us_ / kPeriodsPerWave);
+  // One phase of a flapping link must pass neither for a stall nor for stability.
+  period_us_ = std::max(round_trip_us, std::max(wave_interval_us_, delays.outage_us) / kPeriodsPerWave);
+  flaps_ = delays.outage_us > 0;
 
   // The verdict should depend neither on the workload nor on a client's own links. A signed request needs a
   // client, so those stay if there is no room for a new one.
@@ -83,7 +95,9 @@ bool ProgressTrial::advance(uint64_t& budget) {
       continue;
     }
     world_.advance_to(next_wave_us_);
-    next_wave_us_ += wave_interval_us_;
+    // Evenly spaced requests could all fall into the outages of a flapping link.
+    next_wave_us_ +=
+        flaps_ ? spacing_.between(wave_interval_us_ / 6, wave_interval_us_ / 2) : wave_interval_us_;
     conclude_if_possible();
     if (!ended_) propose_everywhere();
   }

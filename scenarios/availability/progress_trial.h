@@ -101,6 +101,8 @@ class ProgressTrial {
   ServerId last_leader_ = 0;
   std::array<Server, kMaxServers + 1> servers_;
   TrialOutcome outcome_;
+  Rng spacing_{1};  ///< Draws the time between waves of requests while a link flaps.
+  bool flaps_ = false;
   bool has_asked_ = false;
   bool awaits_signed_result_ = false;
   bool ended_ = false;

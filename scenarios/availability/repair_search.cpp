@@ -23,7 +23,8 @@ std::vector<Action> undoing_actions(const World& world) {
       if (b <= a) continue;
       const World::Link &there = world.link(a, b), &back = world.link(b, a);
       const TimeUs usual_us = link_latency(config, a, b).max_us;
-      if (!there.up || !back.up) actions.push_back({.kind = ActionKind::heal, .a = a, .b = b});
+      if (!there.up || !back.up || there.flap_us + back.flap_us > 0)
+        actions.push_back({.kind = ActionKind::heal, .a = a, .b = b});
       if (there.loss_permille + back.loss_permille > 0)
         actions.push_back({.kind = ActionKind::set_loss, .a = a, .b = b});
       if (std::max(there.latency.min_us, back.latency.min_us) > usual_us)

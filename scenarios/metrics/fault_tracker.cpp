@@ -26,7 +26,7 @@ FaultTracker::FaultTracker(const World& world) : servers_(world.hosts().size()) 
 }
 
 std::string FaultTracker::describe_faults(const World& world) const {
-  bool cut = false, lossy = false, slow = false;
+  bool cut = false, lossy = false, slow = false, flaps = false;
   for (size_t from = 0; from < servers_; ++from) {
     for (size_t to = 0; to < servers_; ++to) {
       if (from == to) continue;
@@ -34,6 +34,7 @@ std::string FaultTracker::describe_faults(const World& world) const {
       const World::Link& link = world.link(world.hosts()[from].id, world.hosts()[to].id);
       cut = cut || (initial.up && !link.up);
       lossy = lossy || link.loss_permille > initial.loss_permille;
+      flaps = flaps || (link.up && link.flap_us != 0);
       slow = slow || link.latency.max_us > initial.latency.max_us;
     }
   }
@@ -49,6 +50,7 @@ std::string FaultTracker::describe_faults(const World& world) const {
   }
   for (const ServerId server : servers_in(world.marked()))
     add(concat(server_name(world.config().names, server), " Byzantine"));
+  if (flaps) add("Flapping");
   if (lossy) add("Packet loss");
   if (slow) add("Slow links");
   return label;

@@ -121,6 +121,10 @@ std::string setting_headline(const Action& action, const Observation& seen) {
     case ActionKind::set_duplication:
       return concat("From now on, ", percent, " of the messages on ", links_as_object(action, seen),
                     " arrive twice.");
+    case ActionKind::flap:
+      if (action.amount == 0) return concat("The flapping of ", links_as_object(action, seen), " stops.");
+      return concat("From now on, ", links_as_object(action, seen), " will be down for ", duration,
+                    " and up for ", duration, " in turn.");
     case ActionKind::set_clock:
       return concat(server, "'s clock is now ", duration, action.amount < 0 ? " behind." : " ahead.");
     case ActionKind::set_rate:
@@ -138,6 +142,7 @@ const char* consequence_of_setting(const Action& action) {
     case ActionKind::set_latency:
     case ActionKind::set_loss:
     case ActionKind::set_duplication:
+    case ActionKind::flap:
       return "This applies to the messages that are sent from now on.";
     case ActionKind::set_clock:
       return "Timeouts measure durations, so an offset does not change them.";

@@ -199,7 +199,8 @@ uint8_t notice_server(RunState& state, size_t position, TimelineBuilder* timelin
 /// Links, messages and faults of an action that was just performed.
 void notice_action(RunState& state, const RunRecorder& recorder) {
   const Action& action = recorder.info().action;
-  if (is_fault(action.kind) || action.disk_state() == DiskState::full) state.progress.fault(state.world.now_us());
+  const bool starts_flapping = action.kind == ActionKind::flap && action.amount > 0;
+  if (is_fault(action.kind) || starts_flapping || action.disk_state() == DiskState::full) state.progress.fault(state.world.now_us());
   if (action.kind == ActionKind::wipe && !is_twin(action.a)) state.progress.lost_state(action.a);
   TimelineBuilder* timeline = recorder.timeline();
   if (timeline == nullptr) return;
@@ -344,6 +345,8 @@ Action idle_action(const World& world) {
   ServerId b = a;
   for (const World::Host& host : world.hosts())
     if (!is_twin(host.id)) b = host.id;  // A server has no link to its own twin.
+  if (const World::Link& link = world.link(a, b); link.flap_us != 0)  // Healing would stop the flapping.
+    return {.kind = ActionKind::set_loss, .a = a, .b = b, .directed = true, .amount = link.loss_permille};
   const ActionKind kind = a == b ? ActionKind::heal_all : world.link(a, b).up ? ActionKind::heal : ActionKind::cut;
   return {.kind = kind, .a = a, .b = b, .directed = true};
 }

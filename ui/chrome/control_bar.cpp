@@ -9,6 +9,7 @@
 #include "scenarios/run/run.h"
 #include "ui/kit/bar_button.h"
 #include "ui/views/cluster/lab_picking.h"
+#include "ui/views/cluster/links.h"
 #include "ui/views/cluster/stage.h"
 #include "ui/views/menus/menu_choices.h"
 #include "ui/views/menus/menus.h"
@@ -121,8 +122,7 @@ void add_menu_controls(Context& context, Controls& controls) {
 
 Controls action_controls(Context& context, RowDensity density) {
   if (context.frame.read_only) return {};
-  const std::vector<LinkView>& links = context.frame.observation.links;
-  const bool cut = std::any_of(links.begin(), links.end(), [](const LinkView& link) { return !link.up; });
+  const bool can_heal = has_link_to_heal(context.frame.observation);
   Controls controls;
   const auto offer = [&](ActionKind kind, Control control) {
     if (offers_action(context.frame, kind)) controls.push_back(std::move(control));
@@ -138,9 +138,10 @@ Controls action_controls(Context& context, RowDensity density) {
   // The menu of faults, which an assignment lacks, heals too, and Pending fires timeouts.
   if (density != RowDensity::essentials || context.frame.task != nullptr) {
     offer(ActionKind::heal_all,
-          command_control(context, "heal",
-                          {.word = "Heal", .icon = icon::link, .style = ButtonStyle::filled, .enabled = cut},
-                          cmd::Perform{{.kind = ActionKind::heal_all}}));
+          command_control(
+              context, "heal",
+              {.word = "Heal", .icon = icon::link, .style = ButtonStyle::filled, .enabled = can_heal},
+              cmd::Perform{{.kind = ActionKind::heal_all}}));
     offer(ActionKind::fire,
           armed_control(context, "time out", "Time out", icon::clock, PickableAction::time_out));
   }

@@ -43,6 +43,7 @@ constexpr const char* kActionForms[] = {"cut %-%",
                                         "latency %-% 25ms",
                                         "loss %>% 30%%",
                                         "duplication all 10%%",
+                                        "flap %-% 30ms",
                                         "clock % +120ms",
                                         "rate % 500ppm",
                                         "reconfigure A,B,%",
@@ -184,7 +185,7 @@ TEST_CASE("reopening: random actions of every kind, with every protocol") {
       check_item(*run);
       check_lesson_of(*run);
     }
-  for (int kind = 0; kind <= static_cast<int>(ActionKind::set_priority); ++kind) {
+  for (int kind = 0; kind <= static_cast<int>(ActionKind::flap); ++kind) {
     CAPTURE(kind);
     CHECK(performed.contains(static_cast<ActionKind>(kind)));
   }

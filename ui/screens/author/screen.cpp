@@ -14,6 +14,7 @@
 #include "ui/screens/lesson/parts.h"
 #include "ui/screens/lesson/state_picture.h"
 #include "ui/views/certificates/certificate_view.h"
+#include "ui/views/cluster/links.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -245,8 +246,7 @@ void AuthorScreen::draw_transport(Context& context, const Rect& row) {
     }
   }
   // What is broken can be mended at once.
-  const auto cut = [](const LinkView& link) { return !link.up; };
-  if (std::any_of(seen_.links.begin(), seen_.links.end(), cut) &&
+  if (has_link_to_heal(seen_) &&
       button(context, "join links", place(wide("Heal all links")), ButtonStyle::outline, "Heal all links", tight ? "" : "Heal all links", icon::link))
     perform(context, Action{});
   for (const ServerView& server : seen_.servers) {

@@ -29,6 +29,7 @@ LinkPair& pair_of(std::vector<LinkPair>& pairs, ServerId a, ServerId b) {
 /// "180 ms" or "30% loss"; empty: the link is like the others.
 std::string tag_words(const LinkPair& pair) {
   if (pair.cut()) return {};
+  if (pair.flap_us > 0 && !pair.one_way()) return pair.in_outage ? "flaps: down" : "flaps: up";
   if (pair.loss_permille > 0 && !pair.one_way()) return concat((pair.loss_permille + 5) / 10, "% loss");
   return pair.slow ? concat((pair.latency_us + 500) / 1000, " ms") : std::string();
 }
@@ -110,7 +111,7 @@ bool are_most_cut(const std::vector<LinkPair>& pairs) {
 float strength_of(const Observation& seen, const StageLayout& layout, const LinkPair& pair, const ClusterStyle& style, bool most_cut) {
   const bool dead = !is_up(seen, pair.a) || !is_up(seen, pair.b);
   if (style.links == ClusterStyle::Links::busy) {
-    const bool notable = pair.in_use || pair.slow || pair.loss_permille > 0 || pair.one_way();
+    const bool notable = pair.in_use || pair.slow || pair.loss_permille > 0 || pair.can_heal();
     if (layout.crowded && !notable && !most_cut) return 0;
     return (notable ? 1 : kinship(seen, pair.a, pair.b)) * (dead ? 0.25f : pair.in_use ? 1.0f : 0.55f);
   }
@@ -138,6 +139,8 @@ void draw_link(const Context& context, const StageLayout& layout, const LinkPlac
   const ImU32 colour = lit ? ink.text2 : with_alpha(bold ? ink.text2 : ink.link, strength);
   if (pair.one_way()) {
     draw_one_way(list, place, pair, colour, thick, weight);
+  } else if (pair.flap_us > 0) {
+    dashed_line(list, place.from, place.to, pair.in_outage ? ink.danger : colour, thick, 8 * scale(), 8 * scale());
   } else if (pair.loss_permille > 0) {
     dashed_line(list, place.from, place.to, colour, thick, 14 * scale(), 5 * scale());
   } else {
@@ -146,13 +149,17 @@ void draw_link(const Context& context, const StageLayout& layout, const LinkPlac
 }
 
 void toggle(Context& context, const LinkPair& pair) {
-  perform(context, {.kind = pair.cut() || pair.one_way() ? ActionKind::heal : ActionKind::cut, .a = pair.a, .b = pair.b});
+  perform(context, {.kind = pair.can_heal() ? ActionKind::heal : ActionKind::cut, .a = pair.a, .b = pair.b});
 }
 
 }  // namespace
 
 bool joins_servers(const LinkView& link) {
   return identity_of(link.from) != identity_of(link.to) && !is_client(link.from) && !is_client(link.to);
+}
+
+bool has_link_to_heal(const Observation& seen) {
+  return std::any_of(seen.links.begin(), seen.links.end(), [](const LinkView& link) { return !link.up || link.flap_us > 0; });
 }
 
 void merge_links(const std::vector<LinkView>& links, std::vector<LinkPair>& pairs) {
@@ -162,6 +169,8 @@ void merge_links(const std::vector<LinkView>& links, std::vector<LinkPair>& pair
     LinkPair& pair = pair_of(pairs, std::min(link.from, link.to), std::max(link.from, link.to));
     (link.from < link.to ? pair.up_ab : pair.up_ba) = link.up;
     pair.in_use = pair.in_use || link.in_use;
+    pair.flap_us = std::max(pair.flap_us, link.flap_us);
+    pair.in_outage = pair.in_outage || link.in_outage;
     pair.slow = pair.slow || link.slow;
     pair.latency_us = std::max(pair.latency_us, link.latency_us);
     pair.loss_permille = std::max(pair.loss_permille, link.loss_permille);
@@ -175,10 +184,11 @@ std::string link_name(const Observation& seen, ServerId a, ServerId b) {
 
 std::string link_state(const Observation& seen, const LinkPair& pair) {
   if (pair.cut()) return "cut";
-  std::string state = "up";
+  std::string state = pair.in_outage ? "down" : "up";
   if (pair.one_way())
     state = concat("one-way from ", server_name(seen, pair.up_ab ? pair.a : pair.b), " to ",
                     server_name(seen, pair.up_ab ? pair.b : pair.a));
+  if (pair.flap_us > 0) state += concat(", flaps every ", duration_value(pair.flap_us).text);
   if (pair.slow) state += concat(", slow, ", (pair.latency_us + 500) / 1000, " ms");
   if (pair.loss_permille > 0) state += concat(", ", (pair.loss_permille + 5) / 10, "% loss");
   if (pair.duplication_permille > 0) state += concat(", ", (pair.duplication_permille + 5) / 10, "% duplication");
@@ -248,7 +258,7 @@ void react_to_links(Context& context, const StageLayout& layout, const std::vect
   if (context.frame.read_only) return tooltip(concat(link_name(seen, nearest->a, nearest->b), ": ", link_state(seen, *nearest)));
   hand_cursor();
   tooltip(concat(link_name(seen, nearest->a, nearest->b), ": ", link_state(seen, *nearest), ". Click to ",
-                  nearest->cut() || nearest->one_way() ? "heal" : "cut", "."));
+                  nearest->can_heal() ? "heal" : "cut", "."));
   if (clicked(pointed)) toggle(context, *nearest);
   if (has_menu && menu_clicked(pointed)) open_menu(context, context.selection.hovering, pointer);
 }

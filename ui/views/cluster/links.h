@@ -20,13 +20,18 @@ struct LinkPair {
   TimeUs latency_us = 0;       ///< the larger one
   uint32_t loss_permille = 0;  ///< the larger one
   uint32_t duplication_permille = 0;  ///< the larger one
+  TimeUs flap_us = 0;          ///< the larger one
+  bool in_outage = false;      ///< Flapping has taken a direction down for now.
 
   bool cut() const { return !up_ab && !up_ba; }
   bool one_way() const { return up_ab != up_ba; }
+  bool can_heal() const { return !up_ab || !up_ba || flap_us > 0; }
 };
 
 /// Returns false for a link to a client, or between a server and its twin, which never send to each other.
 bool joins_servers(const LinkView& link);
+/// Returns whether some link is cut or flaps.
+bool has_link_to_heal(const Observation& seen);
 /// Pairs ascending by (a, b). A direction that is not listed is down.
 void merge_links(const std::vector<LinkView>& links, std::vector<LinkPair>& pairs);
 /// "up", "cut", "only A to B", "slow, 180 ms", "loses 30 %"…

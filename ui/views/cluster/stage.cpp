@@ -131,6 +131,10 @@ std::vector<std::string> network_headings(const Frame& frame) {
     cut += back_is_up || link.from < link.to ? 1 : 0;
   }
   if (cut == 0) {
+    std::vector<LinkPair> pairs;
+    merge_links(seen.links, pairs);
+    if (const size_t flapping = std::erase_if(pairs, [](const LinkPair& pair) { return pair.flap_us > 0; }); flapping > 0)
+      return {quantity(flapping, "link flaps", "links flap")};
     const std::vector<CutSpan>& cuts = frame.timeline.cuts;
     const bool healed = !cuts.empty() && cuts.front().to_us >= 0 && cuts.front().to_us <= seen.time_us &&
                         cuts.front().from_us < seen.time_us;

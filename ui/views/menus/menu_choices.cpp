@@ -31,10 +31,6 @@ Choice page_row(std::string label, Page next, std::string hint = {}, const char*
 
 void separate(Choices& choices) { choices.back().entry.separator_above = true; }
 
-bool has_cut_link(const Observation& observation) {
-  return std::any_of(observation.links.begin(), observation.links.end(), [](const LinkView& link) { return !link.up; });
-}
-
 Choice play_row(const Observation& observation, ServerId id) {
   return row("Play as " + server_name(observation, id), {.kind = ActionKind::play_as, .a = id, .amount = 1}, icon::user);
 }
@@ -124,14 +120,33 @@ Choice one_way_row(const Observation& observation, bool up, ServerId from, Serve
              make(up ? ActionKind::cut : ActionKind::heal, from, to, true), up ? icon::times : icon::check, up);
 }
 
-Choices link_choices(const Observation& observation, const LinkPair& pair) {
+Choice flap_row(std::string label, const LinkPair& pair, TimeUs flap_us) {
+  Choice choice = row(std::move(label), {.kind = ActionKind::flap, .a = pair.a, .b = pair.b, .amount = pair.flap_us > 0 ? 0 : flap_us});
+  choice.entry.hint = "every " + duration_value(pair.flap_us > 0 ? pair.flap_us : flap_us).text;
+  choice.entry.checked = pair.flap_us > 0;
+  choice.entry.enabled = !pair.cut();
+  return choice;
+}
+
+Choices flap_choices(const Observation& observation, ServerId end, TimeUs flap_us) {
+  std::vector<LinkPair> pairs;
+  merge_links(observation.links, pairs);
+  Choices choices;
+  for (const LinkPair& pair : pairs)
+    if (pair.a == end || pair.b == end)
+      choices.push_back(flap_row("Flap the link to " + server_name(observation, pair.a == end ? pair.b : pair.a), pair, flap_us));
+  return choices;
+}
+
+Choices link_choices(const Observation& observation, const LinkPair& pair, TimeUs flap_us) {
   Choices choices;
   if (!pair.cut())
     choices.push_back(row("Cut both directions", make(ActionKind::cut, pair.a, pair.b), icon::times, true));
-  if (pair.cut() || pair.one_way()) choices.push_back(row("Heal both directions", make(ActionKind::heal, pair.a, pair.b), icon::check));
+  if (pair.can_heal()) choices.push_back(row("Heal both directions", make(ActionKind::heal, pair.a, pair.b), icon::check));
   choices.push_back(one_way_row(observation, pair.up_ab, pair.a, pair.b));
   separate(choices);
   choices.push_back(one_way_row(observation, pair.up_ba, pair.b, pair.a));
+  choices.push_back(flap_row("Flap", pair, flap_us));
   choices.push_back(page_row("Network\xe2\x80\xa6", Page::network, concat(pair.latency_us / 1000, " ms"), icon::clock));
   separate(choices);
   return choices;
@@ -184,10 +199,11 @@ Choices fault_choices(const Observation& observation) {
   choices.push_back(page_row("Partition\xe2\x80\xa6", Page::sides));
   separate(choices);
   choices.push_back(page_row("Cut a link in one direction…", Page::one_way));
+  choices.push_back(page_row("Make a link flap…", Page::flap));
   choices.push_back(page_row("Latency, loss and duplication…", Page::network, "L"));
   choices.push_back(row("Heal all links", make(ActionKind::heal_all), icon::check));
   separate(choices);
-  choices.back().entry.enabled = has_cut_link(observation);
+  choices.back().entry.enabled = has_link_to_heal(observation);
   return choices;
 }
 
@@ -315,6 +331,7 @@ Choices cluster_choices(const Observation& observation, const Item& item, Page p
     case Page::disk: return titled("Disk faults", pick_server(observation, "Server ", Page::disk));
     case Page::clock: return titled("Clock offset and drift", pick_server(observation, "Server ", Page::network));
     case Page::one_way: return titled("Cut a link in one direction", pick_server(observation, "From ", Page::one_way));
+    case Page::flap: return titled("Make a link flap", pick_server(observation, "From ", Page::flap));
     default:
       if (item == kManageMenu && manages_only_clients(observation)) return titled("Clients", client_choices(observation));
       return item == kManageMenu ? titled("Reconfigure", manage_choices(observation)) : titled("More faults", fault_choices(observation));
@@ -344,6 +361,7 @@ Choices choices_of(const Observation& observation, const Item& item, Page page, 
     title = "Server " + server_name(observation, item.a);
     if (page == Page::disk) return disk_choices(item.a);
     if (page == Page::one_way) return one_way_choices(observation, item.a);
+    if (page == Page::flap) return flap_choices(observation, item.a, draft.flap_us);
     if (page == Page::client_kind) return client_kind_choices(item.a);
     return server != nullptr ? server_choices(observation, *server) : Choices{};
   }
@@ -353,7 +371,7 @@ Choices choices_of(const Observation& observation, const Item& item, Page page, 
     for (const LinkPair& pair : pairs) {
       if (pair.a != item.a || pair.b != item.b) continue;
       title = link_name(observation, item.a, item.b);
-      return link_choices(observation, pair);
+      return link_choices(observation, pair, draft.flap_us);
     }
     return {};
   }

@@ -9,13 +9,14 @@
 
 namespace paxoscope::ui {
 
-enum class Page : uint8_t { main, delay, propose, isolate, crash, members, snapshot, disk, network, sides, clients, client_kind, proposers, pause, clock, one_way, play_as, byzantine };
+enum class Page : uint8_t { main, delay, propose, isolate, crash, members, snapshot, disk, network, sides, clients, client_kind, proposers, pause, clock, one_way, play_as, byzantine, flap };
 
 /// A configuration while a person puts it together.
 struct MenuDraft {
   ServerSet members = 0;
   ServerId lead = 0;  ///< who leads it first; 0: an election
   ServerId proposer = 0;  ///< On the page of proposers: the server for which a command can be typed.
+  TimeUs flap_us = 0;     ///< The length of the outages of a link that is made to flap.
 };
 
 /// A row and what choosing it does: an action, another page, or a change of the configuration put together.

@@ -137,6 +137,7 @@ void draw_menus(Context& context) {
     start_page(context.memory, request.at, request.proposes ? Page::proposers : Page::main);
   MenuPlace& kept = place(context.memory);
   kept.draft.proposer = context.selection.server;
+  kept.draft.flap_us = 2 * context.frame.scenario.world.election_timeout_us;  // Long enough for a timeout to expire.
   if (item == kRegionLatencyMenu)
     return draw_region_latency_card(context, kept.at, std::exchange(kept.fresh, false)) ? void() : close(context);
   if (kept.page == Page::propose) return draw_propose(context, item.a);

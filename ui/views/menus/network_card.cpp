@@ -80,6 +80,8 @@ const Scale kLatency{"Latency", ActionKind::set_latency,
                      {500, 1'000, 2'000, 5'000, 10'000, 20'000, 50'000, 100'000, 200'000, 500'000, 1'000'000}, latency_words};
 const Scale kLoss{"Loss", ActionKind::set_loss, kPerMilleSteps, share_words};
 const Scale kDuplication{"Duplication", ActionKind::set_duplication, kPerMilleSteps, share_words};
+const Scale kFlapping{"Flapping", ActionKind::flap, {0, 20'000, 50'000, 100'000, 200'000, 400'000, 800'000, 2'000'000},
+                      [](int64_t us) { return us == 0 ? "off" : "every " + latency_words(us); }};
 const Scale kRate{"Clock rate", ActionKind::set_rate,
                   {-500'000, -200'000, -100'000, -50'000, -10'000, 0, 10'000, 50'000, 100'000, 200'000, 500'000}, rate_words};
 const Scale kOffset{"Clock offset", ActionKind::set_clock,
@@ -124,21 +126,23 @@ bool draw_network_card(Context& context, const Item& item, ImVec2 at, bool fresh
     return !card.closes;
   }
   const bool all = item.kind != Item::Kind::link;
-  LinkSpread latency, loss, duplication;
+  LinkSpread latency, loss, duplication, flapping;
   for (const LinkView& link : seen.links) {
     if (!all && !(link.from == item.a && link.to == item.b) && !(link.from == item.b && link.to == item.a)) continue;
     latency.add(link.latency_us);
     loss.add(link.loss_permille);
+    flapping.add(link.flap_us);
     duplication.add(link.duplication_permille);
   }
   if (latency.least > latency.most) return false;
-  const Card card = open_card(context, at, 3 * kSliderRow + (all ? kToggle : 0), all ? "Network (all links)" : link_name(context.frame.observation, item.a, item.b),
+  const Card card = open_card(context, at, 3 * kSliderRow + (all ? kToggle : kSliderRow), all ? "Network (all links)" : link_name(context.frame.observation, item.a, item.b),
                               fresh);
   const Item named = all ? Item{} : item;
   float y = card.rect.min.y + px(kHead);
   draw_scale(context, card.row(y, kSliderRow), kLatency, latency, named);
   draw_scale(context, card.row(y, kSliderRow), kLoss, loss, named);
   draw_scale(context, card.row(y, kSliderRow), kDuplication, duplication, named);
+  if (!all) draw_scale(context, card.row(y, kSliderRow), kFlapping, flapping, named);
   bool& one_way = context.selection.one_way_lines;
   if (all && toggle_row(context, "one way lines", card.row(y, kToggle), "Drawn lines cut links in one direction only", one_way))
     one_way = !one_way, context.animating = true;
