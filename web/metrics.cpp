@@ -43,6 +43,7 @@ val run_value(const RunMetrics& run) {
   object.set("seed", concat(run.seed));
   object.set("end_us", static_cast<double>(run.end_us));
   object.set("truncated", run.truncated);
+  object.set("outcome", std::string(run_outcome_id(run.outcome)));
   for (const MetricDefinition& metric : metric_definitions()) {
     const MetricSpread spread = spread_of(metric, {&run, 1});
     object.set(metric.key, spread.runs == 0 ? val::null() : val(static_cast<double>(spread.median)));

@@ -586,6 +586,8 @@ export interface RunMetrics extends MetricFigures<number> {
   end_us: number;
   /** The run reached its limit on events or client operations at `end_us`. */
   truncated: boolean;
+  /** The verdict on progress at `end_us`. A stuck run's downtime has not ended, so `downtime_us` is only a lower bound. */
+  outcome: 'recovers' | 'unstable' | 'stuck';
   /** Operations count in the window in which they complete. */
   windows: {from_us: number; to_us: number; operations: number; ops_per_s: number; p50_us: number | null; p99_us: number | null}[];
   faults: {from_us: number; to_us: number; label: string}[];

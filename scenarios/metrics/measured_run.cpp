@@ -52,14 +52,13 @@ bool MeasuredRun::advance(uint64_t max_events) {
   const auto play_user_action = [this](RunRecorder& recorder) {
     return follows_journal_ ? play_journal_action(recorder) : play_scheduled_action(recorder);
   };
-  for (uint64_t i = 0; i < max_events; ++i) {
-    if (at_limit()) return false;
+  for (; !trial_ && max_events > 0; --max_events) {
     const std::optional<PlayedEvent> played =
-        play_event(state_, inputs_.scenario, end_us_, {}, play_user_action);
-    if (!played) return false;
-    if (played->is_action) faults_.observe(state_.world);
+        at_limit() ? std::nullopt : play_event(state_, inputs_.scenario, end_us_, {}, play_user_action);
+    if (!played) trial_.emplace(state_.world);
+    if (played && played->is_action) faults_.observe(state_.world);
   }
-  return true;
+  return !trial_ || !trial_->advance(max_events);
 }
 
 bool MeasuredRun::at_limit() const {
@@ -91,7 +90,10 @@ bool MeasuredRun::play_scheduled_action(RunRecorder& recorder) {
 
 RunMetrics MeasuredRun::metrics(TimeUs window_us) const {
   const TimeUs end_us = at_limit() ? now_us() : end_us_;
-  RunMetrics metrics = measure_history(state_.world.history(), end_us, window_us);
+  RunMetrics metrics =
+      measure_history(state_.world.history(), end_us, window_us, state_.progress.start_up_us());
+  metrics.outcome = outcome_of(trial_->outcome().verdict);
+  for (const World::Client& client : state_.world.clients()) metrics.has_clients |= !client.on_demand;
   metrics.seed = seed_;
   metrics.truncated = at_limit();
   metrics.faults = faults_.intervals(end_us);

@@ -2,8 +2,10 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <vector>
 
+#include "scenarios/availability/progress_trial.h"
 #include "scenarios/metrics/fault_tracker.h"
 #include "scenarios/metrics/metrics.h"
 #include "scenarios/run/run.h"
@@ -52,6 +54,7 @@ class MeasuredRun {
   size_t next_action_ = 0;
   RunState state_;
   FaultTracker faults_;
+  std::optional<ProgressTrial> trial_;  ///< Begins at the last event, and decides the outcome.
 };
 
 }  // namespace paxoscope

@@ -53,9 +53,8 @@ constexpr MetricDefinition kMetricDefinitions[] = {
      [](const RunMetrics& run) -> int64_t { return run.total.p99_us; }},
     {"max_us", "Latency max", "The latency of the slowest completed operation.", MetricUnit::latency,
      [](const RunMetrics& run) -> int64_t { return run.total.max_us; }},
-    {"downtime_us", "Downtime",
-     "The longest time without a completed operation while at least one was waiting.", MetricUnit::duration,
-     [](const RunMetrics& run) -> int64_t { return run.downtime_us; }},
+    {"downtime_us", "Downtime", kDowntimeDefinition, MetricUnit::duration,
+     [](const RunMetrics& run) -> int64_t { return run.downtime_us; }, true},
     {"leader_changes", "Leader changes", "How often leadership moved to a different server.",
      MetricUnit::count, [](const RunMetrics& run) -> int64_t { return run.leader_changes; }},
     {"messages_per_op", "Messages/op",
@@ -69,7 +68,12 @@ constexpr MetricDefinition kMetricDefinitions[] = {
 
 }  // namespace
 
-RunMetrics measure_history(const History& history, TimeUs end_us, TimeUs window_us) {
+size_t MetricsSeries::count(RunOutcome outcome) const {
+  return static_cast<size_t>(
+      std::count_if(runs.begin(), runs.end(), [&](const RunMetrics& run) { return run.outcome == outcome; }));
+}
+
+RunMetrics measure_history(const History& history, TimeUs end_us, TimeUs window_us, TimeUs start_up_us) {
   RunMetrics metrics;
   metrics.end_us = end_us;
   for (TimeUs from_us = 0; from_us < end_us || from_us == 0; from_us += window_us)
@@ -99,7 +103,7 @@ RunMetrics measure_history(const History& history, TimeUs end_us, TimeUs window_
   add_latencies(metrics.windows, latencies);
   add_latencies(metrics.plot_windows, latencies);
   metrics.total = latency_stats({latencies.data(), latencies.size()});
-  metrics.downtime_us = score_run(history, Timeline{}, 0, end_us).longest_stall_us;
+  metrics.downtime_us = score_run(history, Timeline{}, 0, end_us, start_up_us).longest_stall_us;
   return metrics;
 }
 

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/availability/run_outcome.h"
 #include "view/client_history.h"
 
 namespace paxoscope {
@@ -51,6 +52,8 @@ struct RunMetrics {
   TimeUs downtime_us = 0;       ///< The longest time without a completed operation while one was waiting.
   uint32_t leader_changes = 0;  ///< How often leadership moved to a different server.
   uint64_t peer_messages = 0;   ///< The messages that servers sent to each other, apart from heartbeats.
+  RunOutcome outcome = RunOutcome::recovers;  ///< Concerns progress only, so it is never `unsafe`.
+  bool has_clients = false;                   ///< Without clients, the only operations are single proposals.
 };
 
 /// One protocol's results, for consecutive seeds.
@@ -58,10 +61,13 @@ struct MetricsSeries {
   std::string protocol;  ///< Its id.
   std::string variant;   ///< What distinguishes it from another series of that protocol; usually empty.
   std::vector<RunMetrics> runs;
+
+  [[nodiscard]] size_t count(RunOutcome outcome) const;
 };
 
 /// Returns the windows, totals and downtime of a history whose events all lie at or before `end_us`.
-RunMetrics measure_history(const History& history, TimeUs end_us, TimeUs window_us);
+/// Downtime counts from `start_up_us`.
+RunMetrics measure_history(const History& history, TimeUs end_us, TimeUs window_us, TimeUs start_up_us = 0);
 
 /// A figure that describes a whole run.
 struct MetricDefinition {
@@ -72,6 +78,7 @@ struct MetricDefinition {
   /// A latency or a count per operation exists only if an operation completed. Times are in microseconds.
   Unit unit;
   int64_t (*read)(const RunMetrics&);
+  bool grows_while_stuck = false;  ///< For a stuck run, the figure is only a lower bound.
 };
 std::span<const MetricDefinition> metric_definitions();
 

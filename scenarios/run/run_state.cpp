@@ -170,7 +170,7 @@ uint8_t notice_server(RunState& state, size_t position, TimelineBuilder* timelin
   if (leads != known.leads) {
     if (leads) {
       state.director.saw_leader(identity_of(host.id));
-      state.progress.leads(identity_of(host.id), leads.number);
+      state.progress.leads(state.world.now_us(), identity_of(host.id), leads.number);
       flags |= kFlagLeader;
       if (timeline != nullptr) {
         timeline->has_followers(host.id, leads);

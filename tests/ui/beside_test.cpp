@@ -28,10 +28,11 @@ TEST_CASE("one side goes on where the other one is stuck, and the numbers say so
   shown.press("Compare side by side");
   shown.press("Raft + PreVote");
   shown.to(shown.app.run()->end_us());
-  const std::string left = shown.value("Longest stall, OmniPaxos"), right = shown.value("Longest stall, Raft + PreVote");
+  const std::string left = shown.value("Downtime, OmniPaxos"), right = shown.value("Downtime, Raft + PreVote");
   CAPTURE(left);
   CAPTURE(right);
-  CHECK(std::stod(left) * 2 < std::stod(right));
+  CHECK(std::stod(left) < 0.5);
+  CHECK(right == "still down");
   shown.open_tool("Timeline");
   REQUIRE(shown.find("Right: Clients were kept waiting") != nullptr);
   CHECK(shown.value("Right: Clients were kept waiting") != "0 times");

@@ -29,7 +29,8 @@ class Progress {
   /// A link was cut, a server crashed…
   void fault(TimeUs now_us);
   /// `number`: of its ballot or term.
-  void leads(ServerId server, uint64_t number) {
+  void leads(TimeUs now_us, ServerId server, uint64_t number) {
+    if (leader_ == 0) start_up_us_ = faulted() ? first_fault_us_ : now_us;
     if (leader_ != 0 && leader_ != server) ++elected_leader_changes_;
     leader_ = server;
     if (number < 64) led_ |= uint64_t{1} << number;
@@ -59,6 +60,8 @@ class Progress {
   TimeUs longest_stall_us(TimeUs now_us) const;
   /// The same since the first fault; 0 without one.
   TimeUs longest_stall_since_fault_us(TimeUs now_us) const;
+  /// Returns the time from which downtime counts: that of the first election, or of an earlier fault. It is 0 until a leader is elected.
+  TimeUs start_up_us() const { return start_up_us_; }
   bool faulted() const { return first_fault_us_ >= 0; }
   /// A new entry was decided after the last fault.
   bool decided_since_fault() const { return last_decided_us_ > last_fault_us_; }
@@ -89,6 +92,7 @@ class Progress {
   bool waiting_ = false;
   TimeUs waiting_since_us_ = 0;
   TimeUs last_decided_us_ = -1;
+  TimeUs start_up_us_ = 0;
   TimeUs first_fault_us_ = -1;
   TimeUs last_fault_us_ = -1;
   TimeUs longest_stall_us_ = 0;

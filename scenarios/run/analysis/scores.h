@@ -8,6 +8,10 @@
 
 namespace paxoscope {
 
+inline constexpr char kDowntimeDefinition[] =
+    "The longest time without a completed operation while at least one was waiting. The first election does "
+    "not count.";
+
 /// What the clients of a run experienced. The scores come from the client history and the elections, never
 /// from the log, whose length depends on whether a protocol logs reads and no-ops.
 struct RunScores {
@@ -22,7 +26,8 @@ struct RunScores {
 };
 
 /// Scores a run at `event`. `history` is the history at that event, whereas `timeline` may extend beyond it.
-/// Operations that are still open have waited until `now_us`. Waiting before `from_us` is no stall.
+/// Operations that are still open have waited until `now_us`. Waiting before `from_us`, which is
+/// Progress::start_up_us(), is no stall.
 RunScores score_run(const History& history, const Timeline& timeline, uint64_t event, TimeUs now_us,
                     TimeUs from_us = 0);
 

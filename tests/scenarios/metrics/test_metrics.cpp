@@ -89,7 +89,8 @@ void check_against_history(const RunMetrics& metrics, const Run& run) {
     check_stats(window.stats, latencies_between(run.world().history(), window.from_us,
                                                 window.to_us + (window.to_us == run.end_us() ? 1 : 0)));
   check_stats(metrics.total, latencies_between(run.world().history(), 0, INT64_MAX));
-  const RunScores scores = score_run(run.world().history(), run.timeline(), run.event(), run.end_us());
+  const RunScores scores = score_run(run.world().history(), run.timeline(), run.event(), run.end_us(),
+                                     run.simulation().state().progress.start_up_us());
   CHECK(metrics.leader_changes == scores.leader_changes);
   CHECK(metrics.downtime_us == scores.longest_stall_us);
 }
@@ -110,6 +111,19 @@ TEST_CASE("metrics: every protocol's figures agree with its client history") {
     CHECK(metrics.faults[0].from_us == 700'000);
     CHECK(metrics.faults[0].to_us == 1'500'000);
   }
+}
+
+TEST_CASE("metrics: the first election is downtime only if a fault delays it") {
+  const std::string toml =
+      "title = 'Start'\nduration = '2s'\n[cluster]\nservers = 3\nelection_timeout = "
+      "'300ms'\n[[client]]\nserver = 'A'\ntimeout = '60ms'\n";
+  const auto measured = [&](const char* steps) {
+    return measure(*start(toml + steps, playing("raft"))).at(0).runs.at(0);
+  };
+  CHECK(measured("").downtime_us < 150'000);
+  CHECK(measured("[[step]]\nat = '0s'\ndo = 'partition A|B|C'\n[[step]]\nat = '1s'\ndo = 'heal all'\n")
+            .downtime_us > 1'000'000);
+  CHECK(measured("[[step]]\nat = '1990ms'\ndo = 'partition A|B|C'\n").outcome == RunOutcome::stuck);
 }
 
 TEST_CASE("metrics: latency includes retries, and only completed operations count") {

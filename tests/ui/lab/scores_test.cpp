@@ -53,7 +53,20 @@ TEST_CASE("a leader change counts although nothing is decided, and a waiting pro
   act(run, 400'000, "propose A x=1");
   shown.to(2'400'000);
   for (const std::string name : {"OmniPaxos", "Raft"})
-    CHECK(std::stod(shown.value("Longest stall, " + name)) > 1.8);
+    CHECK(std::stod(shown.value("Downtime, " + name)) > 1.8);
+}
+
+TEST_CASE("a stuck protocol is still down, although no client is waiting") {
+  Shown shown(kFiveServers);
+  Run& run = *shown.app.run();
+  REQUIRE(run.stand_beside({"multipaxos"}).has_value());
+  act(run, 300'000, "propose A x=1");
+  act(run, 600'000, "only E");
+  shown.to(2'000'000);
+  while (shown.app.frame(shown.now += 0.02)) continue;
+  CHECK(shown.value("Downtime, OmniPaxos") == "0.02 s");
+  CHECK(shown.value("Downtime, Multi-Paxos") == "still down");
+  CHECK(shown.value("Whole run").ends_with("no clients"));
 }
 
 TEST_CASE("a stall lasts until an operation completes, and excludes time in which none waits") {
@@ -81,8 +94,8 @@ TEST_CASE("the first leader's head start does not decide the longest stall") {
   REQUIRE(shown.app.run()->stand_beside({"raft"}).has_value());
   shown.to(5'000'000);
   shown.open_tool("Metrics");
-  const double left = std::stod(shown.value("Longest stall, OmniPaxos"));
-  const double right = std::stod(shown.value("Longest stall, Raft"));
+  const double left = std::stod(shown.value("Downtime, OmniPaxos"));
+  const double right = std::stod(shown.value("Downtime, Raft"));
   CHECK(std::abs(left - right) < 0.1);
 }
 

@@ -26,6 +26,9 @@ void print_metrics(std::span<const MetricsSeries> series) {
       if (many && spread.runs > 0)
         line += concat(" (", format_metric(metric.unit, spread.min), " to ",
                        format_metric(metric.unit, spread.max), ")");
+      if (const size_t stuck = side.count(RunOutcome::stuck); stuck > 0 && metric.grows_while_stuck)
+        line +=
+            concat(", and ", kStillDown, " at the end", many ? concat(" with ", stuck, " of the seeds") : "");
       say(line);
     }
     if (any_truncated(side))
@@ -41,6 +44,8 @@ Json metrics_json(std::span<const MetricsSeries> series) {
               {"variant", side.variant},
               {"seeds", side.runs.size()},
               {"truncated", any_truncated(side)}};
+    for (const RunOutcome outcome : {RunOutcome::recovers, RunOutcome::unstable, RunOutcome::stuck})
+      json["outcomes"][run_outcome_id(outcome)] = side.count(outcome);
     for (const MetricDefinition& metric : metric_definitions()) {
       const MetricSpread spread = spread_of(metric, side.runs);
       Json& figure = json["summary"][metric.key];

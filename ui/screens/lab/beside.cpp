@@ -15,6 +15,7 @@
 #include "ui/views/state_area/log_area.h"
 #include "ui/views/log_view/proposals.h"
 #include "ui/views/menus/menus.h"
+#include "ui/views/progress/progress_watch.h"
 #include "view/lookup.h"
 
 namespace paxoscope::ui {
@@ -24,6 +25,11 @@ constexpr const char* kPlaces[] = {"Left", "Right"};
 
 /// What both sides have, whatever their messages and ballots are called.
 bool is_shared(const Item& item) { return item.kind == Item::Kind::server || item.kind == Item::Kind::link; }
+
+bool is_shown_as_stuck(const FrameSetting& frame) {
+  const ProgressReport* report = frame.progress != nullptr ? frame.progress->report() : nullptr;
+  return report != nullptr && report->outcome.verdict == ProgressVerdict::stuck;
+}
 
 }  // namespace
 
@@ -76,6 +82,10 @@ float BesideLab::draw_runs(Context& context, const Layout& layout, StageStyle st
 
 void BesideLab::draw_tool(Context& context, const Rect& area, const Panel& panel) {
   if (panel.scope == PanelScope::both_runs) {
+    FrameSetting right = context.frame;
+    analysis_.add_to(right);
+    standings_[0].is_stuck = is_shown_as_stuck(context.frame);
+    standings_[1].is_stuck = is_shown_as_stuck(right);
     Rect rest = area;
     if (panel.id == PanelId::metrics && area.width() >= px(900)) {
       rest.min.x += px(320);

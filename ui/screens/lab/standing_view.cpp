@@ -5,6 +5,7 @@
 
 #include "base/quantity.h"
 #include "base/text.h"
+#include "scenarios/availability/run_outcome.h"
 #include "ui/kit/values.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/metrics/plot.h"
@@ -26,18 +27,18 @@ struct Measure {
 };
 
 void draw_measure(Context& context, const Rect& card, const Measure& measure,
-                  const std::array<std::string, 2>& names) {
+                  const std::array<Standing, 2>& standings, const std::array<std::string, 2>& names) {
   const float left = card.min.x + px(16), right = card.max.x - px(16), pitch = std::floor(card.height() / 3);
   const float title = card.min.y + pitch / 2 + px(2);
   text({left, title}, Font::semibold, 12, ink.text, measure.name + " so far");
   if (hovered(card))
     tooltip(concat(measure.definition, measure.more_is_better ? " Higher is better." : " Lower is better."));
-  const float name_width = px(120), number_width = px(64);
+  const float name_width = px(120), number_width = px(80);
   const double most = std::max({measure.values[0], measure.values[1], 1e-9});
   for (size_t side = 0; side < 2; ++side) {
     const float y = title + (pitch - px(2)) * static_cast<float>(side + 1);
     const double own = measure.values[side], other = measure.values[1 - side];
-    const bool better = measure.more_is_better ? own > other : own < other;
+    const bool better = !standings[side].is_stuck && (measure.more_is_better ? own > other : own < other);
     elided_text({left, y}, Font::regular, 12, ink.text2, names[side], name_width - px(8));
     const Rect bar{{left + name_width, y - px(4)}, {right - number_width, y + px(4)}};
     canvas().AddRectFilled(bar.min, bar.max, ink.bg2, px(2));
@@ -49,6 +50,20 @@ void draw_measure(Context& context, const Rect& card, const Measure& measure,
                           concat(measure.name, ", ", names[side]), measure.words[side],
                           Rect{{left, y - pitch / 2}, {right, y + pitch / 2}});
   }
+}
+
+Measure downtime_measure(const std::array<Standing, 2>& standings) {
+  Measure measure{"Downtime", kDowntimeDefinition, {}, {}, false};
+  const TimeUs longest_us =
+      std::max(standings[0].scores.longest_stall_us, standings[1].scores.longest_stall_us);
+  for (size_t side = 0; side < 2; ++side) {
+    const Standing& own = standings[side];
+    // A downtime without an end gets the longer bar, even if no operation has been waiting.
+    measure.values[side] =
+        static_cast<double>(own.is_stuck ? 4 * longest_us + 1 : own.scores.longest_stall_us);
+    measure.words[side] = own.is_stuck ? kStillDown : seconds(own.scores.longest_stall_us);
+  }
+  return measure;
 }
 
 }  // namespace
@@ -97,12 +112,7 @@ void draw_standings(Context& context, const Rect& area, const std::array<Standin
   std::vector<Measure> measures = {
       count("Completed operations", "Client operations that succeeded, including your own proposals.",
             left.completed_operations, right.completed_operations, true),
-      {"Longest stall",
-       "The longest time without a completed operation while at least one was waiting. Once the setup's "
-       "first leader is elected, the wait for it does not count.",
-       {static_cast<double>(left.longest_stall_us), static_cast<double>(right.longest_stall_us)},
-       {seconds(left.longest_stall_us), seconds(right.longest_stall_us)},
-       false}};
+      downtime_measure(standings)};
   if (standings[0].has_log && standings[1].has_log)
     measures.push_back(count("Leader changes", "How often leadership moved to a different server.",
                              left.leader_changes, right.leader_changes, false));
@@ -113,7 +123,7 @@ void draw_standings(Context& context, const Rect& area, const std::array<Standin
   ImVec2 corner{area.min.x, area.min.y + px(2)};
   for (const Measure& measure : measures) {
     if (corner.y + height > area.max.y) break;
-    draw_measure(context, {corner, {corner.x + width, corner.y + height}}, measure, names);
+    draw_measure(context, {corner, {corner.x + width, corner.y + height}}, measure, standings, names);
     (in_row ? corner.x : corner.y) += in_row ? width : height;
   }
 }

@@ -47,10 +47,10 @@ void draw_card_head(Context& context, const Rect& row, const Experiment& experim
                             : finished < experiment.seeds()
                                 ? concat(finished, " of ", experiment.seeds(), " seeds")
                                 : concat(finished, " seeds");
-  const std::string scope =
-      truncated ? "cut off at a size limit"
-      : many    ? "median and range"
-             : concat(format_metric(MetricDefinition::Unit::duration, first.end_us), ", seed ", first.seed);
+  const std::string scope = truncated ? "cut off at a size limit"
+                            : many    ? "median and range"
+                                      : concat(format_metric(MetricDefinition::Unit::duration, first.end_us),
+                                               ", seed ", first.seed, first.has_clients ? "" : ", no clients");
   const float middle = row.min.y + px(20);
   const float used = text({row.min.x, middle}, Font::semibold, 14, ink.text, title);
   elided_text({row.max.x, middle}, Font::regular, 12, truncated ? ink.danger : ink.text2, scope,
@@ -80,7 +80,11 @@ void draw_metric_row(Context& context, const Rect& row, const MetricDefinition& 
     const float right = column_right(row, side, series.size());
     const bool has_range = experiment.seeds() > 1 && spread.runs > 0;
     std::string value = spread.runs == 0 ? "none" : format_metric(metric.unit, spread.median);
-    text(canvas(), {right, middle - px(has_range ? 7 : 0)}, Align::right, Font::mono, 12, ink.text, value);
+    const bool is_down = metric.grows_while_stuck && series[side].count(RunOutcome::stuck) > 0 &&
+                         !context.frame.progress_is_hidden;
+    if (is_down) value = kStillDown;
+    text(canvas(), {right, middle - px(has_range ? 7 : 0)}, Align::right, Font::mono, 12,
+         is_down ? ink.danger : ink.text, value);
     if (has_range) {
       const std::string range = format_range(metric.unit, spread);
       elided_text({right, middle + px(7)}, Font::regular, 11, ink.text2, range, column - px(4), Align::right);
@@ -136,8 +140,7 @@ void draw_summary_card(Context& context, const Rect& card, Experiment& experimen
   const float buttons = card.max.y - card_foot_height() + px(8),
               link = buttons + card_button_height() + px(4);
   constexpr char kNote[] =
-      "Only completed client operations count. Downtime includes the first election and varies with the "
-      "seed, so compare many runs.";
+      "Only completed client operations count. Downtime varies with the seed, so compare many runs.";
   if (y + px(12) + paragraph(nullptr, {}, right - left, 12, 18, 0, kNote) <= buttons)
     paragraph(&canvas(), {left, y + px(6)}, right - left, 12, 18, ink.text2, kNote);
   draw_card_buttons(context, {{left, buttons}, {right, buttons + card_button_height()}}, experiment);
