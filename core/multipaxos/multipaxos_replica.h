@@ -194,7 +194,8 @@ class BasicMultiPaxosProtocol final
               .kind = &kReplicatedLogKind,
               .narration = multipaxos::narration(),
               .textbook = &multipaxos::textbook(),
-              .message_classes = kClasses},
+              .message_classes = kClasses,
+              .short_name = candidates_beat ? nullptr : "Quiet Multi-Paxos"},
         candidates_beat_(candidates_beat) {}
   const ProtocolInfo& info() const override { return info_; }
   std::unique_ptr<Durable<T>> empty() const override {

@@ -5,6 +5,7 @@
 #include <span>
 #include <string_view>
 
+#include "base/released_members.h"
 #include "base/rules.h"
 #include "replica/invariant.h"
 #include "replica/message_facts.h"
@@ -98,6 +99,10 @@ struct ProtocolInfo {
   /// If ordinary faults can break agreement with every rule enabled, a phrase that says so; otherwise null.
   const char* known_limit = nullptr;
   std::span<const MessageClass> message_classes = {};  ///< Only the types that differ from the defaults.
+  const char* short_name = nullptr;  ///< For narrow places; null if `name` is short enough.
+
+  PAXO_RELEASED_MEMBERS(id, name, traits, words, rules, switches, timers, message_kinds, message_names, supports, pseudo_code,
+                        code_features, kind, invariants, narration, extension, textbook, known_limit, message_classes);
 
   bool has_timer(std::string_view timer) const {
     for (const char* one : timers)
@@ -125,3 +130,5 @@ struct ProtocolInfo {
 };
 
 }  // namespace paxoscope
+
+PAXO_RELEASED_MEMBER_COUNT(paxoscope::ProtocolInfo, 19);

@@ -259,6 +259,7 @@ ScrambledProtocol::ScrambledProtocol(const Protocol<Command>& original)
                             &words.leader, &words.uncertified, &words.certified})
     *text = scrambled_literal(*text);
   if (info_.extension != nullptr) info_.extension = scrambled_literal(info_.extension);
+  if (info_.short_name != nullptr) info_.short_name = scrambled_literal(info_.short_name);
   for (const RuleInfo& rule : info_.rules)
     rules_.push_back({rule.id, scrambled_literal(rule.text), scrambled_literal(rule.source)});
   for (const SwitchInfo& one : info_.switches)

@@ -471,8 +471,7 @@ TEST_CASE("clients are added at a server and removed, and have a lane from the s
   Handed shown;
   const size_t before = shown.app.run()->observe({}).clients.size();
   const std::string added = "k" + std::to_string(before + 1);
-  shown.press("Reconfigure");
-  shown.press("Clients" + std::string(kMore));
+  shown.press("Clients");
   shown.press("Add a client at C");
   CHECK(shown.journal() == "client add C closed 50ms put 1, get 1;");
   shown.open_tool("History");

@@ -32,14 +32,14 @@ struct Control {
 using Controls = std::vector<Control>;
 
 /// How much a row leaves out in order to fit. Each level includes the ones before it.
-enum class RowDensity : uint8_t { full, no_playback_words, no_action_icons, essentials };
+enum class RowDensity : uint8_t { full, no_action_icons, no_playback_words, narrow, essentials };
 
 Control command_control(Context& context, const char* key, const BarButton& look, Command command) {
   return {key, look, [&context, command = std::move(command)](const Rect&) { ask(context, command); }};
 }
 
 Controls playback_controls(Context& context, RunMenu& menu, RowDensity density) {
-  const bool playing = context.frame.playing, words = density == RowDensity::full;
+  const bool playing = context.frame.playing, words = density < RowDensity::no_playback_words;
   const char* play = playing ? "Pause" : "Play";
   Controls controls = {
       command_control(context, "to start", {.icon = icon::fast_back, .label = "Jump to start"},
@@ -93,15 +93,18 @@ Control menu_control(Context& context, const char* key, const char* word, const 
           }};
 }
 
-/// While an action waits for clicks, its own buttons take the place of the two menus.
-void add_menu_controls(Context& context, Controls& controls) {
+/// While an action waits for clicks, its own buttons take the place of the menus.
+void add_menu_controls(Context& context, Controls& controls, RowDensity density) {
   constexpr Item kWholeCluster{Item::Kind::server, 0, 0, 0};
   const PickableAction armed = context.selection.picker.action();
   if (armed == PickableAction::none) {
     if (context.frame.task != nullptr) return;
     controls.push_back(menu_control(context, "add fault", "More faults", kWholeCluster));
-    const char* manage = manages_only_clients(context.frame.observation) ? "Clients" : "Reconfigure";
-    controls.push_back(menu_control(context, "manage", manage, kManageMenu));
+    const bool reconfigures = !manages_only_clients(context.frame.observation);
+    if (reconfigures && (phone() || density >= RowDensity::narrow))
+      return controls.push_back(menu_control(context, "manage", "Manage", kManageMenu));
+    controls.push_back(menu_control(context, "clients menu", "Clients", kClientsMenu));
+    if (reconfigures) controls.push_back(menu_control(context, "manage", "Reconfigure", kReconfigureMenu));
     return;
   }
   if (armed == PickableAction::propose)
@@ -147,7 +150,7 @@ Controls action_controls(Context& context, RowDensity density) {
   }
   if (density >= RowDensity::no_action_icons)
     for (Control& control : controls) control.look.icon = nullptr;
-  add_menu_controls(context, controls);
+  add_menu_controls(context, controls, density);
   return controls;
 }
 
@@ -182,9 +185,10 @@ float draw_control_row(Context& context, const Controls& controls, ImVec2 at, fl
 
 /// Chooses by the row's width alone, so that no button moves when an action is armed or the speed changes.
 RowDensity density_for(const Context& context, float width) {
-  if (context.frame.read_only || width >= px(1270)) return RowDensity::full;
+  if (context.frame.read_only || width >= px(1370)) return RowDensity::full;
+  if (width >= px(1270)) return RowDensity::no_action_icons;
   if (width >= px(1080)) return RowDensity::no_playback_words;
-  return width >= px(920) ? RowDensity::no_action_icons : RowDensity::essentials;
+  return width >= px(920) ? RowDensity::narrow : RowDensity::essentials;
 }
 
 /// Says why a failed run has no controls for acting on it, and where such a recording comes from.
@@ -208,7 +212,7 @@ void draw_transport(Context& context, const Rect& area, float speed, RunMenu& me
   hairline(canvas(), area.min, {area.max.x, area.min.y}, ink.line);
   menu.speed = speed;
   const RowDensity density = density_for(context, area.width());
-  const bool tight = density >= RowDensity::no_action_icons;
+  const bool tight = density >= RowDensity::narrow;
   const float gap = px(tight ? 4 : 8), margin = px(tight ? 8 : 16),
               top = std::round(area.middle().y - px(16));
   Controls playback = playback_controls(context, menu, density);
@@ -217,7 +221,7 @@ void draw_transport(Context& context, const Rect& area, float speed, RunMenu& me
   if (context.frame.run != nullptr && !context.frame.read_only)
     undo.push_back(undo_control(context, undo_label(menu),
                                 has_action_to_undo(context.frame) || menu.undo_restores,
-                                density == RowDensity::full));
+                                density < RowDensity::no_playback_words));
   playback.back().min_width = 76;
   if (row_width(playback, gap) + row_width(actions, gap) + row_width(undo, gap) + 2 * margin + gap >
       area.width())

@@ -58,8 +58,8 @@ std::vector<ProtocolButton> protocol_buttons(const Frame& frame, const TopBarVie
   const std::string& id = frame.observation.protocol;
   if (frame.read_only || id.empty()) return {};
   if (!view.beside.empty())
-    return {{TopMenu::protocols, "Protocol on the left", id, brief ? "Left" : protocol_name(id)},
-            {TopMenu::beside, "Protocol on the right", view.beside, brief ? "Right" : "vs. " + protocol_name(view.beside)}};
+    return {{TopMenu::protocols, "Protocol on the left", id, brief ? "Left" : short_protocol_name(id)},
+            {TopMenu::beside, "Protocol on the right", view.beside, brief ? "Right" : "vs. " + short_protocol_name(view.beside)}};
   const std::string servers = brief ? "" : ", " + quantity(server_count(frame.observation), "server");
   return {{TopMenu::protocols, "Protocol", id, protocol_name(id) + servers}};
 }

@@ -10,4 +10,9 @@ std::string protocol_name(const std::string& id) {
   return protocol != nullptr ? protocol->info().name : id;
 }
 
+std::string short_protocol_name(const std::string& id) {
+  const auto* protocol = find_protocol(id);
+  return protocol != nullptr && protocol->info().short_name != nullptr ? protocol->info().short_name : protocol_name(id);
+}
+
 }  // namespace paxoscope::ui

@@ -127,6 +127,8 @@ struct Frame : FrameSetting {
 
 /// "omnipaxos" → "OmniPaxos".
 std::string protocol_name(const std::string& id);
+/// The same for where two protocols share the room: "VR".
+std::string short_protocol_name(const std::string& id);
 
 inline constexpr char kHeartbeats[] = "Heartbeats";
 /// A person does not want to see messages of this kind.

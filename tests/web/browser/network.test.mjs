@@ -133,8 +133,7 @@ test('a client is added and removed', async () => {
   await withPage({hash: kHash}, async (page, {press, openTool, observe, settled}) => {
     await settled();
     const before = (await observe()).clients.length;
-    await press('Reconfigure');
-    await press('Clients…');
+    await press('Clients');
     await press('Add a client at C');
     const {clients} = await observe();
     assert.equal(clients.length, before + 1);

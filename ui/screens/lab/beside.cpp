@@ -34,7 +34,7 @@ bool is_shown_as_stuck(const FrameSetting& frame) {
 }  // namespace
 
 std::string name_of_side(const Run& side, const Run& other) {
-  std::string name = protocol_name(side.options().protocol);
+  std::string name = short_protocol_name(side.options().protocol);
   if (const std::string off = disabled_rule_name(&side); !off.empty()) name += ", without " + off;
   if (side.options().seed != other.options().seed) name += concat(", seed ", side.options().seed);
   return name;

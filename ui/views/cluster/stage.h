@@ -11,6 +11,8 @@ namespace paxoscope::ui {
 
 /// The menu of clients, reconfiguration and log compaction.
 inline constexpr Item kManageMenu{Item::Kind::server, 0, 0, 1};
+/// Where there is room, these two menus take its place.
+inline constexpr Item kClientsMenu{Item::Kind::server, 0, 0, 3}, kReconfigureMenu{Item::Kind::server, 0, 0, 4};
 
 /// The height of the heading, in CSS pixels.
 inline constexpr float kStageHeading = 44;

@@ -207,10 +207,10 @@ Choices fault_choices(const Observation& observation) {
   return choices;
 }
 
-Choices manage_choices(const Observation& observation) {
+Choices manage_choices(const Observation& observation, bool with_clients) {
   Choices choices;
   if (kind_of(observation).elects_leaders) choices.push_back(page_row("Change the members…", Page::members));
-  choices.push_back(page_row("Clients…", Page::clients));
+  if (with_clients) choices.push_back(page_row("Clients…", Page::clients));
   if (kind_of(observation).elects_leaders) choices.push_back(page_row("Snapshot or trim…", Page::snapshot));
   return choices;
 }
@@ -333,8 +333,9 @@ Choices cluster_choices(const Observation& observation, const Item& item, Page p
     case Page::one_way: return titled("Cut a link in one direction", pick_server(observation, "From ", Page::one_way));
     case Page::flap: return titled("Make a link flap", pick_server(observation, "From ", Page::flap));
     default:
-      if (item == kManageMenu && manages_only_clients(observation)) return titled("Clients", client_choices(observation));
-      return item == kManageMenu ? titled("Reconfigure", manage_choices(observation)) : titled("More faults", fault_choices(observation));
+      if (item == kClientsMenu) return titled("Clients", client_choices(observation));
+      if (item == kReconfigureMenu) return titled("Reconfigure", manage_choices(observation, false));
+      return item == kManageMenu ? titled("Manage", manage_choices(observation, true)) : titled("More faults", fault_choices(observation));
   }
 }
 

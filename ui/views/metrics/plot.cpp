@@ -300,7 +300,7 @@ void draw_metrics_legend(float left, float right, float middle, std::span<const 
 }
 
 std::string series_name(const MetricsSeries& series) {
-  return concat(protocol_name(series.protocol), series.variant.empty() ? "" : " ", series.variant);
+  return concat(short_protocol_name(series.protocol), series.variant.empty() ? "" : " ", series.variant);
 }
 
 ImU32 series_colour(size_t series) {
