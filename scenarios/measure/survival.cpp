@@ -1,12 +1,10 @@
 #include "scenarios/measure/survival.h"
 
-#include <algorithm>
+#include <utility>
 
 #include "base/text.h"
 #include "base/words.h"
-#include "scenarios/run/analysis/progress.h"
 #include "view/observation.h"
-#include "world/world.h"
 
 namespace paxoscope {
 
@@ -14,7 +12,6 @@ namespace {
 
 constexpr TimeUs kBeginUs = 5 * kSurvivalTimeoutUs;   // a leader is there, and clients are served
 constexpr TimeUs kLengthUs = 20 * kSurvivalTimeoutUs;
-constexpr TimeUs kEndUs = 5 * kSurvivalTimeoutUs;     // who still decides then has recovered
 
 constexpr SurvivalScript kScripts[] = {
     {"quorum-loss", "Only A stays connected to every server. The old leader C can reach only A.", 'C', "only A", {5, 7, 9}},
@@ -64,18 +61,6 @@ std::string step_text(const SurvivalScript& script, uint32_t servers) {
   return text;
 }
 
-/// What a world has decided since it was last looked at.
-void look(const World& world, std::vector<LogIndex>& decided, Progress& progress) {
-  for (size_t i = 0; i < decided.size(); ++i) {
-    const World::Host& host = world.hosts()[i];
-    if (host.id != world.touched() || !host.server || host.facts.decided <= decided[i]) continue;
-    decided[i] = host.facts.decided;
-    progress.decided(world.now_us(), host.id, decided[i], host.facts.promised);
-  }
-  const auto& clients = world.clients();
-  progress.clients_wait(world.now_us(), std::any_of(clients.begin(), clients.end(), [](const auto& client) { return client.waiting(); }));
-}
-
 struct Row {
   std::string_view protocol, script;
   Published said;
@@ -117,41 +102,6 @@ std::string survival_text(const SurvivalScript& script, uint32_t servers) {
   for (const char* client : {"A", "B", "C"})
     text += concat("\n[[client]]\nserver = \"", client, "\"\nthink = \"40ms\"\nstay = true\ntimeout = \"", kSurvivalTimeoutUs / 1000, "ms\"\n");
   return text + step_text(script, servers);
-}
-
-Survived play_survival(const Protocol<Command>& protocol, const Scenario& scenario, uint64_t seed) {
-  World world(protocol, scenario.world, {}, seed);
-  std::vector<LogIndex> decided(world.hosts().size());
-  Progress progress;
-  uint32_t changes_before = 0;
-  const auto play_until = [&](TimeUs end_us) {
-    for (TimeUs next = world.next_event_us(); next >= 0 && next < end_us; next = world.next_event_us()) {
-      world.step();
-      look(world, decided, progress);
-    }
-    world.advance_to(end_us);
-  };
-  TimeUs at_us = 0;
-  for (const ScenarioStep& step : scenario.steps) {
-    at_us = step.at_us >= 0 ? step.at_us : at_us + step.after_us;
-    play_until(at_us);
-    if (!progress.faulted()) changes_before = progress.leader_changes();
-    for (const Action& action : step.actions) {
-      const auto done = world.perform(action, EventKind::script);
-      PAXO_ASSERT(done.has_value());
-    }
-    progress.fault(at_us);
-  }
-  play_until(scenario.duration_us);
-  Survived survived;
-  survived.recovers = progress.last_decided_us() >= scenario.duration_us - kEndUs;
-  survived.downtime_us = progress.longest_stall_since_fault_us(world.now_us());
-  survived.leader_changes = progress.leader_changes() - changes_before;
-  for (const World::Client& client : world.clients()) {
-    survived.asked += client.number;
-    survived.answered += client.completed;
-  }
-  return survived;
 }
 
 }  // namespace paxoscope

@@ -116,6 +116,10 @@ MetricSpread spread_of(const MetricDefinition& metric, std::span<const RunMetric
   const bool needs_operation = metric.unit == MetricUnit::latency || metric.unit == MetricUnit::per_operation;
   for (const RunMetrics& run : runs)
     if (!needs_operation || run.total.completed > 0) values.push_back(metric.read(run));
+  return spread_of(std::move(values));
+}
+
+MetricSpread spread_of(std::vector<int64_t> values) {
   if (values.empty()) return {};
   std::sort(values.begin(), values.end());
   return {values.size(), values[(values.size() - 1) / 2], values.front(), values.back()};

@@ -89,6 +89,7 @@ struct MetricSpread {
   int64_t min = 0;
   int64_t max = 0;
 };
+MetricSpread spread_of(std::vector<int64_t> values);
 MetricSpread spread_of(const MetricDefinition& metric, std::span<const RunMetrics> runs);
 
 /// Returns "4,246", "110 ms" or "1.13 s".

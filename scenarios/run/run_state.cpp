@@ -34,6 +34,10 @@ bool is_fault(ActionKind kind) {
          kind == ActionKind::add_twin || kind == ActionKind::withhold || kind == ActionKind::lie;
 }
 
+bool starts_fault(const Action& action) {
+  return is_fault(action.kind) || (action.kind == ActionKind::flap && action.amount > 0) || action.disk_state() == DiskState::full;
+}
+
 ArrowRecord arrow_of(const FlightInfo& flight, const MessageLabel& label) {
   return {.message_id = flight.id, .from = flight.from, .to = flight.to, .family = label.family, .name = label.name,
           .epoch = label.epoch, .sent_us = flight.sent_us, .end_us = flight.deliver_us, .sent_event = flight.sent_event,
@@ -199,8 +203,8 @@ uint8_t notice_server(RunState& state, size_t position, TimelineBuilder* timelin
 /// Links, messages and faults of an action that was just performed.
 void notice_action(RunState& state, const RunRecorder& recorder) {
   const Action& action = recorder.info().action;
-  const bool starts_flapping = action.kind == ActionKind::flap && action.amount > 0;
-  if (is_fault(action.kind) || starts_flapping || action.disk_state() == DiskState::full) state.progress.fault(state.world.now_us());
+  if (starts_fault(action)) state.progress.fault(state.world.now_us());
+  if (is_disturbance(action)) state.progress.disturb(state.world.now_us());
   if (action.kind == ActionKind::wipe && !is_twin(action.a)) state.progress.lost_state(action.a);
   TimelineBuilder* timeline = recorder.timeline();
   if (timeline == nullptr) return;
@@ -337,6 +341,10 @@ bool step_world(RunState& state, RunRecorder& recorder) { return state.world.ste
 
 Result<void> act_on_world(RunState& state, const Action& action, RunRecorder& recorder, EventKind kind) {
   return state.world.perform(action, kind, &recorder);
+}
+
+bool is_disturbance(const Action& action) {
+  return starts_fault(action) || ((action.kind == ActionKind::set_loss || action.kind == ActionKind::set_latency) && action.amount > 0);
 }
 
 /// A link stays up, or cut.

@@ -113,6 +113,8 @@ bool step_world(RunState& state, RunRecorder& recorder);
 Result<void> act_on_world(RunState& state, const Action& action, RunRecorder& recorder, EventKind kind);
 inline bool holds(const StateClaim& claim, const RunState& state) { return holds(claim, state.world, state.chosen, state.progress); }
 inline std::string log_text(const RunState& state, ServerId server) { return log_text(state.world, server); }
+/// Returns whether `action` is reported to Progress::disturb().
+bool is_disturbance(const Action& action);
 /// An action that leaves everything as it is: an event of its own, at a time at which nothing else may happen.
 Action idle_action(const World& world);
 /// Plays it.

@@ -2,6 +2,7 @@
 #include <doctest/doctest.h>
 
 #include "scenarios/measure/survival.h"
+#include "scenarios/sweep/seed_run.h"
 
 using namespace paxoscope;
 
@@ -21,9 +22,9 @@ Five play_five(std::string_view protocol, std::string_view script_id) {
     const auto scenario = load_scenario(survival_text(script, script.servers[0]), script.id);
     REQUIRE_MESSAGE(scenario.has_value(), (scenario ? std::string() : scenario.error().text));
     for (uint64_t seed = 1; seed <= 5; ++seed) {
-      const Survived one = play_survival(*find_protocol(protocol), *scenario, seed);
-      CHECK(one.answered <= one.asked);
-      five.recover += one.recovers ? 1 : 0;
+      const SeedResult one = play_seed(*find_protocol(protocol), *scenario, seed);
+      CHECK(one.completed_requests <= one.requests);
+      five.recover += one.outcome < RunOutcome::stuck ? 1 : 0;
       five.longest_us = std::max(five.longest_us, one.downtime_us);
       five.least_changes = std::min(five.least_changes, one.leader_changes);
     }

@@ -99,6 +99,9 @@ struct ExamArguments {
 int exam(const ExamArguments& arguments);
 
 struct TableArguments {
+  std::string scenario;  ///< A file, a built-in scenario or a link. Empty: the nine scripts of failing links.
+  bool has_seeds = false;  ///< `seeds` was given, and so replaces a scenario's default.
+  bool csv = false;
   std::string protocol;  ///< empty: all that replicate a log
   uint64_t seeds = 200;
   uint64_t first_seed = 1;

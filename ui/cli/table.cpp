@@ -5,13 +5,13 @@
 #include <vector>
 
 #include "base/text.h"
-#include "kinds/kinds.h"
 #include "ui/cli/command.h"
-#include "fuzzing/ordered_jobs.h"
+#include "ui/cli/sweep.h"
 #include "scenarios/file/scenario.h"
 #include "base/words.h"
 #include "scenarios/link/link.h"
 #include "scenarios/measure/survival.h"
+#include "scenarios/sweep/sweep_plan.h"
 #include "tester/json_writer.h"
 
 namespace paxoscope::command {
@@ -22,15 +22,10 @@ namespace {
 struct Spread {
   double least, median, most;
 };
-template <class Value>
-Spread spread_of(std::vector<Value> values) {
-  std::sort(values.begin(), values.end());
-  const size_t middle = values.size() / 2;
-  return {double(values.front()), double(values[middle]), double(values.back())};
-}
 
 struct Cell {
-  uint64_t recovers = 0;
+  uint64_t recovers = 0;  ///< Includes the unstable runs, which answer requests too.
+  uint64_t unstable = 0;
   Spread downtime_et, leader_changes;
   double answered = 0;  ///< share of the clients' operations
   std::string link;     ///< to the run with the median downtime
@@ -38,28 +33,25 @@ struct Cell {
 
 Cell play_cell(const Protocol<Command>& protocol, const std::string& text, const Scenario& scenario, const TableArguments& arguments) {
   Cell cell;
-  std::vector<std::pair<TimeUs, uint64_t>> downtimes;
-  std::vector<uint32_t> changes;
+  const SweepRow row = play_sweep_row(protocol, scenario, arguments.seeds, arguments);
   uint64_t asked = 0, answered = 0;
-  OrderedJobs<Survived> runs(arguments.seeds, arguments.jobs,
-                             [&](uint64_t i) { return play_survival(protocol, scenario, arguments.first_seed + i); });
-  for (uint64_t seed = arguments.first_seed; seed < arguments.first_seed + arguments.seeds; ++seed) {
-    const Survived one = runs.next();
-    cell.recovers += one.recovers ? 1 : 0;
-    downtimes.emplace_back(one.downtime_us, seed);
-    changes.push_back(one.leader_changes);
-    asked += one.asked;
-    answered += one.answered;
+  for (const SeedResult& run : row.runs) {
+    asked += run.requests;
+    answered += run.completed_requests;
   }
-  std::sort(downtimes.begin(), downtimes.end());
-  const auto in_timeouts = [&](size_t at) { return double(downtimes[at].first) / double(kSurvivalTimeoutUs); };
-  cell.downtime_et = {in_timeouts(0), in_timeouts(downtimes.size() / 2), in_timeouts(downtimes.size() - 1)};
-  cell.leader_changes = spread_of(changes);
+  cell.unstable = row.count(RunOutcome::unstable);
+  cell.recovers = row.count(RunOutcome::recovers) + cell.unstable;
+  const auto in_timeouts = [](TimeUs time_us) { return double(time_us) / double(kSurvivalTimeoutUs); };
+  const auto [shortest, longest] = std::minmax_element(row.runs.begin(), row.runs.end(),
+                                                       [](const SeedResult& a, const SeedResult& b) { return a.downtime_us < b.downtime_us; });
+  cell.downtime_et = {in_timeouts(shortest->downtime_us), in_timeouts(row.median().downtime_us), in_timeouts(longest->downtime_us)};
+  const MetricSpread changes = row.leader_changes();
+  cell.leader_changes = {double(changes.min), double(changes.median), double(changes.max)};
   cell.answered = asked == 0 ? 0 : double(answered) / double(asked);
   Link link;
   link.source = text;
   link.protocol = protocol.info().id;
-  link.seed = std::to_string(downtimes[downtimes.size() / 2].second);
+  link.seed = std::to_string(row.median().seed);
   cell.link = encode_link(link);
   return cell;
 }
@@ -78,6 +70,7 @@ void print_json(const ProtocolInfo& protocol, const SurvivalScript& script, uint
             {"first_seed", arguments.first_seed},
             {"seeds", arguments.seeds},
             {"recovers", cell.recovers},
+            {"unstable", cell.unstable},
             {"downtime_timeouts", spread(cell.downtime_et)},
             {"leader_changes", spread(cell.leader_changes)},
             {"answered", rounded(cell.answered)}};
@@ -117,8 +110,7 @@ std::vector<TableRow> table_rows(const std::string& only_protocol) {
   for (const SurvivalScript& script : survival_scripts())
     for (const Protocol<Command>* protocol : protocols()) {
       const ProtocolInfo& info = protocol->info();
-      const bool replicates = kind_of(info).elects_leaders && info.traits.keeps_disks && servers_per_fault(info) == kServersPerCrash;
-      if (!replicates || (!only_protocol.empty() && only_protocol != info.id)) continue;
+      if (!is_compared_by_default(info) || (!only_protocol.empty() && only_protocol != info.id)) continue;
       for (const uint32_t servers : script.servers)
         if (servers != 0) rows.push_back({&script, protocol, servers});
     }
@@ -140,6 +132,7 @@ void print_row(const std::vector<TableRow>& rows, size_t index, const Cell& cell
   const TableRow& row = rows[index];
   if (index == 0 || rows[index - 1].script != row.script) print_heading(*row.script);
   print_line(row.protocol->info(), *row.script, row.servers, cell, arguments);
+  if (cell.unstable > 0) say("    Leaders keep changing in ", cell.unstable, " of these runs.");
   const bool ends_script = index + 1 == rows.size() || rows[index + 1].script != row.script;
   const bool ends_protocol = ends_script || rows[index + 1].protocol != row.protocol;
   const Published* known = published(row.protocol->info().id, row.script->id);
@@ -155,6 +148,7 @@ int table(const TableArguments& arguments) {
   if (arguments.seeds > UINT64_MAX - arguments.first_seed) return bad_input("--first-seed plus --seeds must be less than 2^64");
   if (!arguments.protocol.empty() && find_protocol(arguments.protocol) == nullptr)
     return bad_input("--protocol: unknown protocol " + quote(arguments.protocol) + "; choose one of " + protocol_list());
+  if (!arguments.scenario.empty()) return sweep_scenario(arguments);
   const std::vector<TableRow> rows = table_rows(arguments.protocol);
   if (rows.empty()) bad_input("warning: the table covers only protocols that replicate a log on disk and need only a majority, so it has no rows for " + quote(arguments.protocol));
   const auto range = shard_range(arguments.shard, rows.size());

@@ -28,9 +28,13 @@ class Progress {
   void clients_wait(TimeUs now_us, bool wait);
   /// A link was cut, a server crashed…
   void fault(TimeUs now_us);
+  /// Records a fault, or a link that has become lossy or slow. Expectations do not count the latter as faults.
+  void disturb(TimeUs now_us) {
+    if (!is_disturbed()) first_disturbance_us_ = now_us;
+  }
   /// `number`: of its ballot or term.
   void leads(TimeUs now_us, ServerId server, uint64_t number) {
-    if (leader_ == 0) start_up_us_ = faulted() ? first_fault_us_ : now_us;
+    if (leader_ == 0) start_up_us_ = is_disturbed() ? first_disturbance_us_ : now_us;
     if (leader_ != 0 && leader_ != server) ++elected_leader_changes_;
     leader_ = server;
     if (number < 64) led_ |= uint64_t{1} << number;
@@ -60,8 +64,9 @@ class Progress {
   TimeUs longest_stall_us(TimeUs now_us) const;
   /// The same since the first fault; 0 without one.
   TimeUs longest_stall_since_fault_us(TimeUs now_us) const;
-  /// Returns the time from which downtime counts: that of the first election, or of an earlier fault. It is 0 until a leader is elected.
+  /// Returns the time from which downtime counts: that of the first election, or of an earlier disturbance. It is 0 until a leader is elected.
   TimeUs start_up_us() const { return start_up_us_; }
+  bool is_disturbed() const { return first_disturbance_us_ >= 0; }
   bool faulted() const { return first_fault_us_ >= 0; }
   /// A new entry was decided after the last fault.
   bool decided_since_fault() const { return last_decided_us_ > last_fault_us_; }
@@ -92,6 +97,7 @@ class Progress {
   bool waiting_ = false;
   TimeUs waiting_since_us_ = 0;
   TimeUs last_decided_us_ = -1;
+  TimeUs first_disturbance_us_ = -1;
   TimeUs start_up_us_ = 0;
   TimeUs first_fault_us_ = -1;
   TimeUs last_fault_us_ = -1;

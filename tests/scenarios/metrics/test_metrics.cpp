@@ -120,6 +120,8 @@ TEST_CASE("metrics: the first election is downtime only if a fault delays it") {
   const auto measured = [&](const char* steps) {
     return measure(*start(toml + steps, playing("raft"))).at(0).runs.at(0);
   };
+  CHECK(measured("[[step]]\nat = '0s'\ndo = 'loss all 100%'\n[[step]]\nat = '1s'\ndo = 'loss all 0%'\n")
+            .downtime_us > 1'000'000);
   CHECK(measured("").downtime_us < 150'000);
   CHECK(measured("[[step]]\nat = '0s'\ndo = 'partition A|B|C'\n[[step]]\nat = '1s'\ndo = 'heal all'\n")
             .downtime_us > 1'000'000);
