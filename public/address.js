@@ -16,6 +16,8 @@ const kSections = ['#home', '#course', '#lab', '#practice', '#reference', '#teac
 const kQuestion = '#solve/';
 /** @param {unknown} link */
 const isQuestion = (link) => typeof link === 'string' && link.startsWith(kQuestion);
+/** @param {unknown} link */
+const isSweep = (link) => typeof link === 'string' && link.startsWith('#experiment/');
 // An embedded page without a link opens the first lesson, so that its parent has a run to drive.
 const kEmbedded = window.parent !== window;
 const kOlderLink = 'This link was made by an older version of Paxoscope. The run may differ, and its actions are replayed only as far as they still apply.';
@@ -29,15 +31,15 @@ export function watchAddress(app, simulation, library, wake) {
   let known = location.hash;  // that was followed or written last; null while one is being opened
   let replaced = null;  // The URL that write() replaced last.
   let asked = 0;
-  let page = '';  // 'home' or 'solve' if the last frame showed that screen.
+  let page = '';  // 'home', 'solve' or 'sweep' if the last frame showed that screen.
 
   /** Opens what a link says, or the home screen for null. A link from keep.js also has the user's answers and draft. */
   async function open(link) {
     const mine = ++asked;
     if (!link) return app.showHome();
     if (kSections.includes(link)) return app.showSection(kSections.indexOf(link));
-    if (isQuestion(link)) {
-      const reason = app.openQuestion(link);
+    if (isQuestion(link) || isSweep(link)) {
+      const reason = isSweep(link) ? app.openSweep(link) : app.openQuestion(link);
       if (reason) throw new Error(reason);
       return;
     }
@@ -85,10 +87,10 @@ export function watchAddress(app, simulation, library, wake) {
   const plain = (scenario) => ({scenario, protocol: '', source: null, at: 0});
 
   /**
-   * Returns what open() takes for a hash. Those that name a recording, a section or a question stand for themselves.
+   * Returns what open() takes for a hash. Those that name a recording, a section, a question or a sweep stand for themselves.
    * @param {string} hash
    */
-  const readHash = async (hash) => [kServedFiles, kSampleFailure, ...kSections].includes(hash) || isQuestion(hash) ? hash : decodeLink(hash);
+  const readHash = async (hash) => [kServedFiles, kSampleFailure, ...kSections].includes(hash) || isQuestion(hash) || isSweep(hash) ? hash : decodeLink(hash);
 
   async function show(readLink) {
     try {
@@ -123,10 +125,11 @@ export function watchAddress(app, simulation, library, wake) {
     if (app.atHome()) return '';
     if (app.atWork()) return '#work';
     if (app.questionLink()) return app.questionLink();
+    if (app.sweepLink()) return app.sweepLink();
     const assignment = app.assignment();
     if (assignment) return kLinkStart + assignment.path;
     const exam = app.examId();
-    if ((app.playing() && !known?.startsWith('#solve') && known !== '#work') || (!exam && !simulation.position())) return null;
+    if ((app.playing() && !known?.startsWith('#solve') && !isSweep(known) && known !== '#work') || (!exam && !simulation.position())) return null;
     return (exam ? kLinkStart + exam : await (app.teaching() ? lessonAddress() : simulation.permalink())) || null;
   }
 
@@ -134,8 +137,9 @@ export function watchAddress(app, simulation, library, wake) {
     const hash = await currentHash();
     // An address that has come meanwhile is still to be followed: writing over it would lose it.
     if (hash === null || hash === known || location.hash !== known) return;
-    // Leaving or entering the home screen or Solve is a step for the browser's Back button; moving within a run is not.
-    const isStep = !kEmbedded && (hash === '' || known === '' || hash.startsWith('#solve') !== known.startsWith('#solve'));
+    // Leaving or entering the home screen, Solve or a sweep is a step for the browser's Back button; moving within a run is not.
+    const isStep = !kEmbedded && (hash === '' || known === '' || hash.startsWith('#solve') !== known.startsWith('#solve') ||
+      isSweep(hash) !== isSweep(known));
     replaced = location.href;
     history[isStep ? 'pushState' : 'replaceState'](null, '', hash || location.pathname + location.search);
     known = location.hash;
@@ -174,7 +178,7 @@ export function watchAddress(app, simulation, library, wake) {
     update,
     /** Neither the home screen's animation nor a run that Solve has opened rests, so these changes are noticed after a frame. */
     afterFrame() {
-      const shown = app.atHome() ? 'home' : app.questionLink() ? 'solve' : '';
+      const shown = app.atHome() ? 'home' : app.questionLink() ? 'solve' : app.sweepLink() ? 'sweep' : '';
       if (page === shown) return;
       page = shown;
       update();

@@ -82,7 +82,7 @@ export function keepWhenUnloaded(simulation, app) {
 
   function store(showsAddress, replaced) {
     const shown = noteFront();
-    const front = showsAddress() && !app.atHome() && !app.atWork() && !app.questionLink() ? shown : null;
+    const front = showsAddress() && !app.atHome() && !app.atWork() && !app.questionLink() && !app.sweepLink() ? shown : null;
     const addresses = [kFramed ? firstAddress : location.href, location.href];
     const text = JSON.stringify({format: kFormat, addresses, replaced, front, links});
     try {

@@ -86,14 +86,6 @@ bool Experiment::advance(uint64_t max_events) {
   return finished_seeds() < options_.seeds;
 }
 
-void Experiment::set_seeds(uint32_t seeds) {
-  options_.seeds = seeds;
-  if (seeds > finished_seeds()) return;
-  work_->playing.reset();
-  work_->current_seed.clear();
-  for (MetricsSeries& side : series_) side.runs.resize(seeds);
-}
-
 double Experiment::progress() const {
   auto runs = static_cast<double>(finished_seeds() * series_.size() + work_->current_seed.size());
   if (work_->playing && work_->end_us > 0)

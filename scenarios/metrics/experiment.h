@@ -39,8 +39,6 @@ class Experiment {
   void finish() {
     while (advance(UINT64_MAX)) continue;
   }
-  /// Changes the number of seeds, which must be at least 1. Results for the remaining seeds are kept.
-  void set_seeds(uint32_t seeds);
 
   [[nodiscard]] uint32_t seeds() const { return options_.seeds; }
   /// Returns the number of seeds that have been measured for all protocols.

@@ -248,12 +248,32 @@ async function verdictAfterCut(page, {button, press, settled}) {
   return `${median(delays).toFixed(0)} ms, longest frame ${Math.max(...frames).toFixed(1)} ms`;
 }
 
+/** The time that 20 seeds of every protocol take on a hub, and the longest wait for a frame meanwhile. */
+async function testOnAllProtocols(page, {button, press}) {
+  await page.evaluate(() => window.paxoscope.simulation.perform('only E'));
+  await press('Compare side by side');
+  if (await button('Test on all protocols').count() === 0) return 'not offered';
+  return button('Test on all protocols').evaluate(async (start) => {
+    const began = performance.now();
+    let longest = 0;
+    start.click();
+    while (!document.getElementById('mirror').textContent.includes('on every seed')) {
+      const before = performance.now();
+      if (before - began > 120_000) throw new Error('no result appears');
+      await new Promise(requestAnimationFrame);
+      longest = Math.max(longest, performance.now() - before);
+    }
+    return `${((performance.now() - began) / 1000).toFixed(1)} s, longest frame ${longest.toFixed(0)} ms`;
+  });
+}
+
 async function benchmarkFrames(sites) {
   for (const [name, settings, measure] of [
     ['main thread per frame while playing', {hash: kLab, pixels: true, reducedMotion: 'no-preference'}, playing],
     ['2 s idle in the lab', {hash: kLab, reducedMotion: 'no-preference'}, framesWhileIdle],
     ['frame: 5 servers', {hash: '#v1/quorum-loss/omnipaxos?seed=1&at=936'}, frameCost],
     ['verdict after a cut, 5 servers', {hash: '#v1/lab/multipaxos'}, verdictAfterCut],
+    ['test on all protocols, 5 servers', {hash: '#v1/lab/omnipaxos'}, testOnAllProtocols],
     crowded(4, '3ms', 1000),
     crowded(8, '2ms', 2000),
     ['frame: 14,000 log entries', {hash: kLongRun}, longLogs],

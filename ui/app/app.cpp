@@ -18,6 +18,7 @@
 #include "ui/chrome/lab_menu.h"
 #include "ui/chrome/navigation.h"
 #include "ui/kit/widgets.h"
+#include "ui/screens/sweep/sweep_slide.h"
 #include "ui/views/clocks/clock_example.h"
 #include "ui/views/setup/two_proposers_lab.h"
 
@@ -210,6 +211,10 @@ void App::apply(const AppCommand& command) {
                  [&](const cmd::TryAssignment& task) { report(open_assignment(task.text, {}, AssignmentMode::preview)); },
                  [&](const cmd::ReviewHandIn& review) { report(open_assignment(review.assignment, review.code, AssignmentMode::review)); },
                  [&](const cmd::ShowSolutionRun& run) { show_solution_run(run.claim); },
+                 [&](const cmd::StartSweep&) { report(show_sweep(plan_sweep(run()->simulation()))); },
+                 [&](const cmd::ReturnToSweep&) { show(sweep_); },
+                 [&](const cmd::WatchSweepRun& run) { watch_sweep_run(run); },
+                 [&](const cmd::ExportSweepSlide& slide) { shell_.share({slide.kind, sweep_slide_svg(sweep_)}); },
                  [&](const cmd::TryLesson&) {
                    if (auto play = author_.play_draft()) start_lesson(std::move(*play), true);
                    else show_error(play.error().text);
@@ -351,11 +356,11 @@ void App::start_lesson(std::unique_ptr<LessonPlay> play, bool draft) {
   show(lesson_);
 }
 
-void App::load(std::unique_ptr<Run> run) {
+void App::load(std::unique_ptr<Run> run, bool keeps_previous) {
   const bool generated = active_ == &practice_;  // an exam's scenarios need no warnings
   end_authoring();
   if (run_owner_ != &lab_) lab_.end_borrowing(false);
-  lab_.show(std::move(run));
+  lab_.show(std::move(run), keeps_previous);
   show(lab_);
   if (!generated) lab_.show_warnings();
   if (!lab_.player().empty()) return;
@@ -432,6 +437,25 @@ void App::show_solution_run(std::string_view claim) {
   if (!run) return;
   load(std::move(run));
   lab_.replay_actions();
+}
+
+Result<void> App::show_sweep(Result<SweepPlan> plan) {
+  if (!plan) return fail(plan.error().text);
+  sweep_.open(std::move(*plan));
+  show(sweep_);
+  return {};
+}
+
+void App::watch_sweep_run(const cmd::WatchSweepRun& command) {
+  auto run = std::move(*Run::create(sweep_.plan().scenario, {command.protocol, command.seed, {}}));
+  run->seek(command.event);
+  const PanelId explanation = run->violated() ? PanelId::invariants : PanelId::progress;
+  const Run* shown = lab_.player().simulator();
+  const bool replaces_own_run = shown != nullptr && shown->scenario().edited_source != run->scenario().edited_source;
+  load(std::move(run), replaces_own_run);
+  lab_.apply(cmd::ShowPanel{explanation});
+  shell_.notice.add_notice(concat("This is the end of seed ", command.seed, ", the worst."));
+  shell_.notice.offer("Back to the results", cmd::ReturnToSweep{});
 }
 
 void App::start_authoring() {

@@ -28,6 +28,7 @@
 #include "ui/screens/practice/practice_host.h"
 #include "ui/screens/reference/reference_screen.h"
 #include "ui/screens/solve/solve_screen.h"
+#include "ui/screens/sweep/sweep_screen.h"
 #include "ui/screens/teachers/teachers_screen.h"
 #include "ui/screens/work/work_screen.h"
 #include "ui/views/cluster/fingers.h"
@@ -79,8 +80,8 @@ class App {
   void navigate_to(Section section);
   bool at_home() const { return active_ == &home_; }
   bool at_work() const { return active_ == &work_; }
-  /// Shows this run from where it stands, in the lab. Null empties the lab and shows the home screen.
-  void load(std::unique_ptr<Run> run);
+  /// Shows this run from where it stands, in the lab. Null empties the lab and shows the home screen. See LabScreen::show().
+  void load(std::unique_ptr<Run> run, bool keeps_previous = false);
   /// Shows a run that may have no simulator, such as a recording, in the lab.
   void load_source(std::unique_ptr<RunSource> source);
   /// Shows a live cluster in the lab, beginning with its trace's header. The platform then feeds live_session().
@@ -101,6 +102,10 @@ class App {
   Result<void> open_question(std::string_view link);
   /// Returns null unless the Solve screen fills the view.
   SolveScreen* shown_solve_screen() { return active_ == &solve_ ? &solve_ : nullptr; }
+  /// Plays the sweep that a link beginning with "#experiment/" carries. An error changes nothing.
+  Result<void> open_sweep(std::string_view link) { return show_sweep(read_sweep_link(link)); }
+  /// Returns null unless a sweep's results fill the view.
+  const SweepScreen* shown_sweep_screen() const { return active_ == &sweep_ ? &sweep_ : nullptr; }
   /// Shows fixed values instead of a run (tests, pictures).
   using Fixed = StillFrame;
   void show_fixed(Fixed fixed);
@@ -214,6 +219,8 @@ class App {
   void end_authoring();
   void open_rule(const std::string& code);
   void show_solution_run(std::string_view claim);
+  Result<void> show_sweep(Result<SweepPlan> plan);
+  void watch_sweep_run(const cmd::WatchSweepRun& command);
   void open_search();
   bool draw_with_search();
   const RunPlayer& player() const { return run_owner_ == &author_ ? author_.player() : lab_.player(); }
@@ -231,6 +238,7 @@ class App {
   TeachersScreen teachers_{shell_};
   HistoryScreen history_{shell_};
   SolveScreen solve_{shell_};
+  SweepScreen sweep_{shell_};
   LessonHost lesson_{shell_};
   PracticeHost practice_{shell_};
   LabScreen lab_{shell_};

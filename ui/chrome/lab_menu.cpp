@@ -83,6 +83,8 @@ void draw_lab_menu(Context& context, const Rect& whole, float top, TopBarView& v
   }
   const auto key = [](const char* name) { return phone() ? "" : name; };
   if (phone()) add_phone_run_entries(menu, context.frame, whole, view);
+  if (can_sweep(context.frame))
+    menu.add_command({.label = kStartSweep, .icon = icon::flask}, cmd::StartSweep{});
   menu.add_command({.label = next_theme_label(ink.name), .hint = key("T"), .icon = next_theme_icon(ink.name)},
                    cmd::ToggleTheme{});
   menu.add_command({.label = "Text-only view", .hint = key("O"), .icon = icon::bars},

@@ -149,10 +149,13 @@ void beside_menu(Context& context, const Rect& whole, float top, TopBarView& vie
                        .separator_above = entries.size() == own && own > 0});
   entries.push_back({.label = "Same protocol, one rule disabled\u2026", .checked = !view.beside_off.empty(), .separator_above = true});
   entries.push_back({.label = "Close the comparison", .enabled = !view.beside.empty()});
-  const int chosen = popup_menu(context, "beside", {view.beside_left, top}, whole, "Compare with", entries, 208);
-  if (chosen == kMenuOpen) return;
+  entries.front().separator_above = true;
+  entries.insert(entries.begin(), {.label = kStartSweep, .icon = icon::flask, .enabled = can_sweep(context.frame)});
+  const int entry = popup_menu(context, "beside", {view.beside_left, top}, whole, "Compare with", entries, 208);
+  if (entry == kMenuOpen) return;
   view.menu = TopMenu::none;
-  const int count = static_cast<int>(ids.size());
+  if (entry == 0) return ask(context, cmd::StartSweep{});
+  const int count = static_cast<int>(ids.size()), chosen = entry - 1;
   if (chosen == count) {
     view.menu = TopMenu::rules;
     context.animating = true;

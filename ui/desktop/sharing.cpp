@@ -85,6 +85,7 @@ Result<void> Sharing::open(const std::string& what, std::optional<uint64_t> seed
     return {};
   }
   if (what.find(solve::kQuestionLinkStart) != std::string::npos) return app_.open_question(what);
+  if (what.find(kSweepLinkStart) != std::string::npos) return app_.open_sweep(what);
   if (what.ends_with(kSampleFailureLink)) return open_sample_failure(app_);
   if (exam::names_plan(what)) return app_.open_exam(what);
   if (holds_exported_work(what)) return import_work_path(app_, what);

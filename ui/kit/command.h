@@ -75,6 +75,18 @@ struct OpenReference {
 struct ShowSolutionRun {
   std::string claim;
 };
+/// Tests the faults of the lab's run on all protocols.
+struct StartSweep {};
+struct ReturnToSweep {};
+/// Shows one of the sweep's runs in the lab.
+struct WatchSweepRun {
+  const char* protocol = nullptr;
+  uint64_t seed = 0;
+  uint64_t event = 0;
+};
+struct ExportSweepSlide {
+  ShareKind kind = ShareKind::figure_svg;
+};
 struct ToggleTheme {};
 /// Lets the user pick traces or a history to open.
 struct ChooseFiles {};
@@ -228,7 +240,8 @@ using AppCommand =
                  cmd::TryLesson, cmd::OpenLab, cmd::OpenSearch, cmd::OpenRule, cmd::OpenReference,
                  cmd::ToggleTheme, cmd::ChooseFiles, cmd::TryAssignment, cmd::ReviewHandIn,
                  cmd::ShowSolutionRun, cmd::StartLesson, cmd::EditLesson, cmd::ChooseLecture, cmd::KeepWhatIf,
-                 cmd::OpenWork, cmd::FollowRename, cmd::NameExperiment, cmd::NewAssignment, cmd::ExportWork>;
+                 cmd::OpenWork, cmd::FollowRename, cmd::NameExperiment, cmd::NewAssignment, cmd::ExportWork,
+                 cmd::StartSweep, cmd::ReturnToSweep, cmd::WatchSweepRun, cmd::ExportSweepSlide>;
 using PlayerCommand =
     std::variant<cmd::Play, cmd::Pause, cmd::SetSpeed, cmd::Perform, cmd::Step, cmd::StepBack, cmd::ToStart,
                  cmd::ToEnd, cmd::SeekEvent, cmd::SeekTime, cmd::SeekNarration, cmd::Undo, cmd::GoToBranch,

@@ -46,7 +46,7 @@ enum class ShareKind : uint8_t {
   task_package,   ///< Save such an assignment as a SCORM package. Text: its text form.
   hand_in_file,   ///< Text: a student's hand-in code.
   book,           ///< Open the book. Text: the name of a page, such as "index" or a lesson's id.
-  question_link,  ///< Copy a link to a typed exam question. Text: the URL fragment.
+  question_link,  ///< Copy a link to a typed exam question or to a sweep. Text: the URL fragment.
   embed_code,     ///< Copy HTML that embeds the current moment in another page.
   work_file,      ///< Text: the items exported from My work.
 };

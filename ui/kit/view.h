@@ -130,6 +130,10 @@ std::string protocol_name(const std::string& id);
 /// The same for where two protocols share the room: "VR".
 std::string short_protocol_name(const std::string& id);
 
+inline constexpr char kStartSweep[] = "Test on all protocols";
+/// Returns whether the run can be tested on all protocols. That needs the verdict on progress, and could give away the same answers.
+inline bool can_sweep(const Frame& frame) { return frame.progress != nullptr; }
+
 inline constexpr char kHeartbeats[] = "Heartbeats";
 /// A person does not want to see messages of this kind.
 inline bool is_hidden(const Frame& frame, MessageFamily family, std::string_view name) {

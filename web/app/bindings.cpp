@@ -54,6 +54,16 @@ std::string question_link() {
   const solve::Question& question = screen->question();
   return solve::question_link(question.text.size() <= solve::kMaxQuestionBytes ? question : solve::Question{question.kind});
 }
+/// Returns why the link cannot be opened, or nothing.
+std::string open_sweep(const std::string& link) {
+  const auto opened = Screen::instance().app().open_sweep(link);
+  return opened ? "" : opened.error().text;
+}
+/// Returns the link to the sweep on the screen, or nothing if another screen is shown.
+std::string shown_sweep_link() {
+  const ui::SweepScreen* screen = Screen::instance().app().shown_sweep_screen();
+  return screen != nullptr ? sweep_link(screen->plan()) : "";
+}
 /// Takes the content of the page's text area, which only the Solve screen has.
 void edit_text(const std::string& text) {
   if (ui::SolveScreen* screen = Screen::instance().app().shown_solve_screen()) screen->set_text(text);
@@ -131,6 +141,8 @@ EMSCRIPTEN_BINDINGS(paxoscope_app) {
   emscripten::function("showSection", &show_section);
   emscripten::function("openQuestion", &open_question);
   emscripten::function("questionLink", &question_link);
+  emscripten::function("openSweep", &open_sweep);
+  emscripten::function("sweepLink", &shown_sweep_link);
   emscripten::function("editText", &edit_text);
   emscripten::function("atHome", &at_home);
   emscripten::function("settings", &settings);

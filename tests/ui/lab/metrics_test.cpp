@@ -61,7 +61,7 @@ TEST_CASE("metrics panel: it shows the whole run, follows the user's actions, an
   CHECK(shown.value("Operations, OmniPaxos") != operations);
 }
 
-TEST_CASE("metrics panel: a comparison has two columns, many seeds can be stopped, and the CSV has both") {
+TEST_CASE("metrics panel: a comparison has two columns, and the CSV has both") {
   for (const int width : {1440, 1280, 390}) {
     CAPTURE(width);
     const int height = width == 1440 ? 900 : width == 1280 ? 720 : 844;
@@ -79,17 +79,6 @@ TEST_CASE("metrics panel: a comparison has two columns, many seeds can be stoppe
     shown.press("Export CSV");
     CHECK(shared.kind == ShareKind::metrics_csv);
     CHECK(shared.text == metrics_csv(measured(*shown.app.run())));
-    shown.press("Partial-connectivity table");
-    CHECK(shared.kind == ShareKind::connectivity_table);
-
-    shown.app.semantics().activate(shown.find("Run 100 seeds")->id);
-    wait_for(shown, "Stop");
-    while (shown.find("1 of 100 seeds") != nullptr) shown.app.frame(shown.now += 0.02);
-    CHECK(shown.value("Downtime, Raft").find(" (") != std::string::npos);
-    CHECK(layout_faults_of(shown) == "");
-    if (shown.find("Stop") != nullptr) shown.press("Stop");
-    shown.press("This run only");
-    CHECK(shown.find("Whole run") != nullptr);
     CHECK(shown.count("Left: Server A") + shown.count("Right: Server A") == 2);
     shown.open_tool("State");
     CHECK(shown.find("Commit latency plot") == nullptr);

@@ -1,7 +1,9 @@
-// Comparing two protocols in the Metrics panel by clicks alone, and opening a recorded history.
+// Comparing protocols by clicks alone, and opening a recorded history.
 import assert from 'node:assert/strict';
+import {execFileSync} from 'node:child_process';
 import {readFileSync} from 'node:fs';
 import {after, test} from 'node:test';
+import {kRoot} from '../module/native.mjs';
 import {stop, until, withPage} from './page.mjs';
 
 after(stop);
@@ -36,6 +38,24 @@ test('OmniPaxos and Raft are compared over three regions with a partition, and t
       assert.ok(Number(windows[38][5]) > Number(windows[18][5]), 'commits are slower while the quorum needs Asia');
     }
     assert.equal(csv, await page.evaluate('window.paxoscope.simulation.metrics().csv'));
+  });
+});
+
+test('Test on all protocols gives the figures of the command, and so does its address', async () => {
+  const table = (source) => execFileSync(`${kRoot}/build/native/paxoscope`, ['table', source, '--csv'], {encoding: 'utf8', stdio: 'pipe'});
+  await withPage({hash: '#v1/chained-relay/omnipaxos'}, async (page, {press, button}) => {
+    const exported = async () => {
+      await button('Export CSV').waitFor({timeout: 120_000});
+      return (await savedText(page, () => press('Export CSV'))).replace('\uFEFF', '');
+    };
+    await press('Compare side by side');
+    await button('Test on all protocols').dispatchEvent('click');
+    const csv = await exported();
+    assert.equal(csv, table('chained-relay'));
+    await until(() => page.url().includes('#experiment/20/'), 'the address');
+    assert.equal(table(page.url()), csv);
+    await page.reload();
+    assert.equal(await exported(), csv);
   });
 });
 

@@ -7,7 +7,7 @@
 
 #include "scenarios/run/run.h"
 #include "ui/app/slides/diagram_slide.h"
-#include "ui/app/slides/slide.h"
+#include "ui/screens/slide/slide.h"
 
 namespace paxoscope::ui {
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "ui/app/slides/slide.h"
+#include "ui/screens/slide/slide.h"
 #include "ui/views/timeline/timeline.h"
 
 namespace paxoscope::ui {

@@ -1,7 +1,7 @@
 // The Metrics panel's plots on a slide.
 #pragma once
 
-#include "ui/app/slides/slide.h"
+#include "ui/screens/slide/slide.h"
 #include "ui/views/metrics/plot.h"
 
 namespace paxoscope::ui {

@@ -27,6 +27,9 @@ std::vector<reference::SearchDocument> tool_documents() {
   documents.push_back(reference::feature_document("Two Paxos proposers in the lab",
                                                   reference::TargetScreen::two_proposers,
                                                   "Stage a duel between 2 proposers, with 3 acceptors."));
+  documents.push_back(reference::feature_document(kStartSweep, reference::TargetScreen::lab,
+                                                  "Cut links in the lab, then choose this under Compare for "
+                                                  "a comparison table of downtime over many seeds."));
   return documents;
 }
 

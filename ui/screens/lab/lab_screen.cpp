@@ -71,8 +71,8 @@ uint32_t size_after_choosing(const std::string& protocol, const Run& run) {
 
 // --- Choosing what is shown
 
-void LabScreen::show(std::unique_ptr<Run> run) {
-  runs_.replace(std::move(run));
+void LabScreen::show(std::unique_ptr<Run> run, bool keeps_previous) {
+  keeps_previous ? runs_.replace_undoably(std::move(run)) : runs_.replace(std::move(run));
   workspace_.reset();
   start(runs_.source());
   tested_.reset();

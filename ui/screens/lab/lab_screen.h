@@ -20,7 +20,8 @@ class LabScreen final : public AppScreen {
   using AppScreen::AppScreen;
 
   // Each of these shows something else, from its current position. See LabRuns for what Undo can bring back.
-  void show(std::unique_ptr<Run> run);
+  /// `keeps_previous` lets Undo return even to a run in which the user has not acted.
+  void show(std::unique_ptr<Run> run, bool keeps_previous = false);
   /// Shows a run that may have no simulator. The controls that need one are then left out.
   void show_source(std::unique_ptr<RunSource> source);
   /// Shows a recording that grows. `trace` is what it has read so far.

@@ -97,7 +97,7 @@ Experiment* results_or_reason(Context& context, const Rect& area, MetricsPanelSt
       context, {area.min, {area.max.x, link.min.y}}, "No operation completes in this run",
       "This panel plots the latency and throughput of client operations. Add clients in the Setup tab, or "
       "propose a command.");
-  draw_connectivity_link(context, link);
+  draw_start_sweep(context, link);
   return nullptr;
 }
 

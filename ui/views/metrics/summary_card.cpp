@@ -1,6 +1,5 @@
 #include "ui/views/metrics/summary_card.h"
 
-#include <algorithm>
 #include <cmath>
 
 #include "base/text.h"
@@ -10,23 +9,13 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr uint32_t kSummarySeeds = 100;
-constexpr float kSummaryHead = 58, kMinCardRow = 30, kMetricNameWidth = 96;
+constexpr float kSummaryHead = 58, kMinCardRow = 23, kMetricNameWidth = 96;
 
 float card_button_height() {
   return px(phone() ? 44 : 30);
 }
 float card_foot_height() {
   return 2 * card_button_height() + px(20);
-}
-
-/// Returns "104–118 ms", which names the unit once if both ends have the same.
-std::string format_range(MetricDefinition::Unit unit, const MetricSpread& spread) {
-  std::string low = format_metric(unit, spread.min);
-  const std::string high = format_metric(unit, spread.max);
-  if (const size_t space = low.find(' '); space != std::string::npos && high.ends_with(low.substr(space)))
-    low.erase(space);
-  return concat(low, "\u2013", high);
 }
 
 /// Returns the right edge of a series' column.
@@ -37,20 +26,12 @@ float column_right(const Rect& row, size_t side, size_t sides) {
 void draw_card_head(Context& context, const Rect& row, const Experiment& experiment) {
   const std::vector<MetricsSeries>& series = experiment.series();
   const RunMetrics& first = series.front().runs.front();
-  const uint32_t finished = experiment.finished_seeds();
-  const bool truncated = std::any_of(series.begin(), series.end(), [](const MetricsSeries& side) {
-    return std::any_of(side.runs.begin(), side.runs.end(),
-                       [](const RunMetrics& run) { return run.truncated; });
-  });
-  const bool many = experiment.seeds() > 1;
-  const std::string title = !many ? (truncated ? "Start of the run" : "Whole run")
-                            : finished < experiment.seeds()
-                                ? concat(finished, " of ", experiment.seeds(), " seeds")
-                                : concat(finished, " seeds");
-  const std::string scope = truncated ? "cut off at a size limit"
-                            : many    ? "median and range"
-                                      : concat(format_metric(MetricDefinition::Unit::duration, first.end_us),
-                                               ", seed ", first.seed, first.has_clients ? "" : ", no clients");
+  const bool truncated = first.truncated || series.back().runs.front().truncated;
+  const char* title = truncated ? "Start of the run" : "Whole run";
+  const std::string scope = truncated
+                                ? "cut off at a size limit"
+                                : concat(format_metric(MetricDefinition::Unit::duration, first.end_us),
+                                         ", seed ", first.seed, first.has_clients ? "" : ", no clients");
   const float middle = row.min.y + px(20);
   const float used = text({row.min.x, middle}, Font::semibold, 14, ink.text, title);
   elided_text({row.max.x, middle}, Font::regular, 12, truncated ? ink.danger : ink.text2, scope,
@@ -78,45 +59,23 @@ void draw_metric_row(Context& context, const Rect& row, const MetricDefinition& 
   for (size_t side = 0; side < series.size(); ++side) {
     const MetricSpread spread = spread_of(metric, series[side].runs);
     const float right = column_right(row, side, series.size());
-    const bool has_range = experiment.seeds() > 1 && spread.runs > 0;
     std::string value = spread.runs == 0 ? "none" : format_metric(metric.unit, spread.median);
     const bool is_down = metric.grows_while_stuck && series[side].count(RunOutcome::stuck) > 0 &&
                          !context.frame.progress_is_hidden;
     if (is_down) value = kStillDown;
-    text(canvas(), {right, middle - px(has_range ? 7 : 0)}, Align::right, Font::mono, 12,
-         is_down ? ink.danger : ink.text, value);
-    if (has_range) {
-      const std::string range = format_range(metric.unit, spread);
-      elided_text({right, middle + px(7)}, Font::regular, 11, ink.text2, range, column - px(4), Align::right);
-      value += concat(" (", range, ")");
-    }
+    text(canvas(), {right, middle}, Align::right, Font::mono, 12, is_down ? ink.danger : ink.text, value);
     context.semantics.add(concat("metric ", metric.key, side), SemanticRole::text,
                           concat(metric.name, ", ", series_name(series[side])), value,
                           Rect{{right - column, row.min.y}, {right, row.max.y}});
   }
 }
 
-void draw_card_buttons(Context& context, const Rect& row, Experiment& experiment) {
-  const float split = std::round(row.min.x + row.width() * 0.45f),
-              second = std::round((split + row.max.x) / 2);
-  const Rect left{row.min, {split - px(4), row.max.y}};
-  const bool running = experiment.finished_seeds() < experiment.seeds();
-  const bool single = experiment.seeds() == 1;
-  const std::string label = running  ? "Stop"
-                            : single ? concat("Run ", kSummarySeeds, " seeds")
-                                     : "This run only";
-  if (running)
-    canvas().AddRectFilled(
-        left.min, {left.min.x + left.width() * static_cast<float>(experiment.progress()), left.max.y},
-        with_alpha(ink.accent, 0.25f), px(6));
-  if (button(context, "metrics seeds", left, ButtonStyle::outline, label, label, nullptr)) {
-    experiment.set_seeds(running ? experiment.finished_seeds() : single ? kSummarySeeds : 1);
-    context.animating = true;
-  }
-  if (button(context, "metrics csv", {{split + px(4), row.min.y}, {second - px(2), row.max.y}},
-             ButtonStyle::outline, "Export CSV", "CSV", icon::save))
+void draw_card_buttons(Context& context, const Rect& row, const Experiment& experiment) {
+  const float split = std::round(row.middle().x);
+  if (button(context, "metrics csv", {row.min, {split - px(2), row.max.y}}, ButtonStyle::outline,
+             "Export CSV", "CSV", icon::save))
     ask(context, cmd::Share{ShareKind::metrics_csv, metrics_csv(experiment.series())});
-  if (button(context, "metrics plots", {{second + px(2), row.min.y}, row.max}, ButtonStyle::outline,
+  if (button(context, "metrics plots", {{split + px(2), row.min.y}, row.max}, ButtonStyle::outline,
              "Export plots", "Plots", icon::save))
     ask(context, cmd::Share{ShareKind::metrics_slide});
 }
@@ -128,7 +87,7 @@ float summary_card_height() {
          card_foot_height();
 }
 
-void draw_summary_card(Context& context, const Rect& card, Experiment& experiment) {
+void draw_summary_card(Context& context, const Rect& card, const Experiment& experiment) {
   rounded_rect(canvas(), card, px(8), ink.bg1, ink.line, px(1));
   const float left = card.min.x + px(14), right = card.max.x - px(14);
   float y = card.min.y + px(kSummaryHead);
@@ -138,19 +97,19 @@ void draw_summary_card(Context& context, const Rect& card, Experiment& experimen
     y += px(kMinCardRow);
   }
   const float buttons = card.max.y - card_foot_height() + px(8),
-              link = buttons + card_button_height() + px(4);
+              exports = buttons + card_button_height() + px(4);
   constexpr char kNote[] =
       "Only completed client operations count. Downtime varies with the seed, so compare many runs.";
   if (y + px(12) + paragraph(nullptr, {}, right - left, 12, 18, 0, kNote) <= buttons)
     paragraph(&canvas(), {left, y + px(6)}, right - left, 12, 18, ink.text2, kNote);
-  draw_card_buttons(context, {{left, buttons}, {right, buttons + card_button_height()}}, experiment);
-  draw_connectivity_link(context, {{left, link}, {right, link + card_button_height()}});
+  draw_start_sweep(context, {{left, buttons}, {right, buttons + card_button_height()}});
+  draw_card_buttons(context, {{left, exports}, {right, exports + card_button_height()}}, experiment);
 }
 
-void draw_connectivity_link(Context& context, const Rect& rect) {
-  constexpr char kLabel[] = "Partial-connectivity table";
-  if (button(context, "connectivity table", rect, ButtonStyle::plain, kLabel, kLabel, icon::external))
-    ask(context, cmd::Share{ShareKind::connectivity_table});
+void draw_start_sweep(Context& context, const Rect& rect) {
+  if (button(context, "metrics sweep", rect, ButtonStyle::outline, kStartSweep, kStartSweep, icon::flask,
+             can_sweep(context.frame)))
+    ask(context, cmd::StartSweep{});
 }
 
 }  // namespace paxoscope::ui

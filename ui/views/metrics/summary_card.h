@@ -1,4 +1,4 @@
-// The card beside the plots: figures for the whole run or for many seeds, and the panel's buttons.
+// The card beside the plots: figures for the whole run, and the panel's buttons.
 #pragma once
 
 #include "scenarios/metrics/experiment.h"
@@ -8,10 +8,9 @@ namespace paxoscope::ui {
 
 /// Returns the least height that the card needs, in device pixels.
 float summary_card_height();
-/// Draws the card for an experiment that has measured at least one seed. Its buttons change the number of
-/// seeds.
-void draw_summary_card(Context& context, const Rect& card, Experiment& experiment);
-/// Draws the button that opens the partial-connectivity table.
-void draw_connectivity_link(Context& context, const Rect& rect);
+/// Draws the card for an experiment that has measured its one seed.
+void draw_summary_card(Context& context, const Rect& card, const Experiment& experiment);
+/// Draws the button that tests the run on all protocols.
+void draw_start_sweep(Context& context, const Rect& rect);
 
 }  // namespace paxoscope::ui

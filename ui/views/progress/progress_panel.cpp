@@ -45,6 +45,7 @@ class ProgressPage {
     draw_part(2, "What the servers believe", text.beliefs);
     for (const ProgressPart& cause : text.causes)
       draw_part(3, &cause == &text.causes.front() ? "Which rule keeps them there" : "Another rule", cause);
+    draw_sweep_button();
     constexpr char kTrialRun[] =
         "A trial run plays a copy of this moment forward, with test requests and without further faults. "
         "Your run does not change.";
@@ -113,6 +114,14 @@ class ProgressPage {
     y_ += paragraph(&canvas(), {left_, y_}, right_ - left_, 13, 18, ink.body,
                     with_bound_units(is_long ? concat(part.headline, ". ", part.detail) : part.detail)) +
           px(8);
+  }
+
+  void draw_sweep_button() {
+    const BarButton look{.word = kStartSweep, .icon = icon::flask};
+    const Rect button{{left_, y_}, {left_ + bar_button_width(look), y_ + px(phone() ? 44 : 30)}};
+    reveal_if_focused("progress sweep", button);
+    if (bar_button(context_, "progress sweep", button, look)) ask(context_, cmd::StartSweep{});
+    y_ = button.max.y + px(8);
   }
 
   void reveal_if_focused(std::string_view key, const Rect& rect) {

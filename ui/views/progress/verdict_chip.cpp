@@ -20,14 +20,18 @@ ImU32 progress_colour(const ProgressWatch& progress) {
 
 void draw_verdict_shape(const ProgressWatch& progress, ImVec2 centre, float css_radius) {
   const ImU32 colour = progress_colour(progress);
+  if (progress.report() == nullptr)
+    return dashed_circle(canvas(), centre, css_radius * scale(), colour, px(1.5f), px(3), px(3));
+  draw_verdict_shape(progress.report()->outcome.verdict, centre, css_radius, colour);
+}
+
+void draw_verdict_shape(ProgressVerdict verdict, ImVec2 centre, float css_radius, ImU32 colour) {
   const float radius = css_radius * scale();
   const auto bar = [&](float x, float top, float bottom) {
     canvas().AddRectFilled({centre.x + radius * (x - 0.13f), centre.y + radius * top},
                            {centre.x + radius * (x + 0.13f), centre.y + radius * bottom}, ink.bg0);
   };
-  if (progress.report() == nullptr)
-    return dashed_circle(canvas(), centre, radius, colour, px(1.5f), px(3), px(3));
-  switch (progress.report()->outcome.verdict) {
+  switch (verdict) {
     case ProgressVerdict::available:
       return quorum_mark(canvas(), centre, css_radius, true);
     case ProgressVerdict::recovering:

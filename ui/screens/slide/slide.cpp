@@ -1,4 +1,4 @@
-#include "ui/app/slides/slide.h"
+#include "ui/screens/slide/slide.h"
 
 #include <cfloat>
 #include <cmath>
