@@ -164,7 +164,7 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
       else if (kind === 'hand-in') save('hand-in.txt', new Blob([text], {type: 'text/plain'}));
       else if (kind === 'results') saveResults(text);
       else if (kind === 'history') save('history.html', new Blob([text], {type: 'text/html'}));
-      else if (kind === 'connectivity-table') window.open(new URL('survival.html', import.meta.url), '_blank', 'noopener');
+      else if (kind === 'connectivity-table') window.open(new URL('atlas.html', import.meta.url), '_blank', 'noopener');
       else if (kind === 'slides') await exportForSlides(text);
       else if (kind === 'metrics-slide') await exportForSlides('metrics');
       else if (kind === 'figure-png') await saveFigureAsPng(text);

@@ -24,15 +24,15 @@ function cellOf(cell) {
   if (!cell) return element('td', '–');
   const {median, max} = cell.downtime_timeouts;
   const share = cell.recovers / cell.seeds;
-  const link = element('a', share === 0 ? 'stuck' : `${median.toFixed(1)} · ${max.toFixed(1)}`);
+  const link = element('a', share === 0 ? 'stuck' : `${share < 0.5 ? 'stuck' : median.toFixed(1)} · ${share < 1 ? 'stuck' : max.toFixed(1)}`);
   link.href = `./${cell.link}`;
   const made = element('td', '', link);
   made.dataset.recovers = share === 1 ? 'always' : share === 0 ? 'never' : 'sometimes';
   const notes = [];
   if (share > 0 && share < 1) notes.push(`stuck in ${Math.round(100 * (1 - share))}% of runs`);
+  if (cell.unstable > 0) notes.push(`leaders keep changing in ${cell.unstable} of ${cell.seeds} runs`);
   if (cell.published !== undefined) notes.push(`published: ${cell.published ? 'recovers' : 'stuck'}`);
   if (notes.length) made.append(element('small', notes.join('; ')));
-  if (cell.difference) made.append(element('small', cell.difference));
   return made;
 }
 
@@ -44,7 +44,7 @@ function tableOf(title, cells) {
     const heading = kHeadings.get(script) ?? script;
     const column = element('th', servers === kUsual || title !== '' ? heading : `${heading} (${servers} servers)`);
     column.scope = 'col';
-    column.append(element('small', text));
+    column.title = text;
     head.append(column);
   }
   const table = element('table', '', element('thead', '', head));
@@ -61,6 +61,17 @@ function tableOf(title, cells) {
   return title === '' ? frame : element('details', '', element('summary', title), frame);
 }
 
+/** Describes each scenario, and the differences from its published results. In the table, they would leave no room for the figures. */
+function notesOf(cells) {
+  const list = element('dl', '');
+  for (const [script, {text}] of new Map(cells.map((cell) => [cell.script, cell]))) {
+    const differences = cells.filter((cell) => cell.script === script && cell.difference);
+    list.append(element('dt', kHeadings.get(script) ?? script), element('dd', text),
+      ...differences.map(({name, difference}) => element('dd', `${name}: ${difference}`)));
+  }
+  return list;
+}
+
 async function show() {
   const response = await fetch('survival.jsonl');
   if (!response.ok) throw new Error(response.statusText);
@@ -68,7 +79,7 @@ async function show() {
   const usual = cells.filter((cell) => cell.servers <= kUsual);
   const others = [...new Set(cells.map((cell) => cell.servers))].filter((servers) => servers > kUsual).sort((a, b) => a - b);
   const place = document.getElementById('missing');
-  place.before(tableOf('', usual));
+  place.before(tableOf('', usual), notesOf(usual));
   for (const servers of others) place.before(tableOf(`With ${servers} servers`, cells.filter((cell) => cell.servers === servers)));
 }
 

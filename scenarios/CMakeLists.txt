@@ -67,9 +67,9 @@ add_custom_command(
   COMMENT "Embedding the reference" VERBATIM)
 add_custom_target(scenario-sources DEPENDS ${generated}/builtin.h ${generated}/counterexamples.json ${generated}/reference_files.cpp)
 
-file(GLOB sources CONFIGURE_DEPENDS answers/*.cpp assignment/*.cpp availability/*.cpp causes/*.cpp debug/*.cpp diagram/*.cpp file/*.cpp run/*.cpp run/analysis/*.cpp lesson/*.cpp measure/*.cpp metrics/*.cpp export/*.cpp exam/*.cpp grading/*.cpp reference/*.cpp recording/*.cpp solve/*.cpp sweep/*.cpp work/*.cpp)
+file(GLOB sources CONFIGURE_DEPENDS answers/*.cpp assignment/*.cpp atlas/*.cpp availability/*.cpp causes/*.cpp debug/*.cpp diagram/*.cpp file/*.cpp run/*.cpp run/analysis/*.cpp lesson/*.cpp measure/*.cpp metrics/*.cpp export/*.cpp exam/*.cpp grading/*.cpp reference/*.cpp recording/*.cpp solve/*.cpp sweep/*.cpp work/*.cpp)
 if(EMSCRIPTEN)  # Only the native programs use these.
-  list(FILTER sources EXCLUDE REGEX "/(export/etcd_[a-z]+|work/work_directory)\\.cpp$")
+  list(FILTER sources EXCLUDE REGEX "/(atlas/atlas|export/etcd_[a-z]+|work/work_directory)\\.cpp$")
 endif()
 list(APPEND sources ${CMAKE_CURRENT_SOURCE_DIR}/link/url_text.cpp)  # The page needs base64url for assignments, but not the rest of link/.
 if(PAXOSCOPE_PUBLISHING)  # These record or measure every event of a run, so the page does not compile them for size alone.
@@ -77,7 +77,7 @@ if(PAXOSCOPE_PUBLISHING)  # These record or measure every event of a run, so the
 endif()
 if(NOT EMSCRIPTEN)  # The remaining unit is the slowest of a native build.
   paxoscope_join(sources scenarios_availability availability causes)
-  paxoscope_join(sources scenarios_sweep sweep)
+  paxoscope_join(sources scenarios_sweep atlas sweep)
 endif()
 paxoscope_join(sources scenarios)
 paxoscope_library(paxoscope_scenarios ${sources} ${generated}/known_counterexamples.cpp ${generated}/reference_files.cpp ${generated}/builtin.cpp ${generated}/builtin.h)

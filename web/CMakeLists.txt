@@ -144,7 +144,7 @@ set(later_files ${PROJECT_BINARY_DIR}/counterexamples.json ${PROJECT_BINARY_DIR}
     ${PROJECT_BINARY_DIR}/fonts.json ${notices} ${qrcode} ${encoders})
 foreach(file ${page_files} loader.js simulation.js link.js)
   get_filename_component(name ${file} NAME)
-  if(name MATCHES "^(survival|sample-failure|slides-|live)")  # a page of its own, and files that are fetched on request
+  if(name MATCHES "^(atlas|survival|sample-failure|slides-|live)")  # pages of their own, and files that are fetched on request
     list(APPEND later_files ${PROJECT_BINARY_DIR}/${name})
   else()
     list(APPEND first_files ${PROJECT_BINARY_DIR}/${name})

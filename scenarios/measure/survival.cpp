@@ -70,18 +70,18 @@ constexpr Row kPublished[] = {
     {"omnipaxos", "quorum-loss", {true}},
     {"omnipaxos", "constrained", {true}},
     {"omnipaxos", "chained", {true}},
-    {"raft", "quorum-loss", {false, "Election timeouts are randomized, so A eventually times out first and wins the election."}},
+    {"raft", "quorum-loss", {false, "Election timeouts are randomized, so the hub eventually times out first and wins the election."}},
     {"raft", "constrained", {false}},
-    {"raft", "chained", {false, "Election timeouts are randomized, so A eventually becomes leader, and it can reach both other servers."}},
+    {"raft", "chained", {false, "Election timeouts are randomized, so the middle server eventually becomes leader, and it can reach both other servers."}},
     {"raft-both", "quorum-loss", {true}},
     {"raft-both", "constrained", {false}},
     {"raft-both", "chained", {true}},
     {"multipaxos", "quorum-loss", {false}},
     {"multipaxos", "constrained", {true}},
-    {"multipaxos", "chained", {false, "Leadership alternates between B and C indefinitely, but entries are decided between the changes."}},
+    {"multipaxos", "chained", {false, "Leadership alternates between the two ends indefinitely, but entries are decided between the changes."}},
     {"vr", "quorum-loss", {false}},
     {"vr", "constrained", {false}},
-    {"vr", "chained", {false, "After two view changes A is the primary, and it can reach both other servers."}},
+    {"vr", "chained", {false, "The view changes until the middle server is the primary, and it can reach both other servers."}},
 };
 
 }  // namespace

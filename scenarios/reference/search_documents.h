@@ -43,6 +43,7 @@ enum class TargetScreen : uint8_t {
   solve_clocks,
   clock_example,  ///< The lab, with its example of vector clocks.
   two_proposers,  ///< The lab, ready for a duel.
+  atlas,
 };
 
 /// What a search result opens: a page of the reference, or else a scenario, or else a screen.

@@ -31,7 +31,7 @@ constexpr const char* kMayNameProtocols[] = {
     "scenarios/file/lesson_text.cpp", "scenarios/exam/", "scenarios/measure/survival.cpp",
     "ui/screens/course/topic_cards.cpp", "ui/chrome/search/search_panel.cpp",
     "scenarios/assignment/ready_made.cpp", "ui/views/clocks/clock_example.h",
-    "ui/views/setup/two_proposers_lab.h",
+    "ui/views/setup/two_proposers_lab.h", "public/atlas-views.js",
     // Traces of other systems' implementations of Raft.
     "core/trace/etcd_events.cpp", "core/trace/line_decoder.cpp", "scenarios/recording/safety_checks.cpp",
     // The tests of an outside Raft, which name our rules for its bugs and the lab's package.

@@ -100,7 +100,8 @@ int exam(const ExamArguments& arguments);
 
 struct TableArguments {
   std::string scenario;  ///< A file, a built-in scenario or a link. Empty: the nine scripts of failing links.
-  bool has_seeds = false;  ///< `seeds` was given, and so replaces a scenario's default.
+  bool has_seeds = false;  ///< `seeds` was given, and so replaces the default of a scenario or of the atlas.
+  bool atlas = false;
   bool csv = false;
   std::string protocol;  ///< empty: all that replicate a log
   uint64_t seeds = 200;

@@ -183,7 +183,7 @@ void describe_exam(CLI::App& command, ExamArguments& to) {
 void describe_table(CLI::App& command, TableArguments& to) {
   CLI::Option* scenario = command.add_option("scenario", to.scenario, "Test the faults of this file, built-in scenario or link, as Test on all protocols does.");
   command.add_option("--protocol", to.protocol, "Measure only this protocol. Default: all that replicate a log.");
-  command.add_option("--seeds", to.seeds, "Number of runs per row. For a scenario, the default is 20.")
+  command.add_option("--seeds", to.seeds, "Number of runs per row. For a scenario or the atlas, the default is 20.")
       ->capture_default_str()->each([&to](const std::string&) { to.has_seeds = true; });
   command.add_option("--first-seed", to.first_seed, "Seed of each row's first run.")->capture_default_str();
   command.add_option("--shard", to.shard, "Compute only part I of N, written I/N. Parts 1 to N, concatenated, form the whole table.")
@@ -191,6 +191,8 @@ void describe_table(CLI::App& command, TableArguments& to) {
   command.add_option("--jobs", to.jobs, kJobsHelp)->check(CLI::Range(1, 1024));
   command.add_flag("--json", to.json, "Print one JSON line per row.");
   command.add_flag("--csv", to.csv, "Print a scenario's rows as CSV.")->needs(scenario)->excludes("--json");
+  command.add_flag("--atlas", to.atlas, "Print the data of the partition atlas as JSON lines.")
+      ->excludes(scenario)->excludes("--protocol")->excludes("--first-seed");
 }
 
 void describe_rules(CLI::App& command, RulesArguments& to) {

@@ -7,6 +7,8 @@
 #include "base/text.h"
 #include "ui/cli/command.h"
 #include "ui/cli/sweep.h"
+#include "fuzzing/ordered_jobs.h"
+#include "scenarios/atlas/atlas.h"
 #include "scenarios/file/scenario.h"
 #include "base/words.h"
 #include "scenarios/link/link.h"
@@ -141,6 +143,20 @@ void print_row(const std::vector<TableRow>& rows, size_t index, const Cell& cell
   std::fflush(stdout);
 }
 
+int print_atlas(const TableArguments& arguments) {
+  const uint64_t seeds = arguments.has_seeds ? arguments.seeds : atlas::kAtlasSeeds;
+  if (seeds > kMaxSweepSeeds) return bad_input(concat("--seeds must be at most ", kMaxSweepSeeds, " with --atlas"));
+  const std::vector<atlas::Case> cases = atlas::all_cases();
+  const auto range = shard_range(arguments.shard, cases.size() + 1);
+  if (!range) return bad_input(range.error().text);
+  OrderedJobs<std::string> lines(range->second - range->first, arguments.jobs, [&](uint64_t i) {
+    const uint64_t line = range->first + i;
+    return line == 0 ? atlas::header_line(seeds) : atlas::case_line(cases[line - 1], seeds);
+  });
+  for (uint64_t line = range->first; line < range->second; ++line) say(lines.next());
+  return kHeld;
+}
+
 }  // namespace
 
 int table(const TableArguments& arguments) {
@@ -148,6 +164,7 @@ int table(const TableArguments& arguments) {
   if (arguments.seeds > UINT64_MAX - arguments.first_seed) return bad_input("--first-seed plus --seeds must be less than 2^64");
   if (!arguments.protocol.empty() && find_protocol(arguments.protocol) == nullptr)
     return bad_input("--protocol: unknown protocol " + quote(arguments.protocol) + "; choose one of " + protocol_list());
+  if (arguments.atlas) return print_atlas(arguments);
   if (!arguments.scenario.empty()) return sweep_scenario(arguments);
   const std::vector<TableRow> rows = table_rows(arguments.protocol);
   if (rows.empty()) bad_input("warning: the table covers only protocols that replicate a log on disk and need only a majority, so it has no rows for " + quote(arguments.protocol));

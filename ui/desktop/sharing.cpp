@@ -161,7 +161,7 @@ void Sharing::share(const ShareRequest& request) {
     case ShareKind::results_csv: return save_as(unused_name("results", "csv"), text);
     case ShareKind::metrics_csv: return save("metrics.csv", text);
     case ShareKind::history_html: return save_as(unused_name("history", "html"), text);
-    case ShareKind::connectivity_table: return app_.show_error("To compute the partial-connectivity table, run: paxoscope table. The web version shows it at survival.html.");
+    case ShareKind::connectivity_table: return app_.show_error("The partition atlas is part of the web version, at atlas.html. Start it with web/run.sh.");
     case ShareKind::slides: return text == kStripFigure ? save_slide(SlideKind::strip, "strip.svg") : save_slide(SlideKind::diagram, "diagram.svg");
     case ShareKind::metrics_slide: return save_slide(SlideKind::metrics, "metrics.svg");
     case ShareKind::figure_svg: return save("figure.svg", text);

@@ -36,7 +36,7 @@ enum class ShareKind : uint8_t {
   figure_svg,          ///< Text: a lesson's figure.
   figure_png,          ///< Text: a lesson's figure as SVG, which the platform rasterizes.
   metrics_csv,         ///< Text: latency and throughput over time.
-  connectivity_table,  ///< Open the table of how the protocols cope with partial connectivity.
+  connectivity_table,  ///< Open the partition atlas.
   history_html,        ///< Text: the picture of a recorded history.
   state_trace,         ///< Text: a trace that reopens with the servers' state.
   command_line,        ///< Text: a command to copy.

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/atlas/networks.h"
 #include "swarm/availability_drills.h"
 #include "swarm/swarm_faults.h"
 #include "tests/core/world_bench.h"
@@ -16,49 +17,8 @@
 namespace test_networks {
 
 using namespace paxoscope;
-
-/// Bit `link_bit(from, to)` is set if that direction works. Servers count from 0, and 0 is the first leader.
-struct Network {
-  uint32_t servers = 0;
-  uint32_t links = 0;
-
-  [[nodiscard]] uint32_t link_bit(uint32_t from, uint32_t to) const {
-    return 1U << (from * (servers - 1) + to - (to > from ? 1 : 0));
-  }
-  [[nodiscard]] bool is_up(uint32_t from, uint32_t to) const {
-    return from != to && (links & link_bit(from, to)) != 0;
-  }
-  [[nodiscard]] bool has_quorum() const {
-    for (uint32_t hub = 0; hub < servers; ++hub) {
-      uint32_t reached = 1;
-      for (uint32_t peer = 0; peer < servers; ++peer) reached += is_up(hub, peer) && is_up(peer, hub) ? 1 : 0;
-      if (reached > servers / 2) return true;
-    }
-    return false;
-  }
-  [[nodiscard]] uint32_t renamed(const std::vector<uint32_t>& names) const {
-    uint32_t result = 0;
-    for (uint32_t from = 0; from < servers; ++from)
-      for (uint32_t to = 0; to < servers; ++to)
-        if (is_up(from, to)) result |= link_bit(names[from], names[to]);
-    return result;
-  }
-};
-
-/// Returns one network of each kind that renaming the followers gives.
-std::vector<Network> all_networks(uint32_t servers) {
-  std::vector<Network> networks;
-  std::vector<bool> is_seen(size_t{1} << servers * (servers - 1));
-  std::vector<uint32_t> names(servers);
-  std::iota(names.begin(), names.end(), 0);
-  for (Network network{servers, 0}; network.links < is_seen.size(); ++network.links) {
-    if (is_seen[network.links]) continue;
-    networks.push_back(network);
-    for (bool more = true; more; more = std::next_permutation(names.begin() + 1, names.end()))
-      is_seen[network.renamed(names)] = true;
-  }
-  return networks;
-}
+using atlas::all_networks;
+using atlas::Network;
 
 ControlledNetwork::Simulation simulation_of(bench::Watched& run) {
   const auto perform = [&run](const Action& action) {

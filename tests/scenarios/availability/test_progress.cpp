@@ -7,6 +7,7 @@
 #include <set>
 
 #include "kinds/kinds.h"
+#include "scenarios/atlas/atlas.h"
 #include "scenarios/availability/progress_text.h"
 #include "tests/scenarios/availability/faulty_runs.h"
 
@@ -57,24 +58,9 @@ World repaired(World world, const Repair& repair) {
 /// Returns a `cut` action for each way to cut links among five servers, up to a renaming that keeps A.
 std::vector<std::string> networks_of_five() {
   std::vector<std::string> cuts;
-  std::set<uint32_t> seen = {0};
-  for (uint32_t links = 1; links < 1024; ++links) {
-    std::array<uint32_t, 5> names = {0, 1, 2, 3, 4};
-    std::string text;
-    uint32_t smallest = UINT32_MAX;
-    do {
-      uint32_t renamed = 0;
-      text.clear();
-      for (uint32_t a = 0, link = 0; a < 5; ++a)
-        for (uint32_t b = a + 1; b < 5; ++b) {
-          if ((links >> link++ & 1) == 0) continue;
-          renamed |= 1U << (5 * std::min(names[a], names[b]) + std::max(names[a], names[b]));
-          append_item(text, ",", server_label(a + 1), "-", server_label(b + 1));
-        }
-      smallest = std::min(smallest, renamed);
-    } while (std::next_permutation(names.begin() + 1, names.end()));
-    if (seen.insert(smallest).second) cuts.push_back("cut " + text);
-  }
+  for (const atlas::Case& network : atlas::all_cases())
+    if (network.servers == 5 && std::string_view(network.family) == "two-way" && !network.fault.empty())
+      cuts.push_back(network.fault);
   return cuts;
 }
 

@@ -30,6 +30,10 @@ std::vector<reference::SearchDocument> tool_documents() {
   documents.push_back(reference::feature_document(kStartSweep, reference::TargetScreen::lab,
                                                   "Cut links in the lab, then choose this under Compare for "
                                                   "a comparison table of downtime over many seeds."));
+  documents.push_back(
+      reference::feature_document("Partition atlas", reference::TargetScreen::atlas,
+                                  "A comparison table for partial connectivity: the networks that stall each "
+                                  "protocol, also with flapping or lossy links."));
   return documents;
 }
 

@@ -217,13 +217,19 @@ float HomeScreen::draw_topics(Context& context, ImVec2 at, float width) {
   text({at.x, at.y + px(16)}, Font::semibold, 20, ink.text, "Explore by topic");
   context.semantics.add("topics", SemanticRole::heading, "Explore by topic", "", at,
                         {at.x + width, at.y + px(32)});
-  const bool narrow = width < px(330);
-  const Rect book{{at.x + width - px(narrow ? 44 : 156), at.y + px(16) - control_height() / 2},
-                  {at.x + width, at.y + px(16) + control_height() / 2}};
-  if (button(context, "book", book, ButtonStyle::outline, "Read the book", narrow ? "" : "Read the book",
-             icon::book))
-    ask_share(context, ShareKind::book, "index");
-  scroll_.follow_focus(context, "book", book);
+  // The two buttons get a row of their own where the heading leaves no room.
+  const bool is_narrow = width < px(500);
+  if (is_narrow) at.y += px(46);
+  const float button_width = is_narrow ? std::floor(width / 2) - px(4) : px(156);
+  const auto offer_page = [&](const char* name, const char* shape, float right, const cmd::Share& page) {
+    const Rect rect{{right - button_width, at.y + px(16) - control_height() / 2},
+                    {right, at.y + px(16) + control_height() / 2}};
+    if (button(context, name, rect, ButtonStyle::outline, name, name, shape)) ask(context, page);
+    scroll_.follow_focus(context, name, rect);
+  };
+  offer_page("Partition atlas", icon::map, at.x + width - button_width - px(8),
+             {ShareKind::connectivity_table});
+  offer_page("Read the book", icon::book, at.x + width, {ShareKind::book, "index"});
   const auto fitting = static_cast<size_t>((width + px(kHomeGap)) / px(kTopicPictureWidth + 8 + kHomeGap));
   const CardGrid grid{
       {at.x, at.y + px(44)},

@@ -144,6 +144,10 @@ std::vector<Offer> lesson_offers(const ShownLesson& lesson) {
     offers.push_back(
         {Offer::Kind::rule, "Replay with the rule disabled", "See why the rule is needed", icon::bolt});
   if (lesson.lecture || in_lms_package()) return offers;
+  for (const char* id : {"omni-links-fail", "omni-behind", "omni-chain", "raft-one-way"})
+    if (lesson.play.scenario().id == id)
+      offers.push_back({Offer::Kind::atlas, "Open the partition atlas",
+                        "Which networks stall which protocol?", icon::map});
   std::string kinds;
   for (const exam::Kind* kind : exam::kinds_for_lesson(lesson.play.scenario().id))
     append_item(kinds, " · ", kind->name);

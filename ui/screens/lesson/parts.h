@@ -107,7 +107,7 @@ FootPress draw_lecture_buttons(Context& context, const Rect& row, const FootLook
 
 /// What a person may do beside going on, each with a sentence.
 struct Offer {
-  enum class Kind : uint8_t { task, rule, practice, sheet, scorm } kind;
+  enum class Kind : uint8_t { task, rule, practice, sheet, scorm, atlas } kind;
   std::string_view word;
   std::string text;
   const char* shape;

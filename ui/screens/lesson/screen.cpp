@@ -244,7 +244,9 @@ LessonScreen::Wish LessonScreen::take_press(FootPress press) {
 LessonScreen::Wish LessonScreen::take_offer(Context& context, Offer::Kind kind) {
   if (kind == Offer::Kind::sheet) return Wish::sheet;
   if (kind == Offer::Kind::scorm) return Wish::scorm;
-  if (kind == Offer::Kind::practice) {
+  if (kind == Offer::Kind::atlas) {
+    ask(context, cmd::Share{ShareKind::connectivity_table});
+  } else if (kind == Offer::Kind::practice) {
     const std::string_view id = scenario().id;
     context.commands.push_back(practise_lessons({&id, 1}, now_s_));
   } else if (kind == Offer::Kind::task ? play_->begin_task() : play_->without_rule()) {

@@ -77,6 +77,7 @@ void SweepScreen::draw_setup(Context& context, Form& form) {
     context.semantics.add(setting.name, SemanticRole::text, setting.name, setting.text, name.min, body.max);
   }
   form.space(16);
+  if (form.action("Partition atlas")) ask(context, cmd::Share{ShareKind::connectivity_table});
 }
 
 void SweepScreen::draw_results(Context& context, Form& form, float css_row_height) {
@@ -91,9 +92,9 @@ void SweepScreen::draw_results(Context& context, Form& form, float css_row_heigh
   const TimeUs axis_us = downtime_axis_us(rows);
   const bool stacks = sweep_cells_of(form.row(0)).width() < px(kMinSweepTableWidth);
   if (stacks)
-    form.paragraph(
-        concat("The bars show the seeds' downtimes, from 0 to ", duration_value(axis_us).text, "."),
-        ink.text2);
+    form.paragraph(concat("The bars show downtimes from 0 to ",
+                          format_metric(MetricDefinition::Unit::duration, axis_us), "."),
+                   ink.text2);
   else
     draw_sweep_heading(sweep_cells_of(form.row(px(40))), axis_us);
   for (const SweepRow& row : rows)
