@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "base/text.h"
 #include "view/observation.h"
 #include "world/action.h"
 
