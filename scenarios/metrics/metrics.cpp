@@ -103,7 +103,7 @@ RunMetrics measure_history(const History& history, TimeUs end_us, TimeUs window_
   add_latencies(metrics.windows, latencies);
   add_latencies(metrics.plot_windows, latencies);
   metrics.total = latency_stats({latencies.data(), latencies.size()});
-  metrics.downtime_us = score_run(history, Timeline{}, 0, end_us, start_up_us).longest_stall_us;
+  metrics.downtime_us = score_run(history, end_us, start_up_us).longest_stall_us;
   return metrics;
 }
 

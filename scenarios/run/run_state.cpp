@@ -8,6 +8,7 @@
 #include "kinds/kinds.h"
 #include "replica/configurations.h"
 #include "scenarios/file/server_marks.h"
+#include "scenarios/run/analysis/scores.h"
 #include "view/named_text.h"
 #include "world/describe.h"
 #include "world/describe_names.h"
@@ -174,7 +175,7 @@ uint8_t notice_server(RunState& state, size_t position, TimelineBuilder* timelin
   if (leads != known.leads) {
     if (leads) {
       state.director.saw_leader(identity_of(host.id));
-      state.progress.leads(state.world.now_us(), identity_of(host.id), leads.number);
+      if (!is_placeholder_leader(state.world, host.id)) state.progress.leads(state.world.now_us(), identity_of(host.id), leads.number);
       flags |= kFlagLeader;
       if (timeline != nullptr) {
         timeline->has_followers(host.id, leads);

@@ -69,7 +69,7 @@ void SeedRun::observe() {
   for (const World::Host& host : world_.hosts()) {
     if (host.id != world_.touched() && world_.event() != 0) continue;
     const Epoch leads = host.server ? host.facts.leads : Epoch{};
-    if (std::exchange(leads_[host.id], leads) != leads && leads)
+    if (std::exchange(leads_[host.id], leads) != leads && leads && !is_placeholder_leader(world_, host.id))
       progress_.leads(world_.now_us(), host.id, leads.number);
   }
 }
@@ -77,7 +77,7 @@ void SeedRun::observe() {
 void SeedRun::measure() {
   result_.truncated = world_.event() >= kMaxRunEvents || world_.history().full();
   const TimeUs end_us = result_.truncated || checker_.violated() ? world_.now_us() : scenario_.duration_us;
-  result_.downtime_us = score_run(world_.history(), {}, 0, end_us, progress_.start_up_us()).longest_stall_us;
+  result_.downtime_us = score_run(world_.history(), end_us, progress_.start_up_us()).longest_stall_us;
   result_.leader_changes = progress_.elected_leader_changes();
   result_.last_event = world_.event();
   for (const World::Client& client : world_.clients()) {

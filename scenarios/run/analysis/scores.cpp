@@ -2,29 +2,19 @@
 
 #include <algorithm>
 
-#include "base/address.h"
+#include "world/initial_logs.h"
+#include "world/world.h"
 
 namespace paxoscope {
-namespace {
 
-uint32_t count_leader_changes(const Timeline& timeline, uint64_t event) {
-  uint32_t changes = 0;
-  ServerId leader = 0;
-  for (const MarkRecord& mark : timeline.marks) {
-    if (mark.event > event) break;
-    if (mark.kind != MarkKind::leader_change) continue;
-    if (leader != 0 && identity_of(mark.server) != leader) ++changes;
-    leader = identity_of(mark.server);
-  }
-  return changes;
+bool is_placeholder_leader(const World& world, ServerId leader) {
+  const WorldConfig& config = world.config();
+  return world.event() == 0 && config.first_leader != 0 && leader != config.first_leader &&
+         world.protocol().info().supports.first_leader && !has_initial_state(config);
 }
 
-}  // namespace
-
-RunScores score_run(const History& history, const Timeline& timeline, uint64_t event, TimeUs now_us,
-                    TimeUs from_us) {
+RunScores score_run(const History& history, TimeUs now_us, TimeUs from_us) {
   RunScores scores;
-  scores.leader_changes = count_leader_changes(timeline, event);
   uint64_t waiting = 0;
   TimeUs stall_us = 0;
   TimeUs clock_us = 0;

@@ -89,9 +89,9 @@ void check_against_history(const RunMetrics& metrics, const Run& run) {
     check_stats(window.stats, latencies_between(run.world().history(), window.from_us,
                                                 window.to_us + (window.to_us == run.end_us() ? 1 : 0)));
   check_stats(metrics.total, latencies_between(run.world().history(), 0, INT64_MAX));
-  const RunScores scores = score_run(run.world().history(), run.timeline(), run.event(), run.end_us(),
-                                     run.simulation().state().progress.start_up_us());
-  CHECK(metrics.leader_changes == scores.leader_changes);
+  const RunScores scores =
+      score_run(run.world().history(), run.end_us(), run.simulation().state().progress.start_up_us());
+  CHECK(metrics.leader_changes == summarize(run).elected_leader_changes);
   CHECK(metrics.downtime_us == scores.longest_stall_us);
 }
 
@@ -126,6 +126,15 @@ TEST_CASE("metrics: the first election is downtime only if a fault delays it") {
   CHECK(measured("[[step]]\nat = '0s'\ndo = 'partition A|B|C'\n[[step]]\nat = '1s'\ndo = 'heal all'\n")
             .downtime_us > 1'000'000);
   CHECK(measured("[[step]]\nat = '1990ms'\ndo = 'partition A|B|C'\n").outcome == RunOutcome::stuck);
+}
+
+TEST_CASE("metrics: the hand-over to the setup's first leader is no leader change") {
+  const std::string toml =
+      "title = 'Start'\nduration = '2s'\n[cluster]\nservers = 4\nfirst_leader = 'C'\n[[client]]\nserver = "
+      "'D'\ntimeout = '100ms'\n[[step]]\nat = '500ms'\ndo = 'crash A'\n";
+  CHECK(measure(*start(toml, playing("vr"))).at(0).runs.at(0).leader_changes == 0);
+  // PBFT ignores the setting, so A really leads.
+  CHECK(measure(*start(toml, playing("pbft"))).at(0).runs.at(0).leader_changes > 0);
 }
 
 TEST_CASE("metrics: latency includes retries, and only completed operations count") {

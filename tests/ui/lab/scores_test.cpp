@@ -82,9 +82,9 @@ TEST_CASE("a stall lasts until an operation completes, and excludes time in whic
   add(HistoryEventKind::invoked, 5000);
   add(HistoryEventKind::asked, 5100);
   add(HistoryEventKind::ok, 5200);
-  CHECK(score_run(history, {}, 0, 9000).longest_stall_us == 500);
+  CHECK(score_run(history, 9000).longest_stall_us == 500);
   add(HistoryEventKind::invoked, 9000);
-  const RunScores scores = score_run(history, {}, 0, 9700);
+  const RunScores scores = score_run(history, 9700);
   CHECK(scores.longest_stall_us == 700);
   CHECK(scores.completed_operations == 1);
 }

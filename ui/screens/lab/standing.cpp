@@ -7,7 +7,8 @@ namespace paxoscope::ui {
 Standing standing_of(const Run& run, const Observation& seen, TimeUs now_us) {
   Standing standing;
   standing.has_log = seen.has_log;
-  standing.scores = score_run(run.world().history(), run.timeline(), run.event(), now_us, run.simulation().state().progress.start_up_us());
+  standing.scores = score_run(run.world().history(), now_us, run.simulation().state().progress.start_up_us());
+  standing.leader_changes = run.simulation().state().progress.elected_leader_changes();
   const TimeUs patience_us = run.scenario().world.election_timeout_us / 2;
   for (const OperationView& operation : seen.operations) {
     const bool open = operation.end == OperationEnd::open;

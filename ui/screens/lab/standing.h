@@ -13,6 +13,7 @@ namespace paxoscope::ui {
 struct Standing {
   bool has_log = true;
   RunScores scores;
+  uint32_t leader_changes = 0;
   bool is_stuck = false;  ///< According to the verdict on progress, if one is shown.
   /// From when until when somebody waited for an answer for longer than half an election timeout; ascending, apart.
   std::vector<std::pair<TimeUs, TimeUs>> waits;

@@ -115,7 +115,7 @@ void draw_standings(Context& context, const Rect& area, const std::array<Standin
       downtime_measure(standings)};
   if (standings[0].has_log && standings[1].has_log)
     measures.push_back(count("Leader changes", "How often leadership moved to a different server.",
-                             left.leader_changes, right.leader_changes, false));
+                             standings[0].leader_changes, standings[1].leader_changes, false));
   const bool in_row = area.width() > px(600);
   const float width = std::floor(area.width() / (in_row ? 3.0f : 1.0f));
   const float height =
