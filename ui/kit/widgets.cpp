@@ -293,7 +293,7 @@ int popup_menu(Context& context, std::string_view key, ImVec2 at, const Rect& vi
   });
   const float top = card.min.y + px(4) + head, bottom = top + grid.seen;
   const float offset = menu_offset(context.memory.of<float>("popup menu"), grid, was_open, card);
-  const bool dragged = grid.hidden > 0 && ImGui::GetIO().MouseDragMaxDistanceSqr[0] > px(6) * px(6);
+  const bool dragged = grid.hidden > 0 && ImGui::GetIO().MouseReleased[0] && ImGui::GetIO().MouseDragMaxDistanceSqr[0] > px(6) * px(6);
   // A menu may open under the pointer, and the click that opened it must not choose an entry.
   const bool opening_click = !was_open && ImGui::GetIO().MouseReleased[0];
   ImVec2 corner{card.min.x, top - offset};
