@@ -102,6 +102,10 @@ TEST_CASE("regions: one click partitions a region, and a latency can be typed") 
   CHECK(lab.value("Region US East") == "no quorum");
   lab.press("Reconnect US East");
   CHECK(lab.value("Links between US East and Asia") == "up");
+  REQUIRE(lab.app.run()->perform({.kind = ActionKind::flap, .a = 1, .b = 3, .amount = 100'000}));
+  lab.app.run_changed();
+  lab.refresh();
+  CHECK(lab.value("Links between US East and Asia") == "up, flapping");
   lab.press("Latency between US East and Europe");
   type_text(lab, "55");
   press_key(lab, ImGuiKey_Enter);

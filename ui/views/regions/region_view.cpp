@@ -18,6 +18,7 @@ namespace {
 struct LinkBundle {
   int links = 0;
   int working = 0;
+  bool flaps = false;  ///< At least one working link does.
   TimeUs shortest_us = INT64_MAX;
   TimeUs longest_us = 0;
 };
@@ -30,6 +31,7 @@ LinkBundle bundle_between(const Observation& seen, ServerSet one, ServerSet othe
       continue;
     ++bundle.links;
     bundle.working += link.up ? 1 : 0;
+    bundle.flaps |= link.up && link.flap_us > 0;
     bundle.shortest_us = std::min(bundle.shortest_us, link.latency_us);
     bundle.longest_us = std::max(bundle.longest_us, link.latency_us);
   }
@@ -130,7 +132,10 @@ void react_to_region_line(Context& context, const ShownRegion& one, const ShownR
   }
   if (hovered(tag) && !pointer_taken) tooltip("One-way latency. Click to edit.");
 
-  const std::string state = bundle.working == 0 ? "cut" : bundle.working < bundle.links ? "partly cut" : "up";
+  const std::string state = concat(bundle.working == 0             ? "cut"
+                                   : bundle.working < bundle.links ? "partly cut"
+                                                                   : "up",
+                                   bundle.flaps ? ", flapping" : "");
   const Rect spot = around(lerp(ends.first, ends.second, 0.15f), px(10), px(10));
   const ImVec2 pointer = ImGui::GetIO().MousePos;
   const Rect pointed = around(pointer, px(10), px(10));
@@ -169,7 +174,11 @@ void draw_regions(const Context& context, const std::vector<ShownRegion>& region
           bundle_between(context.frame.observation, regions[i].servers, regions[j].servers);
       if (bundle.links == 0) continue;
       const auto [from, to] = region_line(regions[i].box, regions[j].box);
-      if (bundle.working > 0) canvas().AddLine(from, to, ink.link, line_width(2));
+      if (bundle.flaps) {
+        dashed_line(canvas(), from, to, ink.link, line_width(2), px(8), px(8));
+      } else if (bundle.working > 0) {
+        canvas().AddLine(from, to, ink.link, line_width(2));
+      }
       if (bundle.working < bundle.links) cut_line(canvas(), from, to, 0.18f, 1, 0.5f);
     }
   }
