@@ -91,7 +91,11 @@ void check_against_history(const RunMetrics& metrics, const Run& run) {
   check_stats(metrics.total, latencies_between(run.world().history(), 0, INT64_MAX));
   const RunScores scores =
       score_run(run.world().history(), run.end_us(), run.simulation().state().progress.start_up_us());
-  CHECK(metrics.leader_changes == summarize(run).elected_leader_changes);
+  std::vector<ServerId> leaders;
+  for (const MarkRecord& mark : run.timeline().marks)
+    if (mark.kind == MarkKind::leader_change && (leaders.empty() || leaders.back() != mark.server))
+      leaders.push_back(mark.server);
+  CHECK(metrics.leader_changes + 1 == std::max<size_t>(leaders.size(), 1));
   CHECK(metrics.downtime_us == scores.longest_stall_us);
 }
 
