@@ -14,21 +14,23 @@ bool is_eligible(const World& world, ServerId server, const Quorum& quorum) {
 
 }  // namespace
 
-bool link_works(const World& world, ServerId from, ServerId to) {
+bool link_works(const World& world, ServerId from, ServerId to, Flapping flapping) {
   const World::Link& link = world.link(from, to);
+  if (flapping == Flapping::cut && link.flap_us > 0) return false;
+  if (flapping == Flapping::as_now && link.is_in_outage(world.now_us())) return false;
   return link.up && link.loss_permille < 1000;
 }
 
-Connectivity::Connectivity(const World& world) {
+Connectivity::Connectivity(const World& world, Flapping flapping) {
   for (const World::Host& host : world.hosts()) {
     if (host.status != ServerStatus::up) continue;
     const ServerSet self = server_bit(host.id);
     Server& server = servers_.emplace_back(Server{host.id, self, self, {}});
     for (const World::Host& other : world.hosts()) {
       if (other.status != ServerStatus::up || contains(self, other.id)) continue;
-      if (!link_works(world, other.id, host.id)) continue;
+      if (!link_works(world, other.id, host.id, flapping)) continue;
       server.heard |= server_bit(other.id);
-      if (link_works(world, host.id, other.id)) server.peers |= server_bit(other.id);
+      if (link_works(world, host.id, other.id, flapping)) server.peers |= server_bit(other.id);
     }
     if (host.facts.runs != 0) server.quorum = host.server->quorum(host.facts.length + 1);
     running_ |= self;

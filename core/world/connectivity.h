@@ -9,12 +9,19 @@ namespace paxoscope {
 
 class World;  // world/world.h
 
+/// What a flapping link counts as.
+enum class Flapping : uint8_t {
+  working,  ///< In the long run, messages get through.
+  as_now,   ///< It is cut during an outage.
+  cut,
+};
+
 /// The facts at one moment. A server that is down or paused has no working links, and a link that loses every
 /// message counts as cut. Functions take the address of a server or a twin, and sets contain identities.
 class Connectivity {
  public:
   Connectivity() = default;
-  explicit Connectivity(const World& world);
+  explicit Connectivity(const World& world, Flapping flapping = Flapping::working);
 
   [[nodiscard]] bool is_running(ServerId server) const { return find(server).peers != 0; }
   /// Returns the servers whose messages reach `server`, including itself.
@@ -57,6 +64,6 @@ class Connectivity {
 };
 
 /// Returns whether a message can cross this link if both ends are running.
-bool link_works(const World& world, ServerId from, ServerId to);
+bool link_works(const World& world, ServerId from, ServerId to, Flapping flapping = Flapping::working);
 
 }  // namespace paxoscope

@@ -44,7 +44,7 @@ TimeUs silence_of_leader_us(const Simulation& simulation, const SharedBelief& be
 
 std::vector<SharedBelief> shared_beliefs(const Simulation& simulation) {
   const World& world = simulation.state().world;
-  const Connectivity network(world);
+  const Connectivity network(world, Flapping::as_now);
   std::vector<SharedBelief> beliefs;
   for (const World::Host& host : world.hosts()) {
     if (host.status != ServerStatus::up || is_twin(host.id)) continue;

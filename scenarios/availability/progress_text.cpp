@@ -25,7 +25,7 @@ class ProgressWriter {
       : simulation_(simulation),
         world_(simulation.state().world),
         words_(world_.protocol().info().words),
-        network_(world_),
+        network_(world_, Flapping::as_now),
         report_(report),
         outcome_(report.outcome) {}
 
@@ -50,6 +50,7 @@ class ProgressWriter {
     }
     if (has_one_winner(world_.kind()) && simulation_.state().progress.decided_index() > 0)
       part = {"A value has been chosen."};
+    if (outcome_.has_outages) add_sentence(part.detail, "A request may have to wait for an outage to end");
     if (world_.traits().signs_messages) {
       add_sentence(part.detail,
                    "A client sends its request to all servers, and would get enough matching replies");
@@ -120,6 +121,8 @@ class ProgressWriter {
     ProgressPart part{world_.kind().has_fixed_coordinator ? "No new transaction can commit."
                       : world_.traits().has_log ? concat("No new request can be ", words_.final, ".")
                                                 : "No new write can complete."};
+    if (has_one_winner(world_.kind()) && simulation_.state().progress.decided_index() > 0)
+      part.headline = "A value has been chosen, but no new proposal can learn it.";
     if (report_.is_certain) {
       part.detail = "This is certain for as long as the links and the servers stay as they are.";
       return part;
@@ -130,6 +133,9 @@ class ProgressWriter {
             ? concat("In a trial run, no server answered a request for ", silence, ".")
             : concat("In a trial run, the answers stopped after ", rounded_seconds(outcome_.last_answer_us),
                      ", and none came for ", silence, ".");
+    // A coordinator may still answer, with an abort.
+    if (world_.kind().has_fixed_coordinator)
+      part = {"No transaction commits.", concat("In a trial run, none committed for ", silence, ".")};
     add_sentence(part.detail, "That is an observation, not a proof");
     return part;
   }
@@ -148,12 +154,18 @@ class ProgressWriter {
     const ServerSet running = network_.running(), connected = network_.quorum_connected();
     if (running == 0) return {"No server is running."};
     Quorum quorum;
+    std::pair<ConfigurationId, LogIndex> best_knowledge;
     ServerSet members = 0;
     for (const ServerId id : servers_in(running)) {
       const Quorum& own = network_.quorum_for(id);
       if (own.members == 0) continue;
       members |= server_bit(id);
-      if (quorum.members == 0 || own.configuration > quorum.configuration) quorum = own;
+      // A removed server may never learn that the change of membership has ended.
+      const World::Host* host = world_.host(id);
+      const std::pair knowledge(own.configuration, host->facts.decided);
+      if (quorum.members != 0 && knowledge <= best_knowledge) continue;
+      quorum = own;
+      best_knowledge = knowledge;
     }
     ProgressPart part{connected == 0 ? "No server reaches a quorum."
                       : connected != members
@@ -161,6 +173,8 @@ class ProgressWriter {
                       : members == running ? "Every running server reaches a quorum."
                                            : "Every running member reaches a quorum.",
                       "", connected == members ? 0 : connected};
+    if (world_.protocol().info().supports.roles && connected != 0 && network_.possible_leaders() == 0)
+      part = {network_.eligible() == 0 ? "No proposer is running." : "No proposer reaches a quorum."};
     if (quorum.outgoing != 0) {
       add_sentence(
           part.detail,
@@ -173,6 +187,9 @@ class ProgressWriter {
       part = {concat("No server reaches the read quorum of ", quantity(size, "server"), "."),
               concat("The write quorum is ", quorum.count, ".")};
     add_reach(part.detail, members & ~connected);
+    if (const ServerSet outsiders = running & ~quorum.members & ~quorum.outgoing;
+        outsiders != 0 && connected != members)
+      add_sentence(part.detail, subject(outsiders, "does not count", "do not count") + " towards a quorum");
     return part;
   }
 
@@ -225,8 +242,7 @@ class ProgressWriter {
         if (from < to || !there.up || !back.up) continue;
         const std::string link = concat("The link ", name(to), "–", name(from));
         const TimeUs latency_us = std::max(there.latency.min_us, back.latency.min_us);
-        if (const uint32_t loss = std::max(there.loss_permille, back.loss_permille);
-            loss > world_.config().loss_permille)
+        if (const uint32_t loss = std::max(there.loss_permille, back.loss_permille); loss > 0)
           faults.push_back(concat(link, " has ", (loss + 5) / 10, "% loss"));
         if (const TimeUs flap_us = std::max(there.flap_us, back.flap_us); flap_us > 0)
           faults.push_back(concat(link, " flaps every ", rounded_seconds(flap_us)));

@@ -161,8 +161,9 @@ void ProgressTrial::observe_server(const World::Host& host, ServerId sender) {
     const bool is_raised = host.facts.promised.number > before.promised.number;
     const bool starts_epoch = sender == 0 && (campaigns || is_raised);
     activity.campaigns += campaigns ? 1 : 0;
-    activity.deaf_campaigns +=
-        starts_epoch && last_leader_ != 0 && !contains(network_.heard_by(host.id), last_leader_) ? 1 : 0;
+    if (starts_epoch && last_leader_ != 0 &&
+        !contains(Connectivity(world_, Flapping::cut).heard_by(host.id), last_leader_))
+      ++activity.deaf_campaigns;
     activity.elections += is_elected ? 1 : 0;
     activity.decided |= host.facts.decided > before.decided;
     if (is_raised && sender != 0 && sender != host.id) {
@@ -205,6 +206,8 @@ void ProgressTrial::conclude_if_possible() {
   ended_ = is_stable || is_silent || now_us >= kMaxPeriods * period_us_ ||
            world_.event() - start_event_ >= kMaxEvents;
   if (!ended_) return;
+  outcome_.is_stable = is_stable;
+  outcome_.has_outages = flaps_;
   if (is_silent || outcome_.first_answer_us < 0) {
     if (lacks_only_requests())
       outcome_.first_answer_us = -1;

@@ -32,6 +32,8 @@ struct TrialOutcome {
   ServerSet answering = 0;  ///< The servers at which requests were still being answered near the end.
   Epoch first_leader;       ///< The last leader that was elected before the first answer, if one was.
   uint32_t elections = 0;
+  bool is_stable = false;  ///< It ended with a long time of answers and without an election, not at a limit.
+  bool has_outages = false;  ///< Some link flaps.
 
   /// Returns for how long no request had been answered at the end.
   [[nodiscard]] TimeUs silence_us() const { return length_us - std::max<TimeUs>(last_answer_us, 0); }

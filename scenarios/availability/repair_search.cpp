@@ -92,8 +92,7 @@ bool FaultRepairSearch::choose_next(uint64_t& budget) {
 bool FaultRepairSearch::advance(uint64_t& budget) {
   do {
     if (budget == 0 || (trial_ && !trial_->advance(budget))) return false;
-    if (trial_ && trial_->outcome().verdict <= ProgressVerdict::recovering &&
-        trial_->outcome().first_answer_us >= 0) {
+    if (trial_ && trial_->outcome().is_stable) {
       // The last action is necessary, and so is the other of two, because single actions were tried first.
       if (!repair_ && tested_.size() > 2) droppable_ = tested_.size() - 1;
       repair_ = Repair{tested_, trial_->outcome().first_answer_us};

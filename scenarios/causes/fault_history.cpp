@@ -10,6 +10,8 @@ namespace {
 
 /// A timeout is blamed only on messages that were sent within this many election timeouts before it.
 constexpr TimeUs kTimeoutsToLookBack = 3;
+/// Flapping is blamed only if no crash or cut is.
+constexpr Flapping kBlameOrder[] = {Flapping::working, Flapping::cut};
 
 bool has_arrived(const ArrowRecord& message, uint64_t event) {
   return message.fate == MessageFate::delivered && message.end_event < event;
@@ -57,31 +59,34 @@ std::span<const uint64_t> FaultHistory::actions_until(uint64_t event) {
   return {actions_.data(), static_cast<size_t>(end - actions_.begin())};
 }
 
-const std::pair<Connectivity, Connectivity>& FaultHistory::around(uint64_t action) {
-  const auto [known, is_new] = networks_.try_emplace(action);
+const std::pair<Connectivity, Connectivity>& FaultHistory::around(uint64_t action, Flapping flapping) {
+  const auto [known, is_new] = networks_.try_emplace({action, flapping});
   if (is_new) {
     RunState state = simulation_->state_at(action - 1);
-    known->second.first = Connectivity(state.world);
+    known->second.first = Connectivity(state.world, flapping);
     simulation_->replay(state);
-    known->second.second = Connectivity(state.world);
+    known->second.second = Connectivity(state.world, flapping);
   }
   return known->second;
 }
 
 uint64_t FaultHistory::last_break(const Condition& works, uint64_t since, uint64_t event) {
   const std::span<const uint64_t> actions = actions_until(event);
-  for (auto action = actions.rbegin(); action != actions.rend() && *action > since; ++action)
-    if (const auto& [before, after] = around(*action); works(before) && !works(after)) return *action;
+  for (const Flapping flapping : kBlameOrder)
+    for (auto action = actions.rbegin(); action != actions.rend() && *action > since; ++action)
+      if (const auto& [before, after] = around(*action, flapping); works(before) && !works(after))
+        return *action;
   return 0;
 }
 
 uint64_t FaultHistory::lasting_break(const Condition& works, uint64_t event) {
   const std::span<const uint64_t> actions = actions_until(event);
-  for (auto action = actions.rbegin(); action != actions.rend(); ++action) {
-    const auto& [before, after] = around(*action);
-    if (works(after)) break;
-    if (works(before)) return *action;
-  }
+  for (const Flapping flapping : kBlameOrder)
+    for (auto action = actions.rbegin(); action != actions.rend(); ++action) {
+      const auto& [before, after] = around(*action, flapping);
+      if (works(after)) break;
+      if (works(before)) return *action;
+    }
   return 0;
 }
 

@@ -51,13 +51,13 @@ class FaultHistory {
   /// Returns the events of all actions up to `event`.
   std::span<const uint64_t> actions_until(uint64_t event);
   /// Returns the network before and after an action.
-  const std::pair<Connectivity, Connectivity>& around(uint64_t action);
+  const std::pair<Connectivity, Connectivity>& around(uint64_t action, Flapping flapping);
   void blame_message(const ArrowRecord& message, uint64_t event, TimeoutCause& cause);
 
   const Simulation* simulation_;
   std::vector<uint64_t> actions_;
   uint64_t scanned_ = 0;  ///< `actions_` is complete up to this event.
-  std::map<uint64_t, std::pair<Connectivity, Connectivity>> networks_;
+  std::map<std::pair<uint64_t, Flapping>, std::pair<Connectivity, Connectivity>> networks_;
 };
 
 /// Returns the event at which the chain of messages and disk writes that led to `event` began.

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <array>
 #include <map>
-#include <set>
 
 #include "kinds/kinds.h"
 #include "scenarios/atlas/atlas.h"
@@ -123,6 +122,24 @@ TEST_CASE("progress: without a quorum the stall is certain, and the repair resto
         "A quorum is 3 of 5 servers. A reaches no other server. B, C and D are down. E is paused.");
   CHECK(find_repair(run->world()).value_or(Repair()).actions.size() == 2);
   CHECK_FALSE(check_progress(after("multipaxos", {"only E"})->world()).is_certain);
+}
+
+TEST_CASE("progress: an outage counts while it lasts, and a repair must outlast it") {
+  CHECK(explained(*after("omnipaxos", {"flap A-E,B-E,C-E,D-E 2s", "+1s"})).network.headline ==
+        "Only A, B, C and D reach a quorum.");
+  CHECK_FALSE(explained(*after("raft", {"flap A-B,A-C,A-D,A-E 2s"})).causes.at(0).rule.empty());
+  const auto run = after("raft", {"crash C", "crash D", "crash E", "flap A-B 60s"});
+  CHECK(find_repair(run->world()).value_or(Repair()).actions.size() > 1);
+}
+
+TEST_CASE("progress: a finished reconfiguration, aborts and a missing proposer are called what they are") {
+  CHECK(explained(*after("raft", {"reconfigure C,D,E", "+4s"}))
+            .network.detail.starts_with("A quorum is 2 of 3"));
+  CHECK(explained(*after("2pc", {"latency A-B 300ms"})).verdict.headline == "No transaction commits.");
+  const auto run =
+      test::start(test::load(concat(faulty_runs::kFiveServers, "proposers = ['A']\n")), 1, {}, "paxos");
+  faulty_runs::play(*run, {"crash A"});
+  CHECK(explained(*run).network.headline == "No proposer is running.");
 }
 
 TEST_CASE("progress: a repair never restarts a server that has lost its disk") {

@@ -31,12 +31,13 @@ bool ProgressWatch::update(bool playing, bool wants_repair) {
   bool restarts = !playing && tried_ != now;
   if (seen_ != now) {
     Connectivity network(world);
-    const bool is_new_network = !seen_ || network != network_;
+    const bool is_new_network = !seen_ || network != lasting_network_;
     if (is_new_network || (!playing && is_outdated())) report_.reset();
     // While playing, a trial may finish before the next begins, or a fast run would never get a verdict.
     const bool is_recovering = report_ && report_->outcome.verdict == ProgressVerdict::recovering;
     restarts |= is_new_network || (!trial_ && (is_recovering || is_outdated()));
-    network_ = std::move(network);
+    lasting_network_ = std::move(network);
+    network_ = Connectivity(world, Flapping::as_now);
     seen_ = now;
     text_.reset();
     search_.reset();

@@ -40,7 +40,8 @@ class ProgressWatch {
   const Simulation* simulation_;
   std::optional<Moment> seen_;
   Connectivity network_;
-  Moment tried_;  ///< Where the latest trial began.
+  Connectivity lasting_network_;  ///< It ignores outages, which the trial has already played.
+  Moment tried_;                  ///< Where the latest trial began.
   TimeUs tried_us_ = 0;
   std::optional<ProgressTrial> trial_;  ///< Only while it is being played.
   std::optional<ProgressReport> report_;
