@@ -44,13 +44,15 @@ struct RunDigest {
   bool has_workload = false;  ///< After the last action, some client can measure downtime.
 };
 
-/// A client that stops, stays at one server or retries late would report its own downtime, not the cluster's.
+/// A client that stops, pauses for long, stays at one server or retries late would report its own downtime,
+/// not the cluster's.
 bool can_measure_downtime(const World::Client& client, const World& world) {
   constexpr TimeUs kMaxTimeoutsPerRetry = 2;
   const ClientConfig& config = client.config;
   return !client.gone && !client.on_demand && config.operations == 0 && !config.stay &&
          config.start_us <= world.now_us() &&
-         config.timeout_us <= kMaxTimeoutsPerRetry * world.config().election_timeout_us;
+         std::max(config.timeout_us, config.every_us != 0 ? config.every_us : config.think_us) <=
+             kMaxTimeoutsPerRetry * world.config().election_timeout_us;
 }
 
 RunDigest digest_of(const Simulation& simulation) {
@@ -58,15 +60,18 @@ RunDigest digest_of(const Simulation& simulation) {
   RunState state = simulation.state_at(0);
   const uint64_t last_user_event =
       simulation.journal().empty() ? 0 : simulation.journal().back().after_event + 1;
+  bool moves_leader = false;  // The sweep repeats an action that may have changed the leader.
   while (state.world.event() < last_user_event ||
          state.director.reached().size() < simulation.scenario().steps.size()) {
-    if (digest.leader == 0 ? !state.progress.faulted() : !state.progress.is_disturbed())
+    if (!moves_leader && (digest.leader == 0 ? !state.progress.faulted() : !state.progress.is_disturbed()))
       digest.leader = state.progress.leader();
     EventParts parts;
     if (!simulation.replay(state, &parts)) break;
     EventInfo& event = parts.info;
     if (parts.moment || (event.kind != EventKind::action && event.kind != EventKind::script)) continue;
     event.action.hold_us = 0;
+    moves_leader |=
+        event.action.kind == ActionKind::reconfigure || event.action.kind == ActionKind::set_priority;
     if (fits_any_run(event.action))
       digest.actions.push_back({event.time_us, std::move(event.action)});
     else
@@ -168,8 +173,10 @@ Result<SweepPlan> plan_sweep(const Simulation& simulation) {
   scenario.title = "Experiment";
   WorldConfig& world = scenario.world = simulation.scenario().world;
   world.roles = {};
-  if (world.first_leader == 0 && !has_initial_state(world))
-    world.first_leader = digest.leader != 0 ? digest.leader : first_of(first_members(world));
+  if (!has_initial_state(world)) {
+    if (contains(first_members(world), digest.leader)) world.first_leader = digest.leader;
+    if (world.first_leader == 0) world.first_leader = first_of(first_members(world));
+  }
   if (world.jitter_permille == 0 && world.latency.min_us == world.latency.max_us)
     world.jitter_permille = kAddedJitterPermille;
   if (!digest.has_workload) {

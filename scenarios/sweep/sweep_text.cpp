@@ -24,6 +24,12 @@ std::string describe_sweep_faults(const Scenario& scenario) {
   std::string text = world.first_leader == 0 ? ""
                                              : concat("Server ", server_name(world.names, world.first_leader),
                                                       " is given time to become leader.");
+  std::string flaws = world.topology != Topology::mesh ? "missing links" : "";
+  if (world.loss_permille > 0)
+    append_item(flaws, ", ", action_text::decimal(world.loss_permille, 10, 1), "% loss");
+  if (world.duplication_permille > 0)
+    append_item(flaws, ", ", action_text::decimal(world.duplication_permille, 10, 1), "% duplication");
+  if (!flaws.empty()) append_item(text, " ", "From the start: ", flaws, ".");
   size_t actions = 0;
   for (const ScenarioStep& step : scenario.steps) {
     std::string list;
@@ -33,7 +39,7 @@ std::string describe_sweep_faults(const Scenario& scenario) {
   }
   if (actions > kMaxListedActions)
     text += concat(" Then ", quantity(actions - kMaxListedActions, "more action"), ".");
-  if (actions == 0)
+  if (actions == 0 && flaws.empty())
     append_item(text, " ", "No fault is injected. Cut links or crash servers in the lab, and test again.");
   return text;
 }
@@ -53,7 +59,8 @@ std::string describe_sweep_clients(const WorldConfig& world) {
   return concat(quantity(world.clients.size(), "client"), " at ", servers,
                 is_uniform ? concat(", with ", sweep_time(first_us), " between requests and a timeout of ",
                                     sweep_time(world.clients.front().timeout_us))
-                           : "");
+                           : "",
+                ". Their pauses can count as downtime.");
 }
 
 }  // namespace

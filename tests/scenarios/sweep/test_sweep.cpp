@@ -53,6 +53,20 @@ TEST_CASE("sweep: an idle lab gets clients and jitter, and its faults wait for t
   CHECK(sweep_link(plan_of(*later)) == sweep_link(plan));
 }
 
+TEST_CASE("sweep: it keeps the user's leader, replaces a slow client, and states the setup's loss") {
+  const auto planned = [](const char* more) {
+    return plan_of(*required(start_run(concat("title = 'T'\nprotocols = ['raft']\nduration = "
+                                              "'8s'\n[cluster]\nservers = 3\nfirst_leader = 'A'\n",
+                                              more),
+                                       {})));
+  };
+  CHECK(planned("[[step]]\nat = '1s'\ndo = 'fire C election'\n[[step]]\nat = '2s'\ndo = 'crash C'")
+            .scenario.world.first_leader == 3);
+  CHECK(planned("[[client]]\nserver = 'A'\nthink = '7s'\ntimeout = '100ms'").scenario.world.clients.size() ==
+        3);
+  CHECK(describe_sweep(planned("[network]\nloss = '40%'")).at(0).text.ends_with("From the start: 40% loss."));
+}
+
 TEST_CASE("sweep: a patient client does not hide how fast a protocol recovers") {
   const SweepPlan plan = plan_of(*lab_with({"client add A", "crash A"}));
   CHECK(play_seed(*find_protocol("raft"), plan.scenario, 1).downtime_us < 1'500'000);
