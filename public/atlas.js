@@ -43,6 +43,11 @@ function describeScope({seeds}, networks) {
     scope = `All ${count} ways to cut ${servers === 5 ? 'at most four ' : ''}directions of links among ${servers} servers while A leads, ` +
       'up to renaming, that leave some server with a majority.';
   }
+  if (family === 'one-way' && servers === 5) scope += ' For any number of cuts, choose the random sample.';
+  if (family === 'sample') {
+    scope = `${count} networks, drawn at random from all ways to cut directions of links among ${servers} servers that leave some server ` +
+      'with a majority, up to renaming. As percentages, the totals are within 6 points of those for all such networks (95% confidence).';
+  }
   const omitted = hopeless > 0 ? ` The totals leave out the ${hopeless} in which no server reaches a majority.` : '';
   return `${scope}${omitted} Each result is the worst of ${seeds} seeds. Unstable means that leaders keep changing.`;
 }
@@ -56,14 +61,17 @@ function showTotals({protocols}, networks) {
   part('totals').replaceChildren();
   part('defeats').replaceChildren();
   protocols.forEach(({id, name}, protocol) => {
-    const totals = element('li', {}, element('b', {}, element('kbd', {}, kProtocolCodes[id]), ` ${name}`));
+    const bar = element('svg', {'class': 'bar', 'viewBox': `0 0 ${networks.length} 1`, 'preserveAspectRatio': 'none', 'aria-hidden': 'true'});
+    const totals = element('li', {}, element('b', {}, element('kbd', {}, kProtocolCodes[id]), ` ${name}`), bar);
     const defeats = element('li', {}, element('b', {}, `${name}.`));
     ['recover', 'unstable', 'stuck', 'unsafe'].forEach((word, outcome) => {
       const found = networks.filter(({results}) => results[protocol].outcome === outcome);
+      const x = networks.filter(({results}) => results[protocol].outcome < outcome).length;
+      bar.append(element('rect', {class: kOutcomes[outcome].id, x, width: found.length, height: 1}));
       if (found.length > 0 || outcome < 3) totals.append(element('span', {}, outcomeMark(outcome), ' ', element('b', {}, `${found.length}`), ` ${word}`));
       if (found.length > 0 && outcome > 0) defeats.append(` ${kOutcomes[outcome].name}: `, linkToNetwork(found[0], describeFault(found[0])), '.');
     });
-    if (defeats.childNodes.length === 1) defeats.append(' None defeats it.');
+    if (defeats.childNodes.length === 1) defeats.append(' None of these defeats it.');
     part('totals').append(totals);
     part('defeats').append(defeats);
   });
@@ -92,6 +100,10 @@ function select(atlas, network) {
 
 /** @param {Atlas} atlas */
 function showNetworks(atlas) {
+  // Only the largest cluster has a sample. The smaller ones have all their one-way networks.
+  const hasSample = menu('servers').value === '5';
+  if (!hasSample && menu('family').value === 'sample') menu('family').value = 'one-way';
+  for (const option of menu('family').options) option.disabled = option.value === 'sample' && !hasSample;
   const networks = atlas.networks.filter(isChosen);
   part('scope').textContent = describeScope(atlas, networks);
   showTotals(atlas, networks.filter(({quorum}) => quorum));

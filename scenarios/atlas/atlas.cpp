@@ -3,6 +3,7 @@
 #include <bit>
 #include <string_view>
 
+#include "base/rng.h"
 #include "base/text.h"
 #include "base/words.h"
 #include "protocols.h"
@@ -14,8 +15,10 @@ namespace paxoscope::atlas {
 namespace {
 
 constexpr uint32_t kClusterSizes[] = {3, 4, 5};
-/// Five servers have 45,960 networks with one-way links, which would take most of a day.
+/// Five servers have 45,960 networks with one-way links, which would take most of a day. So the atlas has
+/// those with few cuts, for the smallest defeats, and a random sample of all, for the totals.
 constexpr uint32_t kMaxOneWayCutsOfFive = 4;
+constexpr size_t kOneWaySampleSize = 300;
 
 uint32_t cut_directions(const Network& network) {
   return network.servers * (network.servers - 1) - static_cast<uint32_t>(std::popcount(network.links));
@@ -40,8 +43,17 @@ const char* script_in_paper(const Case& tested) {
   return nullptr;
 }
 
-void add_networks(Case pattern, bool (*keeps)(const Network&), std::vector<Case>& cases) {
-  std::vector<Network> networks = all_networks(pattern.servers, pattern.lags ? 2 : 1, keeps);
+/// Draws from the networks of five servers that have a quorum, without replacement.
+std::vector<Network> sample_networks() {
+  std::vector<Network> networks = all_networks(5, 1, [](const Network& one) { return one.has_quorum(); });
+  Rng rng(1);
+  for (size_t i = 0; i < kOneWaySampleSize; ++i)
+    std::swap(networks[i], networks[i + static_cast<size_t>(rng.below(networks.size() - i))]);
+  networks.resize(kOneWaySampleSize);
+  return networks;
+}
+
+void add_networks(Case pattern, std::vector<Network> networks, std::vector<Case>& cases) {
   std::stable_sort(networks.begin(), networks.end(),
                    [](const Network& a, const Network& b) { return cut_directions(a) < cut_directions(b); });
   for (const Network& network : networks) {
@@ -146,11 +158,13 @@ std::vector<Case> all_cases() {
   };
   std::vector<Case> cases;
   for (const uint32_t servers : kClusterSizes) {
-    add_networks({"two-way", servers}, two_way, cases);
-    add_networks({.family = "lagging", .servers = servers, .lags = true}, two_way, cases);
-    add_networks({"one-way", servers}, one_way, cases);
+    add_networks({"two-way", servers}, all_networks(servers, 1, two_way), cases);
+    add_networks({.family = "lagging", .servers = servers, .lags = true}, all_networks(servers, 2, two_way),
+                 cases);
+    add_networks({"one-way", servers}, all_networks(servers, 1, one_way), cases);
     add_unreliable_links(servers, cases);
   }
+  add_networks({"sample", 5}, sample_networks(), cases);
   return cases;
 }
 

@@ -11,7 +11,7 @@ inline constexpr uint64_t kAtlasSeeds = 20;
 
 /// One network, which fails while A leads.
 struct Case {
-  const char* family = "";  ///< "two-way", "lagging", "one-way" or "unreliable".
+  const char* family = "";  ///< "two-way", "lagging", "one-way", "unreliable" or "sample".
   uint32_t servers = 0;
   std::string fault = {};  ///< An action, such as "cut A-B,C>D". It is empty for the intact network.
   bool lags = false;       ///< Server B has just missed a write.

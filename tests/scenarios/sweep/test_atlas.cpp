@@ -57,6 +57,7 @@ TEST_CASE("atlas: the enumeration agrees with a brute-force count") {
     CHECK(count("two-way", servers) == count_by_brute_force(servers, 1, true));
     CHECK(count("lagging", servers) == count_by_brute_force(servers, 2, true));
   }
+  CHECK(count("sample", 5) == 300);
   CHECK(count("one-way", 3) == count_by_brute_force(3, 1, false));
   CHECK(atlas::all_networks(4).size() == count_by_brute_force(4, 1, false));
 }

@@ -28,6 +28,10 @@ test('the atlas is valid HTML, fits a phone and passes axe, in both themes', asy
 test('the filter leads to a network that stalls one protocol only, and its result opens that stall', async () => {
   await withPage({hash: 'atlas.html', ready: false}, async (page, {ready}) => {
     await page.locator('#networks button').first().waitFor();
+    await page.locator('#family').selectOption('sample');
+    await page.locator('#servers').selectOption('3');
+    assert.match(await page.locator('#scope').textContent(), /^All 36 ways/);
+    await page.locator('#servers').selectOption('5');
     await page.locator('#family').selectOption('lagging');
     await page.locator('#stalls').selectOption('raft-both');
     await page.locator('#spares').selectOption('omnipaxos');
