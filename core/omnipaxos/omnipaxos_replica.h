@@ -20,6 +20,33 @@ namespace paxoscope {
 inline AttemptName name_of(const omnipaxos::Attempt& attempt) {
   return {attempt.proposer, attempt.incarnation, attempt.counter};
 }
+
+namespace omnipaxos {
+/// Fills `news` with the end of an attempt.
+template <class T>
+void describe_outcome(const Settled& how, ConfigurationId configuration, News<T>& news) {
+  // Both tables are by CancelReason; {0} is the ballot.
+  static constexpr const char* kRules[] = {"F3", "F4", "F5", "F5b", "F1.only-tells", "C10"};
+  static constexpr const char* kReasons[] = {
+      "",
+      "a later proposal from the same server was decided first, in ballot {0}",
+      "a log without the entry was decided in ballot {0}",
+      "the configuration was sealed without the entry",
+      "a leader rejected its ballot {0}, and the rejection was treated as final",
+      "the leader of ballot {0} has trimmed the log that a new member would need",
+  };
+  news.number = how.future;
+  news.fate = how.outcome == Outcome::resolved ? Fate::decided : Fate::never;
+  news.again = !how.ends;
+  news.index = how.index;
+  news.attempt = paxoscope::name_of(how.attempt);
+  news.ballot = epoch_of(how.attempt.tag, configuration);
+  news.ended_by = epoch_of(how.ballot, configuration);
+  news.reason = kReasons[static_cast<size_t>(how.reason)];
+  news.rule = kRules[static_cast<size_t>(how.reason)];
+}
+}  // namespace omnipaxos
+
 /// Of the first configuration; 0: majorities.
 inline QuorumSizes first_quorums(const Start& start) {
   if (start.options.read_quorum == 0 && start.options.write_quorum == 0) return {0, 0};
@@ -131,36 +158,20 @@ class BasicOmniPaxosReplica
       handle_fetch(message);
   }
   void take(Output<T>& out) override {
-    // By CancelReason; {0} is the ballot.
-    static constexpr const char* kReasons[] = {
-        "",
-        "a later proposal from the same server was decided first, in ballot {0}",
-        "a log without the entry was decided in ballot {0}",
-        "the configuration was sealed without the entry",
-        "a leader rejected its ballot {0}, and the rejection was treated as final",
-        "the leader of ballot {0} has trimmed the log that a new member would need",
-    };
     if (fetch_.wanted() > applied_ && server_.instance() != nullptr) [[unlikely]] {
       Outbox requests;
       fetch_.request(fetch_position(), requests);
       server_.send(std::move(requests));
     }
     Base::take(out);
-    if (this->explains_) tell_placed(out.news);
+    if (this->explains_ && server_.proposer().unsettled() <= this->kMostPlaced) tell_placed(out.news, false);
     if (!server_.proposer().has_settled()) return;
     const ConfigurationId configuration = server_.configuration();
     server_.take_settled(settled_);
     for (const omnipaxos::Settled& how : settled_) {
       News<T>& news = out.news.emplace_back();
-      news.number = how.future;
-      news.fate = how.outcome == omnipaxos::Outcome::resolved ? Fate::decided : Fate::never;
-      news.again = !how.ends;
-      news.index = how.index;
-      news.attempt = name_of(how.attempt);
-      news.ballot = epoch_of(how.attempt.tag, configuration);
-      news.ended_by = epoch_of(how.ballot, configuration);
-      news.reason = kReasons[static_cast<size_t>(how.reason)];
-      news.rule = settling_rule(how);
+      omnipaxos::describe_outcome(how, configuration, news);
+      if (const char* rule = special_rule(how)) news.rule = rule;
     }
     settled_.clear();
   }
@@ -262,6 +273,10 @@ class BasicOmniPaxosReplica
   Result<void> compact(LogIndex index, Compaction how) override {
     return how == Compaction::trim ? server_.trim(index) : server_.snapshot(index, how == Compaction::here);
   }
+  bool open_attempts(std::vector<News<T>>& open) const override {
+    tell_placed(open, true);
+    return true;
+  }
   void set_resubmit(bool resubmit) override { server_.set_resubmit(resubmit); }
   void trace_lines(LineTracer lines) override { server_.trace_lines(lines); }
 
@@ -296,10 +311,9 @@ class BasicOmniPaxosReplica
     const bool resend = running->config().resend_ticks - running->resend_elapsed_ticks() == ticks;
     return resend || !running->paxos().holds_back() ? "resend" : "batch";
   }
-  /// Returns the rule that settled an attempt, or the disabled switch that let it be cancelled too early.
-  const char* settling_rule(const omnipaxos::Settled& how) const {
+  /// Returns the relay's rule or the disabled switch that has cancelled an attempt, or else null.
+  const char* special_rule(const omnipaxos::Settled& how) const {
     using omnipaxos::CancelReason, omnipaxos::Switch;
-    static constexpr const char* kRules[] = {"F3", "F4", "F5", "F5b", "F1.only-tells", "C10"};  // by CancelReason
     const auto* running = server_.instance();
     if (how.reason == CancelReason::sync_decided && running != nullptr &&
         (!running->paxos().sync_decided() || how.ballot != server_.values().promised)) {
@@ -309,13 +323,15 @@ class BasicOmniPaxosReplica
       if (!on(switches, Switch::F5_field)) return "F5.field";
       if (running->paxos().route().next != 0) return "F9";
     }
-    return kRules[static_cast<size_t>(how.reason)];
+    return nullptr;
   }
   /// Without an index: it is in no log here.
-  void tell_placed(std::vector<News<T>>& news) const {
-    if (server_.proposer().unsettled() > this->kMostPlaced) return;
+  void tell_placed(std::vector<News<T>>& news, bool with_entries) const {
+    size_t count = 0;
     server_.proposer().each([&](uint64_t counter, const auto& waiting) {
+      if (++count > this->kMostPlaced) return;
       News<T>& one = news.emplace_back();
+      if (with_entries) one.value = waiting.entry;
       one.number = waiting.future;
       one.fate = Fate::placed;
       one.index = waiting.index;

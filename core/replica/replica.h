@@ -201,6 +201,9 @@ class Replica {
   /// Returns whether deliver() would use this message's state only for take_fetched() or to pass it on, so that it can
   /// never become the log's base snapshot.
   virtual bool only_relays(const Envelope&) const { return false; }
+  /// Adds the oldest kMostPlaced open attempts as `placed` news, with each entry as the `value`. Returns false if the protocol
+  /// has no shadow log.
+  virtual bool open_attempts(std::vector<News<T>>&) const { return false; }
 };
 
 struct Start {

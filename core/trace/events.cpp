@@ -87,12 +87,15 @@ std::optional<TraceLine> state_event(StateReport state) {
 }
 
 ReportedEntry entry_of(const LogCell& cell, std::string_view id, LogIndex commit_index, TextPool& texts) {
+  const std::string_view unlabelled = cell.state == CellState::stop_sign ? kStopSignLabel : kEmptyEntry;
   return {.kind = ReportedEntry::Kind::entry,
           .stop_sign = cell.state == CellState::stop_sign,
           .decided = cell.state == CellState::decided && cell.index > commit_index,
-          .label = texts.intern(cell.label.empty() ? std::string_view(kEmptyEntry) : cell.label),
+          .label = texts.intern(cell.label.empty() ? unlabelled : cell.label),
           .id = texts.intern(id),
-          .epoch = cell.epoch};
+          .epoch = cell.epoch,
+          .shadow = {cell.shadow.proposer, cell.shadow.incarnation, cell.shadow.counter},
+          .low_water_mark = cell.low_water_mark};
 }
 
 TraceLine ask_event(std::string_view operation, const ClientRequest& request, TextPool& texts) {

@@ -20,6 +20,7 @@ inline constexpr int64_t kMaxTraceTimeUs = int64_t{1} << 53U;
 inline constexpr uint64_t kMaxTraceIndex = 1'000'000'000'000;
 /// A message's fields and entries, and a violation's remarks: further ones are ignored.
 inline constexpr size_t kMaxMessageParts = 64;
+inline constexpr size_t kMaxDetailItems = 64;     ///< Configurations, fetched pieces, replies or marks.
 inline constexpr size_t kMaxServerNameBytes = 4;  ///< A name must fit into a server's badge.
 
 // One recording, over all its files. Of longer files, it holds the beginnings.

@@ -107,10 +107,10 @@ Result<TraceHeader> read_header(std::string_view line, TextPool& texts) {
 Result<TraceHeader> LineDecoder::decode_header(const JsonValue& json) {
   error_.clear();
   const uint64_t version = json["trace"].whole_number().value_or(0);
-  if (version != kFormatVersion && version != kByzantineFormatVersion)
+  if (version < kFormatVersion || version > kDetailedFormatVersion)
     return fail(concat("trace format ", quote(json["trace"].text),
-                       " is not supported; this program reads versions ", kFormatVersion, " and ",
-                       kByzantineFormatVersion));
+                       " is not supported; this program reads versions ", kFormatVersion, " to ",
+                       kDetailedFormatVersion));
   TraceHeader header;
   header.version = version;
   header.protocol = text(json["protocol"]);
@@ -140,7 +140,7 @@ Result<TraceHeader> LineDecoder::decode_header(const JsonValue& json) {
   unknown_.add_unread_keys(json);
   own_server_ = header.server;
   terms_ = header.terms;
-  is_byzantine_format_ = version == kByzantineFormatVersion;
+  version_ = version;
   time_us_ = header.time_us.value_or(0);
   step_ = 0;
   counts_ = {};
@@ -153,7 +153,7 @@ Result<TraceLine> LineDecoder::decode_line(const JsonValue& json) {
   if (kind.type != JsonType::string) return fail("an event needs \"k\", its kind, as a string");
   TraceLine line;
   line.kind = kind_named(kind.text);
-  if (line.kind == LineKind::byzantine && !is_byzantine_format_) line.kind = LineKind::other;
+  if (line.kind == LineKind::byzantine && version_ < kByzantineFormatVersion) line.kind = LineKind::other;
   line.server = json["s"].given() ? participant(json["s"], may_happen_at_client(line.kind)) : own_server_;
   line.time_us = time(json["t"]).value_or(time_us_);
   line.title = display_text(json["title"]);
@@ -390,7 +390,77 @@ std::unique_ptr<StateReport> LineDecoder::decode_state(const JsonValue& json) {
                                   cell["label"].given() ? decode_entry(cell) : ReportedEntry{});
   for (const JsonValue& field : list(json["fields"], JsonType::object))
     state->fields.emplace_back(intern_escaped(texts_, field.key), display_text(field));
+  if (version_ >= kDetailedFormatVersion) state->details = decode_detail_report(json);
   return state;
+}
+
+std::shared_ptr<const DetailReport> LineDecoder::decode_detail_report(const JsonValue& json) {
+  auto details = std::make_shared<DetailReport>();
+  if (const JsonValue& part = list(json["membership"], JsonType::object); part.given())
+    decode_membership(part, details->membership.emplace());
+  if (const JsonValue& part = list(json["election"], JsonType::object); part.given())
+    decode_election(part, details->election.emplace());
+  if (const JsonValue& part = list(json["shadow_log"], JsonType::object); part.given()) {
+    ShadowLogView& shadow_log = details->shadow_log.emplace();
+    shadow_log.synchronized = flag(part["synchronized"]);
+    for (const JsonValue& mark : short_list(part["marks"])) {
+      const AttemptName name = attempt(mark);
+      shadow_log.marks.push_back({name.proposer, name.incarnation, name.counter});
+    }
+    unknown_.add_unread_keys(part);
+  }
+  for (const JsonValue& one : list(json["futures"])) {
+    const FutureReport future{
+        index(one["future"]), attempt(one["shadow"]),
+        ballot(one["epoch"]), static_cast<FutureState>(choice(one["state"], kFutureStateNames).value_or(0)),
+        index(one["index"]),  display_text(one["label"]),
+        ballot(one["by"]),    text(one["rule"]),
+        flag(one["retried"])};
+    const bool is_in_log = future.state == FutureState::accepted || future.state == FutureState::resolved;
+    require(
+        future.number != 0 && future.attempt.proposer != 0 && is_in_log == (future.index != 0),
+        R"(a future needs "future" and "shadow", and has an "index" exactly if it is accepted or resolved)");
+    details->futures.push_back(future);
+    unknown_.add_unread_keys(one);
+  }
+  return details->empty() ? nullptr : std::move(details);
+}
+
+void LineDecoder::decode_membership(const JsonValue& json, MembershipReport& membership) {
+  membership.runs = count(json["runs"]);
+  membership.joins = count(json["joins"]);
+  membership.quorum = count(json["quorum"]);
+  for (const JsonValue& one : short_list(json["configurations"])) {
+    membership.configurations.push_back({count(one["id"]), server_set(one["members"]),
+                                         server_set(one["outgoing"]), server_set(one["learners"]),
+                                         index(one["after"]), flag(one["committed"])});
+    require(one["id"].given() && one["members"].given(), R"(a configuration needs "id" and "members")");
+    unknown_.add_unread_keys(one);
+  }
+  for (const JsonValue& piece : short_list(json["fetching"])) {
+    const LogIndex first = index(piece["first"]);
+    membership.fetching.push_back(
+        {first, first + index(piece["count"]), server(piece["from"]), flag(piece["done"])});
+    unknown_.add_unread_keys(piece);
+  }
+  unknown_.add_unread_keys(json);
+}
+
+void LineDecoder::decode_election(const JsonValue& json, ElectionView& election) {
+  election.round = count(json["round"]);
+  election.quorum = count(json["quorum"]);
+  election.peers = server_set(json["peers"]);
+  election.ballot = ballot(json["ballot"]);
+  election.quorum_connected = flag(json["connected"]);
+  election.elected = ballot(json["elected"]);
+  election.hand_over = static_cast<HandOver>(choice(json["phase"], kHandOverNames).value_or(0));
+  for (const bool is_open : {false, true})
+    for (const JsonValue& reply : short_list(json[is_open ? "open_round" : "last_round"])) {
+      (is_open ? election.open_round : election.last_round)
+          .push_back({server(reply["from"]), ballot(reply["ballot"]), flag(reply["connected"])});
+      unknown_.add_unread_keys(reply);
+    }
+  unknown_.add_unread_keys(json);
 }
 
 ReportedEntry LineDecoder::decode_entry(const JsonValue& json) {
@@ -401,7 +471,34 @@ ReportedEntry LineDecoder::decode_entry(const JsonValue& json) {
   entry.epoch = epoch(json["epoch"]).value_or(Epoch{});
   entry.stop_sign = flag(json["stop_sign"]);
   entry.decided = flag(json["decided"]);
+  // Servers before 0.4.0 label a stop-sign as a no-op, and may share a cluster with newer ones.
+  if (entry.stop_sign && texts_.raw(entry.label) == kEmptyEntry) entry.label = texts_.intern(kStopSignLabel);
+  if (version_ < kDetailedFormatVersion) return entry;
+  entry.shadow = attempt(json["shadow"]);
+  entry.low_water_mark = index(json["mark"]);
   return entry;
+}
+
+AttemptName LineDecoder::attempt(const JsonValue& value) {
+  if (value.type == JsonType::array && value.size == 4) {
+    const JsonValue* parts = &*value.begin();
+    return {server(parts[0]), count(parts[1]), index(parts[2])};
+  }
+  if (value.given()) reject(value, "[proposer, incarnation, counter]");
+  return {};
+}
+
+ServerSet LineDecoder::server_set(const JsonValue& value) {
+  ServerSet servers = 0;
+  for (const JsonValue& id : list(value)) servers |= server_bit(server(id));
+  return servers;
+}
+
+const JsonValue& LineDecoder::short_list(const JsonValue& value) {
+  size_t items = 0;
+  for ([[maybe_unused]] const JsonValue& item : list(value)) ++items;
+  if (items > kMaxDetailItems) reject(value, concat("an array of at most ", kMaxDetailItems, " elements"));
+  return value;
 }
 
 std::optional<uint64_t> LineDecoder::number(const JsonValue& value, uint64_t max) {
@@ -459,7 +556,7 @@ ServerId LineDecoder::server(const JsonValue& value) {
 }
 
 ServerId LineDecoder::participant(const JsonValue& value, bool allows_client) {
-  const auto number = is_byzantine_format_ ? value.whole_number() : std::nullopt;
+  const auto number = version_ >= kByzantineFormatVersion ? value.whole_number() : std::nullopt;
   const auto address = static_cast<ServerId>(number && *number <= kMaxTraceAddress ? *number : 0);
   return is_twin(address) || (allows_client && is_client(address)) ? address : server(value);
 }

@@ -46,6 +46,9 @@ class LineDecoder {
   void decode_operation(const JsonValue& json, TraceLine& line);
   std::unique_ptr<StateReport> decode_state(const JsonValue& json);
   ReportedEntry decode_entry(const JsonValue& json);
+  std::shared_ptr<const DetailReport> decode_detail_report(const JsonValue& json);
+  void decode_membership(const JsonValue& json, MembershipReport& membership);
+  void decode_election(const JsonValue& json, ElectionView& election);
   void decode_test_header(const JsonValue& json, TraceHeader& header);
   void decode_test_details(const JsonValue& json, TraceLine& line);
   std::unique_ptr<MessageReport> decode_contents(const JsonValue& json);
@@ -57,8 +60,16 @@ class LineDecoder {
   std::optional<Epoch> epoch(const JsonValue& value);
   std::optional<size_t> choice(const JsonValue& value, std::span<const std::string_view> names);
   ServerId server(const JsonValue& value);
-  /// Also accepts a twin in version 2, and a client if `allows_client`.
+  /// Also accepts a twin from version 2 on, and a client if `allows_client`.
   ServerId participant(const JsonValue& value, bool allows_client);
+  ServerSet server_set(const JsonValue& value);
+  AttemptName attempt(const JsonValue& value);
+  uint32_t count(const JsonValue& value) {
+    return static_cast<uint32_t>(number(value, UINT32_MAX).value_or(0));
+  }
+  uint64_t index(const JsonValue& value) { return number(value, kMaxTraceIndex).value_or(0); }
+  Epoch ballot(const JsonValue& value) { return epoch(value).value_or(Epoch{}); }
+  const JsonValue& short_list(const JsonValue& value);
   TextId text(const JsonValue& value);
   TextId display_text(const JsonValue& value);
   bool flag(const JsonValue& value);
@@ -76,7 +87,7 @@ class LineDecoder {
   std::string error_;
   ServerId own_server_ = 0;
   bool terms_ = false;
-  bool is_byzantine_format_ = false;
+  uint64_t version_ = kFormatVersion;
   TimeUs time_us_ = 0;
   std::optional<uint64_t> step_;                         ///< The previous line's `e`.
   std::array<uint64_t, kMaxTraceAddress + 1> counts_{};  ///< Each server's last `n`.

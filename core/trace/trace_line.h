@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "base/epoch.h"
+#include "replica/facts.h"
 #include "trace/limits.h"
 #include "trace/text_pool.h"
 #include "view/observation.h"
@@ -22,6 +23,10 @@ inline constexpr uint64_t kFormatVersion = 1;
 /// Adds Byzantine servers, and the addresses of twins and clients. Only a trace that has them states it, so
 /// that earlier releases still open all others.
 inline constexpr uint64_t kByzantineFormatVersion = 2;
+/// Adds shadow entries and the contents of DetailReport.
+inline constexpr uint64_t kDetailedFormatVersion = 3;
+/// The label of a stop-sign that has no label of its own.
+inline constexpr char kStopSignLabel[] = "stop-sign";
 
 enum class LineKind : uint8_t {
   start,
@@ -48,7 +53,7 @@ enum class LineKind : uint8_t {
   story,      ///< This step is one of those that prove the violation that follows.
   violation,  ///< The trace's writer has found a failure.
   passed,     ///< The trace's writer has found none.
-  byzantine,  ///< The server is Byzantine from here on. Only in version 2.
+  byzantine,  ///< The server is Byzantine from here on. From version 2 on.
   other       ///< A kind that this program does not know.
 };
 enum class StopReason : uint8_t { crash, exit, pause, unreachable };
@@ -71,6 +76,9 @@ inline constexpr std::string_view kRoleNames[] = {"follower",  "leader",     "ol
                                                   "preparing", "recovering", "learner",    "retired"};
 inline constexpr std::string_view kFamilyNames[] = {"request",  "reply",     "refusal",
                                                     "decision", "heartbeat", "transfer"};
+inline constexpr std::string_view kFutureStateNames[] = {"pending", "accepted", "resolved", "cancelled"};
+inline constexpr std::string_view kHandOverNames[] = {
+    "none", "preparing", "leading", "awaiting_prepare", "awaiting_sync", "following", "preempted"};
 
 constexpr bool is_send(LineKind kind) {
   return kind == LineKind::send || kind == LineKind::late_send;
@@ -84,10 +92,44 @@ struct ReportedEntry {
   TextId label = 0;
   TextId id = 0;
   Epoch epoch = {};
+  AttemptName shadow = {};
+  uint64_t low_water_mark = 0;  ///< It travels with the shadow entry.
   bool operator==(const ReportedEntry&) const = default;
 };
 
 inline constexpr ReportedEntry kHole{.kind = ReportedEntry::Kind::hole};
+
+/// What one server knows of the cluster's configurations.
+struct MembershipReport {
+  ConfigurationId runs = 0, joins = 0;  ///< As in Facts.
+  uint32_t quorum = 0;                  ///< How many servers must accept its next entry.
+  std::vector<Configuration> configurations = {};
+  std::vector<CatchUpPiece> fetching = {};
+};
+
+/// A change to one of the server's own futures.
+struct FutureReport {
+  uint64_t number = 0;  ///< Unique within one start of the server.
+  AttemptName attempt = {};
+  Epoch ballot = {};
+  FutureState state = FutureState::pending;
+  LogIndex index = 0;
+  TextId label = 0;
+  // These three describe a cancellation.
+  Epoch ended_by = {};
+  TextId rule = 0;
+  bool retried = false;
+};
+
+/// The keys of `state` that version 3 adds. A part that is set replaces the previous report of that part.
+struct DetailReport {
+  std::optional<MembershipReport> membership;
+  std::optional<ElectionView> election;
+  std::optional<ShadowLogView> shadow_log;  ///< Only its `marks` and `synchronized` are reported.
+  std::vector<FutureReport> futures;
+
+  [[nodiscard]] bool empty() const { return !membership && !election && !shadow_log && futures.empty(); }
+};
 
 /// A `state` event. What is unset has not changed.
 struct StateReport {
@@ -103,6 +145,7 @@ struct StateReport {
   std::vector<std::pair<TextId, TextId>> fields;            ///< By name. An empty value removes the row.
   bool inferred = false;  ///< It was guessed from messages, so it is drawn but never checked.
   LogIndex removed = 0;   ///< The entries after `length` and up to here are gone, but had to be kept.
+  std::shared_ptr<const DetailReport> details = {};
   bool operator==(const StateReport&) const = default;
 };
 

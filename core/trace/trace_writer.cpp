@@ -60,11 +60,32 @@ class MemberList {
   }
 
   [[nodiscard]] const TextPool& texts() const { return texts_; }
-  [[nodiscard]] std::string take() { return std::move(members_); }
+  [[nodiscard]] std::string take() { return std::exchange(members_, {}); }
 
  private:
   const TextPool& texts_;
   std::string members_;
+};
+
+/// Collects a JSON array of objects, none of which is empty.
+class ObjectList {
+ public:
+  explicit ObjectList(const TextPool& texts) : open_(texts) {}
+
+  /// Ends the previous object, and returns the next.
+  MemberList& add() {
+    if (const std::string members = open_.take(); !members.empty())
+      append_item(objects_, ",", "{", members, "}");
+    return open_;
+  }
+  [[nodiscard]] std::string take() {
+    add();
+    return concat("[", std::exchange(objects_, {}), "]");
+  }
+
+ private:
+  MemberList open_;
+  std::string objects_;
 };
 
 /// Returns what `to_json` makes of each item, separated by commas.
@@ -75,12 +96,53 @@ std::string joined_json(const Items& items, const ToJson& to_json) {
   return json;
 }
 
+std::string attempt_json(const AttemptName& attempt) {
+  return concat("[", attempt.proposer, ",", attempt.incarnation, ",", attempt.counter, "]");
+}
+
+std::string server_set_json(ServerSet servers) {
+  return concat("[", joined_json(servers_in(servers), [](ServerId id) { return concat(id); }), "]");
+}
+
+std::string replies_json(const std::vector<HeartbeatReplyView>& replies, const TextPool& texts) {
+  ObjectList list(texts);
+  for (const HeartbeatReplyView& reply : replies) {
+    MemberList& out = list.add();
+    out.number("from", reply.from);
+    out.epoch("ballot", reply.ballot);
+    out.flag_if_set("connected", reply.quorum_connected);
+  }
+  return list.take();
+}
+
+void write_detail_report(const DetailReport& details, MemberList& out) {
+  if (details.membership) out.json("membership", detail_json(*details.membership, out.texts()));
+  if (details.election) out.json("election", detail_json(*details.election, out.texts()));
+  if (details.shadow_log) out.json("shadow_log", detail_json(*details.shadow_log, out.texts()));
+  ObjectList list(out.texts());
+  for (const FutureReport& future : details.futures) {
+    MemberList& members = list.add();
+    members.number("future", future.number);
+    members.json("shadow", attempt_json(future.attempt));
+    members.epoch_if_set("epoch", future.ballot);
+    members.choice("state", kFutureStateNames, future.state);
+    members.number_if_set("index", future.index);
+    members.text_if_set("label", future.label);
+    members.epoch_if_set("by", future.ended_by);
+    members.text_if_set("rule", future.rule);
+    members.flag_if_set("retried", future.retried);
+  }
+  if (!details.futures.empty()) out.json("futures", list.take());
+}
+
 void write_entry(const ReportedEntry& entry, MemberList& out) {
   out.text("label", entry.label);
   out.epoch("epoch", entry.epoch);
   out.text_if_set("id", entry.id);
   out.flag_if_set("stop_sign", entry.stop_sign);
   out.flag_if_set("decided", entry.decided);
+  if (entry.shadow.proposer != 0) out.json("shadow", attempt_json(entry.shadow));
+  out.number_if_set("mark", entry.low_water_mark);
 }
 
 void write_entries(const std::vector<ReportedEntry>& entries, MemberList& out) {
@@ -136,6 +198,7 @@ void write_state(const StateReport& state, MemberList& out) {
   write_state_lists(state, out);
   out.number_if_set("removed", state.removed);
   out.flag_if_set("inferred", state.inferred);
+  if (state.details) write_detail_report(*state.details, out);
 }
 
 void write_contents(const MessageReport& message, MemberList& out) {
@@ -326,6 +389,57 @@ std::string stamped_line(const LineStamp& stamp, std::string_view members) {
   return concat("{", stamp.step ? concat("\"e\":", *stamp.step, ",") : "", "\"s\":", stamp.server,
                 stamp.count != 0 ? concat(",\"n\":", stamp.count) : "", ",\"t\":", stamp.time_us, ",",
                 members, "}\n");
+}
+
+std::string detail_json(const MembershipReport& membership, const TextPool& texts) {
+  MemberList out(texts);
+  out.number_if_set("runs", membership.runs);
+  out.number_if_set("joins", membership.joins);
+  out.number_if_set("quorum", membership.quorum);
+  ObjectList list(texts);
+  for (const Configuration& configuration : membership.configurations) {
+    MemberList& members = list.add();
+    members.number("id", configuration.id);
+    members.json("members", server_set_json(configuration.members));
+    if (configuration.outgoing != 0) members.json("outgoing", server_set_json(configuration.outgoing));
+    if (configuration.learners != 0) members.json("learners", server_set_json(configuration.learners));
+    members.number_if_set("after", configuration.begins);
+    members.flag_if_set("committed", configuration.committed);
+  }
+  out.json("configurations", list.take());
+  for (const CatchUpPiece& piece : membership.fetching) {
+    MemberList& members = list.add();
+    members.number("first", piece.from);
+    members.number("count", piece.to - piece.from);
+    members.number_if_set("from", piece.donor);
+    members.flag_if_set("done", piece.done);
+  }
+  if (!membership.fetching.empty()) out.json("fetching", list.take());
+  return concat("{", out.take(), "}");
+}
+
+std::string detail_json(const ElectionView& election, const TextPool& texts) {
+  MemberList out(texts);
+  out.number("round", election.round);
+  out.number("quorum", election.quorum);
+  out.json("peers", server_set_json(election.peers));
+  out.epoch("ballot", election.ballot);
+  out.flag_if_set("connected", election.quorum_connected);
+  out.epoch_if_set("elected", election.elected);
+  out.choice("phase", kHandOverNames, election.hand_over);
+  out.json("last_round", replies_json(election.last_round, texts));
+  out.json("open_round", replies_json(election.open_round, texts));
+  return concat("{", out.take(), "}");
+}
+
+std::string detail_json(const ShadowLogView& shadow_log, const TextPool& texts) {
+  MemberList out(texts);
+  const auto mark_json = [](const LowWaterMark& mark) {
+    return attempt_json({mark.proposer, mark.incarnation, mark.counter});
+  };
+  out.json("marks", concat("[", joined_json(shadow_log.marks, mark_json), "]"));
+  out.flag_if_set("synchronized", shadow_log.synchronized);
+  return concat("{", out.take(), "}");
 }
 
 std::string ballot_json(const Epoch& epoch) {

@@ -38,6 +38,11 @@ std::string event_members(const TraceLine& event, const TextPool& texts,
                           const EventExtension& extension = {});
 std::string stamped_line(const LineStamp& stamp, std::string_view members);
 
+// These return a part of a DetailReport as a JSON object.
+std::string detail_json(const MembershipReport& membership, const TextPool& texts);
+std::string detail_json(const ElectionView& election, const TextPool& texts);
+std::string detail_json(const ShadowLogView& shadow_log, const TextPool& texts);
+
 /// Returns `[number,owner]`, followed by the configuration and the priority unless they have their defaults.
 std::string ballot_json(const Epoch& epoch);
 /// Returns an element of a header's `servers` that has an address.

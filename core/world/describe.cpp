@@ -146,6 +146,10 @@ std::vector<ConfigurationView> describe_configurations(const World& world) {
     host.storage().configurations(own);
     merge_configurations(own, known);
   }
+  return configuration_views(known);
+}
+
+std::vector<ConfigurationView> configuration_views(const std::vector<Configuration>& known) {
   std::vector<ConfigurationView> views;
   for (size_t i = 0; i < known.size(); ++i) {
     const Configuration& one = known[i];

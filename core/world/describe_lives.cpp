@@ -19,15 +19,19 @@ bool uses_only_majorities(const World& world) {
   return world.config().write_quorum == 0;
 }
 
+bool is_switch_id(std::string_view rule) {
+  return rule.find('.') != std::string_view::npos;
+}
+
 /// Writes the text about one attempt.
 class AttemptText {
  public:
-  AttemptText(const World& world, const std::vector<std::string>& names, const AttemptRecord& attempt)
+  AttemptText(bool by_majorities, const std::vector<std::string>& names, const AttemptRecord& attempt)
       : names_(names),
         attempt_(attempt),
         name_(shadow_entry_name(names, attempt.entry)),
         proposer_(server_name(names_, attempt.entry.proposer)),
-        quorum_(uses_only_majorities(world) ? "majority" : "quorum") {}
+        quorum_(by_majorities ? "majority" : "quorum") {}
 
   LifeAttempt stages() const {
     LifeAttempt view{attempt_.entry, {}};
@@ -102,8 +106,8 @@ class AttemptText {
         if (rule == "F5") return concat("ballot ", cause, "'s log was decided without it");
         if (rule == "F9") return concat("a relay reports ", cause, "'s log was decided without it");
         if (rule == "C10") return "the leader has trimmed its log";
-        return rule == "F5b" ? "the configuration was sealed without the entry"
-                             : concat("too early: ", rule, " is disabled");
+        if (rule == "F5b") return "the configuration was sealed without the entry";
+        return is_switch_id(rule) ? concat("too early: ", rule, " is disabled") : "for an unknown reason";
       case LifeStageKind::lost:
         return concat("server ", proposer_, " crashed");
     }
@@ -151,6 +155,11 @@ class AttemptText {
     } else if (life.rule == "C10") {
       reason = concat("the leader of ballot ", cause, " has trimmed the log that a new member would need");
       risk = concat(name_, " would be appended");
+    } else if (!is_switch_id(life.rule)) {
+      life.certain = false;
+      life.rule = "F5";
+      life.why = "The trace names no rule that cancels a future.";
+      return;
     } else {
       life.certain = false;
       life.why = concat("With ", life.rule, " disabled, ", proposer_, " cancelled ", name_,
@@ -214,6 +223,15 @@ const char* disabled_safety_rule(const World& world) {
 
 }  // namespace
 
+void describe_stages(const LifeRecord& record, const Observation& seen, bool by_majorities,
+                     FutureLife& life) {
+  life.server = record.server;
+  for (const AttemptRecord& attempt : record.attempts)
+    life.attempts.push_back(AttemptText(by_majorities, seen.names, attempt).stages());
+  AttemptText(by_majorities, seen.names, record.attempts.back())
+      .explain(*server_of(seen, record.server), life);
+}
+
 std::vector<FutureLife> describe_lives(const World& world, const Observation& seen) {
   std::vector<FutureLife> lives;
   const char* disabled = disabled_safety_rule(world);
@@ -221,11 +239,8 @@ std::vector<FutureLife> describe_lives(const World& world, const Observation& se
     FutureLife& life = lives.emplace_back();
     life.id = operation_id(record->command.client, record->command.number);
     life.command = std::string(record->command.label());
-    life.server = record->server;
     life.attempt_id = record->command.identity();
-    for (const AttemptRecord& attempt : record->attempts)
-      life.attempts.push_back(AttemptText(world, seen.names, attempt).stages());
-    AttemptText(world, seen.names, record->attempts.back()).explain(*server_of(seen, record->server), life);
+    describe_stages(*record, seen, uses_only_majorities(world), life);
     if (life.certain && disabled != nullptr)
       life.earlier = concat("With ", disabled, " disabled, this argument may not hold.");
   }

@@ -8,6 +8,10 @@
 namespace paxoscope {
 
 class World;
+struct LifeRecord;  // world/future_lives.h
+
+/// Fills in the server, the attempts and the verdict of `life`. `by_majorities` says what a quorum is called.
+void describe_stages(const LifeRecord& record, const Observation& seen, bool by_majorities, FutureLife& life);
 
 /// Describes the lives that `world` keeps, oldest first. `seen` must already describe the world's servers.
 std::vector<FutureLife> describe_lives(const World& world, const Observation& seen);

@@ -51,6 +51,8 @@ void EventStore::add_line(const TraceLine& line, size_t part, TimeUs time_us, st
     else if (address != 0)
       for (const ServerId server : {identity_of(address), address}) servers_.try_emplace(server);
   }
+  if (line.kind == LineKind::start || (line.kind == LineKind::stop && line.why <= StopReason::exit))
+    futures_.end_all(last_event(), timeline_.timeline().last_time_us, line.server, true);
   notice_discontinuity(line, part);
   const std::string headline = apply(line, order);
   if (line.title != 0) searched_text_.append(texts_.shown(line.title)) += '\n';
@@ -167,9 +169,28 @@ std::string EventStore::apply_state(const TraceLine& line) {
   }
   if (after.role != before.role || after.promised != before.promised || after.leads != before.leads ||
       after.length != before.length || after.decided != before.decided || after.trimmed != before.trimmed ||
-      !report.entries.empty() || !report.registers.empty())
+      after.membership != before.membership || !report.entries.empty() || !report.registers.empty())
     stops_here(StepUnit::change);
-  return state_title(names().of(line.server), before, after, words());
+  const std::string name = names().of(line.server), futures = report.details ? apply_futures(line) : "";
+  if (futures.empty()) return state_title(name, before, after, words());
+  const std::string change = state_change(name, before, after, words());
+  return concat(change.empty() ? name + ": " : change + "; ", futures);
+}
+
+std::string EventStore::apply_futures(const TraceLine& line) {
+  std::string headline;
+  FutureState gravest = FutureState::pending;
+  for (const FutureReport& future : line.state->details->futures) {
+    const std::string label =
+        futures_.add(last_event(), timeline_.timeline().last_time_us, line.server, future);
+    stops_here(StepUnit::change);
+    if (future.state >= FutureState::resolved) stops_here(StepUnit::settled);
+    if (future.state < gravest) continue;
+    gravest = future.state;
+    headline = concat("the future of ", label.empty() ? "an entry" : label, " is ",
+                      kFutureStateNames[static_cast<size_t>(gravest)]);
+  }
+  return headline;
 }
 
 std::string EventStore::apply_message(const TraceLine& line) {
@@ -202,6 +223,7 @@ void EventStore::set_stopped(ServerId server, std::optional<StopReason> reason) 
 
 void EventStore::forget(ServerId server) {
   servers_[server].forget_uncertain(last_event());
+  futures_.end_all(last_event(), timeline_.timeline().last_time_us, server, false);
 }
 
 void EventStore::stop_at(StepUnit unit, uint64_t event) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "scenarios/recording/client_operations.h"
+#include "scenarios/recording/recorded_futures.h"
 #include "scenarios/recording/recorded_timeline.h"
 #include "scenarios/recording/safety_checks.h"
 #include "scenarios/recording/server_history.h"
@@ -59,6 +60,7 @@ class EventStore {
   [[nodiscard]] std::string address(ServerId server) const { return texts_.shown(addresses_[server]); }
   [[nodiscard]] const RecordedTimeline& timeline() const { return timeline_; }
   [[nodiscard]] const ClientOperations& operations() const { return operations_; }
+  [[nodiscard]] const RecordedFutures& futures() const { return futures_; }
   /// Returns the violations, ordered by the event at which they show.
   [[nodiscard]] const std::vector<Violation>& violations() const { return violations_; }
   /// Returns sentences about what the recording lacks. The servers in `silent` have no events.
@@ -73,6 +75,8 @@ class EventStore {
   // These apply a line and return its headline.
   std::string apply(const TraceLine& line, std::optional<uint64_t> order);
   std::string apply_state(const TraceLine& line);
+  /// Returns "" unless the line has news of a future.
+  std::string apply_futures(const TraceLine& line);
   std::string apply_message(const TraceLine& line);
   std::string apply_test_line(const TraceLine& line);
   void set_stopped(ServerId server, std::optional<StopReason> reason);
@@ -96,6 +100,7 @@ class EventStore {
   RecordedTimeline timeline_{texts_};
   SafetyChecks checks_{texts_};
   ClientOperations operations_{texts_, checks_.names()};
+  RecordedFutures futures_{texts_, servers_};
   TestFindings test_{texts_};
   TraceVerdict client_verdict_;
   std::vector<Violation> violations_;

@@ -18,6 +18,8 @@ std::string state_change(const std::string& name, const ServerState& before, con
   if (after.leads && after.leads != before.leads)
     return concat(name, " becomes leader in ", words.epoch, " ", epoch_label(after.leads));
   if (before.reported_us < 0) return {};
+  if (before.membership != nullptr && after.membership->runs > before.membership->runs)
+    return concat(name, " starts configuration ", after.membership->runs);
   const auto in_epoch = [&] {
     return after.promised ? concat(" in ", words.epoch, " ", epoch_label(after.promised)) : "";
   };

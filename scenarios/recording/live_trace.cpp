@@ -55,16 +55,24 @@ traces::TraceLine traced_operation(const HistoryEvent& event, traces::TextPool& 
   return traces::answer_event(id, response, texts);
 }
 
-/// Returns whether the run has, or will have, anything that version 1 of the format cannot express.
-bool needs_byzantine_format(const Run& run) {
-  const auto marks = [](const Action& action) {
-    return action.kind == ActionKind::mark_byzantine || action.kind == ActionKind::play_as;
-  };
+/// Returns whether the script or the user has an action of this kind.
+bool has_action_of_kind(const Run& run, ActionKind kind) {
   for (const ScenarioStep& step : run.scenario().steps)
-    if (std::any_of(step.actions.begin(), step.actions.end(), marks)) return true;
-  return run.world().traits().signs_messages ||
-         std::any_of(run.journal().begin(), run.journal().end(),
-                     [&](const JournalEntry& entry) { return marks(entry.action); });
+    for (const Action& action : step.actions)
+      if (action.kind == kind) return true;
+  return std::any_of(run.journal().begin(), run.journal().end(),
+                     [&](const JournalEntry& entry) { return entry.action.kind == kind; });
+}
+
+/// Returns the lowest version of the format that can express the run, so that earlier releases open what they
+/// can.
+uint64_t needed_format_version(const Run& run) {
+  const ProtocolTraits& traits = run.world().traits();
+  if (traits.has_shadow_log || has_action_of_kind(run, ActionKind::reconfigure))
+    return traces::kDetailedFormatVersion;
+  const bool is_byzantine = traits.signs_messages || has_action_of_kind(run, ActionKind::mark_byzantine) ||
+                            has_action_of_kind(run, ActionKind::play_as);
+  return is_byzantine ? traces::kByzantineFormatVersion : traces::kFormatVersion;
 }
 
 }  // namespace
@@ -117,7 +125,8 @@ void LiveTraceWriter::begin(const Run& run, const World& world) {
   traces::TraceHeader header = traces::header_for(world.protocol().info(), texts_);
   header.title = texts_.intern(run.scenario().title);
   for (const World::Host& host : world.hosts()) header.servers |= server_bit(host.id);
-  if (needs_byzantine_format(run)) header.version = traces::kByzantineFormatVersion;
+  header.version = needed_format_version(run);
+  has_details_ = header.version >= traces::kDetailedFormatVersion;
   header.complete = run.event() == 0;
   text_ = traces::header_line(header, texts_);
   if (!header.complete) history_written_ = world.history().length();
@@ -180,6 +189,7 @@ void LiveTraceWriter::write_server(const World& world, const World::Host& host) 
     reported.description.forget_role();
     reported.entries.clear();
     reported.disk.reset();
+    reported.details = {};
   }
 
   const DiskFacts stored = host.storage().facts();
@@ -218,8 +228,21 @@ void LiveTraceWriter::write_server(const World& world, const World::Host& host) 
       state.disk_length = disk.length;
     }
   }
+  if (has_details_ && host.server) add_details(world, host, view, reported.details);
+  reported.details.take(state);
   if (auto event = traces::state_event(std::move(state))) write(host.id, std::move(*event));
   reported.view = std::move(view);
+}
+
+void LiveTraceWriter::add_details(const World& world, const World::Host& host, const ServerView& view,
+                                  traces::DetailDiff& details) {
+  details.add_server(view, *host.server, texts_);
+  std::vector<News<Command>> open;
+  if (is_twin(host.id) || !host.server->open_attempts(open)) return;
+  for (const World::Told& told : world.told())
+    if (told.server == host.id) details.add_outcome(told.news, texts_);
+  details.add_open(
+      open, [](const News<Command>& news) { return news.value->label(); }, texts_);
 }
 
 /// Adds the entries from the first to the last changed one at or after `first`.

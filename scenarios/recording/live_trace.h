@@ -12,6 +12,7 @@
 
 #include "scenarios/run/run.h"
 #include "trace/description_diff.h"
+#include "trace/detail_diff.h"
 #include "trace/trace_line.h"
 
 namespace paxoscope {
@@ -31,6 +32,7 @@ class LiveTraceWriter {
   struct Reported {
     ServerView view;
     traces::DescriptionDiff description;
+    traces::DetailDiff details;
     std::optional<std::pair<Epoch, LogIndex>> disk;     ///< The promise and the log length.
     std::map<LogIndex, traces::ReportedEntry> entries;  ///< Their texts are in `entry_texts_`.
   };
@@ -41,6 +43,8 @@ class LiveTraceWriter {
   void write_server(const World& world, const World::Host& host);
   void add_changed_entries(const ServerView& view, LogIndex first, Reported& reported,
                            traces::StateReport& state);
+  void add_details(const World& world, const World::Host& host, const ServerView& view,
+                   traces::DetailDiff& details);
   void write_messages(const Run& run, const World& world);
   /// Writes the send of the arrow at `position`, unless the message is still in a traitor's tray.
   void write_send(const Run& run, size_t position, std::span<const World::Flight* const> flights);
@@ -49,6 +53,7 @@ class LiveTraceWriter {
   void write(ServerId server, traces::TraceLine event);
 
   bool explain_;
+  bool has_details_ = false;
   traces::TextPool texts_;  ///< For the line that is being written.
   traces::TextPool entry_texts_;
   std::string text_;

@@ -4,6 +4,7 @@
 #include "base/sort_items.h"
 #include "base/text.h"
 #include "protocols.h"
+#include "replica/configurations.h"
 #include "scenarios/recording/line_titles.h"
 #include "scenarios/recording/step_effects.h"
 #include "scenarios/run/analysis/old_leaders.h"
@@ -11,6 +12,7 @@
 #include "view/fields.h"
 #include "view/message_text.h"
 #include "view/roles.h"
+#include "world/describe.h"
 
 namespace paxoscope::traces {
 namespace {
@@ -85,6 +87,59 @@ void describe_removed_entries(const EventStore& store, const ServerHistory& hist
   }
 }
 
+void describe_reported_shadow(const ReportedEntry& entry, const ShadowLogView& shadow_log, LogCell& cell) {
+  const AttemptName& name = entry.shadow;
+  cell.shadow = {name.proposer, name.incarnation, name.counter, entry.epoch};
+  cell.low_water_mark = entry.low_water_mark;
+  cell.cleaned_up = name.proposer == 0 && entry.kind == ReportedEntry::Kind::entry;
+  for (const LowWaterMark& mark : shadow_log.marks)
+    cell.cleaned_up |= mark.proposer == name.proposer &&
+                       std::pair(mark.incarnation, mark.counter) > std::pair(name.incarnation, name.counter);
+}
+
+void describe_reported_details(const ServerState& state, ServerView& view) {
+  if (state.shadow_log != nullptr) view.shadow_log = *state.shadow_log;
+  if (view.status == ServerStatus::down) return;
+  if (state.membership != nullptr) {
+    view.configuration = state.membership->runs;
+    view.joining = state.membership->joins;
+    view.catch_up = state.membership->fetching;
+  }
+  if (state.election == nullptr || view.configuration == 0) return;
+  view.election.emplace(*state.election).promised = state.promised;
+  view.has_quorum_mark = state.election->round > 0;
+  view.quorum_connected = state.election->quorum_connected;
+  view.heard = static_cast<uint32_t>(state.election->last_round.size()) + 1;
+  view.members = count_of(state.election->peers) + 1;
+}
+
+/// Replaces the configuration of all servers with those that they have reported, if any.
+void describe_reported_configurations(const EventStore& store, uint64_t event, Observation& seen) {
+  std::vector<Configuration> known;
+  for (const auto& [id, history] : store.servers())
+    if (const MembershipReport* own = history.state().at(event).membership)
+      merge_configurations(own->configurations, known);
+  if (known.empty()) return;
+  seen.configurations = configuration_views(known);
+  ServerSet removed = 0, members = 0;
+  for (const Configuration& one : known) {
+    removed |= members;
+    members = one.members | one.outgoing | one.learners | (one.committed ? 0 : members);
+  }
+  // A removed server exits, which is no fault.
+  for (ServerView& server : seen.servers) {
+    const std::optional<StopReason> stopped = store.servers().at(server.id).state().at(event).stopped;
+    if (!contains(removed & ~members, server.id) ||
+        (stopped != StopReason::exit && stopped != StopReason::unreachable))
+      continue;
+    server.status = ServerStatus::up;
+    server.role = Role::retired;
+    server.configuration = 0;
+    server.activity = "Removed from the cluster. " + server.role_text;
+    name_role(server, RoleId::removed);
+  }
+}
+
 void describe_reported_log(const EventStore& store, const ServerHistory& history, uint64_t event,
                            const LogWindow& window, ServerView& view) {
   const ServerState state = history.state().at(event);
@@ -109,6 +164,7 @@ void describe_reported_log(const EventStore& store, const ServerHistory& history
     cell.state = entry.stop_sign                           ? CellState::stop_sign
                  : entry.decided || index <= state.decided ? CellState::decided
                                                            : CellState::accepted;
+    if (state.shadow_log != nullptr) describe_reported_shadow(entry, *state.shadow_log, cell);
     cell.durable = index <= state.disk_length.value_or(index);
     cell.changed =
         entry != history.entry(index, previous) || (index > decided_before && index <= state.decided);
@@ -135,6 +191,7 @@ ServerView describe_reported_server(const EventStore& store, ServerId id, uint64
   view.inferred = state.inferred;
   view.members = static_cast<uint32_t>(store.servers().size());
   describe_reported_role(store.texts(), state, view);
+  describe_reported_details(state, view);
   describe_reported_log(store, history, event, window, view);
   view.fields = reported_fields(store, id, event, has_log);
   for (const Field& old : reported_fields(store, id, event == 0 ? 0 : event - 1, has_log))
@@ -232,7 +289,12 @@ Observation observe_recorded(const EventStore& store, uint64_t event, const LogW
     if (!contains(seen.byzantine.marked, id))
       seen.chosen_length = std::max(seen.chosen_length, seen.servers.back().decided_index);
     if (!is_twin(id)) configuration.members.push_back(id);
+    const ServerState latest = history.state().latest();
+    seen.has_shadow_log |= latest.shadow_log != nullptr;
+    seen.has_ballot_election |= latest.election != nullptr;
   }
+  describe_reported_configurations(store, event, seen);
+  store.futures().describe(seen);
   for (uint32_t number = 1; number <= store.clients(); ++number) seen.clients.emplace_back().number = number;
   mark_old_leaders(store.timeline().timeline(), event, seen);
   seen.messages = store.timeline().messages(event, seen.words);

@@ -20,6 +20,23 @@ Epoch contested_epoch(const ServerState& state) {
   return state.role == Role::candidate || state.role == Role::preparing ? state.promised : Epoch{};
 }
 
+/// Returns what a server's lane shows beside its promise, by LaneKind.
+std::array<LaneChange, 3> reported_lane(const ServerState& state) {
+  std::array<LaneChange, 3> lane{{{.kind = LaneKind::own_ballot}, {.kind = LaneKind::leader}, {}}};
+  const MembershipReport* known = state.membership;
+  if (known == nullptr) return lane;
+  if (state.election != nullptr && known->runs != 0) {
+    lane[0].epoch = state.election->ballot;
+    lane[1].epoch = state.election->elected;
+  }
+  lane[2].epoch.configuration = std::max(known->runs, known->joins);
+  lane[2].membership = known->runs != 0              ? Membership::member
+                       : known->joins != 0           ? Membership::joining
+                       : state.role == Role::retired ? Membership::retired
+                                                     : Membership::spare;
+  return lane;
+}
+
 }  // namespace
 
 RecordedTimeline::RecordedTimeline(const TextPool& texts) : texts_(texts) {
@@ -106,6 +123,7 @@ void RecordedTimeline::change_state(ServerId server, const ServerState& before, 
     add_epoch(after.promised);
     timeline_.lanes.push_back({server, now_us, after.promised, now});
   }
+  if (after.membership != nullptr) change_membership(server, before, after);
   const Epoch contested = contested_epoch(after);
   if (contested != contested_epoch(before) || after.leads != before.leads) {
     if (const size_t open = std::exchange(open_leaders_[server], 0); open != 0) {
@@ -131,6 +149,25 @@ void RecordedTimeline::change_state(ServerId server, const ServerState& before, 
                              .paused = after.stopped == StopReason::pause,
                              .from_event = timeline_.last_event});
   open_downs_[server] = timeline_.downs.size();
+}
+
+void RecordedTimeline::change_membership(ServerId server, const ServerState& before,
+                                         const ServerState& after) {
+  const std::array<LaneChange, 3> old = reported_lane(before);
+  for (LaneChange& change : reported_lane(after)) {
+    change.server = server;
+    change.from_us = timeline_.last_time_us;
+    if (before.membership == nullptr || !change.same_as(old[static_cast<size_t>(change.kind)]))
+      timeline_.changes.push_back(change);
+  }
+  const ConfigurationId runs = after.membership->runs;
+  const bool is_newest = runs > std::exchange(newest_configuration_, std::max(newest_configuration_, runs));
+  if (before.membership == nullptr || before.membership->runs == runs) return;
+  if (before.membership->runs != 0 && after.membership->joins == 0 && protocol_ != nullptr &&
+      protocol_->traits.seals_logs)
+    mark(MarkKind::stop_sign, timeline_.last_event, server, "stop-sign decided");
+  if (is_newest && runs > 1)
+    mark(MarkKind::configuration, timeline_.last_event, server, concat("config ", runs, " starts"));
 }
 
 void RecordedTimeline::change_link(ServerId from, ServerId to, bool up) {

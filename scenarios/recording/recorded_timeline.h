@@ -48,6 +48,7 @@ class RecordedTimeline {
   [[nodiscard]] MessageContents contents(uint64_t message_id) const;
 
  private:
+  void change_membership(ServerId server, const ServerState& before, const ServerState& after);
   ArrowRecord& add_arrow(const TraceLine& line, ServerId from, ServerId to, const ProtocolWords& words);
 
   const TextPool& texts_;
@@ -62,6 +63,7 @@ class RecordedTimeline {
   std::array<size_t, kMaxTraceAddress + 1> open_leaders_{}, open_downs_{};
   std::map<std::pair<ServerId, ServerId>, Versioned<bool>> cuts_;
   size_t cut_links_ = 0;
+  ConfigurationId newest_configuration_ = 0;
 };
 
 }  // namespace paxoscope::traces

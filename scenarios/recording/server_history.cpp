@@ -21,6 +21,7 @@ void ServerHistory::report(uint64_t event, TimeUs time_us, const StateReport& re
     state.removed = 0;
   if (report.disk_length) state.disk_length = report.disk_length;
   if (report.disk_promised) state.disk_promised = report.disk_promised;
+  if (report.details) report_details(report.details, state);
   state_.set(event, state);
   report_fields(event, report);
 
@@ -51,6 +52,13 @@ void ServerHistory::report_role(const StateReport& report, ServerState& state) c
   }
   state.role_text = report.role_text.value_or(state.role == before ? state.role_text : 0);
   state.activity = report.activity.value_or(state.role == before ? state.activity : 0);
+}
+
+void ServerHistory::report_details(const std::shared_ptr<const DetailReport>& details, ServerState& state) {
+  if (details->membership) state.membership = &*details->membership;
+  if (details->election) state.election = &*details->election;
+  if (details->shadow_log) state.shadow_log = &*details->shadow_log;
+  if (details->membership || details->election || details->shadow_log) details_.push_back(details);
 }
 
 void ServerHistory::report_fields(uint64_t event, const StateReport& report) {

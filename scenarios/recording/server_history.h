@@ -22,6 +22,10 @@ struct ServerState {
   LogIndex applied = 0;     ///< The last index that it has applied since it started.
   LogIndex removed = 0;  ///< Its log lacks the entries after `length` and up to here, which it had to keep.
   uint64_t removed_event = 0;  ///< The event that removed them.
+  // These are null until they are reported. The ServerHistory owns them.
+  const MembershipReport* membership = nullptr;
+  const ElectionView* election = nullptr;
+  const ShadowLogView* shadow_log = nullptr;
   bool operator==(const ServerState&) const = default;
 };
 
@@ -47,12 +51,14 @@ class ServerHistory {
 
  private:
   void report_role(const StateReport& report, ServerState& state) const;
+  void report_details(const std::shared_ptr<const DetailReport>& details, ServerState& state);
   void report_fields(uint64_t event, const StateReport& report);
   void forget_entry(uint64_t event, LogIndex index);
   void forget_undecided(uint64_t event);
 
   Versioned<ServerState> state_;
   Cells log_, registers_;
+  std::vector<std::shared_ptr<const DetailReport>> details_;
   std::vector<std::pair<TextId, Versioned<TextId>>> fields_;
   std::set<LogIndex> known_;      ///< The indexes whose latest version is an entry or a hole.
   std::set<LogIndex> undecided_;  ///< Those of them that have not been decided yet.

@@ -197,7 +197,7 @@ void Host::step_replica(int64_t now_ms) {
   if (clock_.paused_for() != 0 && clock_.paused_for() != leader_epoch().owner) clock_.resume(now_ms);
   if (messages_.redeliver_early(*replica_, facts_, now_ms)) scheduler_.wake();
   if (hold_writes && !is_batch_in_progress(facts_)) scheduler_.wake();
-  observer_->stepped(output_.notes);
+  observer_->stepped(output_);
 }
 
 void Host::advance_clock(int64_t now_ms) {

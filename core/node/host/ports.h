@@ -82,8 +82,8 @@ class HostObserver {
   virtual ~HostObserver() = default;
 
   virtual void received(const Envelope& /*message*/, uint64_t /*number*/) {}
-  /// Reports the end of the replica's step. `notes` is empty unless NodeOptions::explain is set.
-  virtual void stepped(const std::vector<Note>& /*notes*/) {}
+  /// Reports the end of the replica's step. Its notes are empty unless NodeOptions::explain is set.
+  virtual void stepped(const Output<Payload>& /*output*/) {}
   virtual void sent(const Envelope& /*message*/, uint64_t /*number*/) {}
   virtual void began_write(uint64_t /*write*/) {}
   virtual void finished_write(uint64_t /*write*/, int64_t /*duration_us*/) {}

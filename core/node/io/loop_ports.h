@@ -88,8 +88,8 @@ class ReportingObserver final : public HostObserver {
   void received(const Envelope& message, uint64_t number) override {
     if (reporter_.active()) reporter_.received(message, number);
   }
-  void stepped(const std::vector<Note>& notes) override {
-    if (reporter_.active()) reporter_.stepped(notes);
+  void stepped(const Output<Payload>& output) override {
+    if (reporter_.active()) reporter_.report_step(output);
   }
   void sent(const Envelope& message, uint64_t number) override {
     if (reporter_.active()) reporter_.sent(message, number);

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "node/live/reported_event.h"
 #include "node/platform/clock.h"
+#include "trace/detail_diff.h"
 #include "trace/events.h"
 
 namespace paxoscope::native {
@@ -37,6 +38,7 @@ Result<void> Reporter::open_file(const std::string& path, bool complete) {
   add_members(server_.members(), header, texts);
   header.time_us = now_us();
   header.clock = texts.intern(boot_clock_name());
+  if (traces::has_details(server_.protocol.info())) header.version = traces::kDetailedFormatVersion;
   header.complete = complete;
   const WatchWelcome& identity = server_.identity;
   if (auto begun = trace_->begin_file(path, std::move(header), identity.incarnation, identity.directory);
@@ -99,6 +101,11 @@ void Reporter::stepped(const std::vector<Note>& notes) {
   state_->report();
 }
 
+void Reporter::report_step(const Output<Payload>& output) {
+  for (const Note& note : output.notes) trace_->note(note);
+  state_->report_step(server_.protocol.info(), output.news);
+}
+
 void Reporter::began_write(uint64_t write) {
   trace_->report(traces::LineKind::write, write);
 }
@@ -153,7 +160,7 @@ ServerSummary Reporter::summary() const {
 
 void Reporter::report_full_state() {
   state_.emplace(server_.replica, program.label_entry, *trace_);
-  state_->report();
+  state_->report_step(server_.protocol.info(), {});
   disk_.reset();
   report_disk();
   flush();

@@ -54,6 +54,8 @@ class Reporter {
   void sent(const Envelope& message, uint64_t number);
   /// Reports the rules that fired in a round, and the resulting state.
   void stepped(const std::vector<Note>& notes);
+  /// The same, with the outcomes of futures.
+  void report_step(const Output<Payload>& output);
   void began_write(uint64_t write);
   void finished_write(uint64_t write);
   void applied(LogIndex index) { trace_->step(index); }

@@ -8,6 +8,7 @@
 #include "node/host/log_entries.h"
 #include "node/live/json_text.h"
 #include "trace/description_diff.h"
+#include "trace/detail_diff.h"
 #include "trace/events.h"
 
 namespace paxoscope::native {
@@ -66,6 +67,15 @@ bool StateReporter::EntryMark::operator==(const EntryMark& other) const {
 }
 
 void StateReporter::report() {
+  report_changes({});
+}
+
+void StateReporter::report_step(const ProtocolInfo& protocol, const std::vector<News<Payload>>& news) {
+  if (!details_ && traces::has_details(protocol)) details_ = std::make_unique<traces::DetailDiff>();
+  report_changes(news);
+}
+
+void StateReporter::report_changes(const std::vector<News<Payload>>& news) {
   constexpr LogIndex kEntriesPerLine = 512;
   const Facts facts = replica_.facts();
   const LogIndex gone = replica_.durable().facts().gone;
@@ -89,6 +99,7 @@ void StateReporter::report() {
     else if (!stays_leader)
       so_far.leads = {};
     if (first <= so_far.length) add_entries(first, so_far.length, facts.decided, state);
+    if (details_ && so_far.length == facts.length) add_details(news, state);
     trace_.report_state(so_far, std::exchange(state, {}));
     first = so_far.length + 1;
   } while (first <= facts.length);
@@ -139,6 +150,19 @@ void StateReporter::add_entries(LogIndex first, LogIndex last, LogIndex commit_i
   }
 }
 
+void StateReporter::add_details(const std::vector<News<Payload>>& news, traces::StateReport& state) {
+  if (std::vector<News<Payload>> open; replica_.open_attempts(open)) {
+    // The host's only empty proposal is a stop-sign.
+    const auto label = [this](const News<Payload>& one) {
+      return one.value->bytes().empty() ? traces::kStopSignLabel
+                                        : label_of_entry(one.value->bytes(), labeller_);
+    };
+    for (const News<Payload>& one : news) details_->add_outcome(one, trace_.texts());
+    details_->add_open(open, label, trace_.texts());
+  }
+  details_->take(state);
+}
+
 /// Describing a replica is slow, so it happens in every round only while its ballots change or it has no log.
 void StateReporter::add_description(const Facts& facts, traces::StateReport& state) {
   constexpr int64_t kIntervalUs = 10'000;
@@ -152,6 +176,7 @@ void StateReporter::add_description(const Facts& facts, traces::StateReport& sta
   described_us_ = now;
   ServerView view;
   replica_.describe({1, 0}, view);
+  if (details_) details_->add_server(view, replica_, trace_.texts());
   shorten_description(view, !trace_.simulated_clock);
   description_->add_changes(view, state, trace_.texts());
 }

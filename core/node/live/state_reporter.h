@@ -13,6 +13,7 @@
 
 namespace paxoscope::traces {
 class DescriptionDiff;
+class DetailDiff;
 }  // namespace paxoscope::traces
 
 namespace paxoscope::native {
@@ -32,6 +33,8 @@ class StateReporter {
   ~StateReporter();
 
   void report();
+  /// Also reports what version 3 of the format adds, if the protocol has any of it. `news` is the step's.
+  void report_step(const ProtocolInfo& protocol, const std::vector<News<Payload>>& news);
 
  private:
   /// Tells cheaply whether an uncommitted entry has been replaced.
@@ -46,6 +49,8 @@ class StateReporter {
   /// Returns the first index whose entry has to be reported, and updates the marks.
   LogIndex first_changed_entry(const Facts& facts, LogIndex gone);
   void add_entries(LogIndex first, LogIndex last, LogIndex commit_index, traces::StateReport& state) const;
+  void report_changes(const std::vector<News<Payload>>& news);
+  void add_details(const std::vector<News<Payload>>& news, traces::StateReport& state);
   void add_description(const Facts& facts, traces::StateReport& state);
 
   const Replica<Payload>& replica_;
@@ -56,7 +61,8 @@ class StateReporter {
   LogIndex gone_ = 0;
   std::deque<EntryMark> marks_;  ///< Of the reported entries after `settled_`.
   std::unique_ptr<traces::DescriptionDiff> description_;
-  Epoch promised_, leads_, stands_;  ///< As of the last description.
+  std::unique_ptr<traces::DetailDiff> details_;  ///< Null while they are not reported.
+  Epoch promised_, leads_, stands_;              ///< As of the last description.
   int64_t described_us_ = 0;
 };
 

@@ -36,10 +36,10 @@ class ServerProcess::Observer final : public HostObserver {
         setup_(setup),
         trace_(setup.observe ? setup.observe(host) : std::make_unique<HostObserver>()) {}
 
-  void stepped(const std::vector<Note>& notes) override {
+  void stepped(const Output<Payload>& output) override {
     const Epoch leads = host_.replica().facts().leads;
     if (std::exchange(leads_, leads) != leads && leads) setup_.trigger(Trigger::elected);
-    trace_->stepped(notes);
+    trace_->stepped(output);
   }
   void received(const Envelope& message, uint64_t number) override { trace_->received(message, number); }
   void sent(const Envelope& message, uint64_t number) override { trace_->sent(message, number); }

@@ -7,6 +7,7 @@
 #include "node/live/request_labels.h"
 #include "node/live/state_reporter.h"
 #include "node/live/trace.h"
+#include "trace/detail_diff.h"
 #include "trace/events.h"
 #include "trace/trace_writer.h"
 
@@ -30,9 +31,9 @@ class TraceRecorder::Observer final : public HostObserver {
   void received(const Envelope& message, uint64_t number) override {
     trace_.report(trace_.message_event(message, number));
   }
-  void stepped(const std::vector<Note>& notes) override {
-    for (const Note& note : notes) trace_.note(note);
-    state_.report();
+  void stepped(const Output<Payload>& output) override {
+    for (const Note& note : output.notes) trace_.note(note);
+    state_.report_step(protocol_.info(), output.news);
   }
   void sent(const Envelope& message, uint64_t number) override {
     traces::TraceLine event = trace_.message_event(message, number);
@@ -88,6 +89,7 @@ void TraceRecorder::add_to_log(MachineId machine, std::string_view text) {
 std::string TraceRecorder::trace(std::string_view more) const {
   traces::TextPool texts;
   traces::TraceHeader header = traces::header_for(protocol_.info(), texts);
+  if (traces::has_details(protocol_.info())) header.version = traces::kDetailedFormatVersion;
   header.servers = servers_;
   return traces::header_line(header, texts, more) + events_;
 }

@@ -231,7 +231,7 @@ TEST_SUITE("server log") {
       reporter.flush();
       return gap() != std::string::npos && includes(text.substr(gap()), R"("k":"state")");
     }));
-    CHECK(text.starts_with(R"({"trace":1)"));
+    CHECK(text.starts_with(R"({"trace":3)"));
     CHECK(server.warnings ==
           std::vector<std::string>{"dropped 4 lines of the trace because it was not being read"});
   }

@@ -198,7 +198,8 @@ void draw_futures(Context& context, const Rect& area) {
   if (seen.futures.empty() && seen.lives.empty())
     return draw_nothing_yet(context, area, "No futures yet",
                             seen.words.say("A server returns a future for each proposal. The future resolves with the index at which the command "
-                                           "was decided, or is cancelled if it never will be. Choose Propose and click a server, or add a client."));
+                                           "was decided, or is cancelled if it never will be.") +
+                                (context.frame.read_only ? "" : " Choose Propose and click a server, or add a client."));
   // Only a shadow log records the stages of a future.
   if (seen.lives.empty()) return draw_future_list(context, area);
 

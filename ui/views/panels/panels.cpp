@@ -64,7 +64,7 @@ bool is_simulated(const Frame& frame) {
 }
 /// A client that sends its own messages needs no future at a server.
 bool has_futures(const Frame& frame) {
-  return is_simulated(frame) && !frame.observation.byzantine.is_signed;
+  return is_simulated(frame) ? !frame.observation.byzantine.is_signed : frame.observation.has_shadow_log;
 }
 bool has_stores(const Frame& frame) {
   return frame.observation.has_log && is_simulated(frame);
