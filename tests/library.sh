@@ -101,6 +101,10 @@ for expected in tests/examples/*.txt; do
 done
 check "the tutorial's log file reports decisions" grep -q "server 2 has decided the log up to index 2" \
   "$folder/run-omnipaxos_tutorial/omnipaxos/logs"
+traces=("$folder"/run-omnipaxos_tutorial/omnipaxos/trace-?.jsonl)
+check "the tutorial's traces pass the checks" "$build/paxoscope" check-trace "${traces[@]}"
+check "they have a cancelled future" grep -q '"state":"cancelled"' "${traces[@]}"
+check "they have the second configuration" grep -qF '{"id":2,"members":[1,2]' "${traces[@]}"
 check "the OmniPaxos examples also compile with Node's headers" with_node_headers
 check "a program of 9676fd3 finds the library" configure tests/compat/9676fd3 first
 check "a program of 9676fd3 is built" cmake --build "$folder/first"

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <chrono>
 #include <functional>
+#include <future>
 #include <latch>
 #include <memory>
 #include <mutex>
@@ -116,6 +117,16 @@ class Driver {
       (void)async_.server().take_leader_change();
       if (const Leader leader = async_.server().leader(); leader.ballot && callback) callback(leader);
     });
+  }
+
+  /// Calls Paxos::trace_to() on the driver's thread, where `label` also runs, and waits for the result.
+  Result<void> trace_to(const std::string& path, const std::function<std::string(const T&)>& label) {
+    if (std::this_thread::get_id() == thread_id_) return async_.server().trace_to(path, label);
+    const auto started = std::make_shared<std::promise<Result<void>>>();
+    std::future<Result<void>> result = started->get_future();
+    if (!queue_->push([&, started] { started->set_value(async_.server().trace_to(path, label)); }))
+      return fail("this server has stopped");
+    return result.get();
   }
 
   /// Takes the bytes that another driver gave to `send`. Bytes that do not decode are ignored.

@@ -11,6 +11,7 @@
 #include "library/decided.h"
 #include "library/log_file.h"
 #include "library/relayed_entries.h"
+#include "library/replica_tracer.h"
 #include "node/configuration/loaded_config.h"
 #include "omnipaxos/service.h"
 
@@ -80,6 +81,21 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
     return start(config, false, std::move(storage), options);
   }
 
+  /// Writes a trace from now on, which the visualizer can open. `label` returns a short text for an entry. It
+  /// must be the same function on all replicas, and also gets the default-constructed entry that stands for a
+  /// stop-sign. Copies of the replica share the trace, so use only one of them.
+  Result<void> trace_to(const std::string& path, std::function<std::string(const T&)> label) {
+    if (tracer_) return fail("this replica already writes a trace");
+    if (!label) return fail("a trace needs a function that labels entries");
+    auto trace = detail::ReplicaTrace::open(path, this->config().pid, this->values());
+    if (!trace) return tl::unexpected<Error>(trace.error());
+    tracer_ = std::make_shared<detail::LabellingTracer<Base>>(std::move(*trace), std::move(label));
+    only_trace_settled_ = !this->proposer().reports();
+    this->start_reporting();
+    trace_state();
+    return {};
+  }
+
   /// Reports the leader that an external election has chosen. Ballots restart with each configuration, so
   /// report a leader again after a stop-sign. A replica that is not a member ignores the call.
   void handle_leader(const Ballot& leader) {
@@ -91,8 +107,11 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
 
   /// Handles a message from another replica.
   void handle(const MessageType& message) {
+    trace_state();
+    if (tracer_ && message.to == this->config().pid) tracer_->report_message(message);
     if (may_compact(message.body)) buffer_decided();
     Base::handle(message);
+    trace_state();
     if (std::holds_alternative<Segment<T>>(message.body) && skips_stop_sign())
       snapshot_write_ = this->written();
     // A gap that it got as a removed server must be found before it may become a member again.
@@ -115,7 +134,7 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
   /// Returns the proposals that have settled, if Options::report_settled is set. A resolved proposal appears
   /// only once get_decided_entries() can return its entry.
   void take_settled(std::vector<Settled>& into) {
-    Base::take_settled(into);
+    take_from_proposer(into);
     into.insert(into.begin(), undelivered_.begin(), undelivered_.end());
     undelivered_.clear();
     std::erase_if(into, [this](const Settled& settled) {
@@ -187,10 +206,13 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
     return out;
   }
   void take_outgoing(std::vector<MessageType>& out) {
+    const size_t first = out.size();
     for (MessageType& message : outgoing_) out.push_back(std::move(message));
     outgoing_.clear();
     Base::take_outgoing(out);
     if (this->instance() != nullptr) relayed_.request(position(), out);
+    trace_state();
+    for (size_t i = first; tracer_ && i < out.size(); ++i) tracer_->report_message(out[i]);
   }
 
   /// Returns what has been decided since the last call. Indexes strictly increase, across reconfigurations
@@ -279,6 +301,20 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
     return text;
   }
 
+  /// Reports to the trace, if there is one. It sees the settled attempts before the host does.
+  void trace_state() {
+    if (!tracer_) [[likely]]
+      return;
+    const std::vector<Settled> settled = Base::take_settled();
+    tracer_->report_state(*this, settled);
+    if (!only_trace_settled_) traced_.insert(traced_.end(), settled.begin(), settled.end());
+  }
+  void take_from_proposer(std::vector<Settled>& into) {
+    if (!tracer_) return Base::take_settled(into);
+    if (this->proposer().has_settled()) trace_state();
+    into = std::exchange(traced_, {});
+  }
+
   /// The last index that get_decided_entries() has returned or can return.
   LogIndex deliverable() const { return std::max(cursor_, this->decided_index()); }
 
@@ -288,7 +324,9 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
   /// Asks for the entries that a relay has just reported as decided. A stop-sign needs no request: the
   /// members of the next configuration announce it, and hand over the whole log.
   void fetch_reported_entries(ServerId reporter) {
-    for (const Settled& settled : Base::take_settled()) {
+    std::vector<Settled> news;
+    take_from_proposer(news);
+    for (const Settled& settled : news) {
       undelivered_.push_back(settled);
       if (settled.outcome == Outcome::resolved && !this->proposer().stop_at(settled.attempt.counter))
         relayed_.want(settled.index, reporter);
@@ -345,6 +383,9 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
   RelayedEntries<T> relayed_;
   LogIndex first_missing_ = 0;  ///< See check_delivery().
   Leader reported_leader_;
+  std::shared_ptr<detail::ReplicaTracer<Base>> tracer_;
+  std::vector<Settled> traced_;      ///< Taken from the proposer for the trace, but not yet for the host.
+  bool only_trace_settled_ = false;  ///< The host has not set Options::report_settled.
 };
 
 }  // namespace paxoscope::omnipaxos

@@ -263,6 +263,8 @@ class NodeCore {
   virtual void resign(Done done) { done({Ending::Kind::refused, kUnsupported}); }
   /// Drops a server that is joining or being added again. If it becomes a member first, it is removed.
   virtual void cancel_join(ServerId, Done done) { done({Ending::Kind::refused, kUnsupported}); }
+  /// Sets the function that labels encoded entries in the trace and in the live view.
+  virtual void label_entries(const std::function<std::string(std::string_view)>& /*label*/) {}
 
  private:
   /// A promise that is resolved even if its request is dropped.
@@ -328,6 +330,14 @@ class Node {
   /// All servers begin with a state that others have saved (open_saved_state in state_files.h). Ends as `refused` if they reject it.
   void bring_state(std::shared_ptr<Parts> parts, Done done) { core_->bring_state(std::move(parts), std::move(done)); }
   NodeStatus status() const { return core_->status(); }
+  /// Sets the function that labels entries in NodeOptions::trace and in the live view. Call it before run(), with the same
+  /// function on all servers.
+  void label_entries(std::function<std::string(const T&)> label) {
+    core_->label_entries([label = std::move(label)](std::string_view bytes) {
+      T entry{};
+      return label && Machine::decode(bytes, entry) ? label(entry) : "entry";
+    });
+  }
   /// Makes a learner a voter once it has caught up with the log. Done: it votes. Checked like change_members().
   void promote_learner(ServerId id, Done done) { core_->promote_learner(id, std::move(done)); }
   /// Like promote_learner(), but without checking that the learner or a majority is reachable.
@@ -387,13 +397,13 @@ class Node {
     std::unique_ptr<Parts> snapshot() override { return machine_.snapshot(); }
     Result<void> restore(Parts& parts) override { return machine_.restore(parts); }
 
-   private:
     static bool decode(std::string_view bytes, T& entry) {
       Reader in(bytes);
       in.value(entry);
       return in.done();
     }
 
+   private:
     StateMachine<T>& machine_;
   };
 

@@ -9,6 +9,7 @@
 #include "omnipaxos/cleanup.h"
 #include "omnipaxos/service.h"
 #include "view/observation.h"
+#include "view/roles.h"
 
 namespace paxoscope::omnipaxos {
 
@@ -92,23 +93,45 @@ void describe_proposer(const Service<T>& server, ShadowLogView& shadow,
   shadow.sync_decided = shadow.synchronized && instance->paxos().sync_decided();
 }
 
+/// Says how far Sequence Paxos has acted on the elected ballot.
+inline HandOver hand_over_of(bool leading, bool overtaken, Phase phase, const Ballot& promised,
+                             const Ballot& elected) {
+  if (leading && elected <= promised)
+    return phase == Phase::prepare ? HandOver::preparing : HandOver::leading;
+  if (overtaken) return HandOver::preempted;
+  if (!promised && !elected) return HandOver::none;
+  if (elected > promised || phase == Phase::recover) return HandOver::awaiting_prepare;
+  return phase == Phase::prepare ? HandOver::awaiting_sync : HandOver::following;
+}
+
+/// Sets the role of a server that runs a configuration.
+inline void describe_member_role(bool leading, bool overtaken, Phase phase, const PaxosValues& values,
+                                 ServerView& view) {
+  const auto [role, id] = leading && phase == Phase::prepare ? std::pair(Role::preparing, RoleId::preparing)
+                          : leading                          ? std::pair(Role::leader, RoleId::leader)
+                          : overtaken                        ? std::pair(Role::old_leader, RoleId::old_leader)
+                          : phase == Phase::recover && values.incarnation > 1
+                              ? std::pair(Role::recovering, RoleId::recovering)
+                              : std::pair(Role::follower, RoleId::follower);
+  view.role = role;
+  name_role(view, id);
+}
+
+/// Sets the role of a server that runs none.
+inline void describe_idle_role(bool joining, const PaxosValues& values, ServerView& view) {
+  const bool retired = !joining && !values.sealed.empty();
+  view.role = retired ? Role::retired : Role::learner;
+  name_role(view, retired ? RoleId::retired : joining ? RoleId::joining : RoleId::spare);
+}
+
 template <class T>
 ElectionView describe_election(const OmniPaxos<T>& server) {
   ElectionView view = describe_election(server.election(), server.config());
   const auto& paxos = server.paxos();
   const Ballot& promised = paxos.values().promised;
-  const Ballot& elected = server.election().leader();
   if (promised) view.promised = epoch_of(promised, server.config().configuration);
-  if (paxos.leading() && elected <= promised)
-    view.hand_over = paxos.phase() == Phase::prepare ? HandOver::preparing : HandOver::leading;
-  else if (paxos.overtaken())
-    view.hand_over = HandOver::preempted;
-  else if (!promised && !elected)
-    view.hand_over = HandOver::none;
-  else if (elected > promised || paxos.phase() == Phase::recover)
-    view.hand_over = HandOver::awaiting_prepare;
-  else
-    view.hand_over = paxos.phase() == Phase::prepare ? HandOver::awaiting_sync : HandOver::following;
+  view.hand_over =
+      hand_over_of(paxos.leading(), paxos.overtaken(), paxos.phase(), promised, server.election().leader());
   return view;
 }
 

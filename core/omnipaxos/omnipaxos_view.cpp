@@ -76,12 +76,11 @@ void BasicOmniPaxosReplica<T>::describe_idle(const LogWindow& window, ServerView
   const PaxosValues& values = server.values();
   const auto* joining = server.joining();
   view.configuration = 0;
-  const bool retired = joining == nullptr && !values.sealed.empty();
-  view.role = retired ? Role::retired : Role::learner;
+  omnipaxos::describe_idle_role(joining != nullptr, values, view);
+  const bool retired = view.role == Role::retired;
   // Its ballot ended with the configuration; the stop-sign still says which one that was.
   if (retired && server.storage().log.length() > server.storage().log.trimmed_to())
     view.epoch = epoch_of(server.storage().attempts.at(server.storage().log.length()).tag, values.sealed.back().id);
-  name_role(view, retired ? RoleId::retired : joining != nullptr ? RoleId::joining : RoleId::spare);
   describe_log(server.storage(), window, view);
   if (joining != nullptr) {
     uint64_t fetched = 0;
@@ -130,16 +129,7 @@ void BasicOmniPaxosReplica<T>::describe(const LogWindow& window, ServerView& vie
   view.configuration = configuration;
   view.epoch = epoch(values.promised);
   if (paxos.leading()) view.leads = view.epoch;
-  view.role = preparing                          ? Role::preparing
-              : paxos.leading()                  ? Role::leader
-              : paxos.overtaken()                ? Role::old_leader
-              : paxos.phase() == Phase::recover && values.incarnation > 1 ? Role::recovering
-                                                 : Role::follower;
-  name_role(view, preparing                       ? RoleId::preparing
-                  : view.role == Role::leader     ? RoleId::leader
-                  : view.role == Role::old_leader ? RoleId::old_leader
-                  : view.role == Role::recovering ? RoleId::recovering
-                                                  : RoleId::follower);
+  omnipaxos::describe_member_role(paxos.leading(), paxos.overtaken(), paxos.phase(), values, view);
   view.activity = preparing                        ? "Leader, collecting promises"
                   : view.role == Role::leader      ? (election.quorum_connected() ? "Leader, replicating its log"
                                                                                   : "Leader, not quorum-connected")

@@ -257,6 +257,8 @@ class Proposer {
     into.swap(settled_);
   }
   bool reports() const { return report_; }
+  /// Keeps the attempts that settle from now on for take_settled().
+  void start_reporting() { report_ = true; }
   bool has_settled() const { return !settled_.empty(); }
   uint64_t unsettled() const { return unsettled_; }
   /// Attempts that have ended; the futures of some may go on under others.

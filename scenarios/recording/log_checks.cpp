@@ -41,7 +41,11 @@ LogChecks::Witness LogChecks::witness(uint64_t event, ServerId server, const Rep
 /// Only in Raft is the term part of an entry. Paxos may choose one value under several ballots.
 bool LogChecks::differ(const Witness& a, const Witness& b) const {
   const auto both_given_and_unequal = [](uint64_t x, uint64_t y) { return x != 0 && y != 0 && x != y; };
-  return both_given_and_unequal(a.label, b.label) || both_given_and_unequal(a.id, b.id) ||
+  // A server that has no label for an entry calls it "entry", and its peers may have been upgraded to label
+  // it.
+  const bool lacks_label =
+      a.id != 0 && a.id == b.id && (texts_.raw(a.label) == "entry" || texts_.raw(b.label) == "entry");
+  return (!lacks_label && both_given_and_unequal(a.label, b.label)) || both_given_and_unequal(a.id, b.id) ||
          (rules_.raft_log && both_given_and_unequal(a.term, b.term));
 }
 

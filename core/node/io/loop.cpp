@@ -221,6 +221,10 @@ NodeMetrics Loop::metrics() const {
   return metrics;
 }
 
+void Loop::label_entries(const std::function<std::string(std::string_view)>& label) {
+  reporter()->program.label_entry = label;
+}
+
 Reporter* Loop::reporter() {
   return &shell_->observer->reporter();
 }

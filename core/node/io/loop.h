@@ -36,6 +36,7 @@ class Loop final : public HostedNode {
   void post(std::function<void()> job) override;
   std::future<Ending> submit(std::function<void(Done)> start) override;
   Reporter* reporter() override;
+  void label_entries(const std::function<std::string(std::string_view)>& label) override;
   [[nodiscard]] NodeMetrics metrics() const override;
 
  private:

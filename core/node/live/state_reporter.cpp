@@ -17,11 +17,15 @@ namespace {
 
 /// Removes the node's own envelopes from a log entry that is not empty, and describes what is inside.
 std::string label_of_entry(std::string_view entry, const StateReporter::EntryLabeller& labeller) {
+  constexpr size_t kSessionPrefixBytes = 1 + 2 * sizeof(uint64_t);  // The kind and the CommandId.
   if (entry.front() == kNumberedEntry && entry.size() > 1 + kWriteHeaderBytes)
     entry.remove_prefix(1 + kWriteHeaderBytes);
   switch (entry.front()) {
     case kHostEntry:
       return labeller ? labeller(entry.substr(1)) : "entry";
+    case kSessionEntry:
+      return labeller && entry.size() > kSessionPrefixBytes ? labeller(entry.substr(kSessionPrefixBytes))
+                                                            : "entry";
     case kReadMark:
       return "read";
     case kWish:

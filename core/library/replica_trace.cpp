@@ -1,0 +1,203 @@
+#include "library/replica_trace.h"
+
+#include <chrono>
+#include <fstream>
+#include <tuple>
+
+#include "node/live/trace_file.h"
+#include "omnipaxos/describe.h"
+#include "omnipaxos/omnipaxos_replica.h"
+#include "trace/description_diff.h"
+#include "trace/detail_diff.h"
+#include "trace/events.h"
+#include "trace/trace_writer.h"
+#include "view/fields.h"
+
+namespace paxoscope::omnipaxos::detail {
+namespace {
+
+template <class Clock>
+TimeUs microseconds_on() {
+  return Clock::now().time_since_epoch() / std::chrono::microseconds(1);
+}
+
+/// Describes the replica with the simulator's code, which it gives messages and a storage of the simulator's
+/// types.
+class ReplicaTraceFile final : public ReplicaTrace {
+ public:
+  ReplicaTraceFile(const std::string& path, uint64_t bytes, ServerId server)
+      : file_(path, std::ios::binary | std::ios::app), bytes_(bytes), server_(server) {}
+
+  /// Returns false if the file cannot be written.
+  bool write_header(const PaxosValues& values) {
+    traces::TraceHeader header = traces::header_for(protocol_.info(), texts_);
+    header.version = traces::kDetailedFormatVersion;
+    header.server = server_;
+    header.servers = values.members;
+    header.incarnation = values.incarnation;
+    header.directory = texts_.intern(hex16(server_));
+    header.utc_us = microseconds_on<std::chrono::system_clock>();
+    header.time_us = microseconds_on<std::chrono::steady_clock>();
+    file_ << traces::header_line(header, texts_);
+    write(traces::plain_event(traces::LineKind::start));
+    return file_.good();
+  }
+
+  void report_message(const Message<std::string>& message) override {
+    const auto command = [](const std::string& label) {
+      return Command::make(0, 0, label.size() <= Command::kMaxText ? label : "entry");
+    };
+    Letters<OmniPaxosMessage> letters;
+    letters.open().push_back(convert_message<Command>(message, command));
+    std::vector<Envelope> envelopes;
+    letters.hand_out(envelopes);
+    const Envelope& envelope = envelopes.front();
+    // The library's messages carry no numbers, so both ends identify one by its contents.
+    Hasher contents;
+    contents.add(std::string_view(protocol_.bytes(envelope)));
+    const std::string id = hex16(contents.value());
+    const MessageLabel label = protocol_.label(envelope);
+    const traces::MessageIdentity identity{id, message.from, message.to, type_of(label), label.epoch};
+    if (message.from != server_) return write(traces::receive_event(identity, texts_));
+    traces::TraceLine send = traces::send_event(identity, texts_);
+    MessageView view;
+    protocol_.describe(envelope, view);
+    const auto* forward = std::get_if<Forward<std::string>>(&message.body);
+    traces::add_description(label.family,
+                            forward != nullptr && forward->stop ? traces::kStopSignLabel : view.value, send,
+                            texts_);
+    write(std::move(send));
+  }
+
+  void report_state(const TracedState& now, const std::vector<Settled>& settled) override {
+    const LogIndex first = first_changed_index(now);
+    mirror(now);
+    const OmniPaxosDurable durable(storage_);
+    ServerView view;
+    durable.describe({first, UINT32_MAX}, view);
+    describe_volatile_state(now, view);
+
+    traces::StateReport state;
+    description_.add_changes(view, state, texts_);
+    if (state.role) state.leads = view.leads;
+    for (LogCell& cell : view.cells) {
+      if (cell.state != CellState::stop_sign) cell.label = now.label_at(cell.index);
+      state.first = first;
+      state.entries.push_back(traces::entry_of(cell, "", view.decided_index, texts_));
+    }
+    if (const Position position{view.epoch, view.log_length, view.decided_index, view.trimmed_to};
+        std::exchange(position_, position) != position || !state.entries.empty()) {
+      std::tie(state.promised, state.length, state.decided, state.trimmed) = position;
+      state.snapshot = view.snapshot_to;
+    }
+    std::vector<Configuration> configurations;
+    durable.configurations(configurations);
+    details_.add_server(view, configurations, now.config != nullptr ? now.config->accept_quorum() : 0,
+                        texts_);
+    add_futures(now, settled);
+    details_.take(state);
+    if (auto event = traces::state_event(std::move(state))) write(std::move(*event));
+  }
+
+ private:
+  /// The promise, the log's length, the decided index and the compacted index.
+  using Position = std::tuple<Epoch, LogIndex, LogIndex, LogIndex>;
+
+  /// Entries are replaced only when the replica accepts another ballot's log, or installs a sealed one.
+  [[nodiscard]] LogIndex first_changed_index(const TracedState& now) const {
+    constexpr LogIndex kRecentEntries = 64;
+    const PaxosValues &before = storage_.state.values(), &after = *now.values;
+    const bool is_same_log = before.accepted == after.accepted &&
+                             before.sealed.size() == after.sealed.size() &&
+                             before.configuration == after.configuration;
+    const LogIndex reported = !position_    ? after.decided - std::min(after.decided, kRecentEntries)
+                              : is_same_log ? storage_.log.length()
+                                            : before.decided;
+    return std::max(reported, now.trimmed_to) + 1;
+  }
+
+  /// Makes `storage_` equal to the replica's, except that its entries are blank.
+  void mirror(const TracedState& now) {
+    storage_.state.edit() = *now.values;
+    storage_.attempts = *now.attempts;
+    if (storage_.log.trimmed_to() != now.trimmed_to) {
+      storage_.log.reset_to(now.trimmed_to);
+      storage_.snapshot = std::make_shared<Snapshot<Command>>(
+          Snapshot<Command>{now.trimmed_to, 0, now.has_snapshot, {}, *now.compacted, {}});
+    }
+    while (storage_.log.length() < now.attempts->length()) storage_.log.append(Command());
+    storage_.log.truncate(now.attempts->length());
+  }
+
+  static void describe_volatile_state(const TracedState& now, ServerView& view) {
+    const PaxosValues& values = *now.values;
+    view.activity.clear();
+    std::erase_if(view.fields, [](const Field& field) { return field.id != field_id::kAcceptedBallot; });
+    view.configuration = values.configuration;
+    view.joining = now.joining;
+    for (const TracedState::Piece& piece : now.fetching)
+      view.catch_up.push_back({piece.from, piece.to, piece.donor, piece.done});
+    view.shadow_log.next_counter = now.next_counter;
+    view.shadow_log.synchronized = now.phase == Phase::accept;
+    if (now.config == nullptr) return describe_idle_role(now.joining != 0, values, view);
+    describe_member_role(now.leading, now.overtaken, now.phase, values, view);
+    if (view.role == Role::leader) view.leads = view.epoch;
+    view.election.emplace(describe_election(*now.election, *now.config)).hand_over =
+        hand_over_of(now.leading, now.overtaken, now.phase, values.promised, now.election->leader());
+  }
+
+  void add_futures(const TracedState& now, const std::vector<Settled>& settled) {
+    const ConfigurationId configuration = now.values->configuration;
+    for (const Settled& how : settled) {
+      News<Command> news;
+      describe_outcome(how, configuration, news);
+      details_.add_outcome(news, texts_);
+    }
+    std::vector<News<Command>> open;
+    open.reserve(now.open.size());
+    for (const TracedState::OpenAttempt& one : now.open)
+      open.push_back({one.future, Fate::placed, false, one.index, paxoscope::name_of(one.attempt),
+                      epoch_of(one.attempt.tag, configuration)});
+    const auto label = [&](const News<Command>& news) {
+      return now.label_of_attempt(news.attempt.counter).value_or(traces::kStopSignLabel);
+    };
+    details_.add_open(open, label, texts_);
+  }
+
+  /// Flushes each line, so that the trace of a crash is whole. A full file ends with a gap.
+  void write(traces::TraceLine event) {
+    if (bytes_ >= traces::kMaxFileBytes) event = traces::plain_event(traces::LineKind::gap);
+    event.server = server_;
+    event.time_us = microseconds_on<std::chrono::steady_clock>();
+    const std::string line = traces::event_line(event, texts_, ++lines_);
+    texts_.clear();
+    file_ << line << std::flush;
+    bytes_ += line.size();
+    if (event.kind == traces::LineKind::gap) file_.close();
+  }
+
+  std::ofstream file_;
+  uint64_t bytes_;
+  uint64_t lines_ = 0;
+  ServerId server_;
+  OmniPaxosProtocol protocol_;
+  OmniPaxosStorage storage_;
+  std::optional<Position> position_;  ///< As last reported.
+  traces::TextPool texts_;
+  traces::DescriptionDiff description_;
+  traces::DetailDiff details_;
+};
+
+}  // namespace
+
+Result<std::unique_ptr<ReplicaTrace>> ReplicaTrace::open(const std::string& path, ServerId server,
+                                                         const PaxosValues& values) {
+  const Result<uint64_t> kept =
+      native::prepare_trace_file(path, server, values.incarnation, traces::kMaxFileBytes / 2);
+  if (!kept) return fail(kept.error().text);
+  auto trace = std::make_unique<ReplicaTraceFile>(path, *kept, server);
+  if (!trace->write_header(values)) return fail("cannot write the trace " + path);
+  return trace;
+}
+
+}  // namespace paxoscope::omnipaxos::detail
