@@ -44,7 +44,13 @@ bool LessonPlay::begin_task() {
   auto run = Run::create(scenario, options);
   if (!run) return false;
   if (task.from != 0 && !play_to_step(**run, task.from - 1)) return false;
-  if (task.from == 0) (*run)->step(task.client != 0 ? StepUnit::settled : StepUnit::decided);  // when it works
+  if (task.from == 0 && task.client == 0) {
+    (*run)->step(StepUnit::decided);
+  } else if (task.from == 0) {
+    // The task starts at the first result, so cancellations that are retried are skipped.
+    while ((*run)->step(StepUnit::settled))
+      if ((*run)->world().futures().settled() != 0 || (*run)->world().accepted_result() != nullptr) break;
+  }
   if (!left_) left_ = Left{place_, moment_, from_us_};
   side_ = std::move(*run);
   looked_.reset();

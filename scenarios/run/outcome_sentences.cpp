@@ -47,8 +47,10 @@ void announce_choice(EventView& event, const RunState& after, const std::vector<
 }
 
 /// Names the first invariant that held before the event. The checker reports a lasting violation again at
-/// later events, which did not cause it.
-void announce_violation(EventView& event, const RunState& before, const RunState& after) {
+/// later events, which did not cause it. A new violation replaces the title, which may be about something
+/// else.
+void announce_violation(EventView& event, const RunState& before, const RunState& after,
+                        const std::vector<std::string>& names) {
   const std::vector<Violation>& earlier = before.checker.violations();
   const std::vector<Violation>& all = after.checker.violations();
   if (all.size() == earlier.size()) return;
@@ -60,8 +62,15 @@ void announce_violation(EventView& event, const RunState& before, const RunState
   const std::string& check = (first != all.end() ? *first : all[earlier.size()]).check;
   const auto invariant = find_invariant(check, after.world.protocol().info());
   const std::string& title = invariant ? invariant->title : check;
-  event.title += first != all.end() ? concat(" This violates ", title, ".")
-                                    : concat(" The violation of ", title, " continues.");
+  if (first == all.end()) {
+    event.title += concat(" The violation of ", title, " continues.");
+    return;
+  }
+  event.reasons = concat(event.title, event.title.ends_with('.') ? "" : ".", event.reasons.empty() ? "" : " ",
+                         event.reasons);
+  event.title =
+      concat(title, " is violated: ",
+             after.checker.named_violations(names)[static_cast<size_t>(first - all.begin())].text, ".");
 }
 
 }  // namespace
@@ -69,7 +78,7 @@ void announce_violation(EventView& event, const RunState& before, const RunState
 void add_global_outcomes(EventView& event, const RunState& before, const RunState& after,
                          const std::vector<std::string>& names) {
   announce_choice(event, after, names);
-  announce_violation(event, before, after);
+  announce_violation(event, before, after, names);
 }
 
 }  // namespace paxoscope

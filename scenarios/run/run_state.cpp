@@ -409,6 +409,8 @@ uint8_t after_event(RunState& state, const RunRecorder& recorder) {
   state.peer_messages += recorder.peer_messages();
   if (recorder.busy()) flags |= kFlagChange;
   if (world.futures().settled() != state.settled) flags |= kFlagSettled;
+  for (const World::Told& told : world.told())
+    if (told.news.again) flags |= kFlagSettled;
   state.settled = world.futures().settled();
   for (size_t i = violations_before; i < state.checker.violations().size(); ++i) {
     flags |= kFlagViolation;

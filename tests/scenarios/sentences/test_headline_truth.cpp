@@ -100,6 +100,9 @@ class FactChecker {
  private:
   void check_step(const Run& run, const RunState& before, const RunState& after) {
     check_violations(run, before.checker, after.checker);
+    // A violation moves the step's own sentences under the headline.
+    is_headline_ = !says({" is violated: "});
+    if (!is_headline_) title_ = run.observe({1, 0}).event.reasons;
     const World::Host* was = before.world.host(after.world.touched());
     const World::Host* is = after.world.host(after.world.touched());
     if (was == nullptr || is == nullptr || !is->server) return;
@@ -166,7 +169,7 @@ class FactChecker {
     if (says({"steps down"})) verify("steps down", !is.facts.leads);
     if (says({"steps down as leader"})) verify("was leader", static_cast<bool>(was.facts.leads));
     // A server knows only whom it follows, and another server may have taken over since.
-    if (says({" the leader, ", " the primary, "})) verify("the one leader", false);
+    if (is_headline_ && says({" the leader, ", " the primary, "})) verify("the one leader", false);
   }
 
   /// "Commits", "decides" and "marks" report what one server does. "Learns that" also claims that it is
@@ -221,6 +224,7 @@ class FactChecker {
 
   std::string protocol_;
   std::string title_;
+  bool is_headline_ = true;
   std::string place_;
   std::map<uint64_t, LogRank> sender_ranks_;     ///< By message ID.
   std::set<std::string> claims_;                 ///< The kinds of claim that were made.

@@ -162,6 +162,7 @@ TEST_CASE("with automatic retry the future gets a second line") {
   heal_and_settle(shown);
   CHECK(shown.find("B#1 stage 4: Cancelled") != nullptr);
   CHECK(shown.value("Retry 1").starts_with("op#2 y=2, shadow entry B#2"));
+  run_until(shown, "A future is resolved or cancelled");
   CHECK(shown.find("B#2 stage 3: Resolved") != nullptr);
 }
 
@@ -228,6 +229,7 @@ TEST_CASE("both tools are laid out without clipped or overlapping text on every 
   Shown shown(kEmptyOmniPaxos);
   propose_on_both_sides(shown, true);
   heal_and_settle(shown);
+  run_until(shown, "A future is resolved or cancelled");
   for (int proposal = 0; proposal < 3; ++proposal) propose_at(shown, "D");
   shown.press(shown.beginning("B#2 at index 3 on"));
   for (const ImVec2 size : {ImVec2{1440, 900}, ImVec2{1280, 720}, ImVec2{390, 844}}) {
