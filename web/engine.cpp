@@ -1,4 +1,5 @@
 #include "web/engine.h"
+#include "scenarios/debug/breakpoints.h"
 #include "scenarios/run/pending.h"
 
 #include <algorithm>
@@ -93,16 +94,22 @@ val Engine::moved(bool moved) {
   return result;
 }
 
+/// A misspelled variable or server would never stop the run, so it is refused.
+static Result<Stop> parse_step_unit(const std::string& unit, const Run& run) {
+  Result<Stop> stop = parse_stop(unit);
+  return stop && stop->server == 0 && stop->unit != StepUnit::condition ? stop : parse_breakpoint(unit, run);
+}
+
 val Engine::step(const std::string& unit) {
   if (!run()) return error_value(kNoRun);
-  const auto parsed = parse_stop(unit);
+  const auto parsed = parse_step_unit(unit, *run());
   if (!parsed) return error_value(parsed.error().text);
   return moved(run()->step(*parsed));
 }
 
 val Engine::step_back(const std::string& unit) {
   if (!run()) return error_value(kNoRun);
-  const auto parsed = parse_stop(unit);
+  const auto parsed = parse_step_unit(unit, *run());
   if (!parsed) return error_value(parsed.error().text);
   return moved(run()->step_back(*parsed));
 }

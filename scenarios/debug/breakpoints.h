@@ -1,4 +1,4 @@
-// Breakpoints on a pseudo-code line, a message type or an invariant. A breakpoint is a Stop.
+// Reads breakpoints, and says why an event meets one. A breakpoint is a Stop.
 #pragma once
 
 #include <string>
@@ -9,12 +9,12 @@
 
 namespace paxoscope {
 
-/// Parses "line ID", "message NAME" or "invariant ID", and checks that `run`'s protocol has such a thing.
+/// Parses a stop that has an argument or a server, and checks that `run` has the things that it names.
 /// An error lists the valid choices.
 Result<Stop> parse_breakpoint(std::string_view text, const Run& run);
 
 /// Returns a sentence that says how the present event of `run` met `breakpoint`. The sentence is empty for
-/// stops of other kinds than the three above. It numbers a line as `listing` does.
+/// a stop with neither an argument nor a server. It numbers a line as `listing` does.
 std::string breakpoint_reason(const Stop& breakpoint, const Run& run,
                               Listing listing = Listing::implementation);
 

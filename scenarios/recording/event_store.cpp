@@ -248,6 +248,7 @@ void EventStore::check_clients(const Result<uint64_t>& horizon) {
 }
 
 bool EventStore::meets(const Stop& stop, uint64_t event) const {
+  if (stop.server != 0 && timeline_.timeline().origins[event].server != stop.server) return false;
   if (stop.unit == StepUnit::event) return true;
   if (stop.unit == StepUnit::violation && !stop.message.empty())
     return std::any_of(violations_.begin(), violations_.end(), [&](const Violation& violation) {

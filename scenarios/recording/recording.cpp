@@ -183,7 +183,9 @@ bool Recording::step(const Stop& to) {
 bool Recording::step_back(const Stop& to) {
   if (event() == 0) return false;
   uint64_t previous = event() - 1;
-  while (previous > 0 && !parts_->store.meets(to, previous)) --previous;
+  while (previous > 0 &&
+         !(to.unit == StepUnit::breakpoint ? parts_->pauses_at(previous) : parts_->store.meets(to, previous)))
+    --previous;
   return seek(previous);
 }
 

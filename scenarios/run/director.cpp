@@ -15,38 +15,46 @@ bool waits_for_other(const ScenarioStep& step, Side plays) {
   return step.when.kind == ConditionKind::event && (step.side == Side::right) != (plays == Side::right);
 }
 
+/// Returns nothing unless `when` is about the run's achievements.
+std::optional<bool> is_achieved(const Condition& when, const Progress& progress) {
+  switch (when.kind) {
+    case ConditionKind::decided:
+      return (when.server == 0 ? progress.decided_index() : progress.decided_index(when.server)) >= when.value;
+    case ConditionKind::sealed: return progress.sealed(when.server) >= when.value;
+    case ConditionKind::configuration: return progress.configuration(when.server) >= when.value;
+    default: return std::nullopt;
+  }
+}
+
 }  // namespace
 
+bool holds_in_state(const Condition& condition, const RunState& state, uint64_t& position) {
+  if (condition.kind == ConditionKind::state) return holds(condition.state, state);
+  if (condition.kind == ConditionKind::event) return state.world.event() >= condition.value;
+  if (condition.kind != ConditionKind::claim) return is_achieved(condition, state.progress).value_or(false);
+  const Claim& claim = condition.claim;
+  return claim.of_future ? holds(claim, state.world.futures()) : holds(claim, state.world.history(), position);
+}
+
 void Director::saw(ConditionKind kind, ServerId server, ServerId other, std::string_view text) {
-  if (!watches(kind)) return;
-  const Condition& when = current().when;
-  if (when.server != 0 && when.server != server) return;
-  if (when.other != 0 && when.other != other) return;
-  if (!when.text.empty() && when.text != text) return;
-  seen_ = true;
+  const auto meets = [&](const Condition& when) {
+    return when.kind == kind && (when.server == 0 || when.server == server) && (when.other == 0 || when.other == other) &&
+           (when.text.empty() || when.text == text);
+  };
+  if (waits_for(kind) && meets(current().when)) seen_ = true;
+  if (watched_ != nullptr && meets(*watched_)) saw_watched_ = true;
 }
 
 void Director::look(const RunState& state) {
-  if (watches(ConditionKind::state)) seen_ = paxoscope::holds(current().when.state, state);
-  if (watches(ConditionKind::event)) seen_ = state.world.event() - moments_ >= current().when.value;
-  if (!watches(ConditionKind::claim)) return;
-  const Claim& claim = current().when.claim;
-  seen_ = claim.of_future ? paxoscope::holds(claim, state.world.futures())
-                          : paxoscope::holds(claim, state.world.history(), looked_to_);
+  if (waits_for(ConditionKind::event)) seen_ = state.world.event() - moments_ >= current().when.value;
+  if (waits_for(ConditionKind::state) || waits_for(ConditionKind::claim)) seen_ = holds_in_state(current().when, state, looked_to_);
 }
 
 bool Director::holds(const Progress& progress) const {
   const Condition& when = current().when;
-  switch (when.kind) {
-    case ConditionKind::none: return true;
-    case ConditionKind::decided:
-      return (when.server == 0 ? progress.decided_index() : progress.decided_index(when.server)) >= when.value;
-    case ConditionKind::decided_more: return progress.decided_index() >= decided_then_ + when.value;
-    case ConditionKind::sealed: return progress.sealed(when.server) >= when.value;
-    case ConditionKind::configuration: return progress.configuration(when.server) >= when.value;
-    default:
-      return seen_ || waits_for_other(current(), plays_);
-  }
+  if (when.kind == ConditionKind::none) return true;
+  if (when.kind == ConditionKind::decided_more) return progress.decided_index() >= decided_then_ + when.value;
+  return is_achieved(when, progress).value_or(seen_ || waits_for_other(current(), plays_));
 }
 
 TimeUs Director::earliest_us() const {

@@ -4,6 +4,7 @@
 
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "scenarios/file/scenario.h"
@@ -13,18 +14,27 @@ namespace paxoscope {
 
 struct RunState;
 
+/// Returns whether a condition on the state holds; one on an event, such as "leader A", never does. A condition on an operation
+/// reads the history after `position`, which it advances.
+bool holds_in_state(const Condition& condition, const RunState& state, uint64_t& position);
+
 class Director {
  public:
   /// `scenario` must outlive the director and its copies. Actions of the other side than `plays` are left out.
   Director(const Scenario* scenario, Side plays) : scenario_(scenario), plays_(plays) {}
 
   // --- what happens during an event
-  bool watches(ConditionKind kind) const { return !done() && !seen_ && current().when.kind == kind; }
+  bool watches(ConditionKind kind) const { return waits_for(kind) || (watched_ != nullptr && watched_->kind == kind); }
   void saw_leader(ServerId server) { saw(ConditionKind::leader, server, 0, {}); }
   void saw_promise(ServerId server, ServerId owner) { saw(ConditionKind::promised, server, owner, {}); }
   void saw_message(std::string_view name, ServerId from, ServerId to) { saw(ConditionKind::message, from, to, name); }
   void saw_rule(std::string_view rule, ServerId server) { saw(ConditionKind::event_rule, server, 0, rule); }
   void saw_quorum_lost(ServerId server) { saw(ConditionKind::not_quorum_connected, server, 0, {}); }
+
+  /// Also looks for the events that meet `condition`, which must outlive the director. The script is not affected.
+  void also_watch(const Condition* condition) { watched_ = condition; }
+  /// Returns whether there has been such an event since the last call.
+  bool take_watched_event() { return std::exchange(saw_watched_, false); }
 
   // --- between events
   /// Looks for what the current step says of a future, an operation, the state or the event.
@@ -48,6 +58,7 @@ class Director {
   const std::vector<std::string>& errors() const { return errors_; }
 
  private:
+  bool waits_for(ConditionKind kind) const { return !done() && !seen_ && current().when.kind == kind; }
   bool done() const { return reached_.size() >= scenario_->steps.size(); }
   /// Lessons pause at each step: no two of them share an event, and one that only waits gets an event at its time.
   bool paced() const { return scenario_->lesson.has_value(); }
@@ -72,6 +83,8 @@ class Director {
   TimeUs reached_us_ = 0;          // when the step before was reached
   TimeUs held_us_ = -1;            // since when its condition holds, where it waits on after that
   LogIndex decided_then_ = 0;
+  const Condition* watched_ = nullptr;
+  bool saw_watched_ = false;
 };
 
 }  // namespace paxoscope

@@ -51,6 +51,7 @@ class Run {
   bool step(const Stop& to) { return comparison_ ? comparison_->step(to) : stepper_.step(to); }
   bool step_back(const Stop& to) { return comparison_ ? comparison_->step_back(to) : stepper_.step_back(to); }
   bool run_until(TimeUs until_us) { return comparison_ ? comparison_->run_until(until_us) : stepper_.run_until(until_us); }
+  std::optional<uint64_t> find(const Stop& stop, bool backwards) { return stepper_.find(stop, backwards); }
   bool run_to_end() { return run_until(end_us()); }
   bool seek_time(TimeUs time_us) { return comparison_ ? comparison_->seek_time(time_us) : stepper_.seek_time(time_us); }
   /// Moves to `event`, computing it if necessary, without pausing. Returns whether it moved.

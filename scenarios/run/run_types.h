@@ -16,7 +16,8 @@ namespace paxoscope {
 
 class Run;  // run.h
 
-enum class StepUnit : uint8_t { event, delivery, change, decided, leader, narration, settled, violation, message, line };
+enum class StepUnit : uint8_t { event, delivery, change, decided, leader, narration, settled, violation, message, line,
+                               breakpoint, number, condition, watch };
 
 /// What a step goes to, and what a run may be told to pause at.
 struct Stop {
@@ -24,11 +25,16 @@ struct Stop {
   StepUnit unit;
   std::string message;  ///< unit message: one of this name is sent; unit line: the pseudo-code line with this id runs;
                         ///< unit violation: the invariant with this id is violated (empty: any)
+                        ///< unit number: the event's; unit condition: as `when` takes it; unit watch: see watchpoint.h
+  ServerId server = 0;  ///< If not 0, only events at this server count. A watch always has one.
   bool operator==(const Stop&) const = default;
 };
 /// "event", "delivery", "change", "decided", "leader", "narration", "settled" (a future), "violation", "message Prepare",
-/// "line vote.log-term", "invariant leader-complete"
+/// "line vote.log-term", "invariant leader-complete", any of them followed by "at B"; "server B", "event 42", "when decided A 3",
+/// "watch B promisedRnd", or "breakpoint" for any that is set
 Result<Stop> parse_stop(std::string_view text);
+/// Returns what parse_stop() reads back, or the same with `names` for A, B, C….
+std::string format_stop(const Stop& stop, const std::vector<std::string>& names = {});
 
 struct RunOptions {
   std::string protocol;                   ///< "" = the scenario's first

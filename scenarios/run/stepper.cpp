@@ -3,29 +3,15 @@
 #include <algorithm>
 
 #include "base/assert.h"
-#include "base/text.h"
+#include "base/words.h"
 
 namespace paxoscope {
 
-Result<Stop> parse_stop(std::string_view text) {
-  constexpr std::pair<std::string_view, StepUnit> kUnits[] = {
-      {"event", StepUnit::event},     {"delivery", StepUnit::delivery},  {"change", StepUnit::change},
-      {"decided", StepUnit::decided}, {"leader", StepUnit::leader},      {"narration", StepUnit::narration},
-      {"settled", StepUnit::settled}, {"violation", StepUnit::violation}};
-  for (const auto& [name, unit] : kUnits)
-    if (name == text) return unit;
-  static constexpr std::pair<std::string_view, StepUnit> kPrefixes[] = {
-      {"message ", StepUnit::message}, {"line ", StepUnit::line}, {"invariant ", StepUnit::violation}};
-  for (const auto& [prefix, unit] : kPrefixes)
-    if (text.starts_with(prefix) && text.size() > prefix.size())
-      return Stop(unit, std::string(text.substr(prefix.size())));
-  return fail(concat("unknown step unit ", quote(text),
-                     "; expected event, delivery, change, decided, leader, narration, settled, violation, "
-                     "message NAME, line ID or invariant ID"));
-}
-
 bool Stepper::meets(const Stop& stop, uint64_t event) const {
   PAXO_ASSERT(event <= simulation_.last_event());
+  if (stop.server != 0 && stop.unit != StepUnit::watch &&
+      simulation_.timeline().origins[event].server != stop.server)
+    return false;
   switch (stop.unit) {
     case StepUnit::event:
       return true;
@@ -48,8 +34,36 @@ bool Stepper::meets(const Stop& stop, uint64_t event) const {
       return sends(stop.message, event);
     case StepUnit::line:
       return code_.executes(stop.message, event);
+    case StepUnit::breakpoint:
+      return hits_breakpoint(event);
+    case StepUnit::number:
+      return read_number(stop.message, UINT32_MAX) == event;
+    case StepUnit::condition:
+    case StepUnit::watch:
+      return watchpoint(stop).is_hit_at(event);
   }
   return true;
+}
+
+Watchpoint& Stepper::watchpoint(const Stop& stop) const {
+  for (const std::unique_ptr<Watchpoint>& known : watchpoints_)
+    if (known->stop() == stop) return *known;
+  // Each holds a copy of the run, so there is room only for the breakpoints and one search.
+  if (watchpoints_.size() > breakpoints_.size()) watchpoints_.clear();
+  return *watchpoints_.emplace_back(std::make_unique<Watchpoint>(simulation_, stop));
+}
+
+std::optional<uint64_t> Stepper::find(const Stop& stop, bool backwards) {
+  const uint64_t from = simulation_.event();
+  std::optional<uint64_t> found;
+  for (uint64_t event = from; !found && (!backwards || event > 1);) {
+    event = backwards ? event - 1 : event + 1;
+    if (event > simulation_.last_event()) simulation_.seek(event);
+    if (event > simulation_.last_event()) break;
+    if (meets(stop, event)) found = event;
+  }
+  simulation_.go_to(from);
+  return found;
 }
 
 bool Stepper::violates(std::string_view check_id, uint64_t event) const {
@@ -71,8 +85,9 @@ bool Stepper::sends(std::string_view message, uint64_t event) const {
 
 bool Stepper::hits_breakpoint(uint64_t event) const {
   if (pauses_at_tray_ && simulation_.has_flag(event, kFlagHeld)) return true;
-  return std::any_of(breakpoints_.begin(), breakpoints_.end(),
-                     [&](const Stop& stop) { return meets(stop, event); });
+  return std::any_of(breakpoints_.begin(), breakpoints_.end(), [&](const Stop& stop) {
+    return stop.unit != StepUnit::breakpoint && meets(stop, event);
+  });
 }
 
 bool Stepper::step(const Stop& to) {

@@ -2,12 +2,15 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
+#include <optional>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 #include "scenarios/run/code_trace.h"
 #include "scenarios/run/simulation.h"
+#include "scenarios/run/watchpoint.h"
 
 namespace paxoscope {
 
@@ -22,6 +25,8 @@ class Stepper {
   bool step(const Stop& to);
   /// Moves to the previous event that meets `to`, or to event 0. Returns false if it was at event 0.
   bool step_back(const Stop& to);
+  /// Returns the next or the previous event that meets `stop`, past any pauses. The position does not change.
+  std::optional<uint64_t> find(const Stop& stop, bool backwards);
   /// Plays the events up to and including `until_us`. Returns false if nothing moved, or if a violation or a
   /// breakpoint paused it.
   bool run_until(TimeUs until_us);
@@ -40,6 +45,7 @@ class Stepper {
   [[nodiscard]] bool meets(const Stop& stop, uint64_t event) const;
 
  private:
+  Watchpoint& watchpoint(const Stop& stop) const;
   [[nodiscard]] bool hits_breakpoint(uint64_t event) const;
   [[nodiscard]] bool violates(std::string_view check_id, uint64_t event) const;
   [[nodiscard]] bool sends(std::string_view message, uint64_t event) const;
@@ -48,6 +54,7 @@ class Stepper {
   const CodeTrace& code_;
   std::vector<Stop> breakpoints_;
   bool pauses_at_tray_ = false;
+  mutable std::vector<std::unique_ptr<Watchpoint>> watchpoints_;
 };
 
 }  // namespace paxoscope

@@ -121,7 +121,7 @@ class App {
   TimeUs shown_us() const { return player().playback().shown_us(); }
   void select_server(ServerId id) { lab_.select_server(id); }
   LabScreen& lab_screen() { return lab_; }
-  /// Sets a breakpoint in the lab's run: "line ID", "message NAME" or "invariant ID".
+  /// Sets a breakpoint in the lab's run, as parse_breakpoint() reads it.
   Result<void> add_breakpoint(std::string_view text) { return lab_.debugger().add_breakpoint(text); }
   /// True in lecture mode and presenter mode, for which the platform fills the display.
   bool presenting() const { return active_->presentation_scale() > 0; }

@@ -213,6 +213,18 @@ struct ToggleRule {
 struct ToggleBreakpoint {
   std::string stop;  ///< As parse_stop() reads it.
 };
+/// Sets a breakpoint that the user has typed, and shows it in the watch bar.
+struct AddBreakpoint {
+  std::string text;
+};
+/// Shows a stop in the watch bar. An empty one closes the bar.
+struct Watch {
+  std::string stop;
+};
+/// Moves to the next or the previous event that meets the watch bar's stop.
+struct FindWatched {
+  bool backwards = false;
+};
 /// Switches whether breakpoints trap into an attached debugger.
 struct ToggleTrap {};
 /// Searches for a violation with the rules that are disabled.
@@ -253,8 +265,9 @@ using ViewCommand =
 using SimulationCommand =
     std::variant<cmd::Answer, cmd::MarkBranch, cmd::CompareWith, cmd::RestoreRun, cmd::StartOver,
                  cmd::ApplySetup, cmd::ExtendRun, cmd::SetProtocol, cmd::SetServers>;
-using DebugCommand = std::variant<cmd::ToggleRule, cmd::ToggleBreakpoint, cmd::ToggleTrap,
-                                  cmd::FindCounterexample, cmd::CancelCounterexample, cmd::ShowCodeLine>;
+using DebugCommand =
+    std::variant<cmd::ToggleRule, cmd::ToggleBreakpoint, cmd::ToggleTrap, cmd::AddBreakpoint, cmd::Watch,
+                 cmd::FindWatched, cmd::FindCounterexample, cmd::CancelCounterexample, cmd::ShowCodeLine>;
 
 /// Any of the structs in `cmd` converts to this.
 using Command = std::variant<AppCommand, PlayerCommand, ViewCommand, SimulationCommand, DebugCommand,

@@ -58,6 +58,7 @@ void LabDebugger::reset() {
   end_search();
   state_.diagnosis.reset();
   state_.requested_line.clear();
+  state_.watched.reset();
   rules_.reset();
   last_event_ = player_.source() != nullptr ? player_.source()->event() : 0;
 }
@@ -73,7 +74,7 @@ bool LabDebugger::update(bool playing) {
   }
   const bool ran_forward = std::exchange(stepped_, false) || playing;
   const bool moved = std::exchange(last_event_, run->event()) < run->event();
-  if (ran_forward && moved && run->at_pause()) report_breakpoint(*run);
+  if ((std::exchange(rewound_, false) || (ran_forward && moved)) && run->at_pause()) report_breakpoint(*run);
   update_diagnosis(*run);
   return search_ && advance_search();
 }
@@ -84,6 +85,8 @@ void LabDebugger::observe(const Command& command) {
     last_event_ = player_.source()->event();
     stepped_ = true;
   }
+  if (const auto* back = command_if<cmd::StepBack>(command))
+    rewound_ = back->until.unit == StepUnit::breakpoint;
   if (is_command<cmd::Play>(command) && player_.playback().shown_us() >= player_.end_us())
     last_event_ = 0;  // Playback starts over.
 }
@@ -92,6 +95,9 @@ void LabDebugger::apply(const DebugCommand& command) {
   std::visit(Overloaded{
                  [&](const cmd::ToggleRule& rule) { toggle_rule(rule.switch_id); },
                  [&](const cmd::ToggleBreakpoint& breakpoint) { toggle_breakpoint(breakpoint.stop); },
+                 [&](const cmd::AddBreakpoint& add) { add_typed_breakpoint(add.text); },
+                 [&](const cmd::Watch& chosen) { watch(chosen.stop); },
+                 [&](const cmd::FindWatched& find) { find_watched(find.backwards); },
                  [&](const cmd::ToggleTrap&) { state_.traps = !state_.traps; },
                  [&](const cmd::FindCounterexample& find) { start_search(find.switch_id); },
                  [&](const cmd::CancelCounterexample&) { end_search(); },
@@ -173,6 +179,28 @@ void LabDebugger::toggle_breakpoint(const std::string& text) {
   if (!stop) return;
   if (std::erase(breakpoints_, *stop) == 0) breakpoints_.push_back(*stop);
   player_.source()->pause_at(breakpoints_);
+}
+
+void LabDebugger::add_typed_breakpoint(const std::string& text) {
+  shell_.notice.dismiss();
+  if (const Result<void> added = add_breakpoint(text); !added)
+    return shell_.notice.show_error(added.error().text);
+  state_.watched = breakpoints_.back();
+}
+
+void LabDebugger::watch(const std::string& text) {
+  const Result<Stop> stop = parse_stop(text);
+  state_.watched = stop ? std::optional(*stop) : std::nullopt;
+}
+
+void LabDebugger::find_watched(bool backwards) {
+  if (!state_.watched) return;
+  Run& run = *player_.simulator();
+  const std::optional<uint64_t> event = run.find(*state_.watched, backwards);
+  player_.apply(cmd::SeekEvent{event.value_or(run.event())}, shell_);
+  shell_.notice.add_notice(
+      event ? concat("Event ", *event, ". ", breakpoint_reason(*state_.watched, run, state_.listing(run)))
+            : concat("There is no such event ", backwards ? "before" : "after", " this one."));
 }
 
 void LabDebugger::report_breakpoint(const Run& run) {

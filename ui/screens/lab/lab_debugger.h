@@ -50,6 +50,9 @@ class LabDebugger {
   void toggle_rule(const std::string& switch_id);
   Result<void> make_rules_editable(const std::string& switch_id);
   void toggle_breakpoint(const std::string& text);
+  void add_typed_breakpoint(const std::string& text);
+  void watch(const std::string& text);
+  void find_watched(bool backwards);
   void report_breakpoint(const Run& run);
   void show_line(const std::string& name);
 
@@ -72,6 +75,7 @@ class LabDebugger {
   std::vector<uint64_t> undelivered_;  ///< The messages in flight at the end of the diagnosed run.
   bool diagnosis_due_ = true;
   uint64_t last_event_ = 0;  ///< The run's position at the last update.
+  bool rewound_ = false;     ///< A command since then has gone back to a breakpoint.
   bool stepped_ = false;     ///< A command since then has run forward in a way that stops at breakpoints.
 };
 

@@ -17,6 +17,7 @@
 #include "ui/views/script/steps.h"
 #include "ui/views/timeline/phase_diagram.h"
 #include "ui/views/traitor/tray_model.h"
+#include "ui/views/watch/watch_bar.h"
 #include "view/lookup.h"
 
 namespace paxoscope::ui {
@@ -247,7 +248,8 @@ void Workspace::draw_tool(Context& context, const MaximizeButtons& buttons, cons
   hairline(canvas(), {row.min.x, row.max.y - px(1)}, {row.max.x, row.max.y - px(1)}, ink.line);
   const float tabs_right = buttons.draw(context, LabPart::tool, row, "the tool");
   draw_tabs(context, {row.min, {tabs_right, row.max.y}}, offered, last_used, &open);
-  const Rect body{layout.tool.min, {layout.tool.max.x, layout.tool.max.y - content.notice_height}};
+  Rect body{layout.tool.min, {layout.tool.max.x, layout.tool.max.y - content.notice_height}};
+  body.min.y += draw_watch_bar(context, body);
   {
     const Magnified magnified(tool_zoom(open, buttons, content.comparison != nullptr));
     if (content.comparison != nullptr)

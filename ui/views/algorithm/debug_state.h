@@ -23,6 +23,8 @@ struct DebugState {
   bool can_trap = false;                           ///< The platform can stop in an attached debugger.
   bool traps = true;                               ///< Breakpoints do so.
 
+  std::optional<Stop> watched;  ///< What the watch bar shows.
+
   bool searching = false;
   uint64_t explored_states = 0;
   std::string inconclusive;  ///< What the last search covered, if it ended without a counterexample.
@@ -40,9 +42,11 @@ struct DebugState {
   [[nodiscard]] bool breaks_rules(const Run& run) const {
     return choices.breaking ? *choices.breaking : !disabled_switches(run).empty();
   }
+  [[nodiscard]] bool breaks_at(const Stop& stop) const {
+    return std::find(breakpoints->begin(), breakpoints->end(), stop) != breakpoints->end();
+  }
   [[nodiscard]] bool breaks_at_line(const std::string& line_id) const {
-    return std::find(breakpoints->begin(), breakpoints->end(), Stop(StepUnit::line, line_id)) !=
-           breakpoints->end();
+    return breaks_at({StepUnit::line, line_id});
   }
 };
 

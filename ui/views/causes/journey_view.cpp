@@ -7,6 +7,7 @@
 #include "ui/kit/scroll.h"
 #include "ui/views/causes/cause_cache.h"
 #include "ui/views/log_view/proposals.h"
+#include "ui/views/watch/watch_bar.h"
 #include "view/difference.h"
 #include "view/lookup.h"
 
@@ -66,6 +67,8 @@ void draw_journey(Context& context, const Rect& area) {
     selection.entry_server = (&server == &seen.servers.back() ? seen.servers.front() : *(&server + 1)).id;
   if (press("Next entry", icon::angle_right, index < server.log_length)) ++selection.entry_index;
   if (press("Previous entry", icon::angle_left, index > 1)) --selection.entry_index;
+  if (press("Watch this entry", icon::flag, can_watch(context.frame)))
+    watch_value(context, server.id, concat("entry ", index));
   const Rect heading{{area.min.x + px(16), button.min.y}, button.max};
   elided_text({heading.min.x, heading.middle().y}, Font::semibold, 14, ink.text, title, heading.width());
   context.semantics.add("journey", SemanticRole::heading, "Selected entry", title, heading);

@@ -64,7 +64,7 @@ Row about(const RunMenu& menu, const Stop& stop, std::string label) {
     row.pause = stop;
     row.entry.checked = has(menu.pauses, stop);
   } else {
-    row.command = menu.page == RunPage::back ? Command(cmd::StepBack{stop}) : cmd::Step{stop};
+    row.command = menu.page == RunPage::back || menu.page == RunPage::back_message ? Command(cmd::StepBack{stop}) : cmd::Step{stop};
   }
   return row;
 }
@@ -75,12 +75,15 @@ std::vector<Row> stop_rows(const RunMenu& menu, const Observation& observation) 
   for (const StopName& stop : kStops)
     if ((stop.unit != StepUnit::leader || kind_of(observation).elects_leaders) && (stop.unit != StepUnit::settled || !observation.byzantine.is_signed))
       rows.push_back(about(menu, stop.unit, words.say(stop.words)));
+  if (menu.page != RunPage::pauses && !menu.pauses.empty()) rows.push_back(about(menu, StepUnit::breakpoint, "A breakpoint is met"));
   const std::string count = menu.pauses.empty() ? "" : std::to_string(menu.pauses.size());
   if (menu.page == RunPage::until) {
     rows.push_back(to_page("A message is sent\xe2\x80\xa6", RunPage::until_message));
     rows.push_back(asking("The run ends", cmd::ToEnd{}, "End"));
     rows.push_back(to_page("Rewind until\xe2\x80\xa6", RunPage::back, {}, true));
     rows.push_back(to_page("Breakpoints\xe2\x80\xa6", RunPage::pauses, count));
+  } else if (menu.page == RunPage::back) {
+    rows.push_back(to_page("A message is sent\xe2\x80\xa6", RunPage::back_message));
   } else if (menu.page == RunPage::pauses) {
     rows.push_back(to_page("A message is sent\xe2\x80\xa6", RunPage::pause_message));
   }
@@ -215,6 +218,7 @@ Titled page_of(const RunMenu& menu, const Context& context) {
     case RunPage::pauses: return {"Pause when", breakpoint_rows(menu, frame)};
     case RunPage::pause_invariant: return {"Pause when this invariant is violated", invariant_rows(menu, frame.observation)};
     case RunPage::until_message: return {"Run until this message is sent", message_rows(menu, frame)};
+    case RunPage::back_message: return {"Rewind until this message is sent", message_rows(menu, frame)};
     case RunPage::pause_message: return {"Pause when this message is sent", message_rows(menu, frame)};
     case RunPage::branches: return {"Branches", branch_rows(menu, frame, context.selection.nobody_knows)};
     case RunPage::shown: return {"Show these messages", shown_rows(menu, frame.timeline)};

@@ -9,7 +9,7 @@ namespace paxoscope::ui {
 
 /// What they keep between frames.
 struct RunMenu {
-  enum class Page : uint8_t { closed, until, until_message, back, pauses, pause_message, branches, branch_name, servers, shown, pause_invariant, speed };
+  enum class Page : uint8_t { closed, until, until_message, back_message, back, pauses, pause_message, branches, branch_name, servers, shown, pause_invariant, speed };
   Page page = Page::closed;
   ImVec2 at;
   bool fresh = false;        ///< opened in this frame: the click that opened it must not close it

@@ -10,6 +10,7 @@
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/algorithm/debug_state.h"
+#include "ui/views/recording/filter_box.h"
 #include "view/describe_text.h"
 
 namespace paxoscope::ui {
@@ -40,9 +41,8 @@ class BreakpointList {
 
   /// `stop` is written as parse_stop() reads it.
   void breakpoint(const std::string& stop, const std::string& label) {
-    const std::vector<Stop>& active = *context_.frame.debug->breakpoints;
     const auto parsed = parse_stop(stop);
-    const bool checked = parsed && std::find(active.begin(), active.end(), *parsed) != active.end();
+    const bool checked = parsed && context_.frame.debug->breaks_at(*parsed);
     if (option(stop, label, concat("Pause when: ", label), checked))
       ask(context_, cmd::ToggleBreakpoint{stop});
   }
@@ -68,10 +68,30 @@ class BreakpointList {
   float left_, right_, y_;
 };
 
+/// Returns the height of the field, which stays above the list.
+float draw_breakpoint_field(Context& context, const Rect& area) {
+  auto& box = context.memory.of<FilterBox>("new breakpoint");
+  const Rect field{{area.min.x + px(16), area.min.y + px(8)},
+                   {area.max.x - px(16), area.min.y + px(phone() ? 52 : 40)}};
+  draw_filter_box(context, field, "Add a breakpoint", box);
+  if (std::exchange(box.entered, false) && box.query[0] != 0)
+    ask(context, cmd::AddBreakpoint{box.query.data()});
+  return field.max.y + px(4) - area.min.y;
+}
+
+void list_typed_breakpoints(BreakpointList& list, const Frame& frame) {
+  const std::string server = server_name(frame.observation, 1);
+  list.note(concat("For example: server ", server, "; event 42; when decided ", server, " 3; watch ", server,
+                   " entry 2"));
+  for (const Stop& stop : *frame.debug->breakpoints)
+    if (stop.server != 0 || stop.unit == StepUnit::number || stop.unit == StepUnit::condition)
+      list.breakpoint(format_stop(stop), format_stop(stop, frame.observation.names));
+}
+
 void list_line_breakpoints(BreakpointList& list, const Frame& frame) {
   list.heading("Lines");
   for (const Stop& stop : *frame.debug->breakpoints)
-    if (stop.unit == StepUnit::line)
+    if (stop.unit == StepUnit::line && stop.server == 0)
       list.breakpoint("line " + stop.message,
                       capital(line_location(*frame.run, frame.debug->listing(*frame.run), stop.message)));
   list.note("Click a line number in Algorithm to pause there.");
@@ -93,9 +113,10 @@ void list_event_breakpoints(BreakpointList& list, const Frame& frame) {
 void draw_breakpoints(Context& context, const Rect& area) {
   const Frame& frame = context.frame;
   auto& scroll = context.memory.of<Scroll>("breakpoints");
-  scroll.begin(context, area);
-  const Within within(context, area);
+  scroll.begin(context, {{area.min.x, area.min.y + draw_breakpoint_field(context, area)}, area.max});
+  const Within within(context, scroll.area());
   BreakpointList list(context, scroll);
+  list_typed_breakpoints(list, frame);
   list_event_breakpoints(list, frame);
   list_line_breakpoints(list, frame);
   list.heading("Messages");

@@ -5,6 +5,7 @@
 #include "ui/kit/values.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/panels/inspector.h"
+#include "ui/views/watch/watch_bar.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -83,7 +84,9 @@ void draw_field_row(Context& context, const Rect& area, const Rect& row, const F
     draw_on_disk(context, x, right, middle, *field.on_disk);
   else if (field.optional_on_disk && x + px(8) + text_width(Font::regular, 12, kOptimization) <= right)
     text(canvas(), {right, middle}, Align::right, Font::regular, 12, ink.text2, kOptimization);
-  if (hovered(inspector_scroll(context).clipped(row))) tooltip(field_tooltip(field, context.frame));
+  if (hovered(inspector_scroll(context).clipped(row)))
+    tooltip(field_tooltip(field, context.frame) +
+            (can_watch(context.frame) && !field.variable.empty() ? ". Click to find its changes" : ""));
 }
 
 }  // namespace paxoscope::ui

@@ -14,6 +14,7 @@
 #include "ui/views/shadow/future_page.h"
 #include "ui/views/shadow/future_selection.h"
 #include "ui/views/timeline/timeline.h"
+#include "ui/views/watch/watch_bar.h"
 #include "view/describe_text.h"
 
 namespace paxoscope::ui {
@@ -96,7 +97,9 @@ class FuturesView {
                 ", ", context_.frame.observation.words.epoch, " ", epoch_name(context_.frame.observation, future.epoch), ", ", age),
         self, future.made_event, future.settled_event);
     const bool has_life = std::any_of(lives_.begin(), lives_.end(), [&](const FutureLife& life) { return life.attempt_id == future.attempt_id; });
-    if (has_life && context_.commands.size() > commands) lists_all_futures(context_.memory) = false;
+    const bool is_pressed = context_.commands.size() > commands;
+    if (is_pressed && has_life) lists_all_futures(context_.memory) = false;
+    if (is_pressed && !has_life) watch_value(context_, future.server, "future " + future.id);
     if (context_.semantics.focused(key) && seen.height() < row.height())
       futures_scroll(context_).reveal(context_, row.min.y, row.max.y);
     if (lit) canvas().AddRectFilled(row.min, row.max, mix(ink.bg0, ink.accent, 0.12f), px(6));

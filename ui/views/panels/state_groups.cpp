@@ -8,14 +8,15 @@
 
 #include "base/quantity.h"
 #include "base/text.h"
+#include "scenarios/run/watchpoint.h"
 #include "ui/kit/names.h"
 #include "ui/kit/values.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/panels/field_row.h"
 #include "ui/views/panels/inspector.h"
+#include "ui/views/watch/watch_bar.h"
 #include "view/describe_text.h"
 #include "view/fields.h"
-#include "view/named_text.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -43,16 +44,6 @@ std::vector<StateRow> rows_of(const ServerView& server, StateGroup group) {
   std::stable_partition(rows.begin(), rows.end(),
                         [](const StateRow& row) { return !row.field->variable.empty(); });
   return rows;
-}
-
-/// Returns the low-water marks of the server's shadow log as a field; nothing if it has none.
-std::optional<Field> low_water_marks(const Observation& seen, const ServerView& server) {
-  std::string marks;
-  for (const LowWaterMark& mark : server.shadow_log.marks)
-    append_item(marks, ", ",
-                shadow_entry_name(seen.names, {mark.proposer, mark.incarnation, mark.counter, {}}));
-  if (marks.empty()) return std::nullopt;
-  return Field{.name = "Low-water marks", .value = text_value(marks)};
 }
 
 class StateGroups {
@@ -99,8 +90,9 @@ class StateGroups {
 
   void draw_group(StateGroup group) {
     std::vector<StateRow> rows = rows_of(server_, group);
-    const std::optional<Field> marks =
-        group == StateGroup::transient ? low_water_marks(context_.frame.observation, server_) : std::nullopt;
+    const std::optional<Field> marks = group == StateGroup::transient
+                                           ? low_water_marks_field(server_, context_.frame.observation.names)
+                                           : std::nullopt;
     if (marks) rows.push_back({&*marks});
     if (y_ > area_.min.y) hairline(canvas(), {area_.min.x, y_}, {area_.max.x, y_}, ink.line);
     draw_heading(group, rows);
@@ -165,8 +157,11 @@ class StateGroups {
     if (field.id == field_id::kLog && !row.discarded && shows_part_of_log())
       value += concat(" (indexes ", server_.cells.front().index, " to ", server_.cells.back().index, " of ",
                       server_.log_length, ")");
-    context_.semantics.add("field " + field.name, SemanticRole::text, field.name, value,
-                           inspector_scroll(context_).clipped(place));
+    const Rect target = inspector_scroll(context_).clipped(place);
+    if (can_watch(context_.frame) && hovered(target)) hand_cursor();
+    if (context_.semantics.add("field " + field.name, SemanticRole::text, field.name, value, target) ||
+        clicked(target))
+      watch_value(context_, server_.id, watch_name(field));
   }
 
   void draw_variable(const StateRow& state) {

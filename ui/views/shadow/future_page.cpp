@@ -18,6 +18,7 @@
 #include "ui/views/progress/progress_watch.h"
 #include "ui/views/shadow/future_selection.h"
 #include "ui/views/shadow/shadow_entries.h"
+#include "ui/views/watch/watch_bar.h"
 #include "view/describe_text.h"
 #include "view/lookup.h"
 #include "view/named_text.h"
@@ -274,6 +275,10 @@ void draw_future_buttons(Context& context, const Rect& row, const FutureLife& li
     const std::string code = life.rule.substr(0, 2);
     ask(context, has_algorithm(context.frame) ? Command(cmd::ShowCodeLine{code}) : cmd::OpenRule{code});
   }
+  const Rect watch{{rule.min.x - px(72), middle - half}, {rule.min.x - px(4), middle + half}};
+  if (can_watch(context.frame) &&
+      bar_button(context, "watch future", watch, {.word = "Watch", .label = "Watch this future"}))
+    watch_value(context, life.server, "future " + life.id);
   if (!offers_retry(context.frame, life)) return;
   const float left = row.min.x + px(kPageMargin);
   const std::string label = "Retry " + life.command;
@@ -282,7 +287,7 @@ void draw_future_buttons(Context& context, const Rect& row, const FutureLife& li
                   .label = label,
                   .bold = true,
                   .enabled = server != nullptr && server->status == ServerStatus::up};
-  if (left + bar_button_width(retry) > rule.min.x) retry.word = "Retry";
+  if (left + bar_button_width(retry) > watch.min.x) retry.word = "Retry";
   if (!bar_button(context, "life retry",
                   {{left, middle - half}, {left + bar_button_width(retry), middle + half}}, retry))
     return;
