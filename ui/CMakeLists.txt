@@ -12,6 +12,9 @@ include(Fonts)
 
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
 list(FILTER sources EXCLUDE REGEX "/ui/(book|cli|desktop|cmake)/")
+if(EMSCRIPTEN)  # The page knows nothing of its C++ source.
+  list(FILTER sources EXCLUDE REGEX "/ui/views/source/")
+endif()
 # The table of panels stays apart: a program can bring another one.
 list(FILTER sources EXCLUDE REGEX "/panels/panels\\.cpp$")
 if(PAXOSCOPE_PUBLISHING)  # In one unit with its many callers, the kit would be inlined, which enlarges the module.

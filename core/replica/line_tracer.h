@@ -43,6 +43,22 @@ inline LineValue line_servers(ServerSet set) {
   return {LineValue::Kind::servers, set};
 }
 
+/// Where a hook stands in the C++ source. The page has no use for that, so there it is empty.
+struct HookPlace {
+#ifdef __EMSCRIPTEN__
+  static constexpr HookPlace here() {
+    return {};
+  }
+#else
+  static constexpr HookPlace here(const char* file = __builtin_FILE(), int line = __builtin_LINE()) {
+    return {file, line};
+  }
+
+  const char* file = "";
+  int line = 0;
+#endif
+};
+
 /// One server's connection to a recorder. The default is detached, and then each hook costs one branch.
 /// A tracer is no part of a server's state, so it is neither hashed nor stored. Call it through the macros
 /// below.
@@ -56,11 +72,13 @@ class LineTracer {
   LineTracer(LineRecorder* recorder, ServerId server) : recorder_(recorder), server_(server) {}
 
   bool attached() const { return recorder_ != nullptr; }
-  [[gnu::cold]] void statement(const char* id, const char* format, Values values) const;
+  [[gnu::cold]] void statement(const char* id, const char* format, Values values,
+                               HookPlace place = HookPlace::here()) const;
   /// Returns `enabled && holds`.
-  [[gnu::cold]] bool condition(const char* id, bool enabled, bool holds, const char* format,
-                               Values values) const;
-  [[gnu::cold]] void skipped(const char* id, bool matters, const char* format, Values values) const;
+  [[gnu::cold]] bool condition(const char* id, bool enabled, bool holds, const char* format, Values values,
+                               HookPlace place = HookPlace::here()) const;
+  [[gnu::cold]] void skipped(const char* id, bool matters, const char* format, Values values,
+                             HookPlace place = HookPlace::here()) const;
 
  private:
   LineRecorder* recorder_ = nullptr;

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "base/types.h"
+#include "replica/line_tracer.h"
 #include "view/observation.h"
 #include "view/pseudo_code.h"
 
@@ -23,6 +24,13 @@ struct ExecutedLine {
   std::vector<FieldValue> operands = {};  ///< The hook's values, typed and in order.
 };
 
+/// Is told of each hook while the handler that contains it is still running.
+class HookListener {
+ public:
+  virtual ~HookListener() = default;
+  virtual void reached(HookPlace place, const ExecutedLine& line) = 0;
+};
+
 class LineRecorder {
  public:
   LineRecorder() = default;
@@ -31,12 +39,19 @@ class LineRecorder {
 
   [[nodiscard]] const std::vector<std::string>& names() const { return names_; }
   void add(ExecutedLine line) { lines_.push_back(std::move(line)); }
+  void add_at(HookPlace place, ExecutedLine line) {
+    if (listener_ != nullptr) listener_->reached(place, line);
+    add(std::move(line));
+  }
+  /// `listener` must outlive the recorder's use.
+  void set_listener(HookListener* listener) { listener_ = listener; }
   /// Returns the lines reported since the last call, in order of execution.
   std::vector<ExecutedLine> take();
 
  private:
   std::vector<std::string> names_;
   std::vector<ExecutedLine> lines_;
+  HookListener* listener_ = nullptr;
 };
 
 /// Sets each line's position and inserts the "then" and "else" lines of the branches that were taken. Drops

@@ -75,25 +75,26 @@ ExecutedLine executed_line(const char* id, ServerId server, std::string_view for
 
 }  // namespace
 
-void LineTracer::statement(const char* id, const char* format, Values values) const {
-  recorder_->add(executed_line(id, server_, format, values, recorder_->names()));
+void LineTracer::statement(const char* id, const char* format, Values values, HookPlace place) const {
+  recorder_->add_at(place, executed_line(id, server_, format, values, recorder_->names()));
 }
 
-bool LineTracer::condition(const char* id, bool enabled, bool holds, const char* format,
-                           Values values) const {
+bool LineTracer::condition(const char* id, bool enabled, bool holds, const char* format, Values values,
+                           HookPlace place) const {
   ExecutedLine line = executed_line(id, server_, format, values, recorder_->names());
   line.condition = holds;
   line.disabled = !enabled;
   line.would_change = !enabled && holds;
-  recorder_->add(std::move(line));
+  recorder_->add_at(place, std::move(line));
   return enabled && holds;
 }
 
-void LineTracer::skipped(const char* id, bool matters, const char* format, Values values) const {
+void LineTracer::skipped(const char* id, bool matters, const char* format, Values values,
+                         HookPlace place) const {
   ExecutedLine line = executed_line(id, server_, format, values, recorder_->names());
   line.disabled = true;
   line.would_change = matters;
-  recorder_->add(std::move(line));
+  recorder_->add_at(place, std::move(line));
 }
 
 }  // namespace paxoscope

@@ -2,6 +2,7 @@
 
 #include <cstdio>
 #include <cstdlib>
+#include <filesystem>
 
 #include "ui/app/settings.h"
 
@@ -31,6 +32,7 @@ bool take(const std::string& name, const char* value, DesktopOptions& options) {
     return options.drag.emplace_back(x, y), true;
   }
   if (name == "--break") return options.breakpoints.push_back(value), true;
+  if (name == "--debug-event") return options.debug_event = value, options.debug_event == "violation" || read_number(value, options.at_event);
   if (name == "--press") return options.press.push_back(value), true;
   if (name == "--fixture") return options.fixture = value, true;
   if (name == "--size") return options.sized = read_size(value, options);
@@ -68,6 +70,7 @@ const char* usage() {
          "  --break WHERE         Set a breakpoint: 'line ID', 'message NAME', 'invariant ID', 'server B', 'event N',\n"
          "                        'when CONDITION' or 'watch B VARIABLE'. Can be repeated.\n"
          "                        Under a debugger, the program traps just before such an event runs.\n"
+         "  --debug-event EVENT   Go to this event, or to the first 'violation', and stop gdb in its handler.\n"
          "  --size WIDTHxHEIGHT   Window size, from 320x240 to 8192x8192.\n"
          "  --scale FACTOR        Device pixel ratio, from 0.5 to 4.\n"
          "  --screenshot OUT.png  Save a screenshot and exit.\n"
@@ -78,6 +81,9 @@ const char* usage() {
 }
 
 std::string read_options(int count, char** arguments, DesktopOptions& options) {
+  std::error_code error;
+  options.program = std::filesystem::read_symlink("/proc/self/exe", error);
+  if (error) options.program = arguments[0];
   for (int i = 1; i < count; ++i) {
     const std::string name = arguments[i];
     if (name == "--help" || name == "-h") {

@@ -29,6 +29,8 @@ struct DesktopOptions {
   std::vector<std::pair<float, float>> drag;  ///< the pointer goes there with its button down, CSS pixels; it is still down in the picture
   std::string fixture;             ///< fixed values instead of a run, where the program has them (window.h)
   std::vector<std::string> breakpoints;  ///< as App::add_breakpoint() takes them
+  std::string debug_event;  ///< The event in whose handler gdb is to stop: a number or "violation". Empty: none.
+  std::string program;      ///< The path of the running program.
   bool help = false;
 };
 

@@ -16,9 +16,11 @@
 #include "imgui.h"
 #include "imgui_impl_glfw.h"
 #include "imgui_impl_opengl3.h"
+#include "scenarios/debug/source_lines.h"
 #include "scenarios/run/search.h"
 #include "scenarios/work/work_directory.h"
 #include "ui/app/app.h"
+#include "ui/desktop/editor.h"
 #include "ui/desktop/files.h"
 #include "ui/desktop/opening.h"
 #include "ui/desktop/options.h"
@@ -113,7 +115,8 @@ bool open_what_is_asked(App& app, Sharing& sharing, const DesktopOptions& option
     return true;
   }
   // Options that name a moment need a run, so they apply to the first lesson.
-  const bool needs_run = options.step > 0 || options.at_event >= 0 || options.at_us >= 0 || options.select != 0 || !options.breakpoints.empty();
+  const bool debugs = !options.breakpoints.empty() || !options.debug_event.empty();
+  const bool needs_run = options.step > 0 || options.at_event >= 0 || options.at_us >= 0 || options.select != 0 || debugs;
   if (options.scenario.empty() && !needs_run) return true;
   if (names_recorded_files(options)) return open_recorded_arguments(app, options);
   if (const auto opened = sharing.open(options.scenario.empty() ? "raft-one-entry" : options.scenario, options.seed); !opened) {
@@ -125,7 +128,7 @@ bool open_what_is_asked(App& app, Sharing& sharing, const DesktopOptions& option
     std::fprintf(stderr, "paxoscope-desktop: --step: %s is not a lesson, or has fewer steps\n", options.scenario.c_str());
     return false;
   }
-  if ((options.at_event >= 0 || options.at_us >= 0 || !options.breakpoints.empty()) && app.lesson_screen().in_front()) app.open_lab();
+  if ((options.at_event >= 0 || options.at_us >= 0 || debugs) && app.lesson_screen().in_front()) app.open_lab();
   for (const std::string& breakpoint : options.breakpoints) {
     const auto added = app.add_breakpoint(breakpoint);
     if (added) continue;
@@ -138,6 +141,37 @@ bool open_what_is_asked(App& app, Sharing& sharing, const DesktopOptions& option
   if (!app.lesson_screen().in_front()) app.run_changed();
   if (options.select != 0) app.select_server(options.select);
   return true;
+}
+
+/// Carries out --debug-event. Returns false with a line on stderr.
+bool debug_what_is_asked(App& app, const DesktopOptions& options) {
+  if (options.debug_event.empty()) return true;
+  Run* run = app.run();
+  const bool wants_violation = options.debug_event == "violation";
+  if (run != nullptr && wants_violation) {
+    run->seek(0);
+    run->seek(run->find(StepUnit::violation, false).value_or(0));
+  }
+  if (run == nullptr || (wants_violation ? !run->violated() : run->event() != static_cast<uint64_t>(options.at_event))) {
+    std::fprintf(stderr, "paxoscope-desktop: --debug-event: %s\n",
+                 run == nullptr ? "this is not a simulated run" : wants_violation ? "the run violates no invariant" : "the run ends before that event");
+    return false;
+  }
+  app.run_changed();
+  app.lab_screen().apply(cmd::ShowPanel{PanelId::source});
+  if (const Result<void> stopped = debug_event(*run, 0); !stopped) {
+    std::fprintf(stderr, "paxoscope-desktop: %s\n", stopped.error().text.c_str());
+    app.show_error(stopped.error().text);
+  }
+  return true;
+}
+
+void use_source_line(App& app, const cmd::UseSourceLine& command, const std::string& program) {
+  const std::vector<SourceLine> lines = source_lines(*app.run());
+  if (command.position >= lines.size()) return;  // Another command of the same frame has moved the run.
+  const SourceLine& line = lines[command.position];
+  const Result<void> done = command.debugs ? debug_event(*app.run(), command.position) : open_in_editor(line.file, line.line, program);
+  if (!done) app.show_error(done.error().text);
 }
 
 /// Draws a few frames, so that what reacts to the frame before has settled. The last one stays in the back
@@ -331,6 +365,7 @@ int run(DesktopOptions options, const Fixtures& fixtures) {
     app.platform().choose_files = [&] { sharing.choose_files(); };
     app.platform().spread = spread_over(0);
     app.platform().trap = trap_into_debugger;
+    app.platform().use_source_line = [&](const cmd::UseSourceLine& command) { use_source_line(app, command, options.program); };
     app.use(kept);
     if ((options.screenshot + options.film).empty()) app.platform().work_directory = work_directory_path();
     WorkDirectory work(app.platform().work_directory);
@@ -338,11 +373,11 @@ int run(DesktopOptions options, const Fixtures& fixtures) {
     const Surface surface = surface_of(window, options);
     app.set_size(surface.width, surface.height, surface.scale);
     const Result<void> own_reference = use_own_reference_files();
-    const bool opened = open_what_is_asked(app, sharing, options, fixtures);
+    const bool opened = open_what_is_asked(app, sharing, options, fixtures) && debug_what_is_asked(app, options);
     if (opened && !own_reference) app.show_error(own_reference.error().text);
     if (!options.film.empty()) {
       result = opened ? take_film(app, window, surface, options) : 2;
-    } else if (!opened && !options.breakpoints.empty()) {
+    } else if (!opened && (!options.breakpoints.empty() || !options.debug_event.empty())) {
       result = 2;  // Otherwise a debugger would wait for a breakpoint that is not set.
     } else if (options.screenshot.empty()) {
       run_window(app, window, sharing, work, options);

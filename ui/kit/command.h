@@ -225,6 +225,11 @@ struct Watch {
 struct FindWatched {
   bool backwards = false;
 };
+/// Opens one of the current event's source_lines() in the editor, or stops the debugger there.
+struct UseSourceLine {
+  size_t position = 0;
+  bool debugs = false;
+};
 /// Switches whether breakpoints trap into an attached debugger.
 struct ToggleTrap {};
 /// Searches for a violation with the rules that are disabled.
@@ -265,9 +270,9 @@ using ViewCommand =
 using SimulationCommand =
     std::variant<cmd::Answer, cmd::MarkBranch, cmd::CompareWith, cmd::RestoreRun, cmd::StartOver,
                  cmd::ApplySetup, cmd::ExtendRun, cmd::SetProtocol, cmd::SetServers>;
-using DebugCommand =
-    std::variant<cmd::ToggleRule, cmd::ToggleBreakpoint, cmd::ToggleTrap, cmd::AddBreakpoint, cmd::Watch,
-                 cmd::FindWatched, cmd::FindCounterexample, cmd::CancelCounterexample, cmd::ShowCodeLine>;
+using DebugCommand = std::variant<cmd::ToggleRule, cmd::ToggleBreakpoint, cmd::ToggleTrap, cmd::AddBreakpoint,
+                                  cmd::Watch, cmd::FindWatched, cmd::UseSourceLine, cmd::FindCounterexample,
+                                  cmd::CancelCounterexample, cmd::ShowCodeLine>;
 
 /// Any of the structs in `cmd` converts to this.
 using Command = std::variant<AppCommand, PlayerCommand, ViewCommand, SimulationCommand, DebugCommand,

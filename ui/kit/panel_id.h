@@ -33,6 +33,7 @@ enum class PanelId : uint8_t {
   task,
   progress,
   journey,
+  source,
   first_custom,
 };
 

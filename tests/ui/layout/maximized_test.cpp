@@ -78,6 +78,7 @@ TEST_CASE("layout: every panel, maximized") {
     Lab lab(width, height);
     lab.load("steady-replication", 500'000);
     lab.type('v');  // A marked moment gives Differences something to list.
+    lab.app.platform().use_source_line = [](const cmd::UseSourceLine&) {};
     lab.to(600'000);
     lab.check_parts();
 

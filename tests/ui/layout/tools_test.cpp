@@ -169,9 +169,9 @@ TEST_CASE("layout: no tool moves the cluster or the logs, cuts off a sentence or
         const std::string faults = lab.faults() + lab.places(lab.layout.phone).moves_since(before);
         CHECK_MESSAGE(faults.empty(), concat(name_of(panel, seen), ", ", where, "\n", faults));
       }
-      // These belong to recordings and assignments, whose tests check them.
-      std::set<PanelId> expected = {PanelId::servers, PanelId::recording, PanelId::prints, PanelId::failure,
-                                    PanelId::task};
+      // These belong to recordings, assignments and the desktop, whose tests check them.
+      std::set<PanelId> expected = {PanelId::servers, PanelId::recording, PanelId::prints,
+                                    PanelId::failure, PanelId::task,      PanelId::source};
       if (!lab.layout.timeline_folded()) expected.insert(PanelId::timeline);
       CHECK(missing == expected);
     }

@@ -59,6 +59,8 @@ struct Platform {
   std::function<CounterexamplePoll(const CounterexampleQuery&)> find_counterexample;
   /// Stops in an attached debugger, and does nothing if there is none. `reason` names the breakpoint.
   std::function<void(const std::string& reason)> trap;
+  /// Is set only where the C++ source is known.
+  std::function<void(const cmd::UseSourceLine&)> use_source_line;
   /// The platform puts its own editor over each SemanticRole::text_area, and reports edits to the App.
   bool edits_text = false;
 };

@@ -65,6 +65,7 @@ void LabDebugger::reset() {
 
 bool LabDebugger::update(bool playing) {
   state_.can_trap = static_cast<bool>(shell_.platform.trap);
+  state_.has_source = static_cast<bool>(shell_.platform.use_source_line);
   const Run* run = player_.simulator();
   if (run == nullptr) return false;
   if (std::vector<std::string> rules = disabled_switches(*run); rules != rules_) {
@@ -98,6 +99,7 @@ void LabDebugger::apply(const DebugCommand& command) {
                  [&](const cmd::AddBreakpoint& add) { add_typed_breakpoint(add.text); },
                  [&](const cmd::Watch& chosen) { watch(chosen.stop); },
                  [&](const cmd::FindWatched& find) { find_watched(find.backwards); },
+                 [&](const cmd::UseSourceLine& line) { shell_.platform.use_source_line(line); },
                  [&](const cmd::ToggleTrap&) { state_.traps = !state_.traps; },
                  [&](const cmd::FindCounterexample& find) { start_search(find.switch_id); },
                  [&](const cmd::CancelCounterexample&) { end_search(); },

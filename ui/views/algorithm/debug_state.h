@@ -21,6 +21,7 @@ struct AlgorithmChoices {
 struct DebugState {
   const std::vector<Stop>* breakpoints = nullptr;  ///< Never null in a frame.
   bool can_trap = false;                           ///< The platform can stop in an attached debugger.
+  bool has_source = false;                         ///< The platform can open and debug the C++ source.
   bool traps = true;                               ///< Breakpoints do so.
 
   std::optional<Stop> watched;  ///< What the watch bar shows.

@@ -19,6 +19,7 @@
 #include "ui/views/recording/tested_frame.h"
 #include "ui/views/script/steps.h"
 #include "ui/views/setup/setup_panel.h"
+#include "ui/views/source/source_panel.h"
 #include "ui/views/timeline/lab_timeline.h"
 #include "ui/views/traitor/tray_view.h"
 
@@ -136,6 +137,9 @@ constexpr Panel kPanels[] = {
     {.id = PanelId::model_checker, .name = "Model checker", .short_name = "Checker", .key = '7',
      .applies = has_run, .draw = draw_search},
     {.id = PanelId::breakpoints, .name = "Breakpoints", .applies = has_debugger, .draw = draw_breakpoints},
+#ifndef __EMSCRIPTEN__
+    {.id = PanelId::source, .name = "Source", .applies = has_source_panel, .draw = draw_source_panel},
+#endif
     {.id = PanelId::differences, .name = "Differences", .draw = draw_compare},
     {.id = PanelId::timeline, .name = "Timeline", .scope = kEachRun, .draw = draw_timeline_tool,
      .size = PanelSize::any, .in_assignments = true},

@@ -1,0 +1,14 @@
+// Opens the project's source in the user's editor.
+#pragma once
+
+#include <string>
+
+#include "base/result.h"
+
+namespace paxoscope::ui {
+
+/// Starts $VISUAL or $EDITOR, and does not wait for it. `file` is looked for in the directories above
+/// `program`, and then in the working directory and above it.
+Result<void> open_in_editor(const std::string& file, int line, const std::string& program);
+
+}  // namespace paxoscope::ui
