@@ -69,7 +69,7 @@ add_custom_target(scenario-sources DEPENDS ${generated}/builtin.h ${generated}/c
 
 file(GLOB sources CONFIGURE_DEPENDS answers/*.cpp assignment/*.cpp atlas/*.cpp availability/*.cpp causes/*.cpp debug/*.cpp diagram/*.cpp file/*.cpp run/*.cpp run/analysis/*.cpp lesson/*.cpp measure/*.cpp metrics/*.cpp export/*.cpp exam/*.cpp grading/*.cpp reference/*.cpp recording/*.cpp solve/*.cpp sweep/*.cpp work/*.cpp)
 if(EMSCRIPTEN)  # Only the native programs use these.
-  list(FILTER sources EXCLUDE REGEX "/(atlas/atlas|debug/source_lines|export/etcd_[a-z]+|work/work_directory)\\.cpp$")
+  list(FILTER sources EXCLUDE REGEX "/(atlas/atlas|debug/reload|debug/source_lines|export/etcd_[a-z]+|work/work_directory)\\.cpp$")
 endif()
 list(APPEND sources ${CMAKE_CURRENT_SOURCE_DIR}/link/url_text.cpp)  # The page needs base64url for assignments, but not the rest of link/.
 if(PAXOSCOPE_PUBLISHING)  # These record or measure every event of a run, so the page does not compile them for size alone.

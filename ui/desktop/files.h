@@ -13,6 +13,10 @@ bool write_file(const std::string& path, const std::string& content);
 bool write_png(const std::string& path, int width, int height, const std::vector<unsigned char>& rgb);
 /// Returns the directory of My work: paxoscope/work in $XDG_DATA_HOME, else in ~/.local/share. It is empty if neither is known.
 std::string work_directory_path();
+/// Returns the file that --resume reads: paxoscope/last-run in $XDG_STATE_HOME, else in ~/.local/state. It may be empty too.
+std::string last_run_path();
+/// Replaces a file in one step, and creates its directory. Says so on stderr if it cannot.
+void replace_user_file(const std::string& file, const std::string& content);
 /// Uses a teacher's own copies of the reference's data files, from paxoscope/reference beside My work. Returns what is wrong
 /// with one, whose built-in copy is then used.
 Result<void> use_own_reference_files();

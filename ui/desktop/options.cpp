@@ -71,6 +71,8 @@ const char* usage() {
          "                        'when CONDITION' or 'watch B VARIABLE'. Can be repeated.\n"
          "                        Under a debugger, the program traps just before such an event runs.\n"
          "  --debug-event EVENT   Go to this event, or to the first 'violation', and stop gdb in its handler.\n"
+         "  --resume              Return to the lab's last run, event and breakpoints.\n"
+         "  --restart-on-rebuild  Restart and resume whenever this program is rebuilt.\n"
          "  --size WIDTHxHEIGHT   Window size, from 320x240 to 8192x8192.\n"
          "  --scale FACTOR        Device pixel ratio, from 0.5 to 4.\n"
          "  --screenshot OUT.png  Save a screenshot and exit.\n"
@@ -88,6 +90,10 @@ std::string read_options(int count, char** arguments, DesktopOptions& options) {
     const std::string name = arguments[i];
     if (name == "--help" || name == "-h") {
       options.help = true;
+    } else if (name == "--resume") {
+      options.resumes = true;
+    } else if (name == "--restart-on-rebuild") {
+      options.restarts = true;
     } else if (name.substr(0, 2) != "--") {
       (options.scenario.empty() ? options.scenario : options.more_files.emplace_back()) = name;
     } else if (i + 1 >= count) {
@@ -96,6 +102,7 @@ std::string read_options(int count, char** arguments, DesktopOptions& options) {
       return "Unknown option or invalid value: " + name + " " + arguments[i] + "\n";
     }
   }
+  if (options.resumes && (!options.scenario.empty() || options.seed)) return "--resume cannot be combined with a scenario or --seed.\n";
   if (!(options.screenshot + options.film).empty() && options.scale == 0) options.scale = 1;
   return {};
 }

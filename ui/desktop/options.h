@@ -31,6 +31,8 @@ struct DesktopOptions {
   std::vector<std::string> breakpoints;  ///< as App::add_breakpoint() takes them
   std::string debug_event;  ///< The event in whose handler gdb is to stop: a number or "violation". Empty: none.
   std::string program;      ///< The path of the running program.
+  bool resumes = false;
+  bool restarts = false;    ///< The program restarts and resumes when its file changes.
   bool help = false;
 };
 

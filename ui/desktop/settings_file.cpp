@@ -27,6 +27,8 @@ std::filesystem::path place() { return user_path("XDG_CONFIG_HOME", ".config", "
 
 std::string work_directory_path() { return user_path("XDG_DATA_HOME", ".local/share", "work"); }
 
+std::string last_run_path() { return user_path("XDG_STATE_HOME", ".local/state", "last-run"); }
+
 Result<void> use_own_reference_files() {
   const std::filesystem::path directory = user_path("XDG_DATA_HOME", ".local/share", "reference");
   std::string errors;
@@ -63,15 +65,17 @@ Settings read_settings_file() {
   return read_settings(text);
 }
 
-void write_settings_file(const Settings& settings) {
-  const std::filesystem::path path = place();
+void write_settings_file(const Settings& settings) { replace_user_file(place(), write_settings(settings)); }
+
+void replace_user_file(const std::string& file, const std::string& content) {
+  const std::filesystem::path path = file;
   if (path.empty()) return;
   // Beside it first: another window that starts meanwhile never reads half of it.
   std::filesystem::path fresh = path;
   fresh += ".new";
   std::error_code error;
   std::filesystem::create_directories(path.parent_path(), error);
-  if (!error && write_file(fresh, write_settings(settings))) std::filesystem::rename(fresh, path, error);
+  if (!error && write_file(fresh, content)) std::filesystem::rename(fresh, path, error);
   else if (!error) error = std::make_error_code(std::errc::io_error);
   if (error) std::fprintf(stderr, "paxoscope-desktop: cannot write %s: %s\n", path.c_str(), error.message().c_str());
 }

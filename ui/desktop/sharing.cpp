@@ -1,12 +1,15 @@
 #include "ui/desktop/sharing.h"
 
 #include <cstdio>
+#include <filesystem>
 #include <utility>
 
 #include "base/text.h"
+#include "scenarios/debug/reload.h"
 #include "scenarios/file/writer.h"
 #include "scenarios/link/link.h"
 #include "scenarios/run/experiment_file.h"
+#include "scenarios/run/journal_text.h"
 #include "scenarios/solve/question_link.h"
 #include "scenarios/run/run_inputs.h"
 #include "scenarios/work/work_file.h"
@@ -51,9 +54,58 @@ std::string source_key(const Scenario& scenario) { return concat(scenario.id, "\
 
 }  // namespace
 
-void Sharing::load(std::unique_ptr<Run> run, std::string source) {
-  earlier_sources_[source_key(run->scenario())] = std::move(source);
+void Sharing::remember(const Run& run, std::string source, const std::string& file) {
+  std::error_code ignored;
+  earlier_sources_[source_key(run.scenario())] = std::move(source);
+  files_[source_key(run.scenario())] = std::filesystem::is_regular_file(file, ignored) ? std::filesystem::absolute(file, ignored).string() : "";
+}
+
+void Sharing::load(std::unique_ptr<Run> run, std::string source, const std::string& file) {
+  remember(*run, std::move(source), file);
   app_.open(std::move(run));
+}
+
+std::string Sharing::scenario_file() const {
+  const auto found = app_.run() != nullptr ? files_.find(source_key(app_.run()->scenario())) : files_.end();
+  return found != files_.end() ? found->second : "";
+}
+
+void Sharing::reload() {
+  const std::string file = scenario_file(), name = std::filesystem::path(file).filename();
+  const bool is_lesson = app_.lesson_screen().in_front();
+  // The lesson editor has a draft of its own, which the file must not replace.
+  if (file.empty() || (!is_lesson && app_.run() != app_.lab_screen().player().simulator())) return;
+  std::string text;
+  auto reloaded = read_file(file, text) ? reload_run(*app_.run(), current_options(*app_.run()), text, name) : fail("Cannot read " + name);
+  if (!reloaded) return app_.show_error(reloaded.error().text + ". The previous run is still shown.");
+  remember(*reloaded->run, std::move(text), file);
+  if (is_lesson) {
+    const size_t step = app_.lesson_screen().step() + 1;
+    reloaded->run->seek(0);
+    app_.open(std::move(reloaded->run));
+    if (app_.lesson_screen().in_front()) app_.lesson_screen().go_to(step);
+    return app_.wake();
+  }
+  const size_t skipped = reloaded->skipped_actions;
+  app_.lab_screen().show_reloaded(std::move(reloaded->run), skipped == 0 ? "Reloaded the scenario." : concat("Reloaded the scenario, without ", skipped, " of your actions. Undo restores the previous run."));
+  app_.run_changed();
+}
+
+std::string Sharing::link() const { return encode_link(link_to(*app_.run(), source())); }
+
+Result<void> Sharing::resume(const std::string& text, const std::string& file) {
+  auto link = decode_link(text);
+  if (!link) return fail(link.error().text);
+  const auto journal = parse_journal(std::exchange(link->journal, {}));
+  auto run = open_link(*link);
+  if (!run || !journal) return fail((run ? journal.error() : run.error()).text);
+  if (auto loaded = (*run)->load_journal(*journal, JournalMismatch::truncate); !loaded) return loaded;
+  (*run)->seek(link->at.value_or(0));
+  const size_t lost = journal->size() - (*run)->journal().size();
+  remember(**run, std::string(linked_text(*link)), file);
+  app_.load(std::move(*run));
+  if (lost != 0) app_.show_error(concat("The run has changed, and ", lost, " of your actions could not be repeated. The old run is in My work."));
+  return {};
 }
 
 std::string Sharing::source() const {
@@ -99,7 +151,7 @@ Result<void> Sharing::open(const std::string& what, std::optional<uint64_t> seed
   if (seed) inputs.seed = std::to_string(*seed);
   auto run = start_run(source, inputs);
   if (!run) return tl::unexpected<Error>(run.error());
-  load(std::move(*run), std::move(source));
+  load(std::move(*run), std::move(source), builtin_text(what).empty() ? what : "");
   return {};
 }
 
@@ -190,10 +242,10 @@ void Sharing::share(const ShareRequest& request) {
       return app_.wake();
     case ShareKind::link:
       if (app_.exam_screen().in_front()) copy(link_start() + app_.exam_screen().id(), "link copied");
-      else if (run != nullptr) copy(encode_link(link_to(*run, source())), "link copied");
+      else if (run != nullptr) copy(link(), "link copied");
       return;
     case ShareKind::bug_report:
-      if (run != nullptr) copy(concat(text, "Link: ", encode_link(link_to(*run, source())), "\n"), "report copied");
+      if (run != nullptr) copy(concat(text, "Link: ", link(), "\n"), "report copied");
       return;
     case ShareKind::scenario_file:
       if (run == nullptr) return;

@@ -26,6 +26,16 @@ class Sharing {
   /// Shows the files that the user picks in a dialog.
   void choose_files();
 
+  /// Returns the absolute path of the file that the shown run comes from, or "".
+  std::string scenario_file() const;
+  /// Reads that file again, and returns to the same moment. After an error, the old run stays.
+  void reload();
+  /// Returns a link to the present moment of the shown run, which must exist.
+  std::string link() const;
+  /// Opens such a link in the lab, as the run of `file` unless that is empty. A rebuild may have changed the run, so the user's
+  /// actions are replayed only as far as they apply.
+  Result<void> resume(const std::string& link, const std::string& file);
+
   /// As Platform::share asks for it. What is saved goes to the folder the program was started in.
   void share(const ShareRequest& request);
   /// True in the frame whose picture is to be saved: the menu that asked is gone.
@@ -42,7 +52,8 @@ class Sharing {
  private:
   Result<void> open_link_text(const std::string& text);
   void copy(std::string text, std::string news);
-  void load(std::unique_ptr<Run> run, std::string source);
+  void load(std::unique_ptr<Run> run, std::string source, const std::string& file = {});
+  void remember(const Run& run, std::string source, const std::string& file);
   void save(const std::string& ending, const std::string& text);
   void save_slide(SlideKind kind, const std::string& ending);
   void save_as(const std::string& name, const std::string& text);
@@ -51,6 +62,7 @@ class Sharing {
 
   App& app_;
   std::map<std::string, std::string> earlier_sources_;  ///< by scenario id and title
+  std::map<std::string, std::string> files_;            ///< The paths of those that came from a file, by the same key.
   std::string news_, copy_;
   int picture_frames_ = 0;
 };

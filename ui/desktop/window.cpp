@@ -20,6 +20,7 @@
 #include "scenarios/run/search.h"
 #include "scenarios/work/work_directory.h"
 #include "ui/app/app.h"
+#include "ui/desktop/edit_loop.h"
 #include "ui/desktop/editor.h"
 #include "ui/desktop/files.h"
 #include "ui/desktop/opening.h"
@@ -102,7 +103,7 @@ bool draw(App& app, GLFWwindow* window, const Surface& surface, double now_s, co
 }
 
 /// Fills the App as the options say. Returns false with a line on stderr.
-bool open_what_is_asked(App& app, Sharing& sharing, const DesktopOptions& options, const Fixtures& fixtures) {
+bool open_what_is_asked(App& app, Sharing& sharing, EditLoop& edits, const DesktopOptions& options, const Fixtures& fixtures) {
   if (options.theme) app.set_theme(*options.theme);
   if (!options.fixture.empty()) {
     std::optional<App::Fixed> fixture = fixtures ? fixtures(options.fixture) : std::nullopt;
@@ -117,9 +118,9 @@ bool open_what_is_asked(App& app, Sharing& sharing, const DesktopOptions& option
   // Options that name a moment need a run, so they apply to the first lesson.
   const bool debugs = !options.breakpoints.empty() || !options.debug_event.empty();
   const bool needs_run = options.step > 0 || options.at_event >= 0 || options.at_us >= 0 || options.select != 0 || debugs;
-  if (options.scenario.empty() && !needs_run) return true;
+  if (options.scenario.empty() && !needs_run && !options.resumes) return true;
   if (names_recorded_files(options)) return open_recorded_arguments(app, options);
-  if (const auto opened = sharing.open(options.scenario.empty() ? "raft-one-entry" : options.scenario, options.seed); !opened) {
+  if (const auto opened = options.resumes ? edits.resume() : sharing.open(options.scenario.empty() ? "raft-one-entry" : options.scenario, options.seed); !opened) {
     std::fprintf(stderr, "paxoscope-desktop: %s\n", opened.error().text.c_str());
     app.show_error(opened.error().text);
     return false;
@@ -305,20 +306,23 @@ uint32_t today() {
   return static_cast<uint32_t>((now + here.tm_gmtoff) / 86'400);
 }
 
-void run_window(App& app, GLFWwindow* window, Sharing& sharing, WorkDirectory& work, const DesktopOptions& options) {
-  bool more = true;
+/// Returns whether the program has been rebuilt and should restart.
+bool run_window(App& app, GLFWwindow* window, Sharing& sharing, EditLoop& edits, WorkDirectory& work, const DesktopOptions& options) {
+  bool more = true, rebuilt = false;
   std::string kept;
   Rect before{};
   accept_drops(window, sharing);
-  while (glfwWindowShouldClose(window) == 0) {
+  while (glfwWindowShouldClose(window) == 0 && !rebuilt) {
     if (more) {
       glfwPollEvents();
     } else {
       remember(app, window, kept);
+      edits.save();
       glfwWaitEvents();
       work.load_changes(app.work());
       app.wake();
     }
+    rebuilt = edits.update();
     const Surface surface = surface_of(window, options);
     if (surface.width < 1 || surface.height < 1) {
       more = false;
@@ -333,13 +337,15 @@ void run_window(App& app, GLFWwindow* window, Sharing& sharing, WorkDirectory& w
     follow_lecture(app, window, before);
   }
   remember(app, window, kept);
+  edits.save();
   app.save_work();
   app.work().retry();
   work.store_changes(app.work());
   if (app.work().failed_count() > 0) std::fprintf(stderr, "paxoscope-desktop: your latest work was not saved. %s\n", app.work().error().c_str());
+  return rebuilt;
 }
 
-int run(DesktopOptions options, const Fixtures& fixtures) {
+int run(DesktopOptions options, const Fixtures& fixtures, bool& rebuilt) {
   // A picture shows what its options say, whatever anyone chose before.
   const Settings kept = (options.screenshot + options.film).empty() ? read_settings_file() : Settings();
   if (kept.width > 0 && !options.sized) options.width = kept.width, options.height = kept.height;
@@ -358,6 +364,7 @@ int run(DesktopOptions options, const Fixtures& fixtures) {
   {
     App app;
     Sharing sharing(app);
+    EditLoop edits(app, sharing, options, glfwPostEmptyEvent);
     app.platform().open_scenario = [&](const std::string& id) { return sharing.show(id), true; };
     app.platform().open_text = [&](const std::string& toml) { sharing.show_text(toml); };
     app.platform().now_ms = [] { return static_cast<uint64_t>(std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds(1)); };
@@ -373,14 +380,14 @@ int run(DesktopOptions options, const Fixtures& fixtures) {
     const Surface surface = surface_of(window, options);
     app.set_size(surface.width, surface.height, surface.scale);
     const Result<void> own_reference = use_own_reference_files();
-    const bool opened = open_what_is_asked(app, sharing, options, fixtures) && debug_what_is_asked(app, options);
+    const bool opened = open_what_is_asked(app, sharing, edits, options, fixtures) && debug_what_is_asked(app, options);
     if (opened && !own_reference) app.show_error(own_reference.error().text);
     if (!options.film.empty()) {
       result = opened ? take_film(app, window, surface, options) : 2;
     } else if (!opened && (!options.breakpoints.empty() || !options.debug_event.empty())) {
       result = 2;  // Otherwise a debugger would wait for a breakpoint that is not set.
     } else if (options.screenshot.empty()) {
-      run_window(app, window, sharing, work, options);
+      rebuilt = run_window(app, window, sharing, edits, work, options);
     } else {
       result = opened ? take_picture(app, window, surface, options) : 2;
     }
@@ -403,9 +410,12 @@ int run_desktop(int count, char** arguments, const Fixtures& fixtures) {
   }
   glfwSetErrorCallback([](int, const char* text) { std::fprintf(stderr, "paxoscope-desktop: %s\n", text); });
   if (glfwInit() == GLFW_FALSE) return 1;
-  const int result = run(options, fixtures);
+  bool rebuilt = false;
+  const int result = run(options, fixtures, rebuilt);
   glfwTerminate();
-  return result;
+  if (!rebuilt) return result;
+  restart_program(options);
+  return 1;
 }
 
 }  // namespace paxoscope::ui

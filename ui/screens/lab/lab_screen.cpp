@@ -131,6 +131,17 @@ void LabScreen::show_copy(std::unique_ptr<Run> run) {
   start(runs_.source());
 }
 
+void LabScreen::show_reloaded(std::unique_ptr<Run> run, const std::string& notice) {
+  const ServerId selected = selection_.server;
+  const std::optional<Stop> watched = debugger_.state().watched;
+  runs_.replace_undoably(std::move(run));
+  start(runs_.source());
+  if (server_of(player_.observation(), selected) != nullptr) selection_.server = selected;
+  if (watched) debugger_.apply(cmd::Watch{format_stop(*watched)});
+  add_brief_notice(notice);
+  show_warnings();
+}
+
 void LabScreen::borrow(BorrowedRun lesson) {
   runs_.borrow(std::move(lesson));
   workspace_.reset();

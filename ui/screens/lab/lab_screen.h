@@ -31,6 +31,8 @@ class LabScreen final : public AppScreen {
   void show_still(StillFrame still);
   /// Shows a run that continues the one returned by copy_for_author().
   void show_copy(std::unique_ptr<Run> run);
+  /// Shows the run of an edited scenario file, with the same tool and selection, and says `notice`.
+  void show_reloaded(std::unique_ptr<Run> run, const std::string& notice);
   /// Plays the simulation again from its start, one action at a time, and stops where it is now.
   void replay_actions();
   /// Fills the stage with vector clocks, and asks the question of kClockExample, which must be the run.

@@ -1,0 +1,37 @@
+// Keeps the user's place while they edit a scenario file or rebuild the program.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "ui/desktop/file_watch.h"
+#include "ui/desktop/options.h"
+#include "ui/desktop/sharing.h"
+
+namespace paxoscope::ui {
+
+class EditLoop {
+ public:
+  /// The references must outlive the loop. `wake` is called on another thread when update() has work.
+  EditLoop(App& app, Sharing& sharing, const DesktopOptions& options, std::function<void()> wake);
+
+  /// Opens the run, the event and the breakpoints that save() has last stored.
+  Result<void> resume();
+  /// Stores the lab's simulation, if it has one that has changed.
+  void save();
+  /// Reloads the scenario's file if it has been saved. Returns true if the program has been rebuilt and
+  /// should restart.
+  bool update();
+
+ private:
+  App& app_;
+  Sharing& sharing_;
+  std::function<void()> wake_;
+  std::optional<FileWatch> scenario_, program_;
+  std::string saved_;
+};
+
+/// Replaces this process with the rebuilt program, which resumes. It returns only if that fails.
+void restart_program(const DesktopOptions& options);
+
+}  // namespace paxoscope::ui
