@@ -15,6 +15,7 @@ constexpr float kTopBarHeight = 48, kStepHeight = 88, kTabsHeight = 44, kControl
 constexpr float kStageHeight = 480, kMaxStageHeight = 800, kComparedCluster = 320;
 constexpr float kPhoneTopBar = 56, kPhoneStep = 104, kPhoneControls = 60, kPhoneScrubber = 44;
 constexpr float kSheetHeight = 164;
+constexpr float kSideToolsWidth = 456;
 
 /// Cuts parts off the edges of a rectangle.
 class Slicer {
@@ -204,13 +205,16 @@ Layout lay_out(float width, float height, LayoutMode mode) {
   layout.phone = low || width < px(kPhoneBelow);
   Slicer body(layout.view);
   layout.top_bar = body.top(layout.phone && !sideways ? kPhoneTopBar : kTopBarHeight);
+  const bool is_single = mode == LayoutMode::one_run || mode == LayoutMode::with_side_tools;
+  layout.fits_side_tools = is_single && width >= px(kNarrowBelow + kSideToolsWidth) && height >= px(kFoldedBelow);
+  if (layout.fits_side_tools && mode == LayoutMode::with_side_tools) layout.side_tools = body.right(kSideToolsWidth);
   if (sideways)
     lay_out_sideways_phone(layout, body, comparison);
   else if (layout.phone)
     lay_out_upright_phone(layout, body, comparison);
   else if (comparison)
     lay_out_comparison(layout, body);
-  else if (mode != LayoutMode::one_run)
+  else if (!is_single)
     lay_out_presenter(layout, body, mode == LayoutMode::presenter_with_tool);
   else if (layout.narrow)
     lay_out_narrow(layout, body);

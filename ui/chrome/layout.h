@@ -25,11 +25,13 @@ struct Layout {
   RunLayout right_run;  ///< The second run of a comparison.
   Rect tabs;
   Rect tool;  ///< On a phone, a sheet that is drawn over the logs while it is open.
+  Rect side_tools;  ///< A second column for Algorithm and Futures, if the user has opened it.
   Rect controls;
   Rect timeline;  ///< The timeline with its header. Without width, it is folded into `scrubber`.
   Rect scrubber;
   bool phone = false;
   bool narrow = false;  ///< The view is too narrow for three columns.
+  bool fits_side_tools = false;
   LabPart maximized = LabPart::none;
   // These three exist only while a part is maximized.
   Rect stage;    ///< The room that the maximized part fills.
@@ -48,6 +50,7 @@ enum class LayoutMode : uint8_t {
   comparison,
   presenter,  ///< The cluster and the logs fill the width, and there is no tool.
   presenter_with_tool,
+  with_side_tools,  ///< It equals `one_run` unless the view is large.
 };
 
 /// Lays out a view of this many device pixels. A phone's layout is the same in presenter mode.

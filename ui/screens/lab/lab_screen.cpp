@@ -246,7 +246,8 @@ bool LabScreen::wants_zoom(ImVec2 pointer) const {
 
 bool LabScreen::wants_wheel(ImVec2 pointer) const {
   const Layout layout = make_layout();
-  const Rect scrolling[] = {layout.timeline, layout.run.logs, layout.right_run.logs, layout.tool};
+  const Rect scrolling[] = {layout.timeline, layout.run.logs, layout.right_run.logs, layout.tool,
+                            layout.side_tools};
   return selection_.legend != 0 || (selection_.zoom.factor > 1 && layout.run.cluster.contains(pointer)) ||
          std::any_of(std::begin(scrolling), std::end(scrolling),
                      [&](const Rect& part) { return part.contains(pointer); });

@@ -1,12 +1,14 @@
 #include "ui/screens/lab/workspace.h"
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 #include "scenarios/run/run.h"
 #include "ui/chrome/control_bar.h"
 #include "ui/chrome/tabs.h"
 #include "ui/chrome/time_bar.h"
+#include "ui/kit/bar_button.h"
 #include "ui/kit/magnified.h"
 #include "ui/kit/open_menu.h"
 #include "ui/kit/widgets.h"
@@ -23,7 +25,24 @@
 namespace paxoscope::ui {
 namespace {
 
+bool is_side_tool(PanelId id) {
+  return id == PanelId::algorithm || id == PanelId::futures;
+}
+
+/// Draws Algorithm above Futures. A run without futures leaves the whole column to Algorithm.
+void draw_side_tools(Context& context, const Rect& area) {
+  const Panel& futures = panel_of(PanelId::futures);
+  const float split =
+      applies(futures, context.frame) ? std::round(area.min.y + area.height() * 0.58f) : area.max.y;
+  canvas().AddRectFilled(area.min, area.max, ink.bg1);
+  panel_of(PanelId::algorithm).draw(context, {area.min, {area.max.x, split}});
+  if (split < area.max.y) futures.draw(context, {{area.min.x, split}, area.max});
+  hairline(canvas(), {area.min.x, split}, {area.max.x, split}, ink.line2);
+  hairline(canvas(), area.min, {area.min.x, area.max.y}, ink.line2);
+}
+
 bool is_offered(const Panel& panel, const Frame& frame, const Layout& layout) {
+  if (layout.side_tools.width() > 0 && is_side_tool(panel.id)) return false;
   return applies(panel, frame) && (panel.id != PanelId::timeline || layout.timeline_folded());
 }
 
@@ -57,8 +76,9 @@ float tool_zoom(const Panel& panel, const MaximizeButtons& buttons, bool compari
 }  // namespace
 
 Layout Workspace::layout(const Rect& view, bool comparison) const {
-  const LayoutMode mode = comparison        ? LayoutMode::comparison
-                          : !presenting     ? LayoutMode::one_run
+  const LayoutMode mode = comparison ? LayoutMode::comparison
+                          : !presenting
+                              ? (wants_side_tools_ ? LayoutMode::with_side_tools : LayoutMode::one_run)
                           : presenter_panel ? LayoutMode::presenter_with_tool
                                             : LayoutMode::presenter;
   Layout layout = lay_out(view.width(), view.height(), mode);
@@ -79,6 +99,7 @@ Layout Workspace::layout(const Rect& view, bool comparison) const {
 }
 
 void Workspace::choose_panel(PanelId id) {
+  if (shows_side_tools_ && is_side_tool(id)) return;
   open_ = id;
   if (panel_of(id).place != PanelPlace::tab) last_used_ = id;
 }
@@ -180,6 +201,9 @@ void Workspace::draw(Context& context, const Layout& layout, const WorkspaceCont
   const bool has_tool = shows_tool(layout);
   const bool is_maximized = layout.maximized != LabPart::none;
   if (has_tool) draw_tool(context, buttons, content);
+  wants_side_tools_ &= applies(panel_of(PanelId::algorithm), frame);
+  shows_side_tools_ = layout.side_tools.width() > 0 && applies(panel_of(PanelId::algorithm), frame);
+  if (shows_side_tools_) draw_side_tools(context, layout.side_tools);
   if (const Rect area = is_maximized ? layout.actions : layout.tool_column();
       sheet == PhoneSheet::actions && area.width() > 0) {
     canvas().AddRectFilled(area.min, area.max, ink.bg1);
@@ -246,7 +270,21 @@ void Workspace::draw_tool(Context& context, const MaximizeButtons& buttons, cons
   canvas().AddRectFilled(column.min, column.max, ink.bg1);
   const Rect& row = layout.tabs;
   hairline(canvas(), {row.min.x, row.max.y - px(1)}, {row.max.x, row.max.y - px(1)}, ink.line);
-  const float tabs_right = buttons.draw(context, LabPart::tool, row, "the tool");
+  float tabs_right = buttons.draw(context, LabPart::tool, row, "the tool");
+  if (layout.fits_side_tools && applies(panel_of(PanelId::algorithm), frame)) {
+    tabs_right -= px(30);
+    const BarButton look{.icon = icon::columns,
+                         .label = "Keep Algorithm and Futures open",
+                         .style = ButtonStyle::plain,
+                         .selected = wants_side_tools_,
+                         .toggles = true};
+    if (bar_button(context, "side tools", around({tabs_right + px(15), row.middle().y}, px(14), px(14)),
+                   look)) {
+      wants_side_tools_ = !wants_side_tools_;
+      if (is_side_tool(open.id)) choose_panel(PanelId::state);
+      context.animating = true;
+    }
+  }
   draw_tabs(context, {row.min, {tabs_right, row.max.y}}, offered, last_used, &open);
   Rect body{layout.tool.min, {layout.tool.max.x, layout.tool.max.y - content.notice_height}};
   body.min.y += draw_watch_bar(context, body);

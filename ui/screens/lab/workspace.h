@@ -62,6 +62,8 @@ class Workspace {
   std::optional<PanelId> open_;       ///< Unset until a tool has been chosen for this run.
   std::optional<PanelId> last_used_;  ///< The last open panel that has no tab of its own.
   float picker_height_ = 0;           ///< What the server picker needed at the end of the last frame.
+  bool wants_side_tools_ = false;
+  bool shows_side_tools_ = false;  ///< The last frame had room for them.
   bool was_violated_ = false;
   bool was_comparing_ = false;
   bool was_playing_ = false;
