@@ -233,6 +233,8 @@ class ProgressWriter {
 
   /// Mentions the faults of links that are easy to overlook: one-way links, loss, flapping and delay.
   void add_links(std::string& text) const {
+    const uint32_t usual_loss = world_.config().loss_permille;
+    bool has_usual_loss = false;
     std::vector<std::string> faults;
     for (const ServerId to : servers_in(network_.running())) {
       ServerSet unheard = 0;
@@ -242,7 +244,9 @@ class ProgressWriter {
         if (from < to || !there.up || !back.up) continue;
         const std::string link = concat("The link ", name(to), "–", name(from));
         const TimeUs latency_us = std::max(there.latency.min_us, back.latency.min_us);
-        if (const uint32_t loss = std::max(there.loss_permille, back.loss_permille); loss > 0)
+        const uint32_t loss = std::max(there.loss_permille, back.loss_permille);
+        has_usual_loss |= loss > 0 && loss == usual_loss;
+        if (loss > 0 && loss != usual_loss)
           faults.push_back(concat(link, " has ", (loss + 5) / 10, "% loss"));
         if (const TimeUs flap_us = std::max(there.flap_us, back.flap_us); flap_us > 0)
           faults.push_back(concat(link, " flaps every ", rounded_seconds(flap_us)));
@@ -253,6 +257,8 @@ class ProgressWriter {
         faults.push_back(concat(name(to), " can send to ", list(unheard),
                                 ", but that does not count, because the replies are lost"));
     }
+    if (has_usual_loss)
+      add_sentence(text, concat("The network is set up with ", (usual_loss + 5) / 10, "% loss"));
     if (faults.size() > kMaxListedFaults) faults = {"Several links are lossy, flapping, slow or one-way"};
     for (const std::string& fault : faults) add_sentence(text, fault);
   }

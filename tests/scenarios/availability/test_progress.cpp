@@ -142,6 +142,14 @@ TEST_CASE("progress: a finished reconfiguration, aborts and a missing proposer a
   CHECK(explained(*run).network.headline == "No proposer is running.");
 }
 
+TEST_CASE("progress: the setup's loss is mentioned only while a working link has it") {
+  const auto run = test::start(test::load(concat(faulty_runs::kFiveServers, "[network]\nloss = '30%'\n")));
+  faulty_runs::play(*run, {"crash A", "crash B", "crash C"});
+  CHECK(explained(*run).network.detail.find("30% loss") != std::string::npos);
+  faulty_runs::play(*run, {"loss D-E 0%"});
+  CHECK(explained(*run).network.detail.find("% loss") == std::string::npos);
+}
+
 TEST_CASE("progress: a repair never restarts a server that has lost its disk") {
   const auto run = after("raft", {"wipe A", "crash B", "crash C"});
   CHECK(describe_repair(find_repair(run->world()).value_or(Repair()), {}).headline == "Restart B");
