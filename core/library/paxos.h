@@ -82,16 +82,15 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
   }
 
   /// Writes a trace from now on, which the visualizer can open. `label` returns a short text for an entry. It
-  /// must be the same function on all replicas, and also gets the default-constructed entry that stands for a
-  /// stop-sign. Copies of the replica share the trace, so use only one of them.
+  /// must be the same function on all replicas and after a restart, and also gets the default-constructed
+  /// entry that stands for a stop-sign. Copies of the replica share the trace, so use only one of them.
   Result<void> trace_to(const std::string& path, std::function<std::string(const T&)> label) {
     if (tracer_) return fail("this replica already writes a trace");
     if (!label) return fail("a trace needs a function that labels entries");
     auto trace = detail::ReplicaTrace::open(path, this->config().pid, this->values());
     if (!trace) return tl::unexpected<Error>(trace.error());
     tracer_ = std::make_shared<detail::LabellingTracer<Base>>(std::move(*trace), std::move(label));
-    only_trace_settled_ = !this->proposer().reports();
-    this->start_reporting();
+    this->report_for_trace();
     trace_state();
     return {};
   }
@@ -307,7 +306,7 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
       return;
     const std::vector<Settled> settled = Base::take_settled();
     tracer_->report_state(*this, settled);
-    if (!only_trace_settled_) traced_.insert(traced_.end(), settled.begin(), settled.end());
+    if (this->proposer().reports()) traced_.insert(traced_.end(), settled.begin(), settled.end());
   }
   void take_from_proposer(std::vector<Settled>& into) {
     if (!tracer_) return Base::take_settled(into);
@@ -384,8 +383,7 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
   LogIndex first_missing_ = 0;  ///< See check_delivery().
   Leader reported_leader_;
   std::shared_ptr<detail::ReplicaTracer<Base>> tracer_;
-  std::vector<Settled> traced_;      ///< Taken from the proposer for the trace, but not yet for the host.
-  bool only_trace_settled_ = false;  ///< The host has not set Options::report_settled.
+  std::vector<Settled> traced_;  ///< Taken from the proposer for the trace, but not yet for the host.
 };
 
 }  // namespace paxoscope::omnipaxos

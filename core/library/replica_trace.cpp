@@ -27,12 +27,14 @@ class ReplicaTraceFile final : public ReplicaTrace {
  public:
   ReplicaTraceFile(const std::string& path, uint64_t bytes, ServerId server)
       : file_(path, std::ios::binary | std::ios::app), bytes_(bytes), server_(server) {}
+  ~ReplicaTraceFile() override { write(traces::stop_event(traces::StopReason::exit)); }
 
   /// Returns false if the file cannot be written.
   bool write_header(const PaxosValues& values) {
     traces::TraceHeader header = traces::header_for(protocol_.info(), texts_);
     header.version = traces::kDetailedFormatVersion;
     header.server = server_;
+    header.repeats_ids = true;
     header.servers = values.members;
     header.incarnation = values.incarnation;
     header.directory = texts_.intern(hex16(server_));
@@ -44,6 +46,7 @@ class ReplicaTraceFile final : public ReplicaTrace {
   }
 
   void report_message(const Message<std::string>& message) override {
+    if (!file_.is_open()) return;
     const auto command = [](const std::string& label) {
       return Command::make(0, 0, label.size() <= Command::kMaxText ? label : "entry");
     };
@@ -70,6 +73,7 @@ class ReplicaTraceFile final : public ReplicaTrace {
   }
 
   void report_state(const TracedState& now, const std::vector<Settled>& settled) override {
+    if (!file_.is_open()) return;
     const LogIndex first = first_changed_index(now);
     mirror(now);
     const OmniPaxosDurable durable(storage_);
@@ -78,13 +82,21 @@ class ReplicaTraceFile final : public ReplicaTrace {
     describe_volatile_state(now, view);
 
     traces::StateReport state;
-    description_.add_changes(view, state, texts_);
-    if (state.role) state.leads = view.leads;
     for (LogCell& cell : view.cells) {
+      if (state.entries.size() == kEntriesPerLine) {
+        state.promised = view.epoch;
+        state.length = cell.index - 1;
+        state.decided = std::min(view.decided_index, cell.index - 1);
+        state.trimmed = view.trimmed_to;
+        if (auto event = traces::state_event(std::exchange(state, {}))) write(std::move(*event));
+      }
       if (cell.state != CellState::stop_sign) cell.label = now.label_at(cell.index);
-      state.first = first;
+      if (cell.label.empty()) cell.label = "entry";
+      if (state.entries.empty()) state.first = cell.index;
       state.entries.push_back(traces::entry_of(cell, "", view.decided_index, texts_));
     }
+    description_.add_changes(view, state, texts_);
+    if (state.role) state.leads = view.leads;
     if (const Position position{view.epoch, view.log_length, view.decided_index, view.trimmed_to};
         std::exchange(position_, position) != position || !state.entries.empty()) {
       std::tie(state.promised, state.length, state.decided, state.trimmed) = position;
@@ -100,6 +112,8 @@ class ReplicaTraceFile final : public ReplicaTrace {
   }
 
  private:
+  static constexpr size_t kEntriesPerLine = 512;
+
   /// The promise, the log's length, the decided index and the compacted index.
   using Position = std::tuple<Epoch, LogIndex, LogIndex, LogIndex>;
 

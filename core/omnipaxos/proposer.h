@@ -256,9 +256,12 @@ class Proposer {
     into.clear();
     into.swap(settled_);
   }
-  bool reports() const { return report_; }
-  /// Keeps the attempts that settle from now on for take_settled().
-  void start_reporting() { report_ = true; }
+  bool reports() const { return report_ && !only_for_trace_; }
+  /// Keeps the attempts that settle from now on for take_settled(). reports() still says whether the host wants them.
+  void report_for_trace() {
+    only_for_trace_ = !reports();
+    report_ = true;
+  }
   bool has_settled() const { return !settled_.empty(); }
   uint64_t unsettled() const { return unsettled_; }
   /// Attempts that have ended; the futures of some may go on under others.
@@ -390,6 +393,7 @@ class Proposer {
   uint32_t incarnation_;
   bool resubmit_;
   bool report_;
+  bool only_for_trace_ = false;
   [[no_unique_address]] LineTracerFor<T> lines_;
   std::vector<Waiting> waiting_;  ///< from head_ on: counter base_, base_ + 1…
   size_t head_ = 0;

@@ -97,11 +97,6 @@ class Service<T, State> {
   /// asks for the current configuration and for an AcceptSync. Its incarnation must exceed all earlier ones. Losing
   /// promises is unsafe (C8): this is for simulators, and a real cluster replaces the server.
   void recover_from_lost_disk() { lost_disk_ = true; }
-  /// Sets Options::report_settled for attempts that settle from now on.
-  void start_reporting() {
-    options_.report_settled = true;
-    (instance_ ? instance_->paxos().proposer() : *idle_proposer_).start_reporting();
-  }
   /// Changes Options::resubmit for attempts that are cancelled from now on.
   void set_resubmit(bool resubmit) {
     options_.resubmit = resubmit;
@@ -145,6 +140,9 @@ class Service<T, State> {
     return broken_fact_ != nullptr ? broken_fact_ : instance_ ? instance_->paxos().broken_fact() : nullptr;
   }
   void add_to(Hasher& hasher) const;
+
+ protected:
+  void report_for_trace() { (instance_ ? instance_->paxos().proposer() : *idle_proposer_).report_for_trace(); }
 
  private:
   Service(const Config& config, bool member, StorageType storage, const Options& options);

@@ -11,17 +11,29 @@ bool replace_written(std::string& written, std::string json) {
   return written != json;
 }
 
-template <class Item>
-std::vector<Item> last_detail_items(const std::vector<Item>& items) {
+std::vector<Configuration> last_configurations(const std::vector<Configuration>& items) {
   return {items.end() - static_cast<std::ptrdiff_t>(std::min(items.size(), kMaxDetailItems)), items.end()};
+}
+
+/// Joins neighbours until the list fits a report. A joined piece is done once all of it is.
+std::vector<CatchUpPiece> joined_pieces(const std::vector<CatchUpPiece>& pieces) {
+  const size_t group = (pieces.size() + kMaxDetailItems - 1) / kMaxDetailItems;
+  std::vector<CatchUpPiece> joined;
+  for (size_t i = 0; i < pieces.size(); ++i) {
+    if (i % group == 0) joined.push_back(pieces[i]);
+    joined.back().to = pieces[i].to;
+    joined.back().done &= pieces[i].done;
+    if (joined.back().donor != pieces[i].donor) joined.back().donor = 0;
+  }
+  return joined;
 }
 
 }  // namespace
 
 void DetailDiff::add_server(const ServerView& view, const std::vector<Configuration>& configurations,
                             uint32_t quorum, const TextPool& texts) {
-  MembershipReport membership{view.configuration, view.joining, quorum, last_detail_items(configurations),
-                              last_detail_items(view.catch_up)};
+  MembershipReport membership{view.configuration, view.joining, quorum, last_configurations(configurations),
+                              joined_pieces(view.catch_up)};
   if (replace_written(membership_, detail_json(membership, texts)))
     changes_.membership.emplace(std::move(membership));
   if (view.election && replace_written(election_, detail_json(*view.election, texts)))

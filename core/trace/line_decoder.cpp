@@ -128,6 +128,7 @@ Result<TraceHeader> LineDecoder::decode_header(const JsonValue& json) {
   header.utc_us = time(json["utc_us"]);
   header.time_us = time(json["t"]);
   header.complete = flag(json["complete"]);
+  header.repeats_ids = flag(json["repeats_ids"]);
   const std::string& name = texts_.raw(header.protocol);
   const ProtocolInfo* protocol = find_protocol_ != nullptr ? find_protocol_(name) : nullptr;
   header.states_terms = json["terms"].given();

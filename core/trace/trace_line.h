@@ -252,6 +252,7 @@ struct TraceHeader {
   std::vector<std::pair<ServerId, TextId>> names = {};  ///< What the program calls its servers.
   std::optional<TestReport> test = {};
   uint64_t version = kFormatVersion;
+  bool repeats_ids = false;  ///< Messages with equal contents have the same ID.
 };
 
 /// A header and the lines that follow it, in the order in which they happened.

@@ -3,10 +3,14 @@
 #include <algorithm>
 #include <map>
 
+#include "base/sort_items.h"
+
 namespace paxoscope::traces {
 namespace {
 
 constexpr uint32_t kNoPart = UINT32_MAX;
+/// Where IDs repeat, a send that follows its receive by more than this is that of another message.
+constexpr TimeUs kMaxRemainingSkewUs = 20'000;
 
 /// Returns, for each message id, where it is first sent.
 std::vector<MergedLine> find_sends(std::span<const TracePart> parts, size_t text_count) {
@@ -44,22 +48,28 @@ std::optional<TimeUs> utc_offset(const TracePart& part) {
 /// Clocks that drift can make that impossible; the offsets then stay as they are.
 void correct_skew(std::span<const TracePart> parts, const std::vector<MergedLine>& sends,
                   const std::vector<size_t>& clocks, std::vector<TimeUs>& offsets_us) {
-  std::map<std::pair<size_t, size_t>, TimeUs> least_delays_us;  // by the clocks of sender and receiver
+  std::map<std::pair<size_t, size_t>, std::vector<TimeUs>> delays_us;  // by the clocks of sender and receiver
   for (size_t part = 0; part < parts.size(); ++part)
     for (const TraceLine& line : parts[part].lines) {
       const MergedLine send = sends[line.id];
       if (line.kind != LineKind::receive || send.part == kNoPart || clocks[send.part] == clocks[part])
         continue;
-      const TimeUs delay_us = line.time_us - parts[send.part].lines[send.position].time_us;
-      TimeUs& least_us =
-          least_delays_us.try_emplace({clocks[send.part], clocks[part]}, delay_us).first->second;
-      least_us = std::min(least_us, delay_us);
+      delays_us[{clocks[send.part], clocks[part]}].push_back(line.time_us -
+                                                             parts[send.part].lines[send.position].time_us);
     }
+  for (auto& [ends, delays] : delays_us) {
+    // Where IDs repeat, the least delays may pair a message whose send is missing with a later one.
+    // So the lowest eighth is skipped, and at least one of two. The least of the others goes to the front.
+    const bool has_outliers = parts[ends.second].header.repeats_ids;
+    if (has_outliers) sort_items(delays);
+    delays[0] =
+        has_outliers ? delays[(delays.size() + 6) / 8] : *std::min_element(delays.begin(), delays.end());
+  }
   std::vector<TimeUs> corrected_us = offsets_us;
   for (size_t round = 0; round <= parts.size(); ++round) {
     bool moved = false;
-    for (const auto& [ends, delay_us] : least_delays_us) {
-      const TimeUs needed_us = corrected_us[ends.first] - delay_us;
+    for (const auto& [ends, delays] : delays_us) {
+      const TimeUs needed_us = corrected_us[ends.first] - delays[0];
       if (needed_us <= corrected_us[ends.second]) continue;
       if (needed_us > 8 * kMaxTraceTimeUs) return;
       corrected_us[ends.second] = needed_us;
@@ -118,9 +128,13 @@ MergedTrace merge_parts(std::span<const TracePart> parts, size_t text_count) {
       if (!unfinished(part)) continue;
       const TraceLine& line = parts[part].lines[next[part]];
       const MergedLine send = line.kind == LineKind::receive ? sends[line.id] : MergedLine{kNoPart, 0};
-      const bool waits = unfinished(predecessors[part]) ||
-                         (send.part != kNoPart && send.part != part && next[send.part] <= send.position);
-      const std::pair rank(waits, line.time_us + merged.offsets_us[part]);
+      const TimeUs time_us = line.time_us + merged.offsets_us[part];
+      const bool waits_for_send =
+          send.part != kNoPart && send.part != part && next[send.part] <= send.position &&
+          (!parts[part].header.repeats_ids ||
+           parts[send.part].lines[send.position].time_us + merged.offsets_us[send.part] <=
+               time_us + kMaxRemainingSkewUs);
+      const std::pair rank(unfinished(predecessors[part]) || waits_for_send, time_us);
       if (best != kNoPart && rank >= best_rank) continue;
       best = part;
       best_rank = rank;

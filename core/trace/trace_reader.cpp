@@ -263,7 +263,13 @@ Result<void> TraceReader::take_native(const JsonValue& json, std::vector<TracePa
   if (auto counted = count_servers(server_bit(line->server) | server_bit(line->peer)); !counted)
     return counted;
   if (line->state) total_entries_ += line->state->entries.size() + line->state->registers.size();
-  if (line->state && line->state->details) total_entries_ += line->state->details->futures.size();
+  if (line->state && line->state->details) {
+    const DetailReport& details = *line->state->details;
+    total_entries_ += details.futures.size();
+    if (details.membership)
+      total_entries_ += details.membership->configurations.size() + details.membership->fetching.size();
+    if (details.shadow_log) total_entries_ += details.shadow_log->marks.size();
+  }
   if (line->message) total_entries_ += line->message->entries.size() + line->message->fields.size();
   if (line->failure) total_entries_ += line->failure->remarks.size();
   line->file = file();

@@ -361,6 +361,7 @@ std::string header_line(const TraceHeader& header, const TextPool& texts, std::s
   out.text_if_set("clock", header.clock);
   if (header.states_terms) out.flag("terms", header.terms);
   out.flag_if_set("complete", header.complete);
+  out.flag_if_set("repeats_ids", header.repeats_ids);
   if (header.test) out.json("test", test_json(*header.test, texts));
   return concat("{", out.take(), more, "}\n");
 }

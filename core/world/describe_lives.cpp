@@ -53,8 +53,8 @@ class AttemptText {
       explain_cancelled(last, life);
     } else if (last.kind == LifeStageKind::lost) {
       life.rule = "F7";
-      life.why = concat("Server ", proposer_,
-                        " crashed, and its futures were lost with it. Another server may hold ", name_,
+      life.why = concat("Server ", proposer_, " ", lost_verb(last),
+                        ", and its futures were lost with it. Another server may hold ", name_,
                         " and decide it, so the client must treat the outcome as unknown.");
     } else {
       explain_waiting(last, proposer, life);
@@ -109,9 +109,13 @@ class AttemptText {
         if (rule == "F5b") return "the configuration was sealed without the entry";
         return is_switch_id(rule) ? concat("too early: ", rule, " is disabled") : "for an unknown reason";
       case LifeStageKind::lost:
-        return concat("server ", proposer_, " crashed");
+        return concat("server ", proposer_, " ", lost_verb(stage));
     }
     return {};
+  }
+
+  static const char* lost_verb(const StageRecord& stage) {
+    return stage.rule == std::string_view(StageRecord::kExited) ? "stopped" : "crashed";
   }
 
   void explain_resolved(const StageRecord& stage, FutureLife& life) const {

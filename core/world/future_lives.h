@@ -19,6 +19,8 @@ enum class Evidence : uint8_t { own_log, snapshot, relay };
 
 /// A stage as it is recorded. Its text is made only when somebody observes it.
 struct StageRecord {
+  static constexpr const char* kExited = "exit";  ///< The `rule` of a future that was lost without a crash.
+
   LifeStageKind kind = LifeStageKind::pending;
   uint64_t event = 0;
   TimeUs time_us = 0;

@@ -52,7 +52,8 @@ void EventStore::add_line(const TraceLine& line, size_t part, TimeUs time_us, st
       for (const ServerId server : {identity_of(address), address}) servers_.try_emplace(server);
   }
   if (line.kind == LineKind::start || (line.kind == LineKind::stop && line.why <= StopReason::exit))
-    futures_.end_all(last_event(), timeline_.timeline().last_time_us, line.server, true);
+    futures_.end_all(last_event(), timeline_.timeline().last_time_us, line.server,
+                     line.kind == LineKind::stop ? line.why : StopReason::crash);
   notice_discontinuity(line, part);
   const std::string headline = apply(line, order);
   if (line.title != 0) searched_text_.append(texts_.shown(line.title)) += '\n';
@@ -223,7 +224,7 @@ void EventStore::set_stopped(ServerId server, std::optional<StopReason> reason) 
 
 void EventStore::forget(ServerId server) {
   servers_[server].forget_uncertain(last_event());
-  futures_.end_all(last_event(), timeline_.timeline().last_time_us, server, false);
+  futures_.end_all(last_event(), timeline_.timeline().last_time_us, server, StopReason::unreachable);
 }
 
 void EventStore::stop_at(StepUnit unit, uint64_t event) {
@@ -250,6 +251,7 @@ void EventStore::check_clients(const Result<uint64_t>& horizon) {
 bool EventStore::meets(const Stop& stop, uint64_t event) const {
   if (stop.server != 0 && timeline_.timeline().origins[event].server != stop.server) return false;
   if (stop.unit == StepUnit::event) return true;
+  if (stop.unit == StepUnit::number) return stop.message == concat(event);
   if (stop.unit == StepUnit::violation && !stop.message.empty())
     return std::any_of(violations_.begin(), violations_.end(), [&](const Violation& violation) {
       return violation.check == stop.message && violation.events.back() == event;

@@ -7,8 +7,9 @@
 namespace paxoscope::traces {
 namespace {
 
-/// How many futures are shown of each kind: routine ones, notable ones and open ones.
+/// How many futures are shown of each settled kind: routine ones and notable ones.
 constexpr size_t kShownPerKind = 32;
+constexpr size_t kShownOpenFutures = 256;
 /// No cell of a recording has such an ID otherwise.
 constexpr uint64_t kFutureIdBit = uint64_t{1} << 31U;
 
@@ -116,13 +117,14 @@ std::string RecordedFutures::add(uint64_t event, TimeUs time_us, ServerId server
   return texts_.shown(life.label);
 }
 
-void RecordedFutures::end_all(uint64_t event, TimeUs time_us, ServerId server, bool has_stopped) {
+void RecordedFutures::end_all(uint64_t event, TimeUs time_us, ServerId server, StopReason why) {
   for (auto open = open_.lower_bound(open_future_key(server, 0));
        open != open_.end() && lives_[open->second].server == server; open = open_.erase(open)) {
     Life& life = lives_[open->second];
-    (has_stopped ? life.settled_event : life.hidden_event) = event;
+    (why != StopReason::unreachable ? life.settled_event : life.hidden_event) = event;
     life.is_notable = true;
     life.steps.push_back({life.steps.back().entry, {LifeStageKind::lost, event, time_us}});
+    if (why == StopReason::exit) life.steps.back().stage.rule = StageRecord::kExited;
   }
 }
 
@@ -159,7 +161,8 @@ void RecordedFutures::describe(Observation& seen) const {
   for (auto position = static_cast<size_t>(end - lives_.begin()); position-- > 0;) {
     const Life& life = lives_[position];
     const size_t kind = life.settled_event > event ? 2 : life.is_notable ? 1 : 0;
-    if (life.hidden_event > event && ++counts[kind] <= kShownPerKind) shown.push_back(position);
+    if (life.hidden_event > event && ++counts[kind] <= (kind == 2 ? kShownOpenFutures : kShownPerKind))
+      shown.push_back(position);
   }
   for (auto position = shown.rbegin(); position != shown.rend(); ++position) {
     const Life& recorded = lives_[*position];
@@ -168,6 +171,11 @@ void RecordedFutures::describe(Observation& seen) const {
     life.command = recorded.label != 0 ? without_markup(texts_.shown(recorded.label)) : "?";
     life.attempt_id = kFutureIdBit | *position;
     describe_stages(record_at(recorded, event), seen, false, life);
+    // A server reports only its oldest open attempts, so the retry may not be known yet.
+    if (!life.waiting() && recorded.settled_event > event) {
+      life.certain = false;
+      life.why = "This attempt was cancelled, and the server has proposed the entry again.";
+    }
     seen.futures.push_back(summary_of(life, seen.time_us));
     show_in_logs(life, seen.futures.back(), seen);
   }

@@ -18,9 +18,9 @@ class RecordedFutures {
 
   /// Applies a report, after the rest of its state event. Returns the future's label.
   std::string add(uint64_t event, TimeUs time_us, ServerId server, const FutureReport& report);
-  /// Ends the server's open futures. If it has not stopped, their outcomes may have been missed, so they are
-  /// no longer shown.
-  void end_all(uint64_t event, TimeUs time_us, ServerId server, bool has_stopped);
+  /// Ends the server's open futures. If it is only unreachable, their outcomes may have been missed, so they
+  /// are no longer shown.
+  void end_all(uint64_t event, TimeUs time_us, ServerId server, StopReason why);
   /// Adds the latest futures to `seen`, whose event and servers must be described, and ties its log cells to
   /// them.
   void describe(Observation& seen) const;

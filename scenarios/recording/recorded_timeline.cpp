@@ -123,7 +123,9 @@ void RecordedTimeline::change_state(ServerId server, const ServerState& before, 
     add_epoch(after.promised);
     timeline_.lanes.push_back({server, now_us, after.promised, now});
   }
-  if (after.membership != nullptr) change_membership(server, before, after);
+  // Stopping resets the role, which would turn a retired server into a spare.
+  if (after.membership != nullptr && (!after.stopped || before.stopped))
+    change_membership(server, before, after);
   const Epoch contested = contested_epoch(after);
   if (contested != contested_epoch(before) || after.leads != before.leads) {
     if (const size_t open = std::exchange(open_leaders_[server], 0); open != 0) {
@@ -143,7 +145,10 @@ void RecordedTimeline::change_state(ServerId server, const ServerState& before, 
     timeline_.downs[open - 1].to_us = now_us;
     timeline_.downs[open - 1].to_event = timeline_.last_event;
   }
-  if (!after.stopped) return;
+  // A removed server exits, which is no fault.
+  const bool is_removed = after.membership != nullptr && !after.membership->configurations.empty() &&
+                          after.membership->runs == 0 && after.membership->joins == 0;
+  if (!after.stopped || (is_removed && after.stopped == StopReason::exit)) return;
   timeline_.downs.push_back({.server = server,
                              .from_us = now_us,
                              .paused = after.stopped == StopReason::pause,

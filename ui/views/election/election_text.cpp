@@ -71,7 +71,13 @@ Epoch highest_candidate(const ElectionView& election) {
   return highest;
 }
 
+bool lacks_election_report(const ServerView& server) {
+  return !server.election && server.status != ServerStatus::down &&
+         (server.role_id == RoleId::unknown || server.configuration != 0);
+}
+
 std::string election_summary(const ServerView& server) {
+  if (lacks_election_report(server)) return "It has not reported its election";
   if (!server.election) return concat(server.role_text, ": it takes no part in the election");
   const ElectionView& election = *server.election;
   std::string words =
@@ -93,6 +99,7 @@ std::string election_summary(const ServerView& server) {
 
 std::string election_explanation(const ServerView& server) {
   const std::string name = concat("Server **", server_name(server.names, server.id), "**");
+  if (lacks_election_report(server)) return name + " has not reported its election.";
   if (!server.election)
     return concat(name, server.status == ServerStatus::down ? " is down" : " is not in any configuration",
                   ", so it takes no part in the election.");

@@ -15,5 +15,7 @@ std::string election_summary(const ServerView& server);
 
 /// Says why `server` elected what it did. The result uses the markup of paragraph().
 std::string election_explanation(const ServerView& server);
+/// Returns whether a recording says nothing about the election at a server that may take part in it.
+bool lacks_election_report(const ServerView& server);
 
 }  // namespace paxoscope::ui

@@ -220,7 +220,9 @@ class ElectionTable {
     else if (hot_area(context, key, row, name, election_summary(server)))
       ask(context, cmd::SelectServer{server.id});
     if (!server.election) {
-      label(own_x_, middle, concat(server.role_text, ": not in the election"));
+      label(
+          own_x_, middle,
+          lacks_election_report(server) ? "Not reported" : concat(server.role_text, ": not in the election"));
       return;
     }
     const ElectionView& election = *server.election;

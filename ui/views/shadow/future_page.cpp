@@ -298,7 +298,7 @@ void draw_future_buttons(Context& context, const Rect& row, const FutureLife& li
 }  // namespace
 
 void draw_future_title(Context& context, const Rect& row, const FutureLife& life) {
-  const ShadowEntry& first = retry_chain(context.frame.observation, life).front()->attempts.front().entry;
+  const ShadowEntry& first = retry_chain(context.frame, life).front()->attempts.front().entry;
   const float middle = std::round(row.middle().y);
   const float chip =
       text_width(Font::mono, 14, shadow_entry_label(context.frame.observation.names, first)) + px(26);
@@ -315,7 +315,7 @@ void draw_future_title(Context& context, const Rect& row, const FutureLife& life
 }
 
 void draw_future_page(Context& context, const Rect& area, const FutureLife& life) {
-  const std::vector<const FutureLife*> chain = retry_chain(context.frame.observation, life);
+  const std::vector<const FutureLife*> chain = retry_chain(context.frame, life);
   const FutureLife& newest = *chain.back();
   const Rect buttons{{area.min.x, area.max.y - px(48)}, area.max};
   auto& state = context.memory.of<FuturePageState>("future page");

@@ -37,10 +37,12 @@ const FutureLife* selected_life(const Observation& seen, const Selection& select
   return entry_is_selected(seen, selection) ? nullptr : latest;
 }
 
-std::vector<const FutureLife*> retry_chain(const Observation& seen, const FutureLife& life) {
+std::vector<const FutureLife*> retry_chain(const Frame& frame, const FutureLife& life) {
+  // In a recording, unrelated entries can have the same label.
+  if (frame.recording != nullptr) return {&life};
   std::vector<const FutureLife*> chain;
   bool found = false;
-  for (const FutureLife& other : seen.lives) {
+  for (const FutureLife& other : frame.observation.lives) {
     if (other.server != life.server || other.command != life.command) continue;
     if (!chain.empty() && !was_cancelled_before(*chain.back(), other)) {
       if (found) break;

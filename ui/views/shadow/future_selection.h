@@ -13,7 +13,7 @@ const FutureLife* selected_life(const Observation& seen, const Selection& select
 
 /// Returns `life` with the cancelled futures that it retries and the futures that retry it, oldest first. A
 /// retry proposes a cancelled command again at the same server.
-std::vector<const FutureLife*> retry_chain(const Observation& seen, const FutureLife& life);
+std::vector<const FutureLife*> retry_chain(const Frame& frame, const FutureLife& life);
 
 /// Whether the Futures tool lists all futures instead of showing the selected one.
 bool& lists_all_futures(Memory& memory);

@@ -29,7 +29,8 @@ std::vector<Json> lines_in(const std::string& path) {
 std::vector<Json> simulated_election(const std::string& protocol, const test::Scratch& scratch) {
   std::ofstream(scratch.file("run.toml"))
       << "title = 'Election'\nduration = '2s'\nprotocols = ['" << protocol
-      << "']\n[cluster]\nservers = 3\nelection_timeout = '400ms'\n[network]\nlatency = '1ms'\n";
+      << "']\n[cluster]\nservers = 3\nelection_timeout = '400ms'\n[network]\nlatency = '1ms'\n"
+      << "[[step]]\nat = '1900ms'\ndo = ['reconfigure A,B']\n";  // The simulator then reports membership too.
   test::Process run(
       {"run", scratch.file("run.toml"), "--trace", scratch.file("run"), "--trace-format", "live"});
   REQUIRE(run.wait() == 0);
@@ -73,7 +74,7 @@ class ReportingServer {
   void finish_step() {
     Output<Payload> out;
     replica_->take(out);
-    reporter_.stepped(out.notes);
+    reporter_.report_step(out);
     reporter_.finished_write(out.write);
     for (const Envelope& message : out.messages) {
       reporter_.sent(message, ++messages_);
