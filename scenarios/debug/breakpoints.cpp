@@ -8,6 +8,9 @@
 #include "protocols.h"
 #include "scenarios/debug/diagnosis.h"
 #include "scenarios/debug/listings.h"
+#include "scenarios/file/byzantine_claim.h"
+#include "scenarios/file/omnipaxos_claim.h"
+#include "scenarios/file/timeline_claim.h"
 #include "scenarios/run/run.h"
 #include "view/assignments.h"
 #include "view/describe_text.h"
@@ -21,8 +24,9 @@ void add_breakpoint_name(std::vector<std::string>& names, const std::string& nam
   if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
 }
 
-std::string without_subscript(const std::string& variable) {
-  return variable.substr(0, variable.find('['));
+/// Turns "nextIndex[B]" into "nextIndex[SERVER]".
+std::string with_any_subscript(const std::string& variable) {
+  return variable.ends_with(']') ? variable.substr(0, variable.find('[')) + "[SERVER]" : variable;
 }
 
 /// Returns the names that a breakpoint of this unit can have in `run`. Those of a condition are rules.
@@ -37,15 +41,17 @@ std::vector<std::string> breakpoint_names(StepUnit unit, const Run& run) {
         names.emplace_back(check_info(id).id);
     for (const InvariantInfo* added : added_invariants(protocol)) names.emplace_back(added->id);
   } else if (unit == StepUnit::watch) {
-    // Some variables exist only at a leader, so a copy of the run looks a little ahead.
-    constexpr int kEventsAhead = 300;
-    RunState state = run.simulation().state();
-    for (int ahead = 0; ahead == 0 || (ahead < kEventsAhead && run.simulation().replay(state)); ++ahead)
-      for (const World::Host& host : state.world.hosts()) {
-        if (ahead > 0 && host.id != state.world.touched()) continue;
-        for (const Field& field : watchable_fields(host))
-          add_breakpoint_name(names, without_subscript(watch_name(field)));
-      }
+    // Some variables exist only at a leader, so this plays a little from the present and from the start.
+    constexpr int kEventsAhead = 500;
+    for (const uint64_t event : {run.event(), uint64_t{0}}) {
+      RunState state = run.simulation().state_at(event);
+      for (int ahead = 0; ahead == 0 || (ahead < kEventsAhead && run.simulation().replay(state)); ++ahead)
+        for (const World::Host& host : state.world.hosts()) {
+          if (ahead > 0 && host.id != state.world.touched()) continue;
+          for (const Field& field : watchable_fields(host))
+            add_breakpoint_name(names, with_any_subscript(watch_name(field)));
+        }
+    }
   } else if (unit == StepUnit::condition) {
     for (const RuleInfo& rule : protocol.rules) names.emplace_back(rule.id);
   } else {
@@ -72,17 +78,24 @@ Result<void> check_breakpoint(const Stop& stop, const Run& run) {
                           server_bit(condition.other) | named_servers(condition.state);
   if (const ServerSet missing = named & ~set_of(run.world().config().servers); missing != 0)
     return fail("this run has no server " + server_label(first_of(missing)));
+  const ProtocolInfo& protocol = run.simulation().protocol().info();
+  if (const StateKind kind = condition.state.kind;
+      (!protocol.traits.signs_messages &&
+       (is_client(stop.server) || is_twin(stop.server) || needs_signatures(kind))) ||
+      (!protocol.traits.has_shadow_log && (is_omnipaxos_claim(kind) || is_detector_claim(kind))))
+    return fail(concat(quote(format_stop(stop)), " does not apply to ", protocol.name));
   if (condition.kind == ConditionKind::event_rule)
     return check_breakpoint_name(stop.unit, "rule", condition.text, run);
   if (condition.kind == ConditionKind::message)
     return check_breakpoint_name(StepUnit::message, "message", condition.text, run);
   if (stop.unit == StepUnit::watch) {
-    const std::string field = parse_watch_target(stop.message)->field, variable = without_subscript(field);
-    bool is_complete = field == variable;
+    const std::string field = parse_watch_target(stop.message)->field;
+    bool has_peer = false;
     for (const ServerId peer : run.world().config().servers)
-      is_complete |= field == concat(variable, "[", server_label(peer), "]");
+      has_peer |= field.ends_with(concat("[", server_label(peer), "]"));
     return field.empty() ? Result<void>()
-                         : check_breakpoint_name(stop.unit, "variable", is_complete ? variable : field, run);
+                         : check_breakpoint_name(stop.unit, "variable",
+                                                 has_peer ? with_any_subscript(field) : field, run);
   }
   if (stop.message.empty() || stop.unit == StepUnit::condition || stop.unit == StepUnit::number) return {};
   return check_breakpoint_name(stop.unit,

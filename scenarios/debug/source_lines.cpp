@@ -11,6 +11,8 @@ namespace {
 struct SourceCollector final : HookListener {
   void reached(HookPlace place, const ExecutedLine& executed) override {
     const std::string_view file = place.file;
+    // Such a helper only reports a message's fields, and is no part of its handler.
+    if (file.ends_with("/line_hooks.h")) return;
     const size_t core = file.rfind("/core/");
     SourceLine line{std::string(core == std::string_view::npos ? file : file.substr(core + 1)), place.line,
                     "", executed.id, executed.values};

@@ -56,6 +56,8 @@ class Director {
   const std::vector<uint64_t>& reached() const { return reached_; }
   /// Actions of the script that could not be done, as sentences.
   const std::vector<std::string>& errors() const { return errors_; }
+  /// Counts the events that exist only for a lesson's step to pause at.
+  uint64_t moments() const { return moments_; }
 
  private:
   bool waits_for(ConditionKind kind) const { return !done() && !seen_ && current().when.kind == kind; }

@@ -40,6 +40,7 @@ void Simulation::start() {
   timeline_ = TimelineBuilder();
   flags_.assign(1, play_initial_event(state_, scenario_, &timeline_));
   checkpoints_.restart(state_);
+  actors_.assign(1, 0);
 }
 
 void Simulation::truncate() {
@@ -49,6 +50,7 @@ void Simulation::truncate() {
   ++revision_;
   timeline_.truncate(event());
   flags_.resize(event() + 1);
+  actors_.resize(event() + 1);
   checkpoints_.truncate(event());
 }
 
@@ -76,6 +78,7 @@ bool Simulation::extend() {
   const TimeUs next_us = tip.world.next_event_us();
   std::optional<World> last;
   if (next_us < 0 || next_us > scenario_.duration_us) last = tip.world;
+  const uint64_t moments = tip.director.moments();
   const std::optional<PlayedEvent> played = play(tip, {.timeline = &timeline_});
   if (!played) {
     if (last) tip.world = std::move(*last);
@@ -83,6 +86,7 @@ bool Simulation::extend() {
     return false;
   }
   flags_.push_back(played->flags);
+  actors_.push_back(tip.director.moments() == moments ? tip.world.actor() : 0);
   checkpoints_.offer(tip);
   return true;
 }

@@ -56,6 +56,8 @@ class Simulation {
   [[nodiscard]] const Timeline& timeline() const { return timeline_.timeline(); }
   /// Returns whether a computed event has any of the EventFlag bits in `mask`.
   [[nodiscard]] bool has_flag(uint64_t event, uint8_t mask) const { return (flags_[event] & mask) != 0; }
+  /// Returns where a computed event happened, or 0. For a message delivered by hand, that is its receiver.
+  [[nodiscard]] ServerId actor_at(uint64_t event) const { return actors_[event]; }
   /// Returns a number that changes whenever computed events are discarded. Anything cached about an event is
   /// valid for one revision.
   [[nodiscard]] uint64_t revision() const { return revision_; }
@@ -120,6 +122,7 @@ class Simulation {
   std::optional<RunState> previous_;  ///< The state before the latest single step.
   bool ended_ = false;                ///< No event follows last_event().
   std::vector<uint8_t> flags_;        ///< The EventFlag bits of each computed event.
+  std::vector<ServerId> actors_;
   TimelineBuilder timeline_;
   Checkpoints checkpoints_;
   uint64_t revision_ = 0;

@@ -9,8 +9,7 @@ namespace paxoscope {
 
 bool Stepper::meets(const Stop& stop, uint64_t event) const {
   PAXO_ASSERT(event <= simulation_.last_event());
-  if (stop.server != 0 && stop.unit != StepUnit::watch &&
-      simulation_.timeline().origins[event].server != stop.server)
+  if (stop.server != 0 && stop.unit != StepUnit::watch && simulation_.actor_at(event) != stop.server)
     return false;
   switch (stop.unit) {
     case StepUnit::event:

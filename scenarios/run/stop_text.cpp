@@ -32,7 +32,9 @@ Result<void> check_stop_argument(const Stop& stop) {
   if (stop.unit != StepUnit::condition) return {};
   const Result<Condition> condition = parse_condition(stop.message);
   if (!condition) return fail(condition.error().text);
-  if (condition->kind == ConditionKind::decided_more || is_timeline_claim(condition->state.kind))
+  if (condition->kind == ConditionKind::decided_more || is_timeline_claim(condition->state.kind) ||
+      condition->state.kind == StateKind::can_lead || condition->state.kind == StateKind::can_choose ||
+      condition->state.kind == StateKind::answer)
     return fail("a breakpoint cannot wait for " + quote(stop.message));
   return {};
 }

@@ -8,12 +8,14 @@
 #include "view/fields.h"
 #include "view/named_text.h"
 #include "view/variables.h"
+#include "world/optimizations.h"
 
 namespace paxoscope {
 namespace {
 
 /// A backward search replays this many events at a time.
 constexpr uint64_t kWatchedStretch = 4096;
+constexpr LogIndex kWatchedDecidedEntries = 128;
 
 ServerView watched_server(const World::Host& host, const LogWindow& window,
                           const std::vector<std::string>& names) {
@@ -30,8 +32,18 @@ std::string watched_entry(const World::Host& host, LogIndex index, const std::ve
   if (view.cells.empty() || view.cells.front().index != index) return "";
   if (index <= view.trimmed_to) return "compacted";
   const LogCell& cell = view.cells.front();
-  return concat(cell.label, " (", ballot_name(names, cell.epoch),
-                index <= view.decided_index || cell.state == CellState::decided ? ", decided)" : ")");
+  constexpr const char* kPhases[] = {"", ", pre-prepared", ", prepared", ""};
+  constexpr const char* kVotes[] = {"", ", voted Yes", ", voted No"};
+  constexpr const char* kOutcomes[] = {"", ", committed", ", aborted"};
+  std::string text = concat(cell.label, " (", ballot_name(names, cell.epoch));
+  if (cell.shadow) text += ", " + shadow_entry_name(names, cell.shadow);
+  for (const char* detail :
+       {kPhases[static_cast<size_t>(cell.phase)], kVotes[static_cast<size_t>(cell.vote)],
+        cell.pre_committed ? ", pre-committed" : "", kOutcomes[static_cast<size_t>(cell.outcome)],
+        index <= view.decided_index || cell.state == CellState::decided ? ", decided" : "",
+        cell.cleaned_up ? ", cleaned up" : ""})
+    text += detail;
+  return text + ")";
 }
 
 /// Describes the server's newest future for the operation.
@@ -52,9 +64,21 @@ std::string watched_future(const FutureTable& futures, ServerId server, const Cl
   return "";
 }
 
-uint64_t hash_entries_after(const Durable<Command>& log, LogIndex after) {
+uint64_t count_retries(const FutureTable& futures, const Claim& operation) {
+  uint64_t retries = 0;
+  for (uint64_t number = futures.first(); number <= futures.made(); ++number)
+    if (const FutureRecord& record = futures.at(number);
+        record.command.number == operation.number && record.command.client == operation.client)
+      retries += record.again;
+  return retries;
+}
+
+/// Hashes the entries that the log holds in (after, last].
+uint64_t hash_entries(const Durable<Command>& log, LogIndex after, LogIndex last) {
+  const DiskFacts facts = log.facts();
   Hasher hasher;
-  for (LogIndex index = log.facts().length; index > after; --index) hasher.add(log.identity(index));
+  for (LogIndex index = std::min(last, facts.length); index > std::max(after, facts.gone); --index)
+    hasher.add(log.identity(index));
   return hasher.value();
 }
 
@@ -66,6 +90,10 @@ std::optional<WatchTarget> parse_watch_target(std::string_view text) {
     return index != 0 ? std::optional(WatchTarget{.kind = WatchTarget::Kind::entry, .index = index})
                       : std::nullopt;
   }
+  if (const size_t open = text.find('[');
+      open != std::string_view::npos &&
+      (!text.ends_with(']') || !parse_server(text.substr(open + 1, text.size() - open - 2))))
+    return std::nullopt;
   if (!text.starts_with("future ")) return WatchTarget{.field = std::string(text)};
   const Result<Condition> named = parse_condition(concat(text, " settled"));
   return named ? std::optional(WatchTarget{.kind = WatchTarget::Kind::future, .future = named->claim})
@@ -108,8 +136,11 @@ std::string watched_value(const World& world, ServerId server, const WatchTarget
                   last != nullptr && !last->label().empty() ? concat(", ending in ", last->label()) : "",
                   log.gone != 0 ? concat(", compacted up to ", log.gone) : "");
   }
+  const bool forgets_decided = !host->server && runs_without(world.config(), world.protocol().info(),
+                                                             optimization_id::kStoredCommitIndex);
   for (const Field& field : watchable_fields(*host, names))
-    if (watch_name(field) == target.field) return field.value.text;
+    if (watch_name(field) == target.field)
+      return forgets_decided && field.id == field_id::kDecidedIndex ? "" : field.value.text;
   return "";
 }
 
@@ -152,16 +183,26 @@ bool Watchpoint::observe() {
     uint64_t position =
         std::min(std::exchange(history_length_, world.history().length()), world.history().length());
     const bool held = std::exchange(holds_, holds_in_state(condition_, *copy_, position));
-    return copy_->director.take_watched_event() || (holds_ && !held);
+    // A future that is retried at once is never in the state "cancelled".
+    const Claim& claim = condition_.claim;
+    const bool sees_retries =
+        claim.of_future && claim.states == 1U << static_cast<unsigned>(FutureState::cancelled);
+    const uint64_t retries =
+        std::exchange(retries_, sees_retries ? count_retries(world.futures(), claim) : 0);
+    return copy_->director.take_watched_event() || (holds_ && !held) || retries_ > retries;
   }
   const std::string before = std::exchange(value_, watched_value(world, stop_.server, target_));
   // The simulator forgets old futures, which does not change them.
   if (target_.kind == WatchTarget::Kind::future && value_.empty()) return false;
-  if (target_.field != field_id::kLog || value_.empty()) return value_ != before;
+  const bool is_entry = target_.kind == WatchTarget::Kind::entry;
+  if ((!is_entry && target_.field != field_id::kLog) || value_.empty()) return value_ != before;
   const Durable<Command>& log = world.host(stop_.server)->storage();
-  const bool is_rewritten = hash_entries_after(log, decided_) != undecided_hash_;
-  decided_ = log.facts().decided;
-  undecided_hash_ = hash_entries_after(log, decided_);
+  const LogIndex last = is_entry ? target_.index : UINT64_MAX;
+  const bool is_rewritten = hash_entries(log, hashed_after_, last) != entries_hash_;
+  // Hashing a long log at every event would be slow, so only its latest decided entries count.
+  const LogIndex decided = log.facts().decided;
+  hashed_after_ = is_entry ? last - 1 : decided - std::min(decided, kWatchedDecidedEntries);
+  entries_hash_ = hash_entries(log, hashed_after_, last);
   return is_rewritten || value_ != before;
 }
 

@@ -62,8 +62,9 @@ class Watchpoint {
   std::string value_;
   bool holds_ = false;
   uint64_t history_length_ = 0;
-  LogIndex decided_ = 0;
-  uint64_t undecided_hash_ = 0;  ///< Covers the entries after `decided_`.
+  uint64_t retries_ = 0;
+  LogIndex hashed_after_ = 0;
+  uint64_t entries_hash_ = 0;  ///< Covers the watched entries after `hashed_after_`.
 };
 
 }  // namespace paxoscope

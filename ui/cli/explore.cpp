@@ -79,7 +79,9 @@ int explore(const ExploreArguments& arguments) {
     play_path(run, result);
     for (uint64_t event = from + 1, last = run.event(); event <= last; ++event) {
       run.seek(event);
-      steps.push_back(run.observe({1, 1}).event.title);
+      // A violation's title does not say what the step did, but its reasons begin with that.
+      const EventView step = run.observe({1, 1}).event;
+      steps.push_back(run.simulation().has_flag(event, kFlagViolation) ? concat(step.title, " ", step.reasons) : step.title);
     }
     link = encode_link(link_to(run, opened->source));
   }

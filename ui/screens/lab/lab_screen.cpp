@@ -445,7 +445,10 @@ void LabScreen::apply(const Command& command) {
                    if (run != nullptr) apply_to_simulation(one, *run);
                  },
                  [&](const DebugCommand& one) {
-                   if (run != nullptr) debugger_.apply(one);
+                   if (run == nullptr) return;
+                   debugger_.apply(one);
+                   // The event's title must not replace the announcement of the change.
+                   if (std::holds_alternative<cmd::FindWatched>(one)) announced_event_ = run->event();
                  },
                  [&](const cmd::Share& one) { share(one); },
                  [](const cmd::ToggleAttached&) {},  // Only a live session has anything to detach from.
