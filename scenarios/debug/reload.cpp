@@ -3,17 +3,31 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/words.h"
+#include "scenarios/file/writer.h"
 #include "scenarios/run/run.h"
 
 namespace paxoscope {
 
-Result<ReloadedRun> reload_run(Run& before, RunOptions options, std::string_view toml,
-                               const std::string& name) {
-  const Result<Scenario> scenario = load_scenario(toml, name);
+Result<ReloadedRun> reload_run(Run& before, RunOptions options, std::string_view old_toml,
+                               std::string_view toml, const std::string& name) {
+  Result<Scenario> scenario = load_scenario(toml, name);
   if (!scenario) return fail(scenario.error().text);
-  if (scenario->seed != before.scenario().seed) options.seed = scenario->seed;
-  if (scenario->right != before.scenario().right) options.right.reset();
-  if (scenario->protocols != before.scenario().protocols) {
+  const Scenario old = load_scenario(old_toml, name).value_or(before.scenario());
+  // The run carries its text, because Undo can bring back one with another text under the same title.
+  if (!scenario->lesson) scenario->edited_source = toml;
+  // A run is extended to reach the same moment, as it is when the user plays past its end.
+  if (!scenario->lesson && before.simulation().now_us() > scenario->duration_us) {
+    scenario->duration_us = before.simulation().now_us();
+    if (const Result<void> written = put(write_scenario(*scenario), scenario->edited_source); !written)
+      return fail(written.error().text);
+  }
+  if (options.right && options.right->seed == options.seed) options.right->seed.reset();
+  if (options.right && options.right->protocol == options.protocol) options.right->protocol.clear();
+  if (scenario->seed != old.seed) options.seed = scenario->seed;
+  if (scenario->right != old.right) options.right.reset();
+  if (scenario->world.servers != old.world.servers) options.servers = 0;
+  if (scenario->protocols != old.protocols) {
     options.protocol.clear();
     options.switches_off.clear();
   }

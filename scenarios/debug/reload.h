@@ -15,8 +15,9 @@ struct ReloadedRun {
 };
 
 /// Plays `toml`, the file called `name`, with the actions of `before` and up to the same moment. `options`
-/// are those of `before`. A protocol or a seed that the edit has changed replaces theirs.
-Result<ReloadedRun> reload_run(Run& before, RunOptions options, std::string_view toml,
-                               const std::string& name);
+/// are those of `before`, and `old_toml` is the file's earlier text. What the user chose in the app stays,
+/// unless the edit has changed it.
+Result<ReloadedRun> reload_run(Run& before, RunOptions options, std::string_view old_toml,
+                               std::string_view toml, const std::string& name);
 
 }  // namespace paxoscope

@@ -213,7 +213,7 @@ struct Scenario {
   std::vector<Expectation> expectations;
   std::optional<Lesson> lesson;  ///< it keeps the rules of lesson_check.h
   std::optional<RightSide> right;
-  std::string edited_source = {};  ///< The scenario's TOML text if the user changed its setup, so that links store it.
+  std::string edited_source = {};  ///< The scenario's TOML text if the user changed its setup or its file, so that links store it.
   bool states_topics = false;      ///< False: the topics of its pictures come from infer_topics_from_narration().
   std::string logs_warning = {};   ///< The ParsedLogs::warning of its initial logs.
   bool separate_events = true;     ///< False: logical clocks count a receipt and the reply to it as one event.

@@ -13,14 +13,17 @@
 namespace paxoscope::ui {
 namespace {
 
-/// The first line of the stored run. The link, the scenario file's path and the breakpoints follow, one on
-/// each line.
+/// The first line of the stored run. The link, the scenario file's path, its hash and the breakpoints follow,
+/// one on each line.
 constexpr char kLastRunMark[] = "Paxoscope last run 1";
 
 }  // namespace
 
 EditLoop::EditLoop(App& app, Sharing& sharing, const DesktopOptions& options, std::function<void()> wake)
-    : app_(app), sharing_(sharing), wake_(std::move(wake)) {
+    : app_(app),
+      sharing_(sharing),
+      wake_(std::move(wake)),
+      is_interactive_((options.screenshot + options.film).empty()) {
   if (options.restarts) program_.emplace(options.program, wake_);
 }
 
@@ -31,28 +34,28 @@ Result<void> EditLoop::resume() {
   const auto damaged = [&] {
     return fail(concat("Cannot resume: ", path, " is damaged, or from a newer version."));
   };
-  std::string mark, link, file;
+  std::string mark, link, file, hash;
   if (!std::getline(stored, mark) || mark != kLastRunMark || !std::getline(stored, link) ||
-      !std::getline(stored, file))
+      !std::getline(stored, file) || !std::getline(stored, hash))
     return damaged();
-  if (Result<void> opened = sharing_.resume(link, file); !opened) return opened;
+  if (Result<void> opened = sharing_.resume(link, file, hash); !opened) return opened;
   for (std::string breakpoint; std::getline(stored, breakpoint);) {
     if (!parse_stop(breakpoint)) return damaged();
     app_.lab_screen().apply(cmd::ToggleBreakpoint{breakpoint});
   }
-  std::error_code ignored;
-  if (std::filesystem::last_write_time(file, ignored) > std::filesystem::last_write_time(path, ignored))
-    sharing_.reload();
   return {};
 }
 
-void EditLoop::save() {
-  if (app_.run() == nullptr || app_.run() != app_.lab_screen().player().simulator()) return;
+bool EditLoop::save(bool always) {
+  if (!is_interactive_ || app_.run() == nullptr || app_.run() != app_.lab_screen().player().simulator())
+    return false;
   const std::string file = sharing_.scenario_file();
-  std::string text = concat(kLastRunMark, "\n", sharing_.link(), "\n",
-                            file.find('\n') == std::string::npos ? file : "", "\n");
+  std::string text =
+      concat(kLastRunMark, "\n", sharing_.link(), "\n", file.find('\n') == std::string::npos ? file : "",
+             "\n", sharing_.file_hash(), "\n");
   for (const Stop& stop : app_.run()->stepper().breakpoints()) text += format_stop(stop) + "\n";
-  if (std::exchange(saved_, text) != text) replace_user_file(last_run_path(), text);
+  if (std::exchange(saved_, text) != text || always) replace_user_file(last_run_path(), text);
+  return true;
 }
 
 bool EditLoop::update() {
@@ -63,14 +66,17 @@ bool EditLoop::update() {
   return program_ && program_->take_change();
 }
 
-void restart_program(const DesktopOptions& options) {
+void restart_program(const DesktopOptions& options, char** arguments) {
   constexpr int kAttempts = 300;
   const char* program = options.program.c_str();
   const std::string scale = std::to_string(options.scale);
   // A linker that is still writing keeps the file from being executed.
   for (int attempt = 0; attempt < kAttempts; ++attempt) {
-    ::execl(program, program, "--resume", "--restart-on-rebuild", options.scale > 0 ? "--scale" : nullptr,
-            scale.c_str(), nullptr);
+    if (arguments != nullptr)
+      ::execv(program, arguments);
+    else
+      ::execl(program, program, "--resume", "--restart-on-rebuild", options.scale > 0 ? "--scale" : nullptr,
+              scale.c_str(), nullptr);
     if (errno != ETXTBSY && errno != EACCES && errno != ENOENT) break;
     std::this_thread::sleep_for(std::chrono::milliseconds(100));
   }

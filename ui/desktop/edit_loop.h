@@ -17,8 +17,9 @@ class EditLoop {
 
   /// Opens the run, the event and the breakpoints that save() has last stored.
   Result<void> resume();
-  /// Stores the lab's simulation, if it has one that has changed.
-  void save();
+  /// Stores the lab's simulation if it has changed, or `always`, since another window may have stored its
+  /// own. Returns false if something else is shown.
+  bool save(bool always);
   /// Reloads the scenario's file if it has been saved. Returns true if the program has been rebuilt and
   /// should restart.
   bool update();
@@ -27,11 +28,13 @@ class EditLoop {
   App& app_;
   Sharing& sharing_;
   std::function<void()> wake_;
+  bool is_interactive_;
   std::optional<FileWatch> scenario_, program_;
   std::string saved_;
 };
 
-/// Replaces this process with the rebuilt program, which resumes. It returns only if that fails.
-void restart_program(const DesktopOptions& options);
+/// Replaces this process with the rebuilt program, which gets `arguments`, or resumes if that is null. It
+/// returns only if that fails.
+void restart_program(const DesktopOptions& options, char** arguments);
 
 }  // namespace paxoscope::ui

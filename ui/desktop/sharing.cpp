@@ -49,6 +49,12 @@ bool read_file(const std::string& path, std::string& content) {
   return read;
 }
 
+std::string hash_of_file(std::string_view text) {
+  Hasher hasher;
+  hasher.add(text);
+  return hex16(hasher.value());
+}
+
 /// The two editions of a built-in lesson share their ID and title, and differ in textbook mode.
 std::string source_key(const Scenario& scenario) { return concat(scenario.id, "\n", scenario.title, scenario.world.textbook ? "\ntextbook" : ""); }
 
@@ -56,7 +62,8 @@ std::string source_key(const Scenario& scenario) { return concat(scenario.id, "\
 
 void Sharing::remember(const Run& run, std::string source, const std::string& file) {
   std::error_code ignored;
-  earlier_sources_[source_key(run.scenario())] = std::move(source);
+  if (!file.empty()) file_text_ = source;
+  if (run.scenario().edited_source.empty()) earlier_sources_[source_key(run.scenario())] = std::move(source);
   files_[source_key(run.scenario())] = std::filesystem::is_regular_file(file, ignored) ? std::filesystem::absolute(file, ignored).string() : "";
 }
 
@@ -76,8 +83,9 @@ void Sharing::reload() {
   // The lesson editor has a draft of its own, which the file must not replace.
   if (file.empty() || (!is_lesson && app_.run() != app_.lab_screen().player().simulator())) return;
   std::string text;
-  auto reloaded = read_file(file, text) ? reload_run(*app_.run(), current_options(*app_.run()), text, name) : fail("Cannot read " + name);
+  auto reloaded = read_file(file, text) ? reload_run(*app_.run(), current_options(*app_.run()), file_text_, text, name) : fail("Cannot read " + name);
   if (!reloaded) return app_.show_error(reloaded.error().text + ". The previous run is still shown.");
+  const bool had_own_setup = source() != file_text_;
   remember(*reloaded->run, std::move(text), file);
   if (is_lesson) {
     const size_t step = app_.lesson_screen().step() + 1;
@@ -87,13 +95,18 @@ void Sharing::reload() {
     return app_.wake();
   }
   const size_t skipped = reloaded->skipped_actions;
-  app_.lab_screen().show_reloaded(std::move(reloaded->run), skipped == 0 ? "Reloaded the scenario." : concat("Reloaded the scenario, without ", skipped, " of your actions. Undo restores the previous run."));
+  app_.lab_screen().show_reloaded(std::move(reloaded->run),
+                                  skipped != 0    ? concat("Reloaded the scenario, without ", skipped, " of your actions. Undo restores the previous run.")
+                                  : had_own_setup ? "Reloaded the scenario, with the file's setup. Undo restores the previous run."
+                                                  : "Reloaded the scenario.");
   app_.run_changed();
 }
 
 std::string Sharing::link() const { return encode_link(link_to(*app_.run(), source())); }
 
-Result<void> Sharing::resume(const std::string& text, const std::string& file) {
+std::string Sharing::file_hash() const { return hash_of_file(file_text_); }
+
+Result<void> Sharing::resume(const std::string& text, const std::string& file, const std::string& hash) {
   auto link = decode_link(text);
   if (!link) return fail(link.error().text);
   const auto journal = parse_journal(std::exchange(link->journal, {}));
@@ -101,10 +114,14 @@ Result<void> Sharing::resume(const std::string& text, const std::string& file) {
   if (!run || !journal) return fail((run ? journal.error() : run.error()).text);
   if (auto loaded = (*run)->load_journal(*journal, JournalMismatch::truncate); !loaded) return loaded;
   (*run)->seek(link->at.value_or(0));
-  const size_t lost = journal->size() - (*run)->journal().size();
+  const bool is_whole = (*run)->journal().size() == journal->size() && (*run)->event() == link->at.value_or(0);
   remember(**run, std::string(linked_text(*link)), file);
   app_.load(std::move(*run));
-  if (lost != 0) app_.show_error(concat("The run has changed, and ", lost, " of your actions could not be repeated. The old run is in My work."));
+  if (std::string now; read_file(file, now) && hash_of_file(now) == hash) file_text_ = now;
+  else reload();
+  if (is_whole) return {};
+  std::fprintf(stderr, "paxoscope-desktop: the earlier run was %s\n", text.c_str());
+  app_.show_error("The run has changed, and could not be repeated in full. The earlier run's link is in the terminal.");
   return {};
 }
 

@@ -34,7 +34,9 @@ class Sharing {
   std::string link() const;
   /// Opens such a link in the lab, as the run of `file` unless that is empty. A rebuild may have changed the run, so the user's
   /// actions are replayed only as far as they apply.
-  Result<void> resume(const std::string& link, const std::string& file);
+  Result<void> resume(const std::string& link, const std::string& file, const std::string& hash);
+  /// Identifies the text with which the file was loaded. resume() reloads a file that no longer has its `hash`.
+  std::string file_hash() const;
 
   /// As Platform::share asks for it. What is saved goes to the folder the program was started in.
   void share(const ShareRequest& request);
@@ -63,6 +65,7 @@ class Sharing {
   App& app_;
   std::map<std::string, std::string> earlier_sources_;  ///< by scenario id and title
   std::map<std::string, std::string> files_;            ///< The paths of those that came from a file, by the same key.
+  std::string file_text_;  ///< The text of the scenario file that was loaded last.
   std::string news_, copy_;
   int picture_frames_ = 0;
 };

@@ -145,7 +145,7 @@ bool open_what_is_asked(App& app, Sharing& sharing, EditLoop& edits, const Deskt
 }
 
 /// Carries out --debug-event. Returns false with a line on stderr.
-bool debug_what_is_asked(App& app, const DesktopOptions& options) {
+bool debug_what_is_asked(App& app, EditLoop& edits, const DesktopOptions& options) {
   if (options.debug_event.empty()) return true;
   Run* run = app.run();
   const bool wants_violation = options.debug_event == "violation";
@@ -160,6 +160,7 @@ bool debug_what_is_asked(App& app, const DesktopOptions& options) {
   }
   app.run_changed();
   app.lab_screen().apply(cmd::ShowPanel{PanelId::source});
+  edits.save(true);
   if (const Result<void> stopped = debug_event(*run, 0); !stopped) {
     std::fprintf(stderr, "paxoscope-desktop: %s\n", stopped.error().text.c_str());
     app.show_error(stopped.error().text);
@@ -306,8 +307,10 @@ uint32_t today() {
   return static_cast<uint32_t>((now + here.tm_gmtoff) / 86'400);
 }
 
-/// Returns whether the program has been rebuilt and should restart.
-bool run_window(App& app, GLFWwindow* window, Sharing& sharing, EditLoop& edits, WorkDirectory& work, const DesktopOptions& options) {
+/// How the program starts again after a rebuild.
+enum class Restart : uint8_t { none, resumed, afresh };
+
+Restart run_window(App& app, GLFWwindow* window, Sharing& sharing, EditLoop& edits, WorkDirectory& work, const DesktopOptions& options) {
   bool more = true, rebuilt = false;
   std::string kept;
   Rect before{};
@@ -317,7 +320,7 @@ bool run_window(App& app, GLFWwindow* window, Sharing& sharing, EditLoop& edits,
       glfwPollEvents();
     } else {
       remember(app, window, kept);
-      edits.save();
+      edits.save(false);
       glfwWaitEvents();
       work.load_changes(app.work());
       app.wake();
@@ -337,15 +340,15 @@ bool run_window(App& app, GLFWwindow* window, Sharing& sharing, EditLoop& edits,
     follow_lecture(app, window, before);
   }
   remember(app, window, kept);
-  edits.save();
+  const bool can_resume = edits.save(true);
   app.save_work();
   app.work().retry();
   work.store_changes(app.work());
   if (app.work().failed_count() > 0) std::fprintf(stderr, "paxoscope-desktop: your latest work was not saved. %s\n", app.work().error().c_str());
-  return rebuilt;
+  return !rebuilt ? Restart::none : can_resume ? Restart::resumed : Restart::afresh;
 }
 
-int run(DesktopOptions options, const Fixtures& fixtures, bool& rebuilt) {
+int run(DesktopOptions options, const Fixtures& fixtures, Restart& restart) {
   // A picture shows what its options say, whatever anyone chose before.
   const Settings kept = (options.screenshot + options.film).empty() ? read_settings_file() : Settings();
   if (kept.width > 0 && !options.sized) options.width = kept.width, options.height = kept.height;
@@ -371,8 +374,15 @@ int run(DesktopOptions options, const Fixtures& fixtures, bool& rebuilt) {
     app.platform().share = [&](const ShareRequest& request) { sharing.share(request); };
     app.platform().choose_files = [&] { sharing.choose_files(); };
     app.platform().spread = spread_over(0);
-    app.platform().trap = trap_into_debugger;
-    app.platform().use_source_line = [&](const cmd::UseSourceLine& command) { use_source_line(app, command, options.program); };
+    // Quitting the debugger kills the program, so the run is stored before each stop.
+    app.platform().trap = [&](const std::string& reason) {
+      edits.save(true);
+      trap_into_debugger(reason);
+    };
+    app.platform().use_source_line = [&](const cmd::UseSourceLine& command) {
+      edits.save(true);
+      use_source_line(app, command, options.program);
+    };
     app.use(kept);
     if ((options.screenshot + options.film).empty()) app.platform().work_directory = work_directory_path();
     WorkDirectory work(app.platform().work_directory);
@@ -380,14 +390,14 @@ int run(DesktopOptions options, const Fixtures& fixtures, bool& rebuilt) {
     const Surface surface = surface_of(window, options);
     app.set_size(surface.width, surface.height, surface.scale);
     const Result<void> own_reference = use_own_reference_files();
-    const bool opened = open_what_is_asked(app, sharing, edits, options, fixtures) && debug_what_is_asked(app, options);
+    const bool opened = open_what_is_asked(app, sharing, edits, options, fixtures) && debug_what_is_asked(app, edits, options);
     if (opened && !own_reference) app.show_error(own_reference.error().text);
     if (!options.film.empty()) {
       result = opened ? take_film(app, window, surface, options) : 2;
     } else if (!opened && (!options.breakpoints.empty() || !options.debug_event.empty())) {
       result = 2;  // Otherwise a debugger would wait for a breakpoint that is not set.
     } else if (options.screenshot.empty()) {
-      rebuilt = run_window(app, window, sharing, edits, work, options);
+      restart = run_window(app, window, sharing, edits, work, options);
     } else {
       result = opened ? take_picture(app, window, surface, options) : 2;
     }
@@ -410,11 +420,11 @@ int run_desktop(int count, char** arguments, const Fixtures& fixtures) {
   }
   glfwSetErrorCallback([](int, const char* text) { std::fprintf(stderr, "paxoscope-desktop: %s\n", text); });
   if (glfwInit() == GLFW_FALSE) return 1;
-  bool rebuilt = false;
-  const int result = run(options, fixtures, rebuilt);
+  Restart restart = Restart::none;
+  const int result = run(options, fixtures, restart);
   glfwTerminate();
-  if (!rebuilt) return result;
-  restart_program(options);
+  if (restart == Restart::none) return result;
+  restart_program(options, restart == Restart::afresh ? arguments : nullptr);
   return 1;
 }
 

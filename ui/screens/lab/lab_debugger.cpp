@@ -139,7 +139,9 @@ Result<void> LabDebugger::make_rules_editable(const std::string& switch_id) {
   if (!in_scenario && runs_.borrowed() == nullptr) return {};
   if (in_scenario) {
     scenario.id.clear();  // Links must carry its text, because it differs from the built-in scenario.
-    if (const auto valid = load_scenario(write_scenario(scenario).value_or(""), "the scenario"); !valid)
+    const std::string source = write_scenario(scenario).value_or("");
+    if (!scenario.edited_source.empty()) scenario.edited_source = source;
+    if (const auto valid = load_scenario(source, "the scenario"); !valid)
       return fail(concat("This scenario works only without ", switch_id, ". With it, ", valid.error().text));
     std::erase(options.switches_off, switch_id);
     options.switches_off.push_back(switch_id);
