@@ -90,7 +90,7 @@ class ReplicaTraceFile final : public ReplicaTrace {
         state.trimmed = view.trimmed_to;
         if (auto event = traces::state_event(std::exchange(state, {}))) write(std::move(*event));
       }
-      if (cell.state != CellState::stop_sign) cell.label = now.label_at(cell.index);
+      cell.label = cell.state == CellState::stop_sign ? traces::kStopSignLabel : now.label_at(cell.index);
       if (cell.label.empty()) cell.label = "entry";
       if (state.entries.empty()) state.first = cell.index;
       state.entries.push_back(traces::entry_of(cell, "", view.decided_index, texts_));

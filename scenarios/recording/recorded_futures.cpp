@@ -10,6 +10,8 @@ namespace {
 /// How many futures are shown of each settled kind: routine ones and notable ones.
 constexpr size_t kShownPerKind = 32;
 constexpr size_t kShownOpenFutures = 256;
+/// For this many events after it settles, even an old future is shown as if it were open.
+constexpr uint64_t kRecentEvents = 32;
 /// No cell of a recording has such an ID otherwise.
 constexpr uint64_t kFutureIdBit = uint64_t{1} << 31U;
 
@@ -154,14 +156,18 @@ LifeRecord RecordedFutures::record_at(const Life& life, uint64_t event) const {
 void RecordedFutures::describe(Observation& seen) const {
   const uint64_t event = seen.event.number;
   std::vector<uint64_t> shown;
-  size_t counts[3] = {};
+  enum Kind : uint8_t { routine, notable, recent, open };
+  size_t counts[open + 1] = {};
   const auto end = std::partition_point(lives_.begin(), lives_.end(), [event](const Life& life) {
     return life.steps.front().stage.event <= event;
   });
   for (auto position = static_cast<size_t>(end - lives_.begin()); position-- > 0;) {
     const Life& life = lives_[position];
-    const size_t kind = life.settled_event > event ? 2 : life.is_notable ? 1 : 0;
-    if (life.hidden_event > event && ++counts[kind] <= (kind == 2 ? kShownOpenFutures : kShownPerKind))
+    const Kind kind = life.settled_event > event                   ? open
+                      : event - life.settled_event < kRecentEvents ? recent
+                      : life.is_notable                            ? notable
+                                                                   : routine;
+    if (life.hidden_event > event && ++counts[kind] <= (kind >= recent ? kShownOpenFutures : kShownPerKind))
       shown.push_back(position);
   }
   for (auto position = shown.rbegin(); position != shown.rend(); ++position) {
