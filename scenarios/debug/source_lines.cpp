@@ -1,7 +1,5 @@
 #include "scenarios/debug/source_lines.h"
 
-#include <algorithm>
-
 #include "base/text.h"
 #include "scenarios/run/run.h"
 
@@ -11,22 +9,23 @@ namespace {
 struct SourceCollector final : HookListener {
   void reached(HookPlace place, const ExecutedLine& executed) override {
     const std::string_view file = place.file;
-    // Such a helper only reports a message's fields, and is no part of its handler.
-    if (file.ends_with("/line_hooks.h")) return;
+    CodePosition position;
+    const CodeLine* statement = code->find(executed.id, &position);
+    // Some hooks serve only the textbook's listing. Those in line_hooks.h only report a message's fields, and
+    // are no part of its handler.
+    if (statement == nullptr || file.ends_with("/line_hooks.h")) return;
     const size_t core = file.rfind("/core/");
     SourceLine line{std::string(core == std::string_view::npos ? file : file.substr(core + 1)), place.line,
-                    "", executed.id, executed.values};
-    std::optional<bool> condition = executed.condition;
-    if (CodePosition position; const CodeLine* statement = code->find(executed.id, &position)) {
-      line.rule = statement->rule;
-      line.code = statement->text;
-      const std::vector<CodeLine>& handler = code->handlers[position.handler].lines;
-      while (++position.line < handler.size() && handler[position.line].kind == CodeLineKind::continuation)
-        line.code += " " + handler[position.line].text;
-      if (condition && statement->negates(executed.id)) condition = !*condition;
-    }
-    std::replace(line.values.begin(), line.values.end(), '\n', ' ');
-    if (condition) append_item(line.values, ": ", *condition ? "true" : "false");
+                    statement->rule, statement->text};
+    const std::vector<CodeLine>& handler = code->handlers[position.handler].lines;
+    while (++position.line < handler.size() && handler[position.line].kind == CodeLineKind::continuation)
+      line.code += " " + handler[position.line].text;
+    for (std::string_view values = executed.values; !values.empty();)
+      if (const std::string_view part = take_until(values, '\n'); !part.empty())
+        append_item(line.values, ", ", part);
+    if (executed.condition)
+      append_item(line.values, ": ",
+                  *executed.condition != statement->negates(executed.id) ? "true" : "false");
     if (executed.disabled) append_item(line.values, " ", "(disabled)");
     lines.push_back(std::move(line));
     if (at_hook) at_hook(lines.size() - 1);

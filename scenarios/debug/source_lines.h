@@ -14,7 +14,7 @@ struct SourceLine {
   std::string file;  ///< Relative to the checkout, if it lies in core/.
   int line = 0;
   std::string rule = {};    ///< Empty if its line of pseudo-code names none.
-  std::string code = {};    ///< That line, or else the hook's ID.
+  std::string code = {};    ///< That line's text.
   std::string values = {};  ///< What it read or wrote, and the result of a condition.
 };
 

@@ -174,6 +174,7 @@ Result<void> LabDebugger::add_breakpoint(std::string_view text) {
   if (!stop) return tl::unexpected<Error>(stop.error());
   std::erase(breakpoints_, *stop);
   breakpoints_.push_back(*stop);
+  if (stop->unit == StepUnit::watch) state_.watched = *stop;
   player_.source()->pause_at(breakpoints_);
   return {};
 }

@@ -29,7 +29,8 @@ float draw_source_line(Context& context, Scroll& scroll, float top, const Source
   const std::string place = concat(line.file, ":", line.line);
   const float rule_width = text(canvas(), {row.max.x - px(4), top + px(14)}, Align::right, Font::semibold, 12,
                                 ink.text2, line.rule);
-  elided_text({left, top + px(14)}, Font::regular, 13, ink.accent, place, width - rule_width - px(12));
+  elided_text({left, top + px(14)}, Font::regular, 13, ink.accent, place.substr(place.rfind('/') + 1),
+              width - rule_width - px(12));
   elided_text({left, top + px(32)}, Font::mono, 12, ink.text, line.code, width);
   elided_text({left, top + px(49)}, Font::mono, 12, ink.text2, line.values, width);
   const std::string key = concat("source line ", position);
