@@ -60,8 +60,10 @@ bool EditLoop::save(bool always) {
 
 bool EditLoop::update() {
   if (const std::string file = sharing_.scenario_file(); !file.empty()) {
-    if (!scenario_ || scenario_->path() != file) scenario_.emplace(file, wake_);
-    if (scenario_->take_change()) sharing_.reload();
+    const bool is_first = !scenario_;
+    if (is_first || scenario_->path() != file) scenario_.emplace(file, wake_);
+    // The file may have been saved while the program started, or stood in a debugger.
+    if (scenario_->take_change() || (is_first && sharing_.has_file_changed())) sharing_.reload();
   }
   return program_ && program_->take_change();
 }

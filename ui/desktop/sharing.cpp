@@ -104,6 +104,11 @@ void Sharing::reload() {
 
 std::string Sharing::link() const { return encode_link(link_to(*app_.run(), source())); }
 
+bool Sharing::has_file_changed() const {
+  std::string text;
+  return read_file(scenario_file(), text) && text != file_text_;
+}
+
 std::string Sharing::file_hash() const { return hash_of_file(file_text_); }
 
 Result<void> Sharing::resume(const std::string& text, const std::string& file, const std::string& hash) {

@@ -37,6 +37,7 @@ class Sharing {
   Result<void> resume(const std::string& link, const std::string& file, const std::string& hash);
   /// Identifies the text with which the file was loaded. resume() reloads a file that no longer has its `hash`.
   std::string file_hash() const;
+  bool has_file_changed() const;
 
   /// As Platform::share asks for it. What is saved goes to the folder the program was started in.
   void share(const ShareRequest& request);
