@@ -93,6 +93,18 @@ TEST_SUITE("library") {
     CHECK(append(*log, "b") == FutureState::refused);
   }
 
+  TEST_CASE("a traced driver completes its futures, and records them under the user's labels") {
+    const test::Scratch scratch;
+    const auto log = start({}, {});
+    const auto label = [](const KeyValue& entry) { return "put " + entry.key; };
+    REQUIRE(log->trace_to(scratch.file("trace"), label));
+    CHECK(append(*log, "a") == FutureState::resolved);
+    REQUIRE(log->stop());
+    CHECK(!log->trace_to(scratch.file("late"), label));
+    for (const char* text : {R"("label":"put a")", R"("state":"resolved")"})
+      CHECK(read_file(scratch.file("trace")).find(text) != std::string::npos);
+  }
+
   TEST_CASE("a refusal that will pass is reported as cancelled") {
     auto config = omnipaxos::Config::with(1, 1, {2}).value();
     config.max_waiting = 2;

@@ -1,18 +1,54 @@
 #!/bin/bash
-# Builds the desktop app and the page for editing, and checks that both run and that gdb sees variables.
+# Builds the desktop app and the page for editing, and checks that both run and that gdb stops in an event and prints its values.
 set -u
 cd "$(dirname "$0")/../.." || exit
 . tests/packages/checks.sh
 make_scratch
 
-shows_arguments() {
-  gdb -q -batch -ex 'break main' -ex run -ex 'info args' build/debug/paxoscope-desktop | grep ' = 1$'
+# debug_event SCENARIO EVENT GDB_OPTION…
+debug_event() {
+  LC_ALL=C.UTF-8 XDG_STATE_HOME=$scratch XDG_DATA_HOME=$scratch timeout 600 xvfb-run -a gdb -q -nx -batch -x ui/desktop/paxoscope_gdb.py -ex run -ex 'frame' "${@:3}" \
+    --args build/debug/paxoscope-desktop "$1" --debug-event "$2" > "$scratch/gdb" 2>&1
+  cat "$scratch/gdb"
+}
+
+gdb_printed() {
+  check "gdb $1" grep -qE "$2" "$scratch/gdb"
+}
+
+check_gdb() {
+  cat > "$scratch/accept.toml" <<'END'
+title = "Two entries"
+duration = "1s"
+[cluster]
+servers = 3
+first_leader = "A"
+[network]
+latency = "1ms"
+[[step]]
+at = "210ms"
+do = ["propose A x=1"]
+[[step]]
+at = "220ms"
+do = ["propose A y=2"]
+END
+  debug_event "$scratch/accept.toml" 56 -ex 'print m' -ex 'print storage_.log' -ex 'print storage_.state.values_.members' \
+    -ex 'tbreak append_run' -ex continue -ex up -ex 'info locals' -ex backtrace
+  gdb_printed "stops in the handler of the chosen event" '^#0 .*::handle_accept'
+  gdb_printed "prints a local variable" '^length = 1$'
+  gdb_printed "prints a ballot" 'ballot = 1·A'
+  gdb_printed "prints a log" "log of length 1 = \{\[1\] = 'x=1'\}"
+  gdb_printed "prints a shadow entry" 'A#2 in 1·A'
+  gdb_printed "prints a set of servers" '= \{A, B, C\}'
+  gdb_printed "prints a message" 'Accept from A to B'
+  debug_event scenarios/broken/R2.uptodate.toml violation
+  gdb_printed "stops in the handler of a saved failure" '^#0 .*raft::Raft<'
 }
 
 if check "the debug preset configures" cmake --preset debug &&
   check "the desktop app builds" cmake --build --preset debug --parallel "${PAXOSCOPE_JOBS:-$(nproc)}"; then
   check "the desktop app draws" xvfb-run -a build/debug/paxoscope-desktop quorum-loss --screenshot "$scratch/desktop.png"
-  check "gdb shows a function's arguments" shows_arguments
+  check_gdb
 fi
 check "the page builds" web/run.sh --debug --build &&
   check "the page shows the visualizer" env PAXOSCOPE_EDITING=1 node tests/packages/visit.mjs quorum-loss node web/serve.mjs build/web-debug 0

@@ -73,6 +73,29 @@ std::string cluster_text(const Observation& seen) {
   return text;
 }
 
+/// Returns the configurations and the elections.
+std::string details_text(const Observation& seen) {
+  std::string text;
+  for (const ConfigurationView& one : seen.configurations)
+    text += concat("c", one.id, " ", set_of(one.members), " sealed at ", one.sealed_length, "\n");
+  for (const ServerView& server : seen.servers)
+    if (server.election)
+      text += concat(server.id, " in c", server.configuration, " round ", server.election->round, " ",
+                     epoch_label(server.election->ballot), " heard ", server.election->last_round.size(), " ",
+                     hand_over_text(*server.election), "\n");
+  return text;
+}
+
+/// Returns how each future stands, by its first shadow entry.
+std::map<std::string, std::string> future_texts(const Observation& seen) {
+  std::map<std::string, std::string> texts;
+  for (const FutureLife& life : seen.lives)
+    texts[shadow_name(life.attempts.front().entry)] =
+        concat(life.attempts.size(), " attempts, stage ", static_cast<int>(life.last_stage().kind), " at ",
+               life.last_stage().index, " ", life.waiting() ? "" : life.rule);
+  return texts;
+}
+
 bool simulator_finds(const Run& run, const std::set<std::string>& checks) {
   const std::vector<Violation> violations = run.violations();
   return std::any_of(violations.begin(), violations.end(),
@@ -117,6 +140,37 @@ TEST_SUITE("simulated traces") {
       }
       CHECK(compared >= 100);
     }
+  }
+
+  TEST_CASE("a recording shows the simulation's futures, elections and configurations at each event") {
+    std::set<std::string> kinds;
+    size_t configurations = 0;
+    for (uint64_t seed = 1; seed <= effort(80, 16, 6); ++seed) {
+      CAPTURE(seed);
+      const auto run = randomized_run(*find_protocol("omnipaxos"), seed);
+      const auto recording = open_traces({play_and_trace(*run, effort(2000, 1500, 600))});
+      for (uint64_t event = 1; event <= recording->last_event(); ++event) {
+        CAPTURE(event);
+        run->seek(event);
+        recording->seek(event);
+        const Observation expected = run->observe({}), shown = recording->observe({});
+        REQUIRE(details_text(shown) == details_text(expected));
+        configurations = std::max(configurations, shown.configurations.size());
+        // The two keep different numbers of settled futures.
+        const auto simulated = future_texts(expected), recorded = future_texts(shown);
+        for (const FutureLife& life : expected.lives) {
+          if (!life.waiting() && life.last_stage().event != event) continue;
+          const std::string name = shadow_name(life.attempts.front().entry);
+          CAPTURE(name);
+          REQUIRE(recorded.contains(name));
+          REQUIRE(recorded.at(name) == simulated.at(name));
+          kinds.insert(
+              concat(life.attempts.size() > 1 ? "retried " : "", static_cast<int>(life.last_stage().kind)));
+        }
+      }
+    }
+    CHECK(kinds.size() >= effort(6, 6, 3));
+    CHECK(configurations >= effort(2, 2, 1));
   }
 
   TEST_CASE("sound randomized runs raise no alarm, whole or with a stretch of lines missing") {

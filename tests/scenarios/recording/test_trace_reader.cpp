@@ -130,8 +130,15 @@ TEST_SUITE("trace reader") {
     CHECK(error_of("\nhello") == "a.jsonl:2: expected one JSON object per line");
     CHECK(error_of("{}").starts_with("a.jsonl is not a trace"));
     CHECK(error_of("{\"trace\":1}\r{}\r") == "a.jsonl:1: lines must end with LF or CRLF, not with CR alone");
-    CHECK(error_of(jsonl({"{'trace':3}"})) ==
-          "a.jsonl:1: trace format '3' is not supported; this program reads versions 1 and 2");
+    CHECK(error_of(jsonl({"{'trace':4}"})) ==
+          "a.jsonl:1: trace format '4' is not supported; this program reads versions 1 to 3");
+    for (const std::string details :
+         {"'futures':[{'future':1,'shadow':[1,1,1],'state':'sunny'}]", "'futures':7",
+          "'membership':{'configurations':[{'id':1,'members':[65]}]}", "'election':[]",
+          "'shadow_log':{'marks':[[1]]}"})
+      CHECK_MESSAGE(
+          error_of(jsonl({"{'trace':3}", "{'s':1,'k':'state'," + details + "}"})).starts_with("a.jsonl:2: "),
+          details);
     CHECK(
         error_of(jsonl({"{'s':1,'k':'start'}"})).starts_with("a.jsonl:1: a trace must begin with a header"));
     CHECK(error_of(header + jsonl({"{'s':1,'k':'start',}"})) == "a.jsonl:2: invalid JSON at column 20: '}'");

@@ -102,6 +102,23 @@ TEST_SUITE("node library") {
     }
   }
 
+  TEST_CASE("a node's trace has its futures, under the user's labels") {
+    const Scratch scratch;
+    NodeOptions options = options_for(1, free_ports(1), scratch);
+    options.protocol = "omnipaxos";
+    options.trace = scratch.file("trace");
+    Total machine;
+    auto opened = Node<uint64_t>::open(server_protocols(), options, machine);
+    REQUIRE(opened);
+    (*opened)->label_entries([](const uint64_t& amount) { return "add " + std::to_string(amount); });
+    {
+      const Running<Node<uint64_t>> node(std::move(opened));
+      CHECK(node->propose_command(5).get().text == "5");
+    }
+    for (const char* text : {R"("label":"add 5")", R"("state":"resolved")"})
+      CHECK(read_file(options.trace).find(text) != std::string::npos);
+  }
+
   TEST_CASE("perform_snapshot resolves once the snapshot is durable, and sessions survive compaction") {
     const Scratch scratch;
     const NodeOptions options = options_for(1, free_ports(1), scratch);

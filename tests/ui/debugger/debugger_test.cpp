@@ -4,6 +4,7 @@
 #include "protocols.h"
 #include "scenarios/debug/counterexample.h"
 #include "tests/text.h"
+#include "tests/ui/input.h"
 #include "tests/ui/layout/layout_faults_of.h"
 #include "tests/ui/shown.h"
 
@@ -62,6 +63,26 @@ void use_quick_search(Shown& shown, const bool* finish) {
           return true;
         };
   };
+}
+
+TEST_CASE("debugger: a variable in State leads to its previous and its next change") {
+  Shown shown(kStaleCandidate);
+  shown.to(300'000);
+  shown.app.select_server(2);
+  shown.open_tool("State");
+  click_item(shown, "currentTerm");
+  CHECK(shown.value("Watched") == "watch B currentTerm");
+  shown.press("Previous change");
+  CHECK(shown.app.run()->now_us() == kVoteUs);
+  CHECK(layout_faults_of(shown) == "");
+  shown.press("Previous change");
+  CHECK(shown.app.run()->now_us() < kVoteUs);
+  shown.press("Next change");
+  CHECK(shown.app.run()->now_us() == kVoteUs);
+  shown.press("Pause at each");
+  CHECK(shown.app.run()->stepper().breakpoints().size() == 1);
+  shown.press("Close the watch bar");
+  CHECK(shown.find("Watched") == nullptr);
 }
 
 TEST_CASE("debugger: the panel shows the executed lines, and follows the run until a handler is chosen") {

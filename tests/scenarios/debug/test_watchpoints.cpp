@@ -1,0 +1,165 @@
+// Watchpoints, the other stops that the debugger adds, and what a stop reports.
+#include <map>
+
+#include "scenarios/debug/breakpoints.h"
+#include "tests/required.h"
+#include "tests/scenarios/availability/faulty_runs.h"
+
+namespace paxoscope::watchpoint_test {
+
+using Events = std::vector<uint64_t>;
+
+/// Returns the events up to `last` that Run::find() reaches, in ascending order.
+Events hits(Run& run, const std::string& stop, uint64_t last, bool backwards) {
+  Events events;
+  run.seek(backwards ? last + 1 : 0);
+  // Run::find() would compute the rest of the run to look for one more.
+  if (!backwards) {
+    const Stop parsed = required(parse_stop(stop));
+    for (uint64_t event = 1; event <= last; ++event)
+      if (run.stepper().meets(parsed, event)) events.push_back(event);
+    for (const uint64_t event : events) {
+      CHECK(run.find(parsed, false) == event);
+      run.seek(event);
+    }
+    return events;
+  }
+  while (const auto event = run.find(required(parse_stop(stop)), true)) {
+    events.insert(events.begin(), *event);
+    run.seek(*event);
+  }
+  return events;
+}
+
+/// Returns what the screen shows of server B, by the stop that watches it.
+std::map<std::string, std::string> shown_values(const Run& run) {
+  const Observation seen = run.observe({1, 3});
+  const ServerView& server = seen.servers.at(1);
+  std::map<std::string, std::string> values;
+  for (const auto* fields : {&server.fields, &server.details})
+    for (const Field& field : *fields)
+      if (watch_name(field) != "log") values.emplace("watch B " + watch_name(field), field.value.text);
+  for (const LogCell& cell : server.cells)
+    values[concat("watch B entry ", cell.index)] =
+        concat(cell.label, " ", cell.attempt_id, " ", epoch_label(cell.epoch), " ", cell.shadow.counter, " ",
+               cell.state == CellState::decided || cell.index <= server.decided_index ? 1 : 0,
+               cell.cleaned_up ? 1 : 0, cell.pre_committed ? 1 : 0, static_cast<int>(cell.phase),
+               static_cast<int>(cell.vote), static_cast<int>(cell.outcome));
+  for (const char* future : {"future op#1", "future op#2"})
+    for (const ServerId id : run.world().config().servers)
+      values[concat("watch ", server_label(id), " ", future)] =
+          watched_value(run.world(), id, parse_watch_target(future).value_or(WatchTarget()));
+  return values;
+}
+
+TEST_SUITE("watchpoints") {
+  TEST_CASE("the previous and the next change agree with a scan of all states, in randomized runs") {
+    size_t compared = 0;
+    for (const Protocol<Command>* protocol : protocols())
+      for (uint64_t seed = 1; seed <= effort(8, 2, 2); ++seed) {
+        const auto run = faulty_runs::random_run(protocol->info(), seed);
+        const uint64_t last = std::min(run->event() - 1, effort(3000, 1200, 600));
+        std::map<std::string, Events> changes;
+        run->seek(0);
+        auto before = shown_values(*run);
+        for (uint64_t event = 1; event <= last; ++event) {
+          run->seek(event);
+          auto after = shown_values(*run);
+          for (const auto& [stop, value] : before) after.try_emplace(stop);
+          for (const auto& [stop, value] : after)
+            if (value != before[stop]) changes[stop].push_back(event);
+          before = std::move(after);
+        }
+        for (const auto& [stop, expected] : changes) {
+          const std::string where = concat(protocol->info().id, ", seed ", seed, ": ", stop);
+          CAPTURE(where);
+          CHECK(hits(*run, stop, last, true) == expected);
+          CHECK(hits(*run, stop, last, false) == expected);
+          compared += expected.size();
+        }
+      }
+    CHECK(compared > 100);
+  }
+
+  TEST_CASE("a search goes far back, and gives the old value, the new one and the rule") {
+    const auto run = faulty_runs::after("raft", {});
+    REQUIRE(run->seek(5000));
+    const Stop term = required(parse_breakpoint("watch B currentTerm", *run));
+    run->seek(run->find(term, true).value_or(0));
+    const std::string reason = breakpoint_reason(term, *run);
+    CAPTURE(reason);
+    CHECK(reason.starts_with("B's currentTerm changes from `0` to `1`. It is set by line"));
+    CHECK(reason.find("R1") != std::string::npos);
+    CHECK(!run->find(term, true));
+  }
+
+  TEST_CASE("a breakpoint names a server, an event or a condition, in both directions") {
+    const auto run = faulty_runs::after("omnipaxos", {"propose A x=2", "+100ms"});
+    const uint64_t last = run->event() - 1;
+    CHECK(hits(*run, "event 42", last, true) == Events{42});
+    CHECK(hits(*run, "when leader A", last, true) == hits(*run, "leader at A", last, false));
+    CHECK(hits(*run, "leader at A", last, true).size() == 1);
+    CHECK(hits(*run, "leader at B", last, false).empty());
+    CHECK(hits(*run, "watch B log", last, true).size() == 2);
+    const Events decided = hits(*run, "when decided B 2", last, true);
+    REQUIRE(decided.size() == 1);
+    CHECK(run->observe({}).servers[1].decided_index == 2);
+    run->seek(decided[0] - 1);
+    CHECK(run->observe({}).servers[1].decided_index == 1);
+    REQUIRE(run->step_back(required(parse_stop("server C"))));
+    CHECK(run->observe({}).event.server == 3);
+  }
+
+  TEST_CASE("a search finds the same changes in both directions, across the stretches that it replays") {
+    const auto run = faulty_runs::after("raft", {});
+    size_t entries = 2;
+    for (; run->event() < 9000; ++entries) faulty_runs::play(*run, {"propose A x=1", "+1s"});
+    const uint64_t last = run->event() - 1;
+    const Events found = hits(*run, "watch B log", last, true);
+    CHECK(found.size() == entries);
+    CHECK(found == hits(*run, "watch B log", last, false));
+  }
+
+  TEST_CASE("a message that is delivered by hand is an event at its receiver") {
+    const auto run = faulty_runs::after("raft", {"propose A x=2"});
+    const MessageView message = run->observe({}).messages.back();
+    faulty_runs::play(*run, {concat("deliver ", message.id)});
+    for (const ServerId server : {message.from, message.to})
+      CHECK(run->stepper().meets(required(parse_stop("server " + server_label(server))), run->event()) ==
+            (server == message.to));
+  }
+
+  TEST_CASE("a breakpoint that could never be met is refused") {
+    const auto run = faulty_runs::after("raft", {});
+    for (const std::string text : {"watch A nextIndex[B]", "watch B entry 3", "watch A future op#1",
+                                   "server E", "event 7", "line vote.grant at B", "when decided A 3"})
+      CHECK(format_stop(required(parse_breakpoint(text, *run))) == text);
+    for (const std::string text : {"watch A nextIndex", "watch A currentTerm[B]", "watch A nextIndex[Z]",
+                                   "watch A promisedRnd", "watch A entry 0", "watch A", "watch Z log",
+                                   "server", "server k1", "event -1", "when", "when sunny", "leader at Z"}) {
+      CAPTURE(text);
+      CHECK(!parse_breakpoint(text, *run));
+    }
+  }
+
+  TEST_CASE("Run until sees a cancellation that is retried") {
+    const auto run =
+        faulty_runs::after("omnipaxos", {"isolate A", "propose A x=2", "+1s", "heal all", "+1s"});
+    const FutureLife life = run->observe({}).lives.back();
+    REQUIRE(life.attempts.size() == 2);
+    const uint64_t cancelled = life.attempts.front().stages.back().event, last = run->event() - 1;
+    CHECK(hits(*run, "settled", last, false).at(1) == cancelled);
+    CHECK(hits(*run, "when future op#2 cancelled", last, true) == Events{cancelled});
+    CHECK(hits(*run, "when future op#2 settled", last, true) == Events{life.last_stage().event});
+    CHECK(hits(*run, "watch A future op#2", last, true).at(1) == cancelled);
+  }
+
+  TEST_CASE("a violation's headline is the violation") {
+    const auto run = test::start(test::load_file("broken/F5.sync"));
+    run->run_to_end();
+    CHECK(run->observe({}).event.title ==
+          concat("Safe Cancellation is violated: ", run->violations().at(0).text, "."));
+  }
+}
+
+}  // namespace paxoscope::watchpoint_test
