@@ -2,7 +2,7 @@
 // from 0 (the initial state); seeds and hashes are strings, because 64 bits do not fit a number.
 
 export type StepUnit = 'event' | 'delivery' | 'change' | 'decided' | 'leader' | 'narration' | 'settled' | 'violation' | `message ${string}` |
-  `line ${string}`;
+  `line ${string}` | `invariant ${string}` | `server ${string}` | `event ${number}` | `when ${string}` | `watch ${string}` | `${string} at ${string}`;
 /** "A", "B", …; "A′" for a twin; and "k1" for a PBFT client, where a message, note or event is at one. */
 export type ServerLabel = string;
 /** A ballot such as "5·A"; "" where there is none. */
