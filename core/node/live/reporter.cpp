@@ -150,9 +150,12 @@ void Reporter::flush() {
 
 ServerSummary Reporter::summary() const {
   const Facts facts = server_.replica.facts();
+  // In ballot leader election, a follower has a ballot of its own too.
+  const Aims aims = server_.replica.aims();
+  const bool is_candidate = aims.stands && (!aims.follows || facts.promised.owner == server_.identity.id);
   const char* role = !server_.protocol.info().traits.has_log                     ? "server"
                      : facts.leads                                               ? "leader"
-                     : server_.replica.aims().stands                             ? "candidate"
+                     : is_candidate                                              ? "candidate"
                      : contains(server_.replica.learners(), server_.identity.id) ? "learner"
                                                                                  : "follower";
   return {now_us(), role, disk_write_us, server_.members()};

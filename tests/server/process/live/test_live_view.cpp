@@ -225,6 +225,18 @@ TEST_CASE("live: watch needs a certificate of the cluster's authority") {
   CHECK(exposed.line().find("must be a loopback address") != std::string::npos);
 }
 
+TEST_CASE("live: an OmniPaxos cluster reports its futures, and calls its followers followers") {
+  const ClusterPorts ports;
+  Process cluster({"cluster", "--protocol", "omnipaxos", "--port", std::to_string(ports.first())}, true);
+  REQUIRE(!cluster.line_with("Live view").empty());
+  Viewer viewer(ports.first() + 1'999, "GET /live?status");
+  viewer.line_with({R"("s":1,)", R"("membership":)"});
+  await_write(ports.first() + 1'000, "x", "1");
+  viewer.line_with({R"("futures":)", R"("state":"resolved")"});
+  viewer.line_with({R"({"status":)", R"("role":"leader")", R"("role":"follower")"});
+  CHECK(cluster.end(SIGINT) == 0);
+}
+
 TEST_CASE("live: cluster outlives a killed server, restarts it, and cleans up") {
   const Scratch temporary;
   const Variable chosen("TMPDIR", temporary.file(""));
