@@ -5,13 +5,22 @@
 namespace paxoscope {
 namespace {
 
+/// Returns whether the span only resumes an epoch that a later one has replaced, as a restarted primary may.
+bool resumes_replaced_epoch(const Timeline& timeline, const LeaderSpan& span, const LeaderChange& latest) {
+  return span.epoch < latest.epoch &&
+         std::any_of(timeline.leaders.data(), &span, [&](const LeaderSpan& earlier) {
+           return earlier.has_followers && earlier.epoch == span.epoch;
+         });
+}
+
 /// Returns the span of the first election after `after`, which may be null. Spans are in the order of their
 /// campaigns, which may differ from that of their elections.
 const LeaderSpan* next_election(const Timeline& timeline, const LeaderChange* after) {
   const LeaderSpan* next = nullptr;
   for (const LeaderSpan& span : timeline.leaders)
     if (span.has_followers && (after == nullptr || span.elected_event > after->elected_event) &&
-        (next == nullptr || span.elected_event < next->elected_event))
+        (next == nullptr || span.elected_event < next->elected_event) &&
+        (after == nullptr || !resumes_replaced_epoch(timeline, span, *after)))
       next = &span;
   return next;
 }

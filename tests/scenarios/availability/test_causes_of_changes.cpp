@@ -65,6 +65,11 @@ TEST_CASE("leader history: a server that timed out on its own did not elect the 
   CHECK(last_change(*after("vr", {"crash A", "isolate E", "+400ms"})).supporters == "Elected by B, C, D");
 }
 
+TEST_CASE("leader history: a restarted primary of an old view does not replace its successor") {
+  const auto run = after("vr", {"crash A", "+1s", "isolate A", "restart A", "+50ms"});
+  CHECK(last_change(*run).supporters.starts_with("Elected by B"));
+}
+
 TEST_CASE("journey: a forwarded write is followed from its client to a follower's log") {
   const auto run = after("raft", {"propose C y=2", "+200ms"});
   CHECK(journey_text(*run, 2, 3)
