@@ -178,10 +178,13 @@ ProgressReport report_on(const ProgressTrial& trial) {
     report.has_long_delays |= flight->info.deliver_us - flight->info.sent_us > report.outcome.length_us / 3;
   ServerSet candidates = finder.network().possible_leaders();
   for (const StallRule& rule : stall_rules_of(trial.world().protocol().info())) {
-    if (!is_stuck && rule.obstacle != Obstacle::unheard_leader) continue;
     if (report.has_long_delays && depends_on_timing(rule.obstacle)) continue;
     StallCause cause{&rule};
     if (!finder.find(cause, candidates)) continue;
+    // Where no leader has enough connected followers, only the messages of an election can decide an entry.
+    const bool stops_every_leader = rule.obstacle == Obstacle::few_connected && cause.servers == candidates &&
+                                    !report.outcome.has_outages;
+    if (!is_stuck && rule.obstacle != Obstacle::unheard_leader && !stops_every_leader) continue;
     report.causes.push_back(cause);
     // A cause without others concerns the whole cluster.
     candidates = cause.others == 0 ? 0 : candidates & ~cause.servers;
