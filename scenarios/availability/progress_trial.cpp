@@ -49,7 +49,7 @@ bool has_one_winner(const ProtocolKind& kind) {
   return !kind.clients.retries_cancelled;
 }
 
-ProgressTrial::ProgressTrial(World world)
+ProgressTrial::ProgressTrial(World world, uint32_t extra_waves)
     : world_(std::move(world)),
       network_(world_),
       start_us_(world_.now_us()),
@@ -83,6 +83,7 @@ ProgressTrial::ProgressTrial(World world)
     server.candidacy = host.server->aims().stands;
     server.last_old_request = host.futures.empty() ? 0 : host.futures.back().number;
   }
+  for (; extra_waves > 0; --extra_waves) propose_everywhere();
 }
 
 bool ProgressTrial::advance(uint64_t& budget) {

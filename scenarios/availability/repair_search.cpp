@@ -85,6 +85,7 @@ bool FaultRepairSearch::choose_next(uint64_t& budget) {
     return true;
   }
   ++trials_;
+  timing_ = 0;
   trial_.emplace(after(tested_));
   return true;
 }
@@ -93,12 +94,17 @@ bool FaultRepairSearch::advance(uint64_t& budget) {
   do {
     if (budget == 0 || (trial_ && !trial_->advance(budget))) return false;
     if (trial_ && trial_->outcome().is_stable) {
+      if (timing_ == 0) first_answer_us_ = trial_->outcome().first_answer_us;
+      if ((timing_ > 0 || trial_->outcome().elections > 0) && ++timing_ < kTimings) {
+        trial_.emplace(after(tested_), timing_);
+        continue;
+      }
       // The last action is necessary, and so is the other of two, because single actions were tried first.
       if (!repair_ && tested_.size() > 2) droppable_ = tested_.size() - 1;
-      repair_ = Repair{tested_, trial_->outcome().first_answer_us};
+      repair_ = Repair{tested_, first_answer_us_};
     }
     trial_.reset();
-  } while (choose_next(budget));
+  } while (trial_ || choose_next(budget));
   return true;
 }
 

@@ -9,6 +9,7 @@
 namespace paxoscope {
 
 /// Actions that each undo one fault. A trial that began with them has ended with a stable leader and answers.
+/// If that took an election, which can be won by luck, so have trials with other timings.
 struct Repair {
   std::vector<Action> actions;
   TimeUs first_answer_us = 0;
@@ -19,7 +20,8 @@ struct Repair {
 /// repair works without. So the result is a smallest repair if it has one or two actions.
 class FaultRepairSearch {
  public:
-  static constexpr uint32_t kMaxTrials = 60;
+  static constexpr uint32_t kMaxTrials = 60;  ///< Not counting those that only vary the timing.
+  static constexpr uint32_t kTimings = 8;
 
   explicit FaultRepairSearch(World world);
 
@@ -48,6 +50,8 @@ class FaultRepairSearch {
   uint32_t trials_ = 0;
   std::vector<Action> tested_;
   std::optional<ProgressTrial> trial_;  ///< It began with `tested_`.
+  uint32_t timing_ = 0;                 ///< Of `trial_`.
+  TimeUs first_answer_us_ = 0;          ///< In the first trial of `tested_`.
   std::optional<Repair> repair_;
 };
 

@@ -18,6 +18,7 @@ using faulty_runs::after;
 struct Service {
   ServerSet answering = 0;
   uint32_t elections = 0;
+  std::optional<World> after_one_second;
 
   [[nodiscard]] std::string verdict() const {
     return answering == 0 ? "stuck" : elections > 2 ? "unstable" : "works";
@@ -32,6 +33,7 @@ Service serve_clients(World world) {
   std::map<ServerId, Epoch> leads;
   while (world.next_event_us() >= 0 && world.next_event_us() < end_us) {
     world.step();
+    if (!service.after_one_second && world.now_us() > half_us - 9'000'000) service.after_one_second = world;
     const World::Host* host = world.host(world.touched());
     if (host == nullptr || !host->server ||
         std::exchange(leads[host->id], host->facts.leads) == host->facts.leads)
@@ -235,6 +237,16 @@ TEST_CASE("progress: a cause that is not known is not guessed") {
   CHECK(cause.detail.starts_with("Rule B3.raise is disabled"));
 }
 
+TEST_CASE("progress: a repair that works only with lucky timing is not offered") {
+  const auto run = after("multipaxos", {"cut A-B,A-C,A-D,A-E,B-C,B-D,C-E,D-E"});
+  CHECK(serve_clients(repaired(run->world(), find_repair(run->world()).value_or(Repair()))).verdict() ==
+        "works");
+}
+
+TEST_CASE("progress: PBFT keeps changing views if too few servers can send Commit") {
+  CHECK(explained(*after("pbft", {"cut A-C,A-E,D-E"})).causes.at(0).rule == "Z4");
+}
+
 TEST_CASE("progress: on every network of five, the verdict agrees with real clients, and its repair works") {
   const std::vector<std::string> networks = networks_of_five();
   REQUIRE(networks.size() + 1 == 90);
@@ -248,8 +260,14 @@ TEST_CASE("progress: on every network of five, the verdict agrees with real clie
       const ProgressReport report = check_progress(run->world());
       ++checked;
       // A trial ends after 3 s of silence or 9 s of elections. Random or growing timeouts can outlast either.
-      const bool agrees = coarse_verdict(report) == serve_clients(run->world()).verdict();
-      CHECK((agrees || (report.needs_repair() && !report.is_certain)));
+      const Service service = serve_clients(run->world());
+      const bool agrees = coarse_verdict(report) == service.verdict();
+      // A recovery may depend on a race between candidates. The verdict must be right once that is over.
+      if (!agrees && report.outcome.verdict == ProgressVerdict::recovering)
+        CHECK(coarse_verdict(check_progress(service.after_one_second.value_or(run->world()))) ==
+              service.verdict());
+      else
+        CHECK((agrees || (report.needs_repair() && !report.is_certain)));
       disagreements += agrees ? 0 : 1;
       if (!report.needs_repair()) continue;
       CHECK((!report.causes.empty() && report.unexplained == 0));
