@@ -124,7 +124,7 @@ void RecordedTimeline::change_state(ServerId server, const ServerState& before, 
     timeline_.lanes.push_back({server, now_us, after.promised, now});
   }
   // Stopping resets the role, which would turn a retired server into a spare.
-  if (after.membership != nullptr && (!after.stopped || before.stopped))
+  if (after.membership != nullptr && (!after.stopped || after.stopped == before.stopped))
     change_membership(server, before, after);
   const Epoch contested = contested_epoch(after);
   if (contested != contested_epoch(before) || after.leads != before.leads) {
