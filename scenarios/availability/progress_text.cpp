@@ -44,9 +44,10 @@ class ProgressWriter {
       part.detail = concat("In a trial run, the first answer took ", delay, ".");
     } else {
       const Epoch& leader = outcome_.first_leader;
-      part = {"Requests must wait, but will be answered.",
+      part = {"Requests must wait, but the cluster can recover.",
               concat("In a trial run, ", leader ? concat(name(leader.owner), " was elected and ") : "",
                      "the first answer took ", delay, ".")};
+      if (leader) add_sentence(part.detail, "If candidates race, your run may turn out differently");
     }
     if (has_one_winner(world_.kind()) && simulation_.state().progress.decided_index() > 0)
       part = {"A value has been chosen."};
@@ -320,8 +321,10 @@ class ProgressWriter {
         return in_trial(concat(servers, " could not win without ", others, ", which kept supporting a ",
                                words_.leader, " without a quorum"));
       case Obstacle::few_connected:
-        return concat(subject(cause.servers, "needs", "need"), " help from ",
-                      count_of(cause.others) > 1 ? "some of " : "", others, ", which cannot hear a quorum.");
+        return concat(
+            subject(cause.servers, "needs", "need"), " help from ",
+            count_of(cause.others) > 1 ? "some of " : "", others, ", which cannot hear a quorum",
+            outcome_.verdict == ProgressVerdict::unstable ? " except through an election's messages." : ".");
       case Obstacle::abandoned_view:
         return in_trial(
             concat(others, " kept waiting for a new ", words_.epoch, ", and too few servers remained"));

@@ -49,7 +49,7 @@ bool has_one_winner(const ProtocolKind& kind) {
   return !kind.clients.retries_cancelled;
 }
 
-ProgressTrial::ProgressTrial(World world, uint32_t extra_waves)
+ProgressTrial::ProgressTrial(World world, uint32_t timing)
     : world_(std::move(world)),
       network_(world_),
       start_us_(world_.now_us()),
@@ -83,7 +83,11 @@ ProgressTrial::ProgressTrial(World world, uint32_t extra_waves)
     server.candidacy = host.server->aims().stands;
     server.last_old_request = host.futures.empty() ? 0 : host.futures.back().number;
   }
-  for (; extra_waves > 0; --extra_waves) propose_everywhere();
+  // A client that signs has one request at a time, so that one is delayed instead.
+  if (world_.traits().signs_messages)
+    next_wave_us_ += timeout_us * timing / 3;
+  else
+    for (uint32_t wave = 0; wave < timing; ++wave) propose_everywhere();
 }
 
 bool ProgressTrial::advance(uint64_t& budget) {

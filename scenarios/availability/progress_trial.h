@@ -58,9 +58,9 @@ class ProgressTrial {
   static constexpr TimeUs kMaxPeriods = 90;
   static constexpr uint64_t kMaxEvents = 60'000;
 
-  /// `extra_waves` of requests at the start shift the later random latencies, which may change who wins a
-  /// race.
-  explicit ProgressTrial(World world, uint32_t extra_waves = 0);
+  /// Each `timing` begins with other requests. That shifts the later random latencies, and so may change who
+  /// wins a race.
+  explicit ProgressTrial(World world, uint32_t timing = 0);
 
   /// Plays events until the trial ends or `budget`, which it counts down, is 0. Returns whether it has ended.
   bool advance(uint64_t& budget);

@@ -8,7 +8,8 @@
 namespace paxoscope {
 namespace {
 
-/// Returns one action for each server, disk or link that is worse than the scenario's.
+/// Returns one action for each server, disk or link between running servers that is worse than the
+/// scenario's.
 std::vector<Action> undoing_actions(const World& world) {
   std::vector<Action> actions;
   const WorldConfig& config = world.config();
@@ -20,7 +21,7 @@ std::vector<Action> undoing_actions(const World& world) {
           {.kind = host.status == ServerStatus::down ? ActionKind::restart : ActionKind::resume, .a = a});
     if (host.disk.state() == DiskState::full) actions.push_back(disk_action(a, DiskState::ok));
     for (const ServerId b : config.servers) {
-      if (b <= a) continue;
+      if (b <= a || host.status != ServerStatus::up || world.host(b)->status != ServerStatus::up) continue;
       const World::Link &there = world.link(a, b), &back = world.link(b, a);
       const TimeUs usual_us = link_latency(config, a, b).max_us;
       if (!there.up || !back.up || there.flap_us + back.flap_us > 0)
@@ -32,6 +33,15 @@ std::vector<Action> undoing_actions(const World& world) {
     }
   }
   return actions;
+}
+
+/// Returns whether one election may have settled the trial for good. Heavy loss starts new ones anyway.
+bool hinges_on_race(const ProgressTrial& trial) {
+  constexpr uint32_t kHeavyLossPermille = 50;
+  for (const ServerId from : servers_in(trial.initial_network().running()))
+    for (const ServerId to : servers_in(trial.initial_network().peers_of(from)))
+      if (from != to && trial.world().link(from, to).loss_permille >= kHeavyLossPermille) return false;
+  return trial.outcome().elections > 0;
 }
 
 }  // namespace
@@ -70,10 +80,15 @@ void FaultRepairSearch::rank_candidates() {
 }
 
 bool FaultRepairSearch::choose_next(uint64_t& budget) {
-  if (trials_ == kMaxTrials || (repair_ ? droppable_ == 0 : candidates_.empty())) return false;
+  if (repair_ ? droppable_ == 0 : trials_ == kMaxTrials || candidates_.empty()) return false;
   if (repair_) {
     tested_ = repair_->actions;
     tested_.erase(tested_.begin() + static_cast<std::ptrdiff_t>(--droppable_));
+    // Without a server's restart, the later actions on its links are pointless.
+    const Connectivity network(after(tested_));
+    std::erase_if(tested_, [&](const Action& action) {
+      return action.b != 0 && !(network.is_running(action.a) && network.is_running(action.b));
+    });
   } else if (untested_ > 0 && candidates_[untested_ - 1].possible_leaders > 0) {
     tested_ = kept_;
     tested_.push_back(candidates_[--untested_].action);
@@ -95,7 +110,7 @@ bool FaultRepairSearch::advance(uint64_t& budget) {
     if (budget == 0 || (trial_ && !trial_->advance(budget))) return false;
     if (trial_ && trial_->outcome().is_stable) {
       if (timing_ == 0) first_answer_us_ = trial_->outcome().first_answer_us;
-      if ((timing_ > 0 || trial_->outcome().elections > 0) && ++timing_ < kTimings) {
+      if ((timing_ > 0 || hinges_on_race(*trial_)) && ++timing_ < kTimings) {
         trial_.emplace(after(tested_), timing_);
         continue;
       }

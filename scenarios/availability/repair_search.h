@@ -9,7 +9,7 @@
 namespace paxoscope {
 
 /// Actions that each undo one fault. A trial that began with them has ended with a stable leader and answers.
-/// If that took an election, which can be won by luck, so have trials with other timings.
+/// If that hinged on a race between candidates, so have trials with other timings.
 struct Repair {
   std::vector<Action> actions;
   TimeUs first_answer_us = 0;
@@ -20,7 +20,7 @@ struct Repair {
 /// repair works without. So the result is a smallest repair if it has one or two actions.
 class FaultRepairSearch {
  public:
-  static constexpr uint32_t kMaxTrials = 60;  ///< Not counting those that only vary the timing.
+  static constexpr uint32_t kMaxTrials = 60;  ///< Of different actions, until a repair is found.
   static constexpr uint32_t kTimings = 8;
 
   explicit FaultRepairSearch(World world);

@@ -26,14 +26,15 @@ struct Service {
 };
 
 Service serve_clients(World world) {
-  const TimeUs half_us = world.now_us() + 10'000'000, end_us = half_us + 10'000'000;
+  const TimeUs early_us = world.now_us() + 1'000'000, half_us = world.now_us() + 10'000'000,
+               end_us = half_us + 10'000'000;
   for (const ServerId id : std::vector(world.config().servers))
     (void)world.perform(test::action(concat("client add ", server_label(id), " closed 100ms put 1")));
   Service service;
   std::map<ServerId, Epoch> leads;
   while (world.next_event_us() >= 0 && world.next_event_us() < end_us) {
     world.step();
-    if (!service.after_one_second && world.now_us() > half_us - 9'000'000) service.after_one_second = world;
+    if (!service.after_one_second && world.now_us() > early_us) service.after_one_second = world;
     const World::Host* host = world.host(world.touched());
     if (host == nullptr || !host->server ||
         std::exchange(leads[host->id], host->facts.leads) == host->facts.leads)
@@ -243,6 +244,19 @@ TEST_CASE("progress: a repair that works only with lucky timing is not offered")
         "works");
 }
 
+TEST_CASE("progress: on a lossy network, a repair leaves the links of stopped servers alone") {
+  for (uint64_t seed = 1; seed <= 3; ++seed) {
+    const auto run = test::start(test::load(concat(faulty_runs::kFiveServers, "[network]\nloss = '10%'\n")),
+                                 seed, {}, "omnipaxos");
+    faulty_runs::play(*run, {"+650ms", "crash A", "crash B", "crash C"});
+    const Repair repair = find_repair(run->world()).value_or(Repair());
+    REQUIRE_FALSE(repair.actions.empty());
+    const Connectivity network(repaired(run->world(), repair));
+    for (const Action& action : repair.actions)
+      CHECK((network.is_running(action.a) && (action.b == 0 || network.is_running(action.b))));
+  }
+}
+
 TEST_CASE("progress: PBFT keeps changing views if too few servers can send Commit") {
   CHECK(explained(*after("pbft", {"cut A-C,A-E,D-E"})).causes.at(0).rule == "Z4");
 }
@@ -259,11 +273,11 @@ TEST_CASE("progress: on every network of five, the verdict agrees with real clie
       const auto run = after(protocol->info().id, {cut});
       const ProgressReport report = check_progress(run->world());
       ++checked;
-      // A trial ends after 3 s of silence or 9 s of elections. Random or growing timeouts can outlast either.
       const Service service = serve_clients(run->world());
       const bool agrees = coarse_verdict(report) == service.verdict();
+      // A trial ends after 3 s of silence or 9 s of elections. Random or growing timeouts can outlast either.
       // A recovery may depend on a race between candidates. The verdict must be right once that is over.
-      if (!agrees && report.outcome.verdict == ProgressVerdict::recovering)
+      if (!agrees && report.outcome.verdict == ProgressVerdict::recovering && report.outcome.elections > 0)
         CHECK(coarse_verdict(check_progress(service.after_one_second.value_or(run->world()))) ==
               service.verdict());
       else
