@@ -62,7 +62,8 @@ class SolutionBuilder {
     else if (auto written = use_module(launch, *overlay); !written)
       return tl::unexpected(written.error());
 
-    const Result<std::filesystem::path> list = write_go_overlay(*overlay, directory_);
+    overlay_ = std::move(*overlay);
+    const Result<std::filesystem::path> list = write_go_overlay(overlay_, directory_);
     if (!list) return tl::unexpected(list.error());
     launch.arguments.push_back("-overlay=" + list->string());
     launch.arguments.push_back(std::string("./") + kGoMainDirectory);
@@ -152,7 +153,8 @@ class SolutionBuilder {
     for (std::string_view line : text_lines(errors)) {
       if (line.starts_with("# ") || line.starts_with("go: downloading")) continue;
       if (line.starts_with("./")) line.remove_prefix(2);
-      if (++count <= kMaxCompilerLines) text.append("\n  ").append(line);
+      if (++count <= kMaxCompilerLines)
+        text += "\n  " + with_original_paths(std::string(line), overlay_, directory_, solution_.directory);
     }
     if (count > kMaxCompilerLines)
       text += "\n  (" + std::to_string(count - kMaxCompilerLines) + " more lines)";
@@ -165,6 +167,7 @@ class SolutionBuilder {
   const GoToolchain& go_;
   std::filesystem::path directory_;
   Result<GoOverlay> runtime_;
+  GoOverlay overlay_;  ///< Of the latest attempt.
   Requirements requirements_ = Requirements::none;
   std::set<std::string> tester_names_;
 };

@@ -213,6 +213,10 @@ std::string reduced_tester_file(const GoFile& file, const std::set<std::string>&
   return text + declarations;
 }
 
+std::string overlay_copy_name(int number, const std::filesystem::path& original) {
+  return std::to_string(number) + "-" + original.filename().string();
+}
+
 }  // namespace
 
 Result<GoOverlay> solution_overlay(const LabSolution& solution, const std::set<std::string>& tester_names) {
@@ -235,7 +239,7 @@ Result<std::filesystem::path> write_go_overlay(const GoOverlay& overlay,
   std::map<std::string, std::string> replacements;
   int count = 0;
   for (const auto& [path, text] : overlay) {
-    const std::filesystem::path copy = directory / (std::to_string(++count) + "-" + path.filename().string());
+    const std::filesystem::path copy = directory / overlay_copy_name(++count, path);
     if (auto written = write_build_file(copy, text); !written) return tl::unexpected(written.error());
     replacements[path.string()] = text.empty() ? "" : copy.string();
   }
@@ -243,6 +247,20 @@ Result<std::filesystem::path> write_go_overlay(const GoOverlay& overlay,
   const std::string json = json_indented({{"Replace", replacements}}, 1);
   if (auto written = write_build_file(list, json); !written) return tl::unexpected(written.error());
   return list;
+}
+
+std::string with_original_paths(std::string line, const GoOverlay& overlay,
+                                const std::filesystem::path& directory, const std::filesystem::path& base) {
+  int count = 0;
+  for (const auto& [path, text] : overlay) {
+    // Go prints a path as absolute or as relative, whichever is shorter, so only its end is known.
+    const std::string end = (directory.filename() / overlay_copy_name(++count, path)).string();
+    for (size_t at = line.find(end); at != std::string::npos; at = line.find(end)) {
+      const size_t start = at < line.find(':') ? line.find_first_not_of('\t') : line.rfind(' ', at) + 1;
+      line.replace(start, at + end.size() - start, path.lexically_relative(base).string());
+    }
+  }
+  return line;
 }
 
 Result<void> write_build_file(const std::filesystem::path& path, const std::string& text) {

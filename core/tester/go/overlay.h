@@ -26,6 +26,11 @@ Result<GoOverlay> solution_overlay(const LabSolution& solution, const std::set<s
 Result<std::filesystem::path> write_go_overlay(const GoOverlay& overlay,
                                                const std::filesystem::path& directory);
 
+/// Returns a line of the compiler's output with each file that write_go_overlay() has put into `directory`
+/// replaced by its original's path, relative to `base`.
+std::string with_original_paths(std::string line, const GoOverlay& overlay,
+                                const std::filesystem::path& directory, const std::filesystem::path& base);
+
 Result<void> write_build_file(const std::filesystem::path& path, const std::string& text);
 
 }  // namespace paxoscope::testing
