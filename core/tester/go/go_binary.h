@@ -13,6 +13,7 @@ struct GoBinary {
   std::filesystem::path executable = {};
   bool exact = false;  ///< It has the edited runtime.
   OwnSources sources = {};
+  bool has_untested_go = false;
 };
 
 }  // namespace paxoscope::testing

@@ -10,6 +10,7 @@
 #include "tester/go/go_source.h"
 #include "tester/go/playback_stream.h"
 #include "tester/go/record_decoder.h"
+#include "tester/go/toolchain.h"
 
 namespace paxoscope::testing {
 namespace {
@@ -80,6 +81,10 @@ class GoCluster final : public Cluster {
     if (added != transcript.events.end()) now_us_ = std::max(now_us_, transcript.events.back().time_us);
 
     if (const std::optional<RecordDecoder::Ending>& last = *ending) {
+      // Our edits may compile with a newer runtime and still break it.
+      if (binary_->has_untested_go && last->abort.location.empty())
+        return fail("The run ended outside your code (" + last->abort.text +
+                    "), so this Go may be too new for Paxoscope. " + kSupportedGoAdvice);
       now_us_ = std::clamp(last->time_us, now_us_, deadline_us_);
       transcript.events.push_back({.type = EventType::aborted,
                                    .time_us = now_us_,

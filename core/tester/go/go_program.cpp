@@ -160,6 +160,9 @@ class SolutionBuilder {
       text += "\n  (" + std::to_string(count - kMaxCompilerLines) + " more lines)";
     if (go_.number.minor < kRecommendedGo)
       text += "\nThis Go may be too old for it. " + go_installation_advice();
+    if (go_.number.minor > kNewestTestedGo)
+      text.append("\nIf these errors are not in your code, this Go is too new for Paxoscope. ")
+          .append(kSupportedGoAdvice);
     return text;
   }
 
@@ -215,18 +218,18 @@ Result<GoProgram> build_go_program(const std::string& directory) {
       parse_go_version(required_version).minor >= kFirstGoWithFreshLoopVariables)
     inexact_reason += " The solution's go.mod asks for Go " + required_version +
                       ", whose loop variables behave differently, so confirm any failure with that version.";
-  return GoProgram{
-      .directory = lab_directory->string(),
-      .go_version = go->version,
-      .architecture = go->host_arch,
-      .front_end = front_end_for(*solution),
-      .exact = exact,
-      .inexact_reason = std::move(inexact_reason),
-      .replicates = solution->replicates,
-      .persists = solution->persists,
-      .has_snapshots = solution->has_snapshots,
-      .binary = std::make_shared<const GoBinary>(GoBinary{std::move(*temporary), builder.executable(), exact,
-                                                          OwnSources{solution->own_directories}})};
+  return GoProgram{.directory = lab_directory->string(),
+                   .go_version = go->version,
+                   .architecture = go->host_arch,
+                   .front_end = front_end_for(*solution),
+                   .exact = exact,
+                   .inexact_reason = std::move(inexact_reason),
+                   .replicates = solution->replicates,
+                   .persists = solution->persists,
+                   .has_snapshots = solution->has_snapshots,
+                   .binary = std::make_shared<const GoBinary>(
+                       GoBinary{std::move(*temporary), builder.executable(), exact,
+                                OwnSources{solution->own_directories}, go->number.minor > kNewestTestedGo})};
 }
 
 }  // namespace paxoscope::testing

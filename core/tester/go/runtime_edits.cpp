@@ -111,7 +111,7 @@ bool import_edited_runtime(const std::filesystem::path& path, std::string& sourc
 
 std::string unknown_go_runtime(const GoToolchain& go) {
   return "The runtime of " + go.version +
-         " differs from those that this version of Paxoscope can replay exactly. Use a Go from 1.22 to 1.26.";
+         " differs from those that this version of Paxoscope can replay exactly. " + kSupportedGoAdvice;
 }
 
 Result<GoOverlay> edited_go_runtime(const GoToolchain& go) {

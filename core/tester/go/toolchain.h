@@ -24,6 +24,13 @@ Result<GoToolchain> find_go_toolchain(const std::filesystem::path& directory,
 
 /// The first version, 1.22, that can replay exactly. The course also asks for it.
 inline constexpr int kRecommendedGo = 22;
+inline constexpr int kNewestTestedGo = 26;
+
+/// Says how to select a supported Go. GOTOOLCHAIN would not do, because it installs into the module cache.
+inline constexpr const char* kSupportedGoAdvice =
+    "Use a Go from 1.22 to 1.26. To add one beside yours, run `go run golang.org/dl/go1.26.3@latest "
+    "download`, "
+    "and put ~/sdk/go1.26.3/bin first on the PATH.";
 
 /// Returns the sentences that say how to install Go `version` or later on this system.
 std::string go_installation_advice(std::string_view version = "1.22");
