@@ -89,6 +89,7 @@ void Coverage::merge(const Coverage& other) {
   evidence_ |= other.evidence_;
   disabled_ |= other.disabled_;
   oddities_ |= other.oddities_;
+  busy_loops_.insert(other.busy_loops_.begin(), other.busy_loops_.end());
   snapshots_ |= other.snapshots_;
   commands_ |= other.commands_;
   raft_messages_ |= other.raft_messages_;
@@ -144,6 +145,11 @@ std::vector<std::string> Coverage::remarks() const {
   std::vector<std::string> texts;
   for (size_t i = 0; i < kOddityCount; ++i)
     if (shown[i]) texts.emplace_back(kOddityRemarks[i]);
+  for (const std::string& line : busy_loops_)
+    texts.push_back(
+        "The loop at " + line +
+        " keeps running without waiting, so the test paused it to let time pass. "
+        "On a real machine it occupies a processor. Wait on a channel or a sync.Cond, or sleep in the loop.");
   return texts;
 }
 

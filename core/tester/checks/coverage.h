@@ -3,6 +3,7 @@
 
 #include <bitset>
 #include <cstdint>
+#include <set>
 #include <span>
 #include <string>
 #include <vector>
@@ -55,6 +56,7 @@ class Coverage {
   /// Records that the user has turned `check` off.
   void disable(RaftCheck check) { disabled_.set(static_cast<size_t>(check)); }
   void add_oddity(Oddity oddity) { oddities_.set(static_cast<size_t>(oddity)); }
+  void add_busy_loop(const std::string& line) { busy_loops_.insert(line); }
   void set_snapshots(bool snapshots) { snapshots_ = snapshots; }
   /// Records that a run submitted a command.
   void add_commands() { commands_ = true; }
@@ -73,7 +75,7 @@ class Coverage {
 
   /// Lists the checks that were turned off, or for which no run had the fields.
   [[nodiscard]] std::vector<SkippedCheck> skipped() const;
-  /// Returns a sentence or two for each oddity.
+  /// Returns a sentence or two for each oddity and each busy loop.
   [[nodiscard]] std::vector<std::string> remarks() const;
 
  private:
@@ -83,6 +85,7 @@ class Coverage {
   CheckSet evidence_;
   CheckSet disabled_;
   std::bitset<kOddityCount> oddities_;
+  std::set<std::string> busy_loops_;
   bool snapshots_ = false;
   bool commands_ = false;
   bool raft_messages_ = false;

@@ -59,7 +59,8 @@ enum class Record : uint8_t {
   returned,
   received,
   sizes,
-  service_snapshot
+  service_snapshot,
+  busy_loop
 };
 
 /// What a goroutine of the key/value lab does: it reads applyCh, or handles the Clerk's call at

@@ -196,6 +196,30 @@ std::vector<GoFile> read_go_package(const std::filesystem::path& directory) {
   return files;
 }
 
+std::vector<size_t> open_ended_loops(std::string_view text) {
+  const std::vector<GoToken> tokens = go_tokens(text);
+  const auto excludes_loop = [&](size_t i) {
+    const std::string& word = tokens[i].text;
+    const bool is_element_type =
+        tokens[i - 1].text == "]" && !tokens[i].starts_line && (word == "*" || is_go_word_character(word[0]));
+    return word == "range" || word == "func" || word == "struct" || word == "interface" || is_element_type;
+  };
+  std::vector<size_t> bodies;
+  for (size_t start = 0; start < tokens.size(); ++start) {
+    if (tokens[start].text != "for") continue;
+    size_t end = start + 1;
+    while (end < tokens.size() && tokens[end].text != "{" && !excludes_loop(end))
+      end = after_brackets(tokens, end);
+    if (end == tokens.size() || tokens[end].text != "{") continue;
+    const std::string_view header =
+        text.substr(tokens[start].offset, tokens[end].offset - tokens[start].offset);
+    const bool counts = (has_text(header, "++") && has_text(header, "<")) ||
+                        (has_text(header, "--") && has_text(header, ">"));
+    if (!counts) bodies.push_back(tokens[end].offset + 1);
+  }
+  return bodies;
+}
+
 bool has_go_token(std::span<const GoToken> tokens, std::string_view text) {
   return std::any_of(tokens.begin(), tokens.end(), [&](const GoToken& token) { return token.text == text; });
 }

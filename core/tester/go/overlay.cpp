@@ -4,6 +4,7 @@
 #include <cctype>
 #include <fstream>
 
+#include "base/text.h"
 #include "tester/embedded/embedded_files.h"
 #include "tester/json_writer.h"
 #include "tester/process/subprocess.h"
@@ -73,6 +74,13 @@ type Clnt struct {
 func (c *Clnt) Call(server, method string, args, reply interface{}) bool { return c.Paxoscope(server, method, args, reply) }
 
 type TesterClnt struct{}
+)";
+
+constexpr std::string_view kLoopGlue = R"(package $1
+
+import paxoscopeAdapter "$2/paxoscope"
+
+var paxoscopeLoops = [...]paxoscopeAdapter.Loop{$3}
 )";
 
 constexpr std::string_view kMainGlue = R"(package main
@@ -174,6 +182,32 @@ void connect_store(const LabSolution& solution, GoOverlay& overlay) {
     if (file.package == "tester") overlay[file.path.parent_path() / "paxoscope_glue.go"] = kTesterGlue;
 }
 
+/// Makes the open-ended loops in one of the solution's packages report each turn to the adapter.
+void watch_loops(const LabSolution& solution, const std::filesystem::path& directory, GoOverlay& overlay) {
+  std::string package, loops;
+  int count = 0;
+  for (const GoFile& file : read_go_package(directory)) {
+    if (std::ranges::count(solution.tester, file.path, &GoFile::path) != 0) continue;
+    std::string text = overlay.contains(file.path) ? overlay[file.path] : file.text;
+    const std::vector<size_t> bodies = open_ended_loops(text);
+    if (bodies.empty()) continue;
+    for (auto body = bodies.rbegin(); body != bodies.rend(); ++body) {
+      const auto line = std::count(text.data(), text.data() + *body, '\n') + 1;
+      const std::string place = concat(file.path.lexically_relative(solution.directory).string(), ":", line);
+      loops += concat("{Place: ", json_line(place), "},");
+      text.insert(*body, concat("paxoscopeLoops[", count++, "].Turn();"));
+    }
+    overlay[file.path] = text;
+    package = file.package;
+  }
+  if (count == 0) return;
+  const std::string labrpc =
+      solution.imports == LabSolution::Imports::relative
+          ? "./" + solution.labrpc[0].path.parent_path().lexically_relative(directory).string()
+          : solution.labrpc_import;
+  overlay[directory / "paxoscope_loops.go"] = filled_glue(kLoopGlue, {package, labrpc, loops});
+}
+
 std::string source_of_tokens(const GoFile& file, std::span<const GoToken> tokens) {
   if (tokens.empty()) return {};
   return file.text.substr(tokens.front().offset,
@@ -227,6 +261,8 @@ Result<GoOverlay> solution_overlay(const LabSolution& solution, const std::set<s
     overlay[solution.directory / "paxoscope_glue.go"] = raft_glue(solution);
   else
     connect_store(solution, overlay);
+  for (const std::filesystem::path& directory : solution.own_directories)
+    watch_loops(solution, directory, overlay);
   overlay[solution.directory / kGoMainDirectory / "main.go"] =
       filled_glue(kMainGlue, {solution.own_import()});
   for (const GoFile& file : solution.tester) overlay[file.path] = reduced_tester_file(file, tester_names);

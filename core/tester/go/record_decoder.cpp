@@ -26,7 +26,7 @@ Result<void> RecordDecoder::decode(std::string_view records, Transcript& transcr
   using adapter::Record;
   adapter::Reader reader(records);
   while (!reader.at_end()) {
-    const auto kind = static_cast<Record>(reader.up_to(static_cast<size_t>(Record::service_snapshot)));
+    const auto kind = static_cast<Record>(reader.up_to(static_cast<size_t>(Record::busy_loop)));
     Event event;
     event.time_us = reader.number();
     event.server = static_cast<ServerId>(reader.up_to(states_.size() - 1));
@@ -81,6 +81,9 @@ Result<void> RecordDecoder::decode(std::string_view records, Transcript& transcr
           goroutines_.servers[id] = static_cast<ServerId>(reader.up_to(states_.size() - 1));
           goroutines_.jobs[id] = reader.number();
         }
+        continue;
+      case Record::busy_loop:
+        transcript.busy_loops.push_back(as_valid_utf8(reader.text()));
         continue;
       case Record::unusable:
         return fail("The solution cannot be tested: " + as_valid_utf8(reader.text()) + ".");

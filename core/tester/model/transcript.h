@@ -250,6 +250,7 @@ struct Transcript {
   /// In the key/value lab, what each entry holds, such as "x v7.". EntryNumbers gives entries their commands,
   /// from kFirstCommand.
   std::vector<std::string> entry_labels = {};
+  std::vector<std::string> busy_loops = {};  ///< The line of each loop that had to be paused.
 
   [[nodiscard]] const Operation& operation(int64_t id) const {
     return operations[static_cast<size_t>(id - kFirstCommand)];

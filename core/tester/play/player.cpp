@@ -53,9 +53,11 @@ class Player {
     testbed_.finish();
     if (failure_ && subject_.front_end.has_clerks() && failure_->layer == Layer::none)
       failure_->layer = failure_->kind == FailureKind::violation ? Layer::raft : Layer::unknown;
+    Coverage coverage = checks_.coverage();
+    for (const std::string& line : testbed_.transcript().busy_loops) coverage.add_busy_loop(line);
     return Outcome{.failure = std::move(failure_),
                    .transcript = testbed_.take_transcript(),
-                   .coverage = checks_.coverage(),
+                   .coverage = std::move(coverage),
                    .simulated_us = testbed_.now_us(),
                    .lag_us = std::min(cluster_.lag_us(), testbed_.now_us()),
                    .faults = faults_ + schedule_.faults() + testbed_.clerks().faults() +

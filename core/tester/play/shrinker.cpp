@@ -249,8 +249,10 @@ ShrunkCase shrink_in_rounds(FailingCase best, const ShrinkOptions& options) {
 }  // namespace
 
 bool is_same_failure(const Failure& first, const Failure& second) {
+  // A loop is stopped at whichever of its lines it has reached.
+  const bool has_own_line = first.kind != FailureKind::violation && first.kind != FailureKind::hang;
   return first.check == second.check && first.bug == second.bug &&
-         (first.kind == FailureKind::violation || first.location == second.location);
+         (!has_own_line || first.location == second.location);
 }
 
 ShrunkCase shrink(FailingCase original, const Subject& subject, const ShrinkOptions& options) {

@@ -31,7 +31,7 @@ struct ShrinkOptions {
   uint32_t max_together = 12;  ///< The most cases that `play_together` is given.
 };
 
-/// Returns whether two failures have the same check and, for a crash or a hang, the same line of code.
+/// Returns whether two failures have the same check and, for a crash or a stall, the same line of code.
 bool is_same_failure(const Failure& first, const Failure& second);
 
 /// Returns the smallest case that it finds, which may have another seed. Removing faults alone achieves

@@ -60,6 +60,7 @@ const (
 	recordReceived
 	recordSizes
 	recordServiceSnapshot
+	recordBusyLoop
 )
 
 // The values of Abort::Kind.

@@ -66,6 +66,15 @@ func noteActivity(*owner) {}
 
 func now() int64 { return clock }
 
+func canPause() bool { return runtime.PaxoscopeCanSleep() }
+
+// pause lets time pass in a busy loop. A loop that keeps a lock for long has stopped its server.
+func pause() {
+	if time.Duration(runtime.PaxoscopePause()) > 5*time.Second {
+		abort(abortEndlessLoop, "it was stopped after holding a lock for 5 s")
+	}
+}
+
 // settle returns when every other goroutine is waiting.
 func settle() { runtime.PaxoscopeWaitUntilIdle() }
 

@@ -114,6 +114,12 @@ func now() int64 {
 	return header.deadline
 }
 
+// canPause returns false while packages are being initialized, when the clock must not move.
+func canPause() bool { return servers != nil }
+
+// pause lets time pass in a busy loop.
+func pause() { time.Sleep(4 * time.Millisecond) }
+
 // settle returns when every other goroutine is waiting, which is the only way for the clock to move.
 func settle() { time.Sleep(time.Nanosecond) }
 

@@ -50,6 +50,7 @@ var (
 	paxoscopeWallShift int64    // Makes programs that seed from the clock differ from seed to seed.
 	paxoscopeHeldLocks int      // Taken by the running goroutine since it last waited.
 	paxoscopeRunPolls  int      // Calls of PaxoscopePoll by the running goroutine since it last waited.
+	paxoscopeLockedFor int64    // See PaxoscopePause.
 )
 
 // paxoscopeNext is the SplitMix64 generator.
@@ -118,7 +119,7 @@ func paxoscopeReceived(c *hchan, ep unsafe.Pointer) {
 
 // paxoscopeSwitch is called before gp runs.
 func paxoscopeSwitch(gp *g) {
-	paxoscopeHeldLocks, paxoscopeRunPolls = 0, 0
+	paxoscopeHeldLocks, paxoscopeRunPolls, paxoscopeLockedFor = 0, 0, 0
 	if o := (*PaxoscopeOwner)(gp.labels); o != nil && PaxoscopeRunning != nil {
 		o.Ran = true
 		*PaxoscopeRunning = o.Server
@@ -211,7 +212,27 @@ func PaxoscopeUnlocked() {
 	if paxoscopeHeldLocks > 0 {
 		paxoscopeHeldLocks--
 	}
+	if paxoscopeHeldLocks == 0 {
+		paxoscopeLockedFor = 0
+	}
 	PaxoscopePoll()
+}
+
+// PaxoscopeCanSleep returns whether the running goroutine may be put to sleep.
+func PaxoscopeCanSleep() bool {
+	gp := getg()
+	return gp.labels != nil && PaxoscopeAtomic == 0 && gp.m.locks == 0
+}
+
+// PaxoscopePause puts a busy loop to sleep. It returns how many nanoseconds the goroutine has spent in such pauses
+// since it last waited or held no lock.
+func PaxoscopePause() int64 {
+	locks, lockedFor := paxoscopeHeldLocks, paxoscopeLockedFor
+	timeSleep(paxoscopeSpinnerSleep)
+	if locks > 0 {
+		paxoscopeHeldLocks, paxoscopeLockedFor = locks, lockedFor+paxoscopeSpinnerSleep
+	}
+	return paxoscopeLockedFor
 }
 
 // PaxoscopePoll is called by the operations that busy loops consist of. Virtual time passes only while every
@@ -221,7 +242,7 @@ func PaxoscopeUnlocked() {
 func PaxoscopePoll() {
 	gp := getg()
 	o := (*PaxoscopeOwner)(gp.labels)
-	if o == nil || paxoscopeHeldLocks > 0 || PaxoscopeAtomic > 0 || gp.m.locks > 0 {
+	if paxoscopeHeldLocks > 0 || !PaxoscopeCanSleep() {
 		return
 	}
 	if o.pollsAt != faketime {
