@@ -1,8 +1,10 @@
 // describe_abort() of endings.h.
 #include <algorithm>
+#include <map>
 
 #include "base/ascii.h"
 #include "base/assert.h"
+#include "base/quantity.h"
 #include "tester/checks/endings.h"
 #include "tester/checks/failure_builder.h"
 #include "tester/checks/store_failure.h"
@@ -106,6 +108,36 @@ std::string add_last_input(const Transcript& transcript, FailureBuilder& failure
                     : concat(" just after ", rpc_text(message), " from ", sender, " arrived");
 }
 
+/// Adds the last cut or crash to the story.
+void add_last_fault(const Transcript& transcript, FailureBuilder& failure) {
+  for (auto i = static_cast<EventIndex>(transcript.events.size()); i-- > 0;) {
+    const Event& event = transcript.events[i];
+    if (event.type != EventType::crashed && event.type != EventType::link_cut) continue;
+    return failure.step(i,
+                        event.type == EventType::crashed ? "The test crashes " + transcript.name(event.server)
+                                                         : "The test cuts links between servers",
+                        "It is the last fault among the servers.");
+  }
+}
+
+/// Adds the open operation with the most failed calls to the story, and returns a phrase for the verdict.
+std::string add_failed_calls(const Transcript& transcript, FailureBuilder& failure) {
+  std::map<size_t, std::vector<EventIndex>> failed;  // By operation.
+  for (const ClerkCall& call : transcript.clerk_calls)
+    if (call.failed && !transcript.clerk_operations[call.operation].returned)
+      failed[call.operation].push_back(call.sent);
+  const auto worst =
+      std::ranges::max_element(failed, {}, [](const auto& calls) { return calls.second.size(); });
+  if (worst == failed.end()) return "";
+  const ClerkOperation& operation = transcript.clerk_operations[worst->first];
+  ClerkSteps steps(transcript, failure);
+  steps.began(operation);
+  failure.step(worst->second.front(), concat("C", operation.clerk, " makes the first call that fails"),
+               "The test loses the request or its reply, or the server is down.");
+  return concat(", after the test had made ", quantity(worst->second.size(), "call"), " of ",
+                steps.text(operation), " fail");
+}
+
 const char* panic_advice(const std::string& text) {
   const auto has = [&](const char* part) { return text.find(part) != std::string::npos; };
   if (has("out of range"))
@@ -204,16 +236,28 @@ Failure describe_abort(const Transcript& transcript) {
       failure.advice("Look for a loop that starts threads, grows the log or allocates without pausing.");
       break;
   }
-  const std::string who = end.server != 0 ? transcript.name(end.server) : "The program";
+  const Layer layer = transcript.front_end.has_clerks() ? abort.layer : Layer::none;
+  const std::string who = end.server != 0         ? transcript.name(end.server)
+                          : layer == Layer::clerk ? "A Clerk"
+                                                  : "The program";
   // A limit is reached gradually, so the last input says nothing about it.
   const bool sudden = end.server != 0 && checks::failure_kind_of(abort.kind) != FailureKind::limit;
-  const std::string context = sudden ? checks::add_last_input(transcript, failure) : "";
+  std::string context = sudden ? checks::add_last_input(transcript, failure) : "";
+  if (layer != Layer::none) checks::add_last_fault(transcript, failure);
+  if (layer == Layer::clerk || layer == Layer::service) {
+    // The usual advice on a crash is about Raft.
+    if (abort.kind == Abort::Kind::panic) failure.advice("");
+    if (layer == Layer::clerk) context = checks::add_failed_calls(transcript, failure);
+  }
   std::string text = abort.text.substr(0, abort.text.find('\n'));
   if (text.ends_with('.')) text.pop_back();
   failure.verdict(who, what, " at ", time_label(end.time_us), context, text.empty() ? "" : ": ", text,
                   abort.location.empty() ? "" : concat(" (", abort.location, ")"), ".");
   failure.step(static_cast<EventIndex>(transcript.events.size() - 1), concat(who, title), text);
-  return failure.finish();
+  Failure finished = failure.finish();
+  // A limit stops whichever goroutine happens to be running.
+  if (finished.kind != FailureKind::limit) finished.layer = layer;
+  return finished;
 }
 
 }  // namespace paxoscope::testing

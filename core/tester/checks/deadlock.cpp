@@ -1,8 +1,8 @@
 #include "tester/checks/deadlock.h"
 
 #include <algorithm>
+#include <map>
 
-#include "base/quantity.h"
 #include "tester/checks/failure_builder.h"
 #include "view/observation.h"
 
@@ -64,14 +64,6 @@ std::vector<WaitSite> wait_sites(const std::vector<BlockedThread>& blocked, Serv
   return sites;
 }
 
-std::string site_lines(const std::vector<WaitSite>& sites, const char* activity) {
-  std::string lines;
-  for (const WaitSite& site : sites)
-    lines += concat(site.location.empty() ? "unknown line" : site.location, ": ",
-                    quantity(site.threads, "thread"), " ", activity, "\n");
-  return lines;
-}
-
 std::string site_suffix(const WaitSite& site) {
   return site.location.empty() ? "" : concat(" (", site.location, ")");
 }
@@ -87,9 +79,7 @@ Failure describe_deadlock(const Transcript& transcript, ServerId server, const L
   failure.verdict(name, " has not responded since ", time_label(transcript.events[since].time_us),
                   ": a thread is ", send, !send.empty() && !lock.empty() ? ", and another is " : "", lock,
                   ".");
-  std::string sites = site_lines(sends, "sending on a channel") + site_lines(locks, "waiting for a lock");
-  sites.pop_back();
-  failure.location((sends.empty() ? locks : sends).front().location, std::move(sites));
+  failure.location((sends.empty() ? locks : sends).front().location, "");
   if (sends.empty()) {
     failure.advice(
         "The lock is never released. Look for a return without an unlock, a function that takes the lock "
@@ -122,6 +112,26 @@ Failure describe_deadlock(const Transcript& transcript, ServerId server, const L
 }
 
 }  // namespace
+
+std::string waiting_places(const Transcript& transcript, const std::vector<BlockedThread>& blocked) {
+  constexpr const char* kActivities[] = {"waiting for a lock",       "sending on a channel",
+                                         "receiving from a channel", "waiting for a condition",
+                                         "waiting in a select",      "sleeping",
+                                         "waiting for a reply",      "spinning in a loop"};
+  static_assert(std::size(kActivities) == static_cast<size_t>(BlockedThread::Reason::busy_loop) + 1);
+  std::map<std::pair<BlockedThread::Reason, std::string>, std::map<ServerId, size_t>> places;
+  for (const BlockedThread& thread : blocked) ++places[{thread.reason, thread.location}][thread.server];
+  std::string lines;
+  for (const auto& [place, counts] : places) {
+    std::string servers;
+    for (const auto& [server, count] : counts)
+      append_item(servers, ", ", concat(count, " at ", transcript.name(server)));
+    append_item(lines, "\n",
+                concat(place.second.empty() ? "unknown line" : place.second, ": ",
+                       kActivities[static_cast<size_t>(place.first)], " (", servers, ")"));
+  }
+  return lines;
+}
 
 std::optional<Failure> find_deadlock(const Transcript& transcript, const std::vector<BlockedThread>& blocked,
                                      TimeUs end_us) {

@@ -14,4 +14,7 @@ namespace paxoscope::testing::checks {
 std::optional<Failure> find_deadlock(const Transcript& transcript, const std::vector<BlockedThread>& blocked,
                                      TimeUs end_us);
 
+/// Returns a line for each place at which threads wait, such as "raft.go:88: sleeping (1 at S0, 2 at S1)".
+std::string waiting_places(const Transcript& transcript, const std::vector<BlockedThread>& blocked);
+
 }  // namespace paxoscope::testing::checks

@@ -80,14 +80,14 @@ const Message* StallScene::reply_to(const Message& request) const {
 
 Failure describe_stall(const Transcript& transcript, TimeUs calm_since_us,
                        const std::vector<BlockedThread>& blocked, bool elections_only, TimeUs waited_us) {
-  if (auto deadlock = checks::find_deadlock(transcript, blocked, calm_since_us + waited_us))
-    return std::move(*deadlock);
+  std::optional<Failure> failure = checks::find_deadlock(transcript, blocked, calm_since_us + waited_us);
   const checks::StallScene scene(transcript, calm_since_us, waited_us, elections_only);
-  std::optional<Failure> failure = checks::diagnose_elections(scene);
+  if (!failure) failure = checks::diagnose_elections(scene);
   if (!failure) failure = checks::diagnose_replication(scene);
   if (failure->story.empty() && !transcript.events.empty())
     failure->story.push_back(
         {static_cast<EventIndex>(transcript.events.size() - 1), "Nothing happens after this"});
+  failure->stack = checks::waiting_places(transcript, blocked);
   return std::move(*failure);
 }
 

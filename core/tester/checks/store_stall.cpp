@@ -230,8 +230,10 @@ class ClerkStall {
 Failure describe_clerk_stall(const Transcript& transcript, TimeUs calm_since_us, TimeUs waited_us,
                              const std::vector<BlockedThread>& blocked, ServerSet connected,
                              ServerId oversized, ServerId lagging) {
-  return checks::ClerkStall(transcript, calm_since_us, waited_us, blocked)
-      .describe(connected, oversized, lagging);
+  Failure failure = checks::ClerkStall(transcript, calm_since_us, waited_us, blocked)
+                        .describe(connected, oversized, lagging);
+  failure.stack = checks::waiting_places(transcript, blocked);
+  return failure;
 }
 
 }  // namespace paxoscope::testing

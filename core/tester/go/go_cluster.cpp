@@ -240,6 +240,7 @@ class GoCluster final : public Cluster {
   void locate(const Goroutine& goroutine, RecordDecoder::Ending& ending) const {
     ending.abort.location = binary_->sources.location(goroutine);
     ending.abort.stack = binary_->sources.stack(goroutine);
+    ending.abort.layer = binary_->sources.layer(goroutine);
     if (ending.server == 0) ending.server = server_by_address(goroutine);
   }
 

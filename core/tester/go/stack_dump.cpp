@@ -111,22 +111,37 @@ std::string OwnSources::stack(const Goroutine& goroutine) const {
   return text;
 }
 
+Layer OwnSources::layer(const Goroutine& goroutine) const {
+  // These may have failed on the index that the service gave them.
+  if (goroutine.calls("(*Raft).Snapshot") || goroutine.calls("(*Raft).CondInstallSnapshot"))
+    return Layer::unknown;
+  for (const GoFrame& frame : goroutine.frames) {
+    if (!owns(frame)) continue;
+    const auto is_in = [&](const char* name) { return has_text(frame.function + ".", name); };
+    if (is_in("(*Raft).") || is_in(".Make.")) return Layer::raft;
+    if (is_in("(*Clerk).") || is_in(".MakeClerk.")) return Layer::clerk;
+    if (is_in("(*KVServer).") || is_in("(*RSM).") || is_in(".StartKVServer.") || is_in(".MakeRSM."))
+      return Layer::service;
+  }
+  return Layer::unknown;
+}
+
 std::optional<BlockedThread::Reason> OwnSources::blocking_reason(const Goroutine& goroutine) const {
   using Reason = BlockedThread::Reason;
   const GoFrame* frame = innermost(goroutine);
   // The adapter's own call of GetState is no thread of the program.
-  if (frame == nullptr || frame->creator || goroutine.calls("paxoscope.(*End).Call") ||
-      goroutine.calls("paxoscope.(*server).probe"))
-    return std::nullopt;
+  if (frame == nullptr || frame->creator || goroutine.calls("paxoscope.(*server).probe")) return std::nullopt;
+  if (goroutine.calls("paxoscope.(*End).Call")) return Reason::reply;
+  if (goroutine.calls("paxoscope.(*Loop).Turn")) return Reason::busy_loop;
   if (goroutine.calls("sync.(*Mutex).Lock") || goroutine.calls("sync.(*RWMutex).Lock") ||
       goroutine.calls("sync.(*RWMutex).RLock"))
     return Reason::lock;
   if (goroutine.calls("sync.(*Cond).Wait") || goroutine.calls("sync.(*WaitGroup).Wait"))
-    return goroutine.status == "sleep" ? std::nullopt : std::optional(Reason::condition);
+    return goroutine.status == "sleep" ? Reason::timer : Reason::condition;
   if (goroutine.status.starts_with("chan send")) return Reason::channel_send;
   if (goroutine.status.starts_with("chan receive") && !receives_from_timer(*frame))
     return Reason::channel_receive;
-  return std::nullopt;
+  return goroutine.status.starts_with("select") ? Reason::select : Reason::timer;
 }
 
 }  // namespace paxoscope::testing

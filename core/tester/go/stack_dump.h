@@ -43,8 +43,9 @@ struct OwnSources {
   [[nodiscard]] std::string location(const Goroutine& goroutine) const;
   /// Returns the student's frames, one per line.
   [[nodiscard]] std::string stack(const Goroutine& goroutine) const;
-  /// Returns what the student's goroutine waits for, or nothing if that is a timer, the network or several
-  /// things.
+  /// Returns the part of a key/value solution that the goroutine is running.
+  [[nodiscard]] Layer layer(const Goroutine& goroutine) const;
+  /// Returns what the goroutine waits for, or nothing if it is not the student's.
   [[nodiscard]] std::optional<BlockedThread::Reason> blocking_reason(const Goroutine& goroutine) const;
 
  private:

@@ -20,6 +20,9 @@ enum class ClerkInterface : uint8_t {
   versions,  ///< Get and a conditional Put, which may return ErrMaybe.
 };
 
+/// Which part of a key/value solution is at fault. It is `none` for other programs.
+enum class Layer : uint8_t { none, unknown, clerk, service, raft };
+
 enum class ClerkAction : uint8_t { get, put, append };
 
 /// The limits of the course's tests with snapshots, in bytes: for Raft's state, and for the snapshot of one

@@ -23,16 +23,24 @@ struct ClusterOptions {
   TimeUs init_delay_us = 0;
 };
 
-/// A thread of the program that is waiting for something other than a timer or the network.
+/// A thread of the program that is waiting.
 struct BlockedThread {
-  enum class Reason : uint8_t { lock, channel_send, channel_receive, condition };
+  enum class Reason : uint8_t {
+    lock,
+    channel_send,
+    channel_receive,
+    condition,
+    select,
+    timer,
+    reply,
+    busy_loop
+  };
   ServerId server = 0;
   Reason reason = Reason::lock;
   std::string location = {};  ///< The innermost line of the program's own code, such as "raft.go:188".
   bool reads_applies =
       false;  ///< It is the service's thread that receives from applyCh, outside Raft's code.
-  std::optional<size_t> call =
-      {};  ///< The Clerk's call that it handles. Such a thread is listed whatever it waits for.
+  std::optional<size_t> call = {};  ///< The Clerk's call that it handles.
 };
 
 /// The servers of one run. They are all down at first.

@@ -27,9 +27,6 @@ struct FieldRemark {
   bool offending = false;
 };
 
-/// Which part of a key/value solution is at fault. It is `none` for other programs.
-enum class Layer : uint8_t { none, unknown, clerk, service, raft };
-
 inline constexpr size_t kMaxStorySteps = 6;
 
 struct Failure {
@@ -45,7 +42,7 @@ struct Failure {
   MessageId message = 0;              ///< The offending message, or 0.
   std::vector<FieldRemark> remarks = {};
   std::string location = {};  ///< A line of the program, such as "raft.go:412". May be empty.
-  std::string stack = {};     ///< As Abort::stack.
+  std::string stack = {};     ///< As Abort::stack. For a stall or a deadlock, where the threads wait.
   std::string lesson = {};    ///< The ID of the lesson on the rule. May be empty.
   std::string switch_id =
       {};  ///< The switch with the same bug in our Raft, if the evidence excludes the others.

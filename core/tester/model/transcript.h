@@ -173,7 +173,8 @@ struct Abort {
       {};  ///< The runtime's message, such as "index out of range [-3]", or the limit that was exceeded.
   std::string location =
       {};  ///< The innermost line of the program's own code, such as "raft.go:412". May be empty.
-  std::string stack = {};  ///< The calls that led there, one per line.
+  std::string stack = {};        ///< The calls that led there, one per line.
+  Layer layer = Layer::unknown;  ///< Whose calls they are, in the key/value lab.
 };
 
 enum class EventType : uint8_t {

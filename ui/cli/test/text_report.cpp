@@ -123,7 +123,7 @@ class TextTestReport final : public TestReport {
     }
     for (const testing::StoryStep& step : failure.story)
       say_wrapped(time_column(transcript.events[step.event].time_us), concat(step.title, ". ", step.detail));
-    say_stack(failure.stack);
+    say_stack(failure);
     if (!is_violation) say_last_faults(transcript);
     if (!is_violation && failure.server != 0) say_last_prints(transcript, failure.server);
     say("");
@@ -212,13 +212,15 @@ class TextTestReport final : public TestReport {
     say(lead, line);
   }
 
-  void say_stack(const std::string& stack) {
-    if (stack.empty()) return;
+  void say_stack(const testing::Failure& failure) {
+    if (failure.stack.empty()) return;
+    const bool waits =
+        failure.kind == testing::FailureKind::stall || failure.kind == testing::FailureKind::deadlock;
     say("");
-    say("The calls that led there:");
-    std::istringstream lines(stack);
+    say(waits ? "Where each server's goroutines wait:" : "The calls that led there:");
+    std::istringstream lines(failure.stack);
     std::string line;
-    for (size_t shown = 0; shown < kShownStackLines && std::getline(lines, line); ++shown) {
+    for (size_t shown = 0; (waits || shown < kShownStackLines) && std::getline(lines, line); ++shown) {
       std::replace(line.begin(), line.end(), '\t', ' ');
       say("    ", line.substr(0, kShownPrintBytes));
     }
