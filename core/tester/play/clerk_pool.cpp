@@ -173,9 +173,9 @@ void ClerkPool::set_rule(Rule rule) {
   rule_counted_ = false;
 }
 
-void ClerkPool::release_held() {
-  for (const size_t position : std::exchange(held_, {}))
-    after_(1, [this, position] { deliver(position, 0); });
+void ClerkPool::release_held(size_t count) {
+  for (; count > 0 && !held_.empty(); --count, held_.pop_front())
+    after_(1, [this, position = held_.front()] { deliver(position, 0); });
 }
 
 void ClerkPool::record(EventType type, ServerId server, size_t position) {

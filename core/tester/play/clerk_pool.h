@@ -44,7 +44,8 @@ class ClerkPool {
 
   /// Replaces the earlier rule. A null rule lets everything pass.
   void set_rule(Rule rule);
-  void release_held();
+  /// Delivers the oldest `count` of the held requests.
+  void release_held(size_t count = SIZE_MAX);
   /// Makes every call that waits at this server fail, as a broken connection does.
   void fail_calls_at(ServerId server);
   /// Ends the random losses and delays. The rule stays.
@@ -90,7 +91,7 @@ class ClerkPool {
   std::map<uint32_t, Clerk> clerks_;
   std::map<std::string, Version> versions_;  ///< The latest that a result has shown, by key.
   std::set<size_t> open_operations_, open_calls_;
-  std::vector<size_t> held_;
+  std::deque<size_t> held_;
   std::vector<int64_t> state_bytes_;
   Rule rule_;
   TimeUs last_invocation_us_ = 0, last_delivery_us_ = 0;

@@ -83,6 +83,24 @@ ScheduleStep perform_with_held_request(ClerkAction action) {
           is_idle(kVictim)};
 }
 
+ScheduleStep write_without_reply() {
+  return {[](Strike& s) {
+            silence_victim_after_one_request(s);
+            s.clerks().enqueue(kVictim, ClerkAction::append, kKey);
+          },
+          quarters_of_a_timeout(1)};
+}
+
+/// Keeps the rival from committing, and lets only the old leader ask for votes. With `is_unheard`, the old
+/// leader also misses the rival's heartbeats.
+void hinder_rival(Strike& s, bool is_unheard) {
+  s.drop([&s, is_unheard](const Message& sent) {
+    if (has_type(&sent, RaftType::vote_request)) return sent.from != s.leader;
+    if (is_unheard && sent.from == s.rival && sent.to == s.leader) return true;
+    return sent.to == s.rival && accepted_append(s, &sent) != nullptr;
+  });
+}
+
 MessageFilter replies_to_leader(Strike& s) {
   return [&s](const Message& sent) { return sent.to == s.leader && sent.reply_to != 0; };
 }
@@ -263,11 +281,7 @@ Steps submit_during_replay(Strike& strike) {
 
 Steps retry_after_snapshot(Strike& /*strike*/) {
   return chain({warm_up(),
-                {{[](Strike& s) {
-                    silence_victim_after_one_request(s);
-                    s.clerks().enqueue(kVictim, ClerkAction::append, kKey);
-                  },
-                  quarters_of_a_timeout(1)}},
+                {write_without_reply()},
                 perform_many(kWritesPerSnapshot, kWitness, ClerkAction::put, kOtherKey),
                 {{do_nothing, quarters_of_a_timeout(2)}, restart_everyone()},
                 heal_and_read()});
@@ -309,6 +323,61 @@ Steps stale_snapshot(Strike& /*strike*/) {
 Steps long_log(Strike& /*strike*/) {
   constexpr uint32_t kWrites = 250;
   return perform_many(kWrites, kVictim, ClerkAction::put, kKey);
+}
+
+Steps late_get(Strike& /*strike*/) {
+  return chain({warm_up(),
+                {perform_with_held_request(ClerkAction::get),
+                 perform_with_held_request(ClerkAction::append),
+                 {[](Strike& s) { s.clerks().release_held(1); }, quarters_of_a_timeout(2)}},
+                heal_and_read()});
+}
+
+// Handlers soon time out, so the victim's request comes as late as possible: the entry that will replace it
+// is already in the rival's log. That entry stays uncommitted until the old leader leads again.
+Steps waiting_handler(Strike& /*strike*/) {
+  const ScheduleStep rival_appends = {
+      [](Strike& s) {
+        hinder_rival(s, false);
+        s.clerks().enqueue(kWitness, ClerkAction::put, kOtherKey);
+      },
+      [](Strike& s, const Message* sent) { return carries_entries(sent) && sent->from == s.rival; }};
+  const ScheduleStep victim_submits = {
+      [](Strike& s) {
+        s.clerks().set_rule([&s](const ClerkCall& call, const ClerkOperation& operation, bool) {
+          return operation.clerk == kVictim && call.server == s.leader ? Fate::pass : Fate::drop;
+        });
+        s.clerks().enqueue(kVictim, ClerkAction::append, kKey);
+      },
+      [](Strike& s, const Message* sent) {
+        return (carries_entries(sent) && sent->from == s.leader) || s.has_waited(1);
+      }};
+  const ScheduleStep entry_is_replaced = {[](Strike& s) { s.separate(0); },
+                                          [](Strike& s, const Message* sent) {
+                                            return accepted_append(s, sent) != nullptr &&
+                                                   sent->from == s.leader;
+                                          }};
+  const ScheduleStep leader_campaigns = {[](Strike& s) { hinder_rival(s, true); },
+                                         [](Strike& s, const Message* sent) {
+                                           return has_type(sent, RaftType::vote_request) &&
+                                                  sent->from == s.leader;
+                                         }};
+  const ScheduleStep leader_commits = {[](Strike& s) {
+                                         s.end();
+                                         for (uint32_t clerk = kFirstBurstClerk; clerk < kFirstProbingClerk;
+                                              ++clerk)
+                                           s.clerks().enqueue(clerk, ClerkAction::put, kOtherKey);
+                                       },
+                                       is_idle(kVictim)};
+  return chain({warm_up(),
+                {depose_leader(), rival_appends, victim_submits, entry_is_replaced, leader_campaigns,
+                 replace_leader(&Strike::rival, &Strike::leader), leader_commits},
+                heal_and_read()});
+}
+
+// The first retry shows whether the service has a duplicate table that a snapshot could lose.
+Steps retry_around_snapshot(Strike& strike) {
+  return chain({warm_up(), {write_without_reply()}, heal_and_read(), retry_after_snapshot(strike)});
 }
 
 }  // namespace paxoscope::testing::steps

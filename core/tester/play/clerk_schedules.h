@@ -25,6 +25,9 @@ Steps submit_during_replay(Strike& strike);
 Steps retry_after_snapshot(Strike& strike);
 Steps stale_snapshot(Strike& strike);
 Steps long_log(Strike& strike);
+Steps late_get(Strike& strike);
+Steps waiting_handler(Strike& strike);
+Steps retry_around_snapshot(Strike& strike);
 
 }  // namespace steps
 }  // namespace paxoscope::testing

@@ -330,13 +330,20 @@ constexpr ScheduleInfo kSchedules[] = {
     {"long-retry", Part::log, "a Clerk reaches no server for 25 s", long_retry, false, true},
     {"submit-during-replay", Part::persist, "Clerks submit while restarted servers replay their logs",
      submit_during_replay, false, true},
-    {"retry-after-snapshot", Part::snapshot,
-     "a write is retried after every server has restarted from a snapshot", retry_after_snapshot, false,
+    {"retry-around-snapshot", Part::snapshot,
+     "one write is retried before a restart from snapshots, and one after it", retry_around_snapshot, false,
      true},
     {"stale-snapshot", Part::snapshot, "a follower gets an old snapshot late, and is then elected",
      stale_snapshot, false, true},
     {"long-log", Part::snapshot, "one Clerk writes one key 250 times, for the limits on sizes", long_log,
      false, true},
+    {"late-get", Part::log, "a write is followed by its Clerk's older Get, and then by its own copy",
+     late_get, false, true},
+    {"waiting-handler", Part::log, "a deposed leader is elected again while its handler still waits",
+     waiting_handler, false, true},
+    {"retry-after-snapshot", Part::snapshot,
+     "a write is retried after every server has restarted from a snapshot", retry_after_snapshot, false,
+     true},
 };
 
 }  // namespace
