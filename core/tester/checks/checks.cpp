@@ -133,7 +133,10 @@ void Checks::Parts::add_coverage(const checks::Moment& now) {
   if (now.transcript.front_end.has_clerks()) {
     coverage.set_clerks();
     if (event.type == EventType::operation_returned) coverage.add_evidence(RaftCheck::linearizable);
-    if (event.type == EventType::snapshot_taken) coverage.add_evidence(RaftCheck::snapshots_agree);
+    if (event.type == EventType::snapshot_taken) {
+      coverage.add_evidence(RaftCheck::snapshots_agree);
+      if (checks::holds_later_value(now)) coverage.add_oddity(Oddity::later_value_in_snapshot);
+    }
   }
   if (event.type == EventType::proposed || event.type == EventType::invoked ||
       event.type == EventType::operation_began) {

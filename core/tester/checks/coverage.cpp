@@ -24,6 +24,8 @@ constexpr const char* kOddityRemarks[kOddityCount] = {
     "Replies to AppendEntries have no in_reply_to, so they do not show which entries a follower has "
     "acknowledged. Give each request a msg_id, and copy it into the reply, to enable the checks that need "
     "this.",
+    "A snapshot contains a value of an entry after its index. That is harmless if the service only stores a "
+    "pending request there. If it has applied that entry, encode the state before you apply the next one.",
 };
 
 /// Says what no run showed, given that commands were submitted if the check needs them.

@@ -46,8 +46,14 @@ struct SkippedCheck {
 };
 
 /// Something unusual that proves no violation.
-enum class Oddity : uint8_t { reply_term_zero, hidden_entries, unflagged_pre_vote, unpaired_replies };
-inline constexpr size_t kOddityCount = static_cast<size_t>(Oddity::unpaired_replies) + 1;
+enum class Oddity : uint8_t {
+  reply_term_zero,
+  hidden_entries,
+  unflagged_pre_vote,
+  unpaired_replies,
+  later_value_in_snapshot
+};
+inline constexpr size_t kOddityCount = static_cast<size_t>(Oddity::later_value_in_snapshot) + 1;
 
 class Coverage {
  public:

@@ -52,36 +52,6 @@ Failure oversized_snapshot(const Moment& now) {
   return finish_as(failure, StoreBug::snapshot_size);
 }
 
-std::optional<Failure> snapshot_ahead_of_index(const Moment& now) {
-  const std::vector<Event>& events = now.transcript.events;
-  for (EventIndex i = now.index; i-- > now.evidence.server(now.server()).started;) {
-    const Event& later = events[i];
-    if (later.type != EventType::applied || later.server != now.server()) continue;
-    if (later.index <= now.event.index) break;
-    const ClerkOperation* write = write_in(now.transcript, later.text);
-    if (write == nullptr || now.event.text.find(write->value) == std::string::npos) continue;
-    const auto has_it_earlier = [&](const Event& event) {
-      return event.type == EventType::applied && event.index <= now.event.index &&
-             event.text.find(write->value) != std::string::npos;
-    };
-    if (std::any_of(events.begin(), events.begin() + now.index, has_it_earlier)) continue;
-    const std::string name = now.name(now.server());
-    FailureBuilder failure(now.transcript, RaftCheck::snapshots_agree, now.server());
-    failure.verdict(name, "'s service took a snapshot for index ", now.event.index,
-                    " that contains the value ", write->value, " of entry ", later.index, ".");
-    failure.rule(
-        "A snapshot holds the service's state after exactly the entries up to its last included index (Raft "
-        "paper, §7).");
-    failure.lesson(lessons::kSnapshots);
-    failure.step(i, concat(name, "'s service receives entry ", later.index),
-                 concat("It is ", ClerkSteps(now.transcript, failure).text(*write), "."));
-    failure.step(now.index, concat(name, "'s service calls Snapshot(", now.event.index, ")"),
-                 "After a restart, Raft would deliver that entry again.");
-    return finish_as(failure, StoreBug::snapshot_ahead);
-  }
-  return std::nullopt;
-}
-
 }  // namespace
 
 std::optional<Failure> check_clerk_history(const Moment& now) {
@@ -105,7 +75,8 @@ std::optional<Failure> check_clerk_history(const Moment& now) {
 std::optional<Failure> DeliveryCheck::check_agreement(const Moment& now) const {
   const Event& second = now.event;
   const auto known = first_deliveries_.find(second.index);
-  if (second.type != EventType::applied || known == first_deliveries_.end()) return std::nullopt;
+  if (second.type != EventType::applied || second.is_uncertain || known == first_deliveries_.end())
+    return std::nullopt;
   const Event& first = now.transcript.events[known->second];
   if (first.text == second.text) return std::nullopt;
   // The leader's service may have changed a command that it shares with its log, but not into another write.
@@ -131,7 +102,8 @@ std::optional<Failure> DeliveryCheck::check_agreement(const Moment& now) const {
 
 std::optional<Failure> DeliveryCheck::check_order(const Moment& now) const {
   const auto reached = reached_.find(now.event.server);
-  if (now.event.type != EventType::applied || reached == reached_.end()) return std::nullopt;
+  if (now.event.type != EventType::applied || now.event.is_uncertain || reached == reached_.end())
+    return std::nullopt;
   // An index that no service has ever received may hold a no-op, which some Rafts hide.
   const auto skipped = first_deliveries_.upper_bound(reached->second);
   if (skipped == first_deliveries_.end() || skipped->first >= now.event.index) return std::nullopt;
@@ -155,13 +127,13 @@ std::optional<Failure> DeliveryCheck::check_order(const Moment& now) const {
 void DeliveryCheck::add(const Moment& now) {
   const Event& event = now.event;
   if (event.type == EventType::started) reached_.erase(event.server);
-  if (event.type == EventType::applied) first_deliveries_.try_emplace(event.index, now.index);
+  if (event.type == EventType::applied && !event.is_uncertain)
+    first_deliveries_.try_emplace(event.index, now.index);
   if (event.type == EventType::applied || event.type == EventType::snapshot_restored)
     reached_[event.server] = std::max(reached_[event.server], event.index);
 }
 
 std::optional<Failure> check_store_snapshot(const Moment& now) {
-  if (now.event.type == EventType::snapshot_taken) return snapshot_ahead_of_index(now);
   if (now.event.type != EventType::sizes || now.event.term <= kMaxSmallSnapshotBytes + kLongerValueBytes)
     return std::nullopt;
   const std::vector<ClerkOperation>& operations = now.transcript.clerk_operations;
@@ -171,6 +143,23 @@ std::optional<Failure> check_store_snapshot(const Moment& now) {
   };
   if (operations.empty() || !std::ranges::all_of(operations, is_like_first)) return std::nullopt;
   return oversized_snapshot(now);
+}
+
+bool holds_later_value(const Moment& now) {
+  const std::vector<Event>& events = now.transcript.events;
+  for (EventIndex i = now.index; i-- > now.evidence.server(now.server()).started;) {
+    const Event& later = events[i];
+    if (later.type != EventType::applied || later.server != now.server()) continue;
+    if (later.index <= now.event.index) break;
+    const ClerkOperation* write = write_in(now.transcript, later.text);
+    if (write == nullptr || now.event.text.find(write->value) == std::string::npos) continue;
+    const auto has_it_earlier = [&](const Event& event) {
+      return event.type == EventType::applied && event.index <= now.event.index &&
+             event.text.find(write->value) != std::string::npos;
+    };
+    if (std::none_of(events.begin(), events.begin() + now.index, has_it_earlier)) return true;
+  }
+  return false;
 }
 
 }  // namespace paxoscope::testing::checks

@@ -27,8 +27,11 @@ class DeliveryCheck {
                                          ///< first it is unknown, because the service reads its own snapshot.
 };
 
-/// Checks what a service hands to Snapshot: that it holds no later write and, with one Clerk and one key,
-/// that it stays small.
+/// Checks that the snapshot of one Clerk and one key stays small.
 std::optional<Failure> check_store_snapshot(const Moment& now);
+
+/// Returns whether the snapshot that is being taken contains the value of an entry after its index. That
+/// proves nothing, because we do not know what its bytes mean.
+bool holds_later_value(const Moment& now);
 
 }  // namespace paxoscope::testing::checks

@@ -129,6 +129,7 @@ void RecordDecoder::read_store_record(adapter::Record kind, adapter::Reader& rea
     if (event.type == EventType::snapshot_restored) event.snapshot = std::make_shared<SnapshotContents>();
     event.index = reader.number();
     event.accepted = reader.flag();
+    event.is_uncertain = reader.flag();
     event.text = reader.text();
   } else if (kind == Record::sizes) {
     event.type = EventType::sizes;

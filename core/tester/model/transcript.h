@@ -229,6 +229,8 @@ struct Event {
   ServerId peer = 0;
   MessageId message = 0;
   bool accepted = false;
+  bool is_uncertain =
+      false;  ///< An `applied` that may be a snapshot, or may follow a message that we missed.
   int64_t index = 0;
   int64_t term = 0;
   int64_t command = 0;

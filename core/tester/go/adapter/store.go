@@ -10,10 +10,13 @@ import (
 
 // store is the key/value service of one incarnation of a server.
 type store struct {
-	services      []interface{} // What StartKVServer has returned.
-	applied       int           // The highest index that the service has received.
-	sizes         [2]int        // Of Raft's state and of the snapshot, as last reported.
-	savedSnapshot func() []byte
+	services       []interface{} // What StartKVServer has returned.
+	applied        int           // The highest index that the service has received.
+	sizes          [2]int        // Of Raft's state and of the snapshot, as last reported.
+	savedSnapshot  func() []byte
+	reader         uint64 // The goroutine that last received from applyCh.
+	hasManyReaders bool   // They may report their entries in another order than they received them.
+	missedMessage  bool   // The last message from applyCh was not understood.
 }
 
 const (
@@ -155,9 +158,14 @@ func (s *server) reportReceived(message reflect.Value) {
 	}
 	read := readApplyMessage(message, true)
 	setGoroutineJob(applierJob)
+	s.store.hasManyReaders = s.store.hasManyReaders || s.store.reader != 0 && s.store.reader != goroutineID()
+	s.store.reader = goroutineID()
 	if !read.isSnapshot && (!read.isCommand || read.index <= 0 || mayCarrySnapshot(message, read.command)) {
+		s.store.missedMessage = true
 		return
 	}
+	isUncertain := s.store.missedMessage || s.store.hasManyReaders || hasSnapshotFlag(message) || mayBeBareSnapshot(message, read.command)
+	s.store.missedMessage = false
 	if read.isCommand {
 		noteCommandType(read.command)
 	}
@@ -170,6 +178,7 @@ func (s *server) reportReceived(message reflect.Value) {
 	putBool(read.isSnapshot)
 	putInt(int64(read.index))
 	putBool(!text.isShared)
+	putBool(isUncertain)
 	putBytes(text.bytes)
 	endRecord()
 }
@@ -177,14 +186,31 @@ func (s *server) reportReceived(message reflect.Value) {
 // mayCarrySnapshot recognizes the snapshots from before 2021, for which each solution added its own fields.
 func mayCarrySnapshot(message, command reflect.Value) bool {
 	for i := 0; i < message.NumField(); i++ {
-		field, name := message.Field(i), message.Type().Field(i).Name
-		// Beside a type of command that has also arrived without it, a flag is only a hint, such as ShouldSnapshot.
-		isFlagged := field.Kind() == reflect.Bool && field.Bool() && strings.Contains(plainName(name), "snap")
-		if isBytes(field.Type()) && field.Len() > 0 || isFlagged && !isCommandType(command) {
+		if field := message.Field(i); isBytes(field.Type()) && field.Len() > 0 {
+			return true
+		}
+	}
+	// Beside a type of command that has also arrived without it, a flag is only a hint, such as ShouldSnapshot.
+	return hasSnapshotFlag(message) && !isCommandType(command)
+}
+
+func hasSnapshotFlag(message reflect.Value) bool {
+	for i := 0; i < message.NumField(); i++ {
+		field := message.Field(i)
+		if field.Kind() == reflect.Bool && field.Bool() && strings.Contains(plainName(message.Type().Field(i).Name), "snap") {
 			return true
 		}
 	}
 	return false
+}
+
+// mayBeBareSnapshot returns whether an ApplyMsg without fields for a snapshot may have one as its command.
+func mayBeBareSnapshot(message, command reflect.Value) bool {
+	if header.snapshotEvery == 0 || message.FieldByName("SnapshotValid").IsValid() {
+		return false
+	}
+	command = indirect(command)
+	return command.Kind() != reflect.Struct || strings.Contains(plainName(command.Type().Name()), "snap")
 }
 
 func noteCommandType(command reflect.Value) {
@@ -225,6 +251,7 @@ func (t *commandText) add(v reflect.Value, depth int) {
 		t.isShared = t.isShared || v.Kind() == reflect.Ptr && !v.IsNil()
 		t.add(v.Elem(), depth+1)
 	case reflect.Slice, reflect.Array:
+		t.isShared = t.isShared || v.Kind() == reflect.Slice && v.Len() > 0
 		if isBytes(v.Type()) {
 			t.bytes = append(t.bytes, v.Bytes()...)
 			return
