@@ -1,18 +1,13 @@
 #include "tester/checks/store_diagnosis.h"
 
 #include <algorithm>
-#include <map>
 
+#include "base/quantity.h"
+#include "tester/checks/store_evidence.h"
 #include "tester/checks/store_failure.h"
 
 namespace paxoscope::testing::checks {
 namespace {
-
-size_t count_occurrences(const std::string& text, const std::string& part) {
-  size_t count = 0;
-  for (size_t at = text.find(part); at != std::string::npos; at = text.find(part, at + part.size())) ++count;
-  return count;
-}
 
 bool holds_text(const Value& value, const std::string& part) {
   return value.text.find(part) != std::string::npos ||
@@ -27,15 +22,14 @@ class StoreDiagnosis {
         transcript_(now.transcript),
         last_(last),
         has_versions_(transcript_.front_end.clerks == ClerkInterface::versions),
-        answer_(last_call(last)),
+        facts_(now),
+        answer_(facts_.last_call(last)),
         server_(answer_ != nullptr ? answer_->server : 0),
         name_(server_ != 0 ? now.name(server_) : ""),
         failure_(transcript_, RaftCheck::linearizable, server_),
         steps_(transcript_, failure_) {
-    for (const ClerkOperation& operation : transcript_.clerk_operations) {
+    for (const ClerkOperation& operation : transcript_.clerk_operations)
       if (operation.key == last.key) operations_.push_back(&operation);
-      shows_values_ = shows_values_ || (operation.writes() && !entries_of(operation).empty());
-    }
   }
 
   Failure describe() {
@@ -63,49 +57,7 @@ class StoreDiagnosis {
 
  private:
   using Outcome = ClerkOperation::Outcome;
-
-  [[nodiscard]] std::vector<const ClerkCall*> calls_of(const ClerkOperation& operation) const {
-    std::vector<const ClerkCall*> calls;
-    for (const ClerkCall& call : transcript_.clerk_calls)
-      if (&transcript_.clerk_operations[call.operation] == &operation) calls.push_back(&call);
-    return calls;
-  }
-
-  /// Returns the last call of a returned operation whose reply reached the Clerk, or null.
-  [[nodiscard]] const ClerkCall* last_call(const ClerkOperation& operation) const {
-    const ClerkCall* last = nullptr;
-    for (const ClerkCall* call : calls_of(operation))
-      if (call->ended && !call->failed && call->ended < operation.returned &&
-          (last == nullptr || call->ended > last->ended))
-        last = call;
-    return last;
-  }
-
-  [[nodiscard]] bool was_never_served(const ClerkOperation& operation) const {
-    return std::ranges::all_of(calls_of(operation), [&](const ClerkCall* call) {
-      return !call->ended || call->failed || call->ended > operation.returned || call->was_refused();
-    });
-  }
-
-  /// Returns the first delivery to any service of each entry that holds the write, by index.
-  [[nodiscard]] std::map<int64_t, EventIndex> entries_of(const ClerkOperation& write) const {
-    std::map<int64_t, EventIndex> entries;
-    for (EventIndex i = write.invoked; i < now_.index; ++i)
-      if (const Event& event = transcript_.events[i];
-          event.type == EventType::applied && event.text.find(write.value) != std::string::npos)
-        entries.try_emplace(event.index, i);
-    return entries;
-  }
-
-  [[nodiscard]] bool shows(const ClerkOperation& read, const ClerkOperation& write) const {
-    return !read.writes() && read.outcome() == Outcome::ok &&
-           read.result.value.find(write.value) != std::string::npos;
-  }
-
-  [[nodiscard]] size_t writers_of(const ClerkOperation& write) const {
-    return std::ranges::count_if(operations_,
-                                 [&](const ClerkOperation* other) { return other->value == write.value; });
-  }
+  using Entries = StoreEvidence::Entries;
 
   template <class... Pieces>
   void symptom(const Pieces&... pieces) {
@@ -127,14 +79,14 @@ class StoreDiagnosis {
   std::optional<StoreBug> explain_refused_put() {
     for (const ClerkOperation* put : operations_) {
       if (put->outcome() != Outcome::wrong_version) continue;
-      const auto read =
-          std::ranges::find_if(operations_, [&](const ClerkOperation* other) { return shows(*other, *put); });
+      const auto read = std::ranges::find_if(
+          operations_, [&](const ClerkOperation* other) { return times_shown(*other, *put) > 0; });
       const bool has_rival = std::ranges::any_of(operations_, [&](const ClerkOperation* other) {
         return other != put && other->writes() && other->version == put->version &&
                other->outcome() != Outcome::wrong_version;
       });
       if (read == operations_.end() && (put != &last_ || has_rival)) continue;
-      const std::map<int64_t, EventIndex> entries = entries_of(*put);
+      const Entries entries = facts_.entries_of(*put);
       if (read != operations_.end()) {
         symptom(steps_.text(*put), " returned ", put->result.error, ", but ", steps_.text(**read),
                 " read its value.");
@@ -143,18 +95,18 @@ class StoreDiagnosis {
         symptom(last_text(), ", although the key had that version and no other Put has changed it.");
       }
       steps_.returned(*put);
-      std::vector<const ClerkCall*> delivered = calls_of(*put);
+      std::vector<const ClerkCall*> delivered = facts_.calls_of(*put);
       std::erase_if(delivered, [](const ClerkCall* call) { return !call->delivered; });
-      const ClerkCall* answer = last_call(*put);
-      if (answer == nullptr || delivered.size() < 2 || (shows_values_ && entries.size() < 2))
-        return cause_of_stale_state();
+      const ClerkCall* answer = facts_.last_call(*put);
+      if (answer == nullptr || delivered.size() < 2 || (facts_.shows_values() && entries.size() < 2))
+        return cause_in_replies();
       if (!entries.empty())
         entry_step(entries.begin()->second,
                    concat("It holds an earlier attempt at ", steps_.text(*put), "."));
       steps_.delivered(*answer, "The Clerk has sent it again.");
       // A service that keeps a duplicate table may have lost it instead.
-      layer_is_open_ =
-          entries.size() > 1 && add_restoration_between(entries.begin()->first, entries.rbegin()->first);
+      layer_is_open_ = entries.size() > 1 &&
+                       add_restoration(answer->server, entries.begin()->first, entries.rbegin()->first - 1);
       return StoreBug::omits_maybe;
     }
     return std::nullopt;
@@ -163,53 +115,75 @@ class StoreDiagnosis {
   std::optional<StoreBug> explain_duplicate() {
     if (has_versions_) return std::nullopt;
     for (const ClerkOperation* write : operations_) {
-      if (!write->writes() || !shows(last_, *write) ||
-          count_occurrences(last_.result.value, write->value) <= writers_of(*write))
-        continue;
+      if (times_shown(last_, *write) <= facts_.writers_of(*write)) continue;
       symptom(last_text(), ", in which ", write->value, " occurs more often than it was appended.");
-      return cause_of_repetition(*write);
+      const Entries entries = facts_.entries_of(*write);
+      // If every Append takes effect twice, a second entry is a coincidence.
+      if (times_shown(last_, *write) <= entries.size()) {
+        const StoreBug bug = cause_of_second_entry(*write);
+        return facts_.has_appended_once() ? std::optional(bug) : std::nullopt;
+      }
+      steps_.began(*write);
+      if (entries.empty()) return std::nullopt;
+      entry_step(entries.begin()->second, concat("It holds ", steps_.text(*write), "."));
+      return add_early_snapshot(*write, entries.begin()->first) ? StoreBug::snapshot_ahead
+                                                                : StoreBug::replayed_entry;
     }
     return std::nullopt;
   }
 
-  std::optional<StoreBug> cause_of_repetition(const ClerkOperation& write) {
+  /// Requires that the write has taken effect in two entries.
+  StoreBug cause_of_second_entry(const ClerkOperation& write) {
     steps_.began(write);
-    const std::map<int64_t, EventIndex> entries = entries_of(write);
-    if (entries.empty()) return std::nullopt;
+    const Entries entries = facts_.entries_of(write);
     const auto [first, first_delivery] = *entries.begin();
     const auto [second, second_delivery] = *entries.rbegin();
     entry_step(first_delivery, concat("It holds ", steps_.text(write), "."));
-    if (entries.size() <= writers_of(write)) return cause_of_stale_state().value_or(StoreBug::replayed_entry);
+    const std::vector<const ClerkCall*> calls = facts_.calls_of(write);
     const ClerkCall* resent = nullptr;
-    for (const ClerkCall* call : calls_of(write))
+    for (const ClerkCall* call : calls)
       if (call->delivered && *call->delivered < second_delivery &&
           (resent == nullptr || call->delivered > resent->delivered))
         resent = call;
     // A Clerk that renumbers its retries leaves the service no way to recognize them.
-    layer_is_open_ = resent == nullptr || resent->arguments != calls_of(write).front()->arguments;
+    layer_is_open_ = resent == nullptr || resent->arguments != calls.front()->arguments;
     if (resent != nullptr)
       steps_.delivered(*resent, layer_is_open_ ? "It differs from the Clerk's first request for this write."
                                                : "It is a copy of the same request.");
     entry_step(second_delivery, "It holds that write again.");
-    return add_restoration_between(first, second) ? StoreBug::table_not_in_snapshot : StoreBug::applied_twice;
+    // The snapshot is to blame only if the table has worked, and no other request can have changed it.
+    const auto intervenes = [&, from = first_delivery, to = second_delivery](const ClerkCall& call) {
+      const ClerkOperation& other = transcript_.clerk_operations[call.operation];
+      return other.clerk == write.clerk && &other != &write && call.delivered < to && call.answered > from;
+    };
+    return add_restoration(server_, first, second - 1) && facts_.has_dropped_duplicate() &&
+                   std::ranges::none_of(transcript_.clerk_calls, intervenes)
+               ? StoreBug::table_not_in_snapshot
+               : StoreBug::applied_twice;
   }
 
-  /// Adds the step in which the answering server restored a snapshot with an index from `first` to just
-  /// before `second`, if it did.
-  bool add_restoration_between(int64_t first, int64_t second) {
-    int64_t saved = 0;
-    for (EventIndex i = 0; i < now_.index; ++i) {
-      const Event& event = transcript_.events[i];
-      if (event.server != server_) continue;
-      if (event.type == EventType::snapshot_taken || event.type == EventType::snapshot_restored)
-        saved = std::max(saved, event.index);
-      if ((event.type != EventType::started && event.type != EventType::snapshot_restored) || saved < first ||
-          saved >= second)
+  /// Adds the step in which the server restored a snapshot with an index in this range, if it did.
+  bool add_restoration(ServerId server, int64_t first, int64_t last) {
+    const std::optional<StoreEvidence::Restoration> restored = facts_.restoration(server, first, last);
+    if (!restored) return false;
+    const bool restarts = transcript_.events[restored->event].type == EventType::started;
+    failure_.step(restored->event,
+                  concat(now_.name(server), restarts ? " restarts from" : " gets", " a snapshot up to index ",
+                         restored->index),
+                  "It includes that write.");
+    return true;
+  }
+
+  /// Adds the steps in which the answering server got the write from a snapshot before its entry, if it did.
+  bool add_early_snapshot(const ClerkOperation& write, int64_t index) {
+    for (EventIndex i = write.invoked; i < now_.index; ++i) {
+      const Event& taken = transcript_.events[i];
+      if (taken.type != EventType::snapshot_taken || taken.index >= index ||
+          taken.text.find(write.value) == std::string::npos ||
+          !add_restoration(server_, taken.index, taken.index))
         continue;
-      failure_.step(i,
-                    concat(name_, event.type == EventType::started ? " restarts from" : " gets",
-                           " a snapshot up to index ", saved),
-                    "It includes that write.");
+      failure_.step(i, concat(now_.name(taken.server), "'s service calls Snapshot(", taken.index, ")"),
+                    concat("The snapshot contains the value of entry ", index, "."));
       return true;
     }
     return false;
@@ -219,183 +193,197 @@ class StoreDiagnosis {
   [[nodiscard]] const ClerkOperation* earlier_proof_of(const ClerkOperation& write) const {
     if (write.outcome() == Outcome::ok && write.returned < last_.invoked) return &write;
     for (const ClerkOperation* read : operations_)
-      if (shows(*read, write) && read->returned < last_.invoked && writers_of(write) == 1) return read;
+      if (times_shown(*read, write) > 0 && read->returned < last_.invoked && facts_.writers_of(write) == 1)
+        return read;
     return nullptr;
   }
 
-  /// Returns whether the last result would have to show the write, if that was complete by then.
-  [[nodiscard]] bool should_show(const ClerkOperation& write, const ClerkOperation* base) const {
-    if (has_versions_)
-      return write.version >= (last_.writes() ? last_.version : last_.result.version) &&
-             (!last_.writes() || last_.outcome() == Outcome::ok);
-    if (base != nullptr && !(base->returned && base->returned < write.invoked)) return false;
-    const size_t complete = std::ranges::count_if(operations_, [&](const ClerkOperation* other) {
+  /// Returns how often the last result would have to show the write's value, if that was complete by then.
+  [[nodiscard]] size_t times_expected(const ClerkOperation& write) const {
+    const ClerkOperation* base = facts_.base_of(last_);
+    return std::ranges::count_if(operations_, [&](const ClerkOperation* other) {
       return other->value == write.value && other->invoked <= write.invoked &&
-             (base == nullptr || base->returned < other->invoked);
+             (base == nullptr || (base->returned && base->returned < other->invoked));
     });
-    return count_occurrences(last_.result.value, write.value) < complete;
+  }
+
+  [[nodiscard]] bool is_missing(const ClerkOperation& write) const {
+    if (!has_versions_) return times_shown(last_, write) < times_expected(write);
+    return write.version >= (last_.writes() ? last_.version : last_.result.version) &&
+           (!last_.writes() || last_.outcome() == Outcome::ok);
   }
 
   std::optional<StoreBug> explain_missing_write() {
-    const ClerkOperation* base = nullptr;  // The Put with which the value begins.
-    for (const ClerkOperation* put : operations_)
-      if (!has_versions_ && put->action == ClerkAction::put && last_.result.value.starts_with(put->value))
-        base = put;
-    for (auto write = operations_.rbegin(); write != operations_.rend(); ++write) {
-      const ClerkOperation* proof =
-          (*write)->writes() && *write != &last_ ? earlier_proof_of(**write) : nullptr;
-      if (proof == nullptr || !should_show(**write, base)) continue;
-      symptom(last_text(), ", although ", steps_.text(*proof),
-              proof->writes() ? " had already returned." : concat(" had already seen ", (*write)->value));
+    for (size_t i = operations_.size(); i-- > 0;) {
+      const ClerkOperation& write = *operations_[i];
+      const ClerkOperation* proof = write.writes() && &write != &last_ ? earlier_proof_of(write) : nullptr;
+      if (proof == nullptr || !is_missing(write)) continue;
+      if (!has_versions_ && times_expected(write) > 1)
+        symptom(last_text(), ", in which ", write.value, " occurs ",
+                quantity(times_shown(last_, write), "time"), ", although C", write.clerk, " had appended it ",
+                times_expected(write), " times.");
+      else
+        symptom(last_text(), ", although ", steps_.text(*proof),
+                proof->writes() ? " had already returned." : concat(" had already seen ", write.value));
       steps_.returned(*proof);
       steps_.began(last_);
-      return cause_of_missing(**write, base);
+      return cause_of_missing(write);
     }
     return std::nullopt;
   }
 
-  std::optional<StoreBug> cause_of_missing(const ClerkOperation& write, const ClerkOperation* base) {
-    for (const ClerkOperation* operation : {&write, &last_}) {
-      if (operation->outcome() != Outcome::ok || !was_never_served(*operation)) continue;
-      steps_.began(*operation, calls_of(*operation).empty()
-                                   ? "It sends no request. Is the Clerk implemented?"
-                                   : "No server serves any of its requests before it returns.");
-      return StoreBug::gives_up;
-    }
-    if (answer_ != nullptr && !last_.writes() && last_.result.value.find(write.value) == std::string::npos &&
-        holds_text(answer_->reply, write.value)) {
+  std::optional<StoreBug> cause_of_missing(const ClerkOperation& write) {
+    if (const std::optional<StoreBug> bug = cause_in_replies()) return bug;
+    if (answer_ == nullptr) return std::nullopt;
+    for (const ClerkOperation* sent : operations_) {
+      if (last_.writes() || !sent->writes() || times_shown(last_, *sent) > 0 ||
+          !holds_text(answer_->reply, sent->value))
+        continue;
       failure_.step(answer_->answered.value_or(kNever), concat(name_, " answers that Get"),
-                    concat("The reply contains ", write.value));
+                    concat("The reply contains ", sent->value));
       return StoreBug::misreports;
     }
-    if (!shows_values_) return std::nullopt;
-    for (const ClerkOperation* operation : {&write, &last_}) {
-      const ClerkCall* answer = last_call(*operation);
-      if (!operation->writes() || answer == nullptr || !answer->answered) continue;
-      if (std::ranges::any_of(entries_of(*operation),
-                              [&](const auto& entry) { return entry.second < *answer->answered; }))
-        continue;
-      steps_.delivered(*answer);
-      return explain_reply_without_entry(*answer);
-    }
-    const std::map<int64_t, EventIndex> entries = entries_of(write);
+    const Entries entries = facts_.entries_of(write);
     if (entries.empty()) return std::nullopt;
-    if (base != nullptr && entries_of(*base).size() > 1 &&
-        entries_of(*base).rbegin()->first > entries.begin()->first)
-      return cause_of_repetition(*base);
-    if (const std::optional<StoreBug> cause = cause_of_stale_state(entries.begin()->first)) return cause;
-    entry_step(entries.begin()->second, concat("It holds ", steps_.text(write), "."));
-    return StoreBug::lost_write;
+    const auto [index, delivery] = *entries.begin();
+    entry_step(delivery, concat("It holds ", steps_.text(write), "."));
+    if (facts_.index_at_answer(*answer_) < index) {
+      steps_.delivered(*answer_, "It answers before its service has received that entry.");
+      return last_.writes() || facts_.logs_gets() ? std::nullopt : std::optional(StoreBug::local_read);
+    }
+    if (add_stale_snapshot(index)) return StoreBug::stale_snapshot;
+    if (add_late_get()) return StoreBug::cached_result;
+    if (facts_.was_deposed_during(*answer_)) return std::nullopt;  // The reply may be another entry's.
+    return is_erased_by_copy(index) ? cause_of_second_entry(*facts_.base_of(last_)) : StoreBug::lost_write;
   }
 
-  /// Returns the last entry that the server's service received while it handled the call.
-  [[nodiscard]] std::optional<EventIndex> entry_during(const ClerkCall& call) const {
-    for (EventIndex i = call.answered.value_or(0); i-- > call.delivered.value_or(0);)
-      if (transcript_.events[i].type == EventType::applied && transcript_.events[i].server == call.server)
-        return i;
+  /// Returns whether the last result begins with a Put that has entries both before and after `index`, and
+  /// shows nothing from between them.
+  [[nodiscard]] bool is_erased_by_copy(int64_t index) const {
+    const ClerkOperation* base = facts_.base_of(last_);
+    const Entries copies = base != nullptr && !has_versions_ ? facts_.entries_of(*base) : Entries();
+    const auto second = copies.upper_bound(index);
+    if (second == copies.begin() || second == copies.end()) return false;
+    return std::ranges::none_of(operations_, [&](const ClerkOperation* write) {
+      const Entries entries = times_shown(last_, *write) > 0 ? facts_.entries_of(*write) : Entries();
+      return !entries.empty() && entries.rbegin()->first < second->first;
+    });
+  }
+
+  /// Looks for an operation on the key that has succeeded without having been applied.
+  std::optional<StoreBug> cause_in_replies() {
+    for (size_t i = operations_.size(); i-- > 0;) {
+      const ClerkOperation& operation = *operations_[i];
+      if (operation.outcome() == Outcome::unknown || (!operation.writes() && &operation != &last_)) continue;
+      if (!facts_.was_never_served(operation)) {
+        if (add_reply_without_entry(operation)) return StoreBug::wrong_reply;
+        continue;
+      }
+      steps_.began(operation, facts_.calls_of(operation).empty()
+                                  ? "It sends no request. Is the Clerk implemented?"
+                                  : "No server serves any of its requests before it returns.");
+      return StoreBug::gives_up;
+    }
     return std::nullopt;
   }
 
-  std::optional<StoreBug> explain_reply_without_entry(const ClerkCall& answer) {
-    failure_.culprit(answer.server);
-    const std::optional<EventIndex> other = entry_during(answer);
-    if (other) entry_step(*other, steps_.contents(transcript_.events[*other]));
-    failure_.step(answer.answered.value_or(kNever), concat(now_.name(answer.server), " answers that request"),
-                  "No service has received an entry with this write.");
-    return other ? std::optional(StoreBug::wrong_reply) : std::nullopt;
+  /// Adds the steps in which a handler answered after another operation's entry and before its own, if it
+  /// did.
+  bool add_reply_without_entry(const ClerkOperation& operation) {
+    const ClerkCall* answer = facts_.last_call(operation);
+    if (answer == nullptr || !facts_.shows_values() || (!operation.writes() && !facts_.logs_gets()))
+      return false;
+    const Entries own = facts_.entries_of(operation);
+    const std::optional<EventIndex> other = facts_.entry_during(*answer);
+    if (!other || (!own.empty() && own.begin()->first <= facts_.index_at_answer(*answer))) return false;
+    failure_.culprit(answer->server);
+    steps_.delivered(*answer);
+    entry_step(*other, steps_.contents(transcript_.events[*other]));
+    failure_.step(answer->answered.value_or(kNever),
+                  concat(now_.name(answer->server), " answers that request"),
+                  "Its service has received no entry for it.");
+    return true;
   }
 
-  /// Looks for reasons why the last answer came from an old state, which lacks the entry at `missing_index`
-  /// if that is known.
-  std::optional<StoreBug> cause_of_stale_state(int64_t missing_index = 0) {
-    if (answer_ == nullptr || !shows_values_) return std::nullopt;
-    if (add_stale_snapshot(missing_index)) return StoreBug::stale_snapshot;
-    if (last_.writes()) return std::nullopt;
+  /// Adds the steps in which the Clerk's earlier Get with the same result arrived late, if it did.
+  bool add_late_get() {
     for (const ClerkCall& late : transcript_.clerk_calls) {
       const ClerkOperation& earlier = transcript_.clerk_operations[late.operation];
       if (earlier.clerk != last_.clerk || earlier.invoked >= last_.invoked || earlier.writes() ||
-          earlier.result.value != last_.result.value || late.server != server_ ||
+          last_.writes() || earlier.result.value != last_.result.value || late.server != server_ ||
           !(late.delivered > last_.invoked) || late.delivered > answer_->answered)
         continue;
       steps_.returned(earlier);
       steps_.delivered(late, "It belongs to that earlier Get.");
-      return StoreBug::cached_result;
-    }
-    const std::optional<EventIndex> entry = entry_during(*answer_);
-    if (entry && !was_deposed_during(*answer_)) return std::nullopt;
-    steps_.delivered(*answer_, entry ? "" : "It answers before its service has received another entry.");
-    if (entry) entry_step(*entry, concat(name_, " is no longer the leader, and answers after it."));
-    return entry ? StoreBug::wrong_reply : StoreBug::local_read;
-  }
-
-  [[nodiscard]] bool was_deposed_during(const ClerkCall& call) const {
-    for (EventIndex i = call.delivered.value_or(0); i < call.answered; ++i)
-      if (const Event& event = transcript_.events[i];
-          event.type == EventType::state && event.server == call.server && event.state->leads == false)
-        return true;
-    return false;
-  }
-
-  bool add_stale_snapshot(int64_t missing_index) {
-    EventIndex newest = kNever;
-    for (EventIndex i = now_.evidence.server(server_).started; i < now_.index; ++i) {
-      const Event& event = transcript_.events[i];
-      if (event.server != server_) continue;
-      if (event.type == EventType::applied) newest = i;
-      if (event.type != EventType::snapshot_restored || newest == kNever || event.index >= missing_index ||
-          missing_index > transcript_.events[newest].index)
-        continue;
-      entry_step(newest, "");
-      failure_.step(i, concat(name_, "'s service gets a snapshot up to index ", event.index),
-                    "It is older than what the service has applied.");
       return true;
     }
     return false;
   }
 
-  /// Returns whether the last result begins with a Put that was invoked after the write had returned,
-  /// although the write is in the log again after that Put.
-  [[nodiscard]] bool is_repeated_after_put(const ClerkOperation& write) const {
-    const std::map<int64_t, EventIndex> entries = entries_of(write);
-    return entries.size() > writers_of(write) &&
-           std::ranges::any_of(operations_, [&](const ClerkOperation* put) {
-             return put->action == ClerkAction::put && last_.result.value.starts_with(put->value) &&
-                    write.returned && write.returned < put->invoked &&
-                    put->invoked < entries.rbegin()->second;
-           });
+  /// Adds the step in which the answering server got a snapshot without an entry that it had, if it did.
+  bool add_stale_snapshot(int64_t missing_index) {
+    int64_t reached = 0;
+    for (EventIndex i = 0; i < now_.index; ++i) {
+      const Event& event = transcript_.events[i];
+      if (event.server != server_) continue;
+      if (event.type == EventType::started) reached = 0;
+      if (event.type != EventType::applied && event.type != EventType::snapshot_restored) continue;
+      reached = std::max(reached, event.index);
+      if (event.type == EventType::applied || event.index >= missing_index || missing_index > reached)
+        continue;
+      failure_.step(i, concat(name_, "'s service gets a snapshot up to index ", event.index),
+                    concat("It had already reached index ", reached, "."));
+      return true;
+    }
+    return false;
+  }
+
+  /// Returns an Append that the Get shows although a Put has erased its first entry, or null.
+  [[nodiscard]] const ClerkOperation* append_around_put(const ClerkOperation& read) const {
+    const ClerkOperation* base = facts_.base_of(read);
+    const Entries puts = base != nullptr ? facts_.entries_of(*base) : Entries();
+    for (const ClerkOperation* write : operations_) {
+      if (puts.empty() || times_shown(read, *write) == 0 || facts_.writers_of(*write) > 1) continue;
+      const Entries entries = facts_.entries_of(*write);
+      if (entries.size() > 1 && entries.begin()->first < puts.begin()->first &&
+          puts.begin()->first < entries.rbegin()->first)
+        return write;
+    }
+    return nullptr;
   }
 
   std::optional<StoreBug> explain_foreign_result() {
     symptom(last_text(), ", and no order of the operations on that key explains this.");
+    if (const std::optional<StoreBug> bug = cause_in_replies()) return bug;
+    // The last Get may only complete the proof that an earlier one was wrong.
+    for (size_t i = operations_.size(); i-- > 0;) {
+      const ClerkOperation& read = *operations_[i];
+      const ClerkOperation* write = append_around_put(read);
+      if (write == nullptr) continue;
+      const ClerkOperation& put = *facts_.base_of(read);
+      symptom(steps_.text(read), " returned ", steps_.result(read), ", although ", steps_.text(put),
+              " had erased ", write->value);
+      entry_step(facts_.entries_of(put).begin()->second, concat("It holds ", steps_.text(put), "."));
+      steps_.returned(read);
+      return cause_of_second_entry(*write);
+    }
     steps_.began(last_);
-    // A Put may have erased an Append, which a late copy has then added again.
-    for (const ClerkOperation* write : operations_)
-      if (write->action == ClerkAction::append && shows(last_, *write) && is_repeated_after_put(*write))
-        return cause_of_repetition(*write);
-    if (answer_ == nullptr) return was_never_served(last_) ? std::optional(StoreBug::gives_up) : std::nullopt;
+    if (answer_ == nullptr) return std::nullopt;
     steps_.delivered(*answer_);
-    const bool has_other_keys_value =
-        std::ranges::any_of(transcript_.clerk_operations, [this](const ClerkOperation& write) {
-          return write.writes() && write.key != last_.key && shows(last_, write);
-        });
-    const std::optional<EventIndex> entry = entry_during(*answer_);
-    if (!entry || !(has_other_keys_value || was_deposed_during(*answer_))) return cause_of_stale_state();
-    entry_step(*entry, "The reply follows it.");
-    return StoreBug::wrong_reply;
+    return add_late_get() ? std::optional(StoreBug::cached_result) : std::nullopt;
   }
 
   const Moment& now_;
   const Transcript& transcript_;
   const ClerkOperation& last_;
   const bool has_versions_;
+  const StoreEvidence facts_;
   const ClerkCall* const answer_;  ///< The call that gave `last_` its result, or null.
   const ServerId server_;          ///< That call's server, or 0.
   const std::string name_;
   FailureBuilder failure_;
   ClerkSteps steps_;
   std::vector<const ClerkOperation*> operations_;  ///< Those on the last one's key.
-  bool shows_values_ =
-      false;  ///< The entries that the services receive can be seen, with the values in them.
   bool has_symptom_ = false;
   bool layer_is_open_ = false;  ///< Another part than the usual one may have caused the bug.
 };

@@ -17,7 +17,7 @@ constexpr StoreBugInfo kStoreBugs[] = {
     {"applied-twice", "a retried write is applied twice", Layer::service,
      "When you apply an entry, skip it if its sequence number is at most that Clerk's highest so far. "
      "Comparing for equality is not enough. An older request must not lower that number, and it must not "
-     "expire."},
+     "expire or be left out of the snapshot."},
     {"table-not-in-snapshot", "the snapshot lacks the duplicate table", Layer::service,
      "Save the duplicate table in the snapshot with the data, in exported fields, and restore both "
      "together."},
@@ -45,7 +45,8 @@ constexpr StoreBugInfo kStoreBugs[] = {
      "deliver one either."},
     {"lost-write", "an applied write is lost", Layer::unknown,
      "Check that each Clerk has its own ID and numbers its operations, that the service drops only true "
-     "duplicates, and that Raft saves the snapshot every time and the service restores it."},
+     "duplicates (the same number, not the same contents), and that Raft saves the snapshot every time and "
+     "the service restores it."},
     {"snapshot-ahead", "a snapshot is newer than its index", Layer::service,
      "Encode the state before you apply the next entry, and pass Snapshot the index of the last entry in "
      "that state."},

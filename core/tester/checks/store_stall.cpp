@@ -126,9 +126,14 @@ class ClerkStall {
     failure.verdict(stuck_text(operation), ": the Clerk sent all of its ", calls.size(), " requests to ",
                     name, ".");
     ClerkSteps(transcript_, failure).began(operation);
+    const bool was_refused =
+        std::ranges::any_of(calls, [](const ClerkCall* call) { return call->ended && !call->failed; });
     failure.step(calls.back()->sent, concat("C", operation.clerk, " calls ", name, " once more"),
-                 calls[0]->failed ? "The earlier calls have failed." : "The earlier calls were refused.");
-    return finish_as(failure, StoreBug::clerk_stays);
+                 was_refused ? "Earlier calls were refused." : "The earlier calls got no reply.");
+    Failure finished = finish_as(failure, StoreBug::clerk_stays);
+    if (was_refused)
+      finished.advice = "Try another server when one refuses a request, as with ErrWrongLeader.";
+    return finished;
   }
 
   [[nodiscard]] std::optional<Failure> waiting_handler(const ClerkOperation& operation) const {
