@@ -133,10 +133,14 @@ def with_one_package(files: dict[str, str]) -> dict[str, str]:
     return moved | {"raft/config.go": OLD_TESTER}
 
 
+def fixture_files() -> dict[str, str]:
+    source = LAB / "src"
+    return {path.relative_to(source).as_posix(): path.read_text() for path in source.rglob("*") if path.is_file()}
+
+
 def lab_files(year: int) -> dict[str, str]:
     """Returns the files below src/, by their paths."""
-    source = LAB / "src"
-    files = {path.relative_to(source).as_posix(): path.read_text() for path in source.rglob("*") if path.is_file()}
+    files = fixture_files()
     files = {path: text for path, text in files.items() if not path.startswith(("kvraft", "tester1/clients.go"))}
     if year >= 2025:
         files |= NEW_TESTER | {"go.mod": f"{files['go.mod']}\nrequire {PORCUPINE} v1.0.0\n"}
@@ -172,6 +176,28 @@ def course_store_files() -> dict[str, str]:
     files["raftapi/raftapi.go"] += "\ntype Sized interface{ PersistBytes() int }\n"
     files["kvraft1/kvraft.go"] += "\nfunc NewServer(*tester.TesterClnt) int { return Gid + tester.MaxRaftState }\n"
     return files
+
+
+def store_variant(*edits: tuple[str, str]) -> dict[str, str]:
+    """Returns the service with Append, in kvraft/, after each edit has replaced a text. \\g<0> stands for that text."""
+    files = fixture_files()
+    del files["kvraft1/kvraft.go"]
+    for text, replacement in edits:
+        substitute(files, re.escape(text), replacement)
+    return files
+
+
+# Edits for store_variant(): each handler spins until a timer has fired.
+SPINS = (
+    ('raft "6.5840/raft1"', r'\g<0>; "sync/atomic"'),
+    (
+        "op := Op{ID:",
+        r"""var fired int32
+        time.AfterFunc(time.Millisecond, func() { atomic.StoreInt32(&fired, 1) })
+        for atomic.LoadInt32(&fired) == 0 {} // spins
+        \g<0>""",
+    ),
+)
 
 
 def write_files(directory: Path, files: dict[str, str]) -> Path:

@@ -20,6 +20,12 @@ func init() {
 	println(tester.GetAnnotateTimestamp(), SnapShotInterval)
 }
 """
+# Stands in for a future Go. With $OTHER_ROOT, our edits find none of their places in its runtime.
+FUTURE_GO = """#!/bin/sh
+unset GOROOT
+[ "$1" = env ] || exec "$PRESENT_GO" "$@"
+"$PRESENT_GO" "$@" | sed -e '1s/.*/go1.99.0/' -e "2s|.*|${OTHER_ROOT:-&}|"
+"""
 
 
 def with_library(requirements):
@@ -162,6 +168,17 @@ class BuildTest(CommandTest):
     def test_a_go_mod_that_needs_a_newer_go_gets_that_version_as_advice(self):
         lab = self.new_lab(lab_files(2025) | {"go.mod": "module 6.5840\n\ngo 1.99.0\n"})
         self.assertIn("Install Go 1.99.0 or later", self.refusal(lab, GOTOOLCHAIN="auto"))
+
+    def test_a_future_go_gets_the_way_to_a_supported_one(self):
+        future = write_files(self.new_directory(), {"go": FUTURE_GO}) / "go"
+        future.chmod(0o755)
+        variables = {"REAL_GO": str(future), "PRESENT_GO": self.environment()["REAL_GO"]}
+        lab = self.new_lab(lab_files(2025))
+        summary = self.passes(lab, "--seeds", 1, OTHER_ROOT=str(self.scratch), **variables).summary
+        self.assertRegex(summary["inexact_reason"], r"^The runtime of go1\.99\.0 differs.*go run golang\.org/dl/")
+        self.assertEqual(self.first_failure(lab, bug="exits", **variables)["kind"], "crash")
+        write_files(lab, {"src/labgob/broken.go": 'package labgob\n\nfunc init() { panic("broken") }\n'})
+        self.assertRegex(self.refusal(lab, **variables), r"outside your code \(broken\).*go run golang\.org/dl/")
 
     def test_what_is_missing_is_named(self):
         self.assertRegex(self.refusal(self.new_directory()), r"(?s)No Raft was found in.*Maelstrom node")

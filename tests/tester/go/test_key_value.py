@@ -8,9 +8,9 @@ from layouts import KV_APPENDS, KV_VERSIONS, LAB, course_store_files, lab_files,
 
 # For each planted bug: the service, the first seed that shows it, and what the report must say.
 BUGS = {
-    "compares-for-equality": (KV_APPENDS, 17, "applied-twice", "service"),
+    "compares-for-equality": (KV_APPENDS, 63, "applied-twice", "service"),
     "expires-table": (KV_APPENDS, 10, "applied-twice", "service"),
-    "saves-no-table": (KV_APPENDS, 9, "table-not-in-snapshot", "service"),
+    "saves-no-table": (KV_APPENDS, 13, "table-not-in-snapshot", "service"),
     "matches-by-index": (KV_APPENDS, 2, "wrong-reply", "service"),
     "counts-operations": (KV_VERSIONS, 11, "wrong-reply", "service"),
     "returns-cached": (KV_APPENDS, 1, "cached-result", "service"),
@@ -19,10 +19,9 @@ BUGS = {
     "waits-for-ever": (KV_VERSIONS, 2, "handler-waits", "service"),
     "stays-with-one-server": (KV_APPENDS, 8, "clerk-stays", "clerk"),
     "omits-maybe": (KV_VERSIONS, 5, "omits-maybe", "clerk"),
-    "snapshots-later": (KV_APPENDS, 3, "snapshot-ahead", "service"),
     "installs-stale-snapshots": (KV_APPENDS, 14, "stale-snapshot", "service"),
-    "gives-up": (KV_APPENDS, 26, "gives-up", "clerk"),
-    "takes-no-snapshots": (KV_APPENDS, 11, "state-size", "service"),
+    "gives-up": (KV_APPENDS, 52, "gives-up", "clerk"),
+    "takes-no-snapshots": (KV_APPENDS, 13, "state-size", "service"),
     "keeps-history": (KV_APPENDS, 16, "snapshot-size", "service"),
     "returns-nothing": (KV_APPENDS, 1, "misreports", "clerk"),
     "shares-one-id": (KV_APPENDS, 1, "lost-write", "unknown"),
@@ -33,11 +32,11 @@ BUGS = {
 class KeyValueTest(CommandTest):
     def test_both_correct_services_pass_and_finish_every_schedule(self):
         def check(service):
-            seeds = 2000 if DEEP else 17
+            seeds = 2000 if DEEP else 20
             summary = self.run_plain(service, "--json", "--seeds", seeds).summary
             self.assertEqual((summary["seeds"], summary["failures"], summary["part"]), (seeds, 0, "snapshot"))
             self.assertEqual([skipped["check"] for skipped in summary["skipped"]], ["leader-complete"])
-            self.assertEqual([count["completed"] > 0 for count in summary["schedules"].values()], [True] * 11)
+            self.assertEqual([count["completed"] > 0 for count in summary["schedules"].values()], [True] * 14)
 
         self.for_each([KV_APPENDS, KV_VERSIONS], check)
 
@@ -45,10 +44,15 @@ class KeyValueTest(CommandTest):
         def check(bug):
             service, seed, name, layer = BUGS[bug]
             raft_bug = "delivers-stale-snapshots" if name == "stale-snapshot" else ""
-            failure = self.first_failure(service, "--first-seed", 1 if DEEP else seed, bug=raft_bug, KV_BUG=bug)
+            failure = self.first_failure(service, "--first-seed", seed, bug=raft_bug, KV_BUG=bug)
             self.assertEqual((failure.get("bug"), failure["layer"], failure["repeats"]), (name, layer, True), failure)
             if name in ("blocked-applier", "handler-waits"):
                 self.assertEqual(failure["location"], "rsm/" + place_of(f" // {bug}", service.glob("rsm/*.go")))
+            if DEEP:
+                outcome = self.run_json(service, "--seeds", 200, "--keep-going", bug=raft_bug, KV_BUG=bug)
+                # Without evidence that the table has ever worked, the more general name stands.
+                general = "applied-twice" if name == "table-not-in-snapshot" else None
+                self.assertLessEqual({one.get("bug") for one in outcome.failures}, {name, general, None})
 
         self.for_each(BUGS, check)
 
@@ -58,7 +62,7 @@ class KeyValueTest(CommandTest):
             self.assertEqual(failure["layer"], "raft", failure)
 
     def test_a_failure_is_shrunk_replayed_and_traced(self):
-        found = self.run_plain(KV_APPENDS, "--json", "--no-survey", "--seed", 9, KV_BUG="saves-no-table")
+        found = self.run_plain(KV_APPENDS, "--json", "--no-survey", "--seed", 13, KV_BUG="saves-no-table")
         (failure,) = found.failures
         self.assertLess(failure["faults"], failure["original_faults"])
         replayed = self.run_plain(KV_APPENDS, "--replay", failure["case"], KV_BUG="saves-no-table")

@@ -83,7 +83,7 @@ TEST_CASE("endings: a deadlock needs a blocked thread and a silent server") {
   const Failure lock = stalled(run, {victim, victim, culprit});
   CHECK(lock.kind == FailureKind::deadlock);
   CHECK(lock.verdict == "S1 has not responded since 0.003 s: a thread is waiting for a lock (raft.go:188).");
-  CHECK(lock.stack == "raft.go:188: 1 thread waiting for a lock\nraft.go:50: 2 threads waiting for a lock");
+  CHECK(lock.stack == "raft.go:188: waiting for a lock (1 at S1)\nraft.go:50: waiting for a lock (2 at S1)");
   const Failure apply = stalled(run, {victim, sender});
   CHECK(apply.location == "raft.go:300");
   CHECK(apply.advice.starts_with("Release the lock before you hand an entry to the service."));

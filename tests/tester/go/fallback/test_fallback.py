@@ -6,7 +6,7 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 
 from command import CommandTest, planted_line, tree_state  # noqa: E402
-from layouts import KV_APPENDS, LAB, lab_files  # noqa: E402
+from layouts import KV_APPENDS, LAB, SPINS, lab_files, store_variant  # noqa: E402
 
 
 class FallbackTest(CommandTest):
@@ -36,6 +36,10 @@ class FallbackTest(CommandTest):
     def test_a_key_value_bug_is_found_but_its_layer_is_unknown(self):
         failure = self.first_failure(KV_APPENDS, "--schedule", "isolated-get", KV_BUG="reads-locally")
         self.assertEqual((failure["check"], failure["layer"]), ("linearizable", "unknown"))
+
+    def test_busy_loops_make_progress(self):
+        service = self.new_lab(store_variant(*SPINS)) / "src/kvraft"
+        self.assertIn("rsm.go", self.passes(service, "--seeds", 2).summary["remarks"][0])
 
     def test_a_violation_is_found(self):
         failure = self.first_failure(LAB, "--schedule", "late-append", "--seeds", 50, bug="truncates-always")

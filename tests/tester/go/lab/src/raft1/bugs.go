@@ -65,7 +65,10 @@ func (rf *Raft) misbehaveAsLeader() {
 	case "calls-unknown-method":
 		go rf.peers[(rf.me+1)%len(rf.peers)].Call("Raft.heartbeat", &AppendEntriesArgs{}, &AppendEntriesReply{})
 	case "loops":
-		for rf.role == leader { // loops
+		for i := 0; i < len(rf.peers) || rf.role == leader; i++ { // loops
+		}
+	case "spins-under-lock":
+		for rf.role == leader { // spins-under-lock
 		}
 	case "floods-messages":
 		for i := 0; i < 12000; i++ {

@@ -1,0 +1,101 @@
+"""Unusual but correct services get no verdict, and a bug gets a name only with its evidence."""
+
+from command import DEEP, CommandTest, load_tests, place_of  # noqa: F401
+from layouts import SPINS, store_variant
+
+NO_TABLE = ("return request.Number <= kv.Latest[request.Clerk]", "return false")
+APPLIES_GET = "kv.reads[request.Clerk] = read{"
+HANDLER = "submit := kv.rsm.Submit"
+STATE = "type state struct {"
+
+
+class VariantTest(CommandTest):
+    def variant(self, *edits):
+        return self.new_lab(store_variant(*edits)) / "src/kvraft"
+
+    def test_a_spinning_handler_gets_one_remark(self):
+        service = self.variant(*SPINS)
+        (remark,) = self.passes(service, "--seeds", 500 if DEEP else 3).summary["remarks"]
+        self.assertIn(place_of(" // spins", service.parent.glob("kvraft1/rsm/*.go")), remark)
+
+    def test_every_form_of_loop_still_compiles(self):
+        loops = """func loops(marks []int) int {
+            for rest := []int{1}; len(rest) > 0; rest = rest[1:] {}
+            for rest := map[int]*int{}; len(rest) > 0; {}
+            for func() bool { return false }() {}
+            for marks[0] != len([]string{"for {"}) { marks[0]++ }
+            outer: for { continue outer }
+        }
+        """
+        self.passes(self.variant((STATE, loops + STATE)), "--seeds", 1)
+
+    def test_a_pending_request_in_the_snapshot_is_only_a_remark(self):
+        service = self.variant(
+            (STATE, r"\g<0> Pending string"),
+            (HANDLER, r"\g<0>; kv.Pending = request.Value"),
+            ("r.rf.Snapshot(r.applied,", r"go \g<0>"),
+        )
+        (remark,) = self.passes(service, "--seeds", 500 if DEEP else 3).summary["remarks"]
+        self.assertIn("A snapshot contains a value of an entry after its index", remark)
+
+    def test_a_flag_on_the_first_command_of_a_type_is_no_gap(self):
+        service = self.variant(
+            ("CommandValid, SnapshotValid bool", r"\g<0>; WantsSnapshot bool"),
+            ("ApplyMsg{CommandValid: true,", r"\g<0> WantsSnapshot: rf.role == leader && rf.lastApplied > 1,"),
+            ("type outcome struct", r"type LaterOp Op; \g<0>"),
+            ("labgob.Register(Op{})", r"\g<0>; labgob.Register(LaterOp{})"),
+            ("index, term, leads := r.rf.Start(op)", r"var c any = op; if r.applied > 0 { c = LaterOp(op) }; \g<0>"),
+            ("r.rf.Start(op)", "r.rf.Start(c)"),
+            ("op := message.Command.(Op)", "op, ok := message.Command.(Op); if !ok { op = Op(message.Command.(LaterOp)) }"),
+        )
+        self.passes(service, "--seeds", 3)
+
+    def test_a_get_that_lowers_the_clerks_number_is_found(self):
+        service = self.variant((APPLIES_GET, r"kv.Latest[request.Clerk] = request.Number; \g<0>"))
+        self.assertEqual(self.first_failure(service, "--schedule", "late-get", "--seeds", 3)["bug"], "applied-twice")
+
+    def test_a_handler_that_only_a_leader_wakes_is_found(self):
+        service = self.variant(("done := r.waiting[r.applied]; done != nil", r"_, leads := r.rf.GetState(); !leads {} else if \g<0>"))
+        failure = self.first_failure(service, "--schedule", "waiting-handler", "--seeds", 5, KV_BUG="matches-by-index")
+        self.assertEqual(failure["bug"], "wrong-reply")
+
+    def test_without_a_table_the_snapshot_is_not_blamed(self):
+        outcome = self.run_json(self.variant(NO_TABLE), "--first-seed", 76, "--seeds", 9, "--keep-going")
+        self.assertEqual({failure.get("bug") for failure in outcome.failures}, {"applied-twice"})
+        self.assertIn("had erased", outcome.failures[-1]["text"])
+
+    def test_a_snapshot_that_is_ahead_explains_a_repeated_entry(self):
+        outcome = self.run_json(self.variant(NO_TABLE), "--seeds", 60, "--keep-going", KV_BUG="snapshots-later")
+        self.assertIn("snapshot-ahead", [failure.get("bug") for failure in outcome.failures])
+
+    def test_a_cache_for_retried_gets_is_no_local_read(self):
+        service = self.variant(
+            (STATE, r"\g<0> Last map[int64]string"),
+            ("return state{", r"\g<0>Last: map[int64]string{}, "),
+            ("if kv.isDuplicate(request)", r"\g<0> || kv.Last[request.Clerk] == request.Value"),
+            ('if request.Action == "Put"', r"kv.Last[request.Clerk] = request.Value; \g<0>"),
+            (HANDLER, r"if r := kv.reads[request.Clerk]; r.number == request.Number { reply.Value = r.value; return }; \g<0>"),
+        )
+        failure = self.first_failure(service, "--first-seed", 114)
+        self.assertEqual(failure["bug"], "lost-write")
+        self.assertIn("had appended it 2 times", failure["text"])
+
+    def test_a_clerk_that_ignores_refusals_is_told_so(self):
+        failure = self.first_failure(self.variant(('delivered || rsm.Bug != "stays-with-one-server"', "!delivered")))
+        self.assertIn("refuses a request", failure["advice"])
+        self.assertRegex(failure["stack"], r"rsm\.go:\d+: receiving from a channel \(1 at S0, 1 at S1")
+
+    def test_a_crash_takes_the_part_at_fault_from_its_stack(self):
+        service = self.variant(
+            ("var reply Reply", r'\g<0>; if time.Since(start) > 10*time.Second { panic("no reply") }'),
+            (HANDLER, r'\g<0>; if rsm.Bug == "panics" { panic("in a handler") }'),
+        )
+        failure = self.first_failure(service, "--schedule", "long-retry")
+        self.assertEqual(failure["layer"], "clerk")
+        self.assertRegex(failure["text"], r"^A Clerk crashed .* after the test had made \d+ calls of C4's Append")
+        self.assertEqual(self.first_failure(service, KV_BUG="panics")["layer"], "service")
+        self.assertEqual(self.first_failure(service, bug="panics-in-timer")["layer"], "raft")
+
+    def test_a_compile_error_in_raft_cites_the_students_file(self):
+        errors = self.refusal(self.variant(("func Make(", r"var _ = missing; \g<0>")))
+        self.assertRegex(errors, r"(?m)^  \.\./raft1/raft\.go:\d+:\d+: undefined: missing$")
