@@ -111,13 +111,26 @@ Failure describe_deadlock(const Transcript& transcript, ServerId server, const L
   return failure.finish();
 }
 
+Failure describe_locked_loop(const Transcript& transcript, ServerId server, EventIndex since,
+                             const WaitSite& loop) {
+  const std::string name = transcript.name(server);
+  FailureBuilder failure(transcript, FailureKind::hang, server);
+  failure.verdict(name, " has not responded since ", time_label(transcript.events[since].time_us),
+                  ": a thread keeps running a loop while it holds a lock", site_suffix(loop), ".");
+  failure.location(loop.location, "");
+  failure.advice(
+      "This is probably an endless loop. Check that its condition can change while the lock is held.");
+  failure.step(since, concat(name, " stops responding"));
+  return failure.finish();
+}
+
 }  // namespace
 
 std::string waiting_places(const Transcript& transcript, const std::vector<BlockedThread>& blocked) {
-  constexpr const char* kActivities[] = {"waiting for a lock",       "sending on a channel",
-                                         "receiving from a channel", "waiting for a condition",
-                                         "waiting in a select",      "sleeping",
-                                         "waiting for a reply",      "spinning in a loop"};
+  constexpr const char* kActivities[] = {
+      "waiting for a lock",      "sending on a channel", "receiving from a channel",
+      "waiting for a condition", "waiting in a select",  "sleeping",
+      "waiting for a reply",     "spinning with a lock", "spinning in a loop"};
   static_assert(std::size(kActivities) == static_cast<size_t>(BlockedThread::Reason::busy_loop) + 1);
   std::map<std::pair<BlockedThread::Reason, std::string>, std::map<ServerId, size_t>> places;
   for (const BlockedThread& thread : blocked) ++places[{thread.reason, thread.location}][thread.server];
@@ -144,7 +157,9 @@ std::optional<Failure> find_deadlock(const Transcript& transcript, const std::ve
     const LastActivity last = last_activity(transcript, server);
     const EventIndex since = locks.empty() ? last.unanswered : std::min(last.action, last.unanswered);
     if (since >= first_since || end_us - transcript.events[since].time_us < kDeadlockSilenceUs) continue;
-    first = describe_deadlock(transcript, server, last, since, locks, sends);
+    const std::vector<WaitSite> loops = wait_sites(blocked, server, BlockedThread::Reason::locked_loop);
+    first = loops.empty() ? describe_deadlock(transcript, server, last, since, locks, sends)
+                          : describe_locked_loop(transcript, server, since, loops.front());
     first_since = since;
   }
   return first;

@@ -237,7 +237,7 @@ Failure describe_clerk_stall(const Transcript& transcript, TimeUs calm_since_us,
                              ServerId oversized, ServerId lagging) {
   Failure failure = checks::ClerkStall(transcript, calm_since_us, waited_us, blocked)
                         .describe(connected, oversized, lagging);
-  failure.stack = checks::waiting_places(transcript, blocked);
+  if (failure.kind != FailureKind::hang) failure.stack = checks::waiting_places(transcript, blocked);
   return failure;
 }
 

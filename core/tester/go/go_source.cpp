@@ -130,6 +130,23 @@ GoFile parse_go_file(std::filesystem::path path, std::string text) {
   return file;
 }
 
+/// Recognizes `for …; i < …; i++` and `for …; i > …; i--`.
+bool counts_to_bound(std::span<const GoToken> header) {
+  if (header.size() < 4 || has_go_token(header, "|")) return false;
+  const std::string &counter = header[header.size() - 3].text, &step = header.back().text;
+  const auto compares = [&](const GoToken& left, const GoToken& sign) {
+    return left.text == counter && sign.text == (step == "+" ? "<" : ">");
+  };
+  return (step == "+" || step == "-") && std::ranges::adjacent_find(header, compares) != header.end();
+}
+
+bool is_loop_label(std::span<const GoToken> tokens, const std::string& name) {
+  const auto uses_it = [&](const GoToken& jump, const GoToken& label) {
+    return (jump.text == "break" || jump.text == "continue") && label.text == name && !label.starts_line;
+  };
+  return std::ranges::adjacent_find(tokens, uses_it) != tokens.end();
+}
+
 }  // namespace
 
 size_t GoDeclaration::results_token() const {
@@ -196,7 +213,7 @@ std::vector<GoFile> read_go_package(const std::filesystem::path& directory) {
   return files;
 }
 
-std::vector<size_t> open_ended_loops(std::string_view text) {
+std::vector<GoLoop> open_ended_loops(std::string_view text) {
   const std::vector<GoToken> tokens = go_tokens(text);
   const auto excludes_loop = [&](size_t i) {
     const std::string& word = tokens[i].text;
@@ -204,20 +221,19 @@ std::vector<size_t> open_ended_loops(std::string_view text) {
         tokens[i - 1].text == "]" && !tokens[i].starts_line && (word == "*" || is_go_word_character(word[0]));
     return word == "range" || word == "func" || word == "struct" || word == "interface" || is_element_type;
   };
-  std::vector<size_t> bodies;
+  std::vector<GoLoop> loops;
   for (size_t start = 0; start < tokens.size(); ++start) {
     if (tokens[start].text != "for") continue;
     size_t end = start + 1;
     while (end < tokens.size() && tokens[end].text != "{" && !excludes_loop(end))
       end = after_brackets(tokens, end);
     if (end == tokens.size() || tokens[end].text != "{") continue;
-    const std::string_view header =
-        text.substr(tokens[start].offset, tokens[end].offset - tokens[start].offset);
-    const bool counts = (has_text(header, "++") && has_text(header, "<")) ||
-                        (has_text(header, "--") && has_text(header, ">"));
-    if (!counts) bodies.push_back(tokens[end].offset + 1);
+    if (counts_to_bound(std::span(tokens).subspan(start, end - start))) continue;
+    const bool has_label =
+        start >= 2 && tokens[start - 1].text == ":" && is_loop_label(tokens, tokens[start - 2].text);
+    loops.push_back({tokens[has_label ? start - 2 : start].offset, tokens[end].offset + 1});
   }
-  return bodies;
+  return loops;
 }
 
 bool has_go_token(std::span<const GoToken> tokens, std::string_view text) {

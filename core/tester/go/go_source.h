@@ -59,9 +59,15 @@ struct GoFile {
 /// Returns the files that `go build` would compile in `directory`, in the order of their names.
 std::vector<GoFile> read_go_package(const std::filesystem::path& directory);
 
-/// Returns the offset after the opening brace of each `for` loop that may wait for something. It leaves out
-/// ranges, loops that count to a bound, and those whose header may contain a brace.
-std::vector<size_t> open_ended_loops(std::string_view text);
+/// The offsets of a `for` statement in its file.
+struct GoLoop {
+  size_t start = 0;  ///< Before its label, if `break` or `continue` uses that.
+  size_t body = 0;   ///< After its opening brace.
+};
+
+/// Returns the loops that may wait for something. It leaves out ranges, loops that count to a bound, and
+/// those whose header may contain a brace.
+std::vector<GoLoop> open_ended_loops(std::string_view text);
 
 bool has_go_token(std::span<const GoToken> tokens, std::string_view text);
 

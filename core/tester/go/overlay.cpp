@@ -189,14 +189,16 @@ void watch_loops(const LabSolution& solution, const std::filesystem::path& direc
   for (const GoFile& file : read_go_package(directory)) {
     if (std::ranges::count(solution.tester, file.path, &GoFile::path) != 0) continue;
     std::string text = overlay.contains(file.path) ? overlay[file.path] : file.text;
-    const std::vector<size_t> bodies = open_ended_loops(text);
-    if (bodies.empty()) continue;
-    for (auto body = bodies.rbegin(); body != bodies.rend(); ++body) {
-      const auto line = std::count(text.data(), text.data() + *body, '\n') + 1;
+    std::multimap<size_t, std::string> calls;  // By offset.
+    for (const GoLoop& loop : open_ended_loops(text)) {
+      const auto line = std::count(text.data(), text.data() + loop.body, '\n') + 1;
       const std::string place = concat(file.path.lexically_relative(solution.directory).string(), ":", line);
       loops += concat("{Place: ", json_line(place), "},");
-      text.insert(*body, concat("paxoscopeLoops[", count++, "].Turn();"));
+      calls.emplace(loop.start, concat("paxoscopeLoops[", count, "].Enter();"));
+      calls.emplace(loop.body, concat("paxoscopeLoops[", count++, "].Turn();"));
     }
+    if (calls.empty()) continue;
+    for (auto call = calls.rbegin(); call != calls.rend(); ++call) text.insert(call->first, call->second);
     overlay[file.path] = text;
     package = file.package;
   }

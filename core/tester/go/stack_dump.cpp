@@ -132,6 +132,7 @@ std::optional<BlockedThread::Reason> OwnSources::blocking_reason(const Goroutine
   // The adapter's own call of GetState is no thread of the program.
   if (frame == nullptr || frame->creator || goroutine.calls("paxoscope.(*server).probe")) return std::nullopt;
   if (goroutine.calls("paxoscope.(*End).Call")) return Reason::reply;
+  if (goroutine.calls("paxoscope.pauseWithLock")) return Reason::locked_loop;
   if (goroutine.calls("paxoscope.(*Loop).Turn")) return Reason::busy_loop;
   if (goroutine.calls("sync.(*Mutex).Lock") || goroutine.calls("sync.(*RWMutex).Lock") ||
       goroutine.calls("sync.(*RWMutex).RLock"))

@@ -33,6 +33,7 @@ struct BlockedThread {
     select,
     timer,
     reply,
+    locked_loop,
     busy_loop
   };
   ServerId server = 0;

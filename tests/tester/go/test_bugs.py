@@ -28,7 +28,6 @@ FIRST_SEEDS = {"votes-twice": 2, "ignores-previous-term": 13, "commits-old-terms
 # For each bug with a marked line, the kind of failure and a part of its sentence.
 ENDINGS = {
     "loops": ("hang", "2 s of processor time"),
-    "spins-under-lock": ("hang", "holding a lock for 5 s"),
     "floods-output": ("limit", "the limit is 256 MB"),
     "floods-memory": ("limit", "the limit is 1 GB"),
     "panics-in-timer": ("crash", "the timer has fired"),
@@ -68,10 +67,12 @@ class BugTest(CommandTest):
             self.assertEqual((failure["kind"], failure["location"]), (kind, planted_line(bug)), failure["text"])
             self.assertIn(words, failure["text"])
             # The prints before the end survive it, and tell who the culprit is.
-            leaders = [line["text"] for line in outcome.trace if "becomes leader" in line.get("text", "")]
-            self.assertIn(f"{failure['server']}, term", leaders[0])
+            self.assertIn(f"{failure['server']}, term", self.last_print(outcome, "becomes leader"))
 
         self.for_each(ENDINGS, check)
+
+    def last_print(self, outcome, words):
+        return [line["text"] for line in outcome.trace if words in line.get("text", "")][-1]
 
     def test_a_panic_names_the_request_and_the_calls(self):
         failure = self.first_failure(LAB, "--seeds", 100, bug="reads-beyond-log")
@@ -102,3 +103,7 @@ class BugTest(CommandTest):
         failure = self.first_failure(LAB, "--seeds", 100, bug="never-backs-up")
         self.assertEqual(failure["kind"], "stall")
         self.assertRegex(failure["stack"], r"raft\.go:\d+: sleeping \(1 at S0, 1 at S1")
+
+    def test_a_paused_loop_that_stops_its_server_is_a_hang(self):
+        failure = self.first_failure(LAB, "--seeds", 1, bug="spins-under-lock")
+        self.assertEqual((failure["kind"], failure["location"]), ("hang", planted_line("spins-under-lock")))

@@ -18,12 +18,25 @@ class VariantTest(CommandTest):
         (remark,) = self.passes(service, "--seeds", 500 if DEEP else 3).summary["remarks"]
         self.assertIn(place_of(" // spins", service.parent.glob("kvraft1/rsm/*.go")), remark)
 
+    def test_only_the_outer_loop_is_busy_and_it_may_count_and_hold_a_lock(self):
+        spins = r"""var mu sync.Mutex; var fired int32
+            time.AfterFunc(6*time.Second, func() { atomic.StoreInt32(&fired, 1) })
+            mu.Lock()
+            for turns := 0; ck.number == 0 && atomic.LoadInt32(&fired) < 1; turns++ { // spins
+                for i := 0; i != 3; { i++ }
+            }
+            mu.Unlock(); \g<0>"""
+        service = self.variant(("ck.number++", spins), ('"6.5840/kvraft1/rsm"', r'\g<0>; "sync"; "sync/atomic"'))
+        (remark,) = self.passes(service, "--seeds", 1).summary["remarks"]
+        self.assertIn(place_of(" // spins", service.glob("*.go")), remark)
+
     def test_every_form_of_loop_still_compiles(self):
         loops = """func loops(marks []int) int {
             for rest := []int{1}; len(rest) > 0; rest = rest[1:] {}
             for rest := map[int]*int{}; len(rest) > 0; {}
             for func() bool { return false }() {}
             for marks[0] != len([]string{"for {"}) { marks[0]++ }
+            switch len(marks) { case 1: for {for {}}; default: for false {} }
             outer: for { continue outer }
         }
         """

@@ -68,12 +68,17 @@ func now() int64 { return clock }
 
 func canPause() bool { return runtime.PaxoscopeCanSleep() }
 
-// pause lets time pass in a busy loop. A loop that keeps a lock for long has stopped its server.
+// pause lets time pass in a busy loop.
 func pause() {
-	if time.Duration(runtime.PaxoscopePause()) > 5*time.Second {
-		abort(abortEndlessLoop, "it was stopped after holding a lock for 5 s")
+	if runtime.PaxoscopeHoldsLock() {
+		pauseWithLock()
+	} else {
+		runtime.PaxoscopePause()
 	}
 }
+
+// pauseWithLock tells the parent, by its name in a stack dump, that the loop holds a lock.
+func pauseWithLock() { runtime.PaxoscopePause() }
 
 // settle returns when every other goroutine is waiting.
 func settle() { runtime.PaxoscopeWaitUntilIdle() }

@@ -15,6 +15,9 @@ type Loop struct {
 	isBusy  bool
 }
 
+// Enter is called before the loop, so that many short runs of it do not add up.
+func (l *Loop) Enter() { l.turns = 0 }
+
 // Turn is called at the start of the loop's body, and pauses a loop that keeps running.
 func (l *Loop) Turn() {
 	if instant := now(); instant != l.instant {

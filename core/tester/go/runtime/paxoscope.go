@@ -50,7 +50,6 @@ var (
 	paxoscopeWallShift int64    // Makes programs that seed from the clock differ from seed to seed.
 	paxoscopeHeldLocks int      // Taken by the running goroutine since it last waited.
 	paxoscopeRunPolls  int      // Calls of PaxoscopePoll by the running goroutine since it last waited.
-	paxoscopeLockedFor int64    // See PaxoscopePause.
 )
 
 // paxoscopeNext is the SplitMix64 generator.
@@ -119,7 +118,7 @@ func paxoscopeReceived(c *hchan, ep unsafe.Pointer) {
 
 // paxoscopeSwitch is called before gp runs.
 func paxoscopeSwitch(gp *g) {
-	paxoscopeHeldLocks, paxoscopeRunPolls, paxoscopeLockedFor = 0, 0, 0
+	paxoscopeHeldLocks, paxoscopeRunPolls = 0, 0
 	if o := (*PaxoscopeOwner)(gp.labels); o != nil && PaxoscopeRunning != nil {
 		o.Ran = true
 		*PaxoscopeRunning = o.Server
@@ -212,9 +211,6 @@ func PaxoscopeUnlocked() {
 	if paxoscopeHeldLocks > 0 {
 		paxoscopeHeldLocks--
 	}
-	if paxoscopeHeldLocks == 0 {
-		paxoscopeLockedFor = 0
-	}
 	PaxoscopePoll()
 }
 
@@ -224,15 +220,14 @@ func PaxoscopeCanSleep() bool {
 	return gp.labels != nil && PaxoscopeAtomic == 0 && gp.m.locks == 0
 }
 
-// PaxoscopePause puts a busy loop to sleep. It returns how many nanoseconds the goroutine has spent in such pauses
-// since it last waited or held no lock.
-func PaxoscopePause() int64 {
-	locks, lockedFor := paxoscopeHeldLocks, paxoscopeLockedFor
+// PaxoscopeHoldsLock returns whether the running goroutine holds a lock that it has taken since it last waited.
+func PaxoscopeHoldsLock() bool { return paxoscopeHeldLocks > 0 }
+
+// PaxoscopePause puts a busy loop to sleep, and remembers its locks.
+func PaxoscopePause() {
+	locks := paxoscopeHeldLocks
 	timeSleep(paxoscopeSpinnerSleep)
-	if locks > 0 {
-		paxoscopeHeldLocks, paxoscopeLockedFor = locks, lockedFor+paxoscopeSpinnerSleep
-	}
-	return paxoscopeLockedFor
+	paxoscopeHeldLocks = locks
 }
 
 // PaxoscopePoll is called by the operations that busy loops consist of. Virtual time passes only while every

@@ -44,6 +44,9 @@ const (
 
 var hoard [][]byte
 
+// lastByte is a variable, so that the compiler keeps the line of the loop that never exceeds it.
+var lastByte uint8 = 255
+
 // misbehaveAsLeader plants the bugs that have nothing to do with the protocol.
 func (rf *Raft) misbehaveAsLeader() {
 	switch bug {
@@ -65,7 +68,7 @@ func (rf *Raft) misbehaveAsLeader() {
 	case "calls-unknown-method":
 		go rf.peers[(rf.me+1)%len(rf.peers)].Call("Raft.heartbeat", &AppendEntriesArgs{}, &AppendEntriesReply{})
 	case "loops":
-		for i := 0; i < len(rf.peers) || rf.role == leader; i++ { // loops
+		for i := uint8(0); i <= lastByte; i++ { // loops
 		}
 	case "spins-under-lock":
 		for rf.role == leader { // spins-under-lock
