@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <map>
 
-#include "base/ascii.h"
 #include "base/assert.h"
 #include "base/quantity.h"
 #include "tester/checks/endings.h"
@@ -15,16 +14,6 @@ namespace paxoscope::testing {
 
 namespace checks {
 namespace {
-
-/// Whether `stack` has a call of exactly this function, and not only of "sendAppendEntries".
-bool stack_names(const std::string& stack, const std::string& function) {
-  const auto is_letter = [&](size_t at) {
-    return at < stack.size() && (is_ascii_alphanumeric(stack[at]) || stack[at] == '_');
-  };
-  for (size_t at = stack.find(function); at != std::string::npos; at = stack.find(function, at + 1))
-    if (!is_letter(at - 1) && !is_letter(at + function.size())) return true;
-  return false;
-}
 
 /// Returns whether the message that the event `arrival` delivers has been delivered before.
 bool arrives_again(const Transcript& transcript, EventIndex arrival) {
@@ -103,7 +92,7 @@ std::string add_last_input(const Transcript& transcript, FailureBuilder& failure
   failure.step(message.sent, concat(sender, " sends ", payload_text(message), " to ", name), delay);
   failure.step(inputs.front(), concat(name, " receives the request"));
   const bool in_handler = std::find(answered.begin(), answered.end(), message.id) == answered.end() &&
-                          stack_names(end.abort->stack, rpc_text(message));
+                          has_word(end.abort->stack, rpc_text(message));
   return in_handler ? concat(" while handling ", rpc_text(message), " from ", sender)
                     : concat(" just after ", rpc_text(message), " from ", sender, " arrived");
 }

@@ -2,10 +2,20 @@
 
 #include <algorithm>
 
+#include "base/ascii.h"
 #include "base/assert.h"
 #include "view/spoken.h"
 
 namespace paxoscope::testing::checks {
+
+bool has_word(const std::string& text, const std::string& word) {
+  const auto is_letter = [&](size_t at) {
+    return at < text.size() && (is_ascii_alphanumeric(text[at]) || text[at] == '_');
+  };
+  for (size_t at = text.find(word); at != std::string::npos; at = text.find(word, at + 1))
+    if (!is_letter(at - 1) && !is_letter(at + word.size())) return true;
+  return false;
+}
 
 std::string span_text(TimeUs duration_us) {
   const TimeUs ms = duration_us / 1000;

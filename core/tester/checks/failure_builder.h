@@ -30,6 +30,9 @@ inline constexpr const char* kReads = "raft-read";
 inline constexpr const char* kLinearizability = "history-order";
 }  // namespace lessons
 
+/// Returns whether `text` has this whole word. "sendAppendEntries" does not have "AppendEntries".
+bool has_word(const std::string& text, const std::string& word);
+
 /// "640 ms" or "2.1 s"
 std::string span_text(TimeUs duration_us);
 /// "entry 9" or "entries 7–9"

@@ -1,6 +1,7 @@
 #include "tester/checks/store_diagnosis.h"
 
 #include <algorithm>
+#include <map>
 
 #include "base/quantity.h"
 #include "tester/checks/store_evidence.h"
@@ -22,8 +23,8 @@ class StoreDiagnosis {
         transcript_(now.transcript),
         last_(last),
         has_versions_(transcript_.front_end.clerks == ClerkInterface::versions),
-        facts_(now),
-        answer_(facts_.last_call(last)),
+        evidence_(now),
+        answer_(evidence_.last_call(last)),
         server_(answer_ != nullptr ? answer_->server : 0),
         name_(server_ != 0 ? now.name(server_) : ""),
         failure_(transcript_, RaftCheck::linearizable, server_),
@@ -86,7 +87,7 @@ class StoreDiagnosis {
                other->outcome() != Outcome::wrong_version;
       });
       if (read == operations_.end() && (put != &last_ || has_rival)) continue;
-      const Entries entries = facts_.entries_of(*put);
+      const Entries entries = evidence_.entries_of(*put);
       if (read != operations_.end()) {
         symptom(steps_.text(*put), " returned ", put->result.error, ", but ", steps_.text(**read),
                 " read its value.");
@@ -95,10 +96,11 @@ class StoreDiagnosis {
         symptom(last_text(), ", although the key had that version and no other Put has changed it.");
       }
       steps_.returned(*put);
-      std::vector<const ClerkCall*> delivered = facts_.calls_of(*put);
+      std::vector<const ClerkCall*> delivered = evidence_.calls_of(*put);
       std::erase_if(delivered, [](const ClerkCall* call) { return !call->delivered; });
-      const ClerkCall* answer = facts_.last_call(*put);
-      if (answer == nullptr || delivered.size() < 2 || (facts_.shows_values() && entries.size() < 2))
+      const ClerkCall* answer = evidence_.last_call(*put);
+      if (answer == nullptr || put->result.error != "ErrVersion" || delivered.size() < 2 ||
+          (evidence_.shows_values() && entries.size() < 2))
         return cause_in_replies();
       if (!entries.empty())
         entry_step(entries.begin()->second,
@@ -115,13 +117,13 @@ class StoreDiagnosis {
   std::optional<StoreBug> explain_duplicate() {
     if (has_versions_) return std::nullopt;
     for (const ClerkOperation* write : operations_) {
-      if (times_shown(last_, *write) <= facts_.writers_of(*write)) continue;
+      if (times_shown(last_, *write) <= evidence_.writers_of(*write)) continue;
       symptom(last_text(), ", in which ", write->value, " occurs more often than it was appended.");
-      const Entries entries = facts_.entries_of(*write);
+      const Entries entries = evidence_.entries_of(*write);
       // If every Append takes effect twice, a second entry is a coincidence.
       if (times_shown(last_, *write) <= entries.size()) {
         const StoreBug bug = cause_of_second_entry(*write);
-        return facts_.has_appended_once() ? std::optional(bug) : std::nullopt;
+        return evidence_.has_appended_once() ? std::optional(bug) : std::nullopt;
       }
       steps_.began(*write);
       if (entries.empty()) return std::nullopt;
@@ -135,11 +137,11 @@ class StoreDiagnosis {
   /// Requires that the write has taken effect in two entries.
   StoreBug cause_of_second_entry(const ClerkOperation& write) {
     steps_.began(write);
-    const Entries entries = facts_.entries_of(write);
+    const Entries entries = evidence_.entries_of(write);
     const auto [first, first_delivery] = *entries.begin();
     const auto [second, second_delivery] = *entries.rbegin();
     entry_step(first_delivery, concat("It holds ", steps_.text(write), "."));
-    const std::vector<const ClerkCall*> calls = facts_.calls_of(write);
+    const std::vector<const ClerkCall*> calls = evidence_.calls_of(write);
     const ClerkCall* resent = nullptr;
     for (const ClerkCall* call : calls)
       if (call->delivered && *call->delivered < second_delivery &&
@@ -156,7 +158,7 @@ class StoreDiagnosis {
       const ClerkOperation& other = transcript_.clerk_operations[call.operation];
       return other.clerk == write.clerk && &other != &write && call.delivered < to && call.answered > from;
     };
-    return add_restoration(server_, first, second - 1) && facts_.has_dropped_duplicate() &&
+    return add_restoration(server_, first, second - 1) && evidence_.has_dropped_duplicate() &&
                    std::ranges::none_of(transcript_.clerk_calls, intervenes)
                ? StoreBug::table_not_in_snapshot
                : StoreBug::applied_twice;
@@ -164,7 +166,7 @@ class StoreDiagnosis {
 
   /// Adds the step in which the server restored a snapshot with an index in this range, if it did.
   bool add_restoration(ServerId server, int64_t first, int64_t last) {
-    const std::optional<StoreEvidence::Restoration> restored = facts_.restoration(server, first, last);
+    const std::optional<StoreEvidence::Restoration> restored = evidence_.restoration(server, first, last);
     if (!restored) return false;
     const bool restarts = transcript_.events[restored->event].type == EventType::started;
     failure_.step(restored->event,
@@ -193,14 +195,14 @@ class StoreDiagnosis {
   [[nodiscard]] const ClerkOperation* earlier_proof_of(const ClerkOperation& write) const {
     if (write.outcome() == Outcome::ok && write.returned < last_.invoked) return &write;
     for (const ClerkOperation* read : operations_)
-      if (times_shown(*read, write) > 0 && read->returned < last_.invoked && facts_.writers_of(write) == 1)
+      if (times_shown(*read, write) > 0 && read->returned < last_.invoked && evidence_.writers_of(write) == 1)
         return read;
     return nullptr;
   }
 
   /// Returns how often the last result would have to show the write's value, if that was complete by then.
   [[nodiscard]] size_t times_expected(const ClerkOperation& write) const {
-    const ClerkOperation* base = facts_.base_of(last_);
+    const ClerkOperation* base = evidence_.base_of(last_);
     return std::ranges::count_if(operations_, [&](const ClerkOperation* other) {
       return other->value == write.value && other->invoked <= write.invoked &&
              (base == nullptr || (base->returned && base->returned < other->invoked));
@@ -243,29 +245,37 @@ class StoreDiagnosis {
                     concat("The reply contains ", sent->value));
       return StoreBug::misreports;
     }
-    const Entries entries = facts_.entries_of(write);
+    const Entries entries = evidence_.entries_of(write);
     if (entries.empty()) return std::nullopt;
     const auto [index, delivery] = *entries.begin();
     entry_step(delivery, concat("It holds ", steps_.text(write), "."));
-    if (facts_.index_at_answer(*answer_) < index) {
+    if (evidence_.index_at_answer(*answer_) < index) {
       steps_.delivered(*answer_, "It answers before its service has received that entry.");
-      return last_.writes() || facts_.logs_gets() ? std::nullopt : std::optional(StoreBug::local_read);
+      return last_.writes() || evidence_.logs_gets() || evidence_.entry_during(*answer_)
+                 ? std::nullopt
+                 : std::optional(StoreBug::local_read);
     }
-    if (add_stale_snapshot(index)) return StoreBug::stale_snapshot;
     if (add_late_get()) return StoreBug::cached_result;
-    if (facts_.was_deposed_during(*answer_)) return std::nullopt;  // The reply may be another entry's.
-    return is_erased_by_copy(index) ? cause_of_second_entry(*facts_.base_of(last_)) : StoreBug::lost_write;
+    if (!last_.writes() && evidence_.logs_gets() && !evidence_.has_entry_before_answer(last_))
+      return std::nullopt;
+    // With versions, the loss of an earlier Put makes all later ones fail.
+    for (const ClerkOperation* lost : operations_)
+      if (const Entries own = lost->writes() && is_missing(*lost) ? evidence_.entries_of(*lost) : Entries();
+          !own.empty() && add_stale_snapshot(own.begin()->first))
+        return StoreBug::stale_snapshot;
+    if (evidence_.was_deposed_during(*answer_)) return std::nullopt;  // The reply may be another entry's.
+    return is_erased_by_copy(index) ? cause_of_second_entry(*evidence_.base_of(last_)) : StoreBug::lost_write;
   }
 
   /// Returns whether the last result begins with a Put that has entries both before and after `index`, and
   /// shows nothing from between them.
   [[nodiscard]] bool is_erased_by_copy(int64_t index) const {
-    const ClerkOperation* base = facts_.base_of(last_);
-    const Entries copies = base != nullptr && !has_versions_ ? facts_.entries_of(*base) : Entries();
+    const ClerkOperation* base = evidence_.base_of(last_);
+    const Entries copies = base != nullptr && !has_versions_ ? evidence_.entries_of(*base) : Entries();
     const auto second = copies.upper_bound(index);
     if (second == copies.begin() || second == copies.end()) return false;
     return std::ranges::none_of(operations_, [&](const ClerkOperation* write) {
-      const Entries entries = times_shown(last_, *write) > 0 ? facts_.entries_of(*write) : Entries();
+      const Entries entries = times_shown(last_, *write) > 0 ? evidence_.entries_of(*write) : Entries();
       return !entries.empty() && entries.rbegin()->first < second->first;
     });
   }
@@ -275,11 +285,11 @@ class StoreDiagnosis {
     for (size_t i = operations_.size(); i-- > 0;) {
       const ClerkOperation& operation = *operations_[i];
       if (operation.outcome() == Outcome::unknown || (!operation.writes() && &operation != &last_)) continue;
-      if (!facts_.was_never_served(operation)) {
+      if (!evidence_.was_never_served(operation)) {
         if (add_reply_without_entry(operation)) return StoreBug::wrong_reply;
         continue;
       }
-      steps_.began(operation, facts_.calls_of(operation).empty()
+      steps_.began(operation, evidence_.calls_of(operation).empty()
                                   ? "It sends no request. Is the Clerk implemented?"
                                   : "No server serves any of its requests before it returns.");
       return StoreBug::gives_up;
@@ -290,12 +300,11 @@ class StoreDiagnosis {
   /// Adds the steps in which a handler answered after another operation's entry and before its own, if it
   /// did.
   bool add_reply_without_entry(const ClerkOperation& operation) {
-    const ClerkCall* answer = facts_.last_call(operation);
-    if (answer == nullptr || !facts_.shows_values() || (!operation.writes() && !facts_.logs_gets()))
+    const ClerkCall* answer = evidence_.last_call(operation);
+    if (answer == nullptr || !evidence_.shows_values() || (!operation.writes() && !evidence_.logs_gets()))
       return false;
-    const Entries own = facts_.entries_of(operation);
-    const std::optional<EventIndex> other = facts_.entry_during(*answer);
-    if (!other || (!own.empty() && own.begin()->first <= facts_.index_at_answer(*answer))) return false;
+    const std::optional<EventIndex> other = evidence_.entry_during(*answer);
+    if (!other || evidence_.has_entry_before_answer(operation)) return false;
     failure_.culprit(answer->server);
     steps_.delivered(*answer);
     entry_step(*other, steps_.contents(transcript_.events[*other]));
@@ -320,18 +329,22 @@ class StoreDiagnosis {
     return false;
   }
 
-  /// Adds the step in which the answering server got a snapshot without an entry that it had, if it did.
+  /// Adds the step in which a server got a snapshot without an entry that it had, if that can have affected
+  /// the answer. Another server passes the loss on in its own snapshots.
   bool add_stale_snapshot(int64_t missing_index) {
-    int64_t reached = 0;
+    const bool may_be_passed_on = evidence_.restoration(server_, missing_index, INT64_MAX).has_value();
+    std::map<ServerId, int64_t> progress;
     for (EventIndex i = 0; i < now_.index; ++i) {
       const Event& event = transcript_.events[i];
-      if (event.server != server_) continue;
+      if (event.server != server_ && !may_be_passed_on) continue;
+      int64_t& reached = progress[event.server];
       if (event.type == EventType::started) reached = 0;
       if (event.type != EventType::applied && event.type != EventType::snapshot_restored) continue;
       reached = std::max(reached, event.index);
       if (event.type == EventType::applied || event.index >= missing_index || missing_index > reached)
         continue;
-      failure_.step(i, concat(name_, "'s service gets a snapshot up to index ", event.index),
+      failure_.step(i,
+                    concat(now_.name(event.server), "'s service gets a snapshot up to index ", event.index),
                     concat("It had already reached index ", reached, "."));
       return true;
     }
@@ -340,11 +353,11 @@ class StoreDiagnosis {
 
   /// Returns an Append that the Get shows although a Put has erased its first entry, or null.
   [[nodiscard]] const ClerkOperation* append_around_put(const ClerkOperation& read) const {
-    const ClerkOperation* base = facts_.base_of(read);
-    const Entries puts = base != nullptr ? facts_.entries_of(*base) : Entries();
+    const ClerkOperation* base = evidence_.base_of(read);
+    const Entries puts = base != nullptr ? evidence_.entries_of(*base) : Entries();
     for (const ClerkOperation* write : operations_) {
-      if (puts.empty() || times_shown(read, *write) == 0 || facts_.writers_of(*write) > 1) continue;
-      const Entries entries = facts_.entries_of(*write);
+      if (puts.empty() || times_shown(read, *write) == 0 || evidence_.writers_of(*write) > 1) continue;
+      const Entries entries = evidence_.entries_of(*write);
       if (entries.size() > 1 && entries.begin()->first < puts.begin()->first &&
           puts.begin()->first < entries.rbegin()->first)
         return write;
@@ -360,10 +373,10 @@ class StoreDiagnosis {
       const ClerkOperation& read = *operations_[i];
       const ClerkOperation* write = append_around_put(read);
       if (write == nullptr) continue;
-      const ClerkOperation& put = *facts_.base_of(read);
+      const ClerkOperation& put = *evidence_.base_of(read);
       symptom(steps_.text(read), " returned ", steps_.result(read), ", although ", steps_.text(put),
               " had erased ", write->value);
-      entry_step(facts_.entries_of(put).begin()->second, concat("It holds ", steps_.text(put), "."));
+      entry_step(evidence_.entries_of(put).begin()->second, concat("It holds ", steps_.text(put), "."));
       steps_.returned(read);
       return cause_of_second_entry(*write);
     }
@@ -377,7 +390,7 @@ class StoreDiagnosis {
   const Transcript& transcript_;
   const ClerkOperation& last_;
   const bool has_versions_;
-  const StoreEvidence facts_;
+  const StoreEvidence evidence_;
   const ClerkCall* const answer_;  ///< The call that gave `last_` its result, or null.
   const ServerId server_;          ///< That call's server, or 0.
   const std::string name_;

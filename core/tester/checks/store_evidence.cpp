@@ -60,8 +60,8 @@ StoreEvidence::Entries StoreEvidence::entries_of(const ClerkOperation& operation
   for (const auto& [index, delivery] : entries_) {
     const std::string& text = transcript_.events[delivery].text;
     if (delivery > operation.invoked &&
-        text.find(operation.writes() ? operation.value : operation.key) != std::string::npos &&
-        (operation.writes() || write_in(transcript_, text) == nullptr))
+        (operation.writes() ? text.find(operation.value) != std::string::npos
+                            : has_word(text, operation.key) && write_in(transcript_, text) == nullptr))
       found[index] = delivery;
   }
   return found;
@@ -137,6 +137,12 @@ int64_t StoreEvidence::index_at_answer(const ClerkCall& call) const {
     if (event.type == EventType::applied) reached = std::max(reached, event.index);
   }
   return std::max(reached, saved);
+}
+
+bool StoreEvidence::has_entry_before_answer(const ClerkOperation& operation) const {
+  const ClerkCall* answer = last_call(operation);
+  const Entries own = entries_of(operation);
+  return answer != nullptr && !own.empty() && own.begin()->first <= index_at_answer(*answer);
 }
 
 std::optional<StoreEvidence::Restoration> StoreEvidence::restoration(ServerId server, int64_t first,

@@ -44,6 +44,8 @@ class StoreEvidence {
   [[nodiscard]] bool was_deposed_during(const ClerkCall& call) const;
   /// Returns the highest index that the server's service had reached when it answered the call.
   [[nodiscard]] int64_t index_at_answer(const ClerkCall& call) const;
+  /// Returns whether the server that answered the operation had received an entry that may be its own.
+  [[nodiscard]] bool has_entry_before_answer(const ClerkOperation& operation) const;
 
   struct Restoration {
     EventIndex event = 0;  ///< A restart, or the delivery of a snapshot.

@@ -82,7 +82,8 @@ class GoCluster final : public Cluster {
 
     if (const std::optional<RecordDecoder::Ending>& last = *ending) {
       // Our edits may compile with a newer runtime and still break it.
-      if (binary_->has_untested_go && last->abort.location.empty())
+      if (binary_->has_untested_go && last->abort.kind < Abort::Kind::output_limit &&
+          last->abort.location.empty())
         return fail("The run ended outside your code (" + last->abort.text +
                     "), so this Go may be too new for Paxoscope. " + kSupportedGoAdvice);
       now_us_ = std::clamp(last->time_us, now_us_, deadline_us_);
@@ -111,9 +112,9 @@ class GoCluster final : public Cluster {
       if (!contains(up_, server)) continue;
       const int64_t job = listed != list.servers.end() ? list.jobs.at(goroutine.id) : 0;
       const auto reason = binary_->sources.blocking_reason(goroutine);
-      if (reason || job >= adapter::kFirstHandlerJob)
+      if (reason)
         threads.push_back({.server = server,
-                           .reason = reason.value_or(BlockedThread::Reason::condition),
+                           .reason = *reason,
                            .location = binary_->sources.location(goroutine),
                            .reads_applies = job == adapter::kApplierJob && !goroutine.calls("(*Raft)."),
                            .call = job >= adapter::kFirstHandlerJob
@@ -203,10 +204,10 @@ class GoCluster final : public Cluster {
   Result<std::optional<RecordDecoder::Ending>> explain_end() {
     if (std::optional<RecordDecoder::Ending> ending = decoder_.ending()) {
       const std::vector<Goroutine> goroutines = parse_goroutines(std::exchange(ending->abort.stack, {}));
-      if (!goroutines.empty()) locate(goroutines[0], *ending);
       if (!goroutines.empty() && (goroutines[0].calls("log.Fatal") || goroutines[0].calls("Logger).Fatal")))
         ending->abort.text = "log.Fatal: " + std::string(without_log_time(prints_.last_line()));
       ending->abort.text = as_valid_utf8(ending->abort.text.substr(0, kMaxAbortTextBytes));
+      if (!goroutines.empty()) locate(goroutines[0], *ending);
       return ending;
     }
     if (const std::optional<std::string> message = go_crash_message(playback_.crash_report())) {
@@ -240,7 +241,8 @@ class GoCluster final : public Cluster {
   void locate(const Goroutine& goroutine, RecordDecoder::Ending& ending) const {
     ending.abort.location = binary_->sources.location(goroutine);
     ending.abort.stack = binary_->sources.stack(goroutine);
-    ending.abort.layer = binary_->sources.layer(goroutine);
+    // Raft is the first to encode a command, but the service must have registered its type.
+    if (!has_text(ending.abort.text, "gob: ")) ending.abort.layer = binary_->sources.layer(goroutine);
     if (ending.server == 0) ending.server = server_by_address(goroutine);
   }
 

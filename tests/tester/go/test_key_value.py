@@ -53,6 +53,7 @@ class KeyValueTest(CommandTest):
                 # Without evidence that the table has ever worked, the more general name stands.
                 general = "applied-twice" if name == "table-not-in-snapshot" else None
                 self.assertLessEqual({one.get("bug") for one in outcome.failures}, {name, general, None})
+                self.assertLessEqual(min(int(one["seed"]) for one in outcome.failures if one.get("bug") == name), 100)
 
         self.for_each(BUGS, check)
 

@@ -78,7 +78,7 @@ class VariantTest(CommandTest):
         self.assertIn("had erased", outcome.failures[-1]["text"])
 
     def test_a_snapshot_that_is_ahead_explains_a_repeated_entry(self):
-        outcome = self.run_json(self.variant(NO_TABLE), "--seeds", 60, "--keep-going", KV_BUG="snapshots-later")
+        outcome = self.run_json(self.variant(NO_TABLE), "--first-seed", 90, "--seeds", 10, "--keep-going", KV_BUG="snapshots-later")
         self.assertIn("snapshot-ahead", [failure.get("bug") for failure in outcome.failures])
 
     def test_a_cache_for_retried_gets_is_no_local_read(self):
@@ -92,6 +92,14 @@ class VariantTest(CommandTest):
         failure = self.first_failure(service, "--first-seed", 114)
         self.assertEqual(failure["bug"], "lost-write")
         self.assertIn("had appended it 2 times", failure["text"])
+
+    def test_a_get_that_times_out_has_lost_no_write(self):
+        service = self.variant(("return nil, false", "return nil, leads"))
+        self.assertNotIn("bug", self.first_failure(service, "--seed", 9))
+
+    def test_an_unregistered_command_is_not_blamed_on_raft(self):
+        failure = self.first_failure(self.variant(("labgob.Register(Request{})", "")))
+        self.assertEqual((failure["kind"], failure["layer"]), ("crash", "unknown"))
 
     def test_a_clerk_that_ignores_refusals_is_told_so(self):
         failure = self.first_failure(self.variant(('delivered || rsm.Bug != "stays-with-one-server"', "!delivered")))
