@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/assert.h"
+#include "tester/model/field_names.h"
 
 namespace paxoscope::testing::checks {
 
@@ -149,10 +150,15 @@ void Evidence::add_acknowledgement(const Message& request, const Message& reply)
   if (append.term > follower.acknowledged_term) follower.acknowledged.clear();
   follower.acknowledged_term = *append.term;
   std::optional<int64_t> index = wire_.reliable() ? append.log_index : std::nullopt;
+  // A follower that reports its own matchIndex or nextIndex may have taken only some of the entries.
+  std::optional<int64_t> taken = reply.raft.log_index;
+  for (const Value& field : reply.body.items)
+    if (!taken && index && field.number > *index + 1 &&
+        fold_name(field.name).find("next") != std::string::npos)
+      taken = field.number - 1;
   for (const LogEntry& entry : append.entries) {
     if (index) ++*index;
-    // A follower that reports its own matchIndex may have taken only some of the entries.
-    if (reply.raft.log_index && (!index || index > reply.raft.log_index)) return;
+    if (taken && (!index || index > taken)) return;
     if (entry.command != 0)
       follower.acknowledged.try_emplace(entry.command, Acknowledgement{reply.id, index, entry.term});
   }

@@ -146,6 +146,8 @@ std::optional<Failure> check_store_snapshot(const Moment& now) {
 }
 
 bool holds_later_value(const Moment& now) {
+  // Raft ignores a snapshot that is older than its own.
+  if (now.event.index < now.evidence.server(now.server()).snapshot_index) return false;
   const std::vector<Event>& events = now.transcript.events;
   for (EventIndex i = now.index; i-- > now.evidence.server(now.server()).started;) {
     const Event& later = events[i];

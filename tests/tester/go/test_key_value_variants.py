@@ -1,7 +1,7 @@
 """Unusual but correct services get no verdict, and a bug gets a name only with its evidence."""
 
 from command import DEEP, CommandTest, load_tests, place_of  # noqa: F401
-from layouts import SPINS, store_variant
+from layouts import SPINS, store_variant, substitute
 
 NO_TABLE = ("return request.Number <= kv.Latest[request.Clerk]", "return false")
 APPLIES_GET = "kv.reads[request.Clerk] = read{"
@@ -62,6 +62,21 @@ class VariantTest(CommandTest):
             ("op := message.Command.(Op)", "op, ok := message.Command.(Op); if !ok { op = Op(message.Command.(LaterOp)) }"),
         )
         self.passes(service, "--seeds", 3)
+
+    def test_append_entries_may_carry_a_nested_snapshot(self):
+        files = store_variant(("type AppendEntriesArgs struct {", r"type Part struct{ Data []byte }; \g<0> Part Part"))
+        substitute(files, r"AppendEntriesArgs\{\n", r"\g<0>Part{},")
+        substitute(
+            files,
+            r"sendSnapshot\(peer, InstallSnapshotArgs\{\n(.*) rf\.snapshot,",
+            r"sendEntries(peer, AppendEntriesArgs{Part{rf.snapshot},\1 rf.entries(rf.snapshotIndex+1), rf.commitIndex,",
+        )
+        installs = r"""\g<0> if len(args.Part.Data) > 0 {
+            part := InstallSnapshotArgs{args.Term, args.LeaderId, args.PrevLogIndex, args.PrevLogTerm, args.Part.Data}
+            rf.InstallSnapshot(&part, &InstallSnapshotReply{})
+        }"""
+        substitute(files, r"func \(rf \*Raft\) AppendEntries\(.*\{", installs)
+        self.passes(self.new_lab(files) / "src/kvraft", "--seeds", 3)
 
     def test_a_get_that_lowers_the_clerks_number_is_found(self):
         service = self.variant((APPLIES_GET, r"kv.Latest[request.Clerk] = request.Number; \g<0>"))

@@ -152,7 +152,12 @@ TEST_CASE("ack-kept: entries that nobody was promised may be lost") {
   run.propose(1, kFirst, 1, 1);
   run.state(1, 1, true, Log{kOne, kTwo});
   const MessageId request = run.append(1, 2, 1, 0, 0, {kOne, kTwo});
-  run.reply(request, body({number("Term", 1), flag("Success", true), number("MatchIndex", 1)}));
+  SUBCASE("matchIndex") {
+    run.reply(request, body({number("Term", 1), flag("Success", true), number("MatchIndex", 1)}));
+  }
+  SUBCASE("nextIndex") {
+    run.reply(request, body({number("Term", 1), flag("Success", true), number("NextIndex", 2)}));
+  }
   run.state(2, 1, false, Log{kOne, kTwo});
   for (const ServerId server : {1, 2}) {
     run.restart(server);

@@ -288,7 +288,7 @@ func NoteSnapshot(index, snapshot interface{}) {
 	endRecord()
 }
 
-// snapshotIndexIn returns how far a snapshot in a field of the message reaches at most, or 0 if it has none.
+// snapshotIndexIn returns how far a snapshot anywhere in the message's structs reaches at most, or 0 if it has none.
 func (t *store) snapshotIndexIn(body reflect.Value) int {
 	body = indirect(body)
 	for i := 0; body.Kind() == reflect.Struct && i < body.NumField(); i++ {
@@ -301,6 +301,10 @@ func (t *store) snapshotIndexIn(body reflect.Value) int {
 			}
 			if t.savedSnapshot != nil && bytes.Equal(field.Bytes(), t.savedSnapshot()) {
 				return t.applied + 1
+			}
+		} else if body.Type().Field(i).PkgPath == "" {
+			if index := t.snapshotIndexIn(field); index != 0 {
+				return index
 			}
 		}
 	}
