@@ -97,15 +97,19 @@ std::string add_last_input(const Transcript& transcript, FailureBuilder& failure
                     : concat(" just after ", rpc_text(message), " from ", sender, " arrived");
 }
 
-/// Adds the last cut or crash to the story.
+/// Adds the last cut, crash or late request of a Clerk to the story.
 void add_last_fault(const Transcript& transcript, FailureBuilder& failure) {
   for (auto i = static_cast<EventIndex>(transcript.events.size()); i-- > 0;) {
     const Event& event = transcript.events[i];
+    if (event.type == EventType::call_delivered)
+      if (const ClerkCall& call = transcript.clerk_calls[static_cast<size_t>(event.index)];
+          call.ended && call.ended < i)
+        return ClerkSteps(transcript, failure).delivered(call);
     if (event.type != EventType::crashed && event.type != EventType::link_cut) continue;
     return failure.step(i,
                         event.type == EventType::crashed ? "The test crashes " + transcript.name(event.server)
                                                          : "The test cuts links between servers",
-                        "It is the last fault among the servers.");
+                        "It is the last cut or crash, and need not be the cause.");
   }
 }
 

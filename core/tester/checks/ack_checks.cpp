@@ -110,29 +110,30 @@ void blame_late_append(const Moment& now, FailureBuilder& failure, const Acknowl
     failure.remark(RaftField::entries, concat("end at index ", last_index_of(append)), true);
 }
 
-/// Adds the last request that may have cost the server an entry: a snapshot, or an overtaken AppendEntries.
-void add_suspect_request(const Moment& now, FailureBuilder& failure, const Acknowledgement& ack) {
+/// Adds the last request that may have cost the server an entry: a snapshot, or a shorter AppendEntries.
+/// Returns whether it is a snapshot.
+bool add_suspect_request(const Moment& now, FailureBuilder& failure, const Acknowledgement& ack) {
   const Message& reply = now.transcript.message(ack.reply);
-  if (now.evidence.server(reply.from).restarted_since(reply.sent)) return;
   for (EventIndex i = now.index; i-- > reply.sent;) {
     const Event& event = now.transcript.events[i];
     if (event.type != EventType::delivered || event.server != reply.from) continue;
     const Message& request = now.transcript.message(event.message);
     const bool is_snapshot = request.raft.type == RaftType::snapshot;
     const bool is_late = request.sent < now.request_of(reply).sent;
-    if (!is_snapshot && !(is_late && request.raft.type == RaftType::append)) continue;
+    const bool is_short =
+        request.raft.type == RaftType::append && request.raft.log_index && last_index_of(request) < ack.index;
+    if (!is_snapshot && !is_short) continue;
     const MessageId answer = now.evidence.message(request.id).reply;
     if (request.raft.term < now.request_of(reply).raft.term ||
         (answer != 0 && now.transcript.message(answer).raft.accepted == false))
       continue;
     failure.step(i, concat(now.name(reply.from), " receives ", payload_text(request)),
-                 is_late ? "This request is older than the one that it has acknowledged." : "");
-    if (is_snapshot)
-      failure.advice(
-          "Ignore a snapshot that ends at or before commitIndex, and keep the entries that follow a "
-          "snapshot. Also truncate the log only where terms differ, and persist before replying.");
-    return;
+                 is_late    ? "This request is older than the one that it has acknowledged."
+                 : is_short ? concat("It ends before entry ", *ack.index, ".")
+                            : "");
+    return is_snapshot;
   }
+  return false;
 }
 
 /// Without true logs, only a server's own vote request reveals where its log ends.
@@ -177,7 +178,10 @@ std::optional<Failure> check_own_request(const Moment& now, const Message& reque
           exact_index ? truncating_append(now, *ack, request.raft.log_index, arrival) : nullptr) {
     blame_late_append(now, failure, *ack, *append, arrival);
   } else {
-    add_suspect_request(now, failure, *ack);
+    if (add_suspect_request(now, failure, *ack))
+      failure.advice(
+          "Ignore a snapshot that ends at or before commitIndex, and keep the entries that follow a "
+          "snapshot. Also truncate the log only where terms differ, and persist before replying.");
     remark_on_last_entry(failure, request, *ack);
   }
   return failure.finish();
@@ -201,7 +205,10 @@ Failure voted_for_outdated_log(const Moment& now, const Message& request, const 
           : " If that is right, the voter has lost the entry: check how it truncates and persists its log."));
   failure.lesson(lessons::kElectionRestriction);
   // Without the true log, the voter may instead have lost the entry.
-  if (now.evidence.commands().logs_readable()) failure.same_bug_as("R2.uptodate");
+  if (now.evidence.commands().logs_readable())
+    failure.same_bug_as("R2.uptodate");
+  else
+    add_suspect_request(now, failure, ack);
   add_acknowledgement_step(now, failure, ack);
   failure.step(now.arrival(request), concat(voter, " receives ", candidate, "'s vote request"),
                concat(candidate, "'s log ends at ", last_entry_text(request.raft), "."));

@@ -15,7 +15,8 @@ struct StoreBugInfo {
 
 constexpr StoreBugInfo kStoreBugs[] = {
     {"applied-twice", "a retried write is applied twice", Layer::service,
-     "When you apply an entry, skip it if its sequence number is at most that Clerk's highest so far. "
+     "Number each Clerk's requests 1, 2, 3 and so on. When you apply an entry, skip it if its sequence "
+     "number is at most that Clerk's highest so far. "
      "Comparing for equality is not enough. An older request must not lower that number, and it must not "
      "expire or be left out of the snapshot."},
     {"table-not-in-snapshot", "the snapshot lacks the duplicate table", Layer::service,
