@@ -111,20 +111,19 @@ Failure describe_deadlock(const Transcript& transcript, ServerId server, const L
   return failure.finish();
 }
 
-Failure describe_locked_loop(const Transcript& transcript, ServerId server, EventIndex since,
-                             const WaitSite& loop) {
-  const std::string name = transcript.name(server);
-  FailureBuilder failure(transcript, FailureKind::hang, server);
-  failure.verdict(name, " has not responded since ", time_label(transcript.events[since].time_us),
-                  ": a thread keeps running a loop while it holds a lock", site_suffix(loop), ".");
+}  // namespace
+
+Failure describe_locked_loop(const Transcript& transcript, const std::string& who, EventIndex since,
+                             const BlockedThread& loop) {
+  FailureBuilder failure(transcript, FailureKind::hang, loop.server);
+  failure.verdict(who, " has not responded since ", time_label(transcript.events[since].time_us),
+                  ": a thread keeps running a loop while it holds a lock (", loop.location, ").");
   failure.location(loop.location, "");
   failure.advice(
       "This is probably an endless loop. Check that its condition can change while the lock is held.");
-  failure.step(since, concat(name, " stops responding"));
+  failure.step(since, concat(who, " stops responding"));
   return failure.finish();
 }
-
-}  // namespace
 
 std::string waiting_places(const Transcript& transcript, const std::vector<BlockedThread>& blocked) {
   constexpr const char* kActivities[] = {
@@ -157,9 +156,11 @@ std::optional<Failure> find_deadlock(const Transcript& transcript, const std::ve
     const LastActivity last = last_activity(transcript, server);
     const EventIndex since = locks.empty() ? last.unanswered : std::min(last.action, last.unanswered);
     if (since >= first_since || end_us - transcript.events[since].time_us < kDeadlockSilenceUs) continue;
-    const std::vector<WaitSite> loops = wait_sites(blocked, server, BlockedThread::Reason::locked_loop);
-    first = loops.empty() ? describe_deadlock(transcript, server, last, since, locks, sends)
-                          : describe_locked_loop(transcript, server, since, loops.front());
+    const auto loop = std::ranges::find_if(blocked, [server](const BlockedThread& thread) {
+      return thread.server == server && thread.reason == BlockedThread::Reason::locked_loop;
+    });
+    first = loop == blocked.end() ? describe_deadlock(transcript, server, last, since, locks, sends)
+                                  : describe_locked_loop(transcript, transcript.name(server), since, *loop);
     first_since = since;
   }
   return first;

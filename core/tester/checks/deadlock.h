@@ -14,6 +14,10 @@ namespace paxoscope::testing::checks {
 std::optional<Failure> find_deadlock(const Transcript& transcript, const std::vector<BlockedThread>& blocked,
                                      TimeUs end_us);
 
+/// Explains a stall by a busy loop that holds a lock. `who` has done nothing after the event `since`.
+Failure describe_locked_loop(const Transcript& transcript, const std::string& who, EventIndex since,
+                             const BlockedThread& loop);
+
 /// Returns a line for each place at which threads wait, such as "raft.go:88: sleeping (1 at S0, 2 at S1)".
 std::string waiting_places(const Transcript& transcript, const std::vector<BlockedThread>& blocked);
 

@@ -87,7 +87,7 @@ Failure describe_stall(const Transcript& transcript, TimeUs calm_since_us,
   if (failure->story.empty() && !transcript.events.empty())
     failure->story.push_back(
         {static_cast<EventIndex>(transcript.events.size() - 1), "Nothing happens after this"});
-  if (failure->kind != FailureKind::hang) failure->stack = checks::waiting_places(transcript, blocked);
+  failure->stack = checks::waiting_places(transcript, blocked);
   return std::move(*failure);
 }
 

@@ -258,7 +258,7 @@ class StoreDiagnosis {
     if (add_late_get()) return StoreBug::cached_result;
     if (!last_.writes() && evidence_.logs_gets() && !evidence_.has_entry_before_answer(last_))
       return std::nullopt;
-    // With versions, the loss of an earlier Put makes all later ones fail.
+    // Any missing write counts, because the loss of a conditional Put makes all later ones fail.
     for (const ClerkOperation* lost : operations_)
       if (const Entries own = lost->writes() && is_missing(*lost) ? evidence_.entries_of(*lost) : Entries();
           !own.empty() && add_stale_snapshot(own.begin()->first))

@@ -24,6 +24,7 @@ class ClerkStall {
     const auto open = std::ranges::find_if(
         transcript_.clerk_operations,
         [this](const ClerkOperation& operation) { return !operation.returned && is_old(operation.invoked); });
+    if (auto failure = spinning_applier()) return std::move(*failure);
     if (auto failure = blocked_applier()) return std::move(*failure);
     if (auto failure = find_deadlock(transcript_, blocked_, calm_since_us_ + waited_us_))
       return std::move(*failure);
@@ -65,6 +66,23 @@ class ClerkStall {
   [[nodiscard]] std::string stuck_text(const ClerkOperation& operation) const {
     return concat(operation.text(transcript_.front_end.clerks), " did not return in the ",
                   span_text(waited_us_), " after the last fault");
+  }
+
+  /// Finds a service whose applier runs, or may be waiting for, a busy loop that holds a lock.
+  [[nodiscard]] std::optional<Failure> spinning_applier() const {
+    using enum BlockedThread::Reason;
+    for (const BlockedThread& applier : blocked_) {
+      if (!applier.reads_applies || receives_entries(applier.server)) continue;
+      const auto loop = std::ranges::find_if(blocked_, [&](const BlockedThread& thread) {
+        return thread.server == applier.server && thread.reason == locked_loop &&
+               (&thread == &applier || applier.reason == lock);
+      });
+      if (loop == blocked_.end()) continue;
+      const EventIndex last = last_event(EventType::applied, applier.server);
+      if (last != kNever)
+        return describe_locked_loop(transcript_, transcript_.name(loop->server) + "'s service", last, *loop);
+    }
+    return std::nullopt;
   }
 
   [[nodiscard]] std::optional<Failure> blocked_applier() const {
@@ -237,7 +255,7 @@ Failure describe_clerk_stall(const Transcript& transcript, TimeUs calm_since_us,
                              ServerId oversized, ServerId lagging) {
   Failure failure = checks::ClerkStall(transcript, calm_since_us, waited_us, blocked)
                         .describe(connected, oversized, lagging);
-  if (failure.kind != FailureKind::hang) failure.stack = checks::waiting_places(transcript, blocked);
+  failure.stack = checks::waiting_places(transcript, blocked);
   return failure;
 }
 

@@ -82,8 +82,8 @@ class GoCluster final : public Cluster {
 
     if (const std::optional<RecordDecoder::Ending>& last = *ending) {
       // Our edits may compile with a newer runtime and still break it.
-      if (binary_->has_untested_go && last->abort.kind < Abort::Kind::output_limit &&
-          last->abort.location.empty())
+      if (binary_->has_untested_go && last->abort.kind != Abort::Kind::output_limit &&
+          last->abort.kind != Abort::Kind::memory_limit && last->abort.location.empty())
         return fail("The run ended outside your code (" + last->abort.text +
                     "), so this Go may be too new for Paxoscope. " + kSupportedGoAdvice);
       now_us_ = std::clamp(last->time_us, now_us_, deadline_us_);

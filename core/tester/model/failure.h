@@ -42,7 +42,7 @@ struct Failure {
   MessageId message = 0;              ///< The offending message, or 0.
   std::vector<FieldRemark> remarks = {};
   std::string location = {};  ///< A line of the program, such as "raft.go:412". May be empty.
-  std::string stack = {};     ///< As Abort::stack. For a stall or a deadlock, where the threads wait.
+  std::string stack = {};     ///< As Abort::stack. If the run has not aborted, where the threads wait.
   std::string lesson = {};    ///< The ID of the lesson on the rule. May be empty.
   std::string switch_id =
       {};  ///< The switch with the same bug in our Raft, if the evidence excludes the others.

@@ -30,6 +30,12 @@ class VariantTest(CommandTest):
         (remark,) = self.passes(service, "--seeds", 1).summary["remarks"]
         self.assertIn(place_of(" // spins", service.glob("*.go")), remark)
 
+    def test_an_endless_loop_under_the_services_lock_is_one_hang(self):
+        service = self.variant(("result := r.machine.DoOp", r"for r.applied == 3 {} // endless\n\g<0>"))
+        (kind,) = self.run_json(service, "--seeds", 2, "--keep-going").summary["survey"]["kinds"]
+        line = place_of(" // endless", service.parent.glob("kvraft1/rsm/*.go"))
+        self.assertEqual((kind["kind"], kind["location"]), ("hang", f"../kvraft1/rsm/{line}"))
+
     def test_every_form_of_loop_still_compiles(self):
         loops = """func loops(marks []int) int {
             for rest := []int{1}; len(rest) > 0; rest = rest[1:] {}
@@ -37,6 +43,8 @@ class VariantTest(CommandTest):
             for func() bool { return false }() {}
             for marks[0] != len([]string{"for {"}) { marks[0]++ }
             switch len(marks) { case 1: for {for {}}; default: for false {} }
+            var done chan int
+            done: for { select { case <-done: for false {}; break done } }
             outer: for { continue outer }
         }
         """

@@ -123,7 +123,7 @@ class TextTestReport final : public TestReport {
     }
     for (const testing::StoryStep& step : failure.story)
       say_wrapped(time_column(transcript.events[step.event].time_us), concat(step.title, ". ", step.detail));
-    say_stack(failure);
+    say_stack(failure.stack, !transcript.events.empty() && transcript.events.back().abort == nullptr);
     if (!is_violation) say_last_faults(transcript);
     if (!is_violation && failure.server != 0) say_last_prints(transcript, failure.server);
     say("");
@@ -212,13 +212,12 @@ class TextTestReport final : public TestReport {
     say(lead, line);
   }
 
-  void say_stack(const testing::Failure& failure) {
-    if (failure.stack.empty()) return;
-    const bool waits =
-        failure.kind == testing::FailureKind::stall || failure.kind == testing::FailureKind::deadlock;
+  /// With `waits`, the lines are the places at which threads wait.
+  void say_stack(const std::string& stack, bool waits) {
+    if (stack.empty()) return;
     say("");
     say(waits ? "Where each server's goroutines wait:" : "The calls that led there:");
-    std::istringstream lines(failure.stack);
+    std::istringstream lines(stack);
     std::string line;
     for (size_t shown = 0; (waits || shown < kShownStackLines) && std::getline(lines, line); ++shown) {
       std::replace(line.begin(), line.end(), '\t', ' ');
