@@ -20,8 +20,8 @@ struct Repair {
 /// repair works without. So the result is a smallest repair if it has one or two actions.
 class FaultRepairSearch {
  public:
-  static constexpr uint32_t kMaxTrials = 60;  ///< Of different actions, until a repair is found.
-  static constexpr uint32_t kTimings = 8;
+  static constexpr uint32_t kMaxTrials = 60;  ///< The most sets of actions to try before giving up.
+  static constexpr uint32_t kTimings = 8;     ///< How many trials confirm a repair that involves a race.
 
   explicit FaultRepairSearch(World world);
 
@@ -50,7 +50,7 @@ class FaultRepairSearch {
   uint32_t trials_ = 0;
   std::vector<Action> tested_;
   std::optional<ProgressTrial> trial_;  ///< It began with `tested_`.
-  uint32_t timing_ = 0;                 ///< Of `trial_`.
+  uint32_t timing_ = 0;                 ///< The timing of `trial_`.
   TimeUs first_answer_us_ = 0;          ///< In the first trial of `tested_`.
   std::optional<Repair> repair_;
 };
