@@ -97,11 +97,11 @@ std::string add_last_input(const Transcript& transcript, FailureBuilder& failure
                     : concat(" just after ", rpc_text(message), " from ", sender, " arrived");
 }
 
-/// Adds the last cut, crash or late request of a Clerk to the story.
+/// Adds the last cut or crash to the story, or a more recent late request to the failed server.
 void add_last_fault(const Transcript& transcript, FailureBuilder& failure) {
   for (auto i = static_cast<EventIndex>(transcript.events.size()); i-- > 0;) {
     const Event& event = transcript.events[i];
-    if (event.type == EventType::call_delivered)
+    if (event.type == EventType::call_delivered && event.server == transcript.events.back().server)
       if (const ClerkCall& call = transcript.clerk_calls[static_cast<size_t>(event.index)];
           call.ended && call.ended < i)
         return ClerkSteps(transcript, failure).delivered(call);

@@ -166,7 +166,8 @@ std::optional<Failure> check_own_request(const Moment& now, const Message& reque
       "replying.");
   failure.lesson(lessons::kLogRepair);
   add_acknowledgement_step(now, failure, *ack);
-  if (server.restarted_since(now.transcript.message(ack->reply).sent)) {
+  const bool has_restarted = server.restarted_since(now.transcript.message(ack->reply).sent);
+  if (has_restarted) {
     failure.restart_steps(now.evidence, request.from, concat("It must still have entry ", *ack->index, "."));
     failure.lesson(lessons::kPersistingLog);
   }
@@ -178,7 +179,7 @@ std::optional<Failure> check_own_request(const Moment& now, const Message& reque
           exact_index ? truncating_append(now, *ack, request.raft.log_index, arrival) : nullptr) {
     blame_late_append(now, failure, *ack, *append, arrival);
   } else {
-    if (add_suspect_request(now, failure, *ack))
+    if (add_suspect_request(now, failure, *ack) && !has_restarted)
       failure.advice(
           "Ignore a snapshot that ends at or before commitIndex, and keep the entries that follow a "
           "snapshot. Also truncate the log only where terms differ, and persist before replying.");

@@ -151,6 +151,7 @@ void Evidence::add_acknowledgement(const Message& request, const Message& reply)
   follower.acknowledged_term = *append.term;
   std::optional<int64_t> index = wire_.reliable() ? append.log_index : std::nullopt;
   // A follower that reports its own matchIndex or nextIndex may have taken only some of the entries.
+  // A nextIndex that has not advanced is only the default for a refusal.
   std::optional<int64_t> taken = reply.raft.log_index;
   for (const Value& field : reply.body.items)
     if (!taken && index && field.number > *index + 1 &&

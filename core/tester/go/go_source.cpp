@@ -229,9 +229,10 @@ std::vector<GoLoop> open_ended_loops(std::string_view text) {
       end = after_brackets(tokens, end);
     if (end == tokens.size() || tokens[end].text != "{") continue;
     if (counts_to_bound(std::span(tokens).subspan(start, end - start))) continue;
-    const bool has_label = start >= 3 && tokens[start - 1].text == ":" &&
-                           (tokens[start - 2].starts_line || has_text("{:", tokens[start - 3].text)) &&
-                           is_loop_label(tokens, tokens[start - 2].text);
+    const bool has_label =
+        start >= 3 && tokens[start - 1].text == ":" &&
+        (tokens[start - 2].starts_line || tokens[start - 3].text == "{" || tokens[start - 3].text == ":") &&
+        is_loop_label(tokens, tokens[start - 2].text);
     loops.push_back({tokens[has_label ? start - 2 : start].offset, tokens[end].offset + 1});
   }
   return loops;

@@ -1,7 +1,7 @@
 """Unusual but correct services get no verdict, and a bug gets a name only with its evidence."""
 
 from command import DEEP, CommandTest, load_tests, place_of  # noqa: F401
-from layouts import SPINS, store_variant, substitute
+from layouts import KV_APPENDS, SPINS, store_variant, substitute
 
 NO_TABLE = ("return request.Number <= kv.Latest[request.Clerk]", "return false")
 APPLIES_GET = "kv.reads[request.Clerk] = read{"
@@ -50,13 +50,16 @@ class VariantTest(CommandTest):
         """
         self.passes(self.variant((STATE, loops + STATE)), "--seeds", 1)
 
-    def test_a_pending_request_in_the_snapshot_is_only_a_remark(self):
+    def test_a_snapshot_may_hold_a_pending_request(self):
         service = self.variant(
             (STATE, r"\g<0> Pending string"),
             (HANDLER, r"\g<0>; kv.Pending = request.Value"),
             ("r.rf.Snapshot(r.applied,", r"go \g<0>"),
         )
-        (remark,) = self.passes(service, "--seeds", 500 if DEEP else 3).summary["remarks"]
+        self.passes(service, "--seeds", 500 if DEEP else 3)
+
+    def test_a_harmless_late_snapshot_gets_only_a_remark(self):
+        (remark,) = self.passes(KV_APPENDS, "--seeds", 6, KV_BUG="snapshots-later").summary["remarks"]
         self.assertIn("A snapshot contains a value of an entry after its index", remark)
 
     def test_a_flag_on_the_first_command_of_a_type_is_no_gap(self):
@@ -67,7 +70,7 @@ class VariantTest(CommandTest):
             ("labgob.Register(Op{})", r"\g<0>; labgob.Register(LaterOp{})"),
             ("index, term, leads := r.rf.Start(op)", r"var c any = op; if r.applied > 0 { c = LaterOp(op) }; \g<0>"),
             ("r.rf.Start(op)", "r.rf.Start(c)"),
-            ("op := message.Command.(Op)", "op, ok := message.Command.(Op); if !ok { op = Op(message.Command.(LaterOp)) }"),
+            ("op := message.Command.(Op)", "c := message.Command; op, ok := c.(Op); if !ok { op = Op(c.(LaterOp)) }"),
         )
         self.passes(service, "--seeds", 3)
 
@@ -91,7 +94,7 @@ class VariantTest(CommandTest):
         self.assertEqual(self.first_failure(service, "--schedule", "late-get", "--seeds", 3)["bug"], "applied-twice")
 
     def test_a_handler_that_only_a_leader_wakes_is_found(self):
-        service = self.variant(("done := r.waiting[r.applied]; done != nil", r"_, leads := r.rf.GetState(); !leads {} else if \g<0>"))
+        service = self.variant(("done := r.waiting[", r"_, leads := r.rf.GetState(); !leads {} else if \g<0>"))
         failure = self.first_failure(service, "--schedule", "waiting-handler", "--seeds", 5, KV_BUG="matches-by-index")
         self.assertEqual(failure["bug"], "wrong-reply")
 
@@ -101,7 +104,8 @@ class VariantTest(CommandTest):
         self.assertIn("had erased", outcome.failures[-1]["text"])
 
     def test_a_snapshot_that_is_ahead_explains_a_repeated_entry(self):
-        outcome = self.run_json(self.variant(NO_TABLE), "--first-seed", 90, "--seeds", 10, "--keep-going", KV_BUG="snapshots-later")
+        service = self.variant(NO_TABLE)
+        outcome = self.run_json(service, "--first-seed", 90, "--seeds", 10, "--keep-going", KV_BUG="snapshots-later")
         self.assertIn("snapshot-ahead", [failure.get("bug") for failure in outcome.failures])
 
     def test_a_cache_for_retried_gets_is_no_local_read(self):
@@ -110,7 +114,8 @@ class VariantTest(CommandTest):
             ("return state{", r"\g<0>Last: map[int64]string{}, "),
             ("if kv.isDuplicate(request)", r"\g<0> || kv.Last[request.Clerk] == request.Value"),
             ('if request.Action == "Put"', r"kv.Last[request.Clerk] = request.Value; \g<0>"),
-            (HANDLER, r"if r := kv.reads[request.Clerk]; r.number == request.Number { reply.Value = r.value; return }; \g<0>"),
+            (HANDLER, r"r := kv.reads[request.Clerk]; \g<0>"),
+            (HANDLER, r"if r.number == request.Number { reply.Value = r.value; return }; \g<0>"),
         )
         failure = self.first_failure(service, "--first-seed", 114)
         self.assertEqual(failure["bug"], "lost-write")
