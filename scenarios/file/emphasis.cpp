@@ -35,6 +35,10 @@ bool read_subject(std::string_view text, StepSubject& subject) {
     return true;
   }
   if (text == "last entries") return true;
+  if (take_prefix(text, "lost ")) {
+    subject.kind = Kind::lost_message;
+    return read_subject_as_claim(concat("in flight ", text), subject) && subject.from != 0;
+  }
   if (text.ends_with(':')) return false;
   std::string_view owner = take_until(text, ':');
   while (!text.empty()) {
@@ -61,17 +65,17 @@ bool StepSubject::matches(const ServerView& server, const LogCell& cell) const {
 }
 
 bool StepSubject::matches(const MessageView& message) const {
-  return kind == Kind::message && type_of(message) == name && (from == 0 || message.from == from) &&
-         (to == 0 || message.to == to);
+  return kind == (is_lost(message) ? Kind::lost_message : Kind::message) && type_of(message) == name &&
+         (from == 0 || message.from == from) && (to == 0 || message.to == to);
 }
 
 Result<StepSubject> parse_step_subject(std::string_view text) {
   StepSubject subject;
   subject.written = text;
   if (read_subject(trim_spaces(text), subject)) return subject;
-  return fail(
-      concat("cannot emphasize ", quote(text),
-             "; write 'index 2', 'entry x=1', 'last entries', 'server A,B' or 'message Prepare A>B'"));
+  return fail(concat("cannot emphasize ", quote(text),
+                     "; write 'index 2', 'entry x=1', 'last entries', 'server A,B', 'message Prepare A>B' or "
+                     "'lost Prepare A>B'"));
 }
 
 bool Emphasis::has_index(LogIndex index) const {

@@ -11,9 +11,16 @@
 
 namespace paxoscope {
 
+/// The delivery time of a lost message that a step draws. Only a lesson's observations have such messages.
+inline constexpr TimeUs kNeverDelivered = INT64_MAX;
+
+inline bool is_lost(const MessageView& message) {
+  return message.deliver_us == kNeverDelivered;
+}
+
 /// One item of `emphasize`, such as "index 2" or "server A,B: voted_for".
 struct StepSubject {
-  enum class Kind : uint8_t { index, entry, last_entries, servers, message };
+  enum class Kind : uint8_t { index, entry, last_entries, servers, message, lost_message };
 
   Kind kind = Kind::last_entries;
   LogIndex index = 0;

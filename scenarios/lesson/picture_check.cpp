@@ -11,6 +11,7 @@
 #include "scenarios/file/server_marks.h"
 #include "scenarios/lesson/highlighted_entry.h"
 #include "scenarios/lesson/play.h"
+#include "scenarios/lesson/step_observation.h"
 #include "view/fields.h"
 
 namespace paxoscope {
@@ -245,8 +246,12 @@ std::vector<std::string> check_pictures(const Scenario& scenario) {
   const std::vector<size_t> told = told_steps(scenario);
   for (size_t step = 0; created && (*created)->go_to(step); ++step) {
     const Run& run = (*created)->run();
-    std::vector<Observation> sides = {run.observe({1, kShownEntries}, {})};
-    if (run.beside() != nullptr) sides.push_back(run.beside()->observe({1, kShownEntries}, {}));
+    std::vector<Observation> sides;
+    for (const Run* side : {&run, run.beside()}) {
+      if (side == nullptr) continue;
+      sides.push_back(side->observe({1, kShownEntries}, {}));
+      add_emphasized(scenario.steps[told[step]].picture.emphasis, *side, sides.back());
+    }
     for (const std::string& problem : PictureChecker(scenario, told[step], sides).check())
       problems.push_back(concat(step_name(scenario, step), ": ", problem));
   }

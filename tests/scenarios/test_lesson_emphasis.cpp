@@ -73,7 +73,8 @@ TEST_SUITE("lesson emphasis") {
   }
 
   TEST_CASE("the checker reports keys that have no effect") {
-    for (const char* subject : {"entry z=3", "index 9", "message RequestVote A>B", "message Nonsense"})
+    for (const char* subject :
+         {"entry z=3", "index 9", "message RequestVote A>B", "message Nonsense", "lost RequestVote B>A"})
       check_reports(election_with("Look.", concat("emphasize = '", subject, "'")).value(), "to emphasize");
     check_reports(election_with("Look.", "emphasize = 'server B: vote'").value(), "no field 'vote'");
     check_reports(election_with("Look.", "offscreen = 'x=1'").value(), "'offscreen' lists 'x=1'");
@@ -94,9 +95,10 @@ TEST_SUITE("lesson emphasis") {
   }
 
   TEST_CASE("a malformed subject is refused") {
-    for (const char* subject : {"", "x=1", "index 0", "index two", "entry ", "server D", "server A B",
-                                "server A:", "server A: next_index[Z9]", "server A: term,,role",
-                                "message nothing", "message Prepare A>Z", "last entries: term"})
+    for (const char* subject :
+         {"", "x=1", "index 0", "index two", "entry ", "server D", "server A B",
+          "server A:", "server A: next_index[Z9]", "server A: term,,role", "message nothing",
+          "message Prepare A>Z", "last entries: term", "lost Prepare", "lost Prepare A>B: term"})
       CHECK_MESSAGE(!election_with("Look.", concat("emphasize = '", subject, "'")).has_value(),
                     std::string(subject));
   }

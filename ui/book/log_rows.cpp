@@ -84,7 +84,9 @@ std::optional<LogRows> LogRows::plan(const LessonLook& look, std::span<const Exp
   const bool about_cuts = std::any_of(claims.begin(), claims.end(), [](const Expectation& claim) {
     return claim.state.kind == StateKind::cut;
   });
-  const auto fits = [&](const MessageView* message) { return rows.add_message(*message); };
+  const auto fits = [&](const MessageView* message) {
+    return !is_lost(*message) && rows.add_message(*message);
+  };
   if (!rows.add_cuts(seen, about_cuts) || !std::all_of(messages.begin(), messages.end(), fits))
     return std::nullopt;
   return rows;

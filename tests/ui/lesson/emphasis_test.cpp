@@ -18,6 +18,7 @@ struct AtStep : Shown {
     REQUIRE(app.lesson_screen().go_to(step));
     settle();
   }
+  bool says(std::string_view words) { return app.semantics().text().find(words) != std::string::npos; }
   /// Returns how many drawn texts begin with `words`.
   std::ptrdiff_t drawn(std::string_view words) {
     return std::ranges::count_if(record_frame(*this), [&](const LayoutBox& box) {
@@ -39,7 +40,7 @@ TEST_CASE("emphasis: promised ballots are written on the servers") {
 TEST_CASE("emphasis: voters show their last entries, and the request its fields") {
   AtStep shown("raft-five-logs", 4);
   CHECK(shown.drawn("x=4") == 2);  // It is in A's log, and beside A.
-  CHECK(shown.app.semantics().text().find("Last index = 3") != std::string::npos);
+  CHECK(shown.says("Last index = 3"));
 }
 
 TEST_CASE("emphasis: the cluster keeps its side whether or not a step asks a question") {
@@ -50,6 +51,13 @@ TEST_CASE("emphasis: the cluster keeps its side whether or not a step asks a que
       return box.kind == LayoutBox::Kind::cluster && box.rect.min.x > 720;
     }));
   }
+}
+
+TEST_CASE("emphasis: a lost message is drawn only at the step that names it") {
+  AtStep shown("two-generals", 4);
+  CHECK(shown.says("Commit (lost) from A to B"));
+  shown.go_to(5);
+  CHECK_FALSE(shown.says("(lost)"));
 }
 
 }  // namespace paxoscope::ui::emphasis_test

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "scenarios/lesson/step_observation.h"
 #include "ui/screens/lesson/traitor_tools.h"
 
 namespace paxoscope::ui {
@@ -34,6 +35,10 @@ void LessonPlayhead::stand(LessonPlay& play) {
   play.run().seek(play.moment());
   observe(play);
   if (solved) withhold_waiting_messages(seen_);
+  if (const Emphasis* emphasis = play.emphasis()) {
+    add_emphasized(*emphasis, play.run(), seen_);
+    if (beside_) add_emphasized(*emphasis, *play.run().beside(), *beside_);
+  }
   shown_us_ = play.run().now_us();
 }
 

@@ -59,10 +59,10 @@ void draw_capsule(const Context& context, const MessageView& message, const Caps
     return;
   }
   const float radius = capsule.labelled() ? 10 * unit : capsule.half_height;
-  const ImU32 fill = is_reply(message.family) || is_in_tray(message) ? ink.bg0 : colours.fill;
+  const ImU32 fill = is_reply(message.family) || is_in_tray(message) || is_lost(message) ? ink.bg0 : colours.fill;
   const TestedRun* test = failed_run(context.frame);
   const float gap = px(style.explains_messages ? 2 : 4);  // A wider ring would cover a lesson's arrowheads.
-  if (lit || (test != nullptr && test->message == message.id))
+  if ((lit && !is_lost(message)) || (test != nullptr && test->message == message.id))
     rounded_rect(list, grown(rect, gap), radius + gap, 0, lit ? ink.accent : ink.danger, 2 * scale());
   if (capsule.count > 1) {
     const Rect under = around(along(rect.middle(), capsule.unit, -5 * unit), capsule.half_width, capsule.half_height);
@@ -72,7 +72,7 @@ void draw_capsule(const Context& context, const MessageView& message, const Caps
     rounded_rect(list, rect, radius, fill, 0, 0);
     dashed_rect(list, rect, radius, message.tray == TrayState::waiting ? ink.accent : colours.stroke, 1.5f * unit, 4 * unit, 3 * unit);
   } else {
-    rounded_rect(list, rect, radius, fill, message.slot.forged_name != 0 ? ink.danger : colours.stroke, 1.5f * unit);
+    rounded_rect(list, rect, radius, fill, message.slot.forged_name != 0 || is_lost(message) ? ink.danger : colours.stroke, 1.5f * unit);
   }
   if (message.lie != LieKind::none) {
     const float out = capsule.labelled() ? -px(2) : px(2);
@@ -95,7 +95,7 @@ std::string unlabelled_names(const std::vector<MessageView>& messages, const std
     for (const Capsule& capsule : capsules) {
       const MessageView& message = messages[capsule.message];
       if (capsule.form == CapsuleForm::heartbeat || (capsule.form == CapsuleForm::dot) != dots || is_reply(message.family) != replies) continue;
-      if (is_in_tray(message) || std::find(names.begin(), names.end(), type_of(message)) != names.end()) continue;
+      if (is_in_tray(message) || is_lost(message) || std::find(names.begin(), names.end(), type_of(message)) != names.end()) continue;
       names.push_back(type_of(message));
       if (dots) append_item(unlabelled, " or ", message.name);
     }
@@ -167,8 +167,8 @@ void draw_messages(const Context& context, const StageLayout& layout, const std:
   }
   for (const Capsule& capsule : capsules) {
     const MessageView& message = messages[capsule.message];
-    if (capsule.form == CapsuleForm::heartbeat) {
-      symbols.add(Symbol::heartbeat);
+    if (capsule.form == CapsuleForm::heartbeat || is_lost(message)) {
+      symbols.add(is_lost(message) ? Symbol::lost : Symbol::heartbeat);
       continue;
     }
     // Heartbeats and transfers look the same in both directions, so the legend must not call them requests.

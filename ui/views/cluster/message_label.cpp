@@ -58,13 +58,13 @@ std::optional<std::string> lesson_subject(const MessageView& message, const Obse
 }
 
 bool has_outcome_mark(const MessageView& message) {
-  return message.family == MessageFamily::refusal || has_decision_tick(message);
+  return is_lost(message) || message.family == MessageFamily::refusal || has_decision_tick(message);
 }
 
 /// Draws the cross of a refusal or the tick of a decision.
 void draw_outcome_mark(const MessageView& message, ImVec2 at, float unit) {
   if (!has_outcome_mark(message)) return;
-  if (message.family == MessageFamily::refusal)
+  if (is_lost(message) || message.family == MessageFamily::refusal)
     return cross(canvas(), at, 3.5f * unit, ink.danger, 1.8f * unit);
   tick(canvas(), at, ink.text, 4 * unit, 1.6f * unit);
 }
@@ -96,6 +96,7 @@ std::string_view byzantine_note(const MessageView& message) {
 }
 
 std::string message_details(const MessageView& message, const Observation& seen, const ClusterStyle& style) {
+  if (is_lost(message)) return "lost";
   if (is_in_tray(message)) return std::string(byzantine_note(message));
   if (message.slot.forged_name != 0)
     return concat("as ", server_name(seen, message.slot.forged_name), ": ", byzantine_note(message));

@@ -87,7 +87,8 @@ class ShopPainter {
     for (const ServerView& server : seen_.servers) draw_server(server);
     draw_client(kShopClients[0], seen_.servers.front().id);
     draw_client(kShopClients[1], seen_.servers.back().id);
-    for (const MessageView& message : seen_.messages) draw_envelope(message);
+    for (const MessageView& message : seen_.messages)
+      if (!is_lost(message)) draw_envelope(message);
     return std::move(result_);
   }
 

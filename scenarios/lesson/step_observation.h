@@ -1,0 +1,12 @@
+// What a lesson step can show beyond the protocol's own description of the run.
+#pragma once
+
+#include "scenarios/file/emphasis.h"
+#include "scenarios/run/run.h"
+
+namespace paxoscope {
+
+/// Adds the lost messages that `emphasis` names to `seen`, which must describe the run's present event.
+void add_emphasized(const Emphasis& emphasis, const Run& run, Observation& seen);
+
+}  // namespace paxoscope
