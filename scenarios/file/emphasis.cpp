@@ -106,10 +106,14 @@ std::string field_key(const Field& field) {
 std::string field_values(const StepSubject& subject, const std::vector<Field>& fields) {
   std::string values;
   for (const std::string& key : subject.fields)
-    for (const Field& field : fields)
-      if (field_key(field) == key)
-        append_item(values, ", ", field.variable.empty() || field.peer != 0 ? field.name : field.variable,
-                    " = ", field.value.text, field.on_disk ? " (not yet on disk)" : "");
+    for (const Field& field : fields) {
+      if (field_key(field) != key) continue;
+      // Braces keep a value such as "x=3, y=1" apart from the list around it.
+      const std::string& value = field.value.text;
+      append_item(values, ", ", field.variable.empty() || field.peer != 0 ? field.name : field.variable,
+                  " = ", value.find('=') == std::string::npos ? value : concat("{", value, "}"),
+                  field.on_disk ? " (not yet on disk)" : "");
+    }
   return values;
 }
 

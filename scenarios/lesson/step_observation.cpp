@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "base/text.h"
+
 namespace paxoscope {
 namespace {
 
@@ -23,11 +25,32 @@ void add_lost_message(const StepSubject& subject, const Timeline& timeline, Obse
   }
 }
 
+void add_host_details(const World::Host& host, ServerView& server) {
+  const auto add = [&](const char* id, const char* name, const std::string& value) {
+    Field& field = server.details.emplace_back();
+    field.id = id;
+    field.name = name;
+    field.value.text = value.empty() ? "none" : value;
+  };
+  add("disk", "Disk", disk_state_name(host.disk.state()));
+  add("clock_rate", "Clock rate",
+      host.rate_ppm % 1000 == 0 ? concat(1000 + host.rate_ppm / 1000, " ms per second")
+                                : concat("off by ", host.rate_ppm, " ppm"));
+  add("state_machine", "State", text_of(*host.store));
+  std::string replies;
+  for (const KeyValues::Answer& answer : host.store->answers)
+    append_item(replies, ", ", "sequence number ", answer.number, " of k", answer.client);
+  add("sessions", "Remembered", replies);
+  if (server.shadow_log.own_mark != 0) add("own_mark", "Low-water mark", concat(server.shadow_log.own_mark));
+}
+
 }  // namespace
 
 void add_emphasized(const Emphasis& emphasis, const Run& run, Observation& seen) {
   for (const StepSubject& subject : emphasis.subjects)
     if (subject.kind == StepSubject::Kind::lost_message) add_lost_message(subject, run.timeline(), seen);
+  for (ServerView& server : seen.servers)
+    if (emphasis.has_server(server.id)) add_host_details(*run.world().host(server.id), server);
 }
 
 }  // namespace paxoscope

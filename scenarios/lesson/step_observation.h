@@ -6,7 +6,8 @@
 
 namespace paxoscope {
 
-/// Adds the lost messages that `emphasis` names to `seen`, which must describe the run's present event.
+/// Adds the lost messages that `emphasis` names to `seen`, and gives the servers that it names details such
+/// as their disk's state. `seen` must describe the run's present event.
 void add_emphasized(const Emphasis& emphasis, const Run& run, Observation& seen);
 
 }  // namespace paxoscope
