@@ -126,14 +126,16 @@ std::string printed_values(const Emphasis& emphasis, const Observation& seen) {
       std::string values = field_values(subject, server.fields);
       const std::string details = field_values(subject, server.details);
       if (!details.empty()) append_item(values, ", ", details);
-      if (!values.empty()) append_item(printed, " ", "**", server_name(seen, server.id), ":** ", values, ".");
+      if (!values.empty())
+        append_item(printed, " ", kOwnerMark, server_name(seen, server.id), ":", kOwnerMark, " ", values,
+                    ".");
     }
     for (const MessageView& message : seen.messages) {
       const std::string values = subject.matches(message) ? field_values(subject, message.fields) : "";
       if (values.empty()) continue;
-      std::string line = concat("**", message.name, " from ", server_name(seen, message.from));
+      std::string line = concat(kOwnerMark, message.name, " from ", server_name(seen, message.from));
       if (subject.to != 0) append_item(line, " to ", server_name(seen, message.to));
-      append_item(line, ":** ", values, ".");
+      append_item(line, ":", kOwnerMark, " ", values, ".");
       // The copies of a broadcast are printed once.
       if (printed.find(line) == std::string::npos) append_item(printed, " ", line);
     }

@@ -52,7 +52,9 @@ struct Emphasis {
 std::string field_key(const Field& field);
 /// Returns the values of the subject's fields, as in "lastLogIndex = 4, lastLogTerm = 2".
 std::string field_values(const StepSubject& subject, const std::vector<Field>& fields);
-/// Returns the values that a step prints, with their owners in **bold**. It is empty if there are none.
+/// Encloses an owner's name in printed values. It is not Markdown, because a value may contain any symbol.
+inline constexpr char kOwnerMark[] = "\x1f";
+/// Returns the values that a step prints, each after its owner. It is empty if there are none.
 std::string printed_values(const Emphasis& emphasis, const Observation& seen);
 
 }  // namespace paxoscope

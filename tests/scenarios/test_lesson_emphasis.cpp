@@ -91,7 +91,7 @@ TEST_SUITE("lesson emphasis") {
         election_with("Look.", "emphasize = ['server S2: term', 'message RequestVote: Last index']").value();
     const auto play = LessonPlay::create(scenario, {}).value();
     CHECK(printed_values(*play->emphasis(), play->run().observe({1, 4})) ==
-          "**S2:** currentTerm = 2. **RequestVote from S2:** Last index = 2.");
+          "\x1fS2:\x1f currentTerm = 2. \x1fRequestVote from S2:\x1f Last index = 2.");
   }
 
   TEST_CASE("a malformed subject is refused") {

@@ -67,4 +67,21 @@ TEST_CASE("emphasis: a step prints the state around the protocol") {
   CHECK(AtStep("omni-cleanup", 4).says("B: Low-water mark = 3."));
 }
 
+TEST_CASE("emphasis: a printed value is never read as markup") {
+  Shown shown(App::Fixed(), 1440, 900);
+  shown.app.open(required(Run::create(required(load_scenario(R"(title = "t"
+protocols = ["raft"]
+duration = "1s"
+cluster = {servers = 3, first_leader = "A"}
+lesson = {track = "t", minutes = 1, learnt = "Why?", answer = "Because."}
+step = [{when = "leader A", do = "propose A x=2**`3"},
+        {after = "200ms", say = "One", text = "Look.", emphasize = "server A: state_machine"}]
+)",
+                                                             "t")),
+                                      {})));
+  shown.settle();
+  CHECK(std::ranges::any_of(record_frame(shown),
+                            [](const LayoutBox& box) { return box.name.ends_with("{x=2**`3}."); }));
+}
+
 }  // namespace paxoscope::ui::emphasis_test

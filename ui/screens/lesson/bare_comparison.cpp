@@ -129,7 +129,7 @@ BarePress draw_phone_stack(Context& context, const Rect& view, const BareCompari
   const SentenceStyle body =
       shrunk_to_fit({16, 21, ink.body, false, 0, Align::left, moving}, 12, head.width(),
                     head.height() - verdict_height - (shown.because.empty() ? 0 : px(16)),
-                    concat(shown.caption, " ", shown.because));
+                    concat(shown.because, " ", shown.caption));
   head.min.y = draw_block(context, "lesson text", head, body, shown.caption, &terms.spots);
   head.min.y = draw_block(context, "lesson because", head, body, shown.because);
   if (shown.verdict) shown.verdict({head.min.x, head.min.y + px(18)});

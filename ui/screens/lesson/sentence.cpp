@@ -2,6 +2,8 @@
 #include <algorithm>
 
 #include "base/ascii.h"
+#include "base/text.h"
+#include "scenarios/file/emphasis.h"
 #include "scenarios/file/lesson_text.h"
 #include "ui/kit/glyphs/line_breaks.h"
 #include "ui/screens/lesson/look.h"
@@ -33,11 +35,15 @@ void add_piece(Word& word, Font face, std::string_view what, const SentenceStyle
   word.pieces.push_back(piece);
 }
 
+/// Returns where a step's printed values begin. From there on, only kOwnerMark is markup.
+size_t start_of_values(std::string_view words) { return std::min(words.find(kOwnerMark[0]), words.size()); }
+
 /// With quotation marks as they are set in print.
 std::string typeset(std::string_view words) {
   std::string set;
   bool code = false;
-  for (size_t i = 0; i < words.size(); ++i) {
+  const size_t values = start_of_values(words);
+  for (size_t i = 0; i < values; ++i) {
     const char c = words[i];
     if (c == '`') code = !code;
     const size_t before = words.substr(0, i).find_last_not_of('*');
@@ -46,17 +52,20 @@ std::string typeset(std::string_view words) {
     else if (c == '\'' && !code) set += "\u2019";
     else set += c;
   }
+  set += words.substr(values);
   return set;
 }
 
 /// Words between blanks; marks may change the face inside of one. "entry 2" stays together.
 std::vector<Word> split(std::string_view words, const SentenceStyle& style) {
   std::vector<Word> all(1);
+  const size_t values = start_of_values(words);
   bool bold = false, code = false;
   size_t from = 0;
   for (size_t i = 0; i <= words.size(); ++i) {
     const bool end = i == words.size();
-    const bool star = !end && !code && words.substr(i, 2) == "**", tick = !end && words[i] == '`';
+    const std::string_view bold_mark = i < values ? "**" : kOwnerMark;
+    const bool star = !code && words.substr(i).starts_with(bold_mark), tick = i < values && words[i] == '`';
     const bool number = i + 1 < words.size() && words[i + 1] >= '0' && words[i + 1] <= '9';
     const bool blank = !end && !code && words[i] == ' ' && !number;
     const bool joint = !star && !tick && !code && breaks_without_space(words, i);
@@ -66,7 +75,7 @@ std::vector<Word> split(std::string_view words, const SentenceStyle& style) {
               : bold || style.title ? Font::semibold
                                     : Font::regular,
               words.substr(from, i - from), style);
-    if (star) bold = !bold, ++i;
+    if (star) bold = !bold, i += bold_mark.size() - 1;
     if (tick) code = !code;
     if ((blank || joint) && !all.back().pieces.empty()) all.emplace_back().spaced = blank;
     from = joint ? i : i + 1;
@@ -180,7 +189,10 @@ SentenceStyle fitted(SentenceStyle style, float width, float max_height, std::st
 }
 
 std::string spoken(std::string_view words) {
-  return without_marks(std::string(words));
+  const size_t values = start_of_values(words);
+  std::string plain = concat(without_marks(std::string(words.substr(0, values))), words.substr(values));
+  std::erase(plain, kOwnerMark[0]);
+  return plain;
 }
 
 }  // namespace paxoscope::ui
