@@ -19,6 +19,13 @@ struct AtStep : Shown {
     settle();
   }
   bool says(std::string_view words) { return app.semantics().text().find(words) != std::string::npos; }
+  /// Returns where the first box of this kind is, of those whose name begins with `words`.
+  Rect place_of(LayoutBox::Kind kind, std::string_view words = "") {
+    for (const LayoutBox& box : record_frame(*this))
+      if (box.kind == kind && box.name.starts_with(words)) return box.rect;
+    FAIL("not drawn: ", std::string(words));
+    return {};
+  }
   /// Returns how many drawn texts begin with `words`.
   std::ptrdiff_t drawn(std::string_view words) {
     return std::ranges::count_if(record_frame(*this), [&](const LayoutBox& box) {
@@ -82,6 +89,12 @@ step = [{when = "leader A", do = "propose A x=2**`3"},
   shown.settle();
   CHECK(std::ranges::any_of(record_frame(shown),
                             [](const LayoutBox& box) { return box.name.ends_with("{x=2**`3}."); }));
+}
+
+TEST_CASE("emphasis: the message that arrives first is drawn ahead") {
+  AtStep shown("paxos-one-prepare", 2);  // The sender is at the top.
+  CHECK(shown.place_of(LayoutBox::Kind::text, "ballot 1\u00b7A, x=1").min.y >
+        shown.place_of(LayoutBox::Kind::text, "ballot 1\u00b7A, x=3").min.y);
 }
 
 }  // namespace paxoscope::ui::emphasis_test

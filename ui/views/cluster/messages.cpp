@@ -27,6 +27,8 @@ constexpr size_t kMaxLabelsWithEarlier = 4;
 constexpr size_t kMaxEqualLabels = 4;
 /// Among more messages than this, a lesson step labels only those that it emphasizes.
 constexpr size_t kMaxLabelsBesideEmphasis = 6;
+/// More messages than this would pile up at the ends of their links if each left room for a label.
+constexpr size_t kMaxSpacedMessages = 16;
 /// With more messages than this, dots stay where they are even if something covers them.
 constexpr size_t kMaxMovedDots = 128;
 
@@ -179,7 +181,7 @@ class MessagePlacer {
     capsules_.clear();
     add_dots();
     if (!focus_.numbered.empty()) return place_numbered();
-    if (frame_.emphasis != nullptr && !frame_.playing) keep_order_on_lanes();
+    if (frame_.emphasis != nullptr && !frame_.playing && capsules_.size() <= kMaxSpacedMessages) keep_order_on_lanes();
     Occupancy occupancy(layout_, obstacles_);
     if (frame_.playing) carry_labels_over(previous, occupancy);
     add_labels(previous, occupancy);
@@ -394,6 +396,13 @@ class MessagePlacer {
         const bool needs_name = style_.explains_messages || labels == 0;
         if (!needs_name || !try_label(capsule, CapsuleForm::name_only, range, occupancy)) continue;
       }
+      // In a lesson's still picture, a dot is better than a label that has overtaken the previous message's.
+      const Capsule& ahead = capsules_[index > 0 ? index - 1 : 0];
+      if (frame_.emphasis != nullptr && !frame_.playing && !wanted && !is_in_focus(capsule) && share_lane(ahead, capsule) &&
+          ahead.labelled() && ahead.behind < capsule.behind) {
+        reshape(capsule, CapsuleForm::dot);
+        continue;
+      }
       occupancy.take(capsule);
       ++labels;
     }
@@ -432,11 +441,22 @@ class MessagePlacer {
   /// Leaves room behind each message for the one that arrives after it, whose label would otherwise be pushed ahead.
   void keep_order_on_lanes() {
     for (size_t i = capsules_.size(); i-- > 1;) {
-      Capsule& earlier = capsules_[i - 1];
-      if (!share_lane(earlier, capsules_[i]) || capsules_[i].form != CapsuleForm::dot) continue;
-      earlier.progress = std::clamp(capsules_[i].progress + 0.45f, earlier.progress, 1.0f);
-      reshape(earlier, earlier.form);
+      if (!share_lane(capsules_[i - 1], capsules_[i]) || capsules_[i].form != CapsuleForm::dot) continue;
+      for (const float gap : {0.45f, 0.7f, 1.0f}) {
+        Capsule& earlier = capsules_[i - 1];
+        earlier.progress = std::clamp(capsules_[i].progress + gap, earlier.progress, 1.0f);
+        reshape(earlier, earlier.form);
+        if (!would_overtake(earlier, capsules_[i])) break;
+      }
     }
+  }
+
+  /// Returns whether the later message's label would find room only ahead of the earlier one's.
+  bool would_overtake(Capsule earlier, Capsule later) const {
+    Occupancy occupancy(layout_, obstacles_);
+    if (!try_label(earlier, CapsuleForm::full, link_length(earlier), occupancy)) return false;
+    occupancy.take(earlier);
+    return try_label(later, CapsuleForm::full, link_length(later), occupancy) && later.behind > earlier.behind;
   }
 
   /// Spreads the discs evenly over their links, since messages that are delivered by hand share one instant.
