@@ -40,7 +40,8 @@ void draw_trail(Canvas& list, const Capsule& capsule, ImU32 colour, float unit) 
   const float back = exit_distance(capsule, {-capsule.unit.x, -capsule.unit.y}), front = exit_distance(capsule, capsule.unit);
   const float tail = std::min(back + 24 * unit, capsule.behind);
   if (tail > back + 4 * unit) list.AddLine(along(at, capsule.unit, -tail), along(at, capsule.unit, 4 * unit - back), colour, 2.5f * unit);
-  const float tip = std::min(front + 16 * unit, std::max(capsule.ahead, front + 9 * unit));
+  // The room that is reserved for the arrowhead does not grow with the text.
+  const float tip = std::min(front + px(14), std::max(capsule.ahead, front + 9 * unit));
   arrow_head(list, along(at, capsule.unit, tip), capsule.unit, std::min(12 * unit, tip - front), colour);
   if (!rect.contains(at)) list.AddLine(at, capsule.centre, colour, 1.5f * unit);
 }

@@ -101,7 +101,7 @@ class Placer {
     const float depth = 1 + std::max(lowest, 0.0f), widest = n == 3 ? std::pow(0.866f, attempt_.widen) : 1;
     const float height = n == 1 ? 0 : std::min({(bottom - top) / depth, room * 1.25f, css(340)});
     if (bottom < top || room < css(20)) return false;
-    const float width = std::min(room / widest, std::max(2.3f * height, css(240)));
+    const float width = std::min(room / widest, std::max((n > 4 ? 3.4f : 2.3f) * height, css(240)));
     polygon = {{room_.middle().x, top + height + (bottom - top - height * depth) / 2}, width, height, lowest};
     return true;
   }
