@@ -198,6 +198,11 @@ void arrow_head(Canvas& list, ImVec2 tip, ImVec2 direction, float length, ImU32 
                          {back.x + d.y * half, back.y - d.x * half}, colour);
 }
 
+void rejection_mark(Canvas& list, ImVec2 centre, float radius, ImU32 colour) {
+  list.AddCircle(centre, radius, colour, 0, 1.5f * scale());
+  list.AddLine(along(centre, {-0.7f, 0.7f}, radius), along(centre, {0.7f, -0.7f}, radius), colour, 1.5f * scale());
+}
+
 void quorum_mark(Canvas& list, ImVec2 centre, float css_radius, bool good) {
   const float r = css_radius * scale();
   const ImU32 colour = good ? ink.ok : ink.danger;

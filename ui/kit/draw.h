@@ -53,6 +53,8 @@ void clock_symbol(Canvas& list, ImVec2 centre, float radius, ImU32 colour);
 void person_symbol(Canvas& list, ImVec2 centre, float size, ImU32 colour);
 void tick(Canvas& list, ImVec2 centre, ImU32 colour, float half = 4 * scale(), float thickness = 1.6f * scale());
 void cross(Canvas& list, ImVec2 centre, float half, ImU32 colour, float thickness);
+/// Draws a slashed circle, which marks a rejection. A cross marks a lost message.
+void rejection_mark(Canvas& list, ImVec2 centre, float radius, ImU32 colour);
 void arrow_head(Canvas& list, ImVec2 tip, ImVec2 direction, float length, ImU32 colour);
 /// Ringed tick (ok) or ringed dash (danger), radius in CSS pixels.
 void quorum_mark(Canvas& list, ImVec2 centre, float css_radius, bool good);

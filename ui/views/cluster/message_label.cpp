@@ -61,11 +61,11 @@ bool has_outcome_mark(const MessageView& message) {
   return is_lost(message) || message.family == MessageFamily::refusal || has_decision_tick(message);
 }
 
-/// Draws the cross of a refusal or the tick of a decision.
+/// Draws the mark of a rejection, a loss or a decision.
 void draw_outcome_mark(const MessageView& message, ImVec2 at, float unit) {
   if (!has_outcome_mark(message)) return;
-  if (is_lost(message) || message.family == MessageFamily::refusal)
-    return cross(canvas(), at, 3.5f * unit, ink.danger, 1.8f * unit);
+  if (message.family == MessageFamily::refusal) return rejection_mark(canvas(), at, 5 * unit, ink.danger);
+  if (is_lost(message)) return cross(canvas(), at, 3.5f * unit, ink.danger, 1.8f * unit);
   tick(canvas(), at, ink.text, 4 * unit, 1.6f * unit);
 }
 

@@ -38,7 +38,7 @@ void draw_message_sample(Symbol symbol, const Rect& rect, const EpochColours& co
   rounded_rect(canvas(), rect, rect.height() / 2, outlined ? ink.bg0 : colours.fill, colours.stroke,
                line_width(1.5f));
   if (symbol == Symbol::altered) draw_liar_symbol({rect.min.x + px(3), rect.min.y + px(3)}, px(4));
-  if (symbol == Symbol::refusal) cross(canvas(), mark, px(3), ink.danger, 1.6f * scale());
+  if (symbol == Symbol::refusal) rejection_mark(canvas(), mark, px(5), ink.danger);
   if (symbol == Symbol::decision) tick(canvas(), mark, ink.text);
   if (symbol == Symbol::message_run)
     text(canvas(), rect.middle(), Align::centre, Font::mono, 11, ink.text, "\u00d79");

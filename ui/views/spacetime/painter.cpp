@@ -23,6 +23,8 @@ void paint_glyph(ImVec2 at, const Glyph& glyph) {
       return canvas().AddCircle(at, r - px(1) / 2, glyph.colour, 0, line_width(1.5f));
     case GlyphShape::cross:
       return cross(canvas(), at, r, glyph.colour, thickness);
+    case GlyphShape::rejection:
+      return rejection_mark(canvas(), at, r + px(1), glyph.colour);
     case GlyphShape::tick:
       return tick(canvas(), at, glyph.colour, r);
     case GlyphShape::diamond:

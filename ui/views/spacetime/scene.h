@@ -18,7 +18,18 @@ namespace paxoscope::ui {
 /// clipped.
 enum class SceneLayer : uint8_t { ground, lanes, front, veil, top };
 
-enum class GlyphShape : uint8_t { none, dot, ring, cross, tick, diamond, hollow_diamond, octagon, crown };
+enum class GlyphShape : uint8_t {
+  none,
+  dot,
+  ring,
+  cross,
+  tick,
+  diamond,
+  hollow_diamond,
+  octagon,
+  crown,
+  rejection
+};
 
 struct Glyph {
   GlyphShape shape = GlyphShape::none;

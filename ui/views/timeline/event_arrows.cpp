@@ -42,7 +42,7 @@ Chip arrow_label_content(const std::vector<std::string>& names, const ArrowRecor
     return chip;
   }
   if (lane_count > kMaxLanesWithReplyWords) chip.second.text.clear();
-  if (reply == ReplyKind::negative) chip.glyph = {GlyphShape::cross, px(7) / 2, ink.danger};
+  if (reply == ReplyKind::negative) chip.glyph = {GlyphShape::rejection, px(7) / 2, ink.danger};
   if (reply == ReplyKind::positive && chip.second.text.empty())
     chip.glyph = {GlyphShape::tick, px(4), ink.ok};
   return chip;
