@@ -114,7 +114,7 @@ void draw_configurations(Context& context, const Rect& area, float zoom) {
       if (contains(card.running, id))
         list.AddCircleFilled(centre, radius, mix(ink.bg2, ink.accent, 0.3f));
       else
-        dashed_circle(list, centre, radius, ink.text3, line_width(1), px(3), px(2));
+        list.AddCircle(centre, radius, ink.text3, 0, line_width(1));
       server_name_in_disc(list, centre, radius, 12 * zoom, ink.text,
                           server_name(context.frame.observation, id));
       x += pitch;
