@@ -215,6 +215,7 @@ void draw_label_part(const Context& context, const LabelPart& part, const Cluste
       text(canvas(), middle, Align::centre, Font::semibold, part.text_size, ink.danger, part.text);
       return;
     case LabelPart::Kind::support:
+      symbols.add(Symbol::tally);
       text(canvas(), middle, Align::centre, Font::regular, part.text_size, ink.text2, part.text);
       return;
     case LabelPart::Kind::crown:

@@ -84,6 +84,10 @@ void draw_symbol(Symbol symbol, const Context& context, const Rect& rect, const 
     case Symbol::timer:
       list.AddCircle(middle, radius * 0.85f, ink.line, 0, line_width(3));
       return arc(list, middle, radius * 0.85f, 0.7f, ink.text2, line_width(3));
+    case Symbol::tally:
+      text(list, middle, Align::centre, Font::semibold, std::round(rect.width() / px(6)), ink.text2,
+           "Tally m of n:");
+      return;
     case Symbol::working_link:
       return list.AddLine(left, right, ink.body, rect.height() * 0.22f);
     case Symbol::cut_link:
@@ -255,6 +259,8 @@ LegendItem legend_item(Symbol symbol, const Frame& frame, const Epoch& epoch) {
       return item(meaning(&KindLegend::dot), 0.5f);
     case Symbol::timer:
       return item(meaning(&KindLegend::ring), 1.2f);
+    case Symbol::tally:
+      return item("has m, needs n", 6);
     case Symbol::refusal:
       return item(meaning(&KindLegend::refusal));
     case Symbol::decision:

@@ -34,6 +34,7 @@ enum class Symbol : uint8_t {
   target,
   heartbeat,
   timer,
+  tally,
   refusal,
   decision,
   lost,
