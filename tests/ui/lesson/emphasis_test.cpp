@@ -97,4 +97,11 @@ TEST_CASE("emphasis: the message that arrives first is drawn ahead") {
         shown.place_of(LayoutBox::Kind::text, "ballot 1\u00b7A, x=3").min.y);
 }
 
+TEST_CASE("emphasis: a comparison does not repeat an earlier step's success") {
+  AtStep shown("omni-behind", 1);
+  CHECK(shown.drawn("Succeeded") == 2);
+  shown.go_to(4);
+  CHECK(shown.drawn("Succeeded") == 0);
+}
+
 }  // namespace paxoscope::ui::emphasis_test

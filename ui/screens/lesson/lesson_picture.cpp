@@ -62,6 +62,22 @@ Rect draw_lesson_ending(Context& context, const ShownLesson& lesson, const Rect&
   return wanted > 0 ? Rect{{split + px(24), std::round(top)}, {left + width, area.max.y}} : Rect{};
 }
 
+/// Returns whether a comparison's last request had already ended alike on both sides at the previous step.
+/// Its outcome would then be mistaken for the result of this one.
+bool is_outcome_stale(const ShownLesson& lesson) {
+  const Observation* right = lesson.playhead.beside();
+  const Observation& left = lesson.playhead.seen();
+  if (right == nullptr || !lesson.is_at_step() || left.operations.empty() || right->operations.empty())
+    return false;
+  const OperationView &one = left.operations.back(), &other = right->operations.back();
+  if (one.end == OperationEnd::open || one.end != other.end || one.result != other.result) return false;
+  size_t steps = 0;
+  for (const MarkRecord& mark : lesson.play.run().timeline().marks)
+    if (mark.kind == MarkKind::narration && ++steps == lesson.told.step)
+      return std::max(one.returned_us, other.returned_us) <= mark.time_us;
+  return false;
+}
+
 }  // namespace
 
 LessonLook lesson_look(const ShownLesson& lesson, LessonForm form, const LessonSizes& sizes,
@@ -84,6 +100,8 @@ LessonLook lesson_look(const ShownLesson& lesson, LessonForm form, const LessonS
   look.ballots = draws.has(Topic::ballots);
   look.heartbeats = draws.has(Topic::heartbeats);
   look.clients = draws.has(Topic::clients);
+  look.client_status =
+      look.emphasis == nullptr || lesson.told.draws.has(Topic::clients) || !is_outcome_stale(lesson);
   look.waits = draws.has(Topic::waiting);
   look.timers = draws.has(Topic::timers);
   look.news = draws.has(Topic::decisions);

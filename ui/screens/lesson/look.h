@@ -71,6 +71,7 @@ struct LessonLook {
   Rect scrolling = {};              ///< The part of this frame that the wheel scrolls, if any.
   bool ballots = false;                ///< Each server's ballot or term is written on it.
   const Emphasis* emphasis = nullptr;  ///< See LessonPlay::emphasis().
+  bool client_status = true;           ///< A comparison shows the outcome of the last request.
 };
 
 /// Wrapped words with **bold** and `code`, in lines of even length.

@@ -26,7 +26,7 @@ constexpr const char* kSideNames[] = {"Left", "Right"};
 const OperationView* asked_last(const LessonLook& look) {
   const OperationView* last = nullptr;
   for (const OperationView& operation : look.seen.operations)
-    if (operation.invoked_us <= look.shown_us) last = &operation;
+    if (look.client_status && operation.invoked_us <= look.shown_us) last = &operation;
   return last;
 }
 
