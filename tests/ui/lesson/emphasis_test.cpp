@@ -104,4 +104,12 @@ TEST_CASE("emphasis: a comparison does not repeat an earlier step's success") {
   CHECK(shown.drawn("Succeeded") == 0);
 }
 
+TEST_CASE("emphasis: printed values do not move the cluster, nor a question a comparison's logs") {
+  const auto cluster = [](const char* lesson, size_t step) {
+    return AtStep(lesson, step).place_of(LayoutBox::Kind::cluster);
+  };
+  CHECK(cluster("raft-log-full", 5).min.y == cluster("raft-log-full", 6).min.y);
+  CHECK(cluster("omni-behind", 1).width() == cluster("omni-behind", 2).width());
+}
+
 }  // namespace paxoscope::ui::emphasis_test

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lesson/lesson_words.h"
+#include "ui/views/cluster/shop_view.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -33,9 +34,22 @@ ImU32 command_colour(const LessonLook& look, const std::vector<std::string_view>
   return newest ? colours_of(newest, look.timeline).stroke : ink.neutral.stroke;
 }
 
-/// Returns the lines of text that have room whatever a step says, so that the picture stays where it is.
-float lines_kept(LessonForm form) {
-  return form == LessonForm::phone ? 4 : 2;
+/// Returns the height that is kept for the text and values of any step, so that the picture stays where it
+/// is. Small screens and lectures cannot spare the room for the longest step.
+float reserved_text_height(const ShownLesson& lesson, const LessonLook& look, float width) {
+  const LessonSizes& sizes = look.sizes;
+  float height = px(sizes.text_line) * (look.form == LessonForm::phone ? 4.0f : 2.0f);
+  if (!lesson.is_at_step() || (look.form != LessonForm::wide && look.form != LessonForm::low)) return height;
+  if (uses_shop_view(lesson.play.scenario(), look.seen)) return height;  // It keeps its own place.
+  for (const ScenarioStep& step : lesson.play.scenario().steps) {
+    const std::vector<StepSubject>& subjects = step.picture.emphasis.subjects;
+    const bool prints = std::any_of(subjects.begin(), subjects.end(),
+                                    [](const StepSubject& one) { return !one.fields.empty(); });
+    // This estimates the lines, because breaking every step's text in each frame would be slow.
+    const float lines = text_width(Font::regular, sizes.text, spoken(step.text)) > 1.95f * width ? 3 : 2;
+    height = std::max(height, px(sizes.text_line) * lines + (prints ? px(sizes.legend + 16) : 0));
+  }
+  return height;
 }
 
 }  // namespace
@@ -141,7 +155,7 @@ float draw_lesson_head(Context& context, const Rect& head, const ShownLesson& le
     draw_judged_answer(context, {head.min.x, y + px(20)}, answer, look.form);
     y += px(36);
   }
-  return std::max(y, top + px(s.text_line) * lines_kept(look.form));
+  return std::max(y, top + reserved_text_height(lesson, look, head.width()));
 }
 
 }  // namespace paxoscope::ui

@@ -38,8 +38,9 @@ Rect draw_both_sides(Context& context, const ShownLesson& lesson, const Rect& ar
   LessonLook one = lesson_look(lesson, form, side_sizes(look.form)),
              other = lesson_look(lesson, form, side_sizes(look.form), true);
   one.clients = other.clients = false;  // The bands describe them.
-  draw_sides(context, lay_out_sides(look.form, above, seen.servers.size()), lesson_side_names(lesson),
-             {&one, &other});
+  draw_sides(context,
+             lay_out_sides(look.form, above, seen.servers.size(), true, std::max(0.0f, options - strip)),
+             lesson_side_names(lesson), {&one, &other});
   return strip > 0 ? Rect{{left, above.max.y}, {left + width, area.max.y}} : Rect{};
 }
 

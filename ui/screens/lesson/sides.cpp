@@ -200,7 +200,7 @@ const LessonSizes& side_sizes(LessonForm form) {
   return form == LessonForm::wide || form == LessonForm::lecture ? kBeside : kTight;
 }
 
-SidesLayout lay_out_sides(LessonForm form, const Rect& area, size_t rows, bool legends) {
+SidesLayout lay_out_sides(LessonForm form, const Rect& area, size_t rows, bool legends, float reserve) {
   const LessonSizes& s = side_sizes(form);
   SidesLayout layout;
   layout.stacked = form == LessonForm::phone || (area.width() < px(900) && area.height() > area.width() * 0.7f);
@@ -222,10 +222,12 @@ SidesLayout lay_out_sides(LessonForm form, const Rect& area, size_t rows, bool l
     part.legend = {{part.band.min.x, side.max.y - px(legends ? s.legend_row : 0)}, {part.band.max.x, side.max.y}};
     part.stage.max.y = part.legend.min.y;
     if (!logs) continue;
-    const bool below = part.stage.height() - table > px(240);
+    // The rows get closer during a question, so that the logs need not move beside the cluster.
+    const float tight = std::min(table, px(s.header + 24 * static_cast<float>(rows) + s.count));
+    const bool below = part.stage.height() - tight > std::max(px(240), reserve + px(form == LessonForm::wide ? 190 : 240));
     part.logs = part.stage;
     if (below) {
-      part.logs.min.y = part.stage.max.y = part.stage.max.y - table;
+      part.logs.min.y = part.stage.max.y = part.stage.max.y - std::clamp(part.stage.height() - px(260), tight, table);
     } else {
       part.logs.min.x = part.stage.max.x = std::round(part.stage.min.x + part.stage.width() * 0.56f);
       const float free = part.logs.height() - table;
@@ -260,6 +262,8 @@ void draw_sides(Context& context, const SidesLayout& layout, const std::array<Si
     style.instance = static_cast<int>(i) + 1;
     style.keep_clear = layout.clock;
     style.min_radius = std::max(style.min_radius, 23.5f);
+    // Full-size servers would hide the links of a flattened ring.
+    if (look.seen.servers.size() > 4 && part.stage.height() < px(280)) style.max_radius = style.min_radius = 25;
     // Beside the logs the cluster has no room for cells, and needs none.
     if (part.logs.width() > 0 && part.logs.min.x > part.stage.min.x) style.cell_count = 0;
     draw_lesson_cluster(context, part.stage, style, look);

@@ -19,8 +19,8 @@ struct SidesLayout {
   Rect clock;          ///< width 0: there is no place for it
   bool stacked = false;  ///< one above the other
 };
-/// Between `area.min.y` and `area.max.y`; `rows`: servers.
-SidesLayout lay_out_sides(LessonForm form, const Rect& area, size_t rows, bool legends = true);
+/// Between `area.min.y` and `area.max.y`; `rows`: servers. A question may take `reserve` of that height at another step.
+SidesLayout lay_out_sides(LessonForm form, const Rect& area, size_t rows, bool legends = true, float reserve = 0);
 /// How the parts of one side are drawn in this form.
 const LessonSizes& side_sizes(LessonForm form);
 
