@@ -86,8 +86,8 @@ Part logs_part(const LessonLook& look) {
           }};
 }
 
-Part history_part(const Observation& seen) {
-  return {lesson_history_height(seen, 1) / scale() + 8, [](Context& context, const Rect& area) {
+Part history_part(const Context& measured) {
+  return {lesson_history_height(measured, 1) / scale() + 8, [](Context& context, const Rect& area) {
             draw_lesson_history(context, {{area.min.x, area.min.y + px(8)}, area.max}, 1);
             return SymbolSet();
           }};
@@ -215,7 +215,7 @@ std::vector<Part> picture_parts(const LessonScreen& screen, const LessonPlay& pl
   };
   if (has_lesson_history(look.seen) &&
       (kind_of(look.seen).has_registers || std::any_of(operations.begin(), operations.end(), has_result)))
-    parts.push_back(history_part(look.seen));
+    parts.push_back(history_part(context));
   return parts;
 }
 

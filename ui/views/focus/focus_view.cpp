@@ -120,7 +120,7 @@ float focus_view_height(const Context& context, float width, const FocusStyle& s
     return cards_height(seen, width, style) + px(log.header + log.footer + 2) +
            px(log.pitch.y) * static_cast<float>(seen.servers.size());
   }
-  if (style.focus.view == StepView::history) return lesson_history_height(seen, style.zoom);
+  if (style.focus.view == StepView::history) return lesson_history_height(context, style.zoom);
   const ShadowPlaces places = place_shadow_log(seen, {{0, 0}, {width, 0}}, style);
   return std::max(places.rows.max.y, places.card.max.y);
 }

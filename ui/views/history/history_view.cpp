@@ -14,6 +14,7 @@
 namespace paxoscope::ui {
 namespace {
 
+constexpr float kHistoryLaneGap = 6;
 constexpr float kPendingFade = 28;
 constexpr size_t kMaxLaneRows = 24;
 constexpr size_t kMaxOfferedBars = 300;

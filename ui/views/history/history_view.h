@@ -13,8 +13,6 @@ namespace paxoscope::ui {
 
 struct SequentialVerdict;
 
-inline constexpr float kHistoryLaneGap = 6;
-
 /// Sizes are in CSS pixels. The defaults are the lab's.
 struct HistoryStyle {
   float row_pitch = 24;

@@ -14,24 +14,18 @@ constexpr size_t kMaxLessonOperations = 12;
 constexpr size_t kMinLessonHistoryEvents = 8;
 constexpr float kLessonLanePitch = 58;
 
+HistoryStyle lesson_history_style(float zoom) {
+  return {kLessonLanePitch * zoom, 22 * zoom, 12 * zoom, true, false, true, nullptr, 2};
+}
+
 }  // namespace
 
 bool has_lesson_history(const Observation& seen) {
   return seen.operations.size() <= kMaxLessonOperations;
 }
 
-float lesson_history_height(const Observation& seen, float zoom) {
-  ServerSet with_second_row = 0;
-  for (size_t i = 0; i < seen.operations.size(); ++i)
-    for (size_t j = 0; j < i; ++j) {
-      const OperationView &earlier = seen.operations[j], &later = seen.operations[i];
-      if (earlier.server == later.server &&
-          (earlier.returned_us < 0 ||
-           std::max(earlier.returned_us, earlier.invoked_us + 1) > later.invoked_us))
-        with_second_row |= server_bit(later.server);
-    }
-  return (px(kLessonLanePitch * zoom) + px(kHistoryLaneGap)) * static_cast<float>(seen.servers.size()) +
-         px(kLessonLanePitch * zoom) * static_cast<float>(count_of(with_second_row)) + px(kHistoryLaneGap);
+float lesson_history_height(Context context, float zoom) {
+  return HistoryView(context, lesson_history_style(zoom)).height();
 }
 
 void draw_lesson_history(Context& context, const Rect& area, float zoom) {
@@ -51,8 +45,7 @@ void draw_lesson_history(Context& context, const Rect& area, float zoom) {
         std::count_if(events.begin(), events.end(), [&](uint64_t other) { return other < event; });
     return left + pitch * static_cast<float>(earlier);
   };
-  HistoryView(context, {kLessonLanePitch * zoom, 22 * zoom, 12 * zoom, true, false, true, nullptr, 2})
-      .draw({heads, left, right, x_of}, area.min.y, nullptr);
+  HistoryView(context, lesson_history_style(zoom)).draw({heads, left, right, x_of}, area.min.y, nullptr);
 }
 
 }  // namespace paxoscope::ui
