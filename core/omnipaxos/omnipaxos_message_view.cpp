@@ -73,7 +73,7 @@ struct BodyNamer {
   MessageLabel operator()(const Relay<T>& m) const {
     return set(MessageFamily::request, "Relay", m.forward.tag, commands_brief(m.forward.entries));
   }
-  MessageLabel operator()(const Report& m) const { return set(MessageFamily::reply, "Report", m.synced, {"report"}, kNeutralReply); }
+  MessageLabel operator()(const Report& m) const { return set(MessageFamily::reply, "Report", m.synced, {"up to index {n}", m.decided}, kNeutralReply); }
 };
 
 /// Returns the message's position in ProtocolInfo::message_names, where Segment and Compact have two IDs each.

@@ -94,8 +94,8 @@ class PictureChecker {
     NamedThings named = things_named_in(named_label(step_.text, {}), sides_);
     for (const std::string& name : picture_.offscreen)
       if (named.entries.erase(name) + named.epochs.erase(name) + named.messages.erase(name) == 0)
-        problems_.push_back(
-            concat("'offscreen' lists ", quote(name), ", which is no entry, ballot or message in the text"));
+        problems_.push_back(concat("'offscreen' lists ", quote(name),
+                                   ", which is not an entry, ballot or message in the text"));
     // A diagram of events shows past messages, and no state.
     if (!shows_events(view_)) {
       check_entries(named.entries);
