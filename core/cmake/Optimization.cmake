@@ -56,6 +56,10 @@ if(PAXOSCOPE_PUBLISHING AND EMSCRIPTEN_VERSION VERSION_LESS 4)
   add_compile_options(-flto)
   add_link_options(-Wl,-mllvm,-inline-threshold=-20000)
 endif()
+if(EMSCRIPTEN AND NOT PAXOSCOPE_PUBLISHING)
+  # libc++ has a second std::function, which compiles much faster. Its ABI differs, so only builds that are never installed use it.
+  add_compile_definitions(_LIBCPP_ABI_OPTIMIZED_FUNCTION=)
+endif()
 
 # The flags for code that the page wants small; natively there are none.
 if(EMSCRIPTEN)
