@@ -75,9 +75,8 @@ list(APPEND sources ${CMAKE_CURRENT_SOURCE_DIR}/link/url_text.cpp)  # The page n
 if(PAXOSCOPE_PUBLISHING)  # These record or measure every event of a run, so the page does not compile them for size alone.
   paxoscope_join(sources scenarios_each_event measure run/run_state.cpp run/timeline_builder.cpp OPTIMIZE -O2)
 endif()
-if(NOT EMSCRIPTEN)  # The remaining unit is the slowest of a native build.
-  paxoscope_join(sources scenarios_availability availability causes)
-  paxoscope_join(sources scenarios_sweep atlas sweep)
+if(NOT EMSCRIPTEN)  # These are outside the simulator's inner loop, so their time to compile matters more than their speed.
+  paxoscope_join(sources scenarios_teaching assignment exam export grading lesson reference solve work OPTIMIZE -O1)
 endif()
 paxoscope_join(sources scenarios)
 paxoscope_library(paxoscope_scenarios ${sources} ${generated}/known_counterexamples.cpp ${generated}/reference_files.cpp ${generated}/builtin.cpp ${generated}/builtin.h)
