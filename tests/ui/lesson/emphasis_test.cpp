@@ -112,4 +112,11 @@ TEST_CASE("emphasis: printed values do not move the cluster, nor a question a co
   CHECK(cluster("omni-behind", 1).width() == cluster("omni-behind", 2).width());
 }
 
+TEST_CASE("emphasis: a comparison marks the side that has violated safety") {
+  AtStep shown("cap-theorem", 2);
+  CHECK(shown.drawn("Safety violated") == 0);
+  shown.go_to(4);
+  CHECK(shown.drawn("Safety violated") == 1);
+}
+
 }  // namespace paxoscope::ui::emphasis_test

@@ -8,6 +8,7 @@
 #include "trace/text_pool.h"
 #include "ui/kit/bar_button.h"
 #include "ui/screens/lab/step_text.h"
+#include "ui/views/log_view/entry_claims.h"
 #include "ui/views/progress/progress_watch.h"
 #include "ui/views/progress/verdict_chip.h"
 #include "ui/views/recording/tested_frame.h"
@@ -34,7 +35,7 @@ void draw_safety_button(Context& context, const Rect& row) {
   const Observation& seen = context.frame.observation;
   const auto holding = std::count_if(seen.checks.begin(), seen.checks.end(),
                                      [](const CheckView& check) { return check.holds; });
-  const bool safe = !is_violated(seen);
+  const bool safe = !has_violated_invariant(seen);
   // A crash or a stall is a failure, but breaks no safety rule.
   const TestedRun* test = failed_run(context.frame);
   const char* word = safe                                                             ? "Safe"
@@ -91,11 +92,6 @@ void draw_progress_button(Context& context, const Rect& rect) {
 }
 
 }  // namespace
-
-bool is_violated(const Observation& seen) {
-  return std::any_of(seen.checks.begin(), seen.checks.end(),
-                     [](const CheckView& check) { return !check.holds; });
-}
 
 float draw_step_bar(Context& context, const Rect& area, const Rect& buttons) {
   const EventView& event = context.frame.observation.event;

@@ -9,7 +9,4 @@ namespace paxoscope::ui {
 /// which may lie outside `area`. Returns where they begin.
 float draw_step_bar(Context& context, const Rect& area, const Rect& buttons);
 
-/// Returns whether an invariant is violated at the frame's moment.
-bool is_violated(const Observation& seen);
-
 }  // namespace paxoscope::ui

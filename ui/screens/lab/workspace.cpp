@@ -15,6 +15,7 @@
 #include "ui/screens/lab/run_stage.h"
 #include "ui/screens/lab/server_picker.h"
 #include "ui/screens/lab/step_bar.h"
+#include "ui/views/log_view/entry_claims.h"
 #include "ui/views/recording/tested_frame.h"
 #include "ui/views/script/steps.h"
 #include "ui/views/timeline/phase_diagram.h"
@@ -177,7 +178,7 @@ void Workspace::draw(Context& context, const Layout& layout, const WorkspaceCont
   if (maximized == LabPart::timeline && layout.maximized == LabPart::tool) show_panel(PanelId::timeline);
   if (!open_) choose_panel(first_panel(frame).id);
   // A new violation is explained at once, unless the user is working with another tool.
-  const bool violated = is_violated(frame.observation);
+  const bool violated = has_violated_invariant(frame.observation);
   if (!std::exchange(was_violated_, violated) && violated && open_panel(frame, layout).id == PanelId::state &&
       tested_run(frame) == nullptr)
     choose_panel(PanelId::invariants);

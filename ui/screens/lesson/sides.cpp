@@ -9,6 +9,7 @@
 #include "ui/kit/values.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lesson/parts.h"
+#include "ui/views/log_view/entry_claims.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -183,6 +184,16 @@ void focus_on_question(const Asked& question, const Observation& seen, ClusterSt
   if (!about.has(Topic::logs) && entry_named(seen, question.entry).index == 0 && !logs_differ(seen)) style.entry_index = 0;
 }
 
+/// Says so if a side has violated an invariant, which its client's status may not show.
+void draw_violation_note(Context& context, const LessonLook& look, ImVec2 top, float size, Align align) {
+  if (look.hides || !has_violated_invariant(look.seen)) return;
+  constexpr char kWords[] = "Safety violated";
+  const float half = text_width(Font::semibold, size, kWords) / 2;
+  const ImVec2 middle{align == Align::left ? top.x + half : top.x - half, top.y + px(size)};
+  text(canvas(), middle, Align::centre, Font::semibold, size, ink.danger, kWords);
+  context.semantics.add("violation", SemanticRole::text, kWords, "", around(middle, half, px(size) / 2));
+}
+
 void draw_clock(Context& context, const SidesLayout& layout, TimeUs shown_us) {
   if (layout.clock.width() <= 0) return;
   const Rect& pill = layout.clock;
@@ -258,6 +269,7 @@ void draw_sides(Context& context, const SidesLayout& layout, const std::array<Si
     const SidesLayout::Part& part = layout.parts[i];
     context.semantics.name_side(kSideNames[i]);
     draw_band(context, part.band, names[i].whole(), look);
+    draw_violation_note(context, look, {i == 0 ? part.band.min.x : part.band.max.x, part.band.max.y}, 16, i == 0 ? Align::left : Align::right);
     ClusterStyle style = cluster_style_of(look);
     style.instance = static_cast<int>(i) + 1;
     style.keep_clear = layout.clock;
@@ -300,6 +312,7 @@ bool draw_bare_sides(Context& context, const std::array<Rect, 2>& areas, const s
     if (question != nullptr) focus_on_question(*question, look.seen, style);
     context.semantics.name_side(kSideNames[i]);
     corners[i].draw(context, with_status ? asked_last(look) : nullptr, look);
+    draw_violation_note(context, look, {corners[i].rect().min.x, corners[i].rect().max.y}, style.label_size, Align::left);
     draw_lesson_cluster(context, areas[i], style, look);
   }
   context.semantics.name_side({});

@@ -11,14 +11,11 @@
 #include "view/difference.h"
 
 namespace paxoscope::ui {
-namespace {
 
 bool has_violated_invariant(const Observation& seen) {
   return std::any_of(seen.checks.begin(), seen.checks.end(),
                      [](const CheckView& check) { return !check.holds; });
 }
-
-}  // namespace
 
 const ProtocolTraits& traits_of(const Observation& seen) {
   static constexpr ProtocolTraits kDefaultTraits;

@@ -8,6 +8,9 @@
 
 namespace paxoscope::ui {
 
+/// Returns whether an invariant is violated at the observed moment.
+bool has_violated_invariant(const Observation& seen);
+
 /// Returns the traits of the observed protocol, or the default ones if it is not a known protocol.
 const ProtocolTraits& traits_of(const Observation& seen);
 
