@@ -276,8 +276,8 @@ void draw_sides(Context& context, const SidesLayout& layout, const std::array<Si
     style.min_radius = std::max(style.min_radius, 23.5f);
     // Full-size servers would hide the links of a flattened ring.
     if (look.seen.servers.size() > 4 && part.stage.height() < px(280)) style.max_radius = style.min_radius = 25;
-    // Beside the logs the cluster has no room for cells, and needs none.
-    if (part.logs.width() > 0 && part.logs.min.x > part.stage.min.x) style.cell_count = 0;
+    // Beside the logs a larger cluster has no room for cells.
+    if (look.seen.servers.size() > 3 && part.logs.width() > 0 && part.logs.min.x > part.stage.min.x) style.cell_count = 0;
     draw_lesson_cluster(context, part.stage, style, look);
     if (part.logs.width() > 0) draw_lesson_logs(context, part.logs, look);
     if (part.legend.height() > 0) draw_lesson_legend(context, part.legend, look);
