@@ -2,11 +2,11 @@
 
 #include <utility>
 
-#include "base/address.h"
 #include "base/hash.h"
 #include "base/text.h"
 #include "scenarios/file/setup_edit.h"
 #include "scenarios/file/writer.h"
+#include "scenarios/run/analysis/old_leaders.h"
 #include "scenarios/run/experiment_file.h"
 #include "scenarios/run/run_inputs.h"
 #include "scenarios/work/line_archive.h"
@@ -53,18 +53,29 @@ Result<RunBody> read_body(const WorkItem& item) {
   return body;
 }
 
+/// Describes only the servers. A run is saved after every interaction, and observing all of it would cost
+/// more than drawing a frame.
 ClusterSketch sketch_of(const Run& run) {
-  const Observation seen = run.observe({1, 0});
-  const auto is_server = [](ServerId id) { return !is_twin(id) && !is_client(id); };
+  const World& world = run.world();
+  Observation seen;
+  for (ServerId id = 1; id <= kMaxServers; ++id) {
+    const World::Host* host = world.host(id);
+    if (host == nullptr) continue;
+    ServerView& server = seen.servers.emplace_back();
+    server.id = id;
+    server.status = host->status;
+    if (host->server) host->server->describe({1, 0}, server);
+  }
+  mark_old_leaders(run.timeline(), run.simulation().event(), seen);
   ClusterSketch sketch;
-  for (const ServerView& server : seen.servers)
-    if (is_server(server.id))
-      sketch.servers.push_back({server.id, server_name(seen, server.id), server.role == Role::leader,
-                                server.status == ServerStatus::down});
-  for (const LinkView& link : seen.links)
-    if (link.from < link.to && is_server(link.from) && is_server(link.to) &&
-        !(link.up && run.world().link(link.to, link.from).up))
-      sketch.cut_links.push_back({link.from, link.to});
+  for (const ServerView& server : seen.servers) {
+    const ServerId id = server.id;
+    sketch.servers.push_back(
+        {id, server_name(run.names(), id), server.role == Role::leader, server.status == ServerStatus::down});
+    for (const ServerView& peer : seen.servers)
+      if (id < peer.id && !(world.link(id, peer.id).up && world.link(peer.id, id).up))
+        sketch.cut_links.push_back({id, peer.id});
+  }
   return sketch;
 }
 

@@ -1,6 +1,7 @@
 // Whatever is saved can be opened again, in the same state: a file, a link, an item of My work and a lesson.
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <set>
 
 #include "base/rng.h"
@@ -16,6 +17,7 @@
 #include "tests/effort.h"
 #include "tests/required.h"
 #include "view/describe_text.h"
+#include "view/lookup.h"
 
 namespace paxoscope::reopening_test {
 
@@ -119,11 +121,26 @@ void check_file(const Run& run, const std::string& source) {
   if (run.beside() != nullptr) CHECK(cluster_state(*reopened->beside()) == cluster_state(*run.beside()));
 }
 
+void check_sketch(const ClusterSketch& sketch, const Observation& seen) {
+  for (const ClusterSketch::Server& server : sketch.servers) {
+    CHECK(server.leads == (server_of(seen, server.id)->role == Role::leader));
+    CHECK(server.is_down == (server_of(seen, server.id)->status == ServerStatus::down));
+  }
+  CHECK(std::ssize(sketch.servers) ==
+        std::ranges::count_if(seen.servers, [](const ServerView& one) { return one.id <= kMaxServers; }));
+  std::set<std::pair<ServerId, ServerId>> cut, sketched;
+  for (const LinkView& link : seen.links)
+    if (!link.up && std::max(link.from, link.to) <= kMaxServers) cut.emplace(std::minmax(link.from, link.to));
+  for (const ClusterSketch::CutLink& link : sketch.cut_links) sketched.emplace(link.from, link.to);
+  CHECK(sketched == cut);
+}
+
 void check_item(Run& run) {
   const WorkItem item = required(read_work_item(write_work_item(required(save_run(run, nullptr)))));
   const OpenedRun opened = required(open_saved_run(item));
   CHECK(opened.run->state_hash() == run.state_hash());
   CHECK(required(save_run(*opened.run, nullptr)).body == item.body);
+  check_sketch(item.summary.sketch, run.observe({1, 0}));
   const size_t current = run.branches().current();
   if (!run.branches().switch_to(0)) return;
   REQUIRE(opened.run->branches().switch_to(0));
