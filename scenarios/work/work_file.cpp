@@ -1,10 +1,16 @@
 #include "scenarios/work/work_file.h"
 
 #include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
 
+#include "base/hash.h"
 #include "base/text.h"
 #include "base/words.h"
 #include "scenarios/work/line_archive.h"
+#include "scenarios/work/saved_assignment.h"
+#include "scenarios/work/saved_run.h"
 
 namespace paxoscope {
 namespace {
@@ -27,6 +33,66 @@ std::string work_file_limit() {
   return concat("A file of exported work can have at most ", kMaxWorkFileItems, " items and ",
                 kMaxWorkFileBytes >> 20U, " MiB.");
 }
+
+/// Returns the key that the item's contents have. The key that it states can differ, for example if another
+/// version wrote it.
+std::string content_key(const WorkItem& item) {
+  const std::string of_body = hex16(hash_of(item.body));
+  if (item.summary.kind != WorkKind::assignment) return saved_run_key(item).value_or(of_body);
+  const Result<AssignmentForm> form = open_saved_assignment(item);
+  return form ? save_assignment(*form).summary.key : of_body;
+}
+
+/// Adds items to a library. It recognizes an item by its contents, so every version is kept exactly once.
+class WorkMerger {
+ public:
+  explicit WorkMerger(WorkLibrary& library) : library_(library) {
+    for (const WorkLibrary::Entry* entry : library.list()) {
+      const Result<WorkItem> item = library.read(entry->key);
+      if (!item) continue;
+      keys_[content_key(*item)] = entry->key;
+      labels_.emplace(item->summary.name, item->summary.namesakes);
+    }
+  }
+
+  /// Returns false if the library has these contents already.
+  bool merge(WorkItem item) {
+    item.summary.key = content_key(item);
+    if (const auto known = keys_.find(item.summary.key); known != keys_.end()) {
+      if (item.summary.is_handed_out) mark_handed_out(known->second);
+      return false;
+    }
+    while (!labels_.emplace(item.summary.name, item.summary.namesakes).second) ++item.summary.namesakes;
+    store(std::move(item));
+    return true;
+  }
+
+ private:
+  /// Keeps later edits away from an assignment that was handed out on another device.
+  void mark_handed_out(const std::string& key) {
+    Result<WorkItem> own = library_.read(key);
+    if (!own || std::exchange(own->summary.is_handed_out, true)) return;
+    library_.put(key, write_work_item(std::move(*own)));
+  }
+
+  /// Stores an item whose key is its content key. Other contents under that key move to their own.
+  void store(WorkItem item) {
+    for (;;) {
+      const std::string key = item.summary.key;
+      Result<WorkItem> displaced = library_.read(key);
+      keys_[key] = key;
+      library_.put(std::move(item));
+      if (!displaced) return;
+      item = std::move(*displaced);
+      item.summary.key = content_key(item);
+      if (keys_[item.summary.key] != key || item.summary.key == key) return;  // The library has another copy.
+    }
+  }
+
+  WorkLibrary& library_;
+  std::map<std::string, std::string> keys_;  ///< The library's key for each intact item, by content key.
+  std::set<std::pair<std::string, uint32_t>> labels_;  ///< The names in the list, with their numbers.
+};
 
 }  // namespace
 
@@ -66,15 +132,11 @@ Result<ImportedWork> import_work(std::string_view text, WorkLibrary& library) {
   if (count > kMaxWorkFileItems) return fail(concat("This file has too many items. ", work_file_limit()));
 
   ImportedWork imported;
+  WorkMerger merger(library);
   for (const std::string_view line : lines) {
     const std::string terminated = concat(line, "\n");
-    std::string item_text = LineReader(terminated).line();
-    const Result<WorkItem> item = read_work_item(item_text);
-    if (!item) continue;
-    const WorkLibrary::Entry* own = library.find(item->summary.key);
-    const bool is_known = own != nullptr && own->summary.has_value();
-    ++(is_known ? imported.known : imported.added);
-    if (!is_known) library.put(item->summary.key, std::move(item_text));
+    Result<WorkItem> item = read_work_item(LineReader(terminated).line());
+    if (item) ++(merger.merge(std::move(*item)) ? imported.added : imported.known);
   }
   imported.unreadable = count - imported.added - imported.known;
   return imported;

@@ -27,7 +27,8 @@ struct ImportedWork {
   size_t known = 0;       ///< The library had these already, and keeps its own.
   size_t unreadable = 0;  ///< Damaged, missing from a truncated file, or from a newer version.
 };
-/// Adds the file's intact items to `library`, and never overwrites one. An error changes nothing.
+/// Adds the file's intact items to `library`, unless it has their contents already. Another version of an
+/// item is added beside it, and numbered if it has the same name. An error changes nothing.
 Result<ImportedWork> import_work(std::string_view text, WorkLibrary& library);
 
 }  // namespace paxoscope

@@ -5,8 +5,11 @@
 #include <set>
 
 #include "base/text.h"
+#include "scenarios/builtin.h"
+#include "scenarios/run/run_inputs.h"
 #include "scenarios/work/autosave.h"
 #include "scenarios/work/saved_assignment.h"
+#include "scenarios/work/saved_run.h"
 #include "scenarios/work/work_directory.h"
 #include "scenarios/work/work_file.h"
 #include "tests/files.h"
@@ -144,6 +147,59 @@ TEST_CASE("my work: an import adds what is intact, counts the rest and never ove
   CHECK(outcome("Paxoscope work file 2\n0\n").find("newer version") != std::string::npos);
   CHECK(outcome("Paxoscope work file 1\n5001\n").starts_with("This file has too many items"));
   CHECK_FALSE(check_work_file_size(kMaxWorkFileBytes + 1));
+}
+
+/// Imports a file that holds `item` into the directory, and returns how many items were added.
+size_t import_item(const WorkItem& item, const std::filesystem::path& path) {
+  WorkLibrary source;
+  source.put(item);
+  Window window(path);
+  const ImportedWork imported = required(import_work(required(export_work(source.list())), window.library));
+  window.directory.store_changes(window.library);
+  return imported.added;
+}
+
+TEST_CASE("my work: an import keeps each version of an item once, in either order and whatever its key") {
+  const std::unique_ptr<Run> run = required(start_run(find_builtin("lab")->toml, {}));
+  const WorkItem experiment = required(save_run(*run, nullptr));
+  const auto experiment_named = [&](const char* name) {
+    return required(rename_saved_run(experiment, name));
+  };
+  for (auto [first, later] : {std::pair{item_named("a"), item_named("b")},
+                              std::pair{experiment_named("a"), experiment_named("b")}}) {
+    later.summary.key = first.summary.key;
+    for (const auto& [own, other] : {std::pair{first, later}, std::pair{later, first}}) {
+      const test::Scratch scratch;
+      const std::filesystem::path path = scratch.file("work");
+      Window window(path);
+      window.library.put(own);
+      window.directory.store_changes(window.library);
+      CHECK(import_item(other, path) == 1);
+      CHECK(import_item(other, path) == 0);
+      CHECK(import_item(own, path) == 0);
+      const Window reopened(path);
+      CHECK(names_in(reopened.library) == "a b");
+      // An editor finds an item by the key of its contents, so an edit must not replace the other version.
+      CHECK(required(reopened.library.read(first.summary.key)).summary.name == "a");
+    }
+  }
+}
+
+TEST_CASE("my work: an import numbers a version of the same name, and passes on that it was handed out") {
+  const test::Scratch scratch;
+  const std::filesystem::path path = scratch.file("work");
+  WorkItem first = item_named("a");
+  AssignmentForm form = required(open_saved_assignment(first));
+  form.goal = "another";
+  const WorkItem later = save_assignment(form);
+  CHECK(import_item(first, path) == 1);
+  CHECK(import_item(later, path) == 1);
+  CHECK(required(Window(path).library.read(later.summary.key)).summary.namesakes == 1);
+  for (const bool is_handed_out : {true, false}) {
+    first.summary.is_handed_out = is_handed_out;
+    CHECK(import_item(first, path) == 0);
+    CHECK(required(Window(path).library.read(first.summary.key)).summary.is_handed_out);
+  }
 }
 
 }  // namespace paxoscope::work_library_test
