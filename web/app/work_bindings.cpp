@@ -2,6 +2,7 @@
 #include <emscripten/bind.h>
 
 #include "scenarios/work/work_file.h"
+#include "ui/screens/work/storage_text.h"
 #include "web/app/screen.h"
 
 namespace paxoscope::web {
@@ -80,6 +81,7 @@ std::string import_work_file(const std::string& text) {
 }  // namespace
 
 EMSCRIPTEN_BINDINGS(paxoscope_my_work) {
+  emscripten::function("useEmbeddedStorage", &ui::use_embedded_storage);
   emscripten::function("noteWorkStored", &note_work_stored);
   emscripten::function("noteWorkRemoved", &note_work_removed);
   emscripten::function("takeWorkWrites", &take_work_writes);

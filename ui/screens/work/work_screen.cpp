@@ -12,6 +12,7 @@
 #include "ui/chrome/marks.h"
 #include "ui/chrome/wrapped_text.h"
 #include "ui/kit/bar_button.h"
+#include "ui/screens/work/storage_text.h"
 #include "ui/screens/work/work_card.h"
 #include "ui/views/menus/menus.h"
 
@@ -153,12 +154,8 @@ float WorkScreen::draw_header(Context& context, const Rect& row, const Entries& 
 }
 
 float WorkScreen::draw_status(Context& context, const Rect& row, size_t total) {
-  const std::string &error = shell_.work.error(), &directory = shell_.platform.work_directory;
-  const std::string status =
-      !error.empty() ? concat("Your latest work is not saved. ", error, " Export a copy before you leave.")
-      : directory.empty()
-          ? "Saved in this browser as you work. Clearing the browser's data erases it, so export a copy."
-          : concat("Saved in ", directory, " as you work.");
+  const std::string& error = shell_.work.error();
+  const std::string status = storage_status(error, shell_.platform.work_directory);
   const bool has_filter = total > kShortWorkList || filter_.query[0] != 0,
              filter_beside = has_filter && row.width() >= px(900);
   const ImVec2 at{row.min.x + px(22), row.min.y + px(6)};
@@ -179,10 +176,9 @@ float WorkScreen::draw_status(Context& context, const Rect& row, size_t total) {
 
 float WorkScreen::draw_cards(Context& context, const Rect& row, const Entries& listed) {
   if (listed.empty()) {
-    const char* advice = kind_ || filter_.query[0] != 0
-                             ? "No item matches."
-                             : "Nothing is saved yet. Your experiments, lessons and assignments appear here "
-                               "as soon as you change something in them. Choose New to start one.";
+    const std::string advice = kind_ || filter_.query[0] != 0
+                                   ? "No item matches."
+                                   : empty_work_advice(shell_.platform.work_directory);
     const float bottom =
         row.min.y + wrapped_text(&canvas(), row.min, row.width(), {.size = 14, .colour = ink.text2}, advice);
     context.semantics.add("work advice", SemanticRole::text, advice, "", row.min, {row.max.x, bottom});
