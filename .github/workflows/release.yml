@@ -45,7 +45,7 @@ jobs:
             exit 1
           fi
       - run: apt-get update && apt-get install --yes --no-install-recommends bzip2 ca-certificates curl qemu-user
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - uses: actions/setup-go@v6
         with:
           go-version: ${{ env.GO_VERSION }}
