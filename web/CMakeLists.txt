@@ -5,7 +5,10 @@ set(web_link_options -sMODULARIZE -sEXPORT_ES6 -sENVIRONMENT=web,worker -sDYNAMI
   -sINCOMING_MODULE_JS_API=instantiateWasm -sTEXTDECODER=2  # no glue for settings that nobody passes, or for browsers of 2016
   -fno-exceptions -fno-rtti)  # also picks the matching build of the Embind library
 # With these, Binaryen does not rewrite the module. WASM_BIGINT changes no type of the API, which passes no 64-bit integer.
-set(quick_link_options -O1 -sWASM_BIGINT -sASSERTIONS=0)
+set(quick_link_options -O1 -sASSERTIONS=0)
+if(EMSCRIPTEN_VERSION VERSION_LESS 4)  # Later versions enable it by default, and 6.0.8 deprecates the flag.
+  list(INSERT quick_link_options 1 -sWASM_BIGINT)
+endif()
 if(PAXOSCOPE_TUNED AND NOT CMAKE_CXX_FLAGS MATCHES "(^| )-g")
   list(APPEND quick_link_options LINKER:--strip-all)  # The functions' names would be two thirds of the module.
 endif()
