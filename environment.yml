@@ -18,13 +18,14 @@ dependencies:
   # Libraries
   - cpp-expected
   - nlohmann_json
-  - cli11 <2.5  # later versions change the layout of --help, which the tests read
+  - cli11
   - zlib
   - libboost-headers
   - openssl
   - xxhash
   - glfw
   # Tests
+  - curl
   - doctest
   - rapidcheck
   - tomlplusplus

@@ -55,6 +55,14 @@ class Generator(unittest.TestCase):
             with self.subTest(name), self.assertRaisesRegex(ValueError, f"must define {name} once"):
                 write_lists.quantity(header, name)
 
+    def test_help_in_another_layout_is_refused(self):
+        parse_help = importlib.import_module("write_man_page").parse_help
+        text = "Usage: p [OPTIONS] SUBCOMMAND\nOptions:\n  -h,--help  Help\nSubcommands:\n  run  Run\n"
+        self.assertEqual([entry.term for entry in parse_help(text).subcommands], ["run"])
+        for old, new in (("Usage: ", ""), ("Subcommands:", "SUBCOMMANDS:"), ("  -h,--help", "      --help")):
+            with self.subTest(old), self.assertRaisesRegex(ValueError, "cannot find"):
+                parse_help(text.replace(old, new))
+
     def test_a_flag_keeps_its_constraints(self):
         self.assertEqual(
             write_lists.describe_flag("--count,--number UINT:INT in [1 - 1000]=3 Excludes: --all --none"),

@@ -7,6 +7,7 @@
 #include <CLI/CLI.hpp>
 
 #include "ui/cli/command.h"
+#include "ui/cli/help.h"
 #include "ui/cli/installation.h"
 #include "ui/cli/lifeline.h"
 #include "ui/cli/list.h"
@@ -284,6 +285,7 @@ void add_server_subcommands(CLI::App& app, int& code) {
 
 int dispatch(int argc, char** argv) {
   CLI::App app{"Paxoscope: visualize, simulate, test and run consensus protocols.", "paxoscope"};
+  use_fixed_help_layout(app);
   app.require_subcommand(1);
   app.set_version_flag("--version", concat("paxoscope ", program_version()), "Print the version number and exit");
   app.failure_message([](const CLI::App*, const CLI::Error& error) { return std::string(error.what()); });

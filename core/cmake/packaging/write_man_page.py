@@ -38,7 +38,11 @@ class Help:
 
 
 def read_help(*command: str) -> Help:
-    text = subprocess.run([*command, "--help"], stdout=subprocess.PIPE, encoding="utf-8", check=True).stdout
+    return parse_help(subprocess.run([*command, "--help"], stdout=subprocess.PIPE, encoding="utf-8", check=True).stdout)
+
+
+def parse_help(text: str) -> Help:
+    """Reads the layout of ui/cli/help.cpp. Raises ValueError for another layout, rather than lose a section."""
     result = Help()
     entries = result.options
     for line in filter(str.strip, text.splitlines()):
@@ -52,6 +56,9 @@ def read_help(*command: str) -> Help:
             entries[-1].lines.append(line.strip())
         else:
             (result.remarks if result.options else result.introduction).append(line.strip())
+    lacks_subcommands = "SUBCOMMAND" in result.usage and not result.subcommands
+    if not result.usage or lacks_subcommands or not any(entry.term.startswith("-") for entry in result.options):
+        raise ValueError(f"cannot find the usage line, the options or the subcommands in this --help:\n{text}")
     return result
 
 

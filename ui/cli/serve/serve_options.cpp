@@ -58,7 +58,7 @@ void read_config_after_flags(CLI::App& command, const ServeArguments& arguments,
       const Result<void> applied = apply_config_file(command, arguments.config);
       if (!applied) throw CLI::ValidationError(applied.error().text);
     }
-    if (command.count(required) == 0) throw CLI::RequiredError(required);
+    if (command.count(required) == 0) throw CLI::ValidationError(concat(required, " is required"));
   });
 }
 
