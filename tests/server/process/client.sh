@@ -8,7 +8,7 @@ cd "$(dirname "$0")" || exit
 case $client in
   redis-cli) exec redis-cli -e -p "$port" $command "$@" ;;
   curl) exec curl --silent --fail --noproxy '*' ${2:+-X PUT --data "$2"} "http://127.0.0.1:$page/keys/$1" ;;
-  redis-py) exec /usr/bin/python3 -c '
+  redis-py) exec "${PAXOSCOPE_TEST_PYTHON:-python3}" -c '
 import redis, sys
 print(redis.Redis("127.0.0.1", sys.argv[1], decode_responses=True).execute_command(*sys.argv[2:]) or "")' "$port" $command "$@" ;;
   ioredis) exec node --input-type=module -e '

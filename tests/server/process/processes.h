@@ -7,14 +7,17 @@
 #include <signal.h>
 #include <spawn.h>
 #include <sys/mount.h>
+#include <sys/resource.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <chrono>
 #include <cstdlib>
 #include <deque>
 #include <filesystem>
+#include <mutex>
 #include <string>
 #include <vector>
 
@@ -78,7 +81,18 @@ inline int close_on_exec(int descriptor) {
   return descriptor;
 }
 
+/// Some tests open hundreds of connections, and a shell on macOS starts with a soft limit of 256 descriptors.
+inline void raise_descriptor_limit() {
+  constexpr rlim_t kWanted = 4'096;
+  rlimit limit{};
+  if (::getrlimit(RLIMIT_NOFILE, &limit) != 0 || limit.rlim_cur >= kWanted) return;
+  limit.rlim_cur = std::min(kWanted, limit.rlim_max);
+  ::setrlimit(RLIMIT_NOFILE, &limit);
+}
+
 inline int tcp_socket() {
+  static std::once_flag raised;
+  std::call_once(raised, raise_descriptor_limit);
   return close_on_exec(::socket(AF_INET, SOCK_STREAM, 0));
 }
 
@@ -190,6 +204,14 @@ class Process {
   int end(int number) {
     signal(number);
     return wait();
+  }
+  /// Like wait(), but kills a child that is still running after kBound.
+  int wait_or_kill() {
+    eventually([&] {
+      siginfo_t ended{};
+      return ::waitid(P_PID, static_cast<id_t>(child_), &ended, WEXITED | WNOHANG | WNOWAIT) != 0 || ended.si_pid != 0;
+    });
+    return end(SIGKILL);
   }
   int wait() {
     int status = 0;

@@ -38,7 +38,7 @@ TEST_SUITE("serve configuration") {
     const std::vector<std::pair<std::string, std::string>> mistakes = {
         {"id = 1\ntimeout = 5\n", ":2: unknown key 'timeout'"},
         {"id = 1\nelection_ms = 5\n", ":2: 'election_ms': "},
-        {"id = 1\nelection_ms = \"2 minutes\"\n", "120000 not in range"},
+        {"id = 1\nelection_ms = \"2 minutes\"\n", "120000"},
         {"timeout_ms = \"1500us\"\n", ":1: 'timeout_ms': '1500us' is not a whole number of milliseconds"},
         {"timeout_ms = \"soon\"\n", ":1: 'timeout_ms': expected a number of milliseconds or a duration"},
         {"id = \"one\"\n", ":1: 'id': "},

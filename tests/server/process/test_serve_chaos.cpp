@@ -162,14 +162,14 @@ bool ask_by(const std::string& program, bool writes, const Cluster& servers, Rec
   const int process = recorder.process();
   const size_t id = process % servers.size() + 1;
   const std::string key = key_of(process), value = writes ? program + std::to_string(process) : "";
-  std::vector<std::string> arguments{std::to_string(kBound.count()), "sh", source_path("tests/server/process/client.sh"), program,
+  std::vector<std::string> arguments{source_path("tests/server/process/client.sh"), program,
                                      std::to_string(servers.port(id)), std::to_string(servers.page(id)), key};
   if (writes) arguments.push_back(value);
   recorder.line(process, "invoke", writes, key, value);
   // A child of popen() would inherit the sockets of the links, and keep those that have ended half open.
-  Process client(arguments, false, "timeout");
+  Process client(arguments, false, "sh");
   const std::string said = client.line();
-  const bool done = client.wait() == 0;
+  const bool done = client.wait_or_kill() == 0;
   recorder.line(process, done ? "ok" : "info", writes, key, writes || !done ? value : said.substr(0, said.find('\n')));
   return done;
 }

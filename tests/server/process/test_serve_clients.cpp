@@ -58,8 +58,8 @@ std::string output_of(const std::string& command) {
 class LimitedServer {
  public:
   LimitedServer() {
-    const std::string command = "ulimit -n 128; echo $$; exec " + command_path() +
-                                " serve --id 1 --peers 1=" + std::to_string(ports_[0]) + " --clients " +
+    const std::string command = "ulimit -n 128; echo $$; exec '" + command_path() +
+                                "' serve --id 1 --peers 1=" + std::to_string(ports_[0]) + " --clients " +
                                 std::to_string(port()) + " --page " + std::to_string(page()) +
                                 " --timeout-ms " + kLongTimeout + " --data " + scratch_.file("d");
     output_ = ::popen(command.c_str(), "r");
@@ -289,8 +289,8 @@ TEST_SUITE("serve clients") {
   }
 
   TEST_CASE("redis-cli --pipe, redis-benchmark and redis-py work") {
-    if (!output_of("command -v redis-benchmark && /usr/bin/python3 -c 'import redis'")
-             .ends_with("status 0")) {
+    const std::string python = R"("${PAXOSCOPE_TEST_PYTHON:-python3}")";
+    if (!output_of("command -v redis-benchmark && " + python + " -c 'import redis'").ends_with("status 0")) {
       MESSAGE("# | real Redis clients were not tried: install redis-tools and python3-redis");
       return;
     }
@@ -301,7 +301,7 @@ TEST_SUITE("serve clients") {
     const std::string benchmark = output_of("redis-benchmark -q -n 200 -c 4 -t ping,set,get -p " + port);
     CHECK(benchmark.ends_with("status 0"));
     CHECK_FALSE(includes(benchmark, "WARNING"));
-    CHECK(output_of("/usr/bin/python3 -c \"import redis; r = redis.Redis('127.0.0.1', " + port +
+    CHECK(output_of(python + " -c \"import redis; r = redis.Redis('127.0.0.1', " + port +
                     "); print(r.pipeline().incr('a').get('a').execute(), r.info()['member1']['id'], "
                     "list(r.scan_iter('?')))\"") == "[3, b'3'] 1 [b'a']\nstatus 0");
   }

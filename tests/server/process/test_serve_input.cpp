@@ -14,7 +14,7 @@ namespace {
 
 /// "2 paxoscope: …": the exit code of a command that ends by itself, and all that it says.
 std::string said(const std::string& arguments) {
-  FILE* command = ::popen((command_path() + " serve " + arguments + " 2>&1").c_str(), "r");
+  FILE* command = ::popen(("'" + command_path() + "' serve " + arguments + " 2>&1").c_str(), "r");
   REQUIRE(command != nullptr);
   std::string text;
   for (int c; (c = std::fgetc(command)) != EOF;) text += static_cast<char>(c);

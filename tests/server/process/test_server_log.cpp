@@ -83,7 +83,7 @@ struct MutedServer {
     log.open_fifo(scratch.file("log"));
     log.fill();
     const std::string command =
-        concat("exec ", command_path(), " ", subcommand, " --id 1 --peers 1=", ports[0], " --clients ",
+        concat("exec '", command_path(), "' ", subcommand, " --id 1 --peers 1=", ports[0], " --clients ",
                ports[1], " --page ", ports[2], " --timeout-ms ", kLongTimeout, " --data ",
                scratch.file("data"), " ", more, " >", scratch.file("log"), " 2>&1");
     process = std::make_unique<Process>(std::vector<std::string>{"-c", command}, false, "sh");

@@ -185,7 +185,8 @@ TEST_SUITE("tls") {
             [](X509* certificate) { X509_gmtime_adj(X509_getm_notAfter(certificate), -60); });
     session = nullptr;
     CHECK(ping(servers.port(1), client, session) == "failed");
-    CHECK(servers[1].line_with("certificate has expired").starts_with("TLS handshake with 127.0.0.1"));
+    const std::string reason = X509_verify_cert_error_string(X509_V_ERR_CERT_HAS_EXPIRED);
+    CHECK(servers[1].line_with(reason).starts_with("TLS handshake with 127.0.0.1"));
   }
 
   TEST_CASE("a restart keeps TLS, accepts an old certificate with a warning, and refuses an expired one") {

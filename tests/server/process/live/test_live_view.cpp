@@ -84,10 +84,8 @@ class ClusterPorts {
  public:
   ClusterPorts() {
     constexpr int kStep = 4, kEnd = 30'000;
-    for (; first_ < kEnd; first_ += kStep) {
-      const sockaddr_in address = loopback(first_ - 1);
-      if (::bind(claim_, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0) return;
-    }
+    for (; first_ < kEnd; first_ += kStep)
+      if (all_are_free() && bind_to(claim_, first_ - 1)) return;
     FAIL("no ports are free for a cluster");
   }
   ClusterPorts(const ClusterPorts&) = delete;
@@ -97,6 +95,22 @@ class ClusterPorts {
   [[nodiscard]] int first() const { return first_; }
 
  private:
+  static bool bind_to(int socket, int port) {
+    const sockaddr_in address = loopback(port);
+    return ::bind(socket, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0;
+  }
+
+  /// Tries the peer ports, the Redis ports, the live view's port and the HTTP ports.
+  [[nodiscard]] bool all_are_free() const {
+    for (const int offset : {0, 1, 2, 1'000, 1'001, 1'002, 1'999, 2'000, 2'001, 2'002}) {
+      const int probe = tcp_socket();
+      const bool is_free = bind_to(probe, first_ + offset);
+      ::close(probe);
+      if (!is_free) return false;
+    }
+    return true;
+  }
+
   int claim_ = tcp_socket();
   int first_ = 29'301;
 };
