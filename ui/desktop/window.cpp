@@ -1,7 +1,7 @@
 #include "ui/desktop/window.h"
 
-#define GLFW_INCLUDE_NONE
-#include <GL/gl.h>
+// GLFW includes OpenGL's header, whose path differs between systems. macOS marks all of OpenGL as deprecated.
+#define GL_SILENCE_DEPRECATION
 #include <GLFW/glfw3.h>
 
 #include <chrono>
