@@ -40,14 +40,15 @@ provide_site_tools
 preset=$site target=all
 [ $site != web-published ] || preset=web target=published-site
 
+strictness=PAXOSCOPE_WERROR_WITH:STRING=${PAXOSCOPE_WERROR_WITH:-}  # .ci/run sets it.
 configure() {
   echo "== Configuring"
   mkdir -p build
-  cmake --preset $preset "$@" >build/$preset-configure.log 2>&1 || { cat build/$preset-configure.log >&2; exit 1; }
+  cmake --preset $preset -D"$strictness" "$@" >build/$preset-configure.log 2>&1 || { cat build/$preset-configure.log >&2; exit 1; }
 }
 if [ ! -f build/$preset/build.ninja ]; then
   configure --fresh
-elif [ -n "$(find CMakePresets.json -newer build/$preset/build.ninja)" ] ||
+elif [ -n "$(find CMakePresets.json -newer build/$preset/build.ninja)" ] || ! grep -qxF "$strictness" build/$preset/CMakeCache.txt ||
   { [ $preset = web ] && ! grep -q '^PAXOSCOPE_PUBLISHED_BUILD:PATH=.' build/web/CMakeCache.txt; }; then  # It was configured without the preset.
   configure
 fi

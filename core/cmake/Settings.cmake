@@ -5,15 +5,28 @@ set(CMAKE_CXX_EXTENSIONS OFF)
 set(PAXOSCOPE_SANITIZE "" CACHE STRING "Sanitizers for -fsanitize=, e.g. address,undefined")
 option(PAXOSCOPE_POINTER_CHECKS "UBSan also checks each use of a pointer; OFF compiles in two thirds of the time" ON)
 option(PAXOSCOPE_OPTIMISE_TESTS "Tests are optimised like what they test, which pays only in the deep run" OFF)
-# web/run.sh and tests/run.sh share one build of the site. Its warnings are errors with the version of Emscripten that CI uses.
-string(COMPARE EQUAL "${PROJECT_IS_TOP_LEVEL} ${EMSCRIPTEN_VERSION}" "ON 3.1.6" tested_emscripten)
-option(PAXOSCOPE_WERROR "Treat compiler warnings as errors, as tests/run.sh does" ${tested_emscripten})
+option(PAXOSCOPE_WERROR "Treat compiler warnings as errors" OFF)
+set(PAXOSCOPE_WERROR_WITH "" CACHE STRING "Treat warnings as errors only with these compilers, such as GNU-12 Emscripten-3.1.6")
 option(PAXOSCOPE_STATIC "Link glibc, OpenSSL and zlib into the command, which then runs on any Linux" OFF)
 option(PAXOSCOPE_FUZZ "Build the libFuzzer targets (clang only)" OFF)
 
 # GCC spends a tenth of its time on freeing its own memory. With this it begins at 768 MiB; the objects are the same.
 set(rare_collections --param=ggc-min-heapsize=786432)
 add_compile_options($<$<COMPILE_LANG_AND_ID:CXX,GNU>:${rare_collections}>)
+
+# Each new compiler has new warnings, which must not stop a user's build. So .ci/run names the compilers whose warnings are errors.
+set(compiler ${CMAKE_CXX_COMPILER_ID}-${CMAKE_CXX_COMPILER_VERSION})
+if(EMSCRIPTEN)
+  set(compiler Emscripten-${EMSCRIPTEN_VERSION})
+endif()
+set(warnings_are_errors ${PAXOSCOPE_WERROR})
+separate_arguments(named_compilers UNIX_COMMAND "${PAXOSCOPE_WERROR_WITH}")
+foreach(named ${named_compilers})
+  string(FIND "${compiler}." "${named}." position)
+  if(position EQUAL 0)
+    set(warnings_are_errors ON)
+  endif()
+endforeach()
 
 # The compiler cache and the linker are a parent project's to choose.
 if(PROJECT_IS_TOP_LEVEL AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
@@ -27,7 +40,10 @@ if(PROJECT_IS_TOP_LEVEL AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
     # Paths below the sources count as relative, so that one checkout profits from what another has compiled. What is new is
     # known by the headers that the compiler names: preprocessing it first would cost Emscripten half as much as compiling.
     set(cached ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} ${any_directory} CCACHE_DEPEND=1
-               CCACHE_IGNOREOPTIONS=${rare_collections} CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE})
+               "CCACHE_IGNOREOPTIONS=${rare_collections} -Werror" CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE})
+    if(warnings_are_errors)
+      list(PREPEND cached ${CMAKE_CURRENT_LIST_DIR}/fail-on-warning.sh)
+    endif()
     set(CMAKE_C_COMPILER_LAUNCHER ${cached})
     set(CMAKE_CXX_COMPILER_LAUNCHER ${cached})
   endif()
@@ -68,7 +84,7 @@ if(EMSCRIPTEN)
 endif()
 
 set(PAXOSCOPE_WARNINGS -Wall -Wextra)
-if(PAXOSCOPE_WERROR)
+if(warnings_are_errors)
   list(APPEND PAXOSCOPE_WARNINGS -Werror)
 endif()
 

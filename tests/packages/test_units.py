@@ -1,12 +1,16 @@
 """The flags and units with which CMake would compile a small project that uses our modules."""
 
 import json
+import os
+import re
+import shutil
+import unittest
 from pathlib import Path
 
 from test_configure import SOURCE, ScratchTest
 
 
-class UnitsTest(ScratchTest):
+class SmallProjectTest(ScratchTest):
     def configure(self, *options, hot="hot.cpp", rest="", succeeds=True):
         for name in ("a", "b", "c", "hot"):
             (self.directory / f"{name}.cpp").touch()
@@ -25,6 +29,8 @@ class UnitsTest(ScratchTest):
             paxoscope_small(small)""")
         return self.output("cmake", "-G", "Ninja", "-B", "build", "-DCMAKE_CXX_FLAGS=", *options, succeeds=succeeds)
 
+
+class UnitsTest(SmallProjectTest):
     def levels(self, *options, rest=""):
         """Returns each unit's last -O flag and last -g flag, which are the ones that the compiler obeys."""
         self.configure(*options, rest=rest)
@@ -60,3 +66,31 @@ class UnitsTest(ScratchTest):
         ):
             with self.subTest(options):
                 self.assertEqual(self.levels("--fresh", *options), {"hot": "-O0 -g3", "rest": "-O0 -g3"})
+
+    def test_every_size_of_unit_limits_the_compilers_to_the_memory(self):
+        for option in ("-DPAXOSCOPE_FILES_PER_UNIT=0", "-DPAXOSCOPE_FILES_PER_UNIT=8", "-DPAXOSCOPE_JOIN=OFF"):
+            with self.subTest(option):
+                self.configure("--fresh", option)
+                self.assertIn("pool = paxoscope_compilers", (self.directory / "build/build.ninja").read_text())
+
+
+class WarningsTest(SmallProjectTest):
+    def build(self, *options, succeeds=True):
+        """Builds a file that has a warning."""
+        (self.directory / "a.cpp").write_text("void f() { int unused; }\n")
+        self.configure("-DPAXOSCOPE_JOIN=OFF", *options)
+        environment = os.environ | {"CCACHE_DIR": str(self.directory / "cache")}
+        self.assertIn("unused-variable]", self.output("ninja", "-C", "build", succeeds=succeeds, env=environment))
+        return environment
+
+    def test_a_warning_is_an_error_only_with_a_named_compiler(self):
+        name, major = re.search(r"CXX compiler identification is (\w+) (\d+)", self.configure()).groups()
+        self.build("-DCCACHE=OFF")
+        self.build(f"-DPAXOSCOPE_WERROR_WITH={name}-{int(major) - 1} {name}-{major[:-1]} Other-{major}")
+        self.build(f"-DPAXOSCOPE_WERROR_WITH=Other-1 {name}-{major}", succeeds=False)
+
+    @unittest.skipUnless(shutil.which("ccache"), "needs ccache")
+    def test_a_warning_is_an_error_even_if_its_object_comes_from_the_cache(self):
+        self.build()
+        environment = self.build("-DPAXOSCOPE_WERROR=ON", succeeds=False)
+        self.assertRegex(self.output("ccache", "--print-stats", env=environment), r"direct_cache_hit [1-9]")
