@@ -67,5 +67,7 @@ if(glfw3_FOUND AND OPENGL_FOUND)
   paxoscope_executable(paxoscope-desktop desktop/main.cpp)
   target_link_libraries(paxoscope-desktop PRIVATE paxoscope_window)
 else()
-  message(STATUS "paxoscope-desktop is left out: GLFW 3.3 or OpenGL was not found")
+  string(CONCAT reason "it needs GLFW 3.3 and OpenGL's headers "
+         "(apt: libglfw3-dev libgl1-mesa-dev; dnf: glfw-devel mesa-libGL-devel; conda-forge: glfw libgl-devel)")
+  paxoscope_leave_out("${reason}" paxoscope-desktop paxoscope-pictures)
 endif()

@@ -1,4 +1,4 @@
-# Header-only libraries as targets.
+# Header-only libraries as targets, and the parts that are left out because a library is missing.
 set(PAXOSCOPE_HEADERS "" CACHE PATH "A directory to search first for header-only libraries")
 
 # paxoscope_find_headers(TARGET ENTRY [PACKAGE IMPORTED_TARGET])
@@ -44,6 +44,16 @@ function(paxoscope_require_headers target name debian_package conda_package)
     message(FATAL_ERROR "${name} was not found. Install ${debian_package} (apt) or ${conda_package} (conda-forge), or pass "
                         "-DPAXOSCOPE_HEADERS=<the directory with its headers>.")
   endif()
+endfunction()
+
+# paxoscope_leave_out(REASON TARGET [DEPENDENT_TARGET…])
+# REASON completes "TARGET is left out, because", and says what to install. The test runner reads the list, and skips these targets' suites.
+file(WRITE ${PROJECT_BINARY_DIR}/left-out.txt "")
+function(paxoscope_leave_out reason)
+  message(STATUS "${ARGV1} is left out, because ${reason}")
+  foreach(target ${ARGN})
+    file(APPEND ${PROJECT_BINARY_DIR}/left-out.txt "${target} ${reason}\n")
+  endforeach()
 endfunction()
 
 paxoscope_find_headers(header_expected tl tl-expected tl::expected)

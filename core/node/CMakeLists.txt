@@ -62,7 +62,7 @@ if(TARGET paxoscope_site AND TARGET header_xxhash AND TARGET header_json AND OPE
   paxoscope_library(paxoscope_http ${http_sources})
   target_link_libraries(paxoscope_http PUBLIC paxoscope_node)
 else()
-  message(STATUS "The servers are left out: Boost's headers, xxHash, nlohmann-json or OpenSSL was not found "
-                 "(apt: libboost-dev libxxhash-dev nlohmann-json3-dev libssl-dev; "
-                 "conda-forge: libboost-headers xxhash nlohmann_json openssl)")
+  string(CONCAT reason "the servers need Boost's headers, xxHash, nlohmann-json and OpenSSL "
+         "(apt: libboost-dev libxxhash-dev nlohmann-json3-dev libssl-dev; conda-forge: libboost-headers xxhash nlohmann_json openssl)")
+  paxoscope_leave_out("${reason}" paxoscope_node test-server-sim)
 endif()

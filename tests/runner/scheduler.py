@@ -26,7 +26,7 @@ class Options:
     deep: bool
     skip_unchanged: bool
     jobs: int
-    directory: Path  # It gets logs/, and in passed/ the fingerprints of the suites that have passed.
+    directory: Path  # It has the builds. It gets logs/, and in passed/ the fingerprints of the suites that have passed.
 
 
 @dataclass(frozen=True)
@@ -43,6 +43,10 @@ class Scheduler:
     def __init__(self, options: Options, environment: dict[str, str], report: Report) -> None:
         self._options, self._environment, self._report = options, environment, report
         self._groups = ProcessGroups()
+        self._builds = {
+            preset: builds.Build(options.directory / preset, options.deep, options.jobs)
+            for preset in builds.PRESET_TOOLS
+        }
         self._lane_sizes = {"install": 1, "build": 1, "compute": options.jobs, "real time": options.jobs + 2}
         for name in ("logs", "passed"):
             (options.directory / name).mkdir(parents=True, exist_ok=True)
@@ -75,8 +79,8 @@ class Scheduler:
 
     def _tasks(self, suites: list[Suite]) -> list[Task]:
         """The first build needs only its own tools, so it runs while the others are installed."""
-        plan = builds.plan(suites, self._options.deep)
-        needed = [builds.PRESET_TOOLS[preset] for preset in plan]
+        steps = builds.steps(suites, self._options.deep, self._options.jobs)
+        needed = [builds.PRESET_TOOLS[step.preset] for step in steps]
         first = needed[0] if needed else []
         needed += [suite.needed_tools(self._is_deep(suite)) for suite in suites]
         others = list(dict.fromkeys(tool for names in needed for tool in names))
@@ -86,13 +90,15 @@ class Scheduler:
             Task("build tools", partial(self._install, "build tools", first), "install"),
             Task("test tools", partial(self._install, "test tools", others), "install", frozenset({"build tools"})),
         ]
-        for number, (preset, targets) in enumerate(plan.items()):
-            installed = frozenset({"test tools" if number else "build tools"})
-            tasks.append(Task(f"build {preset}", partial(self._build, preset, targets), "build", installed))
+        for step in steps:
+            installed = "build tools" if step.preset == steps[0].preset else "test tools"
+            tasks.append(Task(step.name, partial(self._build, step), "build", frozenset({installed})))
+        step_of = {(step.preset, target): step.name for step in steps for target in step.targets}
         for suite in suites:
-            built = frozenset(f"build {preset}" for preset, _ in suite.needed_targets(self._options.deep))
+            built = frozenset(step_of[pair] for pair in suite.needed_targets(self._options.deep))
+            installed = "test tools" if suite.needed_tools(self._is_deep(suite)) else "build tools"
             lane = "real time" if suite.real_time else "compute"
-            tasks.append(Task(suite.name, partial(self._run_suite, suite), lane, built | {"test tools"}))
+            tasks.append(Task(suite.name, partial(self._run_suite, suite), lane, built | {installed}))
         return tasks
 
     def _is_deep(self, suite: Suite) -> bool:
@@ -118,20 +124,32 @@ class Scheduler:
         self._environment = environment
         return True
 
-    def _build(self, preset: str, targets: list[str]) -> bool:
-        name, start = f"build {preset}", time.monotonic()
+    def _build(self, step: builds.Step) -> bool:
+        """Lets the step's suites start even after an error, because each checks its own targets."""
+        name, start = step.name, time.monotonic()
         shell = self._shell(name, BUILD_NICENESS, self._options.deep)
-        succeeded = builds.build(shell, preset, targets, self._options.deep, self._options.jobs)
-        if succeeded:
+        if self._builds[step.preset].make(shell, step.targets):
             self._report.built(name, time.monotonic() - start, shell.processor_s)
         else:
             self._report.finished(Result(name, failed=1), time.monotonic() - start, shell.processor_s, shell.log)
-        return succeeded
+        return True
+
+    def _has_targets(self, suite: Suite) -> bool:
+        """Returns whether the suite can run, and reports what it or a part of it is skipped for."""
+        for preset, target in suite.needed_targets(self._options.deep):
+            if obstacle := self._builds[preset].obstacle(target):
+                if f"{preset}/{target}" not in suite.optional_targets.split():
+                    self._report.not_run(Result(suite.name, skipped=1), obstacle)
+                    return False
+                self._report.not_run(Result(f"part of {suite.name}", skipped=1), obstacle)
+        return True
 
     def _run_suite(self, suite: Suite) -> bool:
         deep, start = self._is_deep(suite), time.monotonic()
         if suite.needs_root and os.geteuid() != 0:
             self._report.not_run(Result(suite.name, skipped=1), "it needs root privileges")
+            return True
+        if not self._has_targets(suite):
             return True
         for tool in suite.needed_tools(deep):
             if missing := tools.missing_command([tool], self._environment):
@@ -148,7 +166,8 @@ class Scheduler:
             return True
 
         record.unlink(missing_ok=True)
-        run = SuiteRun(suite.name, self._shell(suite.name, 0 if suite.real_time else COMPUTE_NICENESS, deep), deep)
+        niceness = 0 if suite.real_time or suite.targets == builds.FIRST_TARGET else COMPUTE_NICENESS
+        run = SuiteRun(suite.name, self._shell(suite.name, niceness, deep), deep)
         for preset, _ in suite.needed_targets(deep):
             if preset in builds.SITES:
                 run.shell.environment["PAXOSCOPE_SITE"] = str(builds.SITES[preset])

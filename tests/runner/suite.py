@@ -29,6 +29,7 @@ class Suite:
     summary: str
     action: Callable[[SuiteRun], None]
     targets: str = ""  # What must be built first, each as PRESET/TARGET.
+    optional_targets: str = ""  # The same, but it runs its other tests if one of these does not exist.
     deep_targets: str = ""  # What its deep run needs as well.
     tools: str = ""  # Keys of tools.TOOLS.
     deep_tools: str = ""
@@ -40,7 +41,7 @@ class Suite:
 
     def needed_targets(self, deep: bool) -> list[tuple[str, str]]:
         """Returns pairs of a CMake preset and a target."""
-        words = self.targets.split() + (self.deep_targets.split() if deep else [])
+        words = self.targets.split() + self.optional_targets.split() + (self.deep_targets.split() if deep else [])
         return [(word.split("/")[0], word.split("/")[1]) for word in words]
 
     def needed_tools(self, deep: bool) -> list[str]:
@@ -48,7 +49,8 @@ class Suite:
 
     def fingerprint(self) -> str:
         """Returns a hash of everything that decides the suite's result."""
-        patterns = [name for target in self.targets.split() for name in SITE_FILES.get(target, [f"build/{target}"])]
+        targets = self.targets.split() + self.optional_targets.split()
+        patterns = [name for target in targets for name in SITE_FILES.get(target, [f"build/{target}"])]
         patterns += [*self.reads.split(), "tests/runner/*.py"]
         matches = [match for pattern in patterns for match in ROOT.glob(pattern)]
         files = {file for match in matches for file in (match, *match.rglob("*")) if file.is_file()}

@@ -8,6 +8,7 @@ from sanitizers import canary, sanitized
 from suite import Stage, Suite
 
 PROGRAM = "native/paxoscope"
+SERVERS = f"{PROGRAM} native/paxoscope_node"  # The command with the servers, which CMake may leave out.
 ALL_CODE = "CMakeLists.txt core scenarios ui web public tests .ci .clang-* eslint.config.mjs ruff.toml package*.json"
 NATIVE_TOOLS = "redis curl npm"
 BROWSER_TESTS = "tests/web/browser tests/web/module/native.mjs web/serve.mjs package-lock.json"
@@ -31,8 +32,8 @@ def portable_suites(preset: str) -> dict[str, Suite]:
         doctest_suite("native", "Real servers, the library's hosts and storage", preset, "paxoscope",
                       tools=NATIVE_TOOLS, real_time=True,
                       reads="tests/server/process tests/library tests/compat package-lock.json"),
-        Suite("subcommands", "Every subcommand, once", unittest("tests/subcommands", preset), f"{preset}/paxoscope",
-              tools="redis node", real_time=True,
+        Suite("subcommands", "Every subcommand, once", unittest("tests/subcommands", preset),
+              f"{preset}/paxoscope {preset}/paxoscope_node", tools="redis node", real_time=True,
               reads="scenarios public/sample-failure.jsonl tests/subcommands tests/compat web/serve.mjs package.json"),
         doctest_suite("ui", "The user interface and its layout, without a window", preset,
                       reads="scenarios ui tests/compat"),
@@ -53,8 +54,9 @@ def portable_suites(preset: str) -> dict[str, Suite]:
 
 
 def module_suite(name: str, summary: str, site: str) -> Suite:
-    return Suite(name, summary, actions.module, f"{site}/site {PROGRAM} native/replay", "asan/replay fuzz/replay",
-                 tools="node", reads="tests/web/module tests/compat scenarios web/npm web/serve.mjs", real_time=True)
+    return Suite(name, summary, actions.module, f"{site}/site {PROGRAM} native/replay",
+                 deep_targets="asan/replay fuzz/replay", tools="node", real_time=True,
+                 reads="tests/web/module tests/compat scenarios web/npm web/serve.mjs")
 
 
 def under_asan(names: str) -> list[Suite]:
@@ -72,16 +74,16 @@ FUNCTIONAL = [
           f"web/site {PROGRAM}", tools="chromium npm", real_time=True, reads=BROWSER_TESTS),
     replace(NATIVE.pop("native"), action=actions.servers),
     Suite("compatibility", "What earlier releases offered and stored", unittest("tests/compat"),
-          f"{PROGRAM} native/paxoscope-desktop", tools="redis", real_time=True,
+          SERVERS, optional_targets="native/paxoscope-desktop", tools="redis", real_time=True,
           reads="core scenarios public/sample-failure.jsonl tests/compat tests/fuzz/corpus"),
-    Suite("manual", "The manual's links, examples and claims", unittest("tests/docs"), f"web/site {PROGRAM}",
+    Suite("manual", "The manual's links, examples and claims", unittest("tests/docs"), f"web/site {SERVERS}",
           tools="redis curl node", reads="README.md web/docs web/cmake core/cmake core/examples tests", real_time=True),
     *NATIVE.values(),
     module_suite("module", "The JavaScript module", "web"),
     Suite("swarm", "Randomized fault testing of each protocol",
           swarm(SIMULATED_PROTOCOLS, seeds=500, deep_seeds=20_000), PROGRAM, repeats="fuzz seeds"),
     Suite("swarm-server", "The same for whole servers",
-          swarm(SERVED_PROTOCOLS, "--target", "server", seeds=100, deep_seeds=20_000), PROGRAM,
+          swarm(SERVED_PROTOCOLS, "--target", "server", seeds=100, deep_seeds=20_000), SERVERS,
           repeats="server fuzz seeds"),
     Suite("swarm-textbook", "The same in textbook mode",
           swarm("omnipaxos raft paxos vr", "--textbook", seeds=500, deep_seeds=20_000), PROGRAM,
@@ -98,7 +100,8 @@ FUNCTIONAL = [
     Suite("build-scripts", "CMake's packages, web/run.sh and install.sh", unittest("tests/packages"),
           f"{PROGRAM} native/site-alone", tools="npm curl wget?",
           reads="CMake* core ui/cmake web/cmake web/packaging web/run.sh package.json tests/packages"),
-    Suite("runner", "This test runner", unittest("tests/runner"), reads="tests/run.sh web/*.sh core/cmake"),
+    Suite("runner", "This test runner", unittest("tests/runner"), tools="compiler",
+          reads="tests/run.sh web/*.sh core/cmake"),
     Suite("unique-names", "No name is defined twice", lambda run: run.python_script("tests/unique_names.py"),
           reads="core scenarios ui web tests/unique_names.py"),
 ]
@@ -107,7 +110,7 @@ FUNCTIONAL = [
 LONG = in_stage(
     Stage.LONG,
     Suite("browser", "The whole published page in headless Chromium, and its download budget", actions.browser,
-          f"published/site {PROGRAM}", tools="chromium npm ffmpeg? redis", real_time=True, reads=BROWSER_TESTS),
+          f"published/site {SERVERS}", tools="chromium npm ffmpeg? redis", real_time=True, reads=BROWSER_TESTS),
     Suite("nodes", "`paxoscope test` with Maelstrom nodes", unittest("tests/tester/maelstrom"), PROGRAM,
           tools="go? old-go? make", reads="tests/tester/*.py tests/tester/maelstrom web/docs/autograders.md",
           real_time=True),
@@ -118,7 +121,7 @@ LONG = in_stage(
           tools="old-go", reads="tests/tester/*.py tests/tester/go", real_time=True),
     Suite("runtimes", "Virtual time for each language's runtime", unittest("tests/tester/runtimes"), PROGRAM,
           tools="go? old-go? node", deep_tools="ruby? java?", reads="tests/tester/runtimes", real_time=True),
-    Suite("library", "The installed library, with the example programs", script("tests/library.sh"), PROGRAM,
+    Suite("library", "The installed library, with the example programs", script("tests/library.sh"), SERVERS,
           reads="core tests/library.sh tests/examples tests/compat", real_time=True),
     module_suite("module-published", "The published JavaScript module", "published"),
 )
@@ -148,7 +151,7 @@ DEEP = in_stage(
     Stage.DEEP,
     *(Suite(f"faults-{protocol}", f"2,500 faults in a real cluster: {protocol}",
             doctest("test-native", "--test-suite=serve chaos", f"--test-case={protocol}"),
-            f"native/test-native {PROGRAM}", tools=NATIVE_TOOLS, real_time=True)
+            f"native/test-native {SERVERS}", tools=NATIVE_TOOLS, real_time=True)
       for protocol in ("Raft", "OmniPaxos", "Multi-Paxos", "Registers")),
     *under_asan("ui textbook scenario-runs"),
     Suite("fuzzing", "libFuzzer on each parser", actions.libfuzzer, "fuzz/fuzzers"),
@@ -164,12 +167,14 @@ DEEP = in_stage(
           tools="compiler emscripten packaging chromium xvfb npm curl debootstrap? go? qemu?", real_time=True),
     Suite("unjoined", "Each source file compiles alone", script("tests/packages/unjoined.sh"),
           tools="compiler clang benchmark?"),
-    Suite("other-systems", "The site builds on Debian 12 and 13, and with conda-forge", actions.other_systems,
-          tools="debootstrap conda chromium npm"),
+    Suite("other-systems", "Both commands pass on Debian 13, and with conda-forge's newest GCC", actions.other_systems,
+          tools="debootstrap conda chromium npm curl"),
+    Suite("libcxx", "Each file compiles with Clang and libc++, for macOS and Linux", script("tests/packages/libcxx.sh"),
+          tools="compiler conda"),
     Suite("minimal-root", "Both commands and the linters install all that they use",
           script("tests/packages/minimal_root.sh"), tools="debootstrap", needs_root=True),
-    Suite("editing", "The builds for editing work, and gdb shows variables", script("tests/packages/editing.sh"),
-          tools="compiler emscripten gdb chromium xvfb npm"),
+    Suite("editing", "The builds for editing work, with gdb and lldb", script("tests/packages/editing.sh"),
+          tools="compiler emscripten gdb lldb chromium xvfb npm"),
     Suite("workflow", "actionlint accepts the hosted workflows", script("tests/packages/workflow.sh"), tools="conda"),
 )
 

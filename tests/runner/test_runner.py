@@ -19,6 +19,8 @@ from report import Report
 from suite import Stage, Suite
 from suites import SUITES
 
+PRESETS = '{"version": 6, "configurePresets": [{"name": "native", "generator": "Ninja", "binaryDir": "build/native"}]}'
+
 
 def chosen(*arguments):
     return [suite.name for suite in select(list(arguments)).suites]
@@ -42,6 +44,14 @@ class SelectionTest(unittest.TestCase):
 
     def test_the_plain_run_does_not_build_the_published_site(self):
         self.assertEqual(list(builds.plan(select([]).suites, deep=False)), ["native", "web"])
+
+    def test_the_protocols_are_built_first_and_more_processors_get_larger_steps(self):
+        few, many = (builds.steps(select([]).suites, deep=False, jobs=jobs) for jobs in (2, 16))
+        for steps in (few, many):
+            self.assertEqual(steps[0].targets, ["test-core"])
+            built = [target for step in steps if step.preset == "native" for target in step.targets]
+            self.assertCountEqual(built, builds.plan(select([]).suites, deep=False)["native"])
+        self.assertLess(len(many), len(few))
 
     def test_the_summary_names_every_other_suite_with_a_flag_that_runs_it(self):
         named = chosen()
@@ -71,11 +81,12 @@ class RunTest(unittest.TestCase):
 
     def run_suites(self, *suites, skip_unchanged=False):
         """Returns whether the run succeeded, and its last line."""
-        report, options = Report(), scheduler.Options(False, skip_unchanged, 2, self.directory)
+        report, options = Report(), scheduler.Options(False, skip_unchanged, 2, self.directory / "build")
         with contextlib.redirect_stdout(io.StringIO()) as output:
             scheduler.Scheduler(options, dict(os.environ), report).run(list(suites))
             succeeded = report.finish()
-        return succeeded, output.getvalue().splitlines()[-1]
+        self.output = output.getvalue()
+        return succeeded, self.output.splitlines()[-1]
 
     def test_adds_up_the_cases(self):
         suites = printing("a", "2 passed, 0 failed"), printing("b", "500 passed, 0 failed", repeats="seeds")
@@ -93,10 +104,48 @@ class RunTest(unittest.TestCase):
                 outcome = self.run_suites(suite, printing("good", "1 passed, 0 failed"))
                 self.assertEqual(outcome, (False, "1 passed, 1 failed, 0 skipped"))
 
-    def test_a_failed_build_fails_the_run(self):
-        with mock.patch.object(builds, "build", return_value=False):
-            outcome = self.run_suites(printing("a", "1 passed, 0 failed", targets="native/nothing"))
+    def use_project(self, text):
+        """Makes the runner build this CMake project instead of ours."""
+        (self.directory / "CMakePresets.json").write_text(PRESETS)
+        (self.directory / "CMakeLists.txt").write_text(f"""
+            cmake_minimum_required(VERSION 3.25)
+            project(small NONE)
+            set(header_expected_dir .)
+            include("{ROOT}/core/cmake/Packages.cmake")
+            {text}""")
+
+    def test_a_failed_build_fails_the_run_once_and_skips_only_what_needs_it(self):
+        self.use_project("""
+            add_custom_command(OUTPUT library COMMAND false)
+            add_custom_target(test-core DEPENDS library)
+            add_custom_target(test-ui DEPENDS test-core)
+            add_custom_target(broken COMMAND false)
+            add_custom_target(good COMMAND true)""")
+        targets = ("test-core", "test-ui", "broken", "good")
+        outcome = self.run_suites(*(printing(name, "1 passed, 0 failed", targets=f"native/{name}") for name in targets))
+        self.assertEqual(outcome, (False, "1 passed, 2 failed, 3 skipped"))
+
+    def test_a_failed_configuration_fails_the_run_once(self):
+        self.use_project("message(FATAL_ERROR)")
+        outcome = self.run_suites(printing("a", "1 passed, 0 failed", targets="native/test-core native/other"))
         self.assertEqual(outcome, (False, "0 passed, 1 failed, 1 skipped"))
+
+    def test_a_part_that_is_left_out_is_skipped_with_what_to_install(self):
+        self.use_project('paxoscope_leave_out("it needs libabsent" absent)\n add_custom_target(good)')
+        outcome = self.run_suites(
+            printing("needs", "1 passed, 0 failed", targets="native/good native/absent"),
+            printing("likes", "2 passed, 0 failed", targets="native/good", optional_targets="native/absent"),
+        )
+        self.assertEqual(outcome, (True, "2 passed, 0 failed, 2 skipped"))
+        self.assertRegex(self.output, r"(?m)^needs +skipped: absent is left out, because it needs libabsent$")
+
+    def test_a_suite_runs_while_later_programs_are_built(self):
+        ran, wait = self.directory / "ran", self.directory / "wait.sh"
+        wait.write_text(f"for _ in $(seq 3000); do test -e '{ran}' && exit; sleep 0.1; done; false")
+        self.use_project(f'add_custom_target(test-core)\n add_custom_target(test-ui COMMAND sh "{wait}")')
+        first = Suite("first", "", lambda run: run.expect_exit(0, "touch", ran), "native/test-core")
+        outcome = self.run_suites(printing("later", "1 passed, 0 failed", targets="native/test-ui"), first)
+        self.assertEqual(outcome, (True, "2 passed, 0 failed, 0 skipped"))
 
     def test_a_missing_tool_fails_a_suite_only_if_it_is_required(self):
         with mock.patch.object(tools, "missing_command", return_value="a command"):

@@ -25,6 +25,7 @@ TOOLS = {
     "clang": Tool("clang-14 libclang-rt-14-dev", commands="clang++-14"),
     "benchmark": Tool("libbenchmark-dev"),
     "gdb": Tool("gdb", commands="gdb"),
+    "lldb": Tool("lldb", commands="lldb"),
     "make": Tool("make", commands="make"),
     "node": Tool(recipes="provide_node", commands="node"),
     "npm": Tool(recipes="provide_node provide_node_modules", commands="npm"),
