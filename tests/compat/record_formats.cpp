@@ -1,5 +1,6 @@
-// Writes the fixtures of the formats that 0.2.0 and 0.3.0 added: a compacted storage file, StorageChanges
-// records, a store's snapshot parts, test cases, server cases, Solve links, and assignments with hand-ins.
+// Writes the fixtures of the formats that 0.2.0 and later added: a compacted storage file, StorageChanges
+// records, configuration options, a library's trace, a store's snapshot parts, test cases, server cases,
+// Solve links, and assignments with hand-ins.
 // record_release.py builds and runs it: record_formats OUTPUT_DIRECTORY
 #define DOCTEST_CONFIG_IMPLEMENT  // solutions.h uses its assertions.
 #include <doctest/doctest.h>
@@ -55,6 +56,32 @@ void write_compacted_storage(const std::string& file_path, const std::string& re
   REQUIRE(server.propose_normal({"d", 4}));
   run();
   write_file(records_path, to_bytes(records));
+}
+
+/// Server 2 starts configuration 2 with metadata, and stores the undecided stop-sign of configuration 3,
+/// which also has flexible quorums. It then announces that configuration. It traces all of this.
+void write_configuration_options(const std::string& directory) {
+  auto server = omnipaxos::Paxos<char>::with(1, 2, {}, {}).value();
+  std::filesystem::remove(directory + "/trace-library.jsonl");
+  REQUIRE(server.trace_to(directory + "/trace-library.jsonl", [](char entry) { return std::string{entry}; }));
+  const auto run = [&] {
+    for (int tick = 0; tick < 40; ++tick) {
+      server.tick();
+      for (const auto& message : server.get_outgoing_msgs())
+        if (std::holds_alternative<omnipaxos::NewConfiguration>(message.body))
+          write_file(directory + "/peer-options.bin", to_bytes(message));
+    }
+  };
+  run();
+  REQUIRE(server.propose_configuration({2}, 2, {.metadata = "second"}));
+  run();
+  REQUIRE(server.propose_configuration({2, 5, 7, 16}, 5, {3, 2, "third"}));
+  std::filesystem::remove(directory + "/storage-options.bin");
+  REQUIRE(
+      native::StorageFile<char>::open(directory + "/storage-options.bin").value().write(server.storage()));
+  write_file(directory + "/storage-changes-options.bin",
+             to_bytes(omnipaxos::StorageChanges<char>::of(server.storage(), {})));
+  run();
 }
 
 /// Writes a snapshot with one row in each part: a session, two values and a watched key.
@@ -116,7 +143,7 @@ void write_assignments(const std::string& path) {
 
 void write_solve_links(const std::string& path) {
   std::ofstream file(path);
-  for (const solve::Question& question : solve::sample_linked_questions())
+  for (const solve::Question& question : solve::sample_linked_questions_since_040())
     file << solve::question_link(question) << '\n';
 }
 
@@ -125,6 +152,7 @@ std::string output_directory;
 TEST_CASE("record") {
   const std::string& directory = output_directory;
   write_compacted_storage(directory + "/storage-compacted.bin", directory + "/storage-changes.bin");
+  write_configuration_options(directory);
   write_store_parts(directory + "/store-parts.bin");
   write_file(directory + "/lab.case", testing::write_case_file(testing::sample_lab_case()));
   write_file(directory + "/node.case", testing::write_case_file(testing::sample_node_case()));

@@ -111,14 +111,14 @@ void write_messages(const std::string& path) {
   }
 }
 
-void write_greeting(const std::string& path) {
+void write_greeting(const std::string& path, uint32_t incarnation) {
   native::Hello hello;
   hello.seed = 11;
   hello.cluster = 12;
   hello.protocol = "omnipaxos";
   hello.id = 2;
   hello.to = 3;
-  hello.incarnation = 4;
+  hello.incarnation = incarnation;
   hello.folder = 13;
   hello.address = {2, "two.example", 7102};
   ByteWriter payload;
@@ -208,7 +208,9 @@ int main(int argc, char** argv) {
   if (argc != 2) return 2;
   const std::string directory = argv[1];
   write_messages(directory + "/peer-messages.txt");
-  write_greeting(directory + "/peer-greeting.bin");
+  write_greeting(directory + "/peer-greeting.bin", 4);
+  write_greeting(directory + "/peer-greeting-flags.bin",
+                 native::Hello::kFormat2 | native::Hello::kFormat3 | native::Hello::kSince04);
   write_storage_file(directory + "/storage-file.bin");
   write_saved_progress(directory + "/settings.txt", directory + "/progress-link.txt");
   print_exam_codes();

@@ -26,4 +26,18 @@ inline std::vector<Question> sample_linked_questions() {
   };
 }
 
+/// Returns the same, followed by the kinds of question that 0.4.0 added.
+inline std::vector<Question> sample_linked_questions_since_040() {
+  std::vector<Question> questions = sample_linked_questions();
+  questions.insert(
+      questions.end(),
+      {{QuestionKind::logs, "A, B: 1 1\nC: 1"},
+       {QuestionKind::paxos, "acceptors: K, L, M\nQ -> K, L: prepare(5)\nQ -> K: accept(5, x)\nM is down"},
+       {QuestionKind::paxos, "S1: p1 a1x\nS2: p1 p2\nS3: p2"},
+       {QuestionKind::history, "P1: append(x,a) 0-2\nP2: append(x,b) 3-4\nP3: read(x)=ba 5-6"},
+       {QuestionKind::clocks, "P1: a b\nP2: c d\na -> d\norder c d a b\nconcurrent pairs"},
+       {QuestionKind::clocks, "a: [1,0]\nb: [1,1]\ncompare a b"}});
+  return questions;
+}
+
 }  // namespace paxoscope::solve

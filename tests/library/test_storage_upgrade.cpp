@@ -21,7 +21,7 @@ namespace fs = std::filesystem;
 using CharFile = native::StorageFile<char>;
 using test_library::KeyValue;
 
-constexpr const char* kReleases[] = {"9676fd3", "94a3fe2", "6f9e6d80", "a6b796cd", "4b5bd5d4"};
+constexpr const char* kReleases[] = {"9676fd3", "94a3fe2", "6f9e6d80", "a6b796cd", "4b5bd5d4", "a58d9801"};
 
 std::string fixture(const std::string& release) {
   return read_file(source_path("tests/compat/" + release + "/storage-reconfigured.bin"));
@@ -87,6 +87,21 @@ void check_compacted(const omnipaxos::Storage<KeyValue>& storage) {
   }
 }
 
+// write_configuration_options() in tests/compat/record_formats.cpp chose these.
+const ConfigurationOptions kSecondOptions{.metadata = "second"};
+const ConfigurationOptions kThirdOptions{.read_quorum = 3, .write_quorum = 2, .metadata = "third"};
+
+void check_options(const PaxosValues& values) {
+  CHECK(values.configuration == 2);
+  CHECK(values.sealed == std::vector<SealedConfiguration>{{1, set_of({2}), 1, {}}});
+  CHECK(values.options == OptionsByConfiguration{{2, kSecondOptions}});
+  REQUIRE(values.stop);
+  CHECK(values.stop->next == 3);
+  CHECK(values.stop->members == set_of({2, 5, 7, 16}));
+  CHECK(values.stop->named == Ballot{1, 0, 5});
+  CHECK(values.stop->options == kThirdOptions);
+}
+
 struct StoredFile {
   explicit StoredFile(const std::string& bytes) { std::ofstream(path, std::ios::binary) << bytes; }
   test::Scratch scratch;
@@ -125,6 +140,7 @@ TEST_SUITE("library") {
     std::string release;
     SUBCASE("0.2.0") release = "a6b796cd";
     SUBCASE("0.3.0") release = "4b5bd5d4";
+    SUBCASE("0.4.0") release = "a58d9801";
     const StoredFile stored(source_text("tests/compat/" + release + "/storage-compacted.bin"));
     CHECK_FALSE(File::open(stored.path, "green"));
     const auto file = File::open(stored.path, "blue");
@@ -145,8 +161,12 @@ TEST_SUITE("library") {
     check_compacted(storage);
   }
 
-  TEST_CASE("marked StorageChanges records of 0.3.0 add up to the same storage, and keep their bytes") {
-    const std::string journal = source_text("tests/compat/4b5bd5d4/storage-changes.bin");
+  TEST_CASE(
+      "marked StorageChanges records of 0.3.0 or later add up to the same storage, and keep their bytes") {
+    std::string release;
+    SUBCASE("0.3.0") release = "4b5bd5d4";
+    SUBCASE("0.4.0") release = "a58d9801";
+    const std::string journal = source_text("tests/compat/" + release + "/storage-changes.bin");
     const auto records = from_bytes<std::vector<std::string>>(journal).value();
     omnipaxos::Storage<KeyValue> storage;
     for (const std::string& record : records) {
@@ -156,6 +176,33 @@ TEST_SUITE("library") {
       REQUIRE(changes.apply_to(storage));
     }
     check_compacted(storage);
+  }
+
+  TEST_CASE("a storage file of 0.4.0 keeps the quorums and metadata of its configurations") {
+    const StoredFile stored(source_text("tests/compat/a58d9801/storage-options.bin"));
+    const auto file = CharFile::open(stored.path);
+    REQUIRE_MESSAGE(file, file.error().text);
+    check_options(file->storage().state.values());
+  }
+
+  TEST_CASE("a StorageChanges record of 0.4.0 keeps the quorums and metadata of its configurations") {
+    const auto changes = from_bytes<omnipaxos::StorageChanges<char>>(
+        source_text("tests/compat/a58d9801/storage-changes-options.bin"));
+    REQUIRE(changes);
+    omnipaxos::Storage<char> storage;
+    REQUIRE(changes->apply_to(storage));
+    check_options(storage.state.values());
+  }
+
+  TEST_CASE("a message of 0.4.0 that announces a configuration keeps its quorums and metadata") {
+    const std::string bytes = source_text("tests/compat/a58d9801/peer-options.bin");
+    const auto message = from_bytes<omnipaxos::Message<char>>(bytes);
+    REQUIRE(message);
+    const auto* announced = std::get_if<omnipaxos::NewConfiguration>(&message->body);
+    REQUIRE(announced != nullptr);
+    CHECK(announced->members == set_of({2, 5, 7, 16}));
+    CHECK(announced->options == OptionsByConfiguration{{2, kSecondOptions}, {3, kThirdOptions}});
+    CHECK(to_bytes(*message) == bytes);
   }
 
   TEST_CASE("a journal may mix records with and without a mark, and a later version is refused by name") {

@@ -31,6 +31,7 @@ std::string fixture_path(const std::string& name) {
   SUBCASE("0.1.0") release = "6f9e6d80";
   SUBCASE("0.2.0") release = "a6b796cd";
   SUBCASE("0.3.0") release = "4b5bd5d4";
+  SUBCASE("0.4.0") release = "a58d9801";
   return source_path("tests/compat/" + release + "/" + name);
 }
 
@@ -39,6 +40,7 @@ std::string fixture_since_020(const std::string& name) {
   std::string release;
   SUBCASE("0.2.0") release = "a6b796cd";
   SUBCASE("0.3.0") release = "4b5bd5d4";
+  SUBCASE("0.4.0") release = "a58d9801";
   return source_text("tests/compat/" + release + "/" + name);
 }
 
@@ -92,6 +94,16 @@ TEST_SUITE("release formats") {
     CHECK(hello.incarnation == 4);
     CHECK(hello.folder == 13);
     CHECK(hello.address == ServerAddress{2, "two.example", 7102});
+  }
+
+  TEST_CASE("a greeting of 0.4.0 still says that its sender acknowledges bytes") {
+    const std::string bytes = source_text("tests/compat/a58d9801/peer-greeting-flags.bin");
+    const native::FoundRecord found = native::find_record(bytes, 0);
+    REQUIRE(found.state == native::FoundRecord::State::whole);
+    const auto hello = from_bytes<native::Hello>(found.record.payload);
+    REQUIRE(hello);
+    CHECK(hello->has_format_2());
+    CHECK(hello->is_since_0_4());
   }
 
   TEST_CASE("a store's snapshot parts in format 2 keep their values, sessions and watched keys") {
@@ -148,7 +160,10 @@ TEST_SUITE("release formats") {
 
   TEST_CASE("a server case in format 2 also keeps its bandwidths") {
     namespace workload = native::sim::workload;
-    const std::string text = source_text("tests/compat/4b5bd5d4/server-bandwidth.case");
+    std::string release;
+    SUBCASE("0.3.0") release = "4b5bd5d4";
+    SUBCASE("0.4.0") release = "a58d9801";
+    const std::string text = source_text("tests/compat/" + release + "/server-bandwidth.case");
     CHECK(text.find("server_case = 2\n") != std::string::npos);
     auto saved = workload::read_server_case(text, server_protocols());
     REQUIRE_MESSAGE(saved, saved.error().text);
@@ -156,7 +171,7 @@ TEST_SUITE("release formats") {
     CHECK(saved->bandwidth.disk == 1'000'000);
     CHECK(saved->bandwidth.link == 5'000'000);
     saved->bandwidth = {};
-    CHECK(workload::write_server_case(*saved) == source_text("tests/compat/4b5bd5d4/server.case"));
+    CHECK(workload::write_server_case(*saved) == source_text("tests/compat/" + release + "/server.case"));
   }
 #endif
 

@@ -25,10 +25,13 @@ TEST_CASE("cases that release 0.2.0 saved in formats 1 and 2 keep every value") 
   CHECK(read_released("a6b796cd/node.case") == sample_node_case());
 }
 
-TEST_CASE("cases that release 0.3.0 saved in format 3 keep every value") {
-  CHECK(read_released("4b5bd5d4/lab.case") == sample_lab_case());
-  CHECK(read_released("4b5bd5d4/node.case") == sample_node_case());
-  CHECK(read_released("4b5bd5d4/key-value.case") == sample_key_value_case());
+TEST_CASE("cases that releases 0.3.0 and later saved in format 3 keep every value") {
+  std::string release;
+  SUBCASE("0.3.0") release = "4b5bd5d4";
+  SUBCASE("0.4.0") release = "a58d9801";
+  CHECK(read_released(release + "/lab.case") == sample_lab_case());
+  CHECK(read_released(release + "/node.case") == sample_node_case());
+  CHECK(read_released(release + "/key-value.case") == sample_key_value_case());
 }
 
 }  // namespace released_case_tests

@@ -18,6 +18,7 @@ std::string fixture(const std::string& name) {
   SUBCASE("0.1.0") release = "6f9e6d80";
   SUBCASE("0.2.0") release = "a6b796cd";
   SUBCASE("0.3.0") release = "4b5bd5d4";
+  SUBCASE("0.4.0") release = "a58d9801";
   return source_text("tests/compat/" + release + "/" + name);
 }
 

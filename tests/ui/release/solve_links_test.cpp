@@ -10,9 +10,16 @@
 
 namespace solve_links_test {
 
-TEST_CASE("Solve links that release 0.3.0 wrote keep their kind, protocol and text") {
-  std::istringstream links(source_text("tests/compat/4b5bd5d4/solve-links.txt"));
-  for (const auto& expected : paxoscope::solve::sample_linked_questions()) {
+TEST_CASE("Solve links that a release wrote keep their kind, protocol and text") {
+  std::string release;
+  auto questions = paxoscope::solve::sample_linked_questions();
+  SUBCASE("0.3.0") release = "4b5bd5d4";
+  SUBCASE("0.4.0") {
+    release = "a58d9801";
+    questions = paxoscope::solve::sample_linked_questions_since_040();
+  }
+  std::istringstream links(source_text("tests/compat/" + release + "/solve-links.txt"));
+  for (const auto& expected : questions) {
     std::string link;
     std::getline(links, link);
     CAPTURE(link);

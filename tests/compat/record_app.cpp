@@ -1,0 +1,180 @@
+// Writes the fixtures of My work, a run memo and experiment links, and lists what they and the traces of
+// version 3 contain. record_release.py builds and runs it: record_app OUTPUT_DIRECTORY
+#define DOCTEST_CONFIG_IMPLEMENT
+#include <doctest/doctest.h>
+
+#include <filesystem>
+#include <fstream>
+#include <string>
+
+#include "contents.h"
+#include "scenarios/link/link.h"
+#include "scenarios/run/run_inputs.h"
+#include "scenarios/sweep/sweep_plan.h"
+#include "scenarios/work/work_directory.h"
+#include "scenarios/work/work_file.h"
+#include "tests/files.h"
+#include "tests/required.h"
+
+namespace {
+
+using namespace paxoscope;
+using compat::contents_of;
+
+std::filesystem::path output_directory;
+
+/// Has every character that the work formats escape.
+const std::string kAwkwardText = std::string("Två\r\nlines, a \\n and a NUL: ") + '\0';
+
+constexpr char kNamedCluster[] = R"(title = "Named servers"
+protocols = ["omnipaxos"]
+duration = "3s"
+seed = 5
+[cluster]
+servers = 4
+names = "S1"
+first_leader = "B"
+election_timeout = "100ms"
+[network]
+latency = ["4ms", "8ms"]
+)";
+
+void write_file(const std::string& name, const std::string& bytes) {
+  std::ofstream(output_directory / name, std::ios::binary) << bytes;
+}
+
+/// Performs each action after 20 more events.
+void act(Run& run, std::initializer_list<const char*> actions) {
+  for (const char* action : actions) {
+    CAPTURE(action);
+    run.seek(run.event() + 20);
+    REQUIRE(run.perform(required(parse_action(action)), run.now_us() + 7));
+  }
+}
+
+/// Returns a comparison with three branches, of which the last has a disabled rule and is not at its end.
+std::unique_ptr<Run> sample_experiment() {
+  auto run = required(start_run(kNamedCluster, {.protocol = "raft",
+                                                .seed = "18446744073709551615",
+                                                .right = "raft-prevote",
+                                                .right_seed = "9",
+                                                .right_off = "R1.once"}));
+  act(*run, {"propose B x=1", "flap A-B 30ms", "propose B x=2"});
+  run->seek(30);
+  act(*run, {"cut A>C", "crash D"});
+  run->branches().rename(1, "Utan D");
+  REQUIRE(run->branch_with_rules({"R5.term"}, "Without a rule"));
+  run->seek(run->event() + 30);
+  run->seek(run->event() - 10);
+  return run;
+}
+
+/// Returns a built-in lesson with its summary and task, and one more step whose answer the author has marked.
+Draft sample_draft(Run& run) {
+  Draft draft = Draft::of(run);
+  draft.title = "Min lektion";
+  run.seek(draft.cards.back().event);
+  act(run, {"crash C"});
+  DraftCard& card = draft.cards[draft.capture(run)];
+  card.title = "C crashes";
+  card.text = "A and B\nremain.";
+  card.question = "Can they commit?";
+  card.answers = {{"No", "They are a majority.", {}, false}, {"Yes", "Two of three suffice.", {}, true}};
+  card.marks_answer = true;
+  return draft;
+}
+
+AssignmentForm sample_form() {
+  return {.choices = {.title = "Lose {A}'s entry",
+                      .description = kAwkwardText,
+                      .protocol = "raft",
+                      .servers = 5,
+                      .textbook = false,
+                      .disabled_rules = {"R5.term", "R1.once"},
+                      .permissions = 0b1010110,
+                      .max_crashes = 3,
+                      .has_variants = true},
+          .logs = "A: 1 1\nB: 1",
+          .opening = "fire A election\ncrash B",
+          .goal = "role C leader\nnot a claim yet",
+          .max_moves = "17"};
+}
+
+TEST_CASE("an exported file with an item of each kind, and a work directory") {
+  WorkLibrary library;
+  std::string contents;
+  uint64_t changed_ms = 1'798'761'600'000;
+  const auto add = [&](WorkItem item, const std::string& body_contents) {
+    item.summary.changed_ms = --changed_ms;  // The library lists the newest item first.
+    item.summary.namesakes = static_cast<uint32_t>(library.list().size()) + 2;
+    item.summary.is_handed_out = item.summary.kind == WorkKind::assignment;
+    contents += contents_of(item.summary) + body_contents;
+    library.put(std::move(item));
+  };
+  add(save_assignment(sample_form()), contents_of(sample_form()));
+  WorkDirectory(output_directory / "work").store_changes(library);
+
+  const auto experiment = sample_experiment();
+  const WorkItem saved_experiment = required(save_run(*experiment, nullptr));
+  add(saved_experiment, contents_of(*experiment, nullptr));
+
+  const auto lesson = required(start_run(builtin_text("raft-one-entry"), {}));
+  const Draft draft = sample_draft(*lesson);
+  const WorkItem saved_lesson = required(save_run(*lesson, &draft));
+  add(saved_lesson, contents_of(*lesson, &draft));
+
+  write_file("work.paxoscope", required(export_work(library.list())));
+  write_file("work-contents.txt", contents);
+}
+
+// No two numbers are equal, so a reader that swaps any of them is noticed.
+TEST_CASE("a run memo") {
+  const auto journal = required(parse_journal("3 priority C 5\n4@900 reconfigure A,B,C,D read 3 write 2\n"));
+  RunMemo memo{
+      21, {{"main"}, {kAwkwardText, 2, 3, 4, journal, 5, 6, 7, {"P5.session", "F9.fetch"}}}, 1, Draft{}};
+  Draft& draft = *memo.draft;
+  draft.title = "Title";
+  draft.summary = {"First point", "Second point"};
+  draft.task.emplace().solved = "Solved";
+  draft.task_event = 8;
+  draft.cards.push_back({.event = 9, .title = "No question"});
+  draft.cards.push_back(
+      {.event = 10,
+       .past = journal,
+       .title = "Step",
+       .text = "Text",
+       .question = "Question",
+       .answers = {{"Yes", "Reason", {"A leads", "role A leader"}, false}, {"No", "", {}, true}},
+       .marks_answer = true});
+  write_file("run-memo.txt", write_run_memo(memo));
+  write_file("run-memo-contents.txt", contents_of(memo));
+}
+
+TEST_CASE("experiment links") {
+  std::string links;
+  const auto add = [&](const Run& run, uint32_t seeds) {
+    SweepPlan plan = required(plan_sweep(run.simulation()));
+    plan.seeds = seeds;
+    links += sweep_link(plan) + "\n";
+  };
+  add(*required(start_run(builtin_text("chained"), {})), 2);  // It has clients and a script.
+  const auto run = required(start_run(kNamedCluster, {.off = "P9.one-way"}));
+  act(*run, {"priority C 5", "cut B>A", "flap B-C 150ms", "crash D"});
+  add(*run, 3);
+  write_file("experiment-links.txt", links);
+}
+
+TEST_CASE("the contents of the traces") {
+  for (const std::string name : {"trace-omnipaxos", "trace-raft"}) {
+    const NamedText file{name, read_file(output_directory / (name + ".jsonl"))};
+    write_file(name + "-contents.txt", contents_of(*required(Recording::open({&file, 1}))));
+  }
+}
+
+}  // namespace
+
+int main(int argc, char** argv) {
+  if (argc != 2) return 2;
+  output_directory = argv[1];
+  return doctest::Context().run();
+}
