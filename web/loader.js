@@ -9,11 +9,13 @@ const inNode = typeof process === 'object' && Boolean(process.versions?.node);
  */
 export async function compile(url, {onProgress, signal} = {}) {
   if (inNode) {
-    const {readFile} = await import('node:fs/promises');
+    // Bundlers try to resolve a literal name, and fail when they build for a browser.
+    const fileSystem = 'node:fs/promises';
+    const {readFile} = await import(/* webpackIgnore: true */ /* @vite-ignore */ fileSystem);
     return WebAssembly.compile(await readFile(url));
   }
   const response = await fetch(url, {credentials: 'same-origin', signal});
-  if (!response.ok) throw new Error(`${url.pathname}: ${response.status} ${response.statusText}`.trim());
+  if (!response.ok) throw new Error(`${url.pathname ?? url}: ${response.status} ${response.statusText}`.trim());
   let received = 0;
   const counter = new TransformStream({
     transform(chunk, controller) {

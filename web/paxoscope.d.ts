@@ -727,8 +727,15 @@ export interface Permalink {
 export declare function decodeLink(hash: string): Promise<Permalink | null>;
 export declare function encodeLink(link: Partial<Permalink>): Promise<string>;
 
-/** Loads the engine once more; instances share nothing. */
-export default function createPaxoscope(options?: {onProgress?: (bytes: number) => void}): Promise<Paxoscope>;
+export interface LoadOptions {
+  /** The URL of engine.wasm (in Node, its path or a URL object), or its bytes. The default is the file that comes with the module. */
+  wasm?: string | URL | ArrayBuffer | Uint8Array;
+  /** Called during the download with the number of bytes that have arrived, after decompression. */
+  onProgress?: (bytes: number) => void;
+}
+
+/** Loads a new instance of the engine. Instances share nothing. */
+export default function createPaxoscope(options?: LoadOptions): Promise<Paxoscope>;
 
 /** What the page around the frame posts to it; answered by an EmbedReply with the same `id`. */
 export interface EmbedRequest {

@@ -13,3 +13,4 @@ rm -rf build/npm
 PAXOSCOPE_COMPRESSION=quick cmake --install build/web --prefix build/npm >/dev/null
 # Precompressed files would double the package, and gain nothing on loopback.
 find build/npm \( -name '*.gz' -o -name '*.br' \) -delete
+node web/npm/write_inline.mjs build
