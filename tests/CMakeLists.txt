@@ -26,28 +26,32 @@ endif()
 
 # Tests take longer to compile than to run, so they are hardly optimized.
 function(paxoscope_test_options target)
-  if(NOT (PAXOSCOPE_OPTIMISE_TESTS AND target MATCHES "^test-(core|scenarios)$"))
+  if(NOT (PAXOSCOPE_OPTIMISE_TESTS AND target MATCHES "^test-(protocols|core|scenarios)$"))
     paxoscope_optimize(${target} -Og)
   endif()
 endfunction()
 
 # A test program is one unit, apart from these paths, which import namespaces that conflict with the others'.
 # A file whose names would collide with another's has a namespace of its own.
-set(own_units_of_core core/raft core/omnipaxos)
+set(own_units_of_protocols core/raft core/omnipaxos)
 set(own_units_of_native library)
 
-# The program test-AREA has the tests in the directory AREA, or else in those that directories_of_AREA lists.
-set(directories_of_native library server/process)
-set(directories_of_server_sim server/sim)
-set(directories_of_testing tester/unit)
-set(areas_with_properties core scenarios)  # These have property tests, which use RapidCheck.
+# The program test-AREA has the tests in the directory AREA, or else those that paths_of_AREA lists. A file belongs to the first
+# program that takes it.
+set(paths_of_protocols core/omnipaxos core/pbft core/raft core/register core/test_multipaxos.cpp core/test_paxos.cpp core/test_vr.cpp)
+set(paths_of_native library server/process)
+set(paths_of_server_sim server/sim)
+set(paths_of_testing tester/unit)
+file(GLOB_RECURSE untaken_sources CONFIGURE_DEPENDS *.cpp)
+set(areas_with_properties protocols core scenarios)  # These have property tests, which use RapidCheck.
 function(paxoscope_tests area)
-  set(patterns ${area})
-  if(DEFINED directories_of_${area})
-    set(patterns ${directories_of_${area}})
+  set(paths ${area})
+  if(DEFINED paths_of_${area})
+    set(paths ${paths_of_${area}})
   endif()
-  list(TRANSFORM patterns APPEND /*.cpp)
-  file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${patterns})
+  paxoscope_select(sources "${untaken_sources}" ${paths})
+  list(REMOVE_ITEM untaken_sources ${sources})
+  set(untaken_sources ${untaken_sources} PARENT_SCOPE)
   list(FILTER sources EXCLUDE REGEX "/ui/fixture/")
   if(NOT has_hocon)
     list(FILTER sources EXCLUDE REGEX "/server/process/test_(config_file|hocon_[a-z_]+)\\.cpp$")
@@ -78,6 +82,7 @@ function(paxoscope_tests area)
   add_test(NAME ${area} COMMAND ${target})
 endfunction()
 
+paxoscope_tests(protocols paxoscope_core)
 paxoscope_tests(core paxoscope_core)
 paxoscope_tests(scenarios paxoscope_link paxoscope_histories)
 if(TARGET test-scenarios)  # it also tries the command as a person would
@@ -139,7 +144,7 @@ if(TARGET test-native AND TARGET paxoscope_node)  # it starts servers
   target_link_libraries(test-native PRIVATE paxoscope_server_sim paxoscope_http)
   target_compile_definitions(test-native PRIVATE PAXOSCOPE_SERVERS)
 endif()
-foreach(target test-main scramble-report test-core test-testing test-textbook test-scenarios test-ui test-toy test-scramble test-native test-server-sim paxoscope-toy paxoscope_fixture paxoscope-pictures)
+foreach(target test-main scramble-report test-protocols test-core test-testing test-textbook test-scenarios test-ui test-toy test-scramble test-native test-server-sim paxoscope-toy paxoscope_fixture paxoscope-pictures)
   if(TARGET ${target})
     paxoscope_test_options(${target})
   endif()

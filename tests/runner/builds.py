@@ -24,9 +24,10 @@ SITES = {"web": ROOT / "build/web", "published": ROOT / "build/site"}
 # The order of the large programs within a preset: the protocols, then the command, which most suites need, and then the
 # layers from the bottom up. All other targets are small, and share the last step.
 BUILD_ORDER = [
-    "test-core",
+    "test-protocols",
     "paxoscope",
     "paxoscope_node",
+    "test-core",
     "test-textbook",
     "test-scenarios",
     "test-server-sim",
@@ -35,7 +36,7 @@ BUILD_ORDER = [
     "test-ui",
 ]
 # The protocols' results wait for nothing else: this target is built alone, and its suite runs ahead of the next step.
-FIRST_TARGET = "native/test-core"
+FIRST_TARGET = "native/test-protocols"
 
 
 def plan(suites: list[Suite], deep: bool) -> dict[str, list[str]]:

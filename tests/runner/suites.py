@@ -39,7 +39,8 @@ def portable_suites(preset: str) -> dict[str, Suite]:
                       reads="scenarios ui tests/compat"),
         doctest_suite("scenarios", "Scenario files, lessons, exams, links and exports", preset, "paxoscope",
                       reads="core/rules scenarios web/docs tests/scenarios tests/compat"),
-        doctest_suite("core", "The protocols, the simulator and the checkers", preset,
+        doctest_suite("protocols", "Each protocol, rule by rule", preset, reads="core scenarios"),
+        doctest_suite("core", "Storage, the simulator, the checkers and the fuzzer", preset,
                       reads="core scenarios ui web tests/fuzz/corpus"),
         doctest_suite("textbook", "Textbook mode, and the answers for typed logs", preset,
                       reads="core scenarios web/docs tests/web/module/runs.txt tests/textbook"),
@@ -56,7 +57,7 @@ def portable_suites(preset: str) -> dict[str, Suite]:
 def module_suite(name: str, summary: str, site: str) -> Suite:
     return Suite(name, summary, actions.module, f"{site}/site {PROGRAM} native/replay",
                  deep_targets="asan/replay fuzz/replay", tools="node", real_time=True,
-                 reads="tests/web/module tests/compat scenarios web/npm web/serve.mjs")
+                 reads="tests/web/module tests/compat scenarios web/npm web/serve.mjs package.json")
 
 
 def under_asan(names: str) -> list[Suite]:
@@ -129,7 +130,7 @@ LONG = in_stage(
 SANITIZE = in_stage(
     Stage.SANITIZE,
     replace(under_asan("native")[0], action=sanitized(actions.sanitized_servers)),
-    *under_asan("subcommands scenarios core testing server-sim inputs"),
+    *under_asan("subcommands scenarios protocols core testing server-sim inputs"),
     Suite("native-tsan", "The threaded tests of `native` under ThreadSanitizer", sanitized(actions.threaded_servers),
           "tsan/test-native tsan/paxoscope", tools=NATIVE_TOOLS, real_time=True,
           reads="tests/server/process tests/library tests/compat"),
@@ -165,6 +166,8 @@ DEEP = in_stage(
           "published/site", tools="other-browsers? xvfb ffmpeg npm", real_time=True),
     Suite("installs", "Each package installs and runs", script("tests/packages/installs.sh"), "published/site",
           tools="compiler emscripten packaging chromium xvfb npm curl debootstrap? go? qemu?", real_time=True),
+    Suite("bundlers", "The npm module runs in webpack, esbuild and Vite", script("tests/packages/bundlers.sh"),
+          "published/site", tools="chromium npm", real_time=True),
     Suite("unjoined", "Each source file compiles alone", script("tests/packages/unjoined.sh"),
           tools="compiler clang benchmark?"),
     Suite("other-systems", "Both commands pass on Debian 13, and with conda-forge's newest GCC", actions.other_systems,

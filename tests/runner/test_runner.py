@@ -33,8 +33,8 @@ def printing(name, text, status=0, **fields):
 
 class SelectionTest(unittest.TestCase):
     def test_a_named_suite_builds_only_what_it_needs(self):
-        selection = select(["core"])
-        self.assertEqual(builds.plan(selection.suites, deep=False), {"native": ["test-core"]})
+        selection = select(["protocols"])
+        self.assertEqual(builds.plan(selection.suites, deep=False), {"native": ["test-protocols"]})
         self.assertFalse(selection.skip_unchanged)
 
     def test_ci_runs_everything_but_the_deep_suites(self):
@@ -48,7 +48,7 @@ class SelectionTest(unittest.TestCase):
     def test_the_protocols_are_built_first_and_more_processors_get_larger_steps(self):
         few, many = (builds.steps(select([]).suites, deep=False, jobs=jobs) for jobs in (2, 16))
         for steps in (few, many):
-            self.assertEqual(steps[0].targets, ["test-core"])
+            self.assertEqual(steps[0].targets, ["test-protocols"])
             built = [target for step in steps if step.preset == "native" for target in step.targets]
             self.assertCountEqual(built, builds.plan(select([]).suites, deep=False)["native"])
         self.assertLess(len(many), len(few))
@@ -117,17 +117,17 @@ class RunTest(unittest.TestCase):
     def test_a_failed_build_fails_the_run_once_and_skips_only_what_needs_it(self):
         self.use_project("""
             add_custom_command(OUTPUT library COMMAND false)
-            add_custom_target(test-core DEPENDS library)
-            add_custom_target(test-ui DEPENDS test-core)
+            add_custom_target(test-protocols DEPENDS library)
+            add_custom_target(test-ui DEPENDS test-protocols)
             add_custom_target(broken COMMAND false)
             add_custom_target(good COMMAND true)""")
-        targets = ("test-core", "test-ui", "broken", "good")
+        targets = ("test-protocols", "test-ui", "broken", "good")
         outcome = self.run_suites(*(printing(name, "1 passed, 0 failed", targets=f"native/{name}") for name in targets))
         self.assertEqual(outcome, (False, "1 passed, 2 failed, 3 skipped"))
 
     def test_a_failed_configuration_fails_the_run_once(self):
         self.use_project("message(FATAL_ERROR)")
-        outcome = self.run_suites(printing("a", "1 passed, 0 failed", targets="native/test-core native/other"))
+        outcome = self.run_suites(printing("a", "1 passed, 0 failed", targets="native/test-protocols native/other"))
         self.assertEqual(outcome, (False, "0 passed, 1 failed, 1 skipped"))
 
     def test_a_part_that_is_left_out_is_skipped_with_what_to_install(self):
@@ -142,8 +142,8 @@ class RunTest(unittest.TestCase):
     def test_a_suite_runs_while_later_programs_are_built(self):
         ran, wait = self.directory / "ran", self.directory / "wait.sh"
         wait.write_text(f"for _ in $(seq 3000); do test -e '{ran}' && exit; sleep 0.1; done; false")
-        self.use_project(f'add_custom_target(test-core)\n add_custom_target(test-ui COMMAND sh "{wait}")')
-        first = Suite("first", "", lambda run: run.expect_exit(0, "touch", ran), "native/test-core")
+        self.use_project(f'add_custom_target(test-protocols)\nadd_custom_target(test-ui COMMAND sh "{wait}")')
+        first = Suite("first", "", lambda run: run.expect_exit(0, "touch", ran), "native/test-protocols")
         outcome = self.run_suites(printing("later", "1 passed, 0 failed", targets="native/test-ui"), first)
         self.assertEqual(outcome, (True, "2 passed, 0 failed, 0 skipped"))
 
