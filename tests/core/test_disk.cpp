@@ -24,7 +24,7 @@ LogIndex length_on_disk(const Watched& run, ServerId id) { return storage_of(dis
 ServerView view_of(const Watched& run, ServerId id) {
   return describe(run.world, {1, 64}).servers[id - 1];
 }
-const Field& field(const ServerView& view, const std::string& name) {
+const Field& field(const ServerView& view, std::string_view name) {
   const auto found = std::find_if(view.fields.begin(), view.fields.end(), [&](const Field& f) { return f.name == name; });
   REQUIRE(found != view.fields.end());
   return *found;

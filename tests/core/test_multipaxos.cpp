@@ -79,7 +79,7 @@ TEST_CASE("Multi-Paxos: slots are chosen in any order, and a new leader closes t
     three.at(1).campaign();
     three.settle();
     REQUIRE(three.at(1).role() == multipaxos::Role::leader);
-    for (uint32_t number = 1; number <= 3; ++number) three.at(1).propose(Command::make(0, number, "x=" + std::to_string(number)));
+    for (uint32_t number = 1; number <= 3; ++number) REQUIRE(three.at(1).propose(Command::make(0, number, "x=" + std::to_string(number))));
     // Nobody but A ever hears of slot 2.
     three.settle([](const Message<Command>& message) {
       const auto* accept = std::get_if<multipaxos::Accept<Command>>(&message.body);
