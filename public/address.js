@@ -1,4 +1,5 @@
 // The address says which run is shown and where it stands; opening an address shows that run.
+import {changeUrl} from './attempt.js';
 import {say} from './cards.js';
 import {kSampleFailure, kServedFiles, openSampleFailure, openServedFiles} from './files.js';
 import {lessonLink} from './keep.js';
@@ -107,7 +108,7 @@ export function watchAddress(app, simulation, library, wake) {
   function takeProgress() {
     if (!location.hash.startsWith(kProgress)) return;
     say(`Progress imported. Lessons completed: ${app.takeProgress(location.hash)}.`, kSayMs);
-    history.replaceState(null, '', location.pathname + location.search);
+    changeUrl(location.pathname + location.search);
   }
 
   /** `resume` is from keepWhenUnloaded(). If it restores the screen in front, that replaces what the address says. */
@@ -116,7 +117,7 @@ export function watchAddress(app, simulation, library, wake) {
     const {hash} = location;
     known = replaced = null;
     if (resume && await resume({open, showsAddress: () => known === location.hash, replacedAddress: () => replaced})) wake();
-    else await show(async () => await readHash(hash) ?? (kEmbedded ? plain(library.first) : null));
+    else await show(async () => await readHash(hash.startsWith(kProgress) ? '' : hash) ?? (kEmbedded ? plain(library.first) : null));
     if (hash === location.hash) known = hash;
   }
 
@@ -141,7 +142,7 @@ export function watchAddress(app, simulation, library, wake) {
     const isStep = !kEmbedded && (hash === '' || known === '' || hash.startsWith('#solve') !== known.startsWith('#solve') ||
       isSweep(hash) !== isSweep(known));
     replaced = location.href;
-    history[isStep ? 'pushState' : 'replaceState'](null, '', hash || location.pathname + location.search);
+    changeUrl(hash || location.pathname + location.search, isStep ? 'pushState' : 'replaceState');
     known = location.hash;
   }
 

@@ -1,6 +1,7 @@
 // The partition atlas's page. The address's query holds the reader's choices, so every view can be linked to.
 import {describeFault, kOutcomes, loadAtlas} from './atlas-data.js';
 import {element, kPaperTitles, kProtocolCodes, networkCard, networkDetail, outcomeMark} from './atlas-views.js';
+import {changeUrl} from './attempt.js';
 
 /** @typedef {import('./atlas-data.js').Atlas} Atlas */
 /** @typedef {import('./atlas-data.js').Network} Network */
@@ -84,7 +85,7 @@ function showTotals({protocols}, networks) {
 function select(atlas, network) {
   const cards = [...part('networks').querySelectorAll('button')];
   for (const other of cards) other.removeAttribute('aria-current');
-  history.replaceState(null, '', `?${new URLSearchParams({...choices(), ...network && {fault: network.fault}})}${location.hash}`);
+  changeUrl(`?${new URLSearchParams({...choices(), ...network && {fault: network.fault}})}${location.hash}`);
   part('detail').classList.toggle('empty', !network);
   if (!network) return part('detail').replaceChildren('Choose a network to see its results and to open its runs.');
   const card = cards.find(({dataset}) => dataset.fault === network.fault);

@@ -1,5 +1,6 @@
 // "Copy embed code": the HTML that shows Paxoscope in another page. This module is loaded on first use.
 import {kIsLoopback} from './address.js';
+import {succeeds} from './attempt.js';
 
 /** @param {string} text */
 const escapeAttribute = (text) => text.replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`).replaceAll('&#38;', '&amp;');
@@ -57,7 +58,7 @@ export async function openEmbedDialog(hash, title) {
     field.select();
     field.scrollTop = 0;
     // The clipboard API needs HTTPS or loopback, but the older command also works on a classroom's network.
-    const copied = await navigator.clipboard?.writeText(code).then(() => true, () => false) || document.execCommand('copy');
+    const copied = await succeeds(() => navigator.clipboard.writeText(code)) || document.execCommand('copy');
     status.textContent = `${copied ? 'Copied.' : 'Copy the selected code.'} Paste it into the HTML of your course's web page or LMS. ` +
       'It opens where you are now, so go back to the start first if students should begin there.';
   }

@@ -3,6 +3,7 @@ import createApp from './app.js';
 import {loadModule} from './loader.js';
 import {simulationClass} from './simulation.js';
 import {watchAddress} from './address.js';
+import {succeeds} from './attempt.js';
 import {watchCanvasSize} from './canvas.js';
 import {say, showFailure, showProgress, startScreen} from './cards.js';
 import {answerParent} from './embed.js';
@@ -32,7 +33,7 @@ const canvas = document.getElementById('stage');
 
 function copyToClipboard(text) {
   // The browser refuses this without a recent gesture or in a frame without permission.
-  navigator.clipboard?.writeText(text).catch(() => {});
+  succeeds(() => navigator.clipboard.writeText(text));
 }
 
 /** Days since 1970 by the clock on the wall. */

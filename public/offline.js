@@ -1,19 +1,8 @@
 // Asks the browser to keep the page, so that the next visit needs no network. Where it cannot, nothing is lost.
+import {succeeds} from './attempt.js';
 import {scriptAddress} from './scripts.js';
 
-/**
- * Returns the browser's service workers, or undefined where there are none. In a sandboxed iframe the getter throws.
- * @returns {ServiceWorkerContainer | undefined}
- */
-function serviceWorkers() {
-  try {
-    return navigator.serviceWorker;
-  } catch {
-    return undefined;
-  }
-}
-
-/** Registers the service worker. */
+/** Registers the service worker, if the browser has and allows them. */
 export function keepForNextVisit() {
-  serviceWorkers()?.register(scriptAddress('service-worker.js')).catch(() => {});
+  succeeds(() => navigator.serviceWorker.register(scriptAddress('service-worker.js')));
 }

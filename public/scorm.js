@@ -1,5 +1,6 @@
 // The page in a course system, from a file that scorm-file.js made: it opens the one lesson or exam that the file is for, and tells
 // how far a person is and how well they did (SCORM 1.2, Run-Time Environment, section 3).
+import {changeUrl} from './attempt.js';
 import {say} from './cards.js';
 
 const kMostFrames = 20;
@@ -67,11 +68,22 @@ function assignmentReporter(app, {get, set, commit}) {
   };
 }
 
+/**
+ * Puts `hash` into the URL, from which the page reads what to open.
+ * @param {string} hash
+ */
+function setHash(hash) {
+  if (changeUrl(hash) || new URL(hash, location.href).href === location.href) return;
+  // The page must not follow this change, because opening the hash a second time would drop the student's restored answers.
+  window.addEventListener('hashchange', (event) => event.stopImmediatePropagation(), {capture: true, once: true});
+  location.replace(hash);
+}
+
 /** Null where the page does not come from such a file. Call before the address is read. */
 export function joinCourse(app) {
   const {opens, passMark} = document.documentElement.dataset;
   if (!opens) return null;
-  history.replaceState(null, '', opens);
+  setHash(opens);
   const api = findApi(window.parent) ?? findApi(window.opener);
   if (!api) {
     say('No LMS was found, so your result will not be reported.', kSayMs);
@@ -120,7 +132,7 @@ export function joinCourse(app) {
   const update = isAssignment ? assignmentReporter(app, {get, set, commit}) : updateStanding;
   if (isAssignment) {
     app.setLmsStudent(String(get('core.student_name') ?? ''), String(get('core.student_id') ?? ''));
-    if (memo) history.replaceState(null, '', `${opens}/${encodeURIComponent(memo)}`);
+    if (memo) setHash(`${opens}/${encodeURIComponent(memo)}`);
   }
 
   window.addEventListener('pagehide', () => {

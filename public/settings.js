@@ -1,8 +1,11 @@
 // What a person chose, kept for the next visit. Without storage, or with anything else in it, the page starts as new.
+import {say} from './cards.js';
 
 const kKey = 'paxoscope';
 const kVersion = 1;
 const kMostCharacters = 2048;
+const kSayMs = 15_000;
+const kProgressNotSaved = 'The browser cannot store your progress. To keep it, open the course and choose Export progress.';
 
 function read() {
   try {
@@ -18,6 +21,7 @@ function read() {
 export function rememberSettings(app) {
   app.useSettings(read());
   let written = app.settings();
+  let mayWarn = !document.documentElement.dataset.opens;  // An LMS stores the progress of its package.
   function update() {
     const settings = app.settings();
     if (settings === written) return;
@@ -26,7 +30,11 @@ export function rememberSettings(app) {
     try {
       if (text.length <= kMostCharacters) localStorage.setItem(kKey, text);
     } catch {
-      // Denied or full: it holds until the page is left.
+      // Denied or full: it holds until the page is left. Only a completed lesson is worth a warning.
+      if (mayWarn && /^done=/m.test(settings)) {
+        mayWarn = false;
+        say(kProgressNotSaved, kSayMs);
+      }
     }
   }
   window.addEventListener('pagehide', update);

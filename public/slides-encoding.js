@@ -31,9 +31,13 @@ const kMaxQueuedFrames = 4;
 /** Lets the browser handle input. Unlike a timer, a message is not delayed in a background tab. */
 export function yieldToBrowser() {
   return new Promise((resolve) => {
-    const {port1, port2} = new MessageChannel();
-    port1.onmessage = () => resolve(port1.close());
-    port2.postMessage(null);
+    try {
+      const {port1, port2} = new MessageChannel();
+      port1.onmessage = () => resolve(port1.close());
+      port2.postMessage(null);
+    } catch {
+      setTimeout(resolve);
+    }
   });
 }
 

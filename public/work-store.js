@@ -1,12 +1,19 @@
 // Stores My work in IndexedDB, and tells the site's other tabs about each change. The app decides what to write
 // (scenarios/work/work_library.h). Unlike localStorage, IndexedDB reports a failed write and survives a killed browser.
+import {attempt, succeeds} from './attempt.js';
+import {say} from './cards.js';
 
 const kName = 'paxoscope-work';
 const kStore = 'items';
+const kAskedKey = 'paxoscope-asked-to-persist';
+const kIsFramed = window.parent !== window;
+const kSayMs = 10_000;
+const kNotSaved = 'The browser does not let this embedded lab save your work. To keep it, export it from My work.';
 
 /**
  * @typedef {{key: string, text: string, obsolete: string[]}} WorkWrite
  * @typedef {object} WorkBindings
+ * @property {(on: boolean) => void} useEmbeddedStorage
  * @property {(key: string, text: string) => void} noteWorkStored
  * @property {(key: string) => void} noteWorkRemoved
  * @property {() => WorkWrite[]} takeWorkWrites
@@ -73,16 +80,32 @@ export function readStoredWork() {
     ([keys, texts]) => keys.result.map((key, i) => /** @type {[string, string]} */ ([String(key), String(texts.result[i])])), explain);
 }
 
+/** Returns whether the top-level page has another origin, so that the browser may give this one a storage partition of its own. */
+const isEmbeddedElsewhere = () => kIsFramed && attempt(() => window.top?.location.origin) !== location.origin;
+
+/**
+ * Asks the browser not to evict the stored work. Firefox prompts the user, so this asks once per browser profile, and not while
+ * the prompt would go unseen or interrupt a lecture or another page.
+ */
+async function askToPersist() {
+  if (kIsFramed || document.hidden || document.fullscreenElement || localStorage.getItem(kAskedKey)) return;
+  localStorage.setItem(kAskedKey, 'yes');
+  await navigator.storage.persist();
+}
+
 /**
  * @param {WorkBindings} app
  * @param {ReturnType<typeof readStoredWork>} stored
  * @param {() => void} wake
  */
 export function keepWork(app, stored, wake) {
-  const otherTabs = new BroadcastChannel(kName);
+  app.useEmbeddedStorage(isEmbeddedElsewhere());
+  // Without a channel, other tabs see a change when they are reloaded. They cannot overwrite it, because its key is its contents' hash.
+  const otherTabs = attempt(() => new BroadcastChannel(kName));
   let writing = 0;
-  // Visitors to a page that embeds a sandboxed lab are not warned at their first click. My work still says so.
+  // An embedded lab without storage shows one passing note. It shows no error card, and never holds up leaving the page around it.
   let isMuted = false;
+  let hasWarned = false;
   let needsReading = false;
 
   /** @param {Awaited<typeof stored>} items */
@@ -90,7 +113,7 @@ export function keepWork(app, stored, wake) {
     needsReading = typeof items === 'string';
     if (typeof items === 'string') {
       app.finishWorkWrite('', items);
-      isMuted = window.parent !== window;
+      isMuted = kIsFramed;
     } else {
       for (const [key, text] of items) app.noteWorkStored(key, text);
     }
@@ -98,12 +121,12 @@ export function keepWork(app, stored, wake) {
   }
   const loaded = stored.then(load);
 
-  otherTabs.onmessage = async (/** @type {MessageEvent<WorkWrite>} */ {data: {key, text, obsolete}}) => {
+  otherTabs?.addEventListener('message', async (/** @type {MessageEvent<WorkWrite>} */ {data: {key, text, obsolete}}) => {
     await loaded;
     if (key) app.noteWorkStored(key, text);
     for (const old of obsolete) app.noteWorkRemoved(old);
     wake();
-  };
+  });
 
   /** @param {WorkWrite} change */
   async function write(change) {
@@ -112,7 +135,8 @@ export function keepWork(app, stored, wake) {
       if (change.key) store.put(change.text, change.key);
       for (const key of change.obsolete) store.delete(key);
     }).then(() => '', explain);
-    if (!error) otherTabs.postMessage(change);
+    if (!error) attempt(() => otherTabs?.postMessage(change));
+    if (!error && change.key) succeeds(askToPersist);
     if (app.finishWorkWrite(change.key, error)) wake();
     // The storage works again, so the older items must not look deleted.
     if (!error && needsReading && writing === 1) load(await readStoredWork());
@@ -120,7 +144,13 @@ export function keepWork(app, stored, wake) {
   }
 
   function flush() {
-    if (!isMuted) app.takeWorkWrites().forEach(write);
+    const changes = app.takeWorkWrites();
+    if (!isMuted) {
+      changes.forEach(write);
+    } else if (changes.length > 0 && !hasWarned) {
+      hasWarned = true;
+      say(kNotSaved, kSayMs);
+    }
   }
   function saveNow() {
     app.saveWork();

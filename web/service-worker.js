@@ -59,7 +59,8 @@ async function respondWithEditable(event, name) {
   const refreshed = refresh(name).catch(() => {});
   event.waitUntil(refreshed);
   if (event.request.cache === 'no-cache') await refreshed;
-  return await (await caches.open(kCache)).match(keyOf(name)) ?? fetch(event.request);
+  const readKept = async () => (await caches.open(kCache)).match(keyOf(name));
+  return await readKept().catch(() => undefined) ?? fetch(event.request);
 }
 
 async function forgetOldBuilds() {
@@ -91,16 +92,28 @@ async function yieldPort() {
   const isAnswer = ({ok, status}) => ok || (status < 500 && new URL(kScope).pathname === '/');
   const page = await fetch(kScope, {cache: 'no-store'}).then((response) => (isAnswer(response) ? response.text() : null), () => null);
   if (page === null || /<html (?![^>]*data-live)[^>]*data-app-bytes=/.test(page)) return false;
-  await Promise.all([registration.unregister(), caches.delete(kCache)]);
+  await registration.unregister();
+  try {
+    await caches.delete(kCache);
+  } catch {
+    // The browser denies the cache, which nothing reads any more.
+  }
   return true;
 }
+
+/**
+ * Resolves to whether another program or a newer build answers this navigation.
+ * @param {Request} request
+ * @param {string | undefined} name
+ */
+const stepAside = async (request, name) => await yieldPort() || (name && await handOver(request.cache === 'no-cache'));
 
 /**
  * @param {Request} request
  * @param {string | undefined} name the file of this build that is meant, if any
  */
 async function respond(request, name) {
-  if (request.mode === 'navigate' && (await yieldPort() || (name && await handOver(request.cache === 'no-cache')))) {
+  if (request.mode === 'navigate' && await stepAside(request, name).catch(() => false)) {
     // This worker ends once this response is complete. A Refresh header would not reload a URL with a hash.
     const reload = '<!doctype html><title>Paxoscope</title><script>setTimeout(() => location.reload(), 200)</script>';
     return new Response(reload, {headers: {'content-type': 'text/html'}});

@@ -53,7 +53,7 @@ async function launch({kept, masteryScore}) {
   document.body.append(frame);
 }
 
-/** A school with this package. `body` gets what opens it, for somebody new or with what was kept. */
+/** A school with this package. `body` gets what opens it, for somebody new or with what was kept, and what denies the History API from then on. */
 async function withCourseSystem(folder, body) {
   const school = createServer((request, response) => {
     const name = request.url.slice(1);
@@ -87,7 +87,9 @@ async function withCourseSystem(folder, body) {
           return until(async () => { const all = await arrived(); return all?.call === 'LMSFinish' && all; }, 'it is over');
         },
       };
-    }));
+    }, () => page.context().addInitScript(() => {
+      History.prototype.replaceState = () => { throw new DOMException('denied', 'SecurityError'); };
+    })));
   } finally {
     school.close();
   }
@@ -98,7 +100,7 @@ test('an exam in a course system goes on after a break, and its score arrives', 
     await press('Share');
     await press('Export an LMS package');
   };
-  await withScormFile('#v1/exam-9-1-2', make, (folder) => withCourseSystem(folder, async (open) => {
+  await withScormFile('#v1/exam-9-1-2', make, (folder) => withCourseSystem(folder, async (open, denyHistory) => {
     const first = await open();
     assert.match(await first.words(), /Question 1 of 2/);
     assert.ok(!await first.has('Share'));
@@ -119,6 +121,9 @@ test('an exam in a course system goes on after a break, and its score arrives', 
     // What is done afterwards is not the exam.
     await second.press('2 more');
     assert.equal((await second.leave()).core.score.raw, '50');
+
+    await denyHistory();
+    assert.match(await (await open(left)).words(), /Question 2 of 2/);
   }));
 });
 

@@ -79,3 +79,17 @@ for (const [name, launch] of [['Firefox', startFirefox], ['WebKit', startWebKit]
     }
   });
 }
+
+test('with all cookies blocked in Firefox, the lab starts and says that it cannot save', async () => {
+  const browser = await startFirefox({'network.cookie.cookieBehavior': 2});
+  try {
+    const text = (id) => browser.evaluate(`return document.getElementById('${id}').textContent`);
+    await browser.open(`${server.address}#v1/lab/raft`);
+    await until(async () => await text('error-text') || browser.evaluate('return Boolean(window.paxoscope?.idle())'), 'the app starts');
+    assert.equal(await text('error-text'), '');
+    await browser.evaluate('document.querySelector(\'[aria-label="Link A–B"]\').click()');
+    await until(async () => /Your work could not be saved/.test(await text('mirror')), 'the failure is reported');
+  } finally {
+    await browser.close();
+  }
+});
