@@ -70,7 +70,7 @@ const char* usage() {
          "  --break WHERE         Set a breakpoint: 'line ID', 'message NAME', 'invariant ID', 'server B', 'event N',\n"
          "                        'when CONDITION' or 'watch B VARIABLE'. Can be repeated.\n"
          "                        Under a debugger, the program traps just before such an event runs.\n"
-         "  --debug-event EVENT   Go to this event, or to the first 'violation', and stop gdb in its handler.\n"
+         "  --debug-event EVENT   Go to this event, or to the first 'violation', and stop a debugger there.\n"
          "  --resume              Return to the lab's last run, event and breakpoints.\n"
          "  --restart-on-rebuild  Restart and resume whenever this program is rebuilt.\n"
          "  --size WIDTHxHEIGHT   Window size, from 320x240 to 8192x8192.\n"

@@ -19,6 +19,12 @@ volatile int paxoscope_gdb_will_stop = 0;
 namespace paxoscope::ui {
 namespace {
 
+#ifdef __APPLE__
+constexpr char kDebuggerCommand[] = "lldb -o run --";
+#else
+constexpr char kDebuggerCommand[] = "gdb -x ui/desktop/paxoscope_gdb.py -ex run --args";
+#endif
+
 /// Returns whether a debugger took the signal. Without one, the handler keeps it from being fatal.
 bool raise_trap() {
   static volatile std::sig_atomic_t was_delivered = 0;
@@ -50,9 +56,8 @@ Result<void> debug_event(const Run& run, size_t position) {
     if (reached == position) has_debugger = paxoscope_request_stop() != 0 || raise_trap();
   });
   if (has_debugger) return {};
-  return fail(
-      "No debugger is attached. To continue under gdb, close this window and run `gdb -x "
-      "ui/desktop/paxoscope_gdb.py -ex run --args build/debug/paxoscope-desktop --resume`");
+  return fail(concat("No debugger is attached. To continue under one, close this window and run `",
+                     kDebuggerCommand, " build/debug/paxoscope-desktop --resume`"));
 }
 
 }  // namespace paxoscope::ui
