@@ -68,14 +68,22 @@ function assignmentReporter(app, {get, set, commit}) {
   };
 }
 
+// The page must not follow setHash(), because opening the hash a second time would drop the student's restored answers. This
+// listener is added when the module loads, so it runs before the one that follows the URL.
+let ownHashChanges = 0;
+window.addEventListener('hashchange', (event) => {
+  if (ownHashChanges === 0) return;
+  --ownHashChanges;
+  event.stopImmediatePropagation();
+});
+
 /**
  * Puts `hash` into the URL, from which the page reads what to open.
  * @param {string} hash
  */
 function setHash(hash) {
   if (changeUrl(hash) || new URL(hash, location.href).href === location.href) return;
-  // The page must not follow this change, because opening the hash a second time would drop the student's restored answers.
-  window.addEventListener('hashchange', (event) => event.stopImmediatePropagation(), {capture: true, once: true});
+  ++ownHashChanges;
   location.replace(hash);
 }
 

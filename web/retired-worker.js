@@ -11,4 +11,4 @@ const scope = /** @type {WorkerScope} */ (/** @type {unknown} */ (self));
 
 scope.addEventListener('install', () => scope.skipWaiting());
 scope.addEventListener('activate', (event) => event.waitUntil(
-  scope.registration.unregister().then(() => caches.delete(`paxoscope ${scope.registration.scope}`))));
+  Promise.all([scope.registration.unregister(), caches.delete(`paxoscope ${scope.registration.scope}`)])));
