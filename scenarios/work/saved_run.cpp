@@ -135,11 +135,11 @@ Result<std::string> saved_lesson_text(const OpenedRun& opened) {
   return opened.draft->lesson(*opened.run).and_then(write_loadable_scenario);
 }
 
-Result<std::string> saved_run_key(WorkItem item) {
+Result<WorkItem> resave_run(WorkItem item) {
   Result<RunBody> body = read_body(item);
   if (!body) return fail(body.error().text);
   put_body(std::move(*body), item);
-  return std::move(item.summary.key);
+  return item;
 }
 
 Result<WorkItem> rename_saved_run(WorkItem item, const std::string& name) {

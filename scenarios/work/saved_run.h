@@ -22,8 +22,8 @@ Result<OpenedRun> open_saved_run(const WorkItem& item);
 /// Returns the scenario file that students get of a saved lesson.
 Result<std::string> saved_lesson_text(const OpenedRun& opened);
 
-/// Returns the key that save_run() gives to the item's contents.
-Result<std::string> saved_run_key(WorkItem item);
+/// Returns the item with the body and the key that save_run() gives to its contents.
+Result<WorkItem> resave_run(WorkItem item);
 
 /// Returns the item with another name, which is its scenario's or its lesson's title, and so another key.
 Result<WorkItem> rename_saved_run(WorkItem item, const std::string& name);

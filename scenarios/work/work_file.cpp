@@ -37,10 +37,11 @@ std::string work_file_limit() {
 /// Returns the key that the item's contents have. The key that it states can differ, for example if another
 /// version wrote it.
 std::string content_key(const WorkItem& item) {
-  const std::string of_body = hex16(hash_of(item.body));
-  if (item.summary.kind != WorkKind::assignment) return saved_run_key(item).value_or(of_body);
-  const Result<AssignmentForm> form = open_saved_assignment(item);
-  return form ? save_assignment(*form).summary.key : of_body;
+  const Result<WorkItem> resaved = item.summary.kind == WorkKind::assignment
+                                       ? open_saved_assignment(item).map(save_assignment)
+                                       : resave_run(item);
+  // A later version may have appended fields, which saving again would drop.
+  return resaved && resaved->body == item.body ? resaved->summary.key : hex16(hash_of(item.body));
 }
 
 /// Adds items to a library. It recognizes an item by its contents, so every version is kept exactly once.

@@ -185,6 +185,19 @@ TEST_CASE("my work: an import keeps each version of an item once, in either orde
   }
 }
 
+TEST_CASE("my work: an import keeps items apart that differ only in a later version's field") {
+  const test::Scratch scratch;
+  const std::unique_ptr<Run> run = required(start_run(find_builtin("lab")->toml, {}));
+  for (const WorkItem& known : {item_named("a"), required(save_run(*run, nullptr))}) {
+    for (const char* appended : {"", "one\n", "another\n"}) {
+      WorkItem item = known;
+      item.body += appended;
+      CHECK(import_item(item, scratch.file("work")) == 1);
+      CHECK(import_item(item, scratch.file("work")) == 0);
+    }
+  }
+}
+
 TEST_CASE("my work: an import numbers a version of the same name, and passes on that it was handed out") {
   const test::Scratch scratch;
   const std::filesystem::path path = scratch.file("work");
