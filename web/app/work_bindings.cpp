@@ -2,7 +2,6 @@
 #include <emscripten/bind.h>
 
 #include "scenarios/work/work_file.h"
-#include "ui/screens/work/storage_text.h"
 #include "web/app/screen.h"
 
 namespace paxoscope::web {
@@ -59,6 +58,10 @@ bool at_my_work() {
   return Screen::instance().app().at_work();
 }
 
+void use_embedded_storage(bool on) {
+  Screen::instance().app().platform().has_embedded_storage = on;
+}
+
 bool has_unsaved_work() {
   return work_library().failed_count() > 0;
 }
@@ -81,7 +84,7 @@ std::string import_work_file(const std::string& text) {
 }  // namespace
 
 EMSCRIPTEN_BINDINGS(paxoscope_my_work) {
-  emscripten::function("useEmbeddedStorage", &ui::use_embedded_storage);
+  emscripten::function("useEmbeddedStorage", &use_embedded_storage);
   emscripten::function("noteWorkStored", &note_work_stored);
   emscripten::function("noteWorkRemoved", &note_work_removed);
   emscripten::function("takeWorkWrites", &take_work_writes);

@@ -44,6 +44,9 @@ struct Platform {
   std::function<uint64_t()> now_ms;
   /// The directory that holds My work. It is empty in a browser.
   std::string work_directory;
+  /// The app runs in an iframe of another origin. Browsers partition storage by the top-level site, so such
+  /// a lab and the app in its own tab need not see each other's work.
+  bool has_embedded_storage = false;
   /// Reports that an exam has begun, so that the platform can generate questions ahead for
   /// App::take_question(). An empty id means that the exam is over.
   std::function<void(const std::string& id)> exam_changed;

@@ -155,7 +155,7 @@ float WorkScreen::draw_header(Context& context, const Rect& row, const Entries& 
 
 float WorkScreen::draw_status(Context& context, const Rect& row, size_t total) {
   const std::string& error = shell_.work.error();
-  const std::string status = storage_status(error, shell_.platform.work_directory);
+  const std::string status = storage_status(error, shell_.platform);
   const bool has_filter = total > kShortWorkList || filter_.query[0] != 0,
              filter_beside = has_filter && row.width() >= px(900);
   const ImVec2 at{row.min.x + px(22), row.min.y + px(6)};
@@ -176,9 +176,8 @@ float WorkScreen::draw_status(Context& context, const Rect& row, size_t total) {
 
 float WorkScreen::draw_cards(Context& context, const Rect& row, const Entries& listed) {
   if (listed.empty()) {
-    const std::string advice = kind_ || filter_.query[0] != 0
-                                   ? "No item matches."
-                                   : empty_work_advice(shell_.platform.work_directory);
+    const std::string advice =
+        kind_ || filter_.query[0] != 0 ? "No item matches." : empty_work_advice(shell_.platform);
     const float bottom =
         row.min.y + wrapped_text(&canvas(), row.min, row.width(), {.size = 14, .colour = ink.text2}, advice);
     context.semantics.add("work advice", SemanticRole::text, advice, "", row.min, {row.max.x, bottom});
