@@ -84,8 +84,12 @@ class ClusterPorts {
  public:
   ClusterPorts() {
     constexpr int kStep = 4, kEnd = 30'000;
-    for (; first_ < kEnd; first_ += kStep)
-      if (all_are_free() && bind_to(claim_, first_ - 1)) return;
+    for (; first_ < kEnd; first_ += kStep) {
+      // The claim comes first, because a probe would disturb another run's ports.
+      if (bind_to(claim_, first_ - 1) && all_are_free()) return;
+      ::close(claim_);
+      claim_ = tcp_socket();
+    }
     FAIL("no ports are free for a cluster");
   }
   ClusterPorts(const ClusterPorts&) = delete;
