@@ -3,7 +3,6 @@
 #include <CLI/CLI.hpp>
 #include <set>
 #include <string>
-#include <vector>
 
 #include "base/text.h"
 

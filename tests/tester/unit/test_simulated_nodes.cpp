@@ -55,7 +55,8 @@ size_t count_of_type(const Transcript& transcript, EventType type) {
 }
 
 TEST_CASE("simulated nodes: no alarm with every rule on") {
-  for (const Part part : parts_of(node_front_end(true, true))) {
+  const FrontEnd front_end = node_front_end(true, true);
+  for (const Part part : parts_of(front_end)) {
     Coverage coverage;
     const uint64_t seeds = effort(20'000, 2'000, 160) / (part == Part::store ? 1 : 5);
     for (uint64_t seed = 1; seed <= seeds; ++seed) {
