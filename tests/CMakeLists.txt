@@ -23,6 +23,11 @@ endif()
 if(TARGET paxoscope_native)
   get_target_property(has_hocon paxoscope_native PAXOSCOPE_HAS_HOCON)
 endif()
+if(has_hocon)
+  add_custom_target(hocon-support)  # The test runner asks for this target, to report when HOCON's tests are missing.
+else()
+  paxoscope_leave_out("it needs cpp-hocon (apt: libcpp-hocon-dev libleatherman-dev libboost-regex-dev)" hocon-support)
+endif()
 
 # Tests take longer to compile than to run, so they are hardly optimized.
 function(paxoscope_test_options target)

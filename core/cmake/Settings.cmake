@@ -27,6 +27,9 @@ foreach(named ${named_compilers})
     set(warnings_are_errors ON)
   endif()
 endforeach()
+if(named_compilers AND NOT warnings_are_errors)
+  message(STATUS "Warnings are not errors, because ${compiler} is not one of ${PAXOSCOPE_WERROR_WITH}")
+endif()
 
 # The compiler cache and the linker are a parent project's to choose.
 if(PROJECT_IS_TOP_LEVEL AND NOT CMAKE_CXX_COMPILER_LAUNCHER)

@@ -6,6 +6,6 @@ status=0
 messages=$("$@" 2>&1) || status=$?
 [ -z "$messages" ] || printf '%s\n' "$messages" >&2
 case $status$messages in
-  0*"[-W"*) echo "error: warnings are errors in this build" >&2 && exit 1 ;;
+  0*warning:* | 0*"[-W"*) echo "error: warnings are errors in this build" >&2 && exit 1 ;;
 esac
 exit "$status"

@@ -4,6 +4,7 @@ import re
 import shutil
 import subprocess
 from dataclasses import dataclass
+from itertools import chain
 from pathlib import Path
 
 from process import ROOT, Shell
@@ -25,8 +26,7 @@ SITES = {"web": ROOT / "build/web", "published": ROOT / "build/site"}
 # layers from the bottom up. All other targets are small, and share the last step.
 BUILD_ORDER = [
     "test-protocols",
-    "paxoscope",
-    "paxoscope_node",
+    "paxoscope paxoscope_node hocon-support",  # The command, and its parts that CMake may leave out.
     "test-core",
     "test-textbook",
     "test-scenarios",
@@ -60,9 +60,10 @@ def steps(suites: list[Suite], deep: bool, jobs: int) -> list[Step]:
     result = []
     for preset, targets in plan(suites, deep).items():
         first = [target for target in targets if f"{preset}/{target}" == FIRST_TARGET]
-        large = [target for target in BUILD_ORDER if target in targets and target not in first]
-        small = [target for target in targets if target not in BUILD_ORDER]
-        groups = [first, *(large[start : start + jobs] for start in range(0, len(large), jobs)), small]
+        large = [[word for word in line.split() if word in targets and word not in first] for line in BUILD_ORDER]
+        large = [program for program in large if program]
+        groups = [first, *(list(chain(*large[start : start + jobs])) for start in range(0, len(large), jobs))]
+        groups.append([target for target in targets if target not in chain(*groups)])
         groups = [group for group in groups if group]
         for number, group in enumerate(groups, 1):
             result.append(Step(f"build {preset}" + (f" {number}" if len(groups) > 1 else ""), preset, group))
@@ -136,8 +137,8 @@ class Build:
         ninja = re.search(r"(?m)^CMAKE_MAKE_PROGRAM:\w+=(.*)", (self._directory / "CMakeCache.txt").read_text())[1]
 
         def files(target: str) -> list[str]:
-            graph = subprocess.check_output([ninja, "-C", self._directory, "-t", "graph", target], text=True)
-            return re.findall(r'\[label="(.*?)"]', graph)
+            graph = subprocess.run([ninja, "-t", "graph", target], cwd=self._directory, capture_output=True, text=True)
+            return re.findall(r'\[label="(.*?)"]', graph.stdout)
 
         return [target for target in targets if not self._failed_outputs.isdisjoint(files(target))]
 

@@ -30,6 +30,7 @@ def portable_suites(preset: str) -> dict[str, Suite]:
     """Returns the suites that run both in the optimized build and under AddressSanitizer, by name."""
     suites = [
         doctest_suite("native", "Real servers, the library's hosts and storage", preset, "paxoscope",
+                      optional_targets=f"{preset}/paxoscope_node {preset}/hocon-support",
                       tools=NATIVE_TOOLS, real_time=True,
                       reads="tests/server/process tests/library tests/compat package-lock.json"),
         Suite("subcommands", "Every subcommand, once", unittest("tests/subcommands", preset),
@@ -99,7 +100,7 @@ FUNCTIONAL = [
     Suite("mutations", "Deliberate bugs: each still applies, and in the deep run is caught", actions.mutations,
           deep_tools="compiler", reads="core tests/mutations", repeats="mutants"),
     Suite("build-scripts", "CMake's packages, web/run.sh and install.sh", unittest("tests/packages"),
-          f"{PROGRAM} native/site-alone", tools="npm curl wget?",
+          f"{SERVERS} native/site-alone", tools="npm curl wget?",
           reads="CMake* core ui/cmake web/cmake web/packaging web/run.sh package.json tests/packages"),
     Suite("runner", "This test runner", unittest("tests/runner"), tools="compiler",
           reads="tests/run.sh web/*.sh core/cmake"),
