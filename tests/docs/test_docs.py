@@ -4,17 +4,20 @@ Needs build/native/paxoscope, and the built site in build/web or $PAXOSCOPE_SITE
 line before a sample that cannot run here.
 """
 
+import contextlib
 import os
 import re
 import shutil
+import socket
 import subprocess
 import tempfile
 import tomllib
 import unittest
 from pathlib import Path
+from unittest import mock
 
 from pages import DOCS, ROOT, SOURCE_DIRECTORIES, HtmlPage, Page, broken_links, markdown_pages
-from shell import PROGRAM, TIMEOUT_S, run_samples
+from shell import PORT_SHIFTS, PROGRAM, TIMEOUT_S, run_samples
 
 SITE = Path(os.environ.get("PAXOSCOPE_SITE", ROOT / "build/web"))
 PAGES = markdown_pages()
@@ -60,7 +63,7 @@ class Samples(DocsTest):
     def test_shell_commands_succeed(self):
         pages = [page for page in PAGES if page.code("sh")]
         self.assertIn("README.md", [page.name for page in pages])
-        for page in pages:  # One at a time, because several pages start servers on fixed ports.
+        for page in pages:
             with self.subTest(page.name):
                 if problem := run_samples(page.code("sh")):
                     self.fail(problem)
@@ -97,6 +100,26 @@ class Samples(DocsTest):
                 self.assertNotIn("```", page.prose, "a code fence is indented or not closed")
                 aliases = {"", "bash", "shell", "console", "javascript", "c++"}
                 self.assertFalse(aliases & {sample.language for sample in page.samples}, "use sh, js, cpp or text")
+
+
+class Surroundings(DocsTest):
+    SERVER = """paxoscope serve --id 1 --peers 1=7141 --data store &
+        until redis-cli -p 8141 PING; do kill -0 $!; sleep 0.1; done
+        id=1; curl -sS "http://127.0.0.1:914$id/health"
+    """
+
+    def test_samples_run_while_other_programs_listen_on_their_ports(self):
+        for port in (9141, 8141 + PORT_SHIFTS[0]):
+            with contextlib.suppress(OSError):  # Another program has it already.
+                self.enterContext(socket.create_server(("127.0.0.1", port)))
+        self.assertIsNone(run_samples([self.SERVER]))
+
+    def test_samples_bypass_a_proxy(self):
+        proxy = self.enterContext(socket.socket())  # It refuses every connection.
+        proxy.bind(("127.0.0.1", 0))
+        address = f"http://127.0.0.1:{proxy.getsockname()[1]}"
+        with mock.patch.dict(os.environ, http_proxy=address, no_proxy="", NO_PROXY=""):
+            self.assertIsNone(run_samples([self.SERVER]))
 
 
 class Links(DocsTest):
