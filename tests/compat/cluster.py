@@ -5,6 +5,7 @@ import json
 import lzma
 import socket
 import subprocess
+import sys
 import time
 import urllib.error
 import urllib.request
@@ -15,19 +16,25 @@ import redis
 SERVER_IDS = (1, 2, 3)
 PROTOCOLS = ("raft-both", "raft", "raft-prevote", "raft-checkquorum", "omnipaxos", "multipaxos", "register")
 PATIENCE_SECONDS = 600  # Guards against a hang. No verdict depends on it.
+# Recent versions of redis-py turn a leading TRYAGAIN into a class of its own.
+TEMPORARY_ERRORS = (redis.ConnectionError, redis.exceptions.TryAgainError)
 _reserved_sockets = []
 
 
 def free_ports(count):
     """Returns ports that stay reserved until this process ends, also while their server is down.
 
-    Linux gives a bound port to no other connection, but lets a server with SO_REUSEADDR listen on it.
+    Linux gives a bound port to no other connection, but lets a server with SO_REUSEADDR listen on it. With BSD
+    sockets a reservation would keep the server out too, so there the ports are released.
     """
     for _ in range(count):
         _reserved_sockets.append(reserved := socket.socket())
         reserved.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         reserved.bind(("127.0.0.1", 0))
-    return [reserved.getsockname()[1] for reserved in _reserved_sockets[-count:]]
+    ports = [reserved.getsockname()[1] for reserved in _reserved_sockets[-count:]]
+    while sys.platform != "linux" and _reserved_sockets:
+        _reserved_sockets.pop().close()
+    return ports
 
 
 def wait_until(condition):
@@ -93,7 +100,7 @@ class Cluster:
                 connection.send_command(*words)
                 return connection.read_response()
             except (redis.ConnectionError, redis.ResponseError) as error:
-                temporary = isinstance(error, redis.ConnectionError) or str(error).startswith(("TRYAGAIN", "UNKNOWN"))
+                temporary = isinstance(error, TEMPORARY_ERRORS) or str(error).startswith(("TRYAGAIN", "UNKNOWN"))
                 running = all(process.poll() is None for process in self.processes)
                 if not (temporary and running and time.monotonic() < deadline):
                     raise

@@ -4,12 +4,16 @@ import os
 import signal
 import socket
 import subprocess
+import sys
 import tempfile
 import time
 import unittest
 from pathlib import Path
 
 import redis
+from redis.backoff import NoBackoff
+from redis.exceptions import TryAgainError
+from redis.retry import Retry
 
 SOURCE = Path(__file__).resolve().parents[2]
 PROGRAM = SOURCE / os.environ.get("PAXOSCOPE_PROGRAM", "build/native/paxoscope")
@@ -17,6 +21,13 @@ PROGRAM = SOURCE / os.environ.get("PAXOSCOPE_PROGRAM", "build/native/paxoscope")
 PATIENCE_SECONDS = 180
 # The request timeout of a server whose test names none. It ends first, so that a failure shows the server's error.
 LONG_TIMEOUT_MS = PATIENCE_SECONDS * 1000 * 5 // 6
+# Since version 6, redis-py repeats a command after a lost connection unless it is told not to.
+CLIENT_OPTIONS = {"socket_timeout": PATIENCE_SECONDS, "decode_responses": True, "retry": Retry(NoBackoff(), 0)}
+
+
+def error_reply(error):
+    """Returns an error's text. Recent versions of redis-py remove a leading TRYAGAIN, so this restores it."""
+    return f"TRYAGAIN {error}" if isinstance(error, TryAgainError) else str(error)
 
 
 def eventually(condition):
@@ -29,7 +40,7 @@ def eventually(condition):
         except redis.ConnectionError:
             pass
         except redis.ResponseError as error:
-            if not str(error).startswith(("TRYAGAIN", "UNKNOWN")):
+            if not error_reply(error).startswith(("TRYAGAIN", "UNKNOWN")):
                 raise
         time.sleep(0.02)
     raise AssertionError("the condition never held")
@@ -39,12 +50,15 @@ def reserve_port(test):
     """Returns a port that stays bound, without listening, until the test ends.
 
     A server can still take it, because both sockets set SO_REUSEADDR. But the system gives it to no other test and to
-    no outgoing connection, even while its server is down.
+    no outgoing connection, even while its server is down. That holds only on Linux; elsewhere the port is released.
     """
     holder = test.enterContext(socket.socket())
     holder.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
     holder.bind(("127.0.0.1", 0))
-    return holder.getsockname()[1]
+    port = holder.getsockname()[1]
+    if sys.platform != "linux":
+        holder.close()
+    return port
 
 
 class Server:
@@ -62,7 +76,7 @@ class Server:
 
     def connect(self):
         """Returns a client whose pool hands out the same connection each time, and which leaves replies as they are."""
-        client = redis.Redis("127.0.0.1", self.client_port, socket_timeout=PATIENCE_SECONDS, decode_responses=True)
+        client = redis.Redis("127.0.0.1", self.client_port, **CLIENT_OPTIONS)
         client.response_callbacks.clear()
         return client
 
@@ -120,5 +134,6 @@ class ServerTestCase(unittest.TestCase):
         return servers
 
     def assert_error(self, beginning, server, *words):
-        with self.assertRaisesRegex(redis.ResponseError, "^" + beginning):
+        with self.assertRaises(redis.ResponseError) as raised:
             server.call(*words)
+        self.assertRegex(error_reply(raised.exception), "^" + beginning)

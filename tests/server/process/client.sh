@@ -10,7 +10,10 @@ case $client in
   curl) exec curl --silent --fail --noproxy '*' ${2:+-X PUT --data "$2"} "http://127.0.0.1:$page/keys/$1" ;;
   redis-py) exec "${PAXOSCOPE_TEST_PYTHON:-python3}" -c '
 import redis, sys
-print(redis.Redis("127.0.0.1", sys.argv[1], decode_responses=True).execute_command(*sys.argv[2:]) or "")' "$port" $command "$@" ;;
+from redis.backoff import NoBackoff
+from redis.retry import Retry
+once = Retry(NoBackoff(), 0)  # a write that is sent again may act twice
+print(redis.Redis("127.0.0.1", sys.argv[1], decode_responses=True, retry=once).execute_command(*sys.argv[2:]) or "")' "$port" $command "$@" ;;
   ioredis) exec node --input-type=module -e '
 import Redis from "ioredis";
 const [port, ...words] = process.argv.slice(1);
