@@ -26,6 +26,8 @@ def write_script(path, body):
 
 def make_release(directory, programs, url):
     """Packs a program for each system, given as a shell command."""
+    if b"GNU tar" not in subprocess.check_output(["tar", "--version"]) or not shutil.which("sha256sum"):
+        raise unittest.SkipTest("packing a release needs GNU tar and sha256sum")
     write_script(directory / "package/site/index.html", "")
     (directory / "package/notices.txt").write_text("")
     shutil.copy(SOURCE / "package.json", directory / "package")
@@ -70,8 +72,14 @@ class InstallScriptTest(ScratchTest):
         self.home = self.directory / "Ada's home $HOME"
         self.home.mkdir()
         self.program = self.home / ".local/bin/paxoscope"
-        self.environment = {"HOME": str(self.home), "PATH": f"{self.directory}/bin:/usr/bin:/bin", "SHELL": "/bin/bash"}
+        # The system's directories stay off the PATH, because they may lack curl or hold an installed paxoscope.
+        self.environment = {"HOME": str(self.home), "PATH": f"{self.directory}/bin", "SHELL": "/bin/bash"}
         self.pretend("Linux x86_64")
+        self.provide("awk chmod curl cut gzip ln mkdir mktemp mv readlink rm sed sh sha256sum tar")
+
+    def provide(self, tools):
+        for tool in tools.split():
+            (self.directory / "bin" / tool).symlink_to(shutil.which(tool))
 
     def pretend(self, machine, macos="14.2", apple_silicon=0):
         for name, answer in {"uname": machine, "sw_vers": macos, "sysctl": apple_silicon}.items():
@@ -149,9 +157,9 @@ class InstallScriptTest(ScratchTest):
 
     @unittest.skipUnless(shutil.which("wget") and shutil.which("shasum"), "needs wget and shasum")
     def test_wget_and_shasum_will_do(self):
-        for tool in "awk chmod cut gzip ln mkdir mktemp mv readlink rm sed sh shasum tar wget".split():
-            (self.directory / "bin" / tool).symlink_to(shutil.which(tool))
-        self.environment["PATH"] = str(self.directory / "bin")
+        for tool in ("curl", "sha256sum"):
+            (self.directory / "bin" / tool).unlink()
+        self.provide("wget shasum")
         self.install("old")
         self.assert_installed("old")
 
