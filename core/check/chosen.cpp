@@ -300,7 +300,7 @@ LogIndex ChosenLog::reached(const Round& round, const Quorum& quorum) {
     uint32_t count = 0;
     for (ServerId id : servers_in(members)) lengths[count++] = round.accepted[id - 1];
     if (needed == 0 || needed > count) return 0;
-    std::sort(lengths.begin(), lengths.begin() + count, std::greater<>());
+    std::sort(lengths.begin(), lengths.end(), std::greater<>());  // The unused zeros come last.
     return lengths[needed - 1];
   };
   const LogIndex incoming = reached_by(quorum.members, quorum.count);
