@@ -87,7 +87,8 @@ def main(arguments: list[str]) -> int:
         return 0
     for number in (signal.SIGTERM, signal.SIGHUP):  # The suites have their own process groups, and would live on.
         signal.signal(number, signal.default_int_handler)
-    environment = os.environ | {"RC_PARAMS": "seed=20261121"}  # Property tests draw the same cases every time.
+    # Property tests draw the same cases every time, and unittest's totals can be read without colour codes.
+    environment = os.environ | {"RC_PARAMS": "seed=20261121", "PYTHON_COLORS": "0"}
     report = Report()
     options = Options("--deep" in arguments, selection.skip_unchanged, jobs, ROOT / "build")
     try:
