@@ -5,6 +5,7 @@
 
 #include <map>
 #include <string>
+#include <type_traits>
 #include <vector>
 
 #include "base/text.h"
@@ -19,8 +20,8 @@ namespace paxoscope::compat {
 inline std::string value_text(const std::string& text) {
   std::string quoted = "\"";
   for (const char character : text)
-    quoted +=
-        character >= 0 && character < ' ' ? concat("<", int{character}, ">") : std::string(1, character);
+    quoted += static_cast<unsigned char>(character) < ' ' ? concat("<", int{character}, ">")
+                                                          : std::string(1, character);
   return quoted + '"';
 }
 
@@ -141,6 +142,10 @@ inline std::string contents_of(Recording& recording) {
     for (const FutureView& future : seen.futures)
       now[0] +=
           row("future", future.id, future.command, future.server, future.epoch, future.state, future.index);
+    for (const FutureLife& life : seen.lives)
+      for (const LifeAttempt& attempt : life.attempts)
+        now[0] += row("attempt", life.id, life.rule, attempt.entry.incarnation, attempt.entry.counter,
+                      attempt.entry.ballot, attempt.stages.back().kind);
     for (const ServerView& server : seen.servers) now[server.id] = contents_of(server);
     for (const auto& [id, lines] : now)
       for (size_t begin = 0, end = 0; begin < lines.size(); begin = end) {

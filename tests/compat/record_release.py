@@ -46,6 +46,9 @@ EDITION_LINKS = [
     for lesson in ("raft-one-entry/raft", "omni-election/omnipaxos")
     for edition in (1, 2)
 ]
+# 0.4.0 added these actions.
+NEWER_ACTIONS = base64.urlsafe_b64encode(b"20 priority C 5\n30 flap A-B 50ms\n60 reconfigure A,B,C,D read 3 write 2\n")
+NEWER_ACTIONS_LINK = f"#v1/replace-one/omnipaxos?at=900&d={NEWER_ACTIONS.decode().rstrip('=')}"
 STUDENT_NAME, STUDENT_NUMBER = "Student Ö", "s-1001"  # As in record_library.cpp.
 
 
@@ -132,7 +135,8 @@ def record_links(program, source, solutions):
         return [json.loads(line) for line in lines if line.startswith("{")]
 
     links = [json_lines("run", *f"{source}/scenarios/{run}".split(), "--print-link")[0]["link"] for run in LINKED_RUNS]
-    links += [json_lines("run", "--link", link, "--print-link")[0]["link"] for link in EDITION_LINKS]
+    for link in (*EDITION_LINKS, NEWER_ACTIONS_LINK):
+        links.append(json_lines("run", "--link", link, "--print-link")[0]["link"])
     for mode in ((), ("--textbook",)):
         links += [question["link"] for question in json_lines("exam", "--count", "4", *mode) if question.get("link")]
     for report in solutions:
@@ -144,6 +148,13 @@ def run_summary(program, *arguments):
     """Returns where a run ends."""
     summary = json.loads(subprocess.run([program, "run", *arguments, "--json"], capture_output=True).stdout)
     return {key: summary[key] for key in ("protocol", "events", "time_us", "servers")}
+
+
+def experiment_results(program, link):
+    """Returns what each protocol does in the experiment that `link` holds."""
+    rows = map(json.loads, subprocess.run([program, "table", link, "--json"], capture_output=True).stdout.splitlines())
+    keys = ("seeds", "outcomes", "worst_seed", "downtime_us", "leader_changes")
+    return {row["protocol"]: {key: row[key] for key in keys} for row in rows}
 
 
 def vocabulary(scenario):
@@ -175,7 +186,7 @@ def marks(program, line):
 
 
 def record_traces(program, source, output):
-    """Writes the traces of three servers, and of a simulation in each format. Returns what checking them reports."""
+    """Writes the traces of three servers, the library and a simulation in each format. Returns their verdicts."""
     with tempfile.TemporaryDirectory() as scratch:
         traces = Path(scratch, "traces")
         traces.mkdir()
@@ -193,6 +204,7 @@ def record_traces(program, source, output):
             groups.append(f"{name}.jsonl")
             interface.output_of(program, "run", name, "--trace-format", "live", "--trace", traces / groups[-1])
         groups.append(Path(shutil.copy(source / "public/sample-failure.jsonl", traces)).name)
+        groups.append(Path(shutil.move(output / "trace-library.jsonl", traces)).name)  # From record_formats.cpp.
         pack_directory(traces, output / "traces.json")
         return {group: trace_verdicts(program, traces, group) for group in groups}
 
@@ -228,6 +240,11 @@ def main(source, output):
     codes = run_against_release(source, "record_library.cpp", output).split()
     run_against_release(source, "record_storage_file.cpp", output / "storage-reconfigured.bin")
     run_against_release(source, "record_formats.cpp", output)
+    for protocol in ("omnipaxos", "raft"):
+        trace = ["--trace-format", "live", "--trace", output / f"trace-{protocol}.jsonl"]
+        interface.output_of(program, "run", HERE / "sample_trace.toml", "--protocol", protocol, *trace)
+    run_against_release(source, "record_app.cpp", output)
+    experiments = (output / "experiment-links.txt").read_text().split()
     javascript = subprocess.check_output(["node", HERE / "javascript.mjs", source / "build/web"])
     journals = subprocess.check_output(["node", HERE / "journals.mjs", source / "build/web"])
     questions = [link for link in (output / "solve-links.txt").read_text().split() if link.count("/") > 1]
@@ -241,6 +258,7 @@ def main(source, output):
         "layout": layout.describe(source),
         "links": record_links(program, source, solutions.values()),
         "solve-answers": {link: solution_summary(report) for link, report in solutions.items()},
+        "experiment-results": [experiment_results(program, link) for link in experiments],
         "scenario-endings": record_scenarios(program, source, output),
         "exam-codes": {code: exam_score(exam_report(program, code)) for code in codes},
         "marks": [marks(program, line) for line in (output / "assignments.txt").read_text().splitlines()],

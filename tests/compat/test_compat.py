@@ -63,7 +63,10 @@ class ReleaseChecks:
     def test_flags_keys_routes_and_headers_still_exist(self):
         for section, released in self.fixture("interface").items():
             with self.subTest(section):
-                self.assertEqual(sorted(set(released) - set(current_interface()[section])), [])
+                missing = sorted(set(released) - set(current_interface()[section]))
+                if interface.desktop_is_left_out(PROGRAM.parent):  # The runner reports this part as skipped.
+                    missing = [item for item in missing if not item.startswith("paxoscope-desktop ")]
+                self.assertEqual(missing, [])
 
     def test_stored_fields_keep_their_order(self):
         self.assertEqual(layout.changes(self.fixture("layout"), current_layout()), [])
@@ -161,6 +164,13 @@ class ChecksSince030(ChecksSince020):
             self.assertEqual(released_part(current, released), released, link)
 
 
+class ChecksSince040(ChecksSince030):
+    def test_linked_experiments_keep_their_protocols_seeds_and_results(self):
+        links = (self.directory / "experiment-links.txt").read_text().split()
+        for link, released in zip(links, self.fixture("experiment-results"), strict=True):
+            self.assertEqual(released_part(record_release.experiment_results(PROGRAM, link), released), released)
+
+
 class Release002Test(ReleaseChecks, unittest.TestCase):
     directory = HERE / "94a3fe2"
 
@@ -175,3 +185,7 @@ class Release020Test(ChecksSince020, unittest.TestCase):
 
 class Release030Test(ChecksSince030, unittest.TestCase):
     directory = HERE / "4b5bd5d4"
+
+
+class Release040Test(ChecksSince040, unittest.TestCase):
+    directory = HERE / "a58d9801"

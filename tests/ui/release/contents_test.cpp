@@ -79,4 +79,15 @@ TEST_CASE(
   check_contents(contents_of(*recording), name + "-contents.txt");
 }
 
+// The ballot appears only in a sentence, whose wording may change, so the list of contents lacks it.
+TEST_CASE("a trace of release 0.4.0 still names the ballot that cancelled a future") {
+  const NamedText file{"trace", source_text(kRelease040 + "trace-omnipaxos.jsonl")};
+  const auto recording = required(Recording::open({&file, 1}));
+  recording->seek(recording->last_event());
+  const Observation seen = recording->observe({1, 0});
+  const LifeStage& stage = seen.lives.at(1).attempts.at(0).stages.back();
+  CHECK(stage.kind == LifeStageKind::cancelled);
+  CHECK(stage.detail.find("2·C") != std::string::npos);
+}
+
 }  // namespace contents_test

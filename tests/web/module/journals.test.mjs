@@ -60,18 +60,20 @@ test('a journal of 0.2.0 replays if anything tells its edition, and has a warnin
   assert.ok(0 < alone && alone < timed && timed <= whole);
 });
 
-test('journals of 0.3.0 replay in the edition that they name, without a warning', () => {
-  const recorded = journalsOf('4b5bd5d4');
-  for (const edition of [1, 2]) assert.ok(recorded.some(({position}) => position.journal.startsWith(`# edition ${edition}\n`)));
-  for (const {position, ending} of recorded) {
-    const {scenario, seed, journal, edition} = position;
-    for (const options of [{seed, journal}, position]) {
-      const replayed = replay(scenario, options);
-      assert.deepEqual([replayed.ending, replayed.warning], [ending, undefined], scenario);
-      if (journal.startsWith('#')) assert.equal(replayed.edition, edition, scenario);
+for (const [version, release] of [['0.3.0', '4b5bd5d4'], ['0.4.0', 'a58d9801']]) {
+  test(`journals of ${version} replay in the edition that they name, without a warning`, () => {
+    const recorded = journalsOf(release);
+    for (const edition of [1, 2]) assert.ok(recorded.some(({position}) => position.journal.startsWith(`# edition ${edition}\n`)));
+    for (const {position, ending} of recorded) {
+      const {scenario, seed, journal, edition} = position;
+      for (const options of [{seed, journal}, position]) {
+        const replayed = replay(scenario, options);
+        assert.deepEqual([replayed.ending, replayed.warning], [ending, undefined], scenario);
+        if (journal.startsWith('#')) assert.equal(replayed.edition, edition, scenario);
+      }
     }
-  }
-});
+  });
+}
 
 test('a state hash, the time of an action, or an action that 0.1.0 lacked tells the edition', () => {
   for (const edition of [1, 2]) {
