@@ -92,6 +92,11 @@ def json_line_keys(text):
     return key_paths([json.loads(line) for line in text.splitlines() if line.startswith("{")])
 
 
+def desktop_is_left_out(build: Path):
+    listing = build / "left-out.txt"
+    return listing.exists() and re.search(r"(?m)^paxoscope-desktop ", listing.read_text()) is not None
+
+
 def flags(build: Path):
     program = build / "paxoscope"
     subcommands = re.findall(r"(?m)^  ([a-z][a-z-]+) ", output_of(program, "--help").partition("Subcommands:")[2])
@@ -99,6 +104,8 @@ def flags(build: Path):
     for subcommand in subcommands:
         found = re.findall(r"(?m)^  (?:-\w,)?(--[a-z-]+)", output_of(program, subcommand, "--help"))
         items |= {f"paxoscope {subcommand} {flag}" for flag in found}
+    if desktop_is_left_out(build):
+        return items
     desktop_flags = re.findall(r"--[a-z-]+", output_of(build / "paxoscope-desktop", "--help"))
     return items | {f"paxoscope-desktop {flag}" for flag in desktop_flags}
 
