@@ -13,7 +13,7 @@ after(stop);
 const kLab = '#v1/lab/omnipaxos';
 const kGetters = ['localStorage', 'sessionStorage', 'indexedDB', 'caches', 'BroadcastChannel', 'Worker', 'navigator.serviceWorker',
   'navigator.storage', 'navigator.locks', 'document.cookie'];
-const kAsyncMethods = ['ServiceWorkerContainer.prototype.register', 'StorageManager.prototype.persist'];
+const kAsyncMethods = ['navigator.serviceWorker.register', 'StorageManager.prototype.persist'];
 const kMethods = ['Storage.prototype.getItem', 'Storage.prototype.setItem', 'BroadcastChannel.prototype.postMessage',
   'Worker.prototype.postMessage', 'History.prototype.pushState', 'History.prototype.replaceState'];
 // The denials of one start of the page. Nothing asks for persistence without localStorage, so the methods take two turns.
