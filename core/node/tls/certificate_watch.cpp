@@ -33,10 +33,9 @@ bool is_same_authority(const X509* a, const X509* b) {
 
 std::vector<const X509*> trusted_certificates(X509_STORE* store) {
   std::vector<const X509*> certificates;
-  const STACK_OF(X509_OBJECT)* objects = X509_STORE_get0_objects(store);
-  for (int i = 0; i < sk_X509_OBJECT_num(objects); ++i)
-    if (const X509* certificate = X509_OBJECT_get0_X509(sk_X509_OBJECT_value(objects, i)))
-      certificates.push_back(certificate);
+  STACK_OF(X509)* all = X509_STORE_get1_all_certs(store);
+  for (int i = 0; i < sk_X509_num(all); ++i) certificates.push_back(sk_X509_value(all, i));
+  sk_X509_pop_free(all, X509_free);  // The store keeps its own references.
   return certificates;
 }
 

@@ -95,11 +95,13 @@ Result<Holder> make(const std::string& name, const std::string& alternatives, co
   X509* issuer = authority != nullptr ? authority->certificate.get() : certificate;
   const std::string common_name = name.substr(0, kMaxCommonNameBytes);
   const auto* text = reinterpret_cast<const unsigned char*>(common_name.c_str());
+  const std::unique_ptr<X509_NAME, Freed<X509_NAME_free>> subject(X509_NAME_new());
   const bool good =
       X509_set_version(certificate, X509_VERSION_3) == 1 && ASN1_INTEGER_set_uint64(X509_get_serialNumber(certificate), serial >> 1) == 1 &&
       X509_gmtime_adj(X509_getm_notBefore(certificate), -kClockSkewSeconds) != nullptr &&
       X509_time_adj_ex(X509_getm_notAfter(certificate), authority != nullptr ? kServerDays : kAuthorityDays, 0, nullptr) != nullptr &&
-      X509_NAME_add_entry_by_txt(X509_get_subject_name(certificate), "CN", MBSTRING_UTF8, text, -1, -1, 0) == 1 &&
+      subject && X509_NAME_add_entry_by_txt(subject.get(), "CN", MBSTRING_UTF8, text, -1, -1, 0) == 1 &&
+      X509_set_subject_name(certificate, subject.get()) == 1 &&
       X509_set_issuer_name(certificate, X509_get_subject_name(issuer)) == 1 && X509_set_pubkey(certificate, made.key.get()) == 1 &&
       extend(certificate, issuer, NID_basic_constraints, authority != nullptr ? "critical,CA:FALSE" : "critical,CA:TRUE") &&
       (authority != nullptr ? add_holder_extensions(certificate, issuer, alternatives) : add_authority_extensions(certificate)) &&
