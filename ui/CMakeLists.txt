@@ -52,6 +52,7 @@ find_package(OpenGL QUIET)
 if(glfw3_FOUND AND OPENGL_FOUND)
   add_library(imgui_glfw STATIC ${imgui_dir}/backends/imgui_impl_glfw.cpp)
   target_link_libraries(imgui_glfw PUBLIC imgui glfw)
+  target_compile_definitions(imgui_glfw PRIVATE GLFW_INCLUDE_NONE)
   # The page fetches this trace when it is wanted, and the desktop program carries it.
   set(sample_failure ${PROJECT_SOURCE_DIR}/public/sample-failure.jsonl)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${sample_failure})

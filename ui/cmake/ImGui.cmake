@@ -4,6 +4,7 @@ include(ImGuiSource)
 add_library(imgui STATIC ${imgui_dir}/imgui.cpp ${imgui_dir}/imgui_draw.cpp ${imgui_dir}/imgui_tables.cpp
                          ${imgui_dir}/imgui_widgets.cpp)
 target_include_directories(imgui SYSTEM PUBLIC ${imgui_dir} ${imgui_dir}/backends)
+target_compile_options(imgui PRIVATE -w)  # Newer compilers warn about this version's use of memset.
 # 32-bit indexes: WebGL 2 has no vertex offset, and a busy frame passes 65,535 vertices. 32-bit characters: emoji and some
 # Chinese characters lie beyond U+FFFF.
 target_compile_definitions(imgui PUBLIC "ImDrawIdx=unsigned int" IMGUI_DISABLE_DEMO_WINDOWS
