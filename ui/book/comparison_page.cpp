@@ -56,14 +56,15 @@ Result<Page> comparison_page() {
       "They differ mainly in who may become leader, and in how a new leader gets the entries that it must "
       "keep.";
   std::string html = concat("<h1>", kTitle, "</h1>\n<p class=\"lead\">", kDescription, "</p>\n");
-  for (const Aspect& aspect : comparison()) {
+  const std::span<const Aspect> aspects = comparison();
+  for (const Aspect& aspect : aspects) {
     const Result<std::string> section = aspect_html(aspect);
     if (!section) return tl::unexpected<Error>(section.error());
     html += *section;
   }
   html += concat("<p>The ", link_html("../atlas.html", "partition atlas"),
                  " shows which networks stall each protocol.</p>\n<h2 id=\"sources\">Sources</h2>\n<ul>\n");
-  for (const Approach& approach : comparison().front().approaches)
+  for (const Approach& approach : aspects.front().approaches)
     html += concat("<li>", xml_escaped(reference::find_page(approach.protocol)->source), "</li>\n");
   return Page{
       .file = kComparisonFile, .title = kTitle, .description = kDescription, .main = html + "</ul>\n"};
