@@ -79,8 +79,8 @@ ParsedLogs parse_in_dialect(std::span<const std::string_view> texts, LogDialect 
   std::set<uint32_t> understood(layout.framing_words.begin(), layout.framing_words.end());
   for (const Line& log : layout.logs)
     for (const Token& token : log.tokens) understood.insert(token.id);
-  const std::optional<ClusterSize> size =
-      dialect.is_new_text && !dialect.single_value ? take_cluster_size(layout.logs) : std::nullopt;
+  std::optional<ClusterSize> size;
+  if (dialect.is_new_text && !dialect.single_value) size = take_cluster_size(layout.logs);
 
   reading = {.first_index = layout.first_index};
   ParsedLogs parsed = parse_logs(layout.logs, dialect, reading, understood);

@@ -189,7 +189,10 @@ std::vector<FaultInjector::Link> FaultInjector::links_to_cut(FaultKind kind, Mac
     if (machine.id() == victim || (kind == FaultKind::cut_link && machine.process() == nullptr)) continue;
     (kind == FaultKind::partition && random.chance_permille(350) ? side : others).push_back(machine.id());
   }
-  if (kind == FaultKind::cut_link && !others.empty()) others = {others[random.below(others.size())]};
+  if (kind == FaultKind::cut_link && !others.empty()) {
+    others.front() = others[random.below(others.size())];
+    others.resize(1);
+  }
   std::vector<Link> links;
   for (const MachineId inside : side) {
     for (const MachineId outside : others) {
