@@ -120,7 +120,8 @@ class Build:
         definitions = [f"-DPAXOSCOPE_{name}={value}" for name, value in options.items()]
         if shell.run("cmake", "-S", self._directory.parents[1], "--preset", self._preset, *definitions)[0] != 0:
             return False
-        self._left_out = dict(line.split(" ", 1) for line in (self._directory / "left-out.txt").read_text().splitlines())
+        lines = (self._directory / "left-out.txt").read_text().splitlines()
+        self._left_out = dict(line.split(" ", 1) for line in lines)
         return True
 
     def _make_site(self, shell: Shell) -> bool:
