@@ -301,6 +301,8 @@ TEST_SUITE("library") {
     // The write quorum and the first leader are valid only together with the peers.
     std::ofstream(path) << "{ config_id: 1, pid: 2, write_quorum: 2, log_file_path: \"" << log << "\" }";
     const auto file = native::HoconConfig::load_file(path);
+    // The runner reports a build without cpp-hocon as skipped.
+    if (!file && file.error().text.find("built without cpp-hocon") != std::string::npos) return;
     REQUIRE(file);
     const Ballot first{1, 0, 3};
     Cluster cluster(first);
