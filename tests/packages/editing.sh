@@ -1,5 +1,5 @@
 #!/bin/bash
-# Builds the desktop app and the page for editing, and checks that both run and that gdb stops in an event and prints its values.
+# Builds the desktop app and the page for editing, and checks that both run and that gdb and lldb stop in an event and print its values.
 set -u
 cd "$(dirname "$0")/../.." || exit
 . tests/packages/checks.sh
@@ -45,10 +45,27 @@ END
   gdb_printed "stops in the handler of a saved failure" '^#0 .*raft::Raft<'
 }
 
+# lldb_at_failure LLDB_OPTION…: in batch mode, the signal counts as a crash, after which the -k commands run.
+lldb_at_failure() {
+  XDG_STATE_HOME=$scratch XDG_DATA_HOME=$scratch timeout 600 xvfb-run -a lldb --no-lldbinit --batch -o run "$@" -k kill \
+    -- build/debug/paxoscope-desktop scenarios/broken/R2.uptodate.toml --debug-event violation 2>&1 | tee "$scratch/lldb"
+}
+
+# These are the steps in web/docs/debugger.md.
+check_lldb() {
+  local hook
+  hook=$(lldb_at_failure -k bt | sed -n 's/.*frame #\([0-9]*\):.*paxoscope::LineTracer::.*/\1/p' | tail -n 1)
+  lldb_at_failure -k "frame select $hook" -k finish -k 'frame variable' -k next
+  check "lldb reaches the handler" grep -qE 'frame #0: .*raft::Raft<.* at raft_[a-z]+\.h:[0-9]+' "$scratch/lldb"
+  check "lldb prints its variables" grep -qE '^\(paxoscope::raft::Raft<.*\) this = ' "$scratch/lldb"
+  check "lldb steps through it" grep -q 'stop reason = step over' "$scratch/lldb"
+}
+
 if check "the debug preset configures" cmake --preset debug &&
   check "the desktop app builds" cmake --build --preset debug --parallel "${PAXOSCOPE_JOBS:-$(nproc)}"; then
   check "the desktop app draws" xvfb-run -a build/debug/paxoscope-desktop quorum-loss --screenshot "$scratch/desktop.png"
   check_gdb
+  check_lldb
 fi
 check "the page builds" web/run.sh --debug --build &&
   check "the page shows the visualizer" env PAXOSCOPE_EDITING=1 node tests/packages/visit.mjs quorum-loss node web/serve.mjs build/web-debug 0
