@@ -11,6 +11,7 @@
 set -u
 cd "$(dirname "$0")/../.." || exit
 . tests/packages/checks.sh
+. tests/packages/user_root.sh
 # shellcheck source=/dev/null
 . core/cmake/install-packages.sh
 show_usage_if_asked tests/packages/minimal_root.sh "$@"
@@ -32,37 +33,17 @@ fi
 
 make_scratch
 root=$scratch/minimal/root
-user=student
-
-# The package sources are those of Debian's installer and container images. Like the images, the root has no package lists and
-# starts no services.
-make_minimal_root() {
-  [ ! -f "$root/etc/sudoers.d/$user" ] || return 0
-  # The parent directory keeps the host's users away from the root's sudo.
-  install -d -m 700 "$scratch/minimal" && make_root bookworm "$root" --include=sudo || return
-  sed 's|/* bookworm |-security bookworm-security |' "$root/etc/apt/sources.list" >"$root/etc/apt/sources.list.d/security.list" &&
-    find "$root/var/lib/apt/lists" -type f -delete &&
-    printf '#!/bin/sh\nexit 101\n' >"$root/usr/sbin/policy-rc.d" && chmod +x "$root/usr/sbin/policy-rc.d" &&
-    in_root "$root" useradd --create-home "$user" &&
-    printf 'Defaults env_keep += "http_proxy"\n%s ALL=(ALL) NOPASSWD: ALL\n' "$user" >"$root/etc/sudoers.d/$user"
-}
 
 copy_inputs() {
   local cache_copy=$root/home/$user/.cache/ccache
   [ -z "$cache" ] || { mkdir -p "$cache_copy" && cp -au "$cache/." "$cache_copy"; } || return
-  # debootstrap writes no hosts file, and the tests and sudo look up localhost and the machine's name.
-  cp /etc/hosts "$root/etc/hosts" && copy_source "$root/src" && in_root "$root" chown -R "$user:" /src "/home/$user"
+  give_source_to_user "$root"
 }
 
-as_user() {
-  in_root "$root" setpriv --reuid="$user" --regid="$user" --init-groups env HOME="/home/$user" USER="$user" LOGNAME="$user" \
-    PATH=/usr/local/bin:/usr/bin:/bin ${PAXOSCOPE_JOBS:+"PAXOSCOPE_JOBS=$PAXOSCOPE_JOBS"} sh -c "$1"
-}
-
-if check "the minimal root is made" make_minimal_root && check "the source is copied" copy_inputs; then
+if check "the minimal root is made" make_user_root bookworm "$root" && check "the source is copied" copy_inputs; then
   for command in "$@"; do
     echo "== As $user in the minimal root: $command"
-    check "$command" as_user "$command"
+    check "$command" as_user "$root" sh -c "$command"
   done
 fi
 finish
