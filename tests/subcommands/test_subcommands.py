@@ -72,6 +72,14 @@ class SubcommandTest(unittest.TestCase):
             self.assertIn("but the picture", result.stdout)
             self.assertEqual(result.returncode, exit_code, result.stdout)
 
+    def test_real_servers_refuse_pbft_before_they_create_anything(self):
+        for arguments in ("serve --id 1 --peers 1=7001 --data data", "cluster"):
+            command = [PROGRAM, *arguments.split(), "--protocol", "pbft"]
+            result = subprocess.run(command, cwd=self.directory, capture_output=True, text=True)
+            self.assertEqual(result.returncode, 2)
+            self.assertIn("pbft runs only in the simulator", result.stderr)
+        self.assertEqual(list(Path(self.directory).iterdir()), [])
+
     def test_servers_start_and_stop(self):
         for name in SERVERS:
             with self.subTest(name):

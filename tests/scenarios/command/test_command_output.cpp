@@ -12,17 +12,6 @@ bool has_controls(const std::string& text) {
 }
 
 TEST_SUITE("command") {
-  TEST_CASE("real servers refuse PBFT before they create anything") {
-    const Folder folder;
-    for (const std::string& command :
-         {"serve --id 1 --peers 1=7001 --data " + folder.file("data"), std::string("cluster")}) {
-      const Outcome outcome = call(folder, command + " --protocol pbft");
-      CHECK(outcome.exit == 2);
-      CHECK(outcome.err.find("pbft runs only in the simulator") != std::string::npos);
-    }
-    CHECK(!std::filesystem::exists(folder.file("data")));
-  }
-
   TEST_CASE("control characters from files, file names and arguments never reach the terminal") {
     const Folder folder;
     const std::string escaped = R"(a\u001b[2J\u007f\u009b\r\n)";
