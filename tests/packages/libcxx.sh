@@ -2,7 +2,8 @@
 # Usage: tests/packages/libcxx.sh [macos] [linux]
 #
 # Compiles every source and test file with zig's Clang and libc++: against Darwin's headers, and against Linux's for the code that
-# only Linux has. Nothing is linked or run. It needs micromamba, mamba or conda, and Mesa's headers.
+# only Linux has. The page's code in web/ is left to Emscripten, which has the same compiler and library.
+# Nothing is linked or run. It needs micromamba, mamba or conda, and Mesa's headers.
 set -u
 cd "$(dirname "$0")/../.." || exit
 . tests/packages/checks.sh
@@ -37,6 +38,21 @@ compile_objects() {
   ninja -C "$1" -t targets all | sed -n 's/\.o: CXX_COMPILER.*/.o/p' | xargs ninja -C "$1" -k 0 -j "${PAXOSCOPE_JOBS:-$(processor_count)}"
 }
 
+# compile_separate_programs SYSTEM ZIG_TARGET: these files are outside the project's build, or replace a part of it.
+compile_separate_programs() {
+  local headers=$scratch/headers-$1 file warnings status=0
+  ln -sfn "$PWD/core" "$headers/paxoscope" && mkdir -p "$headers/compat/paxoscope" &&
+    ln -sfn "$PWD/core/compat/node" "$headers/compat/paxoscope/node" || return
+  for file in core/examples/*.cpp core/node/configuration/fallback/*.cpp tests/compat/{,*/}*.cpp tests/tester/maelstrom/elections/cpp/*.cpp; do
+    warnings=(-Wall -Wextra -Werror)
+    [[ $file != tests/compat/* ]] || warnings=(-w)  # A released program is never edited, and a recorder runs once for each release.
+    "$zig/bin/zig" c++ -target "$2" -std=c++20 -g0 -O0 "${warnings[@]}" -I. -Icore -Icore/compat -Icore/tester/starters/cpp \
+      -I"$headers" -I"$headers/compat" -I"$scratch/build-$1/generated" -isystem "$libraries/include" -isystem build/fetched/imgui-1.86 \
+      -c "$file" -o "$scratch/separate.o" || status=1
+  done
+  return $status
+}
+
 for system in "$@"; do
   case $system in
     macos) settings=(aarch64-macos.12.0 OpenGL) ;;
@@ -46,5 +62,6 @@ for system in "$@"; do
   check "$system: configures" configure "$system" "${settings[@]}" || continue
   check "$system: no part is left out" diff /dev/null "$scratch/build-$system/left-out.txt"
   check "$system: every file compiles without a warning" compile_objects "$scratch/build-$system"
+  check "$system: the examples and the other separate programs compile" compile_separate_programs "$system" "${settings[0]}"
 done
 finish
