@@ -51,7 +51,7 @@ lldb_at_failure() {
     -- build/debug/paxoscope-desktop scenarios/broken/R2.uptodate.toml --debug-event violation 2>&1 | tee "$scratch/lldb"
 }
 
-# These are the steps in web/docs/debugger.md.
+# Reaches the handler as web/docs/debugger.md describes.
 check_lldb() {
   local hook
   hook=$(lldb_at_failure -k bt | sed -n 's/.*frame #\([0-9]*\):.*paxoscope::LineTracer::.*/\1/p' | tail -n 1)

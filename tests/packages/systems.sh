@@ -65,6 +65,12 @@ shows_visualizer() {
   node tests/packages/visit.mjs quorum-loss node web/serve.mjs "$(checkout_of "$1")/build/$2" 0
 }
 
+passes_tests() (
+  set -o pipefail
+  rm -rf "$(checkout_of "$1")/build/passed"  # An earlier run may have had other libraries.
+  run_on "$1" tests/run.sh | tee "$scratch/$1.log" && ! grep 'could not be installed' "$scratch/$1.log"
+)
+
 # conda's environment has neither OpenGL nor cpp-hocon, and the benchmarks belong to the deep run.
 has_every_part() {
   local allowed=paxoscope-bench
@@ -90,7 +96,7 @@ for system in "${systems[@]}"; do
       check "$system, $site: the state hashes are the same" diff "$scratch/${systems[0]}-web.hashes" "$scratch/$system-$site.hashes"
   done
   [ "$system" != bookworm ] || continue
-  check "$system: tests/run.sh passes" run_on "$system" tests/run.sh
+  check "$system: tests/run.sh passes, and lacks no tool" passes_tests "$system"
   check "$system: every part that its packages allow was built" has_every_part "$system"
   [ "$system" != conda ] || check "conda: its own compilers were used" used_condas_compilers
 done
