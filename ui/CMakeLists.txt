@@ -69,6 +69,6 @@ if(glfw3_FOUND AND OPENGL_FOUND)
   target_link_libraries(paxoscope-desktop PRIVATE paxoscope_window)
 else()
   string(CONCAT reason "it needs GLFW 3.3 and OpenGL's headers "
-         "(apt: libglfw3-dev libgl1-mesa-dev; dnf: glfw-devel mesa-libGL-devel; conda-forge: glfw libgl-devel)")
+         "(apt: libglfw3-dev libgl1-mesa-dev; dnf: glfw-devel mesa-libGL-devel)")
   paxoscope_leave_out("${reason}" paxoscope-desktop paxoscope-pictures)
 endif()

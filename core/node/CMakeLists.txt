@@ -43,7 +43,7 @@ if(TARGET header_boost AND Threads_FOUND)
 endif()
 
 # Real servers of any protocol.
-find_package(OpenSSL QUIET)
+find_package(OpenSSL 3 QUIET)
 paxoscope_find_headers(header_xxhash xxhash.h xxHash xxHash::xxhash)
 if(TARGET paxoscope_site AND TARGET header_xxhash AND TARGET header_json AND OPENSSL_FOUND)
   paxoscope_join(sources node_host files host links store)  # These include no Asio.
@@ -62,7 +62,7 @@ if(TARGET paxoscope_site AND TARGET header_xxhash AND TARGET header_json AND OPE
   paxoscope_library(paxoscope_http ${http_sources})
   target_link_libraries(paxoscope_http PUBLIC paxoscope_node)
 else()
-  string(CONCAT reason "the servers need Boost's headers, xxHash, nlohmann-json and OpenSSL "
+  string(CONCAT reason "the servers need Boost's headers, xxHash, nlohmann-json and OpenSSL 3 or later "
          "(apt: libboost-dev libxxhash-dev nlohmann-json3-dev libssl-dev; conda-forge: libboost-headers xxhash nlohmann_json openssl)")
   paxoscope_leave_out("${reason}" paxoscope_node test-server-sim)
 endif()
