@@ -34,7 +34,9 @@ bool is_same_authority(const X509* a, const X509* b) {
 std::vector<const X509*> trusted_certificates(X509_STORE* store) {
   std::vector<const X509*> certificates;
   STACK_OF(X509)* all = X509_STORE_get1_all_certs(store);
-  for (int i = 0; i < sk_X509_num(all); ++i) certificates.push_back(sk_X509_value(all, i));
+  const int count = std::max(sk_X509_num(all), 0);
+  certificates.reserve(count);
+  for (int i = 0; i < count; ++i) certificates.push_back(sk_X509_value(all, i));
   sk_X509_pop_free(all, X509_free);  // The store keeps its own references.
   return certificates;
 }
