@@ -219,7 +219,7 @@ void BallotLeaderElection::handle_reply(ServerId from, const HeartbeatReply& rep
     return notice_late_reply(from, reply);
   PAXO_LINE(lines_, "heartbeat-reply.keep", "{}", line_server(from));
   this_round_[static_cast<size_t>(position)] = {true,        reply.ballot, reply.quorum_connected, reply.gossip,
-                                               reply.hears, reply.path,   reply.path_hops};
+                                               reply.hears, reply.path,   reply.path_hops,        reply.orphaned};
   const auto replies = std::count_if(this_round_.begin(), this_round_.end(), [](const Heard& heard) { return heard.replied; });
   if (quorum_period_ == 0 && static_cast<uint32_t>(replies) + 1 >= config_.election_quorum())
     quorum_period_ = elapsed_ / config_.election_ticks + 1;

@@ -35,11 +35,16 @@ if top = none or top < bleLeader:            @ round.lost B3
   bleLeader ← ballot; Elected(ballot)        @ round.take-over B3 ?immediate_takeover
 else if top > bleLeader:                     @ round.higher B4
   bleLeader ← top; Elected(top)              @ round.elect B4
+when a leader keeps hearing from a peer      @ round.orphan P9.orphan "would have stepped down" ?orphan_reports
+    of a higher, orphaned promise:
+  treat that as NotAccepted
 
 == Leader election / Heartbeat handlers
 on HeartbeatRequest(r):                      @ heartbeat.on
 if withdrawn: return                         @ heartbeat.withdrawn B2
 reply HeartbeatReply(r, ballot, qc)          @ heartbeat.reply B5
+when promisedRnd's owner is unreachable:     @ heartbeat.orphan P9 ?orphan_reports
+  add promisedRnd to the reply, as orphaned
 # Collect this round's replies
 on HeartbeatReply(r, ballot, qc):            @ heartbeat-reply.on
 if r ≠ round: return                         @ heartbeat-reply.late

@@ -51,10 +51,11 @@ constexpr RuleInfo kRules[] = {
     {"P9",
      "A server rejects a message from a lower ballot with NotAccepted, which carries its promised ballot. The rejected leader "
      "steps down. Without explicit rejection, the server does so only if it cannot reach the owner of its promise. It "
-     "ignores a new ballot from a peer that has kept sending heartbeat requests but no replies. Suppose that nothing "
-     "changes any more, that each direction of each link is either cut or timely and lossless, and that some server has two-way "
-     "links to a quorum. Then one leader emerges and stays. A server raises its ballot only over one whose owner some server "
-     "misses. A new ballot is missed only across a one-way link, and each of those carries only finitely many.",
+     "ignores a new ballot from a peer that has kept sending heartbeat requests but no replies. A promise whose owner it "
+     "cannot reach is orphaned, and its heartbeat replies report it, because an idle leader sends nothing to reject. Suppose "
+     "that, after any history, nothing changes any more, that each direction of each link is either cut or timely and "
+     "lossless, and that some server has two-way links to a quorum. Then ballots stop rising, and a leader that can decide "
+     "emerges and stays, whether or not there are requests.",
      "Paxoscope, after the OmniPaxos library; the paper ignores such a message, and has no one-way links"},
     {"P10",
      "After a restart, a server sends PrepareRequest to resynchronize, and it never leads with a ballot from before the "
@@ -179,6 +180,7 @@ constexpr SwitchInfo kSwitches[] = {
     {"P9.one-way", kLiveness, "A server keeps promising the ballots of a peer that never receives its messages."},
     {"F9.fetch", kLiveness, "A server behind a relay does not fetch the decided entries that it needs to compute a result."},
     {"C6.grace", kLiveness, "A member takes over from the designated leader while other members are still starting."},
+    {"P9.orphan", kLiveness, "An idle leader ignores a peer's report of a higher promise whose owner is unreachable."},
 };
 static_assert(sizeof(kSwitches) / sizeof(kSwitches[0]) == static_cast<size_t>(Switch::count));
 static_assert(static_cast<size_t>(Switch::count) <= 64);

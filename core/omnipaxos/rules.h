@@ -39,6 +39,7 @@ enum class Switch : uint8_t {
   B1_backoff,
   C9_records, C10_refuse, C10_keep, C10_confirm,
   P9_one_way, F9_fetch, C6_grace,
+  P9_orphan,
   count
 };
 
@@ -47,6 +48,7 @@ enum class Optimization : uint8_t {
   immediate_takeover, leader_priority, staggered_rounds,
   explicit_rejection, piggybacked_decide, resumed_sync,
   sync_announcement, relays, early_prepare_request,
+  orphan_reports,
   count
 };
 

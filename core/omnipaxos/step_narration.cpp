@@ -258,6 +258,10 @@ when promise.keep
 = {s} cannot synchronize {from} yet.
 - {from} has decided more than {s}'s log holds, so a higher ballot must exist.
 
+when round.orphan(peer, orphaned promise) not-accepted.leader+
+= {s} steps down, because {peer} has promised ballot {orphaned promise}.
+- {peer}'s heartbeat replies say that it cannot reach that ballot's owner, so {s} may take over with a higher ballot.
+
 when route.cut-off+ not-accepted.leader+ not-accepted.on(higher ballot)
 = {s} steps down, because a peer follows ballot {higher ballot}.
 - {s} is not quorum-connected, and a heartbeat reply offers it a path to that leader.

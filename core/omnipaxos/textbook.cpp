@@ -50,6 +50,13 @@ constexpr OptimizationInfo kOptimizations[] = {
      "A new server waits for the first Prepare. PrepareRequest follows only a restart or a dropped session.",
      "A new server also sends PrepareRequest at each resend timeout, until it has promised a ballot.",
      "Paxoscope"},
+    {"orphan_reports", "Reporting orphaned promises",
+     "An idle leader does not learn that its followers have promised a higher ballot whose owner has since "
+     "lost its "
+     "quorum. If no other server reaches a quorum, their proposals wait for ever.",
+     "A heartbeat reply carries the sender's promise if it cannot reach that ballot's owner, and the leader "
+     "takes over with a higher ballot.",
+     "Paxoscope"},
 };
 static_assert(std::size(kOptimizations) == static_cast<size_t>(Optimization::count));
 

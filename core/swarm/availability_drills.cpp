@@ -45,7 +45,7 @@ std::vector<Epoch> promises_in(const World& world) {
 }
 
 /// Returns the leader once no promise has changed for a while, or 0. Whoever leads is given a write in each
-/// round, because an idle one sends nothing that a server with a higher promise could reject.
+/// round, because in textbook mode an idle leader never learns that it was overtaken.
 ServerId await_stable_leader(const DrillSimulation& simulation) {
   std::vector<Epoch> promises;
   int quiet_rounds = 0;

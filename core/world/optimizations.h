@@ -27,6 +27,8 @@ inline constexpr std::string_view kLeaderPriority = "leader_priority";
 inline constexpr std::string_view kStaggeredRounds = "staggered_rounds";
 /// While it is off, only servers with a link to the leader get proposals decided.
 inline constexpr std::string_view kRelays = "relays";
+/// While it is off, an idle leader that was overtaken may learn so only when the network heals.
+inline constexpr std::string_view kOrphanReports = "orphan_reports";
 }  // namespace optimization_id
 
 /// Returns whether the protocol has optimizations for textbook mode to turn off.

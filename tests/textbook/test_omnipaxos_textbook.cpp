@@ -90,10 +90,24 @@ TEST_CASE("omnipaxos textbook: the optimizations are in the order of their enume
       {Optimization::resumed_sync, "resumed_sync"},
       {Optimization::sync_announcement, "sync_announcement"},
       {Optimization::relays, "relays"},
-      {Optimization::early_prepare_request, "early_prepare_request"}};
+      {Optimization::early_prepare_request, "early_prepare_request"},
+      {Optimization::orphan_reports, optimization_id::kOrphanReports}};
   const auto optimizations = protocol().info().textbook->optimizations;
   REQUIRE(optimizations.size() == std::size(ids));
   for (const auto& pair : ids) CHECK(optimizations[static_cast<size_t>(pair.first)].id == pair.second);
+}
+
+TEST_CASE("omnipaxos textbook: an idle leader never learns that it was overtaken") {
+  for (const bool on : {false, true}) {
+    Lab lab(kFive, on ? "orphan_reports" : "");
+    lab.pass(350 * kMs);
+    lab.act("cut A-D");
+    lab.pass(10 * kRoundUs);
+    lab.act("only A");
+    lab.act("propose B x=1");
+    lab.pass(40 * kRoundUs);
+    CHECK(lab.facts(kB).decided == (on ? 1 : 0));
+  }
 }
 
 TEST_CASE("omnipaxos textbook: a raised ballot is elected only in the next round") {
