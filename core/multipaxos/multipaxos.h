@@ -130,6 +130,7 @@ class MultiPaxos {
   void follow(const Ballot& ballot);
   void wait_for_silence();
   void suspect_leader();
+  void abandon_if_overtaken();
   uint32_t rank() const;
   void prepare();
   void handle_promise(ServerId from, const Promise<T>& promise);
@@ -214,6 +215,7 @@ class MultiPaxos {
   LogIndex decided_before_ballot_ = 0;  ///< A ballot counts as working once it has decided more than this.
   Ballot heard_late_;         ///< The highest ballot whose owner was heard after it had been suspected.
   Ballot led_;                ///< The highest ballot with which it has led.
+  uint64_t overtaken_at_ = kNever;  ///< Since when the ballot that it follows or leads has been below its promise. Not hashed.
 
   ServerSet promised_by_ = 0;
   LogIndex found_from_ = 1;
@@ -250,6 +252,7 @@ void MultiPaxos<T>::handle(const Message<T>& message) {
       backoff_.record_late_reply(timeout_ticks() + now_ - suspected_at_);
     }
     hear(beat->ballot);
+    abandon_if_overtaken();
     if (PAXO_IF(lines_, "beat.confirm", beat->round != 0 && beat->ballot >= values().promised, ""))
       send(from, HeartbeatAnswer{beat->ballot, beat->round});
     believe(from, beat->ballot, beat->decided);
@@ -297,6 +300,7 @@ void MultiPaxos<T>::tick(uint32_t ticks) {
     role_ == Role::candidate ? prepare() : suspect_leader();
   else if (role_ != Role::candidate && decided() > decided_before_ballot_)
     backoff_.record_stability(ticks);
+  if (now_ >= beat_at_) abandon_if_overtaken();
   if (now_ >= beat_at_) beat();
   if (now_ >= repair_at_) repair();
 }

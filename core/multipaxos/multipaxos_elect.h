@@ -33,6 +33,7 @@ void MultiPaxos<T>::follow(const Ballot& ballot) {
   }
   if (ballot != heard_) {
     backoff_.interrupt_stability();
+    overtaken_at_ = kNever;
     decided_before_ballot_ = decided();
     // Even the same server may have dropped forwarded proposals between two of its ballots.
     give_up([](const Request&) { return true; });
@@ -66,6 +67,21 @@ void MultiPaxos<T>::suspect_leader() {
        {note_count("timeout factor", backoff_.factor())});
 }
 
+/// M5, at each heartbeat. A quiet candidate that lacks a quorum never announces its ballot, and an idle leader sends nothing
+/// that an acceptor could refuse. The old ballot's heartbeats would then keep this server from campaigning for ever.
+template <class T>
+void MultiPaxos<T>::abandon_if_overtaken() {
+  constexpr uint64_t kTimeoutsToWait = 3;  // A candidate that has a quorum wins sooner.
+  const Ballot followed = leads() ? ballot_ : heard_, promised = values().promised;
+  if (config_.candidates_beat || role_ == Role::candidate || followed >= promised) return;
+  overtaken_at_ = std::min(overtaken_at_, now_);
+  if (now_ < overtaken_at_ + kTimeoutsToWait * backoff_.timeout_ticks()) return;
+  if (!PAXO_STEP(lines_, "beat.overtaken", on(Switch::M5_overtaken), true, "{}\n{}", followed, promised)) return;
+  note(Rule::M5, "{s} abandons ballot {0}: it has promised the higher ballot {1}",
+       {note_ballot("ballot", followed), note_ballot("promised", promised)});
+  follow(std::max(heard_, promised));
+}
+
 /// Places behind the last leader, round the members; the first one has 0 where nobody has led.
 template <class T>
 uint32_t MultiPaxos<T>::rank() const {
@@ -85,6 +101,7 @@ void MultiPaxos<T>::campaign() {
   PAXO_LINE(lines_, "campaign.role", "");
   ballot_write_ = this_write();
   role_ = Role::candidate;
+  overtaken_at_ = kNever;
   if (config_.candidates_beat) heard_ = ballot_;
   promised_by_ = 0;
   found_from_ = decided() + 1;

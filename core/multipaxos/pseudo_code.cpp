@@ -141,6 +141,9 @@ on Heartbeat(n, decIdx, round):              @ beat.on
 Hear(n); Learn(n, decIdx)                    @ beat.learn
 if round ≠ 0 and n ≥ promised:               @ beat.confirm M7
   reply HeartbeatReply(n, round)             @ then
+when the leader's ballot has been below      @ beat.overtaken M5.overtaken "would have abandoned that ballot" ?!candidates-beat
+    promised for three timeouts:
+  role ← follower; leader ← promised
 # Follow the highest ballot that is alive
 procedure Hear(n):                           @ hear.on
 if n < leader: return                        @ hear.lower

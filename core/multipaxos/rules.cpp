@@ -28,7 +28,8 @@ constexpr RuleInfo kRules[] = {
      "Paxoscope's form of the distinguished learner in Paxos Made Simple §2.3"},
     {"M5",
      "Leaders and, by default, candidates send heartbeats. Followers time out one after another, in a fixed order, and run for leader; a rejected "
-     "server steps down. The timeout grows if messages keep arriving late.",
+     "server steps down. The timeout grows if messages keep arriving late. Where candidates are quiet, a server gives up a "
+     "ballot that has been below its own promise for three timeouts, because an idle leader is never rejected.",
      "Omni-Paxos §7 (Multi-Paxos baseline)"},
     {"M6", "A snapshot replaces a prefix of decided slots. It never replaces a longer decided log.", "Paxos Made Live §5.5"},
     {"M7",
@@ -45,6 +46,8 @@ constexpr SwitchInfo kSwitches[] = {
      "A follower treats whatever it accepted in a decided slot as the decided value, even from an older ballot."},
     {"M7.read", SwitchKind::safety, "A new leader serves reads before it has learned what earlier leaders decided."},
     {"M5.backoff", SwitchKind::liveness, "The election timeout keeps its configured length, however late messages arrive."},
+    {"M5.overtaken", SwitchKind::liveness,
+     "Where candidates are quiet, a server keeps following or leading a ballot that it has promised to reject."},
 };
 static_assert(sizeof(kSwitches) / sizeof(kSwitches[0]) == static_cast<size_t>(Switch::count));
 

@@ -12,7 +12,7 @@ namespace paxoscope::multipaxos {
 enum class Rule : uint8_t { S1, S2, S3, S4, S5, M1, M2, M3, M4, M5, M6, M7, count };
 
 /// Everything that can be switched off.
-enum class Switch : uint8_t { M1_dropped, M2_gaps, M4_ballot, M7_read, M5_backoff, count };
+enum class Switch : uint8_t { M1_dropped, M2_gaps, M4_ballot, M7_read, M5_backoff, M5_overtaken, count };
 
 /// Position = Rule.
 std::span<const RuleInfo> rules();

@@ -22,6 +22,10 @@ when campaign.ballot(ballot) campaign.on(previous leader)
 | Its election timeout expired, and it knows of no other leader.
 - [campaign.prepare(_, first slot)] One Prepare covers every slot from {first slot} on.
 
+when beat.overtaken(ballot, promised)
+= {s} abandons ballot {ballot}, because it has promised ballot {promised}.
+- It would refuse any entry in the old ballot, so that ballot's heartbeats no longer keep it from starting phase 1.
+
 when refused.follow refused.on(ballot, promised)
 = {s} abandons ballot {ballot} and becomes a follower.
 - An acceptor has promised the higher ballot {promised}.
