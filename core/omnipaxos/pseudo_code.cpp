@@ -333,6 +333,8 @@ send Prepare to the sender                   @ request.prepare P10
 == Shadow log / Sending pending proposals
 when pending entries must be forwarded:      @ pending.on P11
 n ← promisedRnd, or the relay's ballot       @ pending.ballot
+when a Report has named a higher ballot:     @ pending.newest F9.newest "would have used the reported ballot" ?relays
+  n ← that ballot
 e.ballot ← n for each e without a ballot     @ pending.tag F1
 mark ← a counter below which all own         @ pending.mark F8.mark "would not have advanced the low-water mark"
     shadow entries are settled

@@ -85,7 +85,8 @@ constexpr RuleInfo kRules[] = {
      kShadowLogSource},
     {"F9",
      "A server that cannot reach the leader sends its proposals through a relay that can. The relay reports their outcome, "
-     "and supplies the decided entries from which the server computes their results.",
+     "and supplies the decided entries from which the server computes their results. Once a report shows that a quorum has "
+     "accepted a newer ballot's log, the server proposes in that ballot.",
      "Paxoscope"},
     {"C1", "A decided stop-sign seals its configuration. The next configuration's log continues at the following index.",
      "Omni-Paxos §6"},
@@ -181,6 +182,7 @@ constexpr SwitchInfo kSwitches[] = {
     {"F9.fetch", kLiveness, "A server behind a relay does not fetch the decided entries that it needs to compute a result."},
     {"C6.grace", kLiveness, "A member takes over from the designated leader while other members are still starting."},
     {"P9.orphan", kLiveness, "An idle leader ignores a peer's report of a higher promise whose owner is unreachable."},
+    {"F9.newest", kLiveness, "A server keeps proposing in the ballot that its relay offered, although a report has named a newer one."},
 };
 static_assert(sizeof(kSwitches) / sizeof(kSwitches[0]) == static_cast<size_t>(Switch::count));
 static_assert(static_cast<size_t>(Switch::count) <= 64);

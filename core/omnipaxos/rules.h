@@ -39,7 +39,7 @@ enum class Switch : uint8_t {
   B1_backoff,
   C9_records, C10_refuse, C10_keep, C10_confirm,
   P9_one_way, F9_fetch, C6_grace,
-  P9_orphan,
+  P9_orphan, F9_newest,
   count
 };
 

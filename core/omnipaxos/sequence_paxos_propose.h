@@ -183,7 +183,10 @@ template <class T, PaxosState State>
 void SequencePaxos<T, State>::collect_forwards(Outbox& out) {
   // In line with the promised ballot a lower tag would be dead from the start, and F5 has looked already.
   const bool relayed = route_.next != 0 && (route_.ballot >= values().promised || phase_ != Phase::accept);
-  const Ballot tag = relayed ? route_.ballot : values().promised;
+  // F9.newest: the route is renewed only once per heartbeat round. Meanwhile each Report would cancel what is sent in
+  // its outdated ballot, and each retry would cause another Report.
+  const bool is_outdated = relayed && reported_ballot_ > route_.ballot;
+  const Ballot tag = is_outdated && on(Switch::F9_newest) ? reported_ballot_ : relayed ? route_.ballot : values().promised;
   if ((leading_ && !relays_as_candidate()) || tag.server == 0 || tag.server == config_.pid) return;
   if (phase_ == Phase::recover && !relayed) return;
   if (storage_.state.durable() < start_write_) return;
@@ -203,7 +206,8 @@ void SequencePaxos<T, State>::collect_forwards(Outbox& out) {
                        Entries<T>::copy_of(entries.begin(), entries.end()),
                        proposer_.stop_at(first + entries.size() - 1), mark()};
     PAXO_LINE(lines_, "pending.on", "{}", entries.size());
-    PAXO_LINE(lines_, "pending.ballot", "{}", tag);
+    PAXO_LINE(lines_, "pending.ballot", "{}", relayed ? route_.ballot : tag);
+    if (is_outdated) (void)PAXO_STEP(lines_, "pending.newest", on(Switch::F9_newest), true, "\n{}", reported_ballot_);
     PAXO_LINE(lines_, "pending.tag", "");
     if (PAXO_TRACING(lines_)) trace_mark("pending.mark");
     PAXO_LINE(lines_, "pending.message", "{}, {}, {}, {}\n{}", tag, line_server(config_.pid), first,

@@ -154,6 +154,7 @@ void SequencePaxos<T, State>::handle_report(const Report& m) {
   const uint64_t before = proposer_.ended();
   proposer_.reported(m.runs, m.decided, m.synced, config_.switches);
   if (m.decided > reported_to_) reported_to_ = m.decided;
+  reported_ballot_ = std::max(reported_ballot_, m.synced);
   const uint64_t settled = proposer_.ended() - before;
   if (settled != 0)
     note(Rule::F9, settled == 1 ? "{s} learns the outcome of a proposal from a relay"

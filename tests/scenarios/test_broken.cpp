@@ -140,6 +140,7 @@ TEST_SUITE("broken rules") {
         {"S4.raise", "three ballots must meet at one acceptor"},
         {"S5.across", "two values must take turns through four ballots"},
         {"V3.wait", "it needs V7.starts off, too: test_vr.cpp plays both"},
+        {"F9.newest", "test_idle_histories.cpp finds its message storm, which no expectation describes"},
         {"F8.last", "test_records.cpp plays it: 20,000 seeds of the swarm find no run"},
     };
     const auto files = broken_scenarios();
