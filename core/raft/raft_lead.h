@@ -188,6 +188,8 @@ void Raft<T, Log, State, Observer>::handle_snapshot_answer(ServerId from, const 
   if (p == nullptr) return;
   p->active = true;
   if (p->mode != Mode::snapshot || p->snapshot->index != m.index) return;
+  // That part is already on its way. Each copy of the reply would otherwise start a transfer of all the remaining parts.
+  if (m.next == p->part) return;
   p->part = m.next;
   p->paused = false;
 }

@@ -196,6 +196,7 @@ class Vr {
   uint64_t beat_at_ = kNever;
   uint64_t repair_at_ = kNever;
   uint64_t ask_at_ = 0;        ///< not before then it asks again for what it lacks
+  LogIndex asked_after_ = 0;   ///< Where its newest GetState begins. Not hashed.
   uint64_t prepared_at_ = 0;   ///< when the newest operation was sent
   LogIndex announced_ = 0;     ///< The commit-number that this primary last sent to all backups.
 

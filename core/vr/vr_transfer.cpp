@@ -92,6 +92,7 @@ void Vr::ask_for_state(ServerId from, View view) {
   }
   if (!PAXO_IF(lines_, "transfer.send", now_ >= ask_at_, "")) return;
   ask_at_ = now_ + config_.resend_ticks;
+  asked_after_ = after;
   send(from, GetState{view, after});
 }
 
@@ -115,7 +116,8 @@ void Vr::handle_new_state(const NewState& state) {
   if (PAXO_IF(lines_, "new-state.stale", state.view < values().view || (!newer && status_ != Status::normal),
               "{} < {}, {}", state.view, values().view, status_name()))
     return;
-  ask_at_ = now_;
+  // A copy of an earlier answer must not release another request, whose answer would release the next.
+  if (state.after >= asked_after_) ask_at_ = now_;
   Log log = storage_.log;
   if (PAXO_IF(lines_, "new-state.snapshot",
               state.snapshot && state.snapshot->index > (newer ? values().commit : log.length()), "")) {

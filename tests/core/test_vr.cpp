@@ -66,6 +66,14 @@ TEST_CASE("Viewstamped Replication: each rule prevents a run in which something 
   for (const Told& told : runs) check("vr", told);
 }
 
+TEST_CASE("Viewstamped Replication: a duplicated NewState does not release a second GetState") {
+  const std::string script =
+      "propose A x=1; propose A x=2; Prepare A>B; GetState B>A; duplicate NewState A>B; NewState A>B; "
+      "propose A x=3; propose A x=4; Prepare A>B; NewState A>B; propose A x=5; Prepare A>B; GetState B>A";
+  CHECK(play_told("vr", script).left_out == "");
+  CHECK(play_told("vr", script + "; GetState B>A").left_out != "");
+}
+
 TEST_CASE("Viewstamped Replication without disks: who returns must not say what it does not know") {
   const std::string second_and_third =
       "propose A x=1; Prepare A>C; PrepareOk C>A; fire B election; StartViewChange B>C; StartViewChange C>B; DoViewChange B>C";

@@ -33,6 +33,29 @@ TEST_SUITE("raft 7: snapshots") {
     CHECK_FALSE(server.perform_snapshot(0));
   }
 
+  TEST_CASE("a duplicated reply does not start a second transfer of a snapshot") {
+    const auto parts_sent = [](bool duplicates) {
+      Config config;
+      config.chunk_items = 3;
+      Cluster c(3, config, false, 1);
+      c.elect(1);
+      c.crash(3);
+      for (uint32_t i = 0; i < 20; ++i) c.propose(1, i);
+      c.settle();
+      REQUIRE(c[1].perform_snapshot(0));
+      c.start(3);
+      uint32_t parts = 0;
+      for (uint32_t tick = 0; tick < 200; ++tick)
+        for (c.tick(1); !c.flying().empty(); c.deliver(0)) {
+          parts += std::holds_alternative<InstallSnapshot<Word>>(c.flying()[0].body) ? 1 : 0;
+          if (duplicates && std::holds_alternative<SnapshotAnswer>(c.flying()[0].body)) c.deliver(0, true);
+        }
+      CHECK(c[3].commit_index() == c.committed());
+      return parts;
+    };
+    CHECK(parts_sent(true) == parts_sent(false));
+  }
+
   TEST_CASE("a follower that lacks what is gone gets the snapshot in parts, also when each part is lost once") {
     Config config;
     config.chunk_items = 3;
