@@ -383,6 +383,8 @@ else: cancel p's future                      @ else
 
 == Shadow log / Rejected handler
 on Rejected(n, promised, counter):           @ rejected.on
+when it refuses a relayed stop-sign:         @ rejected.relay F9 ?relays
+  pass it on towards the proposer
 if n = promised:                             @ rejected.trimmed C10
   RefuseStopSign(n) and return               @ then
 stop sending entries of ballot n             @ rejected.stop F1

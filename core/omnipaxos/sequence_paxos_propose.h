@@ -93,7 +93,7 @@ void SequencePaxos<T, State>::handle_forward(ServerId from, const Forward<T>& m)
     return;
   }
   const LogIndex before = storage_.log.length();
-  append_forward(m);
+  append_forward(m, from);
   if (storage_.log.length() == before) return;
   PAXO_LINE(lines_, "forward.persist", "");
   const uint64_t appended = storage_.log.length() - before;
@@ -135,7 +135,7 @@ bool SequencePaxos<T, State>::appended_before(const Stream& stream, const Attemp
 /// F2. A tag of this ballot was appended by this leader or by nobody, so what it appended itself is all it need know.
 /// The caller commits.
 template <class T, PaxosState State>
-void SequencePaxos<T, State>::append_forward(const Forward<T>& m) {
+void SequencePaxos<T, State>::append_forward(const Forward<T>& m, ServerId via) {
   if (m.proposer == 0 || m.proposer > kMaxServerId) return;
   Stream& stream = stream_of(m.proposer, m.incarnation);
   if (PAXO_RULE(lines_, "forward.incarnation", on(Switch::F2_incarnation), m.incarnation < stream.incarnation,
@@ -148,7 +148,11 @@ void SequencePaxos<T, State>::append_forward(const Forward<T>& m) {
     if (i + 1 == m.entries.size() && refuses_stop(m.stop)) {
       // The proposer's later entries do not wait for this one, even if the answer never reaches it.
       if (previous <= stream.last) stream.last = std::max(stream.last, counter);
-      return send_to<Rejected>(ready_, m.proposer, leader_.ballot, leader_.ballot, counter);
+      // A relay passes the refusal on, because the proposer may have no link to this server (F9).
+      const ServerSet told = server_bit(m.proposer) | (via != 0 ? server_bit(via) : 0);
+      for (const ServerId to : servers_in(told & ~server_bit(config_.pid)))
+        send_to<Rejected>(ready_, to, leader_.ballot, leader_.ballot, counter);
+      return;
     }
     if (PAXO_RULE(lines_, "forward.repeat", on(Switch::F2_repeat),
                   appended_before(stream, {m.proposer, m.incarnation, counter, m.tag, 0}), "{} ≤ {}", counter,
@@ -170,6 +174,7 @@ template <class T, PaxosState State>
 void SequencePaxos<T, State>::handle_rejected(const Rejected& m) {
   if (m.promised < m.tag) return;
   PAXO_LINE(lines_, "rejected.on", "{}, {}, {}", m.tag, m.promised, m.counter);
+  if (m.promised == m.tag) relay_refusal(m);
   if (!PAXO_IF(lines_, "rejected.trimmed", m.promised == m.tag, ""))
     proposer_.rejected(m.tag, m.counter, config_.switches);
   else if (adds_members(proposer_.waiting_stop()))

@@ -43,7 +43,7 @@ void SequencePaxos<T, State>::handle_relay(ServerId from, const Relay<T>& m) {
   if (origin == 0 || origin > kMaxServerId || origin == config_.pid || detail::trail_holds(m.trail, config_.pid)) return;
   Guest* guest = guest_of(origin, m.forward.incarnation);
   if (guest == nullptr) return;
-  *guest = {origin, m.forward.incarnation, from, m.trail, m.known, 0, true};
+  *guest = {origin, m.forward.incarnation, from, m.trail, m.known, 0, true, m.forward.stop ? m.forward.tag : guest->stop_tag};
   PAXO_LINE(lines_, "relay.remember", "{}", line_server(origin));
   if (PAXO_IF(lines_, "relay.leader", leading_ && !relays_as_candidate(), "")) {
     if (!m.forward.entries.empty()) handle_forward(from, m.forward);
@@ -70,6 +70,17 @@ void SequencePaxos<T, State>::handle_relay(ServerId from, const Relay<T>& m) {
        {note_count("proposals", forward.entries.size()), note_server("proposer", origin),
         note_ballot("proposal's ballot", forward.tag)});
   send_to<Forward<T>>(ready_, values().promised.server, std::move(forward));
+}
+
+/// C10: the refusal holds for every such stop-sign of its ballot. Each relayed one is answered once, so none can circle.
+template <class T, PaxosState State>
+void SequencePaxos<T, State>::relay_refusal(const Rejected& m) {
+  for (Guest& guest : guests_) {
+    if (!guest.stop_tag || guest.stop_tag != m.tag) continue;
+    guest.stop_tag = {};
+    PAXO_LINE(lines_, "rejected.relay", "\n{}", line_server(guest.origin));
+    send_to<Rejected>(ready_, guest.back, m);
+  }
 }
 
 /// Null: an older incarnation, whose futures are gone.

@@ -425,6 +425,10 @@ when forward.on(proposed in, proposer)
 | [forward.stopped+] {s}'s log ends with a stop-sign, and no entry may follow it.
 | It is a duplicate: {s} has already appended it.
 
+when rejected.relay(proposer)
+= {s} passes the refusal of a stop-sign on towards {proposer}.
+- {s} relayed that stop-sign, because {proposer} cannot reach the leader.
+
 when rejected.trimmed+
 = {s} ignores {from}'s {message}.
 - It refuses a stop-sign for which {s} is no longer waiting in that ballot.
@@ -596,7 +600,7 @@ when {message} ^seal.on
 also {new epoch} !{quoted(epoch)} !seal.seal|join.on
 < Now in ballot {epoch},
 
-also {cancelled} !{quoted(cancelled)}
+also {cancelled} !{quoted(cancelled)} !refused.cancel
 > [cancel.resubmit+] It cancels and retries {cancelled}.
 > [!cancel.resubmit+] It cancels {cancelled}.
 ~ [seal.seal|join.on] What is not in the log before the stop-sign can never be decided in that configuration.
