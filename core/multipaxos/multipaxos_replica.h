@@ -195,7 +195,8 @@ class BasicMultiPaxosProtocol final
               .narration = multipaxos::narration(),
               .textbook = &multipaxos::textbook(),
               .message_classes = kClasses,
-              .short_name = candidates_beat ? nullptr : "Quiet Multi-Paxos"},
+              .short_name = candidates_beat ? nullptr : "Quiet Multi-Paxos",
+              .sends_to_itself = false},
         candidates_beat_(candidates_beat) {}
   const ProtocolInfo& info() const override { return info_; }
   std::unique_ptr<Durable<T>> empty() const override {

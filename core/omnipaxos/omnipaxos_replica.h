@@ -397,7 +397,8 @@ class BasicOmniPaxosProtocol
                                     .kind = &kReplicatedLogKind,
                                     .narration = omnipaxos::narration(),
                                     .textbook = &omnipaxos::textbook(),
-                                    .message_classes = kClasses};
+                                    .message_classes = kClasses,
+                                    .sends_to_itself = false};
     return kInfo;
   }
   std::unique_ptr<Durable<T>> empty() const override {

@@ -128,7 +128,8 @@ class PaxosProtocol final : public CodedProtocol<Command, paxos::Message, PaxosD
                                     .kind = &kSingleValueKind,
                                     .narration = paxos::narration(),
                                     .textbook = &paxos::textbook(),
-                                    .message_classes = kClasses};
+                                    .message_classes = kClasses,
+                                    .sends_to_itself = false};
     return kInfo;
   }
   std::unique_ptr<Durable<Command>> empty() const override { return std::make_unique<PaxosDurable>(paxos::Paxos::State()); }

@@ -208,7 +208,8 @@ class PbftProtocol final : public CodedProtocol<Command, Message, PbftDurable, S
       .pseudo_code = pseudo_code(),
       .kind = &kByzantineLogKind,
       .narration = narration(),
-      .textbook = &textbook()};
+      .textbook = &textbook(),
+      .sends_to_itself = false};
 };
 
 }  // namespace

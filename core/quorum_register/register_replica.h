@@ -177,7 +177,8 @@ class RegisterProtocol final : public CodedProtocol<Command, RegisterMessage, Re
               .narration = quorum_register::narration(),
               .extension = local_reads ? "local reads" : nullptr,
               .textbook = &quorum_register::textbook(local_reads),
-              .message_classes = kClasses} {}
+              .message_classes = kClasses,
+              .sends_to_itself = false} {}
 
   const ProtocolInfo& info() const override { return info_; }
   std::unique_ptr<Durable<Command>> empty() const override { return std::make_unique<RegisterDurable>(RegisterStorage(true)); }

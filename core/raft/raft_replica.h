@@ -310,7 +310,8 @@ class BasicRaftProtocol final : public CodedProtocol<T, raft::Message<T>, BasicR
               .narration = raft::narration(),
               .extension = pre_vote && check_quorum ? "PreVote and CheckQuorum" : pre_vote ? "PreVote" : check_quorum ? "CheckQuorum" : nullptr,
               .textbook = &raft::textbook(),
-              .message_classes = kClasses} {}
+              .message_classes = kClasses,
+              .sends_to_itself = false} {}
   /// The same, whose servers keep their steps: BasicRaftReplica::raft().steps().
   BasicRaftProtocol traced() const {
     BasicRaftProtocol same = *this;

@@ -100,6 +100,9 @@ struct ProtocolInfo {
   const char* known_limit = nullptr;
   std::span<const MessageClass> message_classes = {};  ///< Only the types that differ from the defaults.
   const char* short_name = nullptr;  ///< For narrow places; null if `name` is short enough.
+  /// Whether a replica may hand its host a message that is addressed to itself. If not, the simulator refuses one as a
+  /// failed assertion. CodedReplica delivers such messages itself if its server has kTalksToItself.
+  bool sends_to_itself = true;
 
   PAXO_RELEASED_MEMBERS(id, name, traits, words, rules, switches, timers, message_kinds, message_names, supports, pseudo_code,
                         code_features, kind, invariants, narration, extension, textbook, known_limit, message_classes);

@@ -63,7 +63,8 @@ struct TwoPhaseVariant {
             .kind = &kAtomicCommitKind,
             .narration = narration(),
             .textbook = &textbook(),
-            .message_classes = kMessageClasses};
+            .message_classes = kMessageClasses,
+            .sends_to_itself = false};
   }
 };
 

@@ -187,7 +187,8 @@ class VrProtocol final : public CodedProtocol<Command, vr::Message, VrDurable, v
               .narration = vr::narration(),
               .textbook = &vr::textbook(disks),
               .message_classes = kClasses,
-              .short_name = disks ? "VR" : nullptr} {}
+              .short_name = disks ? "VR" : nullptr,
+              .sends_to_itself = false} {}
   const ProtocolInfo& info() const override { return info_; }
   std::unique_ptr<Durable<Command>> empty() const override { return std::make_unique<VrDurable>(vr::Storage()); }
   std::unique_ptr<Durable<Command>> preloaded(const InitialState<Command>& initial) const override {

@@ -310,6 +310,11 @@ void World::pump(uint32_t position, Recorder* recorder) {
   const std::pair before(host.facts.runs, host.facts.joins);
   new (&host.facts) Facts(host.server->facts());  // in place: copying what was just written field by field stalls the processor
   if (recorder != nullptr && !output_.notes.empty()) recorder->noted(output_.notes);
+  const auto is_to_itself = [](const Envelope& message) { return message.to == message.from; };
+  if (std::any_of(output_.messages.begin(), output_.messages.end(), is_to_itself) && !protocol_->info().sends_to_itself) {
+    std::erase_if(output_.messages, is_to_itself);
+    host.facts.broken = "a server never sends a message to itself";
+  }
   if (marked_ != 0 || signing_clients_) {
     for (const Envelope& message : output_.messages) route(host.id, message, recorder);
   } else {

@@ -18,6 +18,8 @@ from record_release import STUDENT_NAME, STUDENT_NUMBER, VALUES_BEFORE_SNAPSHOT
 HERE = Path(__file__).resolve().parent
 SOURCE = HERE.parents[1]
 PROGRAM = SOURCE / os.environ.get("PAXOSCOPE_PROGRAM", "build/native/paxoscope")
+# The results of released runs that met a fault which has been corrected since.
+CORRECTIONS = json.loads((HERE / "corrections.json").read_text())
 
 # The releases share many links and codes, and are all compared with the same build, so each question is asked once.
 current_interface = functools.cache(lambda: interface.describe(SOURCE, PROGRAM.parent))
@@ -122,7 +124,8 @@ class ChecksSince020(ChecksSince010):
 
     def test_scenarios_with_every_key_end_the_same(self):
         scenarios = self.unpack("scenarios")
-        for name, ending in self.fixture("scenario-endings").items():
+        for name, released in self.fixture("scenario-endings").items():
+            ending = released | CORRECTIONS["scenario-endings"].get(name, {})
             summary = json.loads(self.assert_succeeds("run", scenarios / name, "--json"))
             self.assertEqual(released_part(summary, ending), ending, name)
 
@@ -167,8 +170,10 @@ class ChecksSince030(ChecksSince020):
 class ChecksSince040(ChecksSince030):
     def test_linked_experiments_keep_their_protocols_seeds_and_results(self):
         links = (self.directory / "experiment-links.txt").read_text().split()
-        for link, released in zip(links, self.fixture("experiment-results"), strict=True):
-            self.assertEqual(released_part(record_release.experiment_results(PROGRAM, link), released), released)
+        results = zip(links, self.fixture("experiment-results"), CORRECTIONS["experiment-results"], strict=True)
+        for link, released, corrected in results:
+            expected = {protocol: row | corrected.get(protocol, {}) for protocol, row in released.items()}
+            self.assertEqual(released_part(record_release.experiment_results(PROGRAM, link), expected), expected)
 
 
 class Release002Test(ReleaseChecks, unittest.TestCase):

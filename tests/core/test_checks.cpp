@@ -16,7 +16,7 @@ namespace {
 /// The first seed whose run violates `check`, or 0.
 uint64_t first_seed_that_breaks(CheckId check, std::initializer_list<Switch> off, TimeUs disk_us = 0,
                                 uint32_t servers = 3) {
-  for (uint64_t seed = 1; seed <= 150; ++seed) {
+  for (uint64_t seed = 1; seed <= 1000; ++seed) {
     Watched run(rough_world(servers, disk_us), switched_off(off), seed);
     play_rough(run, seed, 8);
     if (!run.found(check)) continue;
@@ -125,9 +125,13 @@ TEST_SUITE("checks") {
     CHECK(decided > 5'000);
   }
 
+  TEST_CASE("no built-in protocol may send a message to itself") {
+    for (const Protocol<Command>* protocol : protocols()) CHECK_MESSAGE(!protocol->info().sends_to_itself, protocol->info().id);
+  }
+
   TEST_CASE("invariants carry the names that each protocol's literature uses") {
     const ProtocolInfo& omni = protocols()[0]->info();
-    const ProtocolInfo& raft = protocols()[1]->info();
+    const ProtocolInfo& raft = find_protocol("raft")->info();
     CHECK(invariant_text(CheckId::decided_agree, omni).title == "Uniform Agreement");
     CHECK(invariant_text(CheckId::decided_agree, raft).label == "State Machine Safety: committed logs agree");
     CHECK(invariant_text(CheckId::one_leader, raft).label == "Election Safety: at most one leader per term");
