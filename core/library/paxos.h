@@ -260,14 +260,6 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
 
   static Result<Paxos> start(Config config, bool member, StorageType storage, const Options& options) {
     if (Result<void> valid = validate(config); !valid) return tl::unexpected<Error>(valid.error());
-    if (storage.attempts.length() != storage.log.length())
-      return fail(concat("the log has ", storage.log.length(), " entries, but its shadow log has ",
-                         storage.attempts.length(),
-                         "; a persistent PaxosState must implement set_shadow_log() and shadow_log()"));
-    if (storage.log.trimmed_to() != (storage.snapshot ? storage.snapshot->index : 0))
-      return fail(
-          "the snapshot does not match the compacted part of the log; a persistent PaxosState must "
-          "implement set_snapshot() and snapshot()");
     if (Result<void> own = storage.owner.claim(config.pid); !own) return tl::unexpected<Error>(own.error());
     if (member && !is_same_cluster(config, storage.state.values()))
       return fail(concat("this storage belongs to a cluster with the members ",

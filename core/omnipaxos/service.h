@@ -148,7 +148,7 @@ class Service<T, State> {
   Service(const Config& config, bool member, StorageType storage, const Options& options);
 
   /// Returns the settings of the configuration that `values` runs.
-  Config config_for(const PaxosValues& values) const;
+  static Config config_for(const Config& own, const PaxosValues& values);
   Result<uint64_t, ProposeError<T>> propose_stop(const T& placeholder, ServerId named_leader, StopSign stop);
   /// Requires a running configuration whose log ends with a stop-sign.
   void seal_if_decided(Outbox& out);

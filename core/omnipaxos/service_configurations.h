@@ -8,6 +8,10 @@ Result<Service<T, State>> Service<T, State>::with(const Config& config, bool mem
                                                   const Options& options) {
   if (Result<void> valid = validate(config); !valid) return tl::unexpected<Error>(valid.error());
   if (Result<void> own = storage.owner.claim(config.pid); !own) return tl::unexpected<Error>(own.error());
+  if (Result<void> valid = validate(storage, config); !valid) return tl::unexpected<Error>(valid.error());
+  if (const PaxosValues& values = storage.state.values(); values.configuration != 0)
+    if (Result<void> valid = validate(config_for(config, values)); !valid)
+      return fail("the stored configuration cannot run: " + valid.error().text);
   return Service(config, member, std::move(storage), options);
 }
 
@@ -25,7 +29,7 @@ Service<T, State>::Service(const Config& config, bool member, StorageType storag
   if (values.configuration != 0) {
     const bool was_named =
         values.named && values.named == values.promised && values.named.server == config.pid;
-    const Config running = config_for(values);
+    const Config running = config_for(config_, values);
     Result<Instance> instance = Instance::with(running, std::move(storage), options);
     PAXO_ASSERT(instance.has_value());
     instance_.emplace(std::move(*instance));
@@ -54,13 +58,13 @@ void Service<T, State>::know_successor(const PaxosValues& values) {
 }
 
 template <class T, PaxosState State>
-Config Service<T, State>::config_for(const PaxosValues& values) const {
-  Config config = config_;
+Config Service<T, State>::config_for(const Config& own, const PaxosValues& values) {
+  Config config = own;
   config.configuration = values.configuration;
   config.peers.clear();
   for (ServerId id : servers_in(values.members))
     if (id != config.pid) config.peers.push_back(id);
-  if (values.configuration != config_.configuration) {
+  if (values.configuration != own.configuration) {
     config.read_quorum = config.write_quorum = 0;
     config.skip_prepare_use_leader = {};  // The first configuration's leader may not be a member of this one.
   }
@@ -156,7 +160,7 @@ void Service<T, State>::start(const NewConfiguration& next, StorageType storage,
   idle_storage_.reset();
   idle_proposer_.reset();
   PAXO_LINE(lines_, "start.persist", "length {}", storage.log.length());
-  const Config running = config_for(values);
+  const Config running = config_for(config_, values);
   instance_.emplace(Instance::next_configuration(running, std::move(storage),
                                                  std::move(proposer), next.named && !forgets && !needs_sync, options_));
   instance_->set_read_index(read_index_);

@@ -1,5 +1,7 @@
 #include "raft/marks.h"
 
+#include "base/text.h"
+
 namespace paxoscope::raft {
 
 void MarkLog::append_run(const Mark& mark, uint64_t count) {
@@ -12,6 +14,20 @@ void MarkLog::append_run(const Mark& mark, uint64_t count) {
   }
   length_ += count;
   open_ = mark.kind == EntryKind::normal ? mark.term : 0;
+}
+
+Result<void> validate(const MarkLog& marks) {
+  constexpr const char* kRemedy = "; pass back the marks that were saved with this log";
+  for (LogIndex index = marks.base() + 1; index <= marks.length(); index = marks.run_end(index) + 1) {
+    const Mark& mark = marks.at(index);
+    if (mark.term == 0) return fail(concat("entry ", index, " has no term", kRemedy));
+    if (const Term before = marks.term_at(index - 1); mark.term < before)
+      return fail(concat("entry ", index, " has term ", mark.term, ", but the entry before it has term ",
+                         before, kRemedy));
+    if (mark.kind == EntryKind::membership && !mark.membership)
+      return fail(concat("entry ", index, " is a membership change without members", kRemedy));
+  }
+  return {};
 }
 
 }  // namespace paxoscope::raft

@@ -1,6 +1,7 @@
 // What a log holds beside its entries: term, kind and proposer of each, as runs; the memberships among them.
 #pragma once
 
+#include "base/result.h"
 #include "raft/origins.h"
 #include "raft/membership.h"
 #include "storage/memory_sequence.h"
@@ -127,5 +128,8 @@ class MarkLog {
   Term base_term_ = 0;
   Term open_ = 0;  ///< normal entries of this term go on with the last run; 0: that has to be looked up
 };
+
+/// Fails if no correct server could have written these marks.
+Result<void> validate(const MarkLog& marks);
 
 }  // namespace paxoscope::raft

@@ -74,6 +74,9 @@ class Raft {
   static Result<Raft> with(const Config& config, StorageType storage) {
     if (Result<void> valid = validate(config); !valid) return tl::unexpected<Error>(valid.error());
     if (Result<void> valid = validate(storage); !valid) return tl::unexpected<Error>(valid.error());
+    // A simulation may start from any log that the user types, and a disabled rule may write any.
+    if (!kIsSimulated<T> && config.switches == SwitchSet())
+      if (Result<void> valid = validate(storage.marks); !valid) return tl::unexpected<Error>(valid.error());
     if (!kIsSimulated<T> && config.optimizations != SwitchSet()) return fail("only the simulator can turn optimizations off");
     return Raft(config, std::move(storage));
   }

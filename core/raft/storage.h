@@ -96,6 +96,13 @@ Result<void> validate(const Storage<T, State>& storage) {
   if (storage.state.values().term < storage.marks.last_term())
     return fail("the log has entries of term " + std::to_string(storage.marks.last_term()) + ", but Storage::state is in term " +
                 std::to_string(storage.state.values().term) + "; pass back the state that was saved with this log");
+  if (const RaftValues& values = storage.state.values(); values.vote != 0 && values.term == 0)
+    return fail("Storage::state has a vote for server " + std::to_string(values.vote) +
+                ", but no term; save the term with the vote, and pass both back");
+  if (storage.snapshot && storage.snapshot->term != storage.marks.term_at(base))
+    return fail("the snapshot ends with an entry of term " + std::to_string(storage.snapshot->term) +
+                ", but Storage::marks gives that entry term " + std::to_string(storage.marks.term_at(base)) +
+                "; pass back the snapshot and the marks that were saved together");
   return {};
 }
 

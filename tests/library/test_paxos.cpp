@@ -260,6 +260,47 @@ TEST_SUITE("library") {
     CHECK(error_of(Replica::with(1, 1, {2, 3}, storage)).find("set_snapshot()") != std::string::npos);
   }
 
+  TEST_CASE("a storage that contradicts itself is refused, and the error names the contradiction") {
+    Cluster cluster;
+    cluster.decide(1, "a");
+    const auto refuses = [&](const char* expected, void (*damage)(PaxosValues&)) {
+      Replica::StorageType storage = cluster.at(1).storage();
+      damage(storage.state.edit());
+      const std::string error = error_of(Replica::with(1, 1, {2, 3}, storage));
+      CHECK_MESSAGE(error.find(expected) != std::string::npos, error);
+    };
+    refuses("but has promised no ballot", [](PaxosValues& values) { values.promised = {}; });
+    refuses("but it has accepted no ballot", [](PaxosValues& values) {
+      values.accepted = {};
+      values.decided = 0;
+    });
+    refuses("has never been started", [](PaxosValues& values) { values.incarnation = 0; });
+    refuses("but its log ends at index 1", [](PaxosValues& values) { ++values.decided; });
+    refuses("with an ID above", [](PaxosValues& values) { values.promised.server = kMaxServerId + 1; });
+  }
+
+  TEST_CASE("a leader that steps down sends nothing to itself") {
+    Cluster cluster;
+    cluster.decide(1, "a");
+    const auto elect = [&](ServerId pid, uint32_t number) {
+      cluster.at(pid).handle_leader({.n = number, .server = pid});
+    };
+    const auto exchange = [&](ServerId isolated) {
+      for (int round = 0; round < 10; ++round)
+        for (const ServerId from : {1U, 2U, 3U})
+          for (const auto& message : cluster.at(from).get_outgoing_msgs()) {
+            REQUIRE(message.to != from);
+            if (from != isolated && message.to != isolated) cluster.at(message.to).handle(message);
+          }
+    };
+    elect(1, 10);
+    exchange(0);
+    elect(2, 11);
+    exchange(1);
+    REQUIRE(cluster.at(1).propose_normal({"b"}));
+    exchange(0);
+  }
+
   TEST_CASE("a persistent state receives the shadow log and the snapshot with each commit") {
     Cluster cluster;
     cluster.decide(1, "a");

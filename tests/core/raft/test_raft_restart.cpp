@@ -64,6 +64,17 @@ TEST_SUITE("raft restart") {
     CHECK(refused_for({log, marks, state, nullptr}, "Storage::snapshot"));
     CHECK(refused_for({{}, {}, state, snapshot}, "Storage::snapshot"));
     CHECK(refused_for({log, marks, {}, snapshot}, "Storage::state"));
+
+    Server::StorageType voted;
+    voted.state.edit().vote = 1;
+    CHECK(refused_for(voted, "but no term"));
+    Server::StorageType falling = first.storage();
+    falling.log.append(log.at(log.length()));
+    falling.marks.append({}, 1);
+    CHECK(refused_for(falling, "has no term"));
+    auto other = std::make_shared<Snapshot<Word>>(*snapshot);
+    ++other->term;
+    CHECK(refused_for({log, marks, state, other}, "the snapshot ends with an entry of term 2"));
   }
 }
 
