@@ -190,7 +190,7 @@ void Host::step_replica(int64_t now_ms) {
   if (const Epoch resigned = std::exchange(resigned_epoch_, {}); resigned && resigned == leader_epoch())
     replica_->fire(kElectionTimer);
   const bool hold_writes = writes_.has_queued() && is_batch_in_progress(replica_->facts());
-  submit_requests(hold_writes);
+  submit_requests(hold_writes, now_ms);
   output_.clear();
   replica_->take(output_);
   facts_ = replica_->facts();
@@ -204,7 +204,7 @@ void Host::advance_clock(int64_t now_ms) {
   if (const uint32_t ticks = clock_.take_ticks(now_ms); ticks != 0) replica_->tick(ticks);
 }
 
-void Host::submit_requests(bool hold_writes) {
+void Host::submit_requests(bool hold_writes, int64_t now_ms) {
   if (!has_open_requests()) return;
   const Epoch leader = leader_epoch();
   const bool reachable = can_reach(leader);
@@ -212,8 +212,19 @@ void Host::submit_requests(bool hold_writes) {
     writes_.propose(*replica_, reachable && !hold_writes ? leader : Epoch{},
                     member_formats_.may_number_writes());
     if (writes_.mode() == WriteSequencer::Mode::numbered) formats_.require_format_2();
+    if (writes_.waits_for_backlog() && now_ms >= next_backlog_probe_ms_) probe_backlog();
   }
   requests_.submit(*replica_, reachable);
+}
+
+/// Proposes an empty entry. Once it commits, the backlog has either committed or is gone.
+void Host::probe_backlog() {
+  paths_.count(HostPath::backlog_probed);
+  next_backlog_probe_ms_ = kNoDeadline;
+  submit_unordered(std::string(1, kReadMark), [this](const Ending&) {
+    next_backlog_probe_ms_ = ports_.runtime.now_ms() + options_.election_ms;
+    scheduler_.wake();
+  });
 }
 
 Result<void, NodeFailure> Host::apply_committed_entries() {
@@ -314,6 +325,7 @@ void Host::announce_leader() {
   if (!epoch || epoch == announced_leader_) return;
   announced_leader_ = epoch;
   ++metrics_.leader_changes;
+  next_backlog_probe_ms_ = kImmediately;  // An open probe may have been lost with the previous leader.
   options_.tell(concat(epoch.owner == roster_.self() ? "this server" : concat("server ", epoch.owner),
                        " is the leader in ", protocol_.info().words.epoch, " ", epoch.number));
   scheduler_.wake();  // Open writes may have to be proposed to the new leader.

@@ -137,7 +137,8 @@ class Host {
   void round();
   void step_replica(int64_t now_ms);
   void advance_clock(int64_t now_ms);
-  void submit_requests(bool hold_writes);
+  void submit_requests(bool hold_writes, int64_t now_ms);
+  void probe_backlog();
   Result<void, NodeFailure> apply_committed_entries();
   void hand_over_leadership(ServerId to);
   void settle_requests();
@@ -222,6 +223,7 @@ class Host {
   MembershipReconciler reconciler_;
   RemovalNotifier removal_notifier_;
   RemovalCheck removal_check_;
+  int64_t next_backlog_probe_ms_ = kImmediately;  ///< kNoDeadline while a probe is open.
   LeaderHandover handover_;
 };
 

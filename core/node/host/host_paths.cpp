@@ -89,6 +89,7 @@ const HostPathInfo& info_of(HostPath path) {
       {silent_connection_replaced, "silent_connection_replaced",
        "An open connection was replaced, because the peer acknowledged nothing"},
       {snapshot_relayed, "snapshot_relayed", "A snapshot from a relay replaced the earlier ones"},
+      {backlog_probed, "backlog_probed", "An empty entry was proposed after a backlog of writes timed out"},
   };
   static_assert(std::size(kPaths) == kHostPathCount);
   const HostPathInfo& info = kPaths[static_cast<size_t>(path)];

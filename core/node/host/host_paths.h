@@ -81,8 +81,9 @@ enum class HostPath : uint8_t {
   fetched_from_relay,
   silent_connection_replaced,
   snapshot_relayed,
+  backlog_probed,
 };
-inline constexpr size_t kHostPathCount = static_cast<size_t>(HostPath::snapshot_relayed) + 1;
+inline constexpr size_t kHostPathCount = static_cast<size_t>(HostPath::backlog_probed) + 1;
 
 struct HostPathInfo {
   HostPath path;

@@ -77,7 +77,6 @@ void WriteSequencer::propose(Replica<Payload>& replica, const Epoch& leader, boo
 bool WriteSequencer::requeue_lost_writes(const Epoch& leader, bool may_number) {
   const bool numbered = mode_ == Mode::numbered;
   const bool leader_changed = leader != leader_;
-  if (leader_changed) admit_one_write();
   const bool retry =
       may_have_lost_ || (numbered ? leader_changed && (!config_.tells_outcome || newest_unanswered_ != 0)
                                   : leader_changed || may_number);
@@ -183,14 +182,7 @@ void WriteSequencer::settle(LogIndex applied, AppliedReplies& replies) {
   });
 }
 
-/// The uncommitted writes may be lost, and then nothing would commit until another write does. The backlog
-/// can therefore grow by one write with each election or reconnection (see limits.md).
-void WriteSequencer::admit_one_write() {
-  uncommitted_bytes_ = std::min(uncommitted_bytes_, config_.max_uncommitted_bytes);
-}
-
 void WriteSequencer::leader_reconnected() {
-  admit_one_write();
   if (mode_ == Mode::numbered && !config_.tells_outcome) may_have_lost_ = needs_round_ = true;
 }
 

@@ -65,6 +65,9 @@ class WriteSequencer {
 
   Mode mode() const { return mode_; }
   bool has_queued() const { return !queued_.empty(); }
+  /// Returns whether writes are held back only by earlier ones that have timed out. Those may have been lost,
+  /// so the log may never progress unless something else is proposed.
+  bool waits_for_backlog() const { return held_back_ && calls_.bytes_in_flight() == 0; }
   size_t open() const { return calls_.open(); }
   /// Returns whether a write that timed out could still take effect, given the last applied sequence number.
   bool has_abandoned_write(uint64_t last_applied) const { return newest_abandoned_ > last_applied; }
@@ -73,7 +76,6 @@ class WriteSequencer {
  private:
   bool requeue_lost_writes(const Epoch& leader, bool may_number);
   bool fits(const Calls::Call& call) const;
-  void admit_one_write();
   Payload encode(uint64_t id, const Calls::Call& call);
   void record_unanswered(uint64_t id);
   void copy_had_no_effect(Calls::Call& call);

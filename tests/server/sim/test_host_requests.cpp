@@ -41,7 +41,7 @@ struct Writer {
   size_t shown = 0;
 };
 
-TEST_CASE("host: a backlog that timed out does not keep one write from reaching a new leader") {
+TEST_CASE("host: a backlog that timed out admits no write until the log progresses") {
   Writer writer(10'000);
   writer.add(std::string(1'001, 'x'));
   REQUIRE(writer.propose(kFirstLeader, true) != "");
@@ -49,11 +49,13 @@ TEST_CASE("host: a backlog that timed out does not keep one write from reaching 
   writer.add("a", 200);
   writer.add("b", 200);
   CHECK(writer.propose(kFirstLeader, true) == "");
-  SUBCASE("another server leads") CHECK(writer.propose(kSecondLeader, true) == "a 2<0");
-  SUBCASE("the leader has reconnected") {
-    writer.writes.leader_reconnected();
-    CHECK(writer.propose(kFirstLeader, true) == "a 2<0");
-  }
+  writer.writes.leader_reconnected();
+  CHECK(writer.propose(kFirstLeader, true) == "");
+  CHECK(writer.propose(kSecondLeader, true) == "");
+  CHECK(writer.writes.waits_for_backlog());
+  writer.writes.log_progressed();
+  CHECK(writer.propose(kSecondLeader, true) == "a 2<0, b 3<2");
+  CHECK_FALSE(writer.writes.waits_for_backlog());
 }
 
 TEST_CASE("host: numbered writes are proposed again, in order, after a leader change") {
