@@ -67,7 +67,7 @@ void Reporter::close() {
   flush();
   feed_.close();
   if (has_file_ && !trace_->finish() && warn)
-    warn("the end of the trace is lost because it was not being read");
+    warn("the end of the trace is lost because it was not being read or could not be written");
   has_file_ = active_ = false;
 }
 
@@ -143,7 +143,9 @@ void Reporter::flush() {
   if (has_file_) trace_->flush();
   feed_.flush();
   if (const uint64_t missed = has_file_ ? trace_->end_gap() : 0; missed != 0) {
-    if (warn) warn(concat("dropped ", missed, " lines of the trace because it was not being read"));
+    if (warn)
+      warn(concat("dropped ", missed,
+                  " lines of the trace because it was not being read or could not be written"));
     report_full_state();
   }
 }

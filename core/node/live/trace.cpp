@@ -1,5 +1,7 @@
 #include "node/live/trace.h"
 
+#include <fcntl.h>
+
 #include "base/hash.h"
 #include "base/text.h"
 #include "node/platform/clock.h"
@@ -52,9 +54,10 @@ Result<void> Trace::continue_file(const std::string& path, traces::TraceHeader h
 Result<void> Trace::append_header(const std::string& path, traces::TraceHeader header, uint32_t incarnation, std::string_view more) {
   if (TracePipe::is_needed_for(path))
     pipe_ = std::make_unique<TracePipe>(path);
+  else if (const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0666); file >= 0)
+    pipe_ = std::make_unique<TracePipe>(file);
   else
-    file_.open(path, std::ios::binary | std::ios::app);
-  if (!file_) return fail("--trace: cannot write to " + path);
+    return fail("--trace: cannot write to " + path);
   header.protocol = texts_->intern(protocol_.info().id);
   header.server = own_;
   header.incarnation = incarnation;
@@ -64,12 +67,12 @@ Result<void> Trace::append_header(const std::string& path, traces::TraceHeader h
 }
 
 bool Trace::append(const std::string& text) {
-  if (pipe_) return pipe_->add(text);
-  file_ << text;
-  return true;
+  return pipe_->add(text);
 }
 
-void Trace::flush() { pipe_ ? pipe_->flush() : static_cast<void>(file_.flush()); }
+void Trace::flush() {
+  if (pipe_) pipe_->flush();
+}
 
 uint64_t Trace::end_gap() {
   const uint64_t missed = pipe_ ? pipe_->end_gap() : 0;
@@ -94,7 +97,7 @@ void Trace::line(const traces::TraceLine& event, const traces::EventExtension& e
   const ReportedEvent reported{++lines_, time_us(), sender, message, traces::event_members(event, *texts_, extension)};
   texts_->clear();
   if (listener) listener(reported);
-  if ((!file_.is_open() && !pipe_) || bytes_ > kMostBytes) return;
+  if (!pipe_ || bytes_ > kMostBytes) return;
   const std::string text = trace_line(own_, reported);
   if (bytes_ + text.size() > kMostBytes ? append(gap_line(reported.time_us)) : append(text)) bytes_ += text.size();
 }

@@ -63,7 +63,8 @@ class Trace {
   void forget_state();
   /// Reports an event of any kind.
   void event(const char* kind, const std::string& more);
-  /// Never waits for the reader of a pipe or a terminal. If that reader falls behind, lines are dropped until end_gap().
+  /// Waits briefly for a file, and never for the reader of a pipe or a terminal. If either falls behind,
+  /// lines are dropped until end_gap().
   void flush();
   /// If lines were dropped and the reader has caught up since, reports a gap and returns their number. The caller must then report
   /// its whole state again. Otherwise returns 0.
@@ -104,8 +105,7 @@ class Trace {
   bool append(const std::string& text);
   std::string gap_line(int64_t time_us);
 
-  std::ofstream file_;
-  std::unique_ptr<TracePipe> pipe_;  ///< Takes the place of `file_` for a pipe or a device.
+  std::unique_ptr<TracePipe> pipe_;  ///< Null if events reach only the listener.
   const Protocol<Payload>& protocol_;
   ServerId own_;
   uint64_t lines_ = 0;

@@ -20,6 +20,10 @@ TracePipe::TracePipe(const std::string& path)
     : writer_({.open = [path] { return ::open(path.c_str(), O_WRONLY | O_CLOEXEC | O_NOCTTY); },
                .exit_patience = std::chrono::milliseconds(0)}) {}
 
+TracePipe::TracePipe(int descriptor)
+    : writer_({.open = [descriptor] { return descriptor; }, .exit_patience = std::chrono::milliseconds(0)}),
+      waits_for_writes_(true) {}
+
 TracePipe::~TracePipe() {
   if (!finished_) finish();
 }
@@ -36,7 +40,11 @@ bool TracePipe::add(const std::string& line) {
 }
 
 void TracePipe::flush() {
+  constexpr std::chrono::milliseconds kPatience{100};
+  // A file that has fallen behind delays the server only once, until it has caught up.
+  const bool waits = waits_for_writes_ && writer_.queued_bytes() == 0;
   writer_.write(std::exchange(batch_, {}));
+  if (waits) writer_.flush(kPatience);
 }
 
 bool TracePipe::finish() {

@@ -1,4 +1,4 @@
-// Writes a trace to a named pipe or a device, whose reader may stop reading.
+// Writes a trace to a destination that may stop taking it: a pipe, a device, or a file system that hangs.
 #pragma once
 
 #include <cstddef>
@@ -19,6 +19,9 @@ class TracePipe {
 
   /// Does not wait for a named pipe to have a reader.
   explicit TracePipe(const std::string& path);
+  /// Takes over an open file. flush() waits briefly for it, so that a server that is killed has normally
+  /// recorded every message that it sent.
+  explicit TracePipe(int descriptor);
   TracePipe(const TracePipe&) = delete;
   TracePipe& operator=(const TracePipe&) = delete;
   /// Calls finish(), unless that has been done.
@@ -41,6 +44,7 @@ class TracePipe {
   uint64_t dropped_ = 0;
   uint64_t gap_lines_ = 0;  ///< The lines that were dropped since the last end_gap().
   bool finished_ = false;
+  bool waits_for_writes_ = false;
 };
 
 }  // namespace paxoscope::native

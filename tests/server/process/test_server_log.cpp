@@ -203,7 +203,24 @@ TEST_SUITE("server log") {
     reporter.close();
     reporter.close();
     CHECK(server.warnings ==
-          std::vector<std::string>{"the end of the trace is lost because it was not being read"});
+          std::vector<std::string>{
+              "the end of the trace is lost because it was not being read or could not be written"});
+  }
+
+  // A full pipe stands in for the file system, which a test cannot hang.
+  TEST_CASE("a trace file that hangs delays nothing for long, and gets its lines later") {
+    Ends ends;
+    ends.open_pipe();
+    ends.fill();
+    TracePipe file(::dup(ends.writer));
+    for (int round = 0; round < 3; ++round) {
+      CHECK(file.add(concat("line ", round, "\n")));
+      file.flush();
+    }
+    std::string text, chunk(size_t{1} << 16, '\0');
+    while (!text.ends_with("line 0\nline 1\nline 2\n"))
+      text.append(chunk, 0, static_cast<size_t>(::read(ends.reader, chunk.data(), chunk.size())));
+    CHECK(file.finish());
   }
 
   TEST_CASE("a trace whose reader fell behind continues with a gap and the whole state") {
@@ -233,7 +250,8 @@ TEST_SUITE("server log") {
     }));
     CHECK(text.starts_with(R"({"trace":3)"));
     CHECK(server.warnings ==
-          std::vector<std::string>{"dropped 4 lines of the trace because it was not being read"});
+          std::vector<std::string>{
+              "dropped 4 lines of the trace because it was not being read or could not be written"});
   }
 }
 
