@@ -1,4 +1,5 @@
 // The History view and the Key-value view: what they say of each operation and each value.
+#include "base/text.h"
 #include "tests/ui/shown.h"
 
 namespace paxoscope::ui {
@@ -37,6 +38,20 @@ TEST_CASE("what cannot be ordered is named and drawn in red, and only that") {
   };
   CHECK(red(false) == 0);
   CHECK(red(true) > 0);
+}
+
+TEST_CASE("a client has as many rows as it has concurrent operations") {
+  App::Fixed fixed = history_fixture();
+  std::vector<OperationView>& operations = fixed.observation.operations;
+  operations.assign(30, OperationView(operations.front()));
+  for (uint32_t i = 0; i < operations.size(); ++i) operations[i].id = concat("k1#", i + 1);
+  Shown shown(std::move(fixed), 1440, 4000);
+  shown.open_tool("History");
+  const SemanticItem* upper = shown.find("k1#29 x=1");
+  const SemanticItem* lower = shown.find("k1#30 x=1");
+  REQUIRE(upper != nullptr);
+  REQUIRE(lower != nullptr);
+  CHECK(lower->y >= upper->y + upper->height);
 }
 
 TEST_CASE("operations of one client that overlap stand in rows of their own") {

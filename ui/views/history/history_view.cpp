@@ -16,7 +16,6 @@ namespace {
 
 constexpr float kHistoryLaneGap = 6;
 constexpr float kPendingFade = 28;
-constexpr size_t kMaxLaneRows = 24;
 constexpr size_t kMaxOfferedBars = 300;
 
 bool is_read(const OperationView& operation) {
@@ -102,7 +101,7 @@ HistoryView::HistoryView(Context& context, const HistoryStyle& style) : context_
   for (const OperationView& operation : seen.operations) lane_of(owner_of(operation));
 
   // An operation takes the first row of its lane that is free when it is invoked.
-  const size_t max_rows = style.lettered ? style.lettered_rows : kMaxLaneRows;
+  const size_t max_rows = style.lettered ? style.lettered_rows : SIZE_MAX;
   for (const OperationView& operation : seen.operations) {
     const auto lane = lane_of(owner_of(operation));
     std::vector<TimeUs>& rows = lane->busy_until;
