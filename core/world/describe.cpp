@@ -167,7 +167,8 @@ Observation describe(const World& world, const LogWindow& window) {
   return seen;
 }
 
-Observation describe_with_names(const World& world, const LogWindow& window, const std::vector<std::string>& names) {
+static Observation describe_world(const World& world, const LogWindow& window, const std::vector<std::string>& names,
+                                  const std::vector<const World::Flight*>& flights) {
   const ProtocolInfo& protocol = world.protocol().info();
   Observation seen;
   seen.protocol = protocol.id;
@@ -189,7 +190,6 @@ Observation describe_with_names(const World& world, const LogWindow& window, con
   if (seen.configurations.empty()) seen.configurations.push_back({1, world.config().servers, false, 0});
   name_old_leaders(seen);
   name_learners(seen);
-  const auto flights = world.flights();
   describe_links(world, flights, seen.links);
   for (const auto* flight : flights) {
     MessageView& view = seen.messages.emplace_back(describe_with_names(world.protocol(), flight->info, flight->message, names));
@@ -208,6 +208,14 @@ Observation describe_with_names(const World& world, const LogWindow& window, con
   }
   if (world.marked() != 0 || protocol.traits.signs_messages) describe_byzantine(world, seen);
   return seen;
+}
+
+Observation describe_with_names(const World& world, const LogWindow& window, const std::vector<std::string>& names) {
+  return describe_world(world, window, names, world.flights());
+}
+
+Observation describe_without_flights(const World& world, const LogWindow& window, const std::vector<std::string>& names) {
+  return describe_world(world, window, names, {});
 }
 
 }  // namespace paxoscope

@@ -26,6 +26,9 @@ MessageView describe_with_names(const Protocol<Command>& protocol, const FlightI
                                 const Envelope& message, const std::vector<std::string>& names);
 std::vector<FutureView> describe_named_futures(const FutureTable& futures, const ProtocolInfo& protocol,
                                                TimeUs now_us, const std::vector<std::string>& names);
+/// Returns the same without the messages in flight, whose number has almost no bound.
+Observation describe_without_flights(const World& world, const LogWindow& window,
+                                     const std::vector<std::string>& names);
 /// Returns "S3 crashes".
 std::string describe_action(const Action& action, const std::vector<std::string>& names);
 /// Returns the same as a sentence. A name keeps its case: "Cut n1–n2." and "n3 crashes."

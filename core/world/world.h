@@ -191,6 +191,11 @@ class World {
   const Link& link(ServerId from, ServerId to) const { return links_[link_position(from, to)]; }
   /// Messages in flight, ascending by id. Those that a Byzantine server holds back are in traitors().
   std::vector<const Flight*> flights() const;
+  /// Returns null unless a message with this ID is in flight.
+  const Flight* flight(uint64_t message_id) const {
+    const int slot = slot_of(message_id);
+    return slot < 0 ? nullptr : &*slots_[static_cast<size_t>(slot)];
+  }
   size_t flight_count() const { return flight_count_; }
   /// What clients and persons asked and saw.
   const History& history() const { return history_; }

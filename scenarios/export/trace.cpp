@@ -33,8 +33,7 @@ std::string violations_json(const Run& run) {
 }  // namespace
 
 std::string trace_line(const Run& run) {
-  const Observation seen = run.observe(LogWindow{1, 0}, {});  // A trace has the servers' letters.
-  const EventView& event = seen.event;
+  const EventView event = run.describe_event({});  // A trace has the servers' letters.
   std::string line = concat("{\"event\":", event.number, ",\"time_us\":", event.time_us, ",\"kind\":",
                              json_string_literal(event_kind_name(event.kind)));
   if (event.server != 0) line += ",\"server\":" + json_string_literal(server_label(event.server));

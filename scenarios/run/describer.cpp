@@ -154,9 +154,8 @@ const Describer::ReplayedEvent& Describer::current_event() const {
   const std::vector<ExecutedLine> lines = code_.replay(after, &parts);
   parts.change_notes = explain_changes(
       before, after.world, {code_.pseudo_code(), protocol.info().rules, lines, parts.notes}, names_);
-  for (const World::Flight* flight : before.flights())
-    if (parts.info.message_id != 0 && flight->info.id == parts.info.message_id)
-      parts.arrived = describe_with_names(protocol, flight->info, flight->message, names_);
+  if (const World::Flight* flight = before.flight(parts.info.message_id))
+    parts.arrived = describe_with_names(protocol, flight->info, flight->message, names_);
   add_client_activity(before, simulation_.state().world, parts);
   parts.chatter = !simulation_.has_flag(event, kFlagChange);
   explain_event(parts, before, after.world, code_.pseudo_code(), lines);
@@ -182,7 +181,8 @@ void Describer::mark_lost(Observation& seen) const {
           continue;
         auto [known, added] = before_crash_.try_emplace(at);
         if (added) {
-          const Observation earlier = describe_with_names(simulation_.state_at(at - 1).world, {1, 0}, names_);
+          const Observation earlier =
+              describe_without_flights(simulation_.state_at(at - 1).world, {1, 0}, names_);
           const ServerView* running = server_of(earlier, server.id);
           known->second = running != nullptr ? *running : server;
         }
@@ -195,6 +195,16 @@ void Describer::mark_lost(Observation& seen) const {
 }
 
 Observation Describer::observe(const LogWindow& window, const std::vector<std::string>& names) const {
+  return complete(describe_with_names(simulation_.state().world, window, names), window);
+}
+
+EventView Describer::event(const std::vector<std::string>& names) const {
+  constexpr LogWindow kNoEntries{1, 0};
+  return complete(describe_without_flights(simulation_.state().world, kNoEntries, names), kNoEntries).event;
+}
+
+Observation Describer::complete(Observation seen, const LogWindow& window) const {
+  const std::vector<std::string> names = seen.names;
   if (revision_ != simulation_.revision() || names_ != names) {
     names_ = names;
     revision_ = simulation_.revision();
@@ -203,10 +213,9 @@ Observation Describer::observe(const LogWindow& window, const std::vector<std::s
   }
   const RunState& state = simulation_.state();
   const ReplayedEvent& replayed = current_event();
-  Observation seen = describe_with_names(state.world, window, names);
   Observation before;
   if (replayed.before) {
-    before = describe_with_names(replayed.before->world, window, names);
+    before = describe_without_flights(replayed.before->world, window, names);
     mark_changed_values(seen, before);
   }
   mark_old_leaders(simulation_.timeline(), simulation_.event(), seen);

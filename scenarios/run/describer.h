@@ -21,6 +21,8 @@ class Describer {
 
   /// Returns the state after the current event, with the log entries in `window` and `names` for A, B, C….
   [[nodiscard]] Observation observe(const LogWindow& window, const std::vector<std::string>& names) const;
+  /// Returns only Observation::event, and does not describe the other messages in flight.
+  [[nodiscard]] EventView event(const std::vector<std::string>& names) const;
 
  private:
   struct ReplayedEvent {
@@ -29,6 +31,8 @@ class Describer {
     EventParts parts = {};
   };
 
+  /// Adds the event and everything that depends on earlier events to a description of the current state.
+  [[nodiscard]] Observation complete(Observation seen, const LogWindow& window) const;
   const ReplayedEvent& current_event() const;
   /// Lists, for each server that is down, the values that it lost in its crash.
   void mark_lost(Observation& seen) const;

@@ -73,6 +73,8 @@ class Run {
   Observation observe(const LogWindow& window) const { return observe(window, names()); }
   /// Describes the current event with other names for the servers. Without any, they have their letters.
   Observation observe(const LogWindow& window, const std::vector<std::string>& names) const { return describer_.observe(window, names); }
+  /// Returns the event of that observation, without the cost of describing every message in flight.
+  EventView describe_event(const std::vector<std::string>& names) const { return describer_.event(names); }
   const Timeline& timeline() const { return simulation_.timeline(); }
   /// Returns the violations found so far on both sides, the left side's first.
   std::vector<Violation> violations() const { return violations(names()); }
