@@ -14,6 +14,7 @@ namespace paxoscope {
 std::span<const Protocol<Command>* const> protocols() {
   static const Protocol<Command>* const kAll[] = {
       new_omnipaxos<Command>(),
+      new_calm_omnipaxos<Command>(),
       new_raft<Command>("raft", "Raft", false, false),
       new_raft<Command>("raft-prevote", "Raft + PreVote", true, false),
       new_raft<Command>("raft-checkquorum", "Raft + CheckQuorum", false, true),

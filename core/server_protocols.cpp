@@ -15,6 +15,7 @@ std::span<const Protocol<Payload>* const> server_protocols() {
       new_raft<Payload>("raft-prevote", "Raft + PreVote", true, false),
       new_raft<Payload>("raft-checkquorum", "Raft + CheckQuorum", false, true),
       new_omnipaxos<Payload>(),
+      new_calm_omnipaxos<Payload>(),
       new_multipaxos<Payload>("multipaxos", "Multi-Paxos", true),
       new PayloadRegisterProtocol,
   };

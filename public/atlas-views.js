@@ -6,8 +6,8 @@ import {describeFault, kOutcomes, linkState, linkToRun, serverNames} from './atl
 
 /** @type {Record<string, string>} */
 export const kProtocolCodes = {
-  'omnipaxos': 'OP', 'raft': 'R', 'raft-prevote': 'PV', 'raft-checkquorum': 'CQ', 'raft-both': 'PC', 'multipaxos': 'MP',
-  'multipaxos-quiet': 'MQ', 'vr': 'VR',
+  'omnipaxos': 'OP', 'omnipaxos-calm': 'OC', 'raft': 'R', 'raft-prevote': 'PV', 'raft-checkquorum': 'CQ', 'raft-both': 'PC',
+  'multipaxos': 'MP', 'multipaxos-quiet': 'MQ', 'vr': 'VR',
 };
 /** @type {Record<string, string>} */
 export const kPaperTitles = {'quorum-loss': 'Quorum loss', 'constrained': 'Constrained election', 'chained': 'Chained'};

@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "omnipaxos/factory.h"
 #include "omnipaxos/omnipaxos_replica.h"
+#include "omnipaxos/calm_variant.h"
 #include "omnipaxos/describe.h"
 #include "view/describe_text.h"
 #include "view/fields.h"
@@ -216,15 +217,22 @@ const Protocol<T>* new_omnipaxos() {
   return new BasicOmniPaxosProtocol<T>();
 }
 
+template <class T>
+const Protocol<T>* new_calm_omnipaxos() {
+  return new CalmOmniPaxosProtocol<T>();
+}
+
 template class BasicOmniPaxosDurable<Command>;
 template class BasicOmniPaxosReplica<Command>;
 template class BasicOmniPaxosProtocol<Command>;
 template const Protocol<Command>* new_omnipaxos();
+template const Protocol<Command>* new_calm_omnipaxos();
 #ifndef __EMSCRIPTEN__
 template class BasicOmniPaxosDurable<Payload>;
 template class BasicOmniPaxosReplica<Payload>;
 template class BasicOmniPaxosProtocol<Payload>;
 template const Protocol<Payload>* new_omnipaxos();
+template const Protocol<Payload>* new_calm_omnipaxos();
 #endif
 
 }  // namespace paxoscope

@@ -12,8 +12,9 @@ SERVERS = f"{PROGRAM} native/paxoscope_node"  # The command with the servers, wh
 ALL_CODE = "CMakeLists.txt core scenarios ui web public tests .ci .clang-* eslint.config.mjs ruff.toml package*.json"
 NATIVE_TOOLS = "redis curl npm"
 BROWSER_TESTS = "tests/web/browser tests/web/module/native.mjs web/serve.mjs package-lock.json"
-SIMULATED_PROTOCOLS = "omnipaxos raft raft-prevote raft-checkquorum raft-both paxos register 2pc multipaxos vr pbft"
-SERVED_PROTOCOLS = "raft raft-prevote raft-checkquorum raft-both omnipaxos multipaxos register"
+RAFT_VARIANTS = "raft raft-prevote raft-checkquorum raft-both"
+SIMULATED_PROTOCOLS = f"omnipaxos omnipaxos-calm {RAFT_VARIANTS} paxos register 2pc multipaxos vr pbft"
+SERVED_PROTOCOLS = f"{RAFT_VARIANTS} omnipaxos omnipaxos-calm multipaxos register"
 
 
 def in_stage(stage: Stage, *suites: Suite) -> list[Suite]:

@@ -167,7 +167,7 @@ TEST_SUITE("loader") {
 
   TEST_CASE("words that mean nothing") {
     CHECK(error_after_head("protocols = [\"raftt\"]\n") ==
-          "x.toml:3:14: unknown protocol 'raftt'; known: omnipaxos, raft, raft-prevote, raft-checkquorum, raft-both, paxos, multipaxos, multipaxos-quiet, vr, vr-diskless, register, register-local, 2pc, 3pc, pbft");
+          "x.toml:3:14: unknown protocol 'raftt'; known: omnipaxos, omnipaxos-calm, raft, raft-prevote, raft-checkquorum, raft-both, paxos, multipaxos, multipaxos-quiet, vr, vr-diskless, register, register-local, 2pc, 3pc, pbft");
     CHECK(error_after_head("without = [\"P5.sess\"]\n") ==
           "x.toml:3:12: unknown switch 'P5.sess'; run `paxoscope rules` for a list");
     CHECK(error_after_head("[[step]]\nwhen = \"rule Z9\"\nsay = \"s\"\n") ==

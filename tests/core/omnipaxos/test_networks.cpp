@@ -10,6 +10,7 @@
 #include "scenarios/atlas/networks.h"
 #include "swarm/availability_drills.h"
 #include "swarm/swarm_faults.h"
+#include "tests/core/drill_bench.h"
 #include "tests/core/world_bench.h"
 #include "tests/effort.h"
 #include "world/optimizations.h"
@@ -21,16 +22,7 @@ using atlas::all_networks;
 using atlas::Network;
 
 ControlledNetwork::Simulation simulation_of(bench::Watched& run) {
-  const auto perform = [&run](const Action& action) {
-    const bool is_done = run.world.perform(action, EventKind::script).has_value();
-    run.checker.after_event(run.world);
-    return is_done;
-  };
-  const auto play_before = [&run](TimeUs time_us) {
-    while (run.world.next_event_us() < time_us) run.step();
-    run.world.advance_to(time_us);
-  };
-  return {run.world, perform, play_before, [&run] { return run.checker.violated(); }};
+  return bench::simulation_of(run.world, run.checker);
 }
 
 struct Outcome {
@@ -38,8 +30,8 @@ struct Outcome {
   uint32_t leader_changes = 0;
 };
 
-/// The seed chooses the servers' names, a lagging log, the disks' speed and the election's options.
-Outcome play(const Network& network, uint64_t seed, const SwitchSet& switches = {}) {
+/// The seed chooses the servers' names, a lagging log, the disks' speed and textbook mode.
+Outcome play(const Network& network, uint64_t seed, bool calm, const SwitchSet& switches = {}) {
   Rng rng(seed);
   std::vector<ServerId> ids(network.servers);
   std::iota(ids.begin(), ids.end(), 1);
@@ -50,7 +42,7 @@ Outcome play(const Network& network, uint64_t seed, const SwitchSet& switches = 
   config.disk.max_us = kDiskUs[rng.below(std::size(kDiskUs))];
   config.disk.min_us = rng.chance_permille(500) ? config.disk.max_us : config.disk.max_us / 2;
   config.textbook = rng.chance_permille(200);
-  config.calm_takeover = rng.chance_permille(100);
+  config.calm_takeover = calm;
 
   bench::Watched run(config, switches, seed);
   const auto simulation = simulation_of(run);
@@ -78,10 +70,12 @@ TEST_CASE("networks: one leader emerges, stays and serves wherever a server reac
     uint32_t most_changes = 0;
     for (const Network& network : networks) {
       if (!network.has_quorum() || with_quorum++ % stride != 0) continue;
-      const Outcome outcome = play(network, network.links);
-      CHECK_MESSAGE(outcome.failure.empty(), servers, " servers, links ", network.links, ": ",
-                    outcome.failure);
-      most_changes = std::max(most_changes, outcome.leader_changes);
+      for (const bool calm : {false, true}) {
+        const Outcome outcome = play(network, network.links, calm);
+        CHECK_MESSAGE(outcome.failure.empty(), servers, " servers, links ", network.links, ", calm ", calm,
+                      ": ", outcome.failure);
+        most_changes = std::max(most_changes, outcome.leader_changes);
+      }
       ++played;
     }
     MESSAGE(servers, " servers: ", played, " of ", with_quorum, " networks with a quorum, at most ",
@@ -94,7 +88,7 @@ TEST_CASE("networks: the sweep finds the stalls that the rules for one-way links
   const auto first_failure = [&](omnipaxos::Switch off) {
     for (size_t position = networks.size() / 2; position < networks.size(); position += 20)
       if (const Network& network = networks[position]; network.has_quorum())
-        if (Outcome outcome = play(network, network.links, bench::switched_off({off}));
+        if (Outcome outcome = play(network, network.links, false, bench::switched_off({off}));
             !outcome.failure.empty())
           return outcome.failure;
     return std::string();

@@ -13,52 +13,55 @@ TEST_CASE("a server two relays from the leader is served, also after its relays 
     test.write(4);
     REQUIRE(test.call(0, {{"LEAD", "1"}}, 5 * kSecond).type == ServerReply::Type::status);
     test.sleep(kSecond);
-    // Only these links remain: 2 - 1 - 3 - 4 - 5. Server 4 misses the leader and takes over.
+    // Only these links remain: 2 - 1 - 3 - 4 - 5. Server 4 misses the leader and, unless it is calm, takes
+    // over.
     for (const auto& [near, far] : {std::pair{0, 3}, {0, 4}, {1, 2}, {1, 3}, {1, 4}, {2, 4}}) {
       test.cluster.cut(near, far);
       test.cluster.cut(far, near);
     }
     test.sleep(5 * kSecond);
-    constexpr ServerId kLeader = 4;
-    constexpr MachineId kFarthest = 1;
-    REQUIRE(test.status(2).leader == kLeader);
-    test.cluster.crash(kFarthest);
-    for (int i = 0; i < 100; ++i) test.call(kLeader - 1, {{"INCR", "count"}}, kSecond);
+    const bool is_calm = std::string_view(protocol->info().id) == "omnipaxos-calm";
+    const ServerId leader = is_calm ? 1 : 4;
+    const MachineId farthest = is_calm ? 4 : 1;
+    const MachineId its_relay = is_calm ? 3 : 0;
+    REQUIRE(test.status(2).leader == leader);
+    test.cluster.crash(farthest);
+    for (int i = 0; i < 100; ++i) test.call(leader - 1, {{"INCR", "count"}}, kSecond);
     const uint64_t installed_before = test.count("host: snapshot_installed");
-    test.cluster.start(kFarthest, test.cluster.launch(kFarthest));
-    test.write(kFarthest);
-    CHECK(test.call(kFarthest, {{"INCR", "count"}}, kSecond).number == 101);
-    CHECK(test.call(kFarthest, {{"GET", "count"}}, kSecond).text == "101");
-    CHECK(test.status(kFarthest).leader == kLeader);
-    CHECK(test.status(kFarthest).length < test.status(kFarthest).applied);
+    test.cluster.start(farthest, test.cluster.launch(farthest));
+    test.write(farthest);
+    CHECK(test.call(farthest, {{"INCR", "count"}}, kSecond).number == 101);
+    CHECK(test.call(farthest, {{"GET", "count"}}, kSecond).text == "101");
+    CHECK(test.status(farthest).leader == leader);
+    CHECK(test.status(farthest).length < test.status(farthest).applied);
     CHECK(test.count("host: snapshot_installed") > installed_before);
 
     // What it has fetched is not in its log, so it fetches it again after a crash.
-    test.cluster.crash(kFarthest);
+    test.cluster.crash(farthest);
     test.sleep(kSecond);
-    test.cluster.start(kFarthest, test.cluster.launch(kFarthest));
-    test.write(kFarthest);
-    CHECK(test.call(kFarthest, {{"INCR", "count"}}, kSecond).number == 102);
+    test.cluster.start(farthest, test.cluster.launch(farthest));
+    test.write(farthest);
+    CHECK(test.call(farthest, {{"INCR", "count"}}, kSecond).number == 102);
 
     // Each fetched snapshot replaces the previous one, also at the server that passes it on.
     for (int pass = 0; pass < 6; ++pass) {
       const uint64_t installed = test.count("host: snapshot_installed");
-      for (int i = 0; i < 100; ++i) test.call(kLeader - 1, {{"INCR", "other"}}, kSecond);
-      test.write(kFarthest);
+      for (int i = 0; i < 100; ++i) test.call(leader - 1, {{"INCR", "other"}}, kSecond);
+      test.write(farthest);
       REQUIRE(test.count("host: snapshot_installed") > installed);
       if (pass % 2 == 0) continue;
-      test.cluster.crash(kFarthest);
-      test.cluster.start(kFarthest, test.cluster.launch(kFarthest));
+      test.cluster.crash(farthest);
+      test.cluster.start(farthest, test.cluster.launch(farthest));
     }
-    test.write(kFarthest);
+    test.write(farthest);
     test.sleep(kSecond);
-    for (const MachineId machine : {MachineId{0}, kFarthest})
+    for (const MachineId machine : {its_relay, farthest})
       CHECK_MESSAGE(test.cluster.count_snapshots(machine) <= 2, machine);
     test.cluster.heal();
-    CHECK(test.wait_for([&] { return test.status(kFarthest).length >= test.status(kLeader - 1).length; },
+    CHECK(test.wait_for([&] { return test.status(farthest).length >= test.status(leader - 1).length; },
                         10 * kSecond));
-    test.write(kFarthest);
-    CHECK(test.call(kFarthest, {{"GET", "count"}}, kSecond).text == "102");
+    test.write(farthest);
+    CHECK(test.call(farthest, {{"GET", "count"}}, kSecond).text == "102");
   }
 }
 

@@ -29,10 +29,11 @@ TEST_CASE("sweep screen: it fits every size, and exports the ticked rows") {
     shown.start(size.first, size.second);
     CHECK(layout_faults_of(shown) == "");
   }
-  CHECK(shown.count("Watch ") == 8);
+  CHECK(shown.count("Watch ") == 9);
   ShareRequest shared;
   shown.app.platform().share = [&](const ShareRequest& request) { shared = request; };
   shown.press("Export OmniPaxos");
+  shown.press("Export OmniPaxos + calm takeover");
   shown.press("Export slide (SVG)");
   CHECK(shared.text.find("of 7 protocols") != std::string::npos);
   CHECK(shared.text.find("OmniPaxos") == std::string::npos);

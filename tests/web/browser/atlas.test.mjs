@@ -47,8 +47,9 @@ test('a result with renamed servers opens the run that was measured', async () =
     const {address, result} = await page.evaluate(async () => {
       const {linkToRun, loadAtlas} = await import('./atlas-data.js');
       const atlas = await loadAtlas();
-      const network = atlas.networks.findLast(({results}) => results[1].outcome === 2 && results[1].seed > 1);
-      return {address: new URL(await linkToRun(atlas, network, 1), location.href).href, result: network.results[1]};
+      const raft = atlas.protocols.findIndex(({id}) => id === 'raft');
+      const network = atlas.networks.findLast(({results}) => results[raft].outcome === 2 && results[raft].seed > 1);
+      return {address: new URL(await linkToRun(atlas, network, raft), location.href).href, result: network.results[raft]};
     });
     await page.goto(address);
     await ready();

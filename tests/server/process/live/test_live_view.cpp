@@ -302,8 +302,8 @@ std::string checked(std::vector<std::string> files) {
 
 TEST_CASE("live: check-trace passes on servers whose leader is killed") {
   const auto quick = std::vector<std::string>{"raft-both", "omnipaxos", "multipaxos", "register"};
-  const auto all = std::vector<std::string>{"raft",      "raft-prevote", "raft-checkquorum", "raft-both",
-                                            "omnipaxos", "multipaxos",   "register"};
+  const auto all = std::vector<std::string>{"raft",      "raft-prevote",   "raft-checkquorum", "raft-both",
+                                            "omnipaxos", "omnipaxos-calm", "multipaxos",       "register"};
   for (const std::string& protocol : effort(1, 1, 0) != 0 ? all : quick) {
     CAPTURE(protocol);
     const Scratch scratch;
