@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "base/text.h"
+#include "swarm/idle_drill.h"
 #include "swarm/liar_faults.h"
 #include "swarm/server_variation.h"
 #include "view/describe_text.h"
@@ -35,10 +36,18 @@ class ByzantineProgress {
       if (round > 0) send_request(round);
       if (auto stall = complete_open_requests()) return stall;
     }
-    return catch_up();
+    if (auto stall = catch_up()) return stall;
+    return serve_after_idle_networks();
   }
 
  private:
+  std::optional<SwarmFailure> serve_after_idle_networks() {
+    play_idle_networks(simulation_, set_of(world_.config().servers), rng_.next());
+    repair();
+    send_request(kLateRequestRounds + 1);
+    return complete_open_requests();
+  }
+
   void repair() {
     // A scenario acts before the events of the same instant, and those of this one have been played.
     simulation_.play_before(world_.now_us() + 1);

@@ -4,6 +4,7 @@
 #include "replica/protocol_kind.h"
 #include "swarm/availability_drills.h"
 #include "swarm/byzantine_progress.h"
+#include "swarm/idle_drill.h"
 #include "swarm/named_messages.h"
 #include "swarm/schedules.h"
 #include "swarm/swarm_play.h"
@@ -70,6 +71,7 @@ SwarmResult SwarmPlay::play() {
     }
     if (!result_.failure && traits().has_log && !kind.has_fixed_coordinator) settle_everywhere();
     if (!result_.failure && traits().hub_suffices && world_.protocol().info().supports.relay) drill_availability(rng);
+    if (!result_.failure) drill_idle_history();
   }
   if (!result_.failure) {
     checker_.at_end(world_, {.steps = 300'000, .cache_bytes = 8u << 20});
@@ -98,6 +100,17 @@ void SwarmPlay::drill_availability(Rng& rng) {
   if (!result_.failure) result_.failure = std::move(failure);
 }
 
+void SwarmPlay::drill_idle_history() {
+  const Newest before = newest();
+  if (before.open) return;
+  const uint32_t quorum = election_quorum(before.id, before.members & world_.config().roles.acceptors);
+  const TimeUs patience_us = 2 * bound_us();
+  auto stall = check_idle_history(simulation(), {before.members, quorum, patience_us, hash_of(case_.heal_draw, "idle")});
+  // A message that was long on its way may have asked for the next configuration.
+  if (!stall || newest().id != before.id || newest().open) return;
+  fail(kStallIdle, stall->text + ": " + describe_servers());
+}
+
 // --- playing
 
 /// Whatever is due at a time is done before the world's events of that time, as a scenario's steps are.
@@ -124,21 +137,17 @@ void SwarmPlay::run_until(TimeUs end_us) {
 }
 
 void SwarmPlay::step() {
-  if (traps_.empty()) {
-    world_.step();
-  } else {
-    TrapRecorder recorder(traps_, caught_);
-    world_.step(&recorder);
-    spring_traps();
-  }
-  after_event();
+  TrapRecorder recorder(traps_, caught_);
+  world_.step(&recorder);
+  spring_traps();
+  after_event(recorder.sent_event);
   if (world_.event() < kMaxEvents) return;
   uint64_t allowed = kMaxEvents;
   for (const auto& client : world_.clients()) allowed += kEventsPerOperation * client.completed;
   if (world_.event() >= allowed) fail(kStallRunaway, "the run did not finish within " + std::to_string(world_.event()) + " events: " + describe_servers());
 }
 
-void SwarmPlay::after_event() {
+void SwarmPlay::after_event(uint64_t sent_event) {
   checker_.after_event(world_);
   if (case_.stop_removed && world_.touched() != 0 && !contains(stopping_, world_.touched())) {
     const Host& host = *world_.host(world_.touched());
@@ -149,6 +158,7 @@ void SwarmPlay::after_event() {
     }
   }
   take_violation();
+  if (const auto storm = echoes_.after_event(world_, sent_event)) fail(kStallStorm, *storm + ": " + describe_servers());
 }
 
 void SwarmPlay::take_violation() {

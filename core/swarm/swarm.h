@@ -23,6 +23,8 @@ inline constexpr const char* kStallClients = "stall-clients";    ///< all healed
 inline constexpr const char* kStallRound = "stall-round";        ///< a coordinator is linked to a quorum, and an operation does not end
 inline constexpr const char* kStallLeader = "stall-leader";      ///< nothing fails any more, and the leader does not stay
 inline constexpr const char* kStallServe = "stall-serve";        ///< a server reaches the leader, and an operation does not end
+inline constexpr const char* kStallIdle = "stall-idle";          ///< After an idle period, a single client gets no answer.
+inline constexpr const char* kStallStorm = "stall-storm";        ///< Messages keep answering each other without progress.
 inline constexpr const char* kStallRunaway = "stall-runaway";    ///< events without end
 
 struct SwarmFailure {

@@ -9,6 +9,7 @@
 
 #include "check/checker.h"
 #include "swarm/controlled_network.h"
+#include "swarm/echo_watch.h"
 #include "swarm/server_variation.h"
 #include "swarm/swarm.h"
 #include "swarm/swarm_faults.h"
@@ -34,6 +35,9 @@ class TrapRecorder final : public Recorder {
       return;
     }
   }
+  void delivered(const FlightInfo& info) override { sent_event = info.sent_event; }
+
+  uint64_t sent_event = 0;  ///< The event that sent the message which was delivered, or 0.
 
  private:
   std::vector<Trap>& traps_;
@@ -92,7 +96,7 @@ class SwarmPlay {
   /// Returns the means by which a schedule or a progress check acts on this run.
   ControlledNetwork::Simulation simulation();
   void spring_traps();
-  void after_event();
+  void after_event(uint64_t sent_event = 0);
   void take_violation();
   void stop_removed(const Host& host);
   bool stopped(ServerId id) const { return contains(stopped_, id); }
@@ -121,6 +125,8 @@ class SwarmPlay {
   void settle_everywhere();
   /// Runs one of the checks in availability_drills.h, in some seeds.
   void drill_availability(Rng& rng);
+  /// Runs the check in idle_drill.h.
+  void drill_idle_history();
   /// Returns how many of a configuration's members must be connected for it to elect a leader and decide.
   uint32_t election_quorum(ConfigurationId id, ServerSet members) const;
   void hand_over();
@@ -193,6 +199,7 @@ class SwarmPlay {
   const SwarmCase& case_;
   World world_;
   Checker checker_;
+  EchoWatch echoes_;
   std::multimap<TimeUs, Item> later_;
   std::vector<Trap> traps_;
   std::vector<TrapRecorder::Caught> caught_;

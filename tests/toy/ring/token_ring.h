@@ -178,7 +178,7 @@ inline constexpr InvariantInfo kInvariants[] = {
     {"tokens-grow", "Monotonic Tokens", "token numbers never decrease",
      "The token number on a server's disk never decreases.", check_numbers_grow}};
 
-class RingProtocol final : public CodedProtocol<Command, Message, RingDurable, Ring> {
+class RingProtocol : public CodedProtocol<Command, Message, RingDurable, Ring> {
  public:
   const ProtocolInfo& info() const override {
     static constexpr const char* kTimers[] = {"pass"};
