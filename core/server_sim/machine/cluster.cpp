@@ -64,8 +64,8 @@ std::optional<Notice> Cluster::run_until(TimeUs time) {
   State& state = *state_;
   if (state.broken) return std::nullopt;
   const auto assertion = trap_assertion([&state, time] {
-    while (state.notices.empty() && state.simulation.step(time)) {
-    }
+    while (state.notices.empty() && state.simulation.step(time))
+      if (state.simulation.traffic().keeps_growing()) state.notices.push_back({Notice::Kind::storm});
   });
   state.broken = assertion.has_value();
   if (assertion) return Notice{.kind = Notice::Kind::assertion, .text = *assertion};
@@ -154,6 +154,7 @@ ConnectionId Cluster::connect(MachineId machine, FrontEnd front_end) {
 }
 
 void Cluster::send(ConnectionId connection, std::string_view bytes) {
+  state_->simulation.traffic().record_request(now());
   state_->network.write(static_cast<SocketId>(connection), std::string(bytes));
 }
 

@@ -63,6 +63,7 @@ struct Notice {
     restored,   ///< The server on `machine` has finished --restore.
     exited,     ///< The server on `machine` ended; `exit` and `text` say why.
     assertion,  ///< The assertion in `text` failed. The run is over: only trace(), log() and hash() work.
+    storm,      ///< The traffic between the servers keeps growing without requests. The run is over.
   };
 
   Kind kind = Kind::received;

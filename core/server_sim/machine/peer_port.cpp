@@ -86,6 +86,7 @@ PeerPort::PeerPort(const ProcessContext& process, const Rng& random, size_t max_
 LinkContext PeerPort::link_context(size_t max_queued_bytes) {
   LinkContext context;
   context.receive = [this](ServerId from, std::string_view message) {
+    process_.simulation.traffic().record_message(process_.simulation.now());
     host_->receive_message(from, message);
   };
   context.receive_apart = [this](ServerId from, RecordKind kind, std::string_view payload) {

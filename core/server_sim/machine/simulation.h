@@ -12,6 +12,7 @@
 #include "base/rng.h"
 #include "base/types.h"
 #include "server_sim/machine/effects.h"
+#include "server_sim/machine/traffic_watch.h"
 
 namespace paxoscope::native::sim {
 
@@ -47,6 +48,8 @@ class Simulation {
   void count(FaultEffect effect) { ++effects_[static_cast<size_t>(effect)]; }
   [[nodiscard]] uint64_t count_of(FaultEffect effect) const { return effects_[static_cast<size_t>(effect)]; }
 
+  TrafficWatch& traffic() { return traffic_; }
+
  private:
   struct Event {
     TimeUs time;
@@ -62,6 +65,7 @@ class Simulation {
   uint64_t scheduled_ = 0;
   std::vector<Event> events_;  ///< A min-heap.
   Hasher hasher_;
+  TrafficWatch traffic_;
   std::array<uint64_t, kEffectNames.size()> effects_ = {};
 };
 

@@ -6,37 +6,40 @@
 
 #include "base/text.h"
 #include "server_sim/machine/simulation.h"
+#include "server_sim/workload/membership_tasks.h"
 
 namespace paxoscope::native::sim::workload {
 
 void AvailabilityDrills::perform() {
   constexpr int kRoundsToStay = 12;
-  const ProtocolTraits& traits = played_.protocol->info().traits;
   const Servers voters = inventory_.with_role(ServerEntry::Role::voter);
-  // With a bandwidth, a large entry can delay heartbeats and so cause an election.
-  if (!traits.hub_suffices || !played_.protocol->info().supports.relay || voters.size() < 3 ||
-      played_.bandwidth != Bandwidth{})
-    return;
+  if (voters.size() < 3) return;
   TimeUs shortest_round = std::numeric_limits<TimeUs>::max();
   for (const ServerEntry* voter : voters) {
     const TimeUs round = kMillisecond * testbed_.cluster.launch(voter->machine).settings.election_ms;
-    stay_us_ = std::max(stay_us_, kRoundsToStay * round);
+    longest_round_us_ = std::max(longest_round_us_, round);
     shortest_round = std::min(shortest_round, round);
   }
+  stay_us_ = kRoundsToStay * longest_round_us_;
   // A heartbeat that takes longer than a round is a fault, and causes an election.
   testbed_.cluster.limit_latency_spikes(shortest_round / 3);
   random_ = Rng(hash_of(played_.seed, "drills"));
-  if (random_.chance_permille(300))
-    partition_partially(voters);
-  else if (traits.reconfigures && random_.chance_permille(200))
-    remove_follower(voters);
+  // With a bandwidth, a large entry can delay heartbeats and so cause an election.
+  if (has_relays() && played_.bandwidth == Bandwidth{}) {
+    if (random_.chance_permille(300))
+      partition_partially(voters);
+    else if (played_.protocol->info().traits.reconfigures && random_.chance_permille(200))
+      remove_follower(voters);
+  }
+  if (!testbed_.failure() && random_.chance_permille(300))
+    serve_after_idle_networks(inventory_.with_role(ServerEntry::Role::voter));
 }
 
 void AvailabilityDrills::partition_partially(Servers voters) {
   constexpr int kRelays = 2;
   testbed_.milestones.count(Milestone::partial_partition);
   const size_t count = voters.size();
-  for (size_t i = count; i > 1; --i) std::swap(voters[i - 1], voters[random_.below(i)]);
+  shuffle(voters);
   const auto cut_permille = static_cast<uint32_t>(random_.between(200, 700));
   std::vector<ServerSet> cut_off(count);  // By position: the peers to which a direction is cut.
   for (size_t from = 0; from < count; ++from)
@@ -93,13 +96,54 @@ void AvailabilityDrills::remove_follower(const Servers& voters) {
                   leader->id);
 }
 
+void AvailabilityDrills::serve_after_idle_networks(Servers voters) {
+  testbed_.milestones.count(Milestone::idle_history);
+  for (int64_t left = random_.between(1, 2); left > 0 && !testbed_.failure(); --left) {
+    const auto cut_permille = static_cast<uint32_t>(random_.between(50, 500));
+    replace_network(voters, [&](size_t, size_t) { return random_.chance_permille(cut_permille); });
+    if (random_.chance_permille(300))
+      testbed_.cluster.schedule({.kind = FaultKind::kill,
+                                 .at = testbed_.now(),
+                                 .duration = random_.between(1, 10) * longest_round_us_,
+                                 .victim = Victim::any,
+                                 .seed = random_.next()});
+    testbed_.sleep(random_.between(2, 10) * longest_round_us_);
+  }
+  if (testbed_.failure()) return;
+  // With relays, the first voter is a hub. Otherwise the first majority is connected, and nobody else.
+  shuffle(voters);
+  const size_t served = has_relays() ? voters.size() : voters.size() / 2 + 1;
+  replace_network(voters, [&](size_t a, size_t b) { return has_relays() ? a != 0 : b >= served; });
+  testbed_.sleep(random_.between(0, 10) * longest_round_us_);
+  const ServerEntry& server = *voters[random_.below(served)];
+  if (testbed_.insist(concat("after an idle period, the only client's write at server ", server.id),
+                      [&] { return serves_write(testbed_, server.machine); }))
+    testbed_.cluster.heal();
+}
+
+void AvailabilityDrills::shuffle(Servers& voters) {
+  for (size_t i = voters.size(); i > 1; --i) std::swap(voters[i - 1], voters[random_.below(i)]);
+}
+
+void AvailabilityDrills::replace_network(const Servers& voters,
+                                         const std::function<bool(size_t, size_t)>& is_cut) {
+  testbed_.cluster.heal();
+  for (size_t a = 0; a < voters.size(); ++a)
+    for (size_t b = a + 1; b < voters.size(); ++b) {
+      if (!is_cut(a, b)) continue;
+      testbed_.cluster.cut(voters[a]->machine, voters[b]->machine);
+      testbed_.cluster.cut(voters[b]->machine, voters[a]->machine);
+    }
+}
+
+bool AvailabilityDrills::has_relays() const {
+  return played_.protocol->info().traits.hub_suffices && played_.protocol->info().supports.relay;
+}
+
 ServerEntry* AvailabilityDrills::await_stable_leader(const Servers& voters) {
   Epoch epoch;
   TimeUs since = testbed_.now();
   const auto has_stayed = [&] {
-    // An idle leader sends nothing that a server with a higher promise could reject.
-    for (ServerEntry* voter : voters)
-      if (leading_epoch({voter})) testbed_.call(voter->machine, {{"DEL", "drill"}}, 50 * kMillisecond);
     if (const Epoch now = leading_epoch(voters); std::exchange(epoch, now) != now) since = testbed_.now();
     return epoch && testbed_.now() >= since + stay_us_;
   };

@@ -31,6 +31,7 @@ enum class Milestone : uint8_t {
   old_server_kept_running,
   partial_partition,
   follower_removed,
+  idle_history,
 };
 
 /// In the order of the enumerators.
@@ -40,8 +41,8 @@ inline constexpr const char* kMilestoneIds[] = {
     "session-stale-refused", "session-survived-restore", "session-lost-in-restore",
     "snapshot-after-crash",  "server-upgraded",          "join-retried",
     "removed-server-exited", "unsafe-change-refused",    "old-server-kept-running",
-    "partial-partition",     "follower-removed"};
-static_assert(std::size(kMilestoneIds) == static_cast<size_t>(Milestone::follower_removed) + 1);
+    "partial-partition",     "follower-removed",         "idle-history"};
+static_assert(std::size(kMilestoneIds) == static_cast<size_t>(Milestone::idle_history) + 1);
 
 class Milestones {
  public:

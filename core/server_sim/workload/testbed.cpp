@@ -41,6 +41,9 @@ void Testbed::handle(const Notice& notice) {
     case Notice::Kind::assertion:
       fail(Check::assertion, notice.text);
       break;
+    case Notice::Kind::storm:
+      fail(Check::progress, "the traffic between the servers kept growing without new requests");
+      break;
     case Notice::Kind::started:
     case Notice::Kind::restored:
       break;
