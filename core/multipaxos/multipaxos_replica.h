@@ -146,16 +146,19 @@ class BasicMultiPaxosReplica final
   void tell_placed(std::vector<News<T>>& news) const {
     const auto& requests = server_.requests();
     if (requests.size() > this->kMostPlaced) return;
-    for (const typename Server::Request& request : requests) {
-      News<T>& one = news.emplace_back();
-      one.number = request.number;
-      one.fate = Fate::placed;
-      const Origin name{server_.config().id, server_.values().incarnation, request.number};
-      const auto& open = server_.storage().open;
-      const auto at = std::find_if(open.begin(), open.end(), [&](const auto& slot) { return slot.origin == name; });
-      if (at == open.end()) continue;
-      one.index = server_.decided() + 1 + static_cast<LogIndex>(at - open.begin());
-      one.ballot = epoch_of(at->ballot);
+    const auto first = static_cast<std::ptrdiff_t>(news.size());
+    for (const typename Server::Request& request : requests) news.push_back({.number = request.number, .fate = Fate::placed});
+    LogIndex index = server_.decided();
+    for (const auto& slot : server_.storage().open) {
+      ++index;
+      const auto [server, incarnation, number] = slot.origin;
+      if (server != server_.config().id || incarnation != server_.values().incarnation) continue;
+      // The requests are in the order of their numbers.
+      const auto one = std::lower_bound(news.begin() + first, news.end(), number,
+                                        [](const News<T>& placed, uint64_t wanted) { return placed.number < wanted; });
+      if (one == news.end() || one->number != number || one->index != 0) continue;
+      one->index = index;
+      one->ballot = epoch_of(slot.ballot);
     }
   }
 };
