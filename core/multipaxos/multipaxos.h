@@ -88,6 +88,7 @@ class MultiPaxos {
 
   const Config& config() const { return config_; }
   const Storage<T>& storage() const { return storage_; }
+  void defer_writes() { storage_.state.defer_writes(); }
   const Values& values() const { return storage_.state.values(); }
   uint64_t written() const { return storage_.state.written(); }
   LogIndex decided() const { return storage_.decided.length(); }

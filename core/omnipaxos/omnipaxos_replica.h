@@ -279,6 +279,10 @@ class BasicOmniPaxosReplica
   }
   void set_resubmit(bool resubmit) override { server_.set_resubmit(resubmit); }
   void trace_lines(LineTracer lines) override { server_.trace_lines(lines); }
+  bool defer_writes() override {
+    server_.storage().state.defer_writes();
+    return true;
+  }
 
  private:
   using Base::server_;

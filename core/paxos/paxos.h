@@ -76,6 +76,7 @@ class Paxos {
 
   const Config& config() const { return config_; }
   const State& storage() const { return storage_; }
+  void defer_writes() { storage_.defer_writes(); }
   const Values& values() const { return storage_.values(); }
   uint64_t written() const { return storage_.written(); }
   Phase phase() const { return phase_; }

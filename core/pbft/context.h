@@ -40,6 +40,7 @@ class Context {
     return storage_;
   }
   bool has_slow_disk() const { return !synchronous_; }
+  void defer_writes() { synchronous_ = false; }
   uint64_t written() const { return written_; }
   void completed(uint64_t write) { durable_ = std::max(durable_, write); }
 

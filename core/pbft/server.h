@@ -37,6 +37,7 @@ class Server {
 
   const Context& config() const { return context_; }
   const Storage& storage() const { return context_.storage(); }
+  void defer_writes() { context_.defer_writes(); }
   uint64_t written() const { return context_.written(); }
   const VoteLog& votes() const { return agreement_.votes(); }
   const Checkpoints& checkpoints() const { return checkpoints_; }

@@ -147,6 +147,10 @@ class RegisterReplica final
   void reconnected(ServerId) override { server_.fire_resend(); }
   void fire(std::string_view) override { server_.fire_resend(); }
   void trace_lines(LineTracer lines) override { server_.trace_lines(lines); }
+  bool defer_writes() override {
+    server_.storage().defer_writes();
+    return true;
+  }
 
  private:
   void describe_rounds(ServerView& view) const;

@@ -215,6 +215,10 @@ class BasicRaftReplica final
     return 0;
   }
   void trace_lines(LineTracer tracer) override { server_.server().trace_lines(tracer); }
+  bool defer_writes() override {
+    server_.server().storage().state.defer_writes();
+    return true;
+  }
   ServerSet learners() const override { return set_of(raft().membership()->learners); }
   Result<void> set_learners(ServerSet wanted) override {
     const ServerSet removed = learners() & ~wanted;

@@ -127,6 +127,11 @@ class CodedReplica : public Replica<T> {
   }
   const Durable<T>& durable() const override { return durable_.see(server_.storage()); }
   void add_to(Hasher& hasher) const override { server_.add_to(hasher); }
+  bool defer_writes() override {
+    constexpr bool kCanDefer = requires(Server& server) { server.defer_writes(); };
+    if constexpr (kCanDefer) server_.defer_writes();
+    return kCanDefer;
+  }
 
  protected:
   Server server_;

@@ -204,6 +204,8 @@ class Replica {
   /// Adds the oldest kMostPlaced open attempts as `placed` news, with each entry as the `value`. Returns false if the protocol
   /// has no shadow log.
   virtual bool open_attempts(std::vector<News<T>>&) const { return false; }
+  /// Makes later writes wait for completed(), as if Start::synchronous had been false. Returns false if it cannot.
+  virtual bool defer_writes() { return false; }
 };
 
 struct Start {

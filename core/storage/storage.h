@@ -66,6 +66,8 @@ class MemoryValues {
   uint64_t durable() const { return durable_; }
   /// Returns whether each write is durable as soon as it is committed.
   bool synchronous() const { return synchronous_; }
+  /// Makes later writes wait for set_durable().
+  void defer_writes() { synchronous_ = false; }
   void set_durable(uint64_t write) {
     PAXO_ASSERT(write <= written_);
     if (write > durable_) durable_ = write;

@@ -30,6 +30,7 @@ class Server {
   void completed(uint64_t write) { site_.completed(write); }
   /// Reports executed pseudo-code lines to `tracer` from here on.
   void trace_lines(LineTracer tracer) { site_.trace_lines(tracer); }
+  void defer_writes() { site_.defer_writes(); }
 
   /// Starts a write if the state has changed, and appends the messages that may be sent to `out`.
   void take_outgoing(std::vector<Message>& out);

@@ -50,6 +50,7 @@ class Site {
   void advance_clock(uint32_t ticks) { now_ += ticks; }
 
   const Storage& storage() const { return storage_; }
+  void defer_writes() { storage_.defer_writes(); }
   const PersistentState& state() const { return storage_.values(); }
   /// Returns the state for modification. The change is part of the next write.
   PersistentState& edit();

@@ -43,6 +43,7 @@ class Server {
   void fire_timer();
   void completed(uint64_t write) { site_.completed(write); }
   void trace_lines(LineTracer tracer) { site_.trace_lines(tracer); }
+  void defer_writes() { site_.defer_writes(); }
 
   /// Starts a write if the state has changed, and appends the messages that may be sent to `out`.
   void take_outgoing(std::vector<Message>& out);

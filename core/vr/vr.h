@@ -79,6 +79,7 @@ class Vr {
 
   const Config& config() const { return config_; }
   const Storage& storage() const { return storage_; }
+  void defer_writes() { storage_.state.defer_writes(); }
   const Log& log() const { return storage_.log; }
   const Values& values() const { return storage_.state.values(); }
   uint64_t written() const { return storage_.state.written(); }

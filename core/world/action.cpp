@@ -322,9 +322,14 @@ Result<void> parse_next_members(std::string_view& rest, Action& action) {
   return {};
 }
 
-Result<void> parse_disk_state(std::string_view text, Action& action) {
-  action.text = text;
-  if (!action.disk_state()) return fail(quote(text) + " is not a disk state; use full, lies or ok");
+Result<void> parse_disk_state(std::string_view& rest, Action& action) {
+  action.text = take_word(rest);
+  if (action.disk_state()) return {};
+  if (!action.slows_disk()) return fail(quote(action.text) + " is not a disk state; use full, lies, slow or ok");
+  const Result<TimeUs> write_us = rest.empty() ? 0 : parse_duration(take_word(rest));
+  if (!write_us) return fail(write_us.error().text);
+  if (*write_us == 0) return fail("a slow disk needs the time that each write takes, as in 'disk A slow 500ms'");
+  action.amount = *write_us;
   return {};
 }
 
@@ -496,7 +501,7 @@ Result<void> parse_amount(Shape shape, std::string_view& rest, Action& action) {
       if (action.kind != ActionKind::lie) return {};
       return parse_lie(std::exchange(rest, {})).map([&](const Lie& lie) { action.lie = lie; });
     case Shape::server_disk:
-      return parse_disk_state(take_word(rest), action);
+      return parse_disk_state(rest, action);
     case Shape::server_index: {
       if (rest.empty()) return {};
       const std::string_view word = take_word(rest);
@@ -642,6 +647,7 @@ std::string format_action(const Action& action) {
     case Shape::server_priority: return concat(text, letter(action.a), " ", action.amount);
     case Shape::ballot_text: return concat(text, letter(action.a), " ", action.amount, " ", action.text);
     case Shape::server_disk:
+      return concat(text, letter(action.a), " ", action.text, action.slows_disk() ? " " + duration_text(action.amount) : "");
     case Shape::server_text:
     case Shape::server_word: return concat(text, letter(action.a), " ", action.text);
     case Shape::message:

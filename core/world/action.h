@@ -15,6 +15,7 @@
 //   latency A-B 20ms                        loss A>B 30%                    duplication all 10%   clock A +120ms
 //   flap A-B 150ms                          (down for that long, then up for as long, until it is healed or the time is 0ms)
 //   rate A 500ppm                           disk A full      disk A lies    disk A ok
+//   disk A slow 500ms                       (each write takes that long, until "disk A ok")
 //   reconfigure A,B,D                       reconfigure A,B,D lead B        reconfigure A,B,C,D lead B read 3 write 2
 //   priority C 5                            (the priority of C's ballots from now on)
 //   snapshot A     snapshot A 20            snapshot all     trim all 20    (no index: as far as it can)
@@ -71,6 +72,8 @@ struct LinkEnds {
   bool operator==(const LinkEnds&) const = default;
 };
 
+inline constexpr char kSlowDisk[] = "slow";
+
 struct Action {
   ActionKind kind = ActionKind::heal_all;
   ServerId a = 0;             ///< the server, or a link's one end (its source if `directed`); snapshot, trim, latency…: 0 = all
@@ -83,7 +86,7 @@ struct Action {
                               ///< set_priority: the priority; reconfigure: see quorums()
   std::vector<LinkEnds> more = {};  ///< further links; each pair of servers stands once, except one way and the other
   std::vector<ServerSet> groups = {};  ///< partition; reconfigure: groups[0] = the new members
-  std::string text = {};      ///< propose: the command; fire: the timer's id; disk: see disk_state(); drop and delay
+  std::string text = {};      ///< propose: the command; fire: the timer's id; disk: its state, or kSlowDisk; drop and delay
                               ///< without a number: the message's name, from `a` to `b` (0: whoever sends one from now on)
   bool open_loop = false;     ///< add_client: it does not wait for answers
   OperationMix mix{};         ///< add_client: what it asks for
@@ -101,6 +104,8 @@ struct Action {
   bool names(ServerId from, ServerId to) const;
   /// Returns the state that set_disk names in `text`: "full", "lies" or "ok". Returns nothing for any other action or text.
   std::optional<DiskState> disk_state() const;
+  /// Returns whether this is "disk A slow", with the time of a write in `amount`.
+  bool slows_disk() const { return kind == ActionKind::set_disk && text == kSlowDisk; }
   /// Returns the quorum sizes of a reconfiguration. Both are 0 for majorities.
   QuorumSizes quorums() const { return {static_cast<uint32_t>(amount >> 8), static_cast<uint32_t>(amount & 0xff)}; }
   void set_quorums(QuorumSizes sizes) { amount = sizes.read << 8 | sizes.write; }

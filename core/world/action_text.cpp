@@ -185,6 +185,7 @@ std::string describe_action(const Action& action, const std::vector<std::string>
     case ActionKind::trim:
       return (action.a == 0 ? "every server trims its log" : shown(action.a) + " trims its log") + up_to(action.amount);
     case ActionKind::set_disk:
+      if (action.slows_disk()) return concat(shown(action.a), "'s disk takes ", duration_text(action.amount), " per write");
       return shown(action.a) + (action.disk_state() == DiskState::full   ? "'s disk is full"
                                 : action.disk_state() == DiskState::lies ? "'s disk acknowledges writes without storing them"
                                                                          : "'s disk works again");

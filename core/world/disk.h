@@ -80,6 +80,15 @@ class SimDisk {
       if (write.due_us < now_us) write.due_us = now_us;
   }
   void set_state(DiskState state) { state_ = state; }
+  /// Returns how long each write takes while the disk is slow, or else 0.
+  TimeUs slow_us() const { return slow_us_; }
+  /// Applies to writes that start from now on.
+  void slow_down(TimeUs write_us) { slow_us_ = write_us; }
+  /// Ends slow_down(). The slow writes that wait become due at `now_us`.
+  void speed_up(TimeUs now_us) {
+    if (std::exchange(slow_us_, 0) == 0) return;
+    for (Write& write : queue_) write.due_us = now_us;
+  }
 
   /// The writes that wait are lost. With `torn`, a prefix of them had reached a disk that works: as many as `torn` draws.
   void crash(Rng* torn, bool keep_decided) {
@@ -97,6 +106,7 @@ class SimDisk {
     hasher.add((static_cast<uint64_t>(state_) << 1) | (owes_ ? 1u : 0u), *content_);
     for (const Write& write : queue_)
       hasher.add(write.number, write.due_us, *write.content);
+    if (slow_us_ != 0) hasher.add(slow_us_);
   }
 
  private:
@@ -109,6 +119,7 @@ class SimDisk {
   std::vector<Write> queue_;
   DiskState state_ = DiskState::ok;
   bool owes_ = false;
+  TimeUs slow_us_ = 0;
 };
 
 }  // namespace paxoscope

@@ -65,11 +65,11 @@ ServerSet first_members(const WorldConfig& config, bool reconfigures) {
 }
 
 void match_disks(WorldConfig& config) {
-  constexpr TimeUs kNegligibleUs = 1;
   DiskConfig& disk = config.disk;
   if (config.server_settings.empty()) return;
-  if (disk.min_us == 0 && disk.max_us == kNegligibleUs && !disk.torn && !disk.values_first) disk.max_us = 0;
-  if (disk.max_us == 0 && config.writes_take_time()) disk.max_us = kNegligibleUs;
+  if (disk.min_us == 0 && disk.max_us == kNegligibleDiskUs && !disk.torn && !disk.values_first)
+    disk.max_us = 0;
+  if (disk.max_us == 0 && config.writes_take_time()) disk.max_us = kNegligibleDiskUs;
 }
 
 void resize_cluster(WorldConfig& config, uint32_t count) {

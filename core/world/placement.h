@@ -34,6 +34,8 @@ ServerSet standing_learners(const WorldConfig& config);
 /// has no spares.
 ServerSet first_members(const WorldConfig& config, bool reconfigures = true);
 
+inline constexpr TimeUs kNegligibleDiskUs = 1;
+
 /// Disks are asynchronous on all servers or on none. If only some servers have a disk latency, this gives
 /// the others one of at most a microsecond; it takes that latency back when no server needs it.
 void match_disks(WorldConfig& config);

@@ -322,6 +322,7 @@ void World::pump(uint32_t position, Recorder* recorder) {
       if (position_of(message.to) >= 0) send(next_flight(message.from, message.to), std::move(message), recorder);
   }
   if (config_.disk.max_us > 0) start_writes(host, position, output_.write);
+  host.scheduled_write = output_.write;
   const bool moved = before != std::pair(host.facts.runs, host.facts.joins);
   if (moved && !traits().timers_restart) host.tick_base_us = now_us_;  // timers that have just started count from here
   if (host.tick_base_us > now_us_ && host.facts.leads)
@@ -439,11 +440,26 @@ std::vector<const World::Flight*> World::flights() const {
 void World::start_writes(Host& host, uint32_t position, uint64_t newest) {
   if (config_.disk.values_first && !host.disk.owes()) host.disk.content().learn_decided(host.server->durable());
   if (newest == host.scheduled_write) return;
-  host.scheduled_write = newest;
-  LatencyConfig latency{config_.disk.min_us, config_.disk.max_us};
-  if (!config_.server_settings.empty()) latency = settings_of(config_, identity_of(host.id)).disk_latency.value_or(latency);
+  const LatencyConfig latency = disk_latency(host);
   const TimeUs done = now_us_ + rng_.between(latency.min_us, latency.max_us);
   push(host.disk.write(newest, done, host.server->durable().copy(), event_), KeyKind::disk, position, newest);
+}
+
+LatencyConfig World::disk_latency(const Host& host) const {
+  if (const TimeUs slow_us = host.disk.slow_us(); slow_us != 0) return {slow_us, slow_us};
+  const LatencyConfig usual{config_.disk.min_us, config_.disk.max_us};
+  if (config_.server_settings.empty() || usual.max_us == 0) return usual;
+  return settings_of(config_, identity_of(host.id)).disk_latency.value_or(usual);
+}
+
+void World::defer_writes() {
+  if (config_.disk.max_us != 0) return;
+  config_.disk.max_us = kNegligibleDiskUs;
+  for (Host& host : hosts_) {
+    if (!host.server) continue;
+    host.disk.replace_content(host.server->durable().copy());
+    host.server->defer_writes();
+  }
 }
 
 /// The server, or its disk, goes on after a pause.

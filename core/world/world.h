@@ -182,6 +182,8 @@ class World {
   const Durable<Command>& disk_of(const Host& host) const {
     return config_.disk.max_us == 0 ? host.storage() : host.disk.content();
   }
+  /// Returns how long a write that starts now takes at this server.
+  LatencyConfig disk_latency(const Host& host) const;
   const std::vector<Client>& clients() const { return clients_; }
   /// Returns whether this address belongs to a server, a twin or a signing client.
   bool has_participant(ServerId address) const {
@@ -311,6 +313,8 @@ class World {
   TimeUs extra_us(const Envelope& message) const;
   void start_writes(Host& host, uint32_t position, uint64_t newest);
   void resume_writes(Host& host, uint32_t position);
+  /// Makes instant disks asynchronous, with a negligible latency, so that one of them can become slow.
+  void defer_writes();
   void schedule_timer(Host& host, uint32_t position);
   /// What happens now may start a timer, which counts from now on.
   bool counts_ticks() const { return traits().timers_restart || config_.batch_entries > 1; }

@@ -17,6 +17,8 @@ namespace {
 
 constexpr size_t kMostSlowKinds = 16;
 
+bool can_defer_writes(const World::Host& host) { return !host.server || host.server->copy()->defer_writes(); }
+
 }  // namespace
 
 Result<void> World::check_action(const Action& action) const {
@@ -116,6 +118,8 @@ Result<void> World::check_action(const Action& action) const {
       if (host.status != ServerStatus::paused) return fail(name + " is not paused");
       return {};
     case ActionKind::set_disk:
+      if (action.slows_disk() && traits().keeps_disks && config_.disk.max_us == 0)
+        return std::all_of(hosts_.begin(), hosts_.end(), can_defer_writes) ? Result<void>() : sorry("slowing down an instant disk");
       if (config_.disk.max_us == 0 && action.disk_state() != DiskState::ok)
         return fail(traits().keeps_disks ? "disk faults need a disk latency; set 'latency' in [disk], or Disk latency in Setup"
                                          : concat(protocol_->info().name, " does not use disks, so disk faults do not apply"));
@@ -530,7 +534,13 @@ Result<void> World::act_on_server(const Action& action, Recorder* recorder) {
       pump(position, recorder);
       return {};
     case ActionKind::set_disk:
+      if (action.slows_disk()) {
+        defer_writes();
+        host.disk.slow_down(action.amount);
+        return {};
+      }
       host.disk.set_state(action.disk_state().value_or(DiskState::ok));
+      if (host.disk.state() == DiskState::ok) host.disk.speed_up(now_us_);
       resume_writes(host, position);
       return {};
     case ActionKind::set_priority:

@@ -35,7 +35,7 @@ void TrialRun::remove_faults() {
   }
   for (const ServerId id : servers) {
     const World::Host& host = *world_.host(id);
-    if (host.disk.state() != DiskState::ok) act(disk_action(id, DiskState::ok));
+    if (host.disk.state() != DiskState::ok || host.disk.slow_us() != 0) act(disk_action(id, DiskState::ok));
     if (host.status == ServerStatus::paused) act({.kind = ActionKind::resume, .a = id});
     if (host.status == ServerStatus::down) act({.kind = ActionKind::restart, .a = id});
   }

@@ -3,6 +3,7 @@
 #include "scenarios/file/step_reader.h"
 
 #include <algorithm>
+#include <functional>
 #include <numeric>
 
 #include "base/address.h"
@@ -306,6 +307,9 @@ void StepReader::check_state(const StateClaim& claim, const TomlNode& node) {
   if (!any_protocol(has))
     reader_.report(node, name + (leads ? " applies only to Raft" : " applies only to single-decree Paxos"));
   if (scenario_.world.disk.max_us > 0) reader_.report(node, name + " requires instant disk writes; remove 'latency' from [disk]");
+  const auto slows_disk = [](const ScenarioStep& step) { return std::any_of(step.actions.begin(), step.actions.end(), std::mem_fn(&Action::slows_disk)); };
+  if (std::any_of(scenario_.steps.begin(), scenario_.steps.end(), slows_disk))
+    reader_.report(node, name + " requires instant disk writes, so it cannot follow a slow disk");
 }
 
 std::vector<Expectation> StepReader::read_expectations(const TomlNode& table, std::string_view key) {

@@ -47,6 +47,8 @@ std::string FaultTracker::describe_faults(const World& world) const {
                  host.status == ServerStatus::down ? " down" : " paused"));
     else if (host.disk.state() == DiskState::full)
       add(concat(server_name(world.config().names, host.id), "'s disk full"));
+    else if (host.disk.slow_us() != 0)
+      add(concat(server_name(world.config().names, host.id), "'s disk slow"));
   }
   for (const ServerId server : servers_in(world.marked()))
     add(concat(server_name(world.config().names, server), " Byzantine"));

@@ -149,6 +149,8 @@ const char* consequence_of_setting(const Action& action) {
     case ActionKind::set_rate:
       return "A fast clock makes its timeouts and leases end early, and a slow one makes them end late.";
     case ActionKind::set_disk:
+      if (action.slows_disk())
+        return "The server keeps running, but whatever must be persisted first is late.";
       if (action.disk_state() == DiskState::full)
         return "Its writes no longer complete, so whatever waits for the disk stalls.";
       return action.disk_state() == DiskState::lies

@@ -345,7 +345,7 @@ Result<void> act_on_world(RunState& state, const Action& action, RunRecorder& re
 }
 
 bool is_disturbance(const Action& action) {
-  return starts_fault(action) || ((action.kind == ActionKind::set_loss || action.kind == ActionKind::set_latency) && action.amount > 0);
+  return starts_fault(action) || action.slows_disk() || ((action.kind == ActionKind::set_loss || action.kind == ActionKind::set_latency) && action.amount > 0);
 }
 
 /// A link stays up, or cut.

@@ -66,7 +66,8 @@ Result<ExploreGoal> parse_goal(const std::vector<std::string>& texts) {
 }
 
 Result<std::unique_ptr<Explorer>> search_from(const Run& run, const std::string& claim) {
-  if (run.scenario().world.disk.max_us != 0) return fail("The model checker needs instantaneous disk writes, but this scenario sets a disk latency.");
+  if (run.world().config().disk.max_us != 0)
+    return fail("The model checker needs instantaneous disk writes, but this run has a disk latency, or has had a slow disk.");
   const auto goal = parse_goal({claim});
   if (!goal) return tl::unexpected<Error>(goal.error());
   Situation start = run.simulation().situation();

@@ -108,7 +108,8 @@ Action any_action() {
       break;
     case ActionKind::set_disk:
       action.a = any_server();
-      action.text = *rc::gen::element<std::string>("full", "lies", "ok");
+      action.text = *rc::gen::element<std::string>("full", "lies", "slow", "ok");
+      if (action.slows_disk()) action.amount = *rc::gen::inRange<int64_t>(1, 60'000'000);
       break;
     case ActionKind::add_client:
       action.a = any_server();
@@ -188,7 +189,7 @@ TEST_SUITE("actions") {
     for (const char* text : {"priority C", "priority C -1", "priority C 1000001"})
       CHECK(parse_error_of(text).starts_with("priority needs a server and a number"));
     CHECK(parse_error_of("reconfigure A,B lead C") == "the named leader must be one of the members");
-    CHECK(parse_error_of("disk A broken") == "'broken' is not a disk state; use full, lies or ok");
+    CHECK(parse_error_of("disk A broken") == "'broken' is not a disk state; use full, lies, slow or ok");
     CHECK(parse_error_of("cut A-B,B-A") == "link 'B-A' is named twice");
     CHECK(parse_error_of("cut A-B,B>A") == "link 'B>A' is named twice");
     CHECK(parse_error_of("cut all") == "'all' is not a link such as A-B (both directions) or A>B (one direction)");

@@ -67,7 +67,8 @@ int explore(const ExploreArguments& arguments) {
   if (!bounds) return bad_input(bounds.error().text);
   Run& run = *opened->run;
   if (!arguments.until.empty() || opened->at) play(*opened);
-  if (run.scenario().world.disk.max_us != 0) return bad_input("the model checker requires instant disk writes; remove the disk latency from this scenario");
+  if (run.world().config().disk.max_us != 0)
+    return bad_input("the model checker requires instant disk writes; remove the disk latency and any slow disk from this scenario");
 
   Explorer explorer(run.simulation().situation(), *bounds, *goal);
   explorer.go_on(UINT64_MAX, spread_over(arguments.threads));
