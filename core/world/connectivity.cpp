@@ -1,5 +1,7 @@
 #include "world/connectivity.h"
 
+#include <algorithm>
+
 #include "replica/protocol_kind.h"
 #include "world/world.h"
 
@@ -13,6 +15,37 @@ bool is_eligible(const World& world, ServerId server, const Quorum& quorum) {
 }
 
 }  // namespace
+
+std::optional<SettledConfiguration> settled_configuration(const World& world) {
+  std::optional<SettledConfiguration> newest;
+  std::vector<Configuration> known;
+  for (const World::Host& host : world.hosts()) {
+    if (host.status != ServerStatus::up) continue;
+    known.clear();
+    host.storage().configurations(known);
+    for (const Configuration& one : known)
+      if ((one.committed || one.begins <= host.facts.decided) &&
+          (!newest || one.id > newest->configuration.id))
+        newest = {one, host.storage().chosen_quorums(one.id)};
+  }
+  return newest;
+}
+
+bool supersedes(const Epoch& promised, const Epoch& epoch) {
+  return epoch.is_term ? promised.number > epoch.number : promised > epoch;
+}
+
+ServerId established_leader(const World& world, const Connectivity& network) {
+  for (const World::Host& leader : world.hosts()) {
+    if (leader.status != ServerStatus::up || !leader.facts.leads) continue;
+    ServerSet accepting = 0;
+    for (const World::Host& peer : world.hosts())
+      if (peer.disk.state() != DiskState::full && !supersedes(peer.facts.promised, leader.facts.leads))
+        accepting |= server_bit(peer.id);
+    if (network.is_quorum_for(leader.id, network.peers_of(leader.id) & accepting)) return leader.id;
+  }
+  return 0;
+}
 
 bool link_works(const World& world, ServerId from, ServerId to, Flapping flapping) {
   const World::Link& link = world.link(from, to);
@@ -34,8 +67,30 @@ Connectivity::Connectivity(const World& world, Flapping flapping) {
     }
     if (host.facts.runs != 0) server.quorum = host.server->quorum(host.facts.length + 1);
     running_ |= self;
-    if (reaches_quorum(host.id)) quorum_connected_ |= self;
-    if (is_eligible(world, host.id, server.quorum)) eligible_ |= self;
+  }
+  apply_settled_configuration(world);
+  for (const Server& server : servers_) {
+    if (reaches_quorum(server.address)) quorum_connected_ |= server_bit(server.address);
+    if (is_eligible(world, server.address, server.quorum)) eligible_ |= server_bit(server.address);
+  }
+}
+
+void Connectivity::apply_settled_configuration(const World& world) {
+  const auto runs = [&](const Server& server) { return world.host(server.address)->facts.runs; };
+  const auto differs = [&](const Server& server) { return runs(server) != runs(servers_.front()); };
+  if (std::none_of(servers_.begin(), servers_.end(), differs)) return;
+  const std::optional<SettledConfiguration> settled = settled_configuration(world);
+  if (!settled || settled->configuration.id <= 1) return;
+  const Configuration& newest = settled->configuration;
+  const uint32_t chosen = settled->chosen_quorums.write;
+  const Quorum quorum{world.traits().seals_logs ? newest.id : 1, newest.members,
+                      chosen != 0 ? chosen : majority_of(newest.members), newest.outgoing,
+                      newest.outgoing != 0 ? majority_of(newest.outgoing) : 0};
+  for (Server& server : servers_) {
+    // A server that runs no configuration may have been removed by an even newer one.
+    if (runs(server) >= newest.id || world.host(server.address)->facts.standing == Standing::removed)
+      continue;
+    server.quorum = contains(newest.members | newest.outgoing, server.address) ? quorum : Quorum{};
   }
 }
 

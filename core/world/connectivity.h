@@ -1,9 +1,11 @@
 // Who can really exchange messages with whom, and so reach a quorum, whatever the servers believe.
 #pragma once
 
+#include <optional>
 #include <vector>
 
 #include "replica/facts.h"
+#include "replica/options.h"
 
 namespace paxoscope {
 
@@ -28,8 +30,9 @@ class Connectivity {
   [[nodiscard]] ServerSet heard_by(ServerId server) const { return find(server).heard; }
   /// Returns the servers with which `server` can exchange messages in both directions, including itself.
   [[nodiscard]] ServerSet peers_of(ServerId server) const { return find(server).peers; }
-  /// Returns what `server` needs to decide a new entry. It has no members unless the server runs a
-  /// configuration.
+  /// Returns what `server` needs to decide a new entry. If it has missed a reconfiguration, that is the
+  /// quorum of settled_configuration(). It has no members if the server takes part in no configuration, or
+  /// has been removed.
   [[nodiscard]] const Quorum& quorum_for(ServerId server) const { return find(server).quorum; }
   /// Returns whether `servers` include such a quorum.
   [[nodiscard]] bool is_quorum_for(ServerId server, ServerSet servers) const;
@@ -54,6 +57,8 @@ class Connectivity {
     bool operator==(const Server&) const = default;
   };
 
+  /// Corrects the quorums of the servers that have missed a reconfiguration.
+  void apply_settled_configuration(const World& world);
   /// Returns an empty record for a server that is not running.
   [[nodiscard]] const Server& find(ServerId address) const;
 
@@ -62,6 +67,19 @@ class Connectivity {
   ServerSet quorum_connected_ = 0;
   ServerSet eligible_ = 0;
 };
+
+/// A configuration that can no longer be undone.
+struct SettledConfiguration {
+  Configuration configuration;
+  QuorumSizes chosen_quorums;  ///< As Durable::chosen_quorums() has them.
+};
+/// Returns the newest one that a running server knows.
+std::optional<SettledConfiguration> settled_configuration(const World& world);
+
+/// Returns whether a server that has promised `promised` refuses a leader of `epoch`.
+bool supersedes(const Epoch& promised, const Epoch& epoch);
+/// Returns a leader that reaches a quorum of servers which would accept its entries, or 0.
+ServerId established_leader(const World& world, const Connectivity& network);
 
 /// Returns whether a message can cross this link if both ends are running.
 bool link_works(const World& world, ServerId from, ServerId to, Flapping flapping = Flapping::working);
