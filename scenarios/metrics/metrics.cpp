@@ -100,6 +100,7 @@ RunMetrics measure_history(const History& history, TimeUs end_us, TimeUs window_
 
   metrics.plot_windows = join_empty_windows(metrics.windows, operations);
   align_with_bursts(metrics.plot_windows, operations);
+  include_first_rounds(metrics.plot_windows, operations);
   add_latencies(metrics.windows, latencies);
   add_latencies(metrics.plot_windows, latencies);
   metrics.total = latency_stats({latencies.data(), latencies.size()});

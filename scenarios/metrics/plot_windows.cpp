@@ -35,6 +35,13 @@ class ClientPace {
     return 2 * pause_us <= 3 * pace_us;
   }
 
+  /// Returns the length of a round next to the operation at `position`, whose own may include an outage.
+  [[nodiscard]] TimeUs usual_round_us(size_t position) const {
+    const TimeUs own_us = round_us(position);
+    const size_t later = next_round(position), neighbour = later != kNone ? later : previous_round(position);
+    return neighbour != kNone ? std::min(own_us, round_us(neighbour)) : own_us;
+  }
+
  private:
   static constexpr size_t kNone = SIZE_MAX;
 
@@ -114,6 +121,25 @@ void align_with_bursts(std::span<MetricsWindow> windows, std::span<const Complet
     window.stats.completed -= moved;
     next.stats.completed += moved;
   }
+}
+
+void include_first_rounds(std::vector<MetricsWindow>& windows,
+                          std::span<const CompletedOperation> operations) {
+  const ClientPace pace(operations);
+  std::vector<MetricsWindow> result;
+  size_t completed = 0;  // The operations in the windows so far.
+  const auto ends_with_gap = [&] { return !result.empty() && result.back().stats.completed == 0; };
+  for (MetricsWindow window : windows) {
+    if (window.stats.completed > 0 && ends_with_gap()) {
+      const TimeUs start_us = operations[completed].end_us - pace.usual_round_us(completed);
+      for (; ends_with_gap() && result.back().from_us >= start_us; result.pop_back())
+        window.from_us = result.back().from_us;
+      if (ends_with_gap()) result.back().to_us = window.from_us = std::min(window.from_us, start_us);
+    }
+    result.push_back(window);
+    completed += static_cast<size_t>(window.stats.completed);
+  }
+  windows = std::move(result);
 }
 
 }  // namespace paxoscope

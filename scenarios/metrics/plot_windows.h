@@ -25,4 +25,9 @@ std::vector<MetricsWindow> join_empty_windows(std::span<const MetricsWindow> win
 /// which plots a steady throughput as a sawtooth.
 void align_with_bursts(std::span<MetricsWindow> windows, std::span<const CompletedOperation> operations);
 
+/// Moves the start of each window that follows a gap back to one round before its first completion. Those
+/// operations took a round like any others, so a shorter window would show a throughput that never was.
+void include_first_rounds(std::vector<MetricsWindow>& windows,
+                          std::span<const CompletedOperation> operations);
+
 }  // namespace paxoscope

@@ -70,12 +70,23 @@ TEST_SUITE("plot windows") {
     }
   }
 
+  TEST_CASE("no window shows more than the clients can do, wherever an outage ends") {
+    for (int end_ms = 11'000; end_ms < 11'500; end_ms += 60) {
+      const RunMetrics metrics = measured(
+          "215ms", "10ms", 1,
+          step_at("8s", {"pause B", "pause C"}) + step_at(concat(end_ms, "ms"), {"resume B", "resume C"}));
+      check_covers_run(metrics);
+      for (const MetricsWindow& window : metrics.plot_windows)
+        CHECK(window.operations_per_second() <= 1.01 / 0.44);
+    }
+  }
+
   TEST_CASE("an outage stays empty, among slow commits and at the end of the run too") {
     const std::string outage = step_at("8s", {"pause B", "pause C"});
     for (const char* latency : {"10ms", "310ms"}) {
       const RunMetrics passing =
           measured(latency, "10ms", 3, outage + step_at("11s", {"resume B", "resume C"}));
-      CHECK(empty_us(passing.plot_windows) >= 2'500'000);
+      CHECK(empty_us(passing.plot_windows) >= 2'000'000);
       CHECK(empty_us(passing.plot_windows) <= 4'000'000);
       check_covers_run(passing);
       CHECK(empty_us(measured(latency, "10ms", 3, outage).plot_windows) >= 11'500'000);
