@@ -148,15 +148,7 @@ void LeaderHistory::find_cause(LeaderChange& change, const LeaderSpan& previous)
         blame(Cause::missed_message, change.timeout->fault_event != 0 ? change.timeout->fault_event : event))
       return;
   }
-  change.disturber = timeline.origins[first_cause_of(timeline, ended)].server;
-  const Quorum quorum =
-      Connectivity(simulation_->state_at(std::max<uint64_t>(ended, 1) - 1).world).quorum_for(previous.server);
-  if (quorum.members != 0 && change.disturber != 0 &&
-      !contains(quorum.members | quorum.outgoing, change.disturber))
-    for (auto mark = timeline.marks.rbegin(); mark != timeline.marks.rend(); ++mark)
-      if (mark->kind == MarkKind::configuration && mark->event < ended &&
-          blame(Cause::removed_server, mark->event))
-        return;
+  if (blame_removal(change, timeline.origins[first_cause_of(timeline, ended)].server, ended)) return;
   // A leader usually steps down because of a message from the server that disturbs it.
   if (const ArrowRecord* message = timeline.arrow(timeline.origins[ended].message_id)) {
     change.disturber = message->from;
@@ -165,8 +157,44 @@ void LeaderHistory::find_cause(LeaderChange& change, const LeaderSpan& previous)
     };
     if (blame(Cause::rejoined, faults_.last_break(hears_leader, previous.elected_event, ended))) return;
   }
+  if (blame_failed_election(change, previous)) return;
   change.cause = Cause::unknown;
   change.cause_event = began;
+}
+
+bool LeaderHistory::blame_removal(LeaderChange& change, ServerId server, uint64_t event) {
+  const RunState before = simulation_->state_at(std::max<uint64_t>(event, 1) - 1);
+  const Quorum quorum = Connectivity(before.world).quorum_for(change.previous);
+  if (quorum.members == 0 || server == 0 || contains(quorum.members | quorum.outgoing, server)) return false;
+  const std::vector<MarkRecord>& marks = simulation_->timeline().marks;
+  const auto mark = std::find_if(marks.rbegin(), marks.rend(), [&](const MarkRecord& one) {
+    return one.kind == MarkKind::configuration && one.event < event;
+  });
+  if (mark == marks.rend()) return false;
+  change.cause = LeaderChange::Cause::removed_server;
+  change.cause_event = mark->event;
+  change.disturber = server;
+  return true;
+}
+
+bool LeaderHistory::blame_failed_election(LeaderChange& change, const LeaderSpan& previous) {
+  const Timeline& timeline = simulation_->timeline();
+  for (const LeaderSpan& campaign : timeline.leaders) {
+    if (campaign.from_event >= change.elected_event) break;
+    if (campaign.has_followers || campaign.from_event < previous.from_event ||
+        !supersedes(campaign.epoch, previous.epoch))
+      continue;
+    if (blame_removal(change, campaign.server, campaign.from_event)) return true;
+    const uint64_t timeout = first_cause_of(timeline, campaign.from_event);
+    change.timeout = faults_.explain_timeout(timeout);
+    if (!change.timeout) continue;
+    change.cause = LeaderChange::Cause::failed_election;
+    change.cause_event = change.timeout->fault_event != 0 ? change.timeout->fault_event : timeout;
+    change.disturber = campaign.server;
+    change.failed_epoch = campaign.epoch;
+    return true;
+  }
+  return false;
 }
 
 TimeUs LeaderHistory::open_gap_us(const LeaderChange& last, uint64_t event) {

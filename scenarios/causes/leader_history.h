@@ -17,6 +17,7 @@ struct LeaderChange {
     leader_stopped,   ///< The previous leader crashed or was paused.
     leader_cut_off,   ///< It lost its quorum.
     missed_message,   ///< `timeout` says what was missed.
+    failed_election,  ///< The same, but that server's own election failed, and another one won.
     rejoined,         ///< A server could not hear the previous leader for a time, and then disturbed it.
     removed_server,   ///< A server that is no longer a member disturbed it.
     action,           ///< The user or the script started the election.
@@ -31,7 +32,8 @@ struct LeaderChange {
   Cause cause = Cause::unknown;
   uint64_t cause_event = 0;  ///< The fault, or else the event at which the election began.
   std::optional<TimeoutCause> timeout = {};
-  ServerId disturber = 0;    ///< With Cause::rejoined and Cause::removed_server.
+  ServerId disturber = 0;    ///< With Cause::failed_election, Cause::rejoined and Cause::removed_server.
+  Epoch failed_epoch = {};   ///< With Cause::failed_election.
   ServerSet supporters = 0;  ///< The leader, and the servers whose promises or votes had reached it.
   TimeUs gap_us = 0;         ///< For this long before the election, no leader could decide, and none did.
 };
@@ -58,6 +60,10 @@ class LeaderHistory {
 
  private:
   void find_cause(LeaderChange& change, const LeaderSpan& previous);
+  /// Returns whether `server` was no longer a member at `event`, and then blames the reconfiguration.
+  bool blame_removal(LeaderChange& change, ServerId server, uint64_t event);
+  /// Returns whether an election that nobody won lies between the two leaders, and a fault explains it.
+  bool blame_failed_election(LeaderChange& change, const LeaderSpan& previous);
 
   const Simulation* simulation_;
   FaultHistory faults_;

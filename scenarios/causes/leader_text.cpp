@@ -44,6 +44,12 @@ void describe_cause(const Simulation& simulation, const LeaderChange& change, Le
     case LeaderChange::Cause::missed_message:
       text.effect = describe_timeout_cause(*change.timeout, timeline, names);
       return;
+    case LeaderChange::Cause::failed_election:
+      text.effect =
+          concat(describe_timeout_cause(*change.timeout, timeline, names), ". ",
+                 server_name(names, change.disturber), "'s election in ", world.protocol().info().words.epoch,
+                 " ", change.failed_epoch.number, " failed, but deposed the ", previous);
+      return;
     case LeaderChange::Cause::rejoined:
       text.effect =
           concat(server_name(names, change.disturber), " missed the ", previous, ", and later disrupted it");

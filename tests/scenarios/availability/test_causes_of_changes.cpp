@@ -46,6 +46,20 @@ TEST_CASE("leader history: the root cause is the fault, in every protocol that h
             .effect.starts_with("E had been removed, and disrupted"));
 }
 
+TEST_CASE("leader history: a cut is found behind the election that failed") {
+  size_t failed = 0;
+  for (uint64_t seed = 1; seed <= 10; ++seed) {
+    const auto run =
+        test::start(test::load("title = 'T'\nduration = '9s'\n[cluster]\nservers = 3\nfirst_leader = 'A'\n"),
+                    seed, {}, "raft");
+    faulty_runs::play(*run, {"+500ms", "cut A-C", "client add B", "+2s"});
+    const LeaderChangeText text = last_change(*run);
+    CHECK(text.cause == "Cut A–C");
+    failed += text.effect.find(" failed, but deposed the leader, ") != std::string::npos ? 1 : 0;
+  }
+  CHECK(failed > 0);
+}
+
 TEST_CASE("leader history: a change names the adopted log and the fate of the open futures") {
   // E misses y=2, and is then the only server that can take over.
   const auto run = after("omnipaxos", {"cut A-E", "propose A y=2", "+15ms", "cut A-B,A-C,A-D",
