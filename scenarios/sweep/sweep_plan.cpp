@@ -11,6 +11,7 @@
 #include "scenarios/file/writer.h"
 #include "scenarios/link/url_text.h"
 #include "scenarios/run/byzantine_sentences.h"
+#include "world/placement.h"
 
 namespace paxoscope {
 namespace {
@@ -117,7 +118,7 @@ void schedule_actions(const RunDigest& digest, Scenario& scenario) {
 }
 
 /// Sets the protocols, and the disabled rules that any of them has.
-void choose_protocols(const Simulation& simulation, Scenario& scenario) {
+void choose_protocols(const Simulation& simulation, std::string_view wanted, Scenario& scenario) {
   const auto has = [](const std::vector<std::string>& ids, const char* id) {
     return std::find(ids.begin(), ids.end(), id) != ids.end();
   };
@@ -127,6 +128,9 @@ void choose_protocols(const Simulation& simulation, Scenario& scenario) {
         !(protocol == &simulation.protocol() && kind_of(info).elects_leaders))
       continue;
     if (!check_initial_state(scenario.world, info)) continue;
+    if (why_voters_differ(info, scenario.world) != nullptr && protocol != &simulation.protocol() &&
+        info.id != wanted)
+      continue;
     scenario.protocols.emplace_back(info.id);
     for (const SwitchInfo& rule : info.switches)
       if ((has(simulation.scenario().switches_off, rule.id) ||
@@ -167,7 +171,13 @@ bool is_compared_by_default(const ProtocolInfo& protocol) {
          servers_per_fault(protocol) == kServersPerCrash;
 }
 
-Result<SweepPlan> plan_sweep(const Simulation& simulation) {
+const char* why_voters_differ(const ProtocolInfo& protocol, const WorldConfig& world) {
+  if (standing_learners(world) != 0 && !protocol.traits.has_learners) return "learners would vote";
+  const bool has_spares = first_members(world) != set_of(world.servers);
+  return has_spares && !protocol.traits.reconfigures ? "spare servers would vote" : nullptr;
+}
+
+Result<SweepPlan> plan_sweep(const Simulation& simulation, std::string_view wanted) {
   RunDigest digest = digest_of(simulation);
   Scenario scenario;
   scenario.title = "Experiment";
@@ -189,7 +199,7 @@ Result<SweepPlan> plan_sweep(const Simulation& simulation) {
   if (scenario.duration_us > kMaxScenarioDurationUs)
     return fail(concat("Testing this run would take more than ", kMaxScenarioDurationUs / 1'000'000,
                        " s of simulated time. Shorten the election timeout, the flapping or the script."));
-  choose_protocols(simulation, scenario);
+  choose_protocols(simulation, wanted, scenario);
   const Result<std::string> text = scenario.protocols.empty()
                                        ? fail("no protocol with a log can start from its initial state")
                                        : write_loadable_scenario(scenario);

@@ -23,10 +23,14 @@ struct SweepPlan {
 /// Returns whether every comparison includes the protocol: it replicates a log on disk, and needs a majority.
 bool is_compared_by_default(const ProtocolInfo& protocol);
 
+/// Returns why the protocol would count other voters than the setup names, or null if it would not.
+const char* why_voters_differ(const ProtocolInfo& protocol, const WorldConfig& world);
+
 /// Takes the actions of the script and of the user, including those after the current event. Adds clients and
 /// jitter if there are none, lets the first leader settle before the first action, and leaves time for
-/// recovery after the last.
-Result<SweepPlan> plan_sweep(const Simulation& simulation);
+/// recovery after the last. A protocol that would count other voters is left out, unless the run uses it or
+/// its ID is `wanted`.
+Result<SweepPlan> plan_sweep(const Simulation& simulation, std::string_view wanted = {});
 
 /// Returns "#experiment/SEEDS/LENGTH/TEXT".
 std::string sweep_link(const SweepPlan& plan);

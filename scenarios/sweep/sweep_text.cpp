@@ -9,6 +9,7 @@
 #include "view/describe_text.h"
 #include "world/action_text.h"
 #include "world/describe_names.h"
+#include "world/initial_logs.h"
 #include "world/placement.h"
 
 namespace paxoscope {
@@ -60,7 +61,27 @@ std::string describe_sweep_clients(const WorldConfig& world) {
                 is_uniform ? concat(", with ", sweep_time(first_us), " between requests and a timeout of ",
                                     sweep_time(world.clients.front().timeout_us))
                            : "",
-                ". Their pauses can count as downtime.");
+                ". Their pauses can lengthen an outage.");
+}
+
+/// Lists the protocols that cannot play the same cluster, with the reasons: those in the table, or those left
+/// out.
+std::string describe_other_clusters(const Scenario& scenario, bool in_table) {
+  std::vector<std::pair<std::string, std::string>> names_by_reason;
+  for (const Protocol<Command>* protocol : protocols()) {
+    const ProtocolInfo& info = protocol->info();
+    const bool is_played = std::count(scenario.protocols.begin(), scenario.protocols.end(), info.id) != 0;
+    const char* reason = check_initial_state(scenario.world, info) ? why_voters_differ(info, scenario.world)
+                                                                   : "the initial logs do not apply";
+    if (reason == nullptr || is_played != in_table || (!is_played && !is_compared_by_default(info))) continue;
+    if (names_by_reason.empty() || names_by_reason.back().first != reason)
+      names_by_reason.emplace_back(reason, "");
+    append_item(names_by_reason.back().second, "; ", full_protocol_name(info));
+  }
+  std::string text;
+  for (const auto& [reason, names] : names_by_reason)
+    append_item(text, " ", capital(reason), " in: ", names, ".");
+  return text;
 }
 
 }  // namespace
@@ -82,6 +103,8 @@ std::vector<SweepSetting> describe_sweep(const SweepPlan& plan) {
   std::string disabled = world.textbook ? "Optimizations (textbook mode)" : "";
   for (const std::string& rule : scenario.switches_off) append_item(disabled, ", ", rule);
   add("Disabled", disabled);
+  add("Not compared", describe_other_clusters(scenario, false));
+  add("Other voters", describe_other_clusters(scenario, true));
   if (plan.omitted_actions > 0)
     add("Left out", concat(quantity(plan.omitted_actions, "action"),
                            " that concerned messages, timers or traitors, or that the script never reached"));

@@ -15,13 +15,13 @@
 namespace paxoscope::command {
 namespace {
 
-Result<SweepPlan> open_sweep(const std::string& source) {
+Result<SweepPlan> open_sweep(const std::string& source, const std::string& protocol) {
   std::error_code ignored;
   const bool is_link = source.find('#') != std::string::npos && !std::filesystem::exists(source, ignored);
   if (is_link && source.find(kSweepLinkStart) != std::string::npos) return read_sweep_link(source);
   const Result<Opened> opened = is_link ? open_linked(source) : open_file({source, "", "", "", {}});
   if (!opened) return fail(opened.error().text);
-  return plan_sweep(opened->run->simulation());
+  return plan_sweep(opened->run->simulation(), protocol);
 }
 
 Json sweep_row_json(const SweepPlan& plan, const SweepRow& row) {
@@ -78,7 +78,7 @@ SweepRow play_sweep_row(const Protocol<Command>& protocol, const Scenario& scena
 }
 
 int sweep_scenario(const TableArguments& arguments) {
-  const Result<SweepPlan> plan = open_sweep(arguments.scenario);
+  const Result<SweepPlan> plan = open_sweep(arguments.scenario, arguments.protocol);
   if (!plan) return bad_input(plan.error().text);
   std::vector<SweepRow> rows;
   for (const std::string& id : plan->scenario.protocols)

@@ -97,6 +97,23 @@ TEST_CASE("sweep: the lab's verdict and metrics agree with each seed's result") 
   CHECK(seen.size() == 3);
 }
 
+TEST_CASE("sweep: a protocol that would count other voters is left out, and the table says why") {
+  const auto run = test::start(
+      test::load(
+          "title = 'T'\nduration = '1s'\n[cluster]\nservers = 4\n[[server]]\nname = 'D'\nlearner = true\n"),
+      1, {}, "raft");
+  const auto setting = [](const SweepPlan& plan, std::string_view name) {
+    for (const SweepSetting& one : describe_sweep(plan))
+      if (one.name == name) return one.text;
+    return std::string();
+  };
+  const SweepPlan plan = plan_of(*run);
+  CHECK(plan.scenario.protocols.size() == 4);
+  CHECK(setting(plan, "Not compared").starts_with("Learners would vote in: OmniPaxos; "));
+  CHECK(setting(*plan_sweep(run->simulation(), "vr"), "Other voters") ==
+        "Learners would vote in: Viewstamped Replication.");
+}
+
 TEST_CASE("sweep: a violation is the outcome, and ends the run") {
   const SweepPlan plan = plan_of(*lab_with(
       {"partition A,B|C,D,E", "wipe C", "wipe D", "wipe E", "restart C", "restart D", "restart E"}));
