@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <string>
+#include <vector>
 
 #include "base/text.h"
 #include "kinds/kinds.h"
@@ -12,6 +13,7 @@
 #include "ui/views/recording/tested_frame.h"
 #include "ui/views/spacetime/label_placer.h"
 #include "ui/views/timeline/timeline.h"
+#include "view/named_text.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -73,6 +75,48 @@ Command seek_in_strip(const Frame& frame, const StripScale& strip_scale, float x
   return command;
 }
 
+/// One or more consecutive leaderships.
+struct LeaderLabel {
+  const LeaderSpan* first = nullptr;
+  float left = 0;
+  ServerSet leaders = 0;
+};
+
+/// Leaders that follow each other within `min_width` share a label. Otherwise it would cover the others'
+/// time.
+std::vector<LeaderLabel> leader_labels(const Timeline& timeline, const StripScale& strip_scale,
+                                       float min_width) {
+  std::vector<LeaderLabel> singles, labels;
+  for (const LeaderSpan& span : timeline.leaders)
+    if (span.has_followers)
+      singles.push_back({&span, std::round(strip_scale.x_of(leads_from(span), span.from_us)) + px(6),
+                         server_bit(span.server)});
+  bool follows_short = false;
+  for (size_t i = 0; i < singles.size(); ++i) {
+    const bool is_short = i + 1 < singles.size() && singles[i + 1].left - singles[i].left < min_width;
+    if (is_short && follows_short)
+      labels.back().leaders |= singles[i].leaders;
+    else
+      labels.push_back(singles[i]);
+    follows_short = is_short;
+  }
+  return labels;
+}
+
+std::string leader_words(const Frame& frame, const LeaderLabel& label) {
+  constexpr uint32_t kMaxNames = 3;
+  if (count_of(label.leaders) > kMaxNames) return "Leaders keep changing";
+  if (count_of(label.leaders) > 1)
+    return listed_names(frame.observation.names, label.leaders) + " lead in turn";
+  const LeaderSpan& span = *label.first;
+  const uint64_t event = frame.observation.event.number;
+  const bool is_current = leads_from(span) <= event && (span.to_us < 0 || event < span.to_event);
+  const bool is_cut_off =
+      is_current && frame.progress != nullptr && !frame.progress->network().reaches_quorum(span.server);
+  return concat(server_name(frame.observation, span.server),
+                is_cut_off ? " leads (no quorum now)" : " leads");
+}
+
 /// Newer labels get their room first.
 void draw_strip_labels(const Frame& frame, const Rect& strip, const StripScale& strip_scale) {
   const Timeline& timeline = frame.timeline;
@@ -82,19 +126,14 @@ void draw_strip_labels(const Frame& frame, const Rect& strip, const StripScale& 
     const Rect label{{left, strip.min.y}, {left + width + px(6), strip.max.y}};
     return inside(label, strip) && room.take(label);
   };
-  for (auto span = timeline.leaders.rbegin();
-       span != timeline.leaders.rend() && kind_of(frame.observation).elects_leaders; ++span) {
-    if (!span->has_followers) continue;
-    const uint64_t event = frame.observation.event.number;
-    const bool is_current = leads_from(*span) <= event && (span->to_us < 0 || event < span->to_event);
-    const bool is_cut_off =
-        is_current && frame.progress != nullptr && !frame.progress->network().reaches_quorum(span->server);
-    const std::string words = concat(server_name(frame.observation, span->server),
-                                     is_cut_off ? " leads (no quorum now)" : " leads");
-    const float left = std::round(strip_scale.x_of(leads_from(*span), span->from_us)) + px(6);
-    if (!take(left, px(18) + text_width(Font::regular, 13, words))) continue;
-    crown(canvas(), {left + px(7), middle}, px(13), colours_of(span->epoch, timeline).stroke, true);
-    text({left + px(18), middle}, Font::regular, 13, ink.text, words);
+  const std::vector<LeaderLabel> labels = leader_labels(timeline, strip_scale, px(76));
+  for (auto label = labels.rbegin(); label != labels.rend() && kind_of(frame.observation).elects_leaders;
+       ++label) {
+    const std::string words = leader_words(frame, *label);
+    if (!take(label->left, px(18) + text_width(Font::regular, 13, words))) continue;
+    crown(canvas(), {label->left + px(7), middle}, px(13), colours_of(label->first->epoch, timeline).stroke,
+          true);
+    text({label->left + px(18), middle}, Font::regular, 13, ink.text, words);
   }
   for (auto cut = timeline.cuts.rbegin(); cut != timeline.cuts.rend(); ++cut) {
     const float left = std::round(strip_scale.x_of(cut->from_event, cut->from_us)) + px(6);
