@@ -36,6 +36,17 @@ TEST_CASE("a file's ignored keys are named when it is opened") {
   CHECK(shown.value("Notice").find("'write_quorum'") != std::string::npos);
 }
 
+TEST_CASE("the empty lab does not warn about its own settings when the protocol changes") {
+  Shown shown("lab", 0, 1440);
+  const Scenario lab = shown.app.run()->scenario();
+  for (const char* protocol : {"raft", "raft-both", "3pc"}) {
+    const Scenario edited = required(load_scenario(required(rewrite_setup(lab, lab.world, "omnipaxos")), ""));
+    shown.app.load(required(Run::create(edited, {protocol, 1, {}})));
+    shown.settle();
+    CHECK((shown.find("Notice") == nullptr || shown.value("Notice").find("resubmit") == std::string::npos));
+  }
+}
+
 TEST_CASE("a link to an edited empty lab does not warn about the keys that it has inherited") {
   Shown shown("lab", 0, 1440);
   const Scenario lab = shown.app.run()->scenario();

@@ -232,6 +232,9 @@ std::string run_warnings(const Run& run) {
         scenario.world =
             without_ignored_settings(scenario.world, find_protocol(side->options().protocol)->info());
   }
+  // The empty lab turns this off, and Setup does not show it. A protocol that ignores it never resubmits
+  // anyway.
+  scenario.world.resubmit = true;
   scenario.right.reset();
   if (right != nullptr) scenario.right = RightSide{right->options().protocol, right->options().switches_off};
   // Whether the initial logs are possible is a question, whose answer Setup and Answers reveal.
