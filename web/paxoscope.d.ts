@@ -548,18 +548,29 @@ export interface Progress {
   verdict: 'available' | 'recovering' | 'unstable' | 'stuck';
   /** The cluster is stuck because no quorum exists. Otherwise a stall was only observed. */
   certain: boolean;
+  /** The verdict rests on a trial run that reached its limit of events. */
+  inconclusive: boolean;
+  /** The length of the trial run in which nobody acts. */
   trial_us: number;
   first_answer_us: number | null;
-  /** The servers at which a client would get an answer. */
+  /** The servers at which a request that is sent now would be answered. */
   answering: ServerLabel[];
+  /** The same for a request that is sent after the coming leader changes, if there are any. */
+  answering_later: ServerLabel[];
   /** The verdict, what the network allows and what the servers believe, in sentences. */
   text: string;
   network: string;
   beliefs: string;
+  /** Parts of `text`: what has been happening, what happens if nobody acts, and where a request would be answered. */
+  history: string;
+  forecast: string;
+  requests: string;
   /** Empty unless the cluster is stuck or unstable. `rule` is empty if the cause is not known. */
   causes: {rule: string; text: string}[];
   /** Actions for `perform()` that a trial run has shown to help; empty if none are needed or none were found. */
   repair: string[];
+  /** The search for a repair reached its limit, so there may be one that it missed, or a smaller one. */
+  repair_gave_up: boolean;
 }
 
 export interface MetricsOptions {

@@ -11,17 +11,24 @@ emscripten::val Engine::progress() {
   if (run() == nullptr) return val::undefined();
   const ProgressReport report = check_progress(run()->world());
   const ProgressText text = explain_progress(run()->simulation(), report);
-  const TrialOutcome& outcome = report.outcome;
-  const std::optional<Repair> repair = report.needs_repair() ? find_repair(run()->world()) : std::nullopt;
+  const RequestOutlook& requests = report.now;
+  const Repair repair = report.needs_repair() ? find_repair(run()->world()) : Repair();
+  const auto labels = [](ServerSet servers) {
+    return list(servers_of(servers), [](ServerId id) { return val(server_label(id)); });
+  };
   val object = val::object();
-  object.set("verdict", std::string(verdict_id(outcome.verdict)));
+  object.set("verdict", std::string(verdict_id(report.verdict)));
   object.set("certain", report.is_certain);
-  object.set("trial_us", static_cast<double>(outcome.length_us));
+  object.set("inconclusive", report.is_inconclusive);
+  object.set("trial_us", static_cast<double>(report.idle.length_us));
   object.set("first_answer_us",
-             outcome.first_answer_us < 0 ? val::null() : val(static_cast<double>(outcome.first_answer_us)));
-  object.set("answering",
-             list(servers_of(outcome.answering), [](ServerId id) { return val(server_label(id)); }));
+             requests.first_answer_us < 0 ? val::null() : val(static_cast<double>(requests.first_answer_us)));
+  object.set("answering", labels(requests.answered));
+  object.set("answering_later", labels(report.lasting().answered));
   object.set("text", text.verdict.text());
+  object.set("history", text.verdict.history);
+  object.set("forecast", text.verdict.forecast);
+  object.set("requests", text.verdict.requests);
   object.set("network", text.network.text());
   object.set("beliefs", text.beliefs.text());
   object.set("causes", list(text.causes, [](const ProgressPart& cause) {
@@ -30,8 +37,8 @@ emscripten::val Engine::progress() {
                one.set("text", cause.text());
                return one;
              }));
-  object.set("repair", list(repair.value_or(Repair()).actions,
-                            [](const Action& action) { return val(format_action(action)); }));
+  object.set("repair", list(repair.actions, [](const Action& action) { return val(format_action(action)); }));
+  object.set("repair_gave_up", repair.gave_up);
   return object;
 }
 

@@ -8,6 +8,9 @@ namespace paxoscope::raft {
 inline constexpr StallRule kStallRules[] = {
     {Obstacle::no_quorum, "R5", "A leader commits an entry only once a majority has stored it."},
     {Obstacle::full_disks, "R4", "A server acknowledges an entry only once it has persisted it."},
+    {Obstacle::removed_server, "R1",
+     "A removed server gets no more heartbeats. Unless it knows of its removal, it starts elections, and its "
+     "higher term deposes the leader."},
     {Obstacle::futile_leader, "R9",
      "A follower that hears a leader never times out. Without CheckQuorum, that leader never steps down."},
     {Obstacle::outdated_log, "R2",

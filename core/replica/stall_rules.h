@@ -24,6 +24,7 @@ enum class Obstacle : uint8_t {
   interrupted,     ///< The others keep moving the servers to higher epochs.
   duel,            ///< The servers keep starting higher ballots in turn.
   unheard_leader,  ///< The servers lead in turn, because the others cannot hear them and run for leader.
+  removed_server,  ///< The servers are no longer members, but keep running for leader.
 };
 
 struct StallRule {

@@ -165,6 +165,10 @@ class World {
   TimeUs now_us() const { return now_us_; }
   /// When the next event happens; < 0: never.
   TimeUs next_event_us();
+  /// Adds a client without an event, and beyond kMaxClients. Unlike an action, that cannot be replayed, so it is for copies.
+  void add_client(const ClientConfig& config);
+  /// Draws all later latencies and losses from another seed. It is for copies too.
+  void reseed(uint64_t seed) { rng_ = Rng(seed); }
   /// The server or twin that the last event touched (0: none, as for an event at a signing client).
   ServerId touched() const { return is_client(touched_) ? 0 : touched_; }
   /// Returns the address of the server, twin or signing client at which the last event happened, or 0.
@@ -346,7 +350,6 @@ class World {
   /// `operation`: somebody waits for what it gives.
   void add_future(Host& host, uint64_t number, const Command& command, bool operation);
   void schedule_client(uint32_t position);
-  void add_client(const ClientConfig& config);
   /// What it still waits for may take effect at any later time, or never.
   void remove_client(uint32_t position);
   ShortText next_text(Client& client, uint32_t position);

@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "replica/protocol_kind.h"
+#include "scenarios/availability/stall_causes.h"
 #include "world/connectivity.h"
 
 namespace paxoscope {
@@ -16,9 +17,9 @@ std::optional<SharedBelief> belief_of(const World& world, const Connectivity& ne
   host.server->describe({1, 0}, view);
   const Epoch elected = host.server->aims().follows, &promised = host.facts.promised;
   // A server's own election may lag behind the ballot that it has promised.
-  const ServerId leader = (elected && promised.number > elected.number ? promised : elected).owner;
-  if (host.facts.standing == Standing::joining) return SharedBelief{Kind::catching_up};
-  if (host.facts.standing != Standing::member) return std::nullopt;
+  const ServerId leader = (elected && supersedes(promised, elected) ? promised : elected).owner;
+  if (host.facts.standing == Standing::joining && !is_learner(host)) return SharedBelief{Kind::catching_up};
+  if (host.facts.standing != Standing::member && !is_learner(host)) return std::nullopt;
   if (view.role_id == RoleId::in_doubt || view.role_id == RoleId::blocked)
     return SharedBelief{Kind::in_doubt};
   if (view.role == Role::candidate || view.role == Role::preparing) return SharedBelief{Kind::campaigns};

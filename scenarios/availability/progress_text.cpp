@@ -27,42 +27,7 @@ class ProgressWriter {
         words_(world_.protocol().info().words),
         network_(world_, Flapping::as_now),
         report_(report),
-        outcome_(report.outcome) {}
-
-  [[nodiscard]] ProgressPart verdict() const {
-    if (outcome_.verdict == ProgressVerdict::stuck) return stall();
-    if (outcome_.first_answer_us < 0)
-      return {"The network allows progress.",
-              "No trial request could be sent, because the run has no room for another client."};
-    const std::string delay = rounded_seconds(outcome_.first_answer_us);
-    ProgressPart part{"Requests are answered."};
-    if (outcome_.verdict == ProgressVerdict::unstable) {
-      part = {concat("The ", words_.leader, " keeps changing."),
-              concat("Under a steady load, a trial run of ", rounded_seconds(outcome_.length_us), " had ",
-                     quantity(outcome_.elections, "election"), ". Requests were answered in between.")};
-    } else if (outcome_.verdict == ProgressVerdict::available) {
-      part.detail = concat("In a trial run, the first answer took ", delay, ".");
-    } else {
-      const Epoch& leader = outcome_.first_leader;
-      part = {"Requests must wait, but the cluster can recover.",
-              concat("In a trial run, ", leader ? concat(name(leader.owner), " was elected and ") : "",
-                     "the first answer took ", delay, ".")};
-      if (leader) add_sentence(part.detail, "If candidates race, your run may turn out differently");
-    }
-    if (has_one_winner(world_.kind()) && simulation_.state().progress.decided_index() > 0)
-      part = {"A value has been chosen."};
-    if (outcome_.has_outages) add_sentence(part.detail, "A request may have to wait for an outage to end");
-    if (world_.traits().signs_messages) {
-      add_sentence(part.detail,
-                   "A client sends its request to all servers, and would get enough matching replies");
-      return part;
-    }
-    const ServerSet silent = network_.running() & ~outcome_.answering;
-    add_sentence(part.detail, silent == 0 ? "A client would get an answer at every running server"
-                                          : concat("A client would get an answer at ",
-                                                   list(outcome_.answering), ", but not at ", list(silent)));
-    return part;
-  }
+        diagnosis_(report.diagnosis) {}
 
   [[nodiscard]] ProgressPart network() const {
     ProgressPart part = world_.kind().has_fixed_coordinator ? coordinator_reach() : quorum_reach();
@@ -75,7 +40,7 @@ class ProgressWriter {
     std::vector<SharedBelief> beliefs = shared_beliefs(simulation_);
     if (beliefs.empty()) return {network_.running() == 0 ? "" : "No server is waiting for another."};
     // The headline is about the servers that the first cause names, or else about a belief that is wrong.
-    const ServerSet named = report_.causes.empty() ? 0 : report_.causes.front().servers;
+    const ServerSet named = diagnosis_.causes.empty() ? 0 : diagnosis_.causes.front().servers;
     auto main = std::find_if(beliefs.begin(), beliefs.end(), [&](const SharedBelief& belief) {
       return named != 0 ? (belief.servers & named) != 0 : belief.is_stale;
     });
@@ -89,15 +54,15 @@ class ProgressWriter {
   [[nodiscard]] std::vector<ProgressPart> causes() const {
     std::vector<ProgressPart> parts;
     if (!report_.needs_repair()) return parts;
-    for (const StallCause& cause : report_.causes)
+    for (const StallCause& cause : diagnosis_.causes)
       parts.push_back({cause.rule->text, evidence_for(cause), cause.servers, cause.rule->rule});
     if (parts.empty()) {
       parts.push_back({"The cause is not known."});
-    } else if (report_.unexplained != 0) {
+    } else if (diagnosis_.unexplained != 0) {
       add_sentence(parts.back().detail,
-                   concat("It is not known what holds back ", list(report_.unexplained)));
+                   concat("It is not known what holds back ", list(diagnosis_.unexplained)));
     }
-    if (report_.has_long_delays)
+    if (diagnosis_.has_long_delays)
       add_sentence(parts.back().detail, "Some messages are delayed for a long time");
     uint8_t position = 0;
     for (const SwitchInfo& rule : world_.protocol().info().switches)
@@ -117,30 +82,6 @@ class ProgressWriter {
     return concat(list(servers), " ", count_of(servers) == 1 ? singular : plural);
   }
 
-  [[nodiscard]] ProgressPart stall() const {
-    const std::string silence = rounded_seconds(outcome_.silence_us());
-    ProgressPart part{world_.kind().has_fixed_coordinator ? "No new transaction can commit."
-                      : world_.traits().has_log ? concat("No new request can be ", words_.final, ".")
-                                                : "No new write can complete."};
-    if (has_one_winner(world_.kind()) && simulation_.state().progress.decided_index() > 0)
-      part.headline = "A value has been chosen, but no new proposal can learn it.";
-    if (report_.is_certain) {
-      part.detail = "This is certain for as long as the links and the servers stay as they are.";
-      return part;
-    }
-    part.headline = "Requests go unanswered.";
-    part.detail =
-        outcome_.last_answer_us < 0
-            ? concat("In a trial run, no server answered a request for ", silence, ".")
-            : concat("In a trial run, the answers stopped after ", rounded_seconds(outcome_.last_answer_us),
-                     ", and none came for ", silence, ".");
-    // A coordinator may still answer, with an abort.
-    if (world_.kind().has_fixed_coordinator)
-      part = {"No transaction commits.", concat("In a trial run, none committed for ", silence, ".")};
-    add_sentence(part.detail, "That is an observation, not a proof");
-    return part;
-  }
-
   [[nodiscard]] ProgressPart coordinator_reach() const {
     const ServerId coordinator = world_.hosts().front().id;
     const ServerSet missing = set_of(world_.config().servers) & ~network_.peers_of(coordinator);
@@ -154,20 +95,11 @@ class ProgressWriter {
   [[nodiscard]] ProgressPart quorum_reach() const {
     const ServerSet running = network_.running(), connected = network_.quorum_connected();
     if (running == 0) return {"No server is running."};
-    Quorum quorum;
-    std::pair<ConfigurationId, LogIndex> best_knowledge;
     ServerSet members = 0;
-    for (const ServerId id : servers_in(running)) {
-      const Quorum& own = network_.quorum_for(id);
-      if (own.members == 0) continue;
-      members |= server_bit(id);
-      // A removed server may never learn that the change of membership has ended.
-      const World::Host* host = world_.host(id);
-      const std::pair knowledge(own.configuration, host->facts.decided);
-      if (quorum.members != 0 && knowledge <= best_knowledge) continue;
-      quorum = own;
-      best_knowledge = knowledge;
-    }
+    for (const ServerId id : servers_in(running))
+      if (network_.quorum_for(id).members != 0) members |= server_bit(id);
+    const World::Host* informed = best_informed(members);
+    const Quorum quorum = informed != nullptr ? network_.quorum_for(informed->id) : Quorum{};
     ProgressPart part{connected == 0 ? "No server reaches a quorum."
                       : connected != members
                           ? concat("Only ", subject(connected, "reaches", "reach"), " a quorum.")
@@ -176,22 +108,72 @@ class ProgressWriter {
                       "", connected == members ? 0 : connected};
     if (world_.protocol().info().supports.roles && connected != 0 && network_.possible_leaders() == 0)
       part = {network_.eligible() == 0 ? "No proposer is running." : "No proposer reaches a quorum."};
-    if (quorum.outgoing != 0) {
-      add_sentence(
-          part.detail,
-          "The membership is changing, so a quorum is a majority of the old members and one of the new");
-    } else if (quorum.members != 0) {
-      add_sentence(part.detail, concat("A quorum is ", quorum.count, " of ",
-                                       quantity(count_of(quorum.members), "server")));
-    }
+    if (informed != nullptr) add_sentence(part.detail, describe_quorum(*informed, quorum));
     if (const uint32_t size = unreachable_read_quorum(world_, network_); size != 0)
       part = {concat("No server reaches the read quorum of ", quantity(size, "server"), "."),
               concat("The write quorum is ", quorum.count, ".")};
+    if (informed != nullptr) add_open_reconfiguration(part.detail, members);
     add_reach(part.detail, members & ~connected);
     if (const ServerSet outsiders = running & ~quorum.members & ~quorum.outgoing;
         outsiders != 0 && connected != members)
       add_sentence(part.detail, subject(outsiders, "does not count", "do not count") + " towards a quorum");
     return part;
+  }
+
+  /// Returns the one of `servers` that knows most about the membership, or null if there is none.
+  [[nodiscard]] const World::Host* best_informed(ServerSet servers) const {
+    const auto knowledge = [](const World::Host& host) {
+      return std::pair(host.facts.runs, host.facts.decided);
+    };
+    const World::Host* best = nullptr;
+    for (const World::Host& host : world_.hosts())
+      if (contains(servers, host.id) && network_.is_running(host.id) &&
+          (best == nullptr || knowledge(host) > knowledge(*best)))
+        best = &host;
+    return best;
+  }
+
+  [[nodiscard]] std::string describe_quorum(const World::Host& informed, const Quorum& quorum) const {
+    if (quorum.outgoing != 0)
+      return concat("The membership is changing, so a quorum is a majority of the old members (",
+                    list(quorum.outgoing), ") and one of the new (", list(quorum.members), ")");
+    const std::string size =
+        concat("A quorum is ", quorum.count, " of ", quantity(count_of(quorum.members), "server"));
+    const std::optional<SettledConfiguration> settled = settled_configuration(world_);
+    const ConfigurationId id = std::max(informed.facts.runs, settled ? settled->configuration.id : 0);
+    const bool has_choice = id > 1 || quorum.members != set_of(world_.config().servers);
+    return world_.traits().reconfigures && has_choice
+               ? concat(size, " in configuration ", id, " (", list(quorum.members), ")")
+               : size;
+  }
+
+  /// Names the entry that a reconfiguration is waiting for, if there is one.
+  void add_open_reconfiguration(std::string& text, ServerSet members) const {
+    const std::optional<SettledConfiguration> settled = settled_configuration(world_);
+    if (!settled) return;
+    std::string sentence;
+    for (const World::Host& host : world_.hosts()) {
+      if (!contains(members, host.id) || !network_.is_running(host.id) ||
+          host.facts.runs < settled->configuration.id)
+        continue;
+      std::vector<Configuration> known;
+      host.storage().configurations(known);
+      const ServerSet wanted = host.server->aims().wants, accepted = host.storage().facts().next;
+      const auto waits_for = [&](ServerSet next, LogIndex index) {
+        return concat("The reconfiguration to ", list(next), " waits for the ", words_.stop_sign,
+                      " entry at index ", index, ", which is not ", words_.final, " yet");
+      };
+      if (!known.empty() && known.back().id > settled->configuration.id)
+        return add_sentence(text,
+                            waits_for(wanted != 0 ? wanted : known.back().members, known.back().begins));
+      // A stop-sign is always the last entry of its log.
+      if (accepted != 0 && world_.traits().seals_logs)
+        return add_sentence(text, waits_for(accepted, host.facts.length));
+      if (wanted != 0)
+        sentence = concat("The reconfiguration to ", list(wanted), " is proposed, but its ", words_.stop_sign,
+                          " entry is in no log yet");
+    }
+    if (!sentence.empty()) add_sentence(text, sentence);
   }
 
   /// Says whom `servers` reach. Those that reach the same others, or only each other, share a sentence.
@@ -215,7 +197,7 @@ class ProgressWriter {
   }
 
   void add_servers_and_disks(std::string& text) const {
-    ServerSet down = 0, paused = 0, full = 0;
+    ServerSet down = 0, paused = 0, full = 0, slow = 0;
     for (const ServerId id : world_.config().servers) {
       const World::Host& host = *world_.host(id);
       // The headline has said already that the coordinator has stopped.
@@ -225,10 +207,12 @@ class ProgressWriter {
       if (host.status != ServerStatus::up)
         (host.status == ServerStatus::down ? down : paused) |= server_bit(id);
       if (host.status == ServerStatus::up && host.disk.state() == DiskState::full) full |= server_bit(id);
+      if (host.status == ServerStatus::up && host.disk.slow_us() != 0) slow |= server_bit(id);
     }
     if (down != 0) add_sentence(text, subject(down, "is down", "are down"));
     if (paused != 0) add_sentence(text, subject(paused, "is paused", "are paused"));
     if (full != 0) add_sentence(text, subject(full, "has a full disk", "have full disks"));
+    if (slow != 0) add_sentence(text, subject(slow, "has a slow disk", "have slow disks"));
     if (world_.marked() != 0) add_sentence(text, subject(world_.marked(), "is Byzantine", "are Byzantine"));
   }
 
@@ -306,7 +290,7 @@ class ProgressWriter {
       case Obstacle::in_doubt:
         return in_trial(servers + " stayed in doubt, and reached no server that knew the outcome");
       case Obstacle::full_disks:
-        return concat(others, " cannot write, which leaves too few servers.");
+        return concat(others, " cannot write in time, which leaves too few servers.");
       case Obstacle::catching_up:
         return in_trial(servers + " never finished catching up");
       case Obstacle::outdated_log:
@@ -324,13 +308,16 @@ class ProgressWriter {
         return concat(
             subject(cause.servers, "needs", "need"), " help from ",
             count_of(cause.others) > 1 ? "some of " : "", others, ", which cannot hear a quorum",
-            outcome_.verdict == ProgressVerdict::unstable ? " except through an election's messages." : ".");
+            report_.verdict == ProgressVerdict::unstable ? " except through an election's messages." : ".");
       case Obstacle::abandoned_view:
         return in_trial(
             concat(others, " kept waiting for a new ", words_.epoch, ", and too few servers remained"));
       case Obstacle::interrupted:
         return in_trial(
             concat("messages from ", others, " kept moving ", servers, " to a higher ", words_.epoch));
+      case Obstacle::removed_server:
+        return in_trial(subject(cause.servers, "kept starting elections, although it is no longer a member",
+                                "kept starting elections, although they are no longer members"));
       case Obstacle::duel:
         return in_trial(concat(servers, " kept preempting each other with higher ", words_.epoch, "s"));
       case Obstacle::unheard_leader:
@@ -346,7 +333,7 @@ class ProgressWriter {
   const ProtocolWords& words_;
   Connectivity network_;
   const ProgressReport& report_;
-  const TrialOutcome& outcome_;
+  const StallDiagnosis& diagnosis_;
 };
 
 std::string repair_command(const Action& action, const std::vector<std::string>& names) {
@@ -358,9 +345,13 @@ std::string repair_command(const Action& action, const std::vector<std::string>&
     case ActionKind::resume:
       return "resume " + server;
     case ActionKind::set_disk:
-      return concat("free ", server, "'s disk");
+      return concat("repair ", server, "'s disk");
+    case ActionKind::crash:
+      return "stop the removed server " + server;
+    case ActionKind::heal_all:
+      return "heal all links";
     case ActionKind::set_loss:
-      return "stop the loss on " + link;
+      return "stop the loss on " + (action.a == 0 ? "all links" : link);
     case ActionKind::set_latency:
       return "speed up " + link;
     default:
@@ -374,37 +365,33 @@ std::string ProgressPart::text() const {
   return detail.empty() ? headline : concat(headline, " ", detail);
 }
 
-const char* verdict_word(const Simulation& simulation, const ProgressReport& report) {
-  constexpr const char* kWords[] = {"Available", "Recovering", "Unstable", "Stuck"};
-  const RunState& state = simulation.state();
-  const bool is_first_election =
-      state.world.kind().elects_leaders && state.progress.leader() == 0 && !state.progress.faulted();
-  return report.outcome.verdict == ProgressVerdict::recovering && is_first_election
-             ? "Starting"
-             : kWords[static_cast<size_t>(report.outcome.verdict)];
-}
-
-ProgressPart describe_verdict(const Simulation& simulation, const ProgressReport& report) {
-  return ProgressWriter(simulation, report).verdict();
-}
-
 ProgressText explain_progress(const Simulation& simulation, const ProgressReport& report) {
   const ProgressWriter writer(simulation, report);
-  return {writer.verdict(), writer.network(), writer.beliefs(), writer.causes()};
+  return {describe_verdict(simulation, report), writer.network(), writer.beliefs(), writer.causes()};
 }
 
 ProgressPart describe_repair(const Repair& repair, const std::vector<std::string>& names) {
+  if (repair.actions.empty())
+    return {"No repair was found",
+            repair.gave_up ? "The search gave up at its limit, so there may be one."
+                           : "No restart, and no repair of a link or a disk, is both safe and enough."};
   std::string commands;
   for (const Action& action : repair.actions)
     append_item(commands, &action == &repair.actions.back() ? " and " : ", ", repair_command(action, names));
-  return {capital(commands), concat("A trial run with this repair was stable, and its first answer took ",
-                                    rounded_seconds(repair.first_answer_us), ".")};
+  ProgressPart part{capital(commands)};
+  add_sentence(part.detail,
+               concat(repair.samples > 1 ? concat("With this repair, all ", repair.samples,
+                                                  " trial runs with different seeds were")
+                                         : "With this repair, a trial run was",
+                      " stable, and the first answer took ", rounded_seconds(repair.first_answer_us)));
+  if (repair.gave_up)
+    add_sentence(part.detail, "The search gave up at its limit, so a smaller change may also work");
+  return part;
 }
 
-std::string rounded_seconds(TimeUs time_us) {
-  if (time_us < 9'500) return concat((time_us + 500) / 1000, " ms");
-  const TimeUs hundredths = (time_us + 5'000) / 10'000;
-  return concat(hundredths / 100, ".", hundredths / 10 % 10, hundredths % 10, " s");
+std::string repair_sentences(const Repair& repair, const std::vector<std::string>& names) {
+  const ProgressPart part = describe_repair(repair, names);
+  return concat(part.headline, ". ", part.detail);
 }
 
 }  // namespace paxoscope

@@ -1,11 +1,11 @@
-// Puts a verdict on progress, its explanation and its repair into words.
+// Puts the explanation of a verdict on progress, and its repair, into words.
 #pragma once
 
 #include <string>
 #include <vector>
 
 #include "scenarios/availability/repair_search.h"
-#include "scenarios/availability/stall_causes.h"
+#include "scenarios/availability/verdict_text.h"
 #include "scenarios/run/simulation.h"
 
 namespace paxoscope {
@@ -22,7 +22,7 @@ struct ProgressPart {
 };
 
 struct ProgressText {
-  ProgressPart verdict;
+  VerdictText verdict;
   ProgressPart network;  ///< What the network allows.
   ProgressPart beliefs;  ///< What the servers believe.
   /// Which rules keep them there. A stuck or unstable cluster has at least one part, which may say that the
@@ -30,17 +30,11 @@ struct ProgressText {
   std::vector<ProgressPart> causes;
 };
 
-/// Returns "Available", "Recovering", "Unstable" or "Stuck". Before the first election, a cluster that is
-/// recovering is "Starting".
-const char* verdict_word(const Simulation& simulation, const ProgressReport& report);
-/// Returns the verdict alone, which is cheaper than the whole explanation.
-ProgressPart describe_verdict(const Simulation& simulation, const ProgressReport& report);
 /// The network and the beliefs are those of the simulation's current event.
 ProgressText explain_progress(const Simulation& simulation, const ProgressReport& report);
-/// The headline is a command, such as "Heal A–C".
+/// The headline is a command, such as "Heal A–C", or says that no repair was found.
 ProgressPart describe_repair(const Repair& repair, const std::vector<std::string>& names);
-
-/// Returns "0.32 s", or "4 ms" for less than 10 ms.
-std::string rounded_seconds(TimeUs time_us);
+/// Returns that headline and its detail as whole sentences.
+std::string repair_sentences(const Repair& repair, const std::vector<std::string>& names);
 
 }  // namespace paxoscope

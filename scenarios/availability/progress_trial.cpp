@@ -4,14 +4,16 @@
 #include <utility>
 
 #include "replica/protocol_kind.h"
+#include "world/connectivity.h"
 
 namespace paxoscope {
 namespace {
 
-constexpr char kTrialWrite[] = "trial=1";
-constexpr TimeUs kPeriodsPerWave = 3;
-/// Activity counts only after this many periods.
-constexpr TimeUs kSettlingPeriods = 10;
+constexpr TimeUs kSettlingPeriods = 10;  ///< Activity counts only after this many periods.
+constexpr TimeUs kRecentPeriods = 3;     ///< Clients that have had an answer this recently are being served.
+constexpr TimeUs kCalmPeriodsIfUnreliable = 45;
+constexpr uint32_t kMaxOrdinaryElections = 2;  ///< A fault may well cost this many.
+constexpr uint32_t kMinUnstableElections = 4;
 
 struct SenderRecorder final : Recorder {
   [[nodiscard]] bool wants_events() const override { return false; }
@@ -20,138 +22,102 @@ struct SenderRecorder final : Recorder {
   ServerId sender = 0;
 };
 
-/// The longest delays among the working links.
-struct LinkDelays {
-  TimeUs latency_us = 0;
-  TimeUs outage_us = 0;
-};
+/// A read may be answered without a quorum, for example under a lease.
+bool only_writes(const ClientConfig& client) {
+  return client.mix[static_cast<size_t>(OperationKind::get)] == 0;
+}
 
-LinkDelays longest_link_delays(const World& world) {
-  LinkDelays longest;
-  for (const World::Host& from : world.hosts())
-    for (const World::Host& to : world.hosts()) {
-      if (from.id == to.id || !link_works(world, from.id, to.id)) continue;
-      const World::Link& link = world.link(from.id, to.id);
-      longest = {std::max(longest.latency_us, link.latency.max_us),
-                 std::max(longest.outage_us, link.flap_us)};
-    }
-  return longest;
+/// Returns whether messages from `leader` may fail to reach `server`.
+bool may_miss(const World& world, ServerId server, ServerId leader) {
+  return server != leader &&
+         (!link_works(world, leader, server, Flapping::cut) || world.link(leader, server).loss_permille > 0);
+}
+
+bool has_waiting_client(const World& world) {
+  return std::any_of(world.clients().begin(), world.clients().end(),
+                     [](const World::Client& client) { return client.waiting(); });
 }
 
 }  // namespace
-
-const char* verdict_id(ProgressVerdict verdict) {
-  constexpr const char* kIds[] = {"available", "recovering", "unstable", "stuck"};
-  return kIds[static_cast<size_t>(verdict)];
-}
 
 bool has_one_winner(const ProtocolKind& kind) {
   return !kind.clients.retries_cancelled;
 }
 
-ProgressTrial::ProgressTrial(World world, uint32_t timing)
-    : world_(std::move(world)),
-      network_(world_),
-      start_us_(world_.now_us()),
-      start_event_(world_.event()),
-      next_wave_us_(start_us_) {
-  const WorldConfig& config = world_.config();
-  TimeUs timeout_us = config.election_timeout_us, disk_us = config.disk.max_us;
-  for (const ServerSettings& own : config.server_settings) {
-    timeout_us = std::max(timeout_us, own.election_timeout_us);
-    if (own.disk_latency) disk_us = std::max(disk_us, own.disk_latency->max_us);
-  }
-  const LinkDelays delays = longest_link_delays(world_);
-  const TimeUs round_trip_us = 2 * delays.latency_us + disk_us;
-  prompt_us_ = std::max(timeout_us, 4 * round_trip_us);
-  // A slow link need not be on the path of a request, so it must not delay the next attempt.
-  wave_interval_us_ = std::max(kPeriodsPerWave * timeout_us, config.resend_us);
-  // One phase of a flapping link must pass neither for a stall nor for stability.
-  period_us_ = std::max(round_trip_us, std::max(wave_interval_us_, delays.outage_us) / kPeriodsPerWave);
-  flaps_ = delays.outage_us > 0;
+void charge_for_copy(const World& world, uint64_t& budget) {
+  constexpr uint64_t kEventsPerHost = 4;
+  budget -= std::min<uint64_t>(budget, kEventsPerHost * world.hosts().size() + world.flight_count() / 4);
+}
 
-  // The verdict should depend neither on the workload nor on a client's own links. A signed request needs a
-  // client, so those stay if there is no room for a new one.
-  const size_t clients = world_.clients().size();
-  for (size_t number = 1; number <= clients && (!world_.traits().signs_messages || clients < kMaxClients);
-       ++number)
-    (void)world_.perform({.kind = ActionKind::remove_client, .amount = static_cast<int64_t>(number)});
-  for (const World::Host& host : world_.hosts()) {
-    if (!host.server || is_twin(host.id)) continue;
-    Server& server = servers_[host.id];
-    server.facts = host.facts;
-    server.candidacy = host.server->aims().stands;
-    server.last_old_request = host.futures.empty() ? 0 : host.futures.back().number;
-  }
-  // A client that signs has one request at a time, so that one is delayed instead.
-  if (world_.traits().signs_messages)
-    next_wave_us_ += timeout_us * timing / 3;
-  else
-    for (uint32_t wave = 0; wave < timing; ++wave) propose_everywhere();
+ProgressTrial::ProgressTrial(World world, const TrialPlan& plan)
+    : world_(std::move(world)),
+      plan_(plan),
+      pace_(trial_pace(world_, plan.load == TrialPlan::Load::one_request ? plan.server : 0)),
+      start_us_(world_.now_us()),
+      own_clients_(world_.clients().size()),
+      next_look_us_(start_us_) {
+  plan_.max_events = std::min(plan_.max_events, pace_.max_events);
+  if (plan_.sample != 0) world_.reseed(world_.event() + plan_.sample);
+  for (size_t number = 1; number <= own_clients_ && !plan_.keeps_clients; ++number)
+    (void)world_.perform(
+        {.kind = ActionKind::remove_client, .amount = static_cast<int64_t>(number)});  // It may be gone.
+  if (plan_.load != TrialPlan::Load::none) add_clients();
+  for (const World::Client& client : world_.clients())
+    clients_.push_back({answers_of(client), client.waiting() ? client.open.front().command.number : 0});
+  for (const World::Host& host : world_.hosts())
+    if (host.server && !is_twin(host.id))
+      servers_[host.id] = {host.facts, host.facts, host.server->aims().stands, {}};
+}
+
+void ProgressTrial::add_clients() {
+  const bool is_steady = plan_.load == TrialPlan::Load::steady;
+  for (const ServerId id : world_.config().servers)
+    if (is_steady ? world_.host(id)->status == ServerStatus::up : id == plan_.server)
+      world_.add_client({.server = id,
+                         .start_us = start_us_ + pace_.min_period_us * plan_.sample * 3 / 8,
+                         .think_us = 2 * pace_.min_period_us,
+                         .timeout_us = pace_.retry_us,
+                         .stay = true,
+                         .operations = is_steady ? 0U : 1U,
+                         .tries = 0});
+}
+
+uint32_t ProgressTrial::answers_of(const World::Client& client) const {
+  // Once the one value is chosen, a proposal of another is answered with a refusal.
+  const bool counts_refusals = has_one_winner(world_.kind()) && client.config.tries == 0;
+  return client.completed + (counts_refusals ? client.given_up : 0);
 }
 
 bool ProgressTrial::advance(uint64_t& budget) {
-  for (; !ended_ && budget > 0; --budget) {
-    if (const TimeUs next_us = world_.next_event_us(); next_us >= 0 && next_us < next_wave_us_) {
-      SenderRecorder recorder;
-      world_.step(&recorder);
-      observe(recorder.sender);
-      if (world_.event() - start_event_ >= kMaxEvents) conclude_if_possible();
-      continue;
-    }
-    world_.advance_to(next_wave_us_);
-    // Evenly spaced requests could all fall into the outages of a flapping link.
-    next_wave_us_ +=
-        flaps_ ? spacing_.between(wave_interval_us_ / 6, wave_interval_us_ / 2) : wave_interval_us_;
-    conclude_if_possible();
-    if (!ended_) propose_everywhere();
+  while (!ended_ && budget > 0) {
+    const TimeUs next_us = world_.next_event_us();
+    const uint64_t cost = next_us >= 0 && next_us <= next_look_us_ ? play_event() : look();
+    budget -= std::min(budget, cost);
+    outcome_.events += cost;
+    if (!ended_ && outcome_.events >= plan_.max_events) conclude_at_limit();
   }
   return ended_;
 }
 
-ServerSet ProgressTrial::servers_to_ask() const {
-  const ServerSet running = network_.running();
-  if (world_.traits().signs_messages) {
-    // Such a client retries by itself at all servers, so one request at a time is enough.
-    return awaits_signed_result_ ? 0 : server_bit(last_leader_ != 0 ? last_leader_ : first_of(running));
-  }
-  if (!has_one_winner(world_.kind()) || outcome_.first_answer_us >= 0) return running;
-  // Proposals for one value compete, so the trial must not start a duel of its own.
-  ServerSet informed = 0, proposing = 0;
-  for (const ServerId id : servers_in(running)) {
-    if (servers_[id].facts.decided > 0) informed |= server_bit(id);
-    if (servers_[id].facts.waiting > 0) proposing |= server_bit(id);
-  }
-  const ServerSet able = network_.possible_leaders() != 0 ? network_.possible_leaders() : network_.eligible();
-  return informed | ((proposing & able) == 0 ? server_bit(first_of(able)) : 0);
+uint64_t ProgressTrial::look() {
+  world_.advance_to(next_look_us_);
+  next_look_us_ += pace_.min_period_us;
+  if (has_shown_enough(pace_.period_us)) conclude(pace_.period_us);
+  return 1;
 }
 
-void ProgressTrial::propose_everywhere() {
-  const char* command = world_.kind().clients.command;
-  const std::string text = command != nullptr ? command : kTrialWrite;
-  for (const ServerId id : servers_in(servers_to_ask())) {
-    if (!world_.perform({.kind = ActionKind::propose, .a = id, .text = text})) continue;
-    has_asked_ = true;
-    awaits_signed_result_ = true;
-    observe(0);
-  }
-}
-
-void ProgressTrial::observe(ServerId sender) {
-  if (const World::AcceptedResult* result = world_.accepted_result()) {
-    const bool is_trial_request = result->command.label() == kTrialWrite;
-    awaits_signed_result_ &= !is_trial_request;
-    record_answer(network_.running(), is_trial_request);
-  }
+uint64_t ProgressTrial::play_event() {
+  constexpr uint64_t kBacklogPerEvent = 64;
+  SenderRecorder recorder;
+  world_.step(&recorder);
   const World::Host* host = world_.host(world_.touched());
-  if (host == nullptr || !host->server || is_twin(host->id)) return;
-  observe_server(*host, sender);
-  // Once the one value is chosen, a proposal of another is answered with a refusal.
-  const bool knows_value = has_one_winner(world_.kind()) && host->facts.decided > 0;
-  for (const World::Told& told : world_.told())
-    if (told.news.fate == Fate::decided || knows_value)
-      record_answer(server_bit(host->id),
-                    knows_value || told.news.number > servers_[host->id].last_old_request);
+  if (host != nullptr && host->server && !is_twin(host->id)) observe_server(*host, recorder.sender);
+  observe_clients();
+  if (plan_.load == TrialPlan::Load::one_request && outcome_.answer_us >= 0) conclude(pace_.period_us);
+  if (host == nullptr) return 1;
+  // A server goes through its open requests and undecided entries in many of its events.
+  const Facts& facts = host->facts;
+  return 1 + (facts.waiting + facts.length - std::min(facts.decided, facts.length)) / kBacklogPerEvent;
 }
 
 void ProgressTrial::observe_server(const World::Host& host, ServerId sender) {
@@ -161,13 +127,12 @@ void ProgressTrial::observe_server(const World::Host& host, ServerId sender) {
   const bool campaigns = candidacy > server.candidacy;
   server.candidacy = std::max(server.candidacy, candidacy);
   const bool is_elected = host.facts.leads && host.facts.leads != before.leads;
-  if (elapsed_us() >= kSettlingPeriods * period_us_) {
+  if (elapsed_us() >= kSettlingPeriods * pace_.min_period_us) {
     TrialActivity& activity = server.activity;
     const bool is_raised = host.facts.promised.number > before.promised.number;
     const bool starts_epoch = sender == 0 && (campaigns || is_raised);
     activity.campaigns += campaigns ? 1 : 0;
-    if (starts_epoch && last_leader_ != 0 &&
-        !contains(Connectivity(world_, Flapping::cut).heard_by(host.id), last_leader_))
+    if (starts_epoch && outcome_.last_elected != 0 && may_miss(world_, host.id, outcome_.last_elected))
       ++activity.deaf_campaigns;
     activity.elections += is_elected ? 1 : 0;
     activity.decided |= host.facts.decided > before.decided;
@@ -176,58 +141,104 @@ void ProgressTrial::observe_server(const World::Host& host, ServerId sender) {
       activity.interrupted_by |= server_bit(sender);
     }
   }
-  if (!is_elected) return;
+  if (!is_elected || !world_.kind().elects_leaders) return;
   ++outcome_.elections;
-  last_election_us_ = elapsed_us();
-  last_leader_ = host.id;
-  if (outcome_.first_answer_us >= 0) return;
-  outcome_.first_leader = host.facts.leads;
-  next_wave_us_ = world_.now_us();  // The earlier requests may have been lost with the previous leader.
+  outcome_.last_election_us = elapsed_us();
+  outcome_.last_elected = host.id;
 }
 
-void ProgressTrial::record_answer(ServerSet servers, bool is_trial_request) {
-  // An older request may be answered by messages that were sent before the latest fault.
-  if (!is_trial_request && elapsed_us() <= prompt_us_) return;
-  if (outcome_.first_answer_us < 0) outcome_.first_answer_us = elapsed_us();
-  outcome_.last_answer_us = elapsed_us();
-  for (const ServerId id : servers_in(servers)) servers_[id].answered_us = elapsed_us();
-}
-
-bool ProgressTrial::lacks_only_requests() const {
-  if (has_asked_ || !world_.traits().signs_messages) return false;
-  for (const World::Client& client : world_.clients())
-    if (client.waiting()) return false;
-  for (const ServerId id : servers_in(network_.possible_leaders()))
-    if (network_.is_quorum_for(id, network_.peers_of(id) & network_.quorum_connected())) return true;
-  return false;
-}
-
-void ProgressTrial::conclude_if_possible() {
-  const TimeUs now_us = outcome_.length_us = elapsed_us();
-  const TimeUs calm_us = now_us - std::max(last_election_us_, outcome_.first_answer_us);
-  const bool answers = outcome_.last_answer_us >= 0 && outcome_.silence_us() <= kPeriodsPerWave * period_us_;
-  const bool is_stable = answers && calm_us >= kCalmPeriods * period_us_;
-  const bool is_silent = outcome_.silence_us() >= kStuckPeriods * period_us_;
-  ended_ = is_stable || is_silent || now_us >= kMaxPeriods * period_us_ ||
-           world_.event() - start_event_ >= kMaxEvents;
-  if (!ended_) return;
-  outcome_.is_stable = is_stable;
-  outcome_.has_outages = flaps_;
-  if (is_silent || outcome_.first_answer_us < 0) {
-    if (lacks_only_requests())
-      outcome_.first_answer_us = -1;
-    else
-      outcome_.verdict = ProgressVerdict::stuck;
-    return;
+void ProgressTrial::observe_clients() {
+  for (size_t position = 0; position < clients_.size(); ++position) {
+    const World::Client& client = world_.clients()[position];
+    if (std::exchange(clients_[position].answers, answers_of(client)) == answers_of(client)) continue;
+    last_completion_us_ = elapsed_us();
+    if (outcome_.first_completion_us < 0) outcome_.first_completion_us = elapsed_us();
+    const bool is_added = position >= own_clients_;
+    // An older request may be answered by messages that were sent before the latest fault.
+    if (only_writes(client.config) && (is_added || elapsed_us() > pace_.prompt_us))
+      last_write_us_ = elapsed_us();
+    if (!is_added || outcome_.answer_us >= 0) continue;
+    outcome_.answer_us = world_.now_us() - client.config.start_us;
+    outcome_.is_prompt = outcome_.answer_us <= pace_.prompt_us && outcome_.elections == 0;
   }
-  const bool is_prompt = outcome_.first_answer_us <= prompt_us_ && !outcome_.first_leader;
-  outcome_.verdict = !is_stable && outcome_.elections > 2 ? ProgressVerdict::unstable
-                     : is_prompt                          ? ProgressVerdict::available
-                                                          : ProgressVerdict::recovering;
-  const TimeUs recent_us =
-      outcome_.last_answer_us - (is_stable ? kSettlingPeriods : kStuckPeriods) * period_us_;
-  for (const ServerId id : servers_in(network_.running()))
-    if (servers_[id].answered_us >= std::max<TimeUs>(recent_us, 0)) outcome_.answering |= server_bit(id);
+}
+
+bool ProgressTrial::has_shown_enough(TimeUs period_us) const {
+  const auto periods_since = [&](TimeUs time_us) {
+    return (elapsed_us() - std::max<TimeUs>(time_us, 0)) / period_us;
+  };
+  if (plan_.load == TrialPlan::Load::one_request) return periods_since(0) >= kStuckPeriods;
+  if (periods_since(0) >= kMaxPeriods) return true;
+  if (const TimeUs silence = periods_since(last_completion_us_);
+      silence > kRecentPeriods && has_waiting_client(world_))
+    return silence >= kStuckPeriods;
+  const TimeUs calm = periods_since(outcome_.last_election_us);
+  if (duellists() != 0) return calm >= kStuckPeriods;
+  if (!world_.kind().elects_leaders) return calm >= kCalmPeriods || has_outlasted_slow_parts();
+  if (pace_.is_unreliable()) return calm >= kCalmPeriodsIfUnreliable;
+  if (calm >= kStuckPeriods) return true;
+  return (calm >= kCalmPeriods || has_outlasted_slow_parts()) &&
+         outcome_.elections <= kMaxOrdinaryElections && established_leader(world_, Connectivity(world_)) != 0;
+}
+
+ServerSet ProgressTrial::duellists() const {
+  if (!has_one_winner(world_.kind())) return 0;
+  ServerSet waiting = 0;
+  for (const ServerId id : servers_in(Connectivity(world_).possible_leaders())) {
+    if (servers_[id].facts.decided > 0) return 0;
+    if (servers_[id].facts.waiting > 0) waiting |= server_bit(id);
+  }
+  return count_of(waiting) > 1 ? waiting : 0;
+}
+
+bool ProgressTrial::has_outlasted_slow_parts() const {
+  constexpr TimeUs kCalmMinPeriods = 60;
+  const TimeUs calm_us = elapsed_us() - std::max<TimeUs>(outcome_.last_election_us, 0);
+  const bool is_serving = elapsed_us() - last_completion_us_ <= kRecentPeriods * pace_.min_period_us;
+  return calm_us >= kCalmMinPeriods * pace_.min_period_us && (is_serving || !has_waiting_client(world_));
+}
+
+void ProgressTrial::conclude_at_limit() {
+  // A slow link or disk has stretched the periods. What the other servers have shown meanwhile still counts.
+  const TimeUs periods = plan_.load == TrialPlan::Load::one_request ? kStuckPeriods : kMaxPeriods;
+  const TimeUs period_us = std::max(pace_.min_period_us, elapsed_us() / periods);
+  // But that link or disk may be just what an unanswered request is waiting for.
+  const bool has_enough = plan_.load != TrialPlan::Load::one_request && has_shown_enough(period_us);
+  conclude(period_us);
+  // Busy clients use up the events early, but they also show that the cluster works.
+  const bool is_busy = plan_.load == TrialPlan::Load::none && outcome_.elections == 0 &&
+                       last_completion_us_ >= 0 && elapsed_us() > kRecentPeriods * period_us &&
+                       elapsed_us() - last_completion_us_ < period_us;
+  outcome_.has_reached_limit = true;
+  outcome_.is_inconclusive = !has_enough && !is_busy;
+}
+
+void ProgressTrial::conclude(TimeUs period_us) {
+  ended_ = true;
+  const TimeUs now_us = outcome_.length_us = elapsed_us();
+  outcome_.is_unreliable = pace_.is_unreliable();
+  outcome_.leader = world_.kind().elects_leaders ? established_leader(world_, Connectivity(world_)) : 0;
+  outcome_.is_unstable = outcome_.elections >= kMinUnstableElections &&
+                         now_us - outcome_.last_election_us < kStuckPeriods * period_us;
+  outcome_.is_unstable |= duellists() != 0;
+  outcome_.has_changed = outcome_.elections > 0;
+  for (const Server& server : servers_)
+    outcome_.has_changed |=
+        server.facts.leads != server.initial.leads || server.facts.runs != server.initial.runs;
+
+  outcome_.has_waiting_clients = has_waiting_client(world_);
+  const TimeUs recent_periods =
+      outcome_.is_unstable || outcome_.is_unreliable ? kCalmPeriods : kRecentPeriods + 1;
+  outcome_.serves_writes = last_write_us_ >= 0 && now_us - last_write_us_ <= recent_periods * period_us;
+  for (size_t position = 0; position < clients_.size() && now_us >= kStuckPeriods * pace_.period_us;
+       ++position) {
+    const World::Client& client = world_.clients()[position];
+    const bool repeats =
+        client.config.stay && client.config.tries == 0 && client.config.timeout_us <= pace_.retry_us;
+    if (repeats && !pace_.is_unreliable() && client.waiting() &&
+        client.open.front().command.number == clients_[position].initial_number)
+      outcome_.unanswered |= server_bit(client.at);
+  }
 }
 
 }  // namespace paxoscope

@@ -6,7 +6,7 @@
 
 namespace paxoscope {
 
-enum class ProgressVerdict : uint8_t;  // progress_trial.h
+enum class ProgressVerdict : uint8_t;  // progress_check.h
 
 /// Ordered from best to worst. The first three are the verdict on progress at the run's last event.
 enum class RunOutcome : uint8_t {
@@ -17,7 +17,6 @@ enum class RunOutcome : uint8_t {
 };
 inline constexpr size_t kRunOutcomeCount = 4;
 
-RunOutcome outcome_of(ProgressVerdict final_verdict);
 /// Returns the enumerator's name, as JSON, CSV and JavaScript spell it.
 const char* run_outcome_id(RunOutcome outcome);
 /// Returns "Leaders keep changing", for example.

@@ -32,6 +32,10 @@ class ObstacleFinder {
             0)
           cause.servers = joining();
         break;
+      case Obstacle::removed_server:
+        cause.servers =
+            where(unknowingly_removed(world_, network_), [&](ServerId id) { return disturbs_members(id); });
+        return cause.servers != 0 && candidates != 0;
       case Obstacle::duel:
         cause.servers = running_where([&](ServerId id) { return trial_.activity(id).campaigns > 1; });
         return count_of(cause.servers) > 1 && candidates != 0;
@@ -49,13 +53,6 @@ class ObstacleFinder {
     return cause.servers != 0;
   }
 
-  /// Returns whether no run from here can decide. With certificates, one-way links may be enough.
-  [[nodiscard]] bool lacks_any_quorum() const {
-    const auto hears_quorum = [&](ServerId id) { return network_.is_quorum_for(id, network_.heard_by(id)); };
-    return network_.possible_leaders() == 0 && joining() == 0 && world_.marked() == 0 &&
-           (!uses_certificates(world_.kind()) || running_where(hears_quorum) == 0);
-  }
-
  private:
   template <class Predicate>
   static ServerSet where(ServerSet servers, const Predicate& holds) {
@@ -71,7 +68,8 @@ class ObstacleFinder {
 
   [[nodiscard]] const World::Host& host(ServerId id) const { return *world_.host(id); }
   [[nodiscard]] ServerSet joining() const {
-    return running_where([&](ServerId id) { return host(id).facts.standing == Standing::joining; });
+    return running_where(
+        [&](ServerId id) { return host(id).facts.standing == Standing::joining && !is_learner(host(id)); });
   }
   [[nodiscard]] bool manages_without(ServerId id, ServerSet missing) const {
     return network_.is_quorum_for(id, network_.peers_of(id) & ~missing);
@@ -83,6 +81,13 @@ class ObstacleFinder {
       return host(id).facts.leads || trial_.activity(id).elections > 0;
     };
     return where(network_.possible_leaders(), has_led) != 0;
+  }
+
+  [[nodiscard]] bool disturbs_members(ServerId id) const {
+    const auto is_disturbed = [&](ServerId member) {
+      return contains(trial_.activity(member).interrupted_by, id);
+    };
+    return where(network_.eligible(), is_disturbed) != 0;
   }
 
   [[nodiscard]] bool is_blocked(ServerId id) const {
@@ -117,8 +122,10 @@ class ObstacleFinder {
     };
     switch (obstacle) {
       case Obstacle::full_disks:
-        return if_needed(
-            running_where([&](ServerId peer) { return host(peer).disk.state() == DiskState::full; }));
+        return if_needed(running_where([&](ServerId peer) {
+          return host(peer).disk.state() == DiskState::full ||
+                 host(peer).disk.slow_us() > world_.config().election_timeout_us;
+        }));
       case Obstacle::outdated_log:
         return has_had_leader() ? 0 : if_needed(with_newer_log_than(id));
       case Obstacle::futile_leader:
@@ -151,53 +158,77 @@ bool depends_on_timing(Obstacle obstacle) {
   return std::find(std::begin(kTimeless), std::end(kTimeless), obstacle) == std::end(kTimeless);
 }
 
-}  // namespace
-
-uint32_t unreachable_read_quorum(const World& world, const Connectivity& network) {
-  if (!world.traits().flexible_quorums) return 0;
-  ReplicaOptions options;
-  options.read_quorum = world.config().read_quorum;
-  options.write_quorum = world.config().write_quorum;
-  uint32_t size = 0;
-  for (const ServerId id : servers_in(network.possible_leaders())) {
-    const Quorum& quorum = network.quorum_for(id);
-    size = quorum_sizes(options, count_of(quorum.members), false).read;
-    if (quorum.configuration > 1 || count_of(network.peers_of(id) & quorum.members) >= size) return 0;
-  }
-  return size;
-}
-
-ProgressReport report_on(const ProgressTrial& trial) {
-  ProgressReport report{.outcome = trial.outcome(), .causes = {}};
-  if (!report.needs_repair()) return report;
+StallDiagnosis diagnose(const ProgressTrial& trial, bool is_stuck) {
   const ObstacleFinder finder(trial);
-  const bool is_stuck = report.outcome.verdict == ProgressVerdict::stuck;
-  report.is_certain =
-      is_stuck && finder.lacks_any_quorum() && trial.initial_network().possible_leaders() == 0;
+  StallDiagnosis diagnosis;
   for (const World::Flight* flight : trial.world().flights())
-    report.has_long_delays |= flight->info.deliver_us - flight->info.sent_us > report.outcome.length_us / 3;
+    diagnosis.has_long_delays |=
+        flight->info.deliver_us - flight->info.sent_us > trial.outcome().length_us / 3;
   ServerSet candidates = finder.network().possible_leaders();
   for (const StallRule& rule : stall_rules_of(trial.world().protocol().info())) {
-    if (report.has_long_delays && depends_on_timing(rule.obstacle)) continue;
+    if (diagnosis.has_long_delays && depends_on_timing(rule.obstacle)) continue;
     StallCause cause{&rule};
     if (!finder.find(cause, candidates)) continue;
     // Where no leader has enough connected followers, only the messages of an election can decide an entry.
     const bool stops_every_leader = rule.obstacle == Obstacle::few_connected && cause.servers == candidates &&
-                                    !report.outcome.has_outages;
-    if (!is_stuck && rule.obstacle != Obstacle::unheard_leader && !stops_every_leader) continue;
-    report.causes.push_back(cause);
+                                    !trial.outcome().is_unreliable;
+    const bool deposes_leaders = rule.obstacle == Obstacle::unheard_leader ||
+                                 rule.obstacle == Obstacle::removed_server || rule.obstacle == Obstacle::duel;
+    if (!is_stuck && !deposes_leaders && !stops_every_leader) continue;
+    diagnosis.causes.push_back(cause);
     // A cause without others concerns the whole cluster.
     candidates = cause.others == 0 ? 0 : candidates & ~cause.servers;
   }
-  if (is_stuck) report.unexplained = candidates;
-  return report;
+  if (is_stuck) diagnosis.unexplained = candidates;
+  return diagnosis;
 }
 
-ProgressReport check_progress(const World& world) {
-  ProgressTrial trial(world);
-  uint64_t budget = UINT64_MAX;
-  trial.advance(budget);
-  return report_on(trial);
+}  // namespace
+
+StallDiagnosis diagnose_stall(const ProgressTrial& trial) {
+  return diagnose(trial, true);
+}
+
+StallDiagnosis diagnose_instability(const ProgressTrial& trial) {
+  return diagnose(trial, false);
+}
+
+bool lacks_any_quorum(const World& world) {
+  const Connectivity network(world);
+  if (network.possible_leaders() != 0 || world.marked() != 0) return false;
+  // With certificates, one-way links may be enough.
+  for (const ServerId id : servers_in(uses_certificates(world.kind()) ? network.running() : 0))
+    if (network.is_quorum_for(id, network.heard_by(id))) return false;
+  return true;
+}
+
+uint32_t unreachable_read_quorum(const World& world, const Connectivity& network) {
+  if (!world.traits().flexible_quorums) return 0;
+  const std::optional<SettledConfiguration> settled = settled_configuration(world);
+  const bool is_later = settled && settled->configuration.id > 1;
+  ReplicaOptions options;
+  options.read_quorum = is_later ? settled->chosen_quorums.read : world.config().read_quorum;
+  options.write_quorum = is_later ? settled->chosen_quorums.write : world.config().write_quorum;
+  uint32_t size = 0;
+  for (const ServerId id : servers_in(network.possible_leaders())) {
+    const Quorum& quorum = network.quorum_for(id);
+    size = quorum_sizes(options, count_of(quorum.members), false).read;
+    if (count_of(network.peers_of(id) & quorum.members) >= size) return 0;
+  }
+  return size;
+}
+
+bool is_learner(const World::Host& host) {
+  return host.server && contains(host.server->learners(), host.id);
+}
+
+ServerSet unknowingly_removed(const World& world, const Connectivity& network) {
+  ServerSet removed = 0;
+  for (const World::Host& host : world.hosts())
+    if (network.is_running(host.id) && host.facts.standing == Standing::member && host.facts.runs != 0 &&
+        network.quorum_for(host.id).members == 0)
+      removed |= server_bit(host.id);
+  return removed;
 }
 
 }  // namespace paxoscope

@@ -5,6 +5,7 @@
 
 #include "replica/stall_rules.h"
 #include "scenarios/availability/progress_trial.h"
+#include "world/connectivity.h"
 
 namespace paxoscope {
 
@@ -15,27 +16,27 @@ struct StallCause {
   ServerSet others = 0;
 };
 
-struct ProgressReport {
-  TrialOutcome outcome;
-  /// The cluster is stuck for as long as the faults last, because no quorum exists.
-  bool is_certain = false;
-  /// Empty unless the cluster is stuck or unstable, and also if the cause is not known.
-  std::vector<StallCause> causes;
+struct StallDiagnosis {
+  std::vector<StallCause> causes;  ///< Empty if the cause is not known.
   /// In a stall, the servers that reach a quorum and that no cause accounts for.
   ServerSet unexplained = 0;
   /// Some message was still in flight that takes a large part of the trial. No lost election is then blamed.
   bool has_long_delays = false;
-
-  [[nodiscard]] bool needs_repair() const { return outcome.verdict >= ProgressVerdict::unstable; }
 };
 
-/// Returns the size of the first configuration's read quorum if some servers reach a write quorum and none of
-/// them reaches a read quorum. Otherwise returns 0.
-uint32_t unreachable_read_quorum(const World& world, const Connectivity& network);
+/// `trial` has ended without an answer.
+StallDiagnosis diagnose_stall(const ProgressTrial& trial);
+/// `trial` has ended with elections still going on.
+StallDiagnosis diagnose_instability(const ProgressTrial& trial);
 
-/// `trial` must have ended.
-ProgressReport report_on(const ProgressTrial& trial);
-/// Plays a whole trial from `world`.
-ProgressReport check_progress(const World& world);
+/// Returns whether no run from here can decide without a repair.
+bool lacks_any_quorum(const World& world);
+/// Returns the size of the read quorum if some servers reach a write quorum and none of them reaches a read
+/// quorum. Otherwise returns 0.
+uint32_t unreachable_read_quorum(const World& world, const Connectivity& network);
+/// Returns whether the server receives the log without a vote.
+bool is_learner(const World::Host& host);
+/// Returns the running servers that have been removed, but do not know it.
+ServerSet unknowingly_removed(const World& world, const Connectivity& network);
 
 }  // namespace paxoscope

@@ -4,7 +4,7 @@
 
 #include "base/quantity.h"
 #include "base/text.h"
-#include "scenarios/availability/progress_text.h"
+#include "scenarios/availability/verdict_text.h"
 #include "view/describe_text.h"
 #include "view/named_text.h"
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "scenarios/availability/run_ending.h"
 #include "scenarios/run/event_loop.h"
 #include "scenarios/run/portable_action.h"
 #include "world/traitors.h"
@@ -52,13 +53,13 @@ bool MeasuredRun::advance(uint64_t max_events) {
   const auto play_user_action = [this](RunRecorder& recorder) {
     return follows_journal_ ? play_journal_action(recorder) : play_scheduled_action(recorder);
   };
-  for (; !trial_ && max_events > 0; --max_events) {
+  for (; !check_ && max_events > 0; --max_events) {
     const std::optional<PlayedEvent> played =
         at_limit() ? std::nullopt : play_event(state_, inputs_.scenario, end_us_, {}, play_user_action);
-    if (!played) trial_.emplace(state_.world);
+    if (!played) check_.emplace(state_.world, ProgressCheck::Goal::outcome);
     if (played && played->is_action) faults_.observe(state_.world);
   }
-  return !trial_ || !trial_->advance(max_events);
+  return !check_ || !check_->advance(max_events);
 }
 
 bool MeasuredRun::at_limit() const {
@@ -90,9 +91,10 @@ bool MeasuredRun::play_scheduled_action(RunRecorder& recorder) {
 
 RunMetrics MeasuredRun::metrics(TimeUs window_us) const {
   const TimeUs end_us = at_limit() ? now_us() : end_us_;
-  RunMetrics metrics =
-      measure_history(state_.world.history(), end_us, window_us, state_.progress.start_up_us());
-  metrics.outcome = outcome_of(trial_->outcome().verdict);
+  RunMetrics metrics = measure_history(state_.world.history(), end_us, window_us);
+  const RunEnding ending = run_ending(*check_, state_.downtime, now_us(), end_us);
+  metrics.outcome = ending.outcome;
+  metrics.downtime_us = ending.downtime_us;
   for (const World::Client& client : state_.world.clients()) metrics.has_clients |= !client.on_demand;
   metrics.seed = seed_;
   metrics.truncated = at_limit();

@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "scenarios/availability/progress_trial.h"
+#include "scenarios/availability/progress_check.h"
 #include "scenarios/metrics/fault_tracker.h"
 #include "scenarios/metrics/metrics.h"
 #include "scenarios/run/run.h"
@@ -54,7 +54,7 @@ class MeasuredRun {
   size_t next_action_ = 0;
   RunState state_;
   FaultTracker faults_;
-  std::optional<ProgressTrial> trial_;  ///< Begins at the last event, and decides the outcome.
+  std::optional<ProgressCheck> check_;  ///< Begins at the last event, and decides the outcome.
 };
 
 }  // namespace paxoscope

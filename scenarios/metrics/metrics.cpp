@@ -4,7 +4,7 @@
 
 #include "base/text.h"
 #include "scenarios/metrics/plot_windows.h"
-#include "scenarios/run/analysis/scores.h"
+#include "scenarios/run/analysis/downtime.h"
 
 namespace paxoscope {
 namespace {
@@ -73,7 +73,7 @@ size_t MetricsSeries::count(RunOutcome outcome) const {
       std::count_if(runs.begin(), runs.end(), [&](const RunMetrics& run) { return run.outcome == outcome; }));
 }
 
-RunMetrics measure_history(const History& history, TimeUs end_us, TimeUs window_us, TimeUs start_up_us) {
+RunMetrics measure_history(const History& history, TimeUs end_us, TimeUs window_us) {
   RunMetrics metrics;
   metrics.end_us = end_us;
   for (TimeUs from_us = 0; from_us < end_us || from_us == 0; from_us += window_us)
@@ -104,7 +104,6 @@ RunMetrics measure_history(const History& history, TimeUs end_us, TimeUs window_
   add_latencies(metrics.windows, latencies);
   add_latencies(metrics.plot_windows, latencies);
   metrics.total = latency_stats({latencies.data(), latencies.size()});
-  metrics.downtime_us = score_run(history, end_us, start_up_us).longest_stall_us;
   return metrics;
 }
 

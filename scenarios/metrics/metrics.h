@@ -49,7 +49,7 @@ struct RunMetrics {
   std::vector<MetricsWindow> plot_windows;  ///< As `windows`, but none is empty merely because it is short.
   std::vector<FaultInterval> faults;
   LatencyStats total;
-  TimeUs downtime_us = 0;       ///< The longest time without a completed operation while one was waiting.
+  TimeUs downtime_us = 0;       ///< The longest outage, including the part of one that outlasts the run.
   uint32_t leader_changes = 0;  ///< How often leadership moved to a different server.
   uint64_t peer_messages = 0;   ///< The messages that servers sent to each other, apart from heartbeats.
   RunOutcome outcome = RunOutcome::recovers;  ///< Concerns progress only, so it is never `unsafe`.
@@ -65,9 +65,8 @@ struct MetricsSeries {
   [[nodiscard]] size_t count(RunOutcome outcome) const;
 };
 
-/// Returns the windows, totals and downtime of a history whose events all lie at or before `end_us`.
-/// Downtime counts from `start_up_us`.
-RunMetrics measure_history(const History& history, TimeUs end_us, TimeUs window_us, TimeUs start_up_us = 0);
+/// Returns the windows and totals of a history whose events all lie at or before `end_us`.
+RunMetrics measure_history(const History& history, TimeUs end_us, TimeUs window_us);
 
 /// A figure that describes a whole run.
 struct MetricDefinition {

@@ -175,7 +175,7 @@ uint8_t notice_server(RunState& state, size_t position, TimelineBuilder* timelin
   if (leads != known.leads) {
     if (leads) {
       state.director.saw_leader(identity_of(host.id));
-      if (!is_placeholder_leader(state.world, host.id)) state.progress.leads(state.world.now_us(), identity_of(host.id), leads.number);
+      if (!is_placeholder_leader(state.world, host.id)) state.progress.leads(identity_of(host.id), leads.number);
       flags |= kFlagLeader;
       if (timeline != nullptr) {
         timeline->has_followers(host.id, leads);
@@ -397,6 +397,7 @@ uint8_t after_event(RunState& state, const RunRecorder& recorder) {
   if (!world.traits().has_log && !world.reads().empty()) flags |= kFlagDecided;
   const bool acted = info.kind == EventKind::action || info.kind == EventKind::script;
   if (acted && !recorder.moment()) notice_action(state, recorder);
+  state.downtime.observe(world, acted, state.progress.is_disturbed());
   if (timeline != nullptr && recorder.moment()) timeline->begins(kMomentWords);
   else if (timeline != nullptr) note_beginning(world, info, *timeline);
   bool waiting = false;

@@ -9,6 +9,7 @@
 #include "check/chosen.h"
 #include "scenarios/run/director.h"
 #include "scenarios/run/analysis/claim_check.h"
+#include "scenarios/run/analysis/downtime.h"
 #include "scenarios/run/analysis/entry_authors.h"
 #include "scenarios/run/event_text.h"
 #include "scenarios/run/analysis/progress.h"
@@ -56,6 +57,7 @@ struct RunState {
   ChosenLog chosen;
   Director director;
   Progress progress;
+  DowntimeMeter downtime;
   std::vector<KnownServer> known;  ///< position = World::hosts()
   uint64_t settled = 0;            ///< futures, so far
   EntryAuthors authors;

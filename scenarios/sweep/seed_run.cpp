@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "scenarios/availability/run_ending.h"
 #include "scenarios/run/analysis/scores.h"
 #include "scenarios/run/simulation.h"
 
@@ -13,21 +14,25 @@ SeedRun::SeedRun(const Protocol<Command>& protocol, const Scenario& scenario, ui
       world_(protocol, scenario.world, *disabled_rules(protocol.info(), scenario, {}), seed),
       checker_(world_),
       result_{.seed = seed} {
-  observe();
+  observe(false);
 }
 
 bool SeedRun::advance(uint64_t max_events) {
-  for (; !trial_ && max_events > 0; --max_events) {
+  for (; !check_ && max_events > 0; --max_events) {
     if (play_next()) continue;
     measure();
     if (checker_.violated()) {
       result_.outcome = RunOutcome::unsafe;
       return false;
     }
-    trial_.emplace(world_);
+    check_.emplace(world_, ProgressCheck::Goal::outcome);
   }
-  if (!trial_ || !trial_->advance(max_events)) return true;
-  result_.outcome = outcome_of(trial_->outcome().verdict);
+  if (!check_ || !check_->advance(max_events)) return true;
+  const RunEnding ending = run_ending(*check_, downtime_, world_.now_us(), end_us());
+  result_.outcome = ending.outcome;
+  result_.downtime_us = ending.downtime_us;
+  result_.is_inconclusive =
+      check_->is_inconclusive() || (ending.outcome != check_->outcome() && check_->idle().has_reached_limit);
   return false;
 }
 
@@ -45,7 +50,7 @@ bool SeedRun::play_next() {
   }
   if (next_us < 0 || next_us > scenario_.duration_us) return false;
   world_.step();
-  observe();
+  observe(false);
   return true;
 }
 
@@ -54,7 +59,7 @@ void SeedRun::perform_next_action() {
   PAXO_ASSERT(step.when.kind == ConditionKind::none && action_ < step.actions.size());
   if (const Action& action = step.actions[action_]; world_.perform(action, EventKind::script)) {
     if (is_disturbance(action)) progress_.disturb(world_.now_us());
-    observe();
+    observe(true);
   } else {
     ++result_.refused_actions;
   }
@@ -64,20 +69,24 @@ void SeedRun::perform_next_action() {
   previous_step_us_ = world_.now_us();
 }
 
-void SeedRun::observe() {
+void SeedRun::observe(bool is_action) {
   checker_.after_event(world_);
+  downtime_.observe(world_, is_action, progress_.is_disturbed());
   for (const World::Host& host : world_.hosts()) {
     if (host.id != world_.touched() && world_.event() != 0) continue;
     const Epoch leads = host.server ? host.facts.leads : Epoch{};
     if (std::exchange(leads_[host.id], leads) != leads && leads && !is_placeholder_leader(world_, host.id))
-      progress_.leads(world_.now_us(), host.id, leads.number);
+      progress_.leads(host.id, leads.number);
   }
+}
+
+TimeUs SeedRun::end_us() const {
+  return result_.truncated || checker_.violated() ? world_.now_us() : scenario_.duration_us;
 }
 
 void SeedRun::measure() {
   result_.truncated = world_.event() >= kMaxRunEvents || world_.history().full();
-  const TimeUs end_us = result_.truncated || checker_.violated() ? world_.now_us() : scenario_.duration_us;
-  result_.downtime_us = score_run(world_.history(), end_us, progress_.start_up_us()).longest_stall_us;
+  result_.downtime_us = downtime_.downtime_us(end_us());
   result_.leader_changes = progress_.elected_leader_changes();
   result_.last_event = world_.event();
   for (const World::Client& client : world_.clients()) {

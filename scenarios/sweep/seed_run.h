@@ -5,9 +5,10 @@
 #include <optional>
 
 #include "check/checker.h"
-#include "scenarios/availability/progress_trial.h"
+#include "scenarios/availability/progress_check.h"
 #include "scenarios/availability/run_outcome.h"
 #include "scenarios/file/scenario.h"
+#include "scenarios/run/analysis/downtime.h"
 #include "scenarios/run/analysis/progress.h"
 
 namespace paxoscope {
@@ -15,13 +16,14 @@ namespace paxoscope {
 struct SeedResult {
   uint64_t seed = 0;
   RunOutcome outcome = RunOutcome::recovers;
-  TimeUs downtime_us = 0;  ///< Up to the end of the run, so only a lower bound if the run is stuck.
+  TimeUs downtime_us = 0;  ///< Only a lower bound if the run is stuck.
   uint32_t leader_changes = 0;
   uint64_t last_event = 0;  ///< At this event, the lab shows the outcome.
   uint32_t requests = 0;
   uint32_t completed_requests = 0;
   uint32_t refused_actions = 0;  ///< For example a reconfiguration, if the protocol has fixed members.
   bool truncated = false;        ///< The run reached its limit of events or of client history.
+  bool is_inconclusive = false;  ///< The outcome rests on a trial run that reached its limit of events.
 
   bool operator==(const SeedResult&) const = default;
 };
@@ -40,18 +42,20 @@ class SeedRun {
   /// Returns false at the end of the run.
   bool play_next();
   void perform_next_action();
-  void observe();
+  void observe(bool is_action);
+  [[nodiscard]] TimeUs end_us() const;
   void measure();
 
   const Scenario& scenario_;
   World world_;
   Checker checker_;
   Progress progress_;
+  DowntimeMeter downtime_;
   std::array<Epoch, kMaxServers + 1> leads_;  ///< By server: the epoch in which it was last seen to lead.
   size_t step_ = 0;
   size_t action_ = 0;
   TimeUs previous_step_us_ = 0;
-  std::optional<ProgressTrial> trial_;
+  std::optional<ProgressCheck> check_;
   SeedResult result_;
 };
 

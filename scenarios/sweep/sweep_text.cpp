@@ -128,20 +128,24 @@ std::string sweep_headline(std::span<const SweepRow> rows) {
 std::string sweep_remarks(std::span<const SweepRow> rows) {
   size_t runs = 0, unsafe = 0;
   bool is_truncated = false;
-  std::string refusing;
+  std::string refusing, inconclusive;
   for (const SweepRow& row : rows) {
     runs += row.runs.size();
     unsafe += row.count(RunOutcome::unsafe);
-    bool refuses = false;
+    bool refuses = false, is_inconclusive = false;
     for (const SeedResult& run : row.runs) {
       refuses |= run.refused_actions > 0;
       is_truncated |= run.truncated;
+      is_inconclusive |= run.is_inconclusive;
     }
     if (refuses) append_item(refusing, "; ", full_protocol_name(row.protocol->info()));
+    if (is_inconclusive) append_item(inconclusive, "; ", full_protocol_name(row.protocol->info()));
   }
-  return concat(runs - unsafe, " of ", quantity(runs, "run"), " kept every invariant.",
-                is_truncated ? " Some were cut off at a size limit." : "",
-                refusing.empty() ? "" : concat(" Not every action could be performed with: ", refusing, "."));
+  return concat(
+      runs - unsafe, " of ", quantity(runs, "run"), " kept every invariant.",
+      is_truncated ? " Some were cut off at a size limit." : "",
+      inconclusive.empty() ? "" : concat(" Some outcomes are inconclusive with: ", inconclusive, "."),
+      refusing.empty() ? "" : concat(" Not every action could be performed with: ", refusing, "."));
 }
 
 std::string worst_share_text(const SweepRow& row) {

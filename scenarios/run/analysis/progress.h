@@ -30,11 +30,12 @@ class Progress {
   void fault(TimeUs now_us);
   /// Records a fault, or a link that has become lossy or slow. Expectations do not count the latter as faults.
   void disturb(TimeUs now_us) {
-    if (!is_disturbed()) first_disturbance_us_ = now_us;
+    last_disturbance_us_ = now_us;
+    recent_elections_ = 0;
   }
   /// `number`: of its ballot or term.
-  void leads(TimeUs now_us, ServerId server, uint64_t number) {
-    if (leader_ == 0) start_up_us_ = is_disturbed() ? first_disturbance_us_ : now_us;
+  void leads(ServerId server, uint64_t number) {
+    ++recent_elections_;
     if (leader_ != 0 && leader_ != server) ++elected_leader_changes_;
     leader_ = server;
     if (number < 64) led_ |= uint64_t{1} << number;
@@ -64,9 +65,10 @@ class Progress {
   TimeUs longest_stall_us(TimeUs now_us) const;
   /// The same since the first fault; 0 without one.
   TimeUs longest_stall_since_fault_us(TimeUs now_us) const;
-  /// Returns the time from which downtime counts: that of the first election, or of an earlier disturbance. It is 0 until a leader is elected.
-  TimeUs start_up_us() const { return start_up_us_; }
-  bool is_disturbed() const { return first_disturbance_us_ >= 0; }
+  bool is_disturbed() const { return last_disturbance_us_ >= 0; }
+  TimeUs last_disturbance_us() const { return last_disturbance_us_; }
+  /// Returns the number of elections since the last disturbance, or since the start.
+  uint32_t recent_elections() const { return recent_elections_; }
   bool faulted() const { return first_fault_us_ >= 0; }
   /// A new entry was decided after the last fault.
   bool decided_since_fault() const { return last_decided_us_ > last_fault_us_; }
@@ -97,8 +99,8 @@ class Progress {
   bool waiting_ = false;
   TimeUs waiting_since_us_ = 0;
   TimeUs last_decided_us_ = -1;
-  TimeUs first_disturbance_us_ = -1;
-  TimeUs start_up_us_ = 0;
+  TimeUs last_disturbance_us_ = -1;
+  uint32_t recent_elections_ = 0;
   TimeUs first_fault_us_ = -1;
   TimeUs last_fault_us_ = -1;
   TimeUs longest_stall_us_ = 0;

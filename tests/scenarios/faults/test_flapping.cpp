@@ -2,7 +2,7 @@
 #include <doctest/doctest.h>
 
 #include "base/text.h"
-#include "scenarios/availability/progress_trial.h"
+#include "scenarios/availability/progress_check.h"
 #include "scenarios/run/run_inputs.h"
 #include "tests/required.h"
 
@@ -46,10 +46,7 @@ TEST_CASE("flapping: healing stops it, but a lesson's pause does not") {
 TEST_CASE("flapping: one long outage is not a stall") {
   const auto run = flapping("flap all 4s");
   run->run_until(600'000);
-  ProgressTrial trial(run->world());
-  uint64_t budget = UINT64_MAX;
-  REQUIRE(trial.advance(budget));
-  CHECK(trial.outcome().verdict == ProgressVerdict::unstable);
+  CHECK(check_progress(run->world()).verdict == ProgressVerdict::unstable);
 }
 
 }  // namespace paxoscope::test_flapping

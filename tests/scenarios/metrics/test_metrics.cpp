@@ -6,7 +6,6 @@
 #include <map>
 
 #include "scenarios/metrics/experiment.h"
-#include "scenarios/run/analysis/scores.h"
 #include "scenarios/run/run.h"
 #include "tests/required.h"
 #include "tests/scenarios/calling.h"
@@ -89,14 +88,12 @@ void check_against_history(const RunMetrics& metrics, const Run& run) {
     check_stats(window.stats, latencies_between(run.world().history(), window.from_us,
                                                 window.to_us + (window.to_us == run.end_us() ? 1 : 0)));
   check_stats(metrics.total, latencies_between(run.world().history(), 0, INT64_MAX));
-  const RunScores scores =
-      score_run(run.world().history(), run.end_us(), run.simulation().state().progress.start_up_us());
   std::vector<ServerId> leaders;
   for (const MarkRecord& mark : run.timeline().marks)
     if (mark.kind == MarkKind::leader_change && (leaders.empty() || leaders.back() != mark.server))
       leaders.push_back(mark.server);
   CHECK(metrics.leader_changes + 1 == std::max<size_t>(leaders.size(), 1));
-  CHECK(metrics.downtime_us == scores.longest_stall_us);
+  CHECK(metrics.downtime_us == run.simulation().state().downtime.downtime_us(run.end_us()));
 }
 
 TEST_CASE("metrics: every protocol's figures agree with its client history") {
@@ -126,7 +123,7 @@ TEST_CASE("metrics: the first election is downtime only if a fault delays it") {
   };
   CHECK(measured("[[step]]\nat = '0s'\ndo = 'loss all 100%'\n[[step]]\nat = '1s'\ndo = 'loss all 0%'\n")
             .downtime_us > 1'000'000);
-  CHECK(measured("").downtime_us < 150'000);
+  CHECK(measured("").downtime_us == 0);
   CHECK(measured("[[step]]\nat = '0s'\ndo = 'partition A|B|C'\n[[step]]\nat = '1s'\ndo = 'heal all'\n")
             .downtime_us > 1'000'000);
   CHECK(measured("[[step]]\nat = '1990ms'\ndo = 'partition A|B|C'\n").outcome == RunOutcome::stuck);
@@ -156,7 +153,6 @@ TEST_CASE("metrics: latency includes retries, and only completed operations coun
   add(HistoryEventKind::invoked, 4, 1'248'500);
   add(HistoryEventKind::ok, 4, 1'250'000);
   const MetricsSeries series{"raft", "", {measure_history(history, 1'250'000, 500'000)}};
-  CHECK(series.runs[0].downtime_us == 400'000);
   CHECK(metrics_csv({&series, 1}) ==
         "time_s,protocol,seed,completed_ops,ops_per_s,p50_ms,p99_ms\n"
         "0.000,raft,0,0,0.000,,\n"

@@ -5,7 +5,7 @@
 
 #include "base/text.h"
 #include "protocols.h"
-#include "scenarios/availability/stall_causes.h"
+#include "scenarios/availability/progress_check.h"
 #include "scenarios/builtin.h"
 #include "scenarios/link/link.h"
 #include "scenarios/metrics/experiment.h"
@@ -82,7 +82,9 @@ TEST_CASE("sweep: the lab's verdict and metrics agree with each seed's result") 
         CAPTURE(protocol);
         const SeedResult result = play_seed(*find_protocol(protocol), plan.scenario, seed);
         const auto run = watched(plan, protocol, result);
-        CHECK(outcome_of(check_progress(run->world()).outcome.verdict) == result.outcome);
+        const ProgressReport report = check_progress(run->world());
+        CHECK(std::string(report.needs_repair() ? verdict_id(report.verdict) : "recovers") ==
+              run_outcome_id(result.outcome));
         CHECK_FALSE(run->seek(result.last_event + 1));
         CHECK(run->simulation().state().director.errors().size() == result.refused_actions);
         Experiment experiment(*run, {});

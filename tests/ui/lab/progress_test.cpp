@@ -26,6 +26,8 @@ TEST_CASE("progress: a stuck cluster says so beside Safe, explains itself, and o
   lab.press(kVerdict);
   CHECK(lab.value("What the network allows").starts_with("Only E reaches a quorum."));
   CHECK(lab.value("What the servers believe").starts_with("E follows "));
+  CHECK(lab.value("So far").ends_with("there has been no election, and no request has completed."));
+  CHECK(lab.value("Next").starts_with("If nobody acts, no new leader is elected"));
   CHECK(lab.find("Rule M5") != nullptr);
   CHECK_FALSE(lab.app.frame(lab.now += 0.02));
   lab.press(lab.beginning("Heal A–"));
@@ -40,7 +42,8 @@ TEST_CASE("progress: the verdict follows a fault while the run plays") {
   lab.press("Play");
   faulty_runs::play(*lab.app.run(), {"partition A,B|C,D"});
   lab.refresh();
-  CHECK(lab.value(kVerdict).starts_with("Stuck. No new request can be committed. This is certain"));
+  CHECK(lab.value(kVerdict).starts_with("Stuck. No new request can be committed."));
+  CHECK(lab.value(kVerdict).find("This is certain") != std::string::npos);
 }
 
 TEST_CASE("progress: each side of a comparison has its own verdict") {

@@ -1,5 +1,4 @@
 // The scores of the side-by-side comparison mean the same for every protocol.
-#include "scenarios/run/analysis/scores.h"
 
 #include <cmath>
 
@@ -64,29 +63,9 @@ TEST_CASE("a stuck protocol is still down, although no client is waiting") {
   act(run, 600'000, "only E");
   shown.to(2'000'000);
   while (shown.app.frame(shown.now += 0.02)) continue;
-  CHECK(shown.value("Downtime, OmniPaxos") == "0.02 s");
+  CHECK(shown.value("Downtime, OmniPaxos") == "0.00 s");
   CHECK(shown.value("Downtime, Multi-Paxos") == "still down");
   CHECK(shown.value("Whole run").ends_with("no clients"));
-}
-
-TEST_CASE("a stall lasts until an operation completes, and excludes time in which none waits") {
-  History history;
-  const auto add = [&](HistoryEventKind kind, TimeUs time_us) {
-    HistoryEvent event;
-    event.kind = kind;
-    event.time_us = time_us;
-    history.add(event);
-  };
-  add(HistoryEventKind::invoked, 100);
-  add(HistoryEventKind::unknown, 400);
-  add(HistoryEventKind::invoked, 5000);
-  add(HistoryEventKind::asked, 5100);
-  add(HistoryEventKind::ok, 5200);
-  CHECK(score_run(history, 9000).longest_stall_us == 500);
-  add(HistoryEventKind::invoked, 9000);
-  const RunScores scores = score_run(history, 9700);
-  CHECK(scores.longest_stall_us == 700);
-  CHECK(scores.completed_operations == 1);
 }
 
 TEST_CASE("the first leader's head start does not decide the longest stall") {

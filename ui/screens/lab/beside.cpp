@@ -28,7 +28,7 @@ bool is_shared(const Item& item) { return item.kind == Item::Kind::server || ite
 
 bool is_shown_as_stuck(const FrameSetting& frame) {
   const ProgressReport* report = frame.progress != nullptr ? frame.progress->report() : nullptr;
-  return report != nullptr && report->outcome.verdict == ProgressVerdict::stuck;
+  return report != nullptr && report->verdict == ProgressVerdict::stuck;
 }
 
 }  // namespace

@@ -7,7 +7,9 @@ namespace paxoscope::ui {
 Standing standing_of(const Run& run, const Observation& seen, TimeUs now_us) {
   Standing standing;
   standing.has_log = seen.has_log;
-  standing.scores = score_run(run.world().history(), now_us, run.simulation().state().progress.start_up_us());
+  const DowntimeMeter& meter = run.simulation().state().downtime;
+  standing.completed_operations = meter.completed_operations();
+  standing.downtime_us = meter.downtime_us(now_us);
   standing.leader_changes = run.simulation().state().progress.elected_leader_changes();
   const TimeUs patience_us = run.scenario().world.election_timeout_us / 2;
   for (const OperationView& operation : seen.operations) {

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "scenarios/run/analysis/downtime.h"
 #include "scenarios/run/run.h"
 #include "scenarios/run/analysis/scores.h"
 
@@ -12,7 +13,8 @@ namespace paxoscope::ui {
 
 struct Standing {
   bool has_log = true;
-  RunScores scores;
+  uint64_t completed_operations = 0;
+  TimeUs downtime_us = 0;
   uint32_t leader_changes = 0;
   bool is_stuck = false;  ///< According to the verdict on progress, if one is shown.
   /// From when until when somebody waited for an answer for longer than half an election timeout; ascending, apart.

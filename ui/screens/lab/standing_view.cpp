@@ -54,14 +54,12 @@ void draw_measure(Context& context, const Rect& card, const Measure& measure,
 
 Measure downtime_measure(const std::array<Standing, 2>& standings) {
   Measure measure{"Downtime", kDowntimeDefinition, {}, {}, false};
-  const TimeUs longest_us =
-      std::max(standings[0].scores.longest_stall_us, standings[1].scores.longest_stall_us);
+  const TimeUs longest_us = std::max(standings[0].downtime_us, standings[1].downtime_us);
   for (size_t side = 0; side < 2; ++side) {
     const Standing& own = standings[side];
     // A downtime without an end gets the longer bar, even if no operation has been waiting.
-    measure.values[side] =
-        static_cast<double>(own.is_stuck ? 4 * longest_us + 1 : own.scores.longest_stall_us);
-    measure.words[side] = own.is_stuck ? kStillDown : seconds(own.scores.longest_stall_us);
+    measure.values[side] = static_cast<double>(own.is_stuck ? 4 * longest_us + 1 : own.downtime_us);
+    measure.words[side] = own.is_stuck ? kStillDown : seconds(own.downtime_us);
   }
   return measure;
 }
@@ -100,7 +98,7 @@ void draw_waits(Context& context, const Rect& row, const Standing& standing) {
 
 void draw_standings(Context& context, const Rect& area, const std::array<Standing, 2>& standings,
                     const std::array<std::string, 2>& names) {
-  const RunScores &left = standings[0].scores, &right = standings[1].scores;
+  const Standing &left = standings[0], &right = standings[1];
   const auto count = [](const char* name, const char* definition, uint64_t on_left, uint64_t on_right,
                         bool more_is_better) {
     return Measure{name,

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/run/analysis/scores.h"
+#include "scenarios/run/analysis/downtime.h"
 #include "scenarios/sweep/sweep_text.h"
 #include "ui/chrome/wrapped_text.h"
 #include "ui/kit/checkbox.h"

@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "base/text.h"
-#include "scenarios/run/analysis/scores.h"
+#include "scenarios/run/analysis/downtime.h"
 #include "scenarios/sweep/sweep_text.h"
 #include "ui/chrome/wrapped_text.h"
 #include "ui/screens/slide/slide.h"

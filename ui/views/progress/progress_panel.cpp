@@ -37,7 +37,10 @@ class ProgressPage {
       return y_ - scroll_.top();
     }
     const ProgressText& text = progress_.text();
-    draw_text("Verdict", text.verdict, 16);
+    draw_text("Verdict", {text.verdict.headline, text.verdict.caveat}, 16);
+    draw_fact("So far", text.verdict.history);
+    draw_fact("Next", text.verdict.forecast);
+    draw_fact("Requests", text.verdict.requests);
     if (progress_.report()->needs_repair()) draw_repair();
     hairline(canvas(), {scroll_.area().min.x, y_}, {scroll_.area().max.x, y_}, ink.line);
     y_ += px(8);
@@ -47,8 +50,8 @@ class ProgressPage {
       draw_part(3, &cause == &text.causes.front() ? "Which rule keeps them there" : "Another rule", cause);
     draw_sweep_button();
     constexpr char kTrialRun[] =
-        "A trial run plays a copy of this moment forward, with test requests and without further faults. "
-        "Your run does not change.";
+        "A trial run plays a copy of this moment forward, without further faults. One copy is left alone, "
+        "and each of the others gets one request at one server. Your run does not change.";
     const float top = y_;
     y_ += paragraph(&canvas(), {left_, y_}, right_ - left_, 12, 17, ink.text2, kTrialRun) + px(8);
     context_.semantics.add("progress method", SemanticRole::text, "Method", kTrialRun,
@@ -66,6 +69,16 @@ class ProgressPage {
     context_.semantics.add(concat("progress ", label, part.headline), SemanticRole::text, label, part.text(),
                            scroll_.clipped({{left_, top}, {right_, y_}}));
     y_ += px(8);
+  }
+
+  void draw_fact(const char* label, const std::string& sentences) {
+    if (sentences.empty()) return;
+    const float top = y_;
+    y_ += paragraph(&canvas(), {left_, y_}, right_ - left_, 13, 18, ink.body,
+                    concat("**", label, ":** ", with_bound_units(sentences)));
+    context_.semantics.add(concat("progress ", label), SemanticRole::text, label, sentences,
+                           scroll_.clipped({{left_, top}, {right_, y_}}));
+    y_ += px(6);
   }
 
   void draw_part(int number, const std::string& caption, const ProgressPart& part) {
@@ -89,9 +102,7 @@ class ProgressPage {
     const Repair* repair = progress_.repair();
     const float height = px(phone() ? 44 : 30);
     if (repair == nullptr) {
-      const char* status = context_.frame.playing     ? "Pause to look for a repair."
-                           : progress_.has_searched() ? "No repair was found."
-                                                      : "Looking for a repair…";
+      const char* status = context_.frame.playing ? "Pause to look for a repair." : "Looking for a repair…";
       text({left_, y_ + height / 2}, Font::regular, 13, ink.text2, status);
       context_.semantics.add("progress repair", SemanticRole::text, "Repair", status,
                              scroll_.clipped({{left_, y_}, {right_, y_ + height}}));
@@ -99,6 +110,7 @@ class ProgressPage {
       return;
     }
     const ProgressPart part = describe_repair(*repair, context_.frame.observation.names);
+    if (repair->actions.empty()) return draw_text("Repair", {part.headline + ".", part.detail}, 13);
     BarButton look{.word = part.headline,
                    .icon = repair->actions.front().b != 0 ? icon::link : icon::again,
                    .label = part.headline,
@@ -112,7 +124,8 @@ class ProgressPage {
       for (const Action& action : repair->actions) perform(context_, action);
     y_ = button.max.y + px(4);
     y_ += paragraph(&canvas(), {left_, y_}, right_ - left_, 13, 18, ink.body,
-                    with_bound_units(is_long ? concat(part.headline, ". ", part.detail) : part.detail)) +
+                    with_bound_units(is_long ? repair_sentences(*repair, context_.frame.observation.names)
+                                             : part.detail)) +
           px(8);
   }
 

@@ -34,8 +34,8 @@ bool ProgressWatch::update(bool playing, bool wants_repair) {
     const bool is_new_network = !seen_ || network != lasting_network_;
     if (is_new_network || (!playing && is_outdated())) report_.reset();
     // While playing, a trial may finish before the next begins, or a fast run would never get a verdict.
-    const bool is_recovering = report_ && report_->outcome.verdict == ProgressVerdict::recovering;
-    restarts |= is_new_network || (!trial_ && (is_recovering || is_outdated()));
+    const bool is_recovering = report_ && report_->verdict == ProgressVerdict::recovering;
+    restarts |= is_new_network || (!check_ && (is_recovering || is_outdated()));
     lasting_network_ = std::move(network);
     network_ = Connectivity(world, Flapping::as_now);
     seen_ = now;
@@ -44,16 +44,16 @@ bool ProgressWatch::update(bool playing, bool wants_repair) {
     has_searched_ = false;
   }
   if (restarts) {
-    trial_.emplace(world);
+    check_.emplace(world);
     tried_ = now;
     tried_us_ = world.now_us();
   }
   uint64_t budget = playing ? kTrialEventsWhilePlaying : kTrialEventsWhilePaused;
-  if (trial_) {
-    if (!trial_->advance(budget)) return true;
-    report_ = report_on(*trial_);
+  if (check_) {
+    if (!check_->advance(budget)) return true;
+    report_ = check_->report();
     text_.reset();
-    trial_.reset();
+    check_.reset();
   }
   if (playing || !wants_repair || has_searched_ || !report_ || !report_->needs_repair()) return false;
   if (!search_) search_.emplace(world);
@@ -66,7 +66,7 @@ const char* ProgressWatch::word() const {
 }
 
 std::string ProgressWatch::summary() const {
-  return report_ ? describe_verdict(*simulation_, *report_).text() : "";
+  return report_ ? summarize_verdict(*simulation_, *report_) : "";
 }
 
 const ProgressText& ProgressWatch::text() const {
@@ -75,7 +75,7 @@ const ProgressText& ProgressWatch::text() const {
 }
 
 const Repair* ProgressWatch::repair() const {
-  return has_searched_ && search_->repair() ? &*search_->repair() : nullptr;
+  return has_searched_ ? &search_->repair() : nullptr;
 }
 
 }  // namespace paxoscope::ui

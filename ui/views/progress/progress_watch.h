@@ -27,9 +27,8 @@ class ProgressWatch {
   [[nodiscard]] std::string summary() const;
   /// Requires a report.
   [[nodiscard]] const ProgressText& text() const;
-  /// Returns null until a search for a repair has ended, and if it found none.
+  /// Returns null until a search for a repair has ended.
   [[nodiscard]] const Repair* repair() const;
-  [[nodiscard]] bool has_searched() const { return has_searched_; }
 
  private:
   using Moment = std::pair<uint64_t, uint64_t>;  ///< A revision of the simulation, and an event.
@@ -43,7 +42,7 @@ class ProgressWatch {
   Connectivity lasting_network_;  ///< It ignores outages, which the trial has already played.
   Moment tried_;                  ///< Where the latest trial began.
   TimeUs tried_us_ = 0;
-  std::optional<ProgressTrial> trial_;  ///< Only while it is being played.
+  std::optional<ProgressCheck> check_;  ///< Only while it is being played.
   std::optional<ProgressReport> report_;
   mutable std::optional<ProgressText> text_;
   std::optional<FaultRepairSearch> search_;

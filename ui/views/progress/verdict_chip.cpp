@@ -13,7 +13,7 @@ ImU32 progress_colour(const ProgressWatch& progress) {
   const ProgressReport* report = progress.report();
   if (report == nullptr) return ink.text2;
   if (report->needs_repair()) return ink.danger;
-  return report->outcome.verdict == ProgressVerdict::available ? ink.ok : ink.text;
+  return report->verdict == ProgressVerdict::available && !report->is_inconclusive ? ink.ok : ink.text;
 }
 
 }  // namespace
@@ -22,7 +22,7 @@ void draw_verdict_shape(const ProgressWatch& progress, ImVec2 centre, float css_
   const ImU32 colour = progress_colour(progress);
   if (progress.report() == nullptr)
     return dashed_circle(canvas(), centre, css_radius * scale(), colour, px(1.5f), px(3), px(3));
-  draw_verdict_shape(progress.report()->outcome.verdict, centre, css_radius, colour);
+  draw_verdict_shape(progress.report()->verdict, centre, css_radius, colour);
 }
 
 void draw_verdict_shape(ProgressVerdict verdict, ImVec2 centre, float css_radius, ImU32 colour) {
