@@ -36,7 +36,7 @@ def portable_suites(preset: str) -> dict[str, Suite]:
                       reads="tests/server/process tests/library tests/compat package-lock.json"),
         Suite("subcommands", "Every subcommand, once", unittest("tests/subcommands", preset),
               f"{preset}/paxoscope {preset}/paxoscope_node", tools="redis node", real_time=True,
-              reads="scenarios public/sample-failure.jsonl tests/subcommands tests/compat web/serve.mjs package.json"),
+              reads="scenarios public/*.jsonl tests/subcommands tests/compat web/serve.mjs package.json"),
         doctest_suite("ui", "The user interface and its layout, without a window", preset,
                       reads="scenarios ui tests/compat"),
         doctest_suite("scenarios", "Scenario files, lessons, exams, links and exports", preset, "paxoscope",
