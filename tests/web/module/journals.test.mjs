@@ -12,7 +12,10 @@ const kLesson = 'raft-one-entry';
 const kRunWithLateReplies = 'members-replace';
 const kRevised = Simulation.builtin().filter(({released}) => released !== undefined).map(({id}) => id);
 
-const journalsOf = (release) => JSON.parse(readFileSync(path.join(kRoot, 'tests/compat', release, 'journals.json'), 'utf8'));
+const readFixture = (...names) => JSON.parse(readFileSync(path.join(kRoot, 'tests/compat', ...names), 'utf8'));
+const kCorrectedEndings = readFixture('corrections.json')['journal-endings'];
+const journalsOf = (release) => readFixture(release, 'journals.json')
+  .map(({position, ending}) => ({position, ending: kCorrectedEndings[ending] ?? ending}));
 
 const replay = (id, options) => withRun(id, options, (run) => ({
   edition: run.edition(), warning: run.warnings().find((warning) => warning.includes('edition')), ending: endingOf(run),
