@@ -45,10 +45,9 @@ void describe_cause(const Simulation& simulation, const LeaderChange& change, Le
       text.effect = describe_timeout_cause(*change.timeout, timeline, names);
       return;
     case LeaderChange::Cause::failed_election:
-      text.effect =
-          concat(describe_timeout_cause(*change.timeout, timeline, names), ". ",
-                 server_name(names, change.disturber), "'s election in ", world.protocol().info().words.epoch,
-                 " ", change.failed_epoch.number, " failed, but deposed the ", previous);
+      text.effect = concat(server_name(names, change.disturber), "'s failed election in ",
+                           world.protocol().info().words.epoch, " ", change.failed_epoch.number,
+                           " deposed the ", previous);
       return;
     case LeaderChange::Cause::rejoined:
       text.effect =

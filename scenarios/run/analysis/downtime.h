@@ -12,8 +12,8 @@ namespace paxoscope {
 class World;  // world/world.h
 
 inline constexpr char kDowntimeDefinition[] =
-    "The longest outage: a time in which operations waited and none completed, because no leader had a "
-    "quorum or for longer than latency explains. The start-up does not count.";
+    "The longest time in which operations waited and none completed, unless it is only latency. The start-up "
+    "does not count.";
 
 /// A wait is the time between two completed operations during which some operation was open. It is an outage
 /// if the cluster was unable to serve at some moment of it, or if it is longer than any operation should

@@ -55,7 +55,8 @@ TEST_CASE("leader history: a cut is found behind the election that failed") {
     faulty_runs::play(*run, {"+500ms", "cut A-C", "client add B", "+2s"});
     const LeaderChangeText text = last_change(*run);
     CHECK(text.cause == "Cut A–C");
-    failed += text.effect.find(" failed, but deposed the leader, ") != std::string::npos ? 1 : 0;
+    failed +=
+        text.effect.find("C's failed election in term 2 deposed the leader, A") != std::string::npos ? 1 : 0;
   }
   CHECK(failed > 0);
 }
