@@ -37,13 +37,19 @@ void RequestSurvey::advance(uint64_t& budget) {
 void RequestSurvey::record(ServerId server, const TrialOutcome& outcome) {
   RequestOutlook::Samples& samples = outlook_.samples[server];
   const bool is_answered = outcome.answer_us >= 0;
+  // Later samples send their request later, so their waits do not count from now.
+  const bool is_first_sample = samples.played == 0;
   if (!outcome.is_inconclusive) ++samples.played;
   if (is_answered) {
     ++samples.answered;
     outlook_.is_prompt |= outcome.is_prompt;
-    if (outlook_.first_answer_us < 0 || outcome.answer_us < outlook_.first_answer_us) {
+    if (outlook_.first_answer_us < 0 || (is_first_sample && outcome.answer_us < outlook_.first_answer_us)) {
       outlook_.first_answer_us = outcome.answer_us;
       outlook_.elected_first = outcome.last_elected;
+    }
+    if (is_first_sample && outcome.answer_us > outlook_.last_answer_us) {
+      outlook_.last_answer_us = outcome.answer_us;
+      outlook_.slowest = server;
     }
   } else {
     record_silence(outcome.length_us);

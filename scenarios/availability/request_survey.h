@@ -25,8 +25,10 @@ struct RequestOutlook {
 
   TimeUs first_answer_us = -1;  ///< The shortest wait at any server; negative if no request was answered.
   ServerId elected_first = 0;   ///< The leader that was elected during that wait, or 0.
-  bool is_prompt = false;       ///< Some request needed neither an election nor a timeout.
-  TimeUs silence_us = 0;        ///< The shortest time for which an unanswered request was watched.
+  TimeUs last_answer_us = -1;   ///< The longest wait, which was at `slowest`.
+  ServerId slowest = 0;
+  bool is_prompt = false;  ///< Some request needed neither an election nor a timeout.
+  TimeUs silence_us = 0;   ///< The shortest time for which an unanswered request was watched.
 
   [[nodiscard]] bool has_answers() const { return (answered | sometimes) != 0; }
 };

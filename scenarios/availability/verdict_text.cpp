@@ -119,7 +119,10 @@ class VerdictWriter {
     TimeUs newest_us = 0;
     for (uint64_t at = history.length(); at > 0 && history.at(at).time_us >= since_us; --at)
       if (history.at(at).kind == HistoryEventKind::ok && ++answers == 1) newest_us = history.at(at).time_us;
-    if (answers == 0) return history.length() == 0 ? "nobody has sent a request" : "no request has completed";
+    const bool has_requests = (history.length() > 0 && history.at(history.length()).time_us >= since_us) ||
+                              std::any_of(world_.hosts().begin(), world_.hosts().end(),
+                                          [](const World::Host& host) { return !host.futures.empty(); });
+    if (answers == 0) return has_requests ? "no request has completed" : "nobody has sent a request";
     return concat(
         quantity(answers, "request has", "requests have"), " completed",
         answers > 1 ? ", the last one " : ", ",
@@ -149,8 +152,12 @@ class VerdictWriter {
     const RequestOutlook& now = report_.now;
     const std::string answer = concat("would get an answer ", places(now), ".");
     if (!now.has_answers()) return "A client " + answer;
-    const std::string delay =
-        concat(" The quickest took ", rounded_seconds(now.first_answer_us), " in a trial run.");
+    const bool has_laggard = now.last_answer_us > now.first_answer_us + world_.config().election_timeout_us;
+    const std::string delay = concat(
+        " In a trial run, that took ", rounded_seconds(now.first_answer_us),
+        has_laggard ? concat(" at best, but ", rounded_seconds(now.last_answer_us), " at ", name(now.slowest))
+                    : "",
+        ".");
     if (now.is_prompt || now.elected_first == 0) return concat("A client ", answer, delay);
     if (idle_.elections == 0)
       return concat("A request would itself start an election. After that, the client ", answer, delay);

@@ -274,9 +274,11 @@ TEST_CASE("progress: elections that a request would end are still reported") {
 }
 
 TEST_CASE("progress: an answer that a coming takeover ends is reported with that takeover") {
-  const auto run = after("multipaxos", {"cut A-C,B-C"});
-  const ProgressReport report = check_progress(run->world());
-  CHECK(contains(report.now.answered, 1));
+  const auto run = cluster("omnipaxos", "servers = 5\n[options]\ntextbook = true\n", {"cut A-D,A-E,B-D,B-E"});
+  const std::string requests = explained(*run).verdict.requests;
+  CHECK(requests.starts_with("A client would get an answer at every running server."));
+  CHECK(requests.ends_with(
+      "Once E has taken over, a new request would get an answer at C, D and E, but not at A and B."));
   const auto partitioned = after("raft", {"partition A,B|C,D,E"});
   const VerdictText text = explained(*partitioned).verdict;
   CHECK(text.requests.starts_with("After "));
@@ -286,6 +288,7 @@ TEST_CASE("progress: an answer that a coming takeover ends is reported with that
 TEST_CASE("progress: a slow server is waited for, and does not use up the others' events") {
   CHECK(check_progress(cluster("raft-both", "servers = 3\n", {"latency A-C,B-C 300ms", "+2s"})->world())
             .now.answered == 0b111);
+  CHECK(explained(*after("omnipaxos", {"disk E slow 2s"})).verdict.requests.ends_with(" s at E."));
   const auto run = after("omnipaxos", {"disk E slow 20s", "crash A", "crash B", "crash C"});
   CHECK_FALSE(find_repair(run->world()).actions.empty());
   const ProgressReport report = check_progress(after("raft", {"latency A-E,B-E,C-E,D-E 1000s"})->world());

@@ -110,10 +110,10 @@ Choices disk_choices(ServerId id) {
   constexpr const char* kStates[][2] = {{"ok", "Disk is healthy"}, {"full", "Disk is full"}, {"lies", "Disk ignores fsync"}};
   for (const auto& [state, words] : kStates)
     choices.push_back(row(words, {.kind = ActionKind::set_disk, .a = id, .text = state}, nullptr, !choices.empty()));
-  for (const TimeUs write_us : {50'000, 500'000, 5'000'000})
-    choices.push_back(row(concat("Disk is slow: ", duration_value(write_us).text, " per write"),
-                          {.kind = ActionKind::set_disk, .a = id, .amount = write_us, .text = kSlowDisk},
-                          nullptr, true));
+  constexpr std::pair<TimeUs, const char*> kSlowWrites[] = {{50'000, "50 ms"}, {500'000, "500 ms"}, {5'000'000, "5 s"}};
+  for (const auto& [write_us, time] : kSlowWrites)
+    choices.push_back(row(concat("Disk is slow: ", time, " per write"),
+                          {.kind = ActionKind::set_disk, .a = id, .amount = write_us, .text = kSlowDisk}, nullptr, true));
   choices.push_back(row("Crash and wipe the disk", make(ActionKind::wipe, id), icon::bolt, true));
   separate(choices);
   return choices;
