@@ -46,7 +46,10 @@ class IdleHistory {
     uint64_t future = 0;
     for (const TimeUs end_us = world_.now_us() + patience_us; world_.now_us() < end_us; play_rounds(1, 0)) {
       if (simulation_.failed() || is_answered(future)) return std::nullopt;
-      if (!is_open(future)) future = propose(client);
+      if (!is_open(future))
+        future = propose(client);
+      else if (runs_without(optimization_id::kNoOp))
+        propose(client);  // Only an entry of the new leader's own term commits the earlier ones.
     }
     if (simulation_.failed() || is_answered(future)) return std::nullopt;
     return SwarmFailure{kStallIdle,
