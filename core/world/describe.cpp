@@ -197,7 +197,6 @@ static Observation describe_world(const World& world, const LogWindow& window, c
   }
   mark_stale_messages(seen);
   seen.futures = describe_named_futures(world.futures(), protocol, world.now_us(), names);
-  seen.lives = describe_lives(world, seen);
   seen.operations = describe_operations(world.history());
   for (const auto& client : world.clients()) {
     const ClientConfig& config = client.config;
@@ -211,7 +210,9 @@ static Observation describe_world(const World& world, const LogWindow& window, c
 }
 
 Observation describe_with_names(const World& world, const LogWindow& window, const std::vector<std::string>& names) {
-  return describe_world(world, window, names, world.flights());
+  Observation seen = describe_world(world, window, names, world.flights());
+  seen.lives = describe_lives(world, seen);
+  return seen;
 }
 
 Observation describe_without_flights(const World& world, const LogWindow& window, const std::vector<std::string>& names) {

@@ -26,7 +26,7 @@ MessageView describe_with_names(const Protocol<Command>& protocol, const FlightI
                                 const Envelope& message, const std::vector<std::string>& names);
 std::vector<FutureView> describe_named_futures(const FutureTable& futures, const ProtocolInfo& protocol,
                                                TimeUs now_us, const std::vector<std::string>& names);
-/// Returns the same without the messages in flight, whose number has almost no bound.
+/// Returns the same without the messages in flight and the futures' lives, which can both be very many.
 Observation describe_without_flights(const World& world, const LogWindow& window,
                                      const std::vector<std::string>& names);
 /// Returns "S3 crashes".
