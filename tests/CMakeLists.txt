@@ -145,7 +145,9 @@ elseif(NOT PAXOSCOPE_FUZZ)
   paxoscope_leave_out("${needs_doctest}" test-scramble paxoscope-facts)
 endif()
 if(TARGET test-native AND TARGET paxoscope_node)  # it starts servers
-  add_dependencies(test-native paxoscope)
+  if(NOT PAXOSCOPE_SANITIZE STREQUAL "thread")  # There only the deep run needs the command, which takes long to build.
+    add_dependencies(test-native paxoscope)
+  endif()
   target_link_libraries(test-native PRIVATE paxoscope_server_sim paxoscope_http)
   target_compile_definitions(test-native PRIVATE PAXOSCOPE_SERVERS)
 endif()

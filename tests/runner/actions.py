@@ -51,8 +51,8 @@ def sanitized_servers(run: SuiteRun) -> None:
 
 
 def threaded_servers(run: SuiteRun) -> None:
-    """Runs the tests of Node, Driver and the live view. The deep run adds those of whole servers."""
-    usual = "--source-file=*/test_node*,*/library/*,*/live/*,*/test_log_files*,*/test_page*"
+    """Runs the tests that need no `paxoscope` process. The deep run builds that too, and tests whole servers."""
+    usual = "--source-file=*/test_node*,*/library/*,*/live/test_event*,*/live/test_trace_file*,*/test_log_files*,*/test_page*"
     doctest("test-native", "--test-suite-exclude=serve chaos" if run.deep else usual, preset="tsan")(run)
 
 

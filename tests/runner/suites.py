@@ -132,9 +132,9 @@ LONG = in_stage(
 SANITIZE = in_stage(
     Stage.SANITIZE,
     replace(under_asan("native")[0], action=sanitized(actions.sanitized_servers)),
-    *under_asan("subcommands scenarios protocols core testing server-sim inputs"),
+    *under_asan("subcommands protocols core testing server-sim inputs"),
     Suite("native-tsan", "The threaded tests of `native` under ThreadSanitizer", sanitized(actions.threaded_servers),
-          "tsan/test-native tsan/paxoscope", tools=NATIVE_TOOLS, real_time=True,
+          "tsan/test-native", deep_targets="tsan/paxoscope", tools=NATIVE_TOOLS, real_time=True,
           reads="tests/server/process tests/library tests/compat"),
     Suite("canary-asan", "Deliberate mistakes are reported", canary("asan", "use-after-free", "overflow"),
           "asan/sanitizer-canary"),
@@ -156,7 +156,7 @@ DEEP = in_stage(
             doctest("test-native", "--test-suite=serve chaos", f"--test-case={protocol}"),
             f"native/test-native {SERVERS}", tools=NATIVE_TOOLS, real_time=True)
       for protocol in ("Raft", "OmniPaxos", "Multi-Paxos", "Registers")),
-    *under_asan("ui textbook scenario-runs"),
+    *under_asan("scenarios ui textbook scenario-runs"),
     Suite("fuzzing", "libFuzzer on each parser", actions.libfuzzer, "fuzz/fuzzers"),
     Suite("benchmarks", "The benchmarks build and start",
           lambda run: run.expect_exit(0, "build/native/paxoscope-bench", "--benchmark_list_tests"),
