@@ -64,7 +64,7 @@ def changes(released, current):
     return [
         f"{name} was [{order}], is {current.get(name, 'gone')}"
         for name, orders in released.items()
-        for order in orders
+        for order in (re.sub(r" /\*.*?\*/", "", recorded) for recorded in orders)  # Some were recorded with comments.
         if not any(
             now == order or (": fields " not in name and now.startswith(order + " ")) for now in current.get(name, [])
         )
