@@ -1,5 +1,5 @@
 # The library, a folder per room. node/ needs files and sockets, and the page has no use for the swarm.
-file(GLOB sources CONFIGURE_DEPENDS *.cpp */*.cpp)
+file(GLOB sources CONFIGURE_DEPENDS *.cpp */*.cpp omnipaxos/*/*.cpp)
 list(FILTER sources EXCLUDE REGEX "/core/(node|examples|tester)/")
 if(EMSCRIPTEN)
   list(FILTER sources EXCLUDE REGEX "/core/(swarm|library)/")
@@ -37,6 +37,7 @@ else()
 endif()
 # These instantiate members of class templates that the protocols' other views instantiate whole.
 paxoscope_join(sources core_omnipaxos_text omnipaxos/omnipaxos_message_view.cpp OPTIMIZE ${PAXOSCOPE_FOR_SIZE})
+paxoscope_join(sources core_omnipaxos_explainer omnipaxos/explain OPTIMIZE ${PAXOSCOPE_FOR_SIZE})
 paxoscope_join(sources core_raft_text raft/raft_message_view.cpp OPTIMIZE ${PAXOSCOPE_FOR_SIZE})
 foreach(protocol quorum_register multipaxos vr omnipaxos raft)
   paxoscope_join(sources core_${protocol} ${protocol})

@@ -7,9 +7,11 @@ target_compile_features(paxoscope_core INTERFACE cxx_std_20)
 if(NOT PROJECT_IS_TOP_LEVEL)
   file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/include)
   file(CREATE_LINK ${CMAKE_CURRENT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/include/paxoscope SYMBOLIC)
-  # The headers in compat/node/ answer to <paxoscope/node/…>.
+  # The headers in compat/node/ answer to <paxoscope/node/…>, and those in compat/omnipaxos/ likewise.
   file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/include-compat/paxoscope)
-  file(CREATE_LINK ${CMAKE_CURRENT_SOURCE_DIR}/compat/node ${PROJECT_BINARY_DIR}/include-compat/paxoscope/node SYMBOLIC)
+  foreach(directory node omnipaxos)
+    file(CREATE_LINK ${CMAKE_CURRENT_SOURCE_DIR}/compat/${directory} ${PROJECT_BINARY_DIR}/include-compat/paxoscope/${directory} SYMBOLIC)
+  endforeach()
   target_include_directories(paxoscope_core INTERFACE $<BUILD_INTERFACE:${PROJECT_BINARY_DIR}/include>
                                                       $<BUILD_INTERFACE:${PROJECT_BINARY_DIR}/include-compat>
                                                       $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}/compat>)
@@ -41,7 +43,7 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_CURRENT_L
 file(STRINGS ${CMAKE_CURRENT_LIST_DIR}/installed-headers.txt headers REGEX "^[^#]")
 foreach(header ${headers})
   get_filename_component(directory ${header} DIRECTORY)
-  string(REGEX REPLACE "^compat/node" "node" directory "${directory}")  # where releases installed them
+  string(REGEX REPLACE "^compat/(node|omnipaxos)" "\\1" directory "${directory}")  # where releases installed them
   install(FILES ${header} DESTINATION include/paxoscope/${directory} COMPONENT library)
 endforeach()
 

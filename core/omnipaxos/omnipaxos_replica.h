@@ -255,9 +255,8 @@ class BasicOmniPaxosReplica
     const bool has_relay = server_.instance() != nullptr && server_.instance()->paxos().route().next != 0;
     fetch_.want_only(has_relay ? last : 0);
     if (!has_relay || !fetch_.is_request_due(fetch_position())) return false;
-    [[maybe_unused]] const LineTracerFor<T> lines = server_.config().lines;
-    PAXO_LINE(lines, "report.needs", "{}..{}", applied + 1, last);
-    if (PAXO_STEP(lines, "report.fetch", on(server_.config().switches, omnipaxos::Switch::F9_fetch), true, "")) return true;
+    omnipaxos::detail::ObserverFor<T>(server_.config()).report(omnipaxos::detail::EntriesNeeded{applied + 1, last});
+    if (on(server_.config().switches, omnipaxos::Switch::F9_fetch)) return true;
     fetch_.want_only(0);
     return false;
   }

@@ -41,6 +41,24 @@ bool is_trimmed(const SnapshotRef<T>& snapshot) {
   return snapshot && !snapshot->has_state;
 }
 
+namespace detail {
+/// Adds the shadow entries [from, last] to `table`. Ballots start again after each sealed configuration.
+inline void record_shadow_entries(ProposerTable& table, const AttemptLog& attempts,
+                                  const std::vector<SealedConfiguration>& sealed, LogIndex from, LogIndex last,
+                                  const SwitchSet& switches) {
+  const auto record_up_to = [&](LogIndex index) {
+    attempts.each(from, index + 1, [&](const AttemptRun& run) { table.apply(run, switches); });
+    from = index + 1;
+  };
+  for (const SealedConfiguration& ended : sealed) {
+    if (ended.sealed_length < from || ended.sealed_length > last) continue;
+    record_up_to(ended.sealed_length);
+    table.configuration_sealed();
+  }
+  record_up_to(last);
+}
+}  // namespace detail
+
 /// The snapshot of entries 1..index of a log that begins behind `base`: folds entries (base, index] into it.
 /// `sealed`: the configurations known to have ended.
 template <class T, class Log>
@@ -60,19 +78,9 @@ std::shared_ptr<Snapshot<T>> fold(const SnapshotRef<T>& base, const Log& log,
   } else {
     sum->state = {};
   }
-  LogIndex from = first;
-  const auto apply_to = [&](LogIndex end) {
-    if (from >= end) return;
-    attempts.each(from, end, [&](const AttemptRun& run) { sum->proposers.apply(run, switches); });
-    from = end;
-  };
-  for (const SealedConfiguration& ended : sealed) {
-    if (ended.sealed_length < first || ended.sealed_length > index) continue;
-    apply_to(ended.sealed_length + 1);
-    sum->proposers.configuration_sealed();
-    sum->sealed.push_back(ended);
-  }
-  apply_to(index + 1);
+  detail::record_shadow_entries(sum->proposers, attempts, sealed, first, index, switches);
+  for (const SealedConfiguration& ended : sealed)
+    if (ended.sealed_length >= first && ended.sealed_length <= index) sum->sealed.push_back(ended);
   sum->index = index;
   return sum;
 }

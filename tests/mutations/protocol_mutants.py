@@ -11,7 +11,9 @@ from mutant import (
 )
 
 OMNIPAXOS = "core/omnipaxos/"
-PAXOS = OMNIPAXOS + "sequence_paxos"
+PAXOS = OMNIPAXOS + "sequence_paxos/"
+ELECTION = OMNIPAXOS + "election/"
+RECONFIGURATION = OMNIPAXOS + "reconfiguration/"
 
 
 def mistake(
@@ -24,32 +26,25 @@ PROTOCOL_MUTANTS = {
     "promise-and": mistake(
         "A ballot is refused only if number and server are both lower.",
         replaced_in_mutant(
-            PAXOS + "_prepare.h",
-            "m.ballot < values().promised && on(Switch::P1_order)",
-            "m.ballot.n < values().promised.n && m.ballot.server < values().promised.server",
-        ),
-        replaced_in_mutant(
-            OMNIPAXOS + "omnipaxos.h",
-            "prepare->ballot < promised",
-            "prepare->ballot.n < promised.n && prepare->ballot.server < promised.server",
+            PAXOS + "prepare_rules.h",
+            "in.ballot < in.promised",
+            "in.ballot.n < in.promised.n && in.ballot.server < in.promised.server",
         ),
     ),
     "first-promise": mistake(
         "The log of the first promise is adopted, not the best one.",
-        false_in_mutant(
-            PAXOS + "_prepare.h", 'better("promise.rank", m.accepted, m.length, best_.accepted, best_.length)'
-        ),
+        false_in_mutant(PAXOS + "prepare_rules.h", "is_more_up_to_date(in.log, *in.best_log, rules)"),
     ),
     "decided-back": mistake(
         "An AcceptSync sets the decided index, even to a lower one.",
-        false_in_mutant(PAXOS + "_accept.h", "on(Switch::P5_decided)", after='"accept-sync.decided", '),
+        true_in_mutant(PAXOS + "follower.h", "server.rules.is_disabled(Switch::P5_decided)"),
     ),
     "sync-past-log": mistake(
         "The sync index is the leader's length, even past the end of the follower's log.",
         Edit(
-            PAXOS + "_accept.h",
-            "return follower.length;",
-            "return MUTANT ? storage_.log.length() : follower.length;",
+            PAXOS + "prepare_rules.h",
+            "{SyncCase::leader_ballot, in.follower.length}",
+            "{SyncCase::leader_ballot, MUTANT ? in.leader_length : in.follower.length}",
         ),
     ),
     "remainder": mistake(
@@ -63,44 +58,38 @@ PROTOCOL_MUTANTS = {
     ),
     "outsider-counts": mistake(
         "A removed server that reports a complete log counts toward the next configuration's quorum.",
-        true_in_mutant(OMNIPAXOS + "service_migration.h", "contains(successor_->next.members, from)"),
-        replaced_in_mutant(
-            OMNIPAXOS + "service_configurations.h",
-            "count_of(successor_->complete & successor_->next.members)",
-            "count_of(successor_->complete)",
-        ),
+        true_in_mutant(RECONFIGURATION + "handover.h", "contains(successor_->next.members, from)"),
         max_seeds=20_000,
     ),
     "delta-alone": mistake(
         "A delta replaces the follower's state instead of adding to it.",
-        Edit(
-            PAXOS + "_compact.h",
-            "complete = merged(*summed_up(values.decided, true), *snapshot, config_.switches);",
-            "if (MUTANT) {\n"
-            "auto alone = std::make_shared<Snapshot<T>>(*snapshot); alone->from = 0; complete = alone;\n"
-            "} else complete = merged(*summed_up(values.decided, true), *snapshot, config_.switches);",
+        inserted_in_mutant(
+            PAXOS + "compaction.h",
+            "auto alone = std::make_shared<Snapshot<T>>(*received); alone->from = 0; snapshot = alone;",
+            before="server.observer.report(DeltaMerged",
         ),
     ),
     "accept-any-ballot": mistake(
         "An Accept is taken whatever its ballot.",
-        replaced_in_mutant(
-            PAXOS + "_accept.h", '!is_promised("accept.ballot", from, m.ballot)', "m.ballot.server != from"
+        Edit(
+            PAXOS + "accept_rules.h",
+            "if (in.ballot != in.promised) return AcceptOutcome::",
+            "if (!MUTANT && in.ballot != in.promised) return AcceptOutcome::",
         ),
-        false_in_mutant(OMNIPAXOS + "omnipaxos.h", "accept->ballot < promised"),
+        false_in_mutant(ELECTION + "election_bridge.h", "accept->ballot < promised"),
     ),
     "replies-twice": mistake(
         "A repeated heartbeat reply counts as another server's.",
-        Edit(OMNIPAXOS + "ballot_leader_election.h", "bool replied = false;", "uint32_t replied = 0;"),
+        Edit(ELECTION + "ballot_leader_election.h", "bool replied = false;", "uint32_t replied = 0;"),
         Edit(
-            OMNIPAXOS + "ballot_leader_election.cpp",
-            "this_round_[static_cast<size_t>(position)] = {true, ",
-            "this_round_[static_cast<size_t>(position)] = "
-            "{MUTANT ? this_round_[static_cast<size_t>(position)].replied + 1 : 1, ",
+            ELECTION + "ballot_leader_election.cpp",
+            "open_round_[*position] = {true,",
+            "open_round_[*position] = {MUTANT ? open_round_[*position].replied + 1 : 1,",
         ),
         Edit(
-            OMNIPAXOS + "ballot_leader_election.cpp",
-            "heard_count_ += heard.replied ? 1 : 0;",
-            "heard_count_ += heard.replied;",
+            ELECTION + "ballot_leader_election.cpp",
+            "heard_count_ = count_of(repliers(last_round_)) + 1;",
+            "heard_count_ = 1; for (const Heard& peer : last_round_) heard_count_ += peer.replied;",
         ),
         max_seeds=20_000,
     ),
@@ -129,38 +118,34 @@ PROTOCOL_MUTANTS = {
     "undurable-accept": mistake(
         "A follower acknowledges entries before they are durable.",
         Edit(
-            PAXOS + "_send.h",
-            "session_, durable_length_, values().decided,",
-            "session_, MUTANT ? storage_.log.length() : durable_length_, values().decided,",
+            PAXOS + "follower.h",
+            "ballot, session_, length,",
+            "ballot, session_, MUTANT ? server.log.length() : length,",
         ),
     ),
     "after-stop": mistake(
         "A forwarded proposal is appended after a stop-sign.",
-        false_in_mutant(PAXOS + "_propose.h", "stopped()", after='"forward.stopped", '),
+        false_in_mutant(OMNIPAXOS + "shadow_log/forwarding_rules.h", "in.stop.is_log_stopped"),
     ),
     "old-leader-goes-on": mistake(
         "The leader of a configuration that has ended keeps working in it.",
         Edit(
-            OMNIPAXOS + "service_configurations.h",
+            RECONFIGURATION + "service.h",
             "if (instance_ && values().stop) seal_if_decided(out);",
             "if (instance_ && values().stop && !(MUTANT && instance_->paxos().leading())) seal_if_decided(out);",
         ),
-        false_in_mutant(PAXOS + "_propose.h", "stopped()", after="!leading_ || phase_ != Phase::accept || "),
+        false_in_mutant(PAXOS + "sequence_paxos.h", "server_.log.is_stopped()", after="is_accepting_leader() && !"),
     ),
     "any-session-answers": mistake(
         "An Accepted of an older session counts as the answer to the newest AcceptSync.",
-        Edit(
-            PAXOS + "_accept.h",
-            "if (m.session == follower->session) follower->sync_answered = true;",
-            "if (MUTANT || m.session == follower->session) follower->sync_answered = true;",
-        ),
+        true_in_mutant(PAXOS + "leader.h", "accepted.session == follower.session"),
         max_seeds=20_000,
     ),
     "trims-after-promise": mistake(
         "A follower trims its log between its promise and the AcceptSync, so the delta has no base.",
-        false_in_mutant(PAXOS + "_compact.h", "phase_ == Phase::prepare", after='"compact-request.phase", '),
+        false_in_mutant(PAXOS + "accept_rules.h", "in.phase == Phase::prepare"),
         # C10 would refuse the same trim.
-        Edit(PAXOS + "_compact.h", "discards_log && (", "discards_log && !(MUTANT && phase_ == Phase::prepare) && ("),
+        Edit(PAXOS + "accept_rules.h", "&& in.may_add_members", "&& in.may_add_members && in.phase != Phase::prepare"),
         profile="compaction",
         max_seeds=60_000,
     ),
@@ -168,7 +153,7 @@ PROTOCOL_MUTANTS = {
         "A donor that has trimmed its log does not answer a removed server, whose futures then never settle.",
         "omnipaxos",
         {"stall-settle"},
-        [false_in_mutant(OMNIPAXOS + "service_migration.h", "is_removed(from, m)")],
+        [false_in_mutant(RECONFIGURATION + "migration_rules.h", "in.is_removed")],
         (),
     ),
     "given-up-is-failed": mistake(

@@ -134,7 +134,7 @@ SERVER_MUTANTS = {
         "OmniPaxos servers keep promising ballots over one-way links, and outbid each other for ever.",
         "omnipaxos",
         {"progress"},
-        [false_in_mutant("core/omnipaxos/omnipaxos.h", "election_.is_one_way(from)")],
+        [false_in_mutant("core/omnipaxos/election/election_bridge.h", "election_.is_one_way(from)")],
         max_seeds=20_000,
     ),
     "relayed-results": Mutant(
@@ -149,7 +149,7 @@ SERVER_MUTANTS = {
         {"progress"},
         [
             false_in_mutant("core/omnipaxos/startup_grace.h", "leader == designated_"),
-            false_in_mutant("core/omnipaxos/service_configurations.h", "message.configuration > configuration()"),
+            false_in_mutant("core/omnipaxos/reconfiguration/service.h", "message.configuration > configuration()"),
         ],
     ),
     "failed-watch": Mutant(

@@ -1,0 +1,304 @@
+// The leader's handlers (Omni-Paxos, Figure 3): Promise, PrepareRequest, proposals and Accepted.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "omnipaxos/leader_state.h"
+#include "omnipaxos/sequence_paxos/compaction.h"
+#include "omnipaxos/sequence_paxos/replicator.h"
+#include "omnipaxos/sequence_paxos/server_state.h"
+#include "omnipaxos/shadow_log/sequencer.h"
+
+namespace paxoscope::omnipaxos::detail {
+
+/// Leads one ballot. It exists from the election until the server steps down, and nothing in it is
+/// persistent.
+///
+/// A handler only records what each follower is owed. collect() sends that, through a Replicator.
+///
+/// Invariants: the server has promised this ballot, and owns it. In the accept phase, the log only grows, and
+/// nothing that is chosen or that a follower has accepted lies beyond its end.
+template <class T, PaxosState State>
+class LeaderRole {
+ public:
+  using Server = ServerState<T, State>;
+  using Outbox = typename Server::Outbox;
+
+  LeaderRole(const Ballot& ballot, const std::vector<ServerId>& peers) : sequencer_(ballot) {
+    state_.ballot = ballot;
+    state_.followers.resize(peers.size());
+    for (size_t i = 0; i < peers.size(); ++i) state_.followers[i].id = peers[i];
+  }
+
+  // ---- Prepare phase
+
+  /// Promises its own ballot, and asks every peer to do the same.
+  void start_prepare_phase(Server& server) {
+    server.phase = Phase::prepare;
+    server.promise(state_.ballot, kRole);
+    for (Follower& follower : state_.followers) follower.prepare_due = true;
+  }
+
+  /// Returns whether the Promise counts toward the prepare quorum.
+  bool handle_promise(Server& server, ServerId from, const Promise<T>& promise) {
+    PAXO_ASSERT(promise.ballot == state_.ballot);
+    Follower* follower = state_.find(from);
+    if (follower == nullptr) return false;
+
+    const PromiseInputs inputs{.is_new_session = !follower->promised || promise.session > follower->session,
+                               .phase = server.phase,
+                               .log = log_of(promise),
+                               .best_log = best_log()};
+    const PromiseOutcome outcome = check_promise(inputs, server.rules);
+    if (outcome != PromiseOutcome::duplicate) record_promise(*follower, promise);
+    if (outcome == PromiseOutcome::best_so_far) best_promise_ = promise;
+    // A stranded follower repeats its Promise only if the Compact that answered it was lost.
+    if (outcome == PromiseOutcome::late || follower->stranded) follower->sync_due = true;
+    server.observer.report(PromiseHandled{from, state_.ballot, inputs, outcome, state_.promises(),
+                                          server.config.prepare_quorum()});
+    return outcome == PromiseOutcome::best_so_far || outcome == PromiseOutcome::outranked;
+  }
+
+  /// Returns whether a quorum has promised. The leader is one of them once its own promise is on disk.
+  bool has_prepare_quorum(Server& server) const {
+    PAXO_ASSERT(server.phase == Phase::prepare);
+    const bool has_quorum = state_.promises() >= server.config.prepare_quorum();
+    server.observer.report(PromisesCounted{state_.promises(), server.config.prepare_quorum(), has_quorum});
+    if (!has_quorum) return false;
+    server.observer.report(
+        PromiseWriteChecked{PromiseWriteChecked::Before::adoption, server.log.is_promise_durable()});
+    return server.may_reveal_promise();
+  }
+
+  /// Adopts the quorum's most up-to-date log, and appends the proposals that have been waiting.
+  void start_accept_phase(Server& server) {
+    PAXO_ASSERT(server.phase == Phase::prepare && state_.promises() >= server.config.prepare_quorum());
+    const LogSummary previous = server.log.summary();
+    adopt_most_up_to_date_log(server);
+    // With this ballot, the log outranks every older one in later prepare phases, which protects what it
+    // chooses.
+    if (server.rules.has(Switch::P3_accepted)) server.log.set_accepted(state_.ballot);
+    server.phase = Phase::accept;
+    state_.chosen = server.log.decided();
+    for (Follower& follower : state_.followers) follower.sync_due = follower.promised;
+    server.observer.report(LogAdopted{state_, previous});
+
+    keep_futures_pending(server);
+
+    sequencer_.append_buffered(server);
+    sequencer_.append_own_pending(server);
+    server.observer.report(AcceptPhaseStarted{server.log.summary(), state_.base_length});
+    persist(server);
+    count_acceptances(server);
+  }
+
+  /// Starts in the accept phase. Every member begins this configuration with the same log, and with this
+  /// ballot promised and accepted, so a prepare phase could find nothing else (C6).
+  void start_as_designated(Server& server) {
+    PAXO_ASSERT(server.log.promised() == state_.ballot && server.log.accepted() == state_.ballot);
+    const LogIndex length = server.log.length();
+    server.phase = Phase::accept;
+    state_.base_ballot = state_.ballot;
+    state_.base_length = length;
+    state_.chosen = server.log.decided();
+    for (Follower& follower : state_.followers) {
+      follower.promised = follower.synced = follower.sync_answered = follower.probe_due = true;
+      follower.accepted_ballot = state_.ballot;
+      follower.length = follower.decided_then = follower.decided_known = follower.accepted = length;
+      follower.next = length + 1;
+    }
+    append_own_pending(server);
+  }
+
+  /// Sends `peer` a Prepare, so that it promises again and is synchronized (P10). Returns whether it is a
+  /// member.
+  bool prepare_again(ServerId peer) {
+    Follower* follower = state_.find(peer);
+    if (follower != nullptr) follower->prepare_due = true;
+    return follower != nullptr;
+  }
+
+  // ---- Accept phase
+
+  /// Appends a proposal of this server's clients, and returns its future.
+  [[gnu::flatten]] uint64_t propose(Server& server, const T& entry) {
+    PAXO_ASSERT(server.phase == Phase::accept);
+    const uint64_t future = sequencer_.append_own(server, entry);
+    persist(server);
+    return future;
+  }
+
+  void append_own_pending(Server& server) {
+    sequencer_.append_own_pending(server);
+    persist(server);
+  }
+
+  void handle_forward(Server& server, ServerId from, const Forward<T>& forward) {
+    if (sequencer_.handle_forward(server, from, forward)) persist(server);
+  }
+
+  void handle_accepted(Server& server, ServerId from, const Accepted& accepted) {
+    Follower* follower = state_.find(from);
+    if (follower == nullptr) return;
+    if (accepted.length > server.log.length())
+      return server.record_violation(Invariant::follower_log_is_prefix);
+
+    const LogIndex previous = follower->accepted;
+    record_acceptance(*follower, accepted);
+    server.observer.report(AcceptanceRecorded{from, accepted, previous, state_, server.log.on_disk(),
+                                              server.log.decided(), server.config.accept_quorum()});
+    if (accepted.length > state_.chosen || !state_.sync_decided) count_acceptances(server);
+  }
+
+  /// Decides what a write quorum has accepted (P7).
+  [[gnu::noinline]] void count_acceptances(Server& server) {
+    if (server.phase != Phase::accept) return;
+    const LogOnDisk disk = server.log.on_disk();
+    const uint32_t quorum = server.config.accept_quorum();
+    const std::optional<LogIndex> chosen = chosen_length(state_, own_acceptance(disk, server.rules), quorum);
+    // The first quorum is news even if it decides no entry, because it cancels what the adopted log lacks
+    // (F5).
+    const bool completes_sync = !state_.sync_decided && chosen &&
+                                (*chosen > server.log.decided() || server.rules.has(Switch::P7_first));
+    server.observer.report(
+        AcceptancesCounted{state_, disk, quorum, server.log.decided(), chosen, completes_sync});
+    if (!chosen) return;
+
+    server.chosen = state_.chosen = std::max(state_.chosen, *chosen);
+    if (completes_sync) {
+      state_.sync_decided = true;
+      server.on_sync_decided();
+    }
+    if (server.decide_chosen_entries(kRole) && server.poll_disk(kRole)) count_acceptances(server);
+  }
+
+  /// Writes the log's changes, and counts the leader's own acceptance if it has grown.
+  void persist(Server& server) {
+    const bool was_counted = server.log.accepted_length().has_value();
+    const Acceptance acceptance = server.persist(kRole);
+    // No follower has an entry that was appended just now, so only a quorum of one can have chosen it.
+    if (acceptance == Acceptance::this_write && was_counted && server.config.accept_quorum() > 1) return;
+    if (acceptance != Acceptance::unchanged) count_acceptances(server);
+  }
+
+  // ---- Sending
+
+  /// Repeats what the followers have not answered (P8).
+  void resend(Server& server) {
+    for (Follower& follower : state_.followers) {
+      const Retransmission choice = choose_retransmission(follower, state_, server.phase);
+      if (choice == Retransmission::prepare) follower.prepare_due = true;
+      if (choice == Retransmission::accept_sync) follower.sync_due = true;
+      if (choice == Retransmission::entries) follower.next = follower.accepted + 1;
+      if (choice == Retransmission::probe) follower.probe_due = true;
+      if (follower.promised && follower.sync_answered && server.phase == Phase::accept)
+        follower.accepted_at_last_resend = follower.accepted;
+      server.observer.report(RetransmissionChosen{follower, choice});
+    }
+  }
+
+  void collect(Server& server, Batch& batch, Outbox& out) {
+    // Deciding can cancel a proposal of the leader's own, which is then pending again under a new counter.
+    while (server.phase == Phase::accept && !server.log.is_stopped() &&
+           server.submitted.next_counter != server.shadow_log.end_counter())
+      append_own_pending(server);
+
+    batch.is_held_back = false;
+    Replicator<T, State> replicator(server, state_, batch, out);
+    for (Follower& follower : state_.followers) replicator.send_what_is_due(follower);
+    batch.must_flush = false;
+  }
+
+  [[nodiscard]] const LeaderState& state() const { return state_; }
+  [[nodiscard]] const Sequencer<T, State>& sequencer() const { return sequencer_; }
+  /// Returns the most up-to-date log among the promises, during the prepare phase.
+  [[nodiscard]] std::optional<LogSummary> best_log() const {
+    return best_promise_ ? std::optional(log_of(*best_promise_)) : std::nullopt;
+  }
+
+  void assert_invariants(const Server& server) const {
+    PAXO_ASSERT(state_.ballot == server.log.promised() && state_.ballot.server == server.config.pid);
+    PAXO_ASSERT(server.phase != Phase::recover);
+    PAXO_ASSERT(server.phase == Phase::prepare || !best_promise_);
+    if (!server.rules.has_every_rule()) return;
+    PAXO_ASSERT(state_.base_length <= server.log.length() && state_.chosen <= server.log.length());
+    for (const Follower& follower : state_.followers)
+      PAXO_ASSERT(follower.accepted <= server.log.length() && follower.next <= server.log.length() + 1);
+  }
+
+ private:
+  static constexpr ServerRole kRole = ServerRole::leader;
+
+  static LogSummary log_of(const Promise<T>& promise) {
+    return {promise.accepted, promise.length, promise.decided};
+  }
+
+  /// Keeps the leader's own log, unless a Promise has a more up-to-date one (P3).
+  void adopt_most_up_to_date_log(Server& server) {
+    const LogSummary own = server.log.summary();
+    const std::optional<LogSummary> best = best_log();
+    const bool takes_promise = best && is_more_up_to_date(*best, own, server.rules);
+    server.observer.report(LogSelected{own, best, takes_promise, state_.promises(),
+                                       server.config.accept_quorum(), server.config.members()});
+    if (takes_promise) take_log_from(server, *best_promise_);
+    state_.base_ballot = takes_promise ? best->accepted : own.accepted;
+    state_.base_length = server.log.length();
+    best_promise_.reset();
+  }
+
+  /// Adopting a log cancels nothing. Until a quorum has accepted it, another leader may adopt a different one
+  /// (F5).
+  void keep_futures_pending(Server& server) const {
+    uint64_t cancelled = 0;
+    if (server.rules.is_disabled(Switch::F5_own))
+      cancelled = server.shadow_log.on_sync_decided(state_.ballot);
+    server.observer.report(AdoptionCheckedFutures{cancelled});
+  }
+
+  /// The Promise carries only the suffix that this log may lack. See choose_promise_suffix().
+  static void take_log_from(Server& server, const Promise<T>& promise) {
+    const LogIndex kept = promise.suffix_from - 1;
+    if (kept < server.log.decided() || (kept > server.log.length() && !promise.snapshot))
+      return server.record_violation(Invariant::adopted_log_has_decided_entries);
+    if (promise.snapshot && !install_snapshot(server, promise.snapshot)) return;
+    server.replace_suffix(kept, promise.suffix, promise.attempts, promise.stop);
+  }
+
+  void record_promise(Follower& follower, const Promise<T>& promise) const {
+    // A follower that has forgotten accepting this ballot has lost its disk, so its acknowledgements are
+    // void.
+    if (follower.has_accepted && promise.accepted != state_.ballot) {
+      follower.has_accepted = false;
+      follower.accepted = follower.durable_decided = 0;
+    }
+    follower.promised = true;
+    follower.session = promise.session;
+    follower.accepted_ballot = promise.accepted;
+    follower.length = promise.length;
+    follower.decided_then = follower.decided_known = promise.decided;
+    follower.takes_delta = promise.takes_delta;
+    follower.prepare_due = follower.synced = follower.sync_answered = false;
+    follower.sync_decided_known = follower.stranded = false;
+  }
+
+  /// Replies may arrive out of order, so none of them lowers what is known.
+  static void record_acceptance(Follower& follower, const Accepted& accepted) {
+    follower.has_accepted = true;
+    follower.accepted = std::max(follower.accepted, accepted.length);
+    follower.decided_known = std::max(follower.decided_known, accepted.decided);
+    follower.durable_decided = std::max(follower.durable_decided, accepted.durable_decided);
+    if (accepted.session == follower.session) follower.sync_answered = true;
+    if (accepted.sync_decided) follower.sync_decided_known = true;
+    if (accepted.gap) follower.next = std::min(follower.next, follower.accepted + 1);
+  }
+
+  LeaderState state_;
+  /// The best of the followers' promises, until it is compared with the leader's own log.
+  std::optional<Promise<T>> best_promise_;
+  Sequencer<T, State> sequencer_;
+};
+
+}  // namespace paxoscope::omnipaxos::detail
