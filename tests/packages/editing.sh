@@ -32,10 +32,11 @@ do = ["propose A x=1"]
 at = "220ms"
 do = ["propose A y=2"]
 END
-  debug_event "$scratch/accept.toml" 56 -ex 'print m' -ex 'print storage_.log' -ex 'print storage_.state.values_.members' \
-    -ex 'tbreak append_run' -ex continue -ex up -ex 'info locals' -ex backtrace
+  debug_event "$scratch/accept.toml" 56 -ex 'print accept' -ex 'print server.log.storage_.log' \
+    -ex 'print server.log.storage_.state.values_.members' \
+    -ex 'print inputs.length' -ex backtrace
   gdb_printed "stops in the handler of the chosen event" '^#0 .*::handle_accept'
-  gdb_printed "prints a local variable" '^length = 1$'
+  gdb_printed "prints a local variable" '^[$][0-9]+ = 1$'
   gdb_printed "prints a ballot" 'ballot = 1·A'
   gdb_printed "prints a log" "log of length 1 = \{\[1\] = 'x=1'\}"
   gdb_printed "prints a shadow entry" 'A#2 in 1·A'

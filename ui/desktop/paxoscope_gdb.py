@@ -159,15 +159,20 @@ def find_printer(value: gdb.Value) -> Printer | None:
     return None
 
 
+REPORTING_FUNCTION = re.compile(r"paxoscope::(LineTracer::|[\w:]+::Observer<.*>::report<)")
+
+
 class StopRequest(gdb.Breakpoint):  # type: ignore[misc]
-    """The app calls the function inside a hook. Stopping after the hook returns leaves the user in the handler."""
+    """The app calls the function inside a hook or a report. The stop follows its return to the handler."""
 
     def stop(self) -> bool:
-        frame = gdb.newest_frame()
-        while frame is not None and not (frame.name() or "").startswith("paxoscope::LineTracer::"):
+        handler, frame = None, gdb.newest_frame()
+        while frame is not None:
+            if REPORTING_FUNCTION.match(frame.name() or ""):
+                handler = frame.older()
             frame = frame.older()
-        if frame is not None:
-            gdb.Breakpoint(f"*{frame.older().pc()}", internal=True, temporary=True)
+        if handler is not None:
+            gdb.Breakpoint(f"*{handler.pc()}", internal=True, temporary=True)
             gdb.execute("set var *(int*)&paxoscope_gdb_will_stop = 1")
         return False
 

@@ -6,7 +6,7 @@
 
 namespace paxoscope::source_lines_test {
 
-TEST_CASE("source lines: every place that an event names has a hook") {
+TEST_CASE("source lines: every place that an event names is a hook or a report in a handler") {
   std::set<std::pair<std::string, int>> places;
   for (const Protocol<Command>* protocol : protocols()) {
     const auto run = faulty_runs::after(protocol->info().id, {});
@@ -23,8 +23,9 @@ TEST_CASE("source lines: every place that an event names has a hook") {
     for (int number = 1; number <= line && std::getline(source, text); ++number)
       if (number + 4 >= line) nearby += text;
     const std::string where = concat(file, ":", line);
-    CHECK_MESSAGE((nearby.find("PAXO_") != std::string::npos || nearby.find("lines") != std::string::npos),
-                  where);
+    const auto has = [&](const char* part) { return nearby.find(part) != std::string::npos; };
+    CHECK_MESSAGE((has("PAXO_") || has("lines") || has(".report(")), where);
+    CHECK_MESSAGE(file.find("/explain/") == std::string::npos, where);
   }
 }
 
