@@ -159,7 +159,7 @@ def find_printer(value: gdb.Value) -> Printer | None:
     return None
 
 
-REPORTING_FUNCTION = re.compile(r"paxoscope::(LineTracer::|[\w:]+::Observer<.*>::report<)")
+REPORTING_FUNCTION = re.compile(r"paxoscope::(LineTracer::|[\w:]+::Observer<.*>::(report|trace)<)")
 
 
 class StopRequest(gdb.Breakpoint):  # type: ignore[misc]

@@ -67,7 +67,9 @@ std::optional<Ballot> BallotLeaderElection::elect(bool has_grace) {
                                          .is_starting = has_grace && leader_ == known.elected};
   const detail::LeaderCheck outcome = detail::check_leader(inputs, rules_);
   const Ballot raised = detail::ballot_above(leader_, config_.priority, config_.pid);
-  observer_.report(detail::LeaderChecked{known, inputs, outcome, ballot_, raised, heard_count_});
+  const detail::LeaderChecked check{known, inputs, outcome, ballot_, raised, heard_count_};
+  observer_.report(check);
+  detail::write_log(config_, check);
 
   if (outcome == detail::LeaderCheck::elect_top) return leader_ = inputs.top;
   if (outcome != detail::LeaderCheck::raise_ballot) return std::nullopt;
@@ -145,6 +147,7 @@ void BallotLeaderElection::handle_reply(ServerId from, const HeartbeatReply& rep
 void BallotLeaderElection::set_disk_stalled(bool stalled, Notes& notes) {
   if (std::exchange(disk_stalled_, stalled) == stalled) return;
   observer_.report(detail::DiskStallChanged{stalled});
+  detail::write_log(config_, detail::DiskStallChanged{stalled});
   observer_.move_notes_to(notes);
 }
 
@@ -159,7 +162,7 @@ Ballot BallotLeaderElection::take_over(const Ballot& promised) {
   for (const auto* round : {&last_round_, &open_round_})
     for (const Heard& peer : *round) highest = std::max({highest, peer.ballot, peer.path});
   leader_ = ballot_ = detail::ballot_above(highest, config_.priority, config_.pid);
-  observer_.report(detail::TookOverOnRequest{ballot_});
+  detail::write_log(config_, detail::TookOverOnRequest{ballot_});
   return leader_;
 }
 

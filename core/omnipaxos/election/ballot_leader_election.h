@@ -153,7 +153,7 @@ class BallotLeaderElection {
 
   Config config_;
   detail::RuleSet rules_{config_.switches, config_.optimizations};
-  detail::Observer<LineTracer> observer_{config_};
+  detail::ObserverFor<Command> observer_{config_};
 
   // The paper's variables.
   Ballot ballot_;  ///< `b`. With number 0, it is no candidate.

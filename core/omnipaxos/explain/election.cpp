@@ -7,6 +7,13 @@
 namespace paxoscope::omnipaxos::detail {
 namespace {
 
+/// Logs a sentence whose subject is this server, if there is a logger.
+void log_info(const Config& config, const std::string& predicate) {
+  if (config.logger == nullptr) return;
+  config.logger->log(LogLevel::info,
+                     concat("configuration ", config.configuration, ": server ", config.pid, " ", predicate));
+}
+
 std::string logged_ballot(const Ballot& ballot) {
   return concat("ballot ", ballot.n, " (priority ", ballot.priority, ") of server ", ballot.server);
 }
@@ -45,9 +52,9 @@ void write_notes(const NoteWriter& notes, const DiskStallChanged& disk) {
             {note_boolean("disk stalled", disk.is_stalled)});
 }
 
-void write_log(const LogWriter& log, const DiskStallChanged& disk) {
-  log.info(disk.is_stalled ? "withdraws from leader election: its disk has stalled"
-                           : "rejoins leader election: its disk has recovered");
+void write_log(const Config& config, const DiskStallChanged& disk) {
+  log_info(config, disk.is_stalled ? "withdraws from leader election: its disk has stalled"
+                                   : "rejoins leader election: its disk has recovered");
 }
 
 void write_lines(const LineWriter& lines, const RoundTooShort& round) {
@@ -114,14 +121,15 @@ void write_notes(const NoteWriter& notes, const LeaderChecked& check) {
         {note_ballot("leader", check.inputs.top), note_ballot("own ballot", check.own_ballot), heard});
 }
 
-void write_log(const LogWriter& log, const LeaderChecked& check) {
-  if (check.outcome == LeaderCheck::raise_ballot && log.rules().has(Optimization::immediate_takeover))
-    log.info("has lost the leader and takes over with " + logged_ballot(check.raised_ballot));
-  if (check.outcome == LeaderCheck::elect_top) log.info("follows " + logged_ballot(check.inputs.top));
+void write_log(const Config& config, const LeaderChecked& check) {
+  if (check.outcome == LeaderCheck::raise_ballot &&
+      on(config.optimizations, Optimization::immediate_takeover))
+    log_info(config, "has lost the leader and takes over with " + logged_ballot(check.raised_ballot));
+  if (check.outcome == LeaderCheck::elect_top) log_info(config, "follows " + logged_ballot(check.inputs.top));
 }
 
-void write_log(const LogWriter& log, const TookOverOnRequest& takeover) {
-  log.info("takes over on request with " + logged_ballot(takeover.ballot));
+void write_log(const Config& config, const TookOverOnRequest& takeover) {
+  log_info(config, "takes over on request with " + logged_ballot(takeover.ballot));
 }
 
 // ---- Heartbeats

@@ -5,14 +5,18 @@
 // function with that rule enabled. An empty RuleSet, `{}`, enables them all.
 #pragma once
 
+#include "omnipaxos/config.h"
 #include "omnipaxos/election/reports.h"
-#include "omnipaxos/explain/writers.h"
 #include "omnipaxos/reconfiguration/reports.h"
 #include "omnipaxos/relay/reports.h"
 #include "omnipaxos/sequence_paxos/reports.h"
 #include "omnipaxos/shadow_log/reports.h"
+#include "replica/report_writers.h"
 
 namespace paxoscope::omnipaxos::detail {
+
+using LineWriter = paxoscope::detail::LineWriter<RuleSet>;
+using NoteWriter = paxoscope::detail::NoteWriter<RuleSet>;
 
 const char* role_name(ServerRole role);
 const char* describe(Invariant invariant);
@@ -22,15 +26,15 @@ void write_lines(const LineWriter&, const ElectionRestarted&);
 void write_lines(const LineWriter&, const RoundTimedOut&);
 void write_lines(const LineWriter&, const DiskChecked&);
 void write_notes(const NoteWriter&, const DiskStallChanged&);
-void write_log(const LogWriter&, const DiskStallChanged&);
+void write_log(const Config&, const DiskStallChanged&);
 void write_lines(const LineWriter&, const RoundTooShort&);
 void write_notes(const NoteWriter&, const RoundTooShort&);
 void write_lines(const LineWriter&, const RoundEnded&);
 void write_notes(const NoteWriter&, const RoundEnded&);
 void write_lines(const LineWriter&, const LeaderChecked&);
 void write_notes(const NoteWriter&, const LeaderChecked&);
-void write_log(const LogWriter&, const LeaderChecked&);
-void write_log(const LogWriter&, const TookOverOnRequest&);
+void write_log(const Config&, const LeaderChecked&);
+void write_log(const Config&, const TookOverOnRequest&);
 void write_lines(const LineWriter&, const HeartbeatRequestReceived&);
 void write_lines(const LineWriter&, const HeartbeatAnswered&);
 void write_lines(const LineWriter&, const HeartbeatReplyReceived&);

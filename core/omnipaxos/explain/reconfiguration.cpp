@@ -53,7 +53,7 @@ void write_lines(const LineWriter& lines, const ConfigurationStarted& start) {
   lines.run("start.on", "{}", {start.configuration.configuration});
   lines.run("start.reset");
   if (lines.test("start.designated", bool(designated), "{}", {designated}))
-    lines.step("start.promise", Switch::C6_all, designated.server != lines.pid(), "{}", {designated});
+    lines.step("start.promise", Switch::C6_all, designated.server != lines.self(), "{}", {designated});
   lines.run("start.persist", "length {}", {start.length});
 }
 

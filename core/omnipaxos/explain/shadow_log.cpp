@@ -20,7 +20,7 @@ bool write_stop_sign_check(const LineWriter& lines, const StopSignInputs& stop) 
 void write_lines(const LineWriter& lines, const ProposalReceived& proposal) {
   lines.run("propose.on", "{}", {*proposal.entry.command});
   lines.run("propose.shadow", "{}, {}\n{}",
-            {line_server(lines.pid()), proposal.incarnation, proposal.counter});
+            {line_server(lines.self()), proposal.incarnation, proposal.counter});
   lines.test("propose.pending", !proposal.can_append, "{}, {}\n{}",
              {role_name(proposal.role), phase_name(proposal.phase), proposal.is_log_stopped});
 }
@@ -65,7 +65,7 @@ void write_lines(const LineWriter& lines, const ForwardSent& sent) {
   lines.run("pending.tag");
   write_mark(lines, "pending.mark", sent.mark);
   lines.run("pending.message", "{}, {}, {}, {}\n{}",
-            {destination.ballot, line_server(lines.pid()), sent.first_counter, sent.mark.mark,
+            {destination.ballot, line_server(lines.self()), sent.first_counter, sent.mark.mark,
              *sent.first_entry.command});
   lines.test("pending.relayed", destination.is_relayed, "{}",
              {line_server(destination.is_relayed ? route.next : 0)});
