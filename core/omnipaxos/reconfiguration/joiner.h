@@ -8,6 +8,7 @@
 #include "omnipaxos/messages.h"
 #include "omnipaxos/migration.h"
 #include "omnipaxos/reconfiguration/migration_rules.h"
+#include "omnipaxos/sequence_paxos/durable_log.h"
 #include "omnipaxos/shadow_log/shadow_log.h"
 
 namespace paxoscope::omnipaxos {
@@ -137,15 +138,11 @@ class Joiner {
     const LogIndex next = storage.log.length() + 1;
     const LogIndex skipped = next > piece.from ? next - piece.from : 0;
     if (skipped >= piece.entries.size()) return;
-    storage.log.append(piece.entries, static_cast<uint32_t>(skipped));
-    piece.attempts.each([&](const ShadowRun& run) {
-      if (run.end() <= next) return;
-      const LogIndex first = std::max(run.first, next);
-      const ShadowRun rest{first, run.end() - first, run.at(first)};
-      storage.attempts.append(rest);
-      shadow_log.on_appended(rest);
-      shadow_log.on_decided(rest);
-    });
+    append_entries(storage, piece.entries, static_cast<uint32_t>(skipped), piece.attempts,
+                   [&](const ShadowRun& run) {
+                     shadow_log.on_appended(run);
+                     shadow_log.on_decided(run);
+                   });
   }
 
   ServerId pid_;

@@ -13,6 +13,27 @@
 
 namespace paxoscope::omnipaxos::detail {
 
+/// Appends a message's entries except the first `skipped`, each with its shadow entry. Calls `appended` for
+/// each new run.
+template <class Storage, class T, class Visit>
+void append_entries(Storage& storage, const Entries<T>& entries, uint32_t skipped,
+                    const AttemptRuns& shadow_entries, Visit&& appended) {
+  const LogIndex next = storage.log.length() + 1;
+  storage.log.append(entries, skipped);
+  const auto add = [&](const AttemptRun& run) {
+    storage.attempts.append(run);
+    appended(run);
+  };
+  shadow_entries.each([&](const AttemptRun& run) {
+    if (run.first >= next)
+      add(run);
+    else if (run.end() > next)
+      add({next, run.end() - next, run.at(next)});
+  });
+  // Entries that come without shadow entries are stored like those whose shadow entries have been released.
+  if (storage.attempts.length() < storage.log.length()) add({next, storage.log.length() + 1 - next, {}});
+}
+
 /// Holds the paper's persistent variables: log, promisedRnd, acceptedRnd and decidedIdx.
 ///
 /// The paper's writes take no time. Ours are numbered, and the host completes them later, in order. This
@@ -104,21 +125,8 @@ class DurableLog {
   template <class Visit>
   void append(const Entries<T>& entries, uint32_t skipped, const AttemptRuns& shadow_entries,
               const StopSignRef& stop, Visit&& appended) {
-    const LogIndex next = length() + 1;
     if (stop && entries.size() > skipped) edit().stop = stop;
-    storage_.log.append(entries, skipped);
-    const auto add = [&](const AttemptRun& run) {
-      storage_.attempts.append(run);
-      appended(run);
-    };
-    shadow_entries.each([&](const AttemptRun& run) {
-      if (run.first >= next)
-        add(run);
-      else if (run.end() > next)
-        add({next, run.end() - next, run.at(next)});
-    });
-    // Entries that come without shadow entries are stored like those whose shadow entries have been released.
-    if (storage_.attempts.length() < length()) add({next, length() + 1 - next, {}});
+    append_entries(storage_, entries, skipped, shadow_entries, appended);
   }
 
   void truncate(LogIndex new_length) {

@@ -3,10 +3,12 @@
 
 #include <functional>
 #include <memory>
+#include <string>
 #include <vector>
 
 #include "base/rng.h"
 #include "omnipaxos/omnipaxos.h"
+#include "omnipaxos/reconfiguration/joiner.h"
 #include "protocols.h"
 #include "swarm/swarm.h"
 #include "tests/effort.h"
@@ -95,6 +97,26 @@ TEST_CASE("no message aborts a server, whichever of its bytes is wrong") {
     return decoded ? *decoded : message;
   });
   CHECK(altered > 1000);
+}
+
+TEST_CASE("a fetched segment without shadow entries leaves no gap in the shadow log") {
+  const NewConfiguration next{2, 0b110, 2, 0b001, {}, {}};
+  detail::Joiner<char> joiner(2, next, next, 1);
+  const Entries<char> entry = [] {
+    const std::string text = "x";
+    return Entries<char>::copy_of(text.begin(), text.end());
+  }();
+  const Attempt proposed{1, 1, 7, {}, 0};
+  joiner.handle_segment(1, {2, 1, entry, {}, {}});
+  joiner.handle_segment(1, {2, 2, entry, {{2, 1, proposed}, {}}, {}});
+  REQUIRE(joiner.has_whole_log());
+
+  auto storage = OmniPaxos<char>::with(*Config::with(1, 2, {1}), {})->storage();
+  ShadowLog<char> shadow_log(2, 1, true, true);
+  joiner.append_to(storage, shadow_log, {});
+  REQUIRE(storage.attempts.length() == 2);
+  CHECK(storage.attempts.at(1).proposer == 0);
+  CHECK(storage.attempts.at(2).counter == 7);
 }
 
 TEST_CASE("a ballot with the highest number does not abort the election") {
