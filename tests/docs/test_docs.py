@@ -88,6 +88,7 @@ class Samples(DocsTest):
     def test_cpp_and_cmake_are_quoted_from_files_that_are_built(self):
         files = [*(ROOT / "core/examples").iterdir(), *(ROOT / "tests").rglob("*.cpp")]
         files.append(ROOT / "tests/packages/fetch_content/CMakeLists.txt")
+        files.append(ROOT / "core/omnipaxos/sequence_paxos/follower.h")
         sources = [without_indentation(file.read_text(encoding="utf-8")) for file in files]
         self.assertTrue(samples_in("cpp"))
         for name, code in samples_in("cpp") + samples_in("cmake"):
