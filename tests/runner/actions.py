@@ -52,7 +52,8 @@ def sanitized_servers(run: SuiteRun) -> None:
 
 def threaded_servers(run: SuiteRun) -> None:
     """Runs the tests that need no `paxoscope` process. The deep run builds that too, and tests whole servers."""
-    usual = "--source-file=*/test_node*,*/library/*,*/live/test_event*,*/live/test_trace_file*,*/test_log_files*,*/test_page*"
+    files = "*/test_node*,*/library/*,*/live/test_event*,*/live/test_trace_file*,*/test_log_files*,*/test_page*"
+    usual = f"--source-file={files}"
     doctest("test-native", "--test-suite-exclude=serve chaos" if run.deep else usual, preset="tsan")(run)
 
 
