@@ -7,7 +7,7 @@ target_compile_features(paxoscope_core INTERFACE cxx_std_20)
 if(NOT PROJECT_IS_TOP_LEVEL)
   file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/include)
   file(CREATE_LINK ${CMAKE_CURRENT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/include/paxoscope SYMBOLIC)
-  # The headers in compat/node/ answer to <paxoscope/node/…>, and those in compat/omnipaxos/ likewise.
+  # The headers in compat/node/ and compat/omnipaxos/ keep their released include paths.
   file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/include-compat/paxoscope)
   foreach(directory node omnipaxos)
     file(CREATE_LINK ${CMAKE_CURRENT_SOURCE_DIR}/compat/${directory} ${PROJECT_BINARY_DIR}/include-compat/paxoscope/${directory} SYMBOLIC)
