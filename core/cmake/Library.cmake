@@ -7,9 +7,9 @@ target_compile_features(paxoscope_core INTERFACE cxx_std_20)
 if(NOT PROJECT_IS_TOP_LEVEL)
   file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/include)
   file(CREATE_LINK ${CMAKE_CURRENT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/include/paxoscope SYMBOLIC)
-  # The headers in compat/node/ and compat/omnipaxos/ keep their released include paths.
+  # The headers in compat/node/, compat/omnipaxos/ and compat/raft/ keep their released include paths.
   file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/include-compat/paxoscope)
-  foreach(directory node omnipaxos)
+  foreach(directory node omnipaxos raft)
     file(CREATE_LINK ${CMAKE_CURRENT_SOURCE_DIR}/compat/${directory} ${PROJECT_BINARY_DIR}/include-compat/paxoscope/${directory} SYMBOLIC)
   endforeach()
   target_include_directories(paxoscope_core INTERFACE $<BUILD_INTERFACE:${PROJECT_BINARY_DIR}/include>
@@ -42,8 +42,8 @@ endforeach()
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/installed-headers.txt)
 file(STRINGS ${CMAKE_CURRENT_LIST_DIR}/installed-headers.txt headers REGEX "^[^#]")
 foreach(header ${headers})
-  get_filename_component(directory ${header} DIRECTORY)
-  string(REGEX REPLACE "^compat/(node|omnipaxos)" "\\1" directory "${directory}")  # where releases installed them
+  string(REGEX REPLACE "^compat/(node|omnipaxos|raft/raft_)" "\\1" installed ${header})  # where releases installed them
+  get_filename_component(directory ${installed} DIRECTORY)
   install(FILES ${header} DESTINATION include/paxoscope/${directory} COMPONENT library)
 endforeach()
 

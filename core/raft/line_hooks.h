@@ -1,4 +1,4 @@
-// Helpers for the hooks that report the lines of pseudo_code.cpp and textbook.cpp.
+// Helpers for reporting the lines of explain/pseudo_code.cpp and textbook.cpp.
 #pragma once
 
 #include <variant>

@@ -163,9 +163,9 @@ PROTOCOL_MUTANTS = {
     "votes-after-start": mistake(
         "A restarted server votes at once, although its leader's lease relies on its silence.",
         Edit(
-            "core/raft/raft_serve.h",
-            "promises_.inherit(config_.election_ticks);",
-            "promises_.inherit(MUTANT ? 0 : config_.election_ticks);",
+            "core/raft/server/raft.h",
+            "own_promises.inherit(config().election_ticks);",
+            "own_promises.inherit(MUTANT ? 0 : config().election_ticks);",
         ),
         protocol="raft-both",
     ),

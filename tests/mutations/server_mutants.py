@@ -70,13 +70,17 @@ SERVER_MUTANTS = {
         "raft-both",
         {"linearizability"},
         [
-            Edit("core/raft/raft.h", "return lease_.end(on(", "return lease_.end(!MUTANT && on("),
             Edit(
-                "core/raft/raft.h",
-                "bool bound_by_promise() const { return ",
-                "bool bound_by_promise() const { return !MUTANT && ",
+                "core/raft/server/read_server.h",
+                "server.rules.is_disabled(Switch::R12_promise)",
+                "MUTANT || server.rules.is_disabled(Switch::R12_promise)",
             ),
-            unless_mutant("core/raft/raft_serve.h", "promises_.inherit(promises_.stored_ticks());"),
+            Edit(
+                "core/raft/server/server_state.h",
+                "return rules.has(Switch::R9_sticky) && promises.binds(now);",
+                "return !MUTANT && rules.has(Switch::R9_sticky) && promises.binds(now);",
+            ),
+            unless_mutant("core/raft/server/raft.h", "own_promises.inherit(own_promises.stored_ticks());"),
         ],
     ),
     "lease-after-pause": Mutant(

@@ -43,7 +43,7 @@ END
   gdb_printed "prints a set of servers" '= \{A, B, C\}'
   gdb_printed "prints a message" 'Accept from A to B'
   debug_event scenarios/broken/R2.uptodate.toml violation
-  gdb_printed "stops in the handler of a saved failure" '^#0 .*raft::Raft<'
+  gdb_printed "stops in the handler of a saved failure" '^#0 .*raft::'
 }
 
 # lldb_at_failure LLDB_OPTION…: in batch mode, the signal counts as a crash, after which the -k commands run.
@@ -55,10 +55,10 @@ lldb_at_failure() {
 # Reaches the handler as web/docs/debugger.md describes.
 check_lldb() {
   local hook
-  hook=$(lldb_at_failure -k bt | sed -n 's/.*frame #\([0-9]*\):.*paxoscope::LineTracer::.*/\1/p' | tail -n 1)
+  hook=$(lldb_at_failure -k bt | sed -n 's/.*frame #\([0-9]*\):.*paxoscope::.*Observer<.*/\1/p' | tail -n 1)
   lldb_at_failure -k "frame select $hook" -k finish -k 'frame variable' -k next
-  check "lldb reaches the handler" grep -qE 'frame #0: .*raft::Raft<.* at raft_[a-z]+\.h:[0-9]+' "$scratch/lldb"
-  check "lldb prints its variables" grep -qE '^\(paxoscope::raft::Raft<.*\) this = ' "$scratch/lldb"
+  check "lldb reaches the handler" grep -qE 'frame #0: .*raft::.* at (raft|voter|candidate|follower|leader|replicator)\.h:[0-9]+' "$scratch/lldb"
+  check "lldb prints its variables" grep -qE '^\(.*paxoscope::raft::.*\) (this|server) = ' "$scratch/lldb"
   check "lldb steps through it" grep -q 'stop reason = step over' "$scratch/lldb"
 }
 
