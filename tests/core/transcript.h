@@ -1,9 +1,9 @@
 // Transcript tests: a script, with every message and every change of state that each command causes.
 //
 //   # A comment.
-//   $ servers 5                  The setup comes first. There are also "members A,B,C" and "hide Heartbeat".
-//   $ propose A x=1              Any action of world/action.h. Nothing is delivered, and no timer fires, by
-//   itself.
+//   $ servers 5                  The setup comes first. There are also "members A,B,C", "message_entries 1"
+//                                and "hide Heartbeat".
+//   $ propose A x=1              Any action of world/action.h. Messages and timers wait for a command.
 //     A: Log [] → [x=1]          Indented lines are the expected output.
 //   $ run                        Delivers every message, in the order of sending, until none is left.
 //   $ quietly cut A-B; run       Runs several commands without output.
@@ -73,6 +73,8 @@ class Transcript : Recorder {
       while (config_.servers.size() < count) config_.servers.push_back(config_.servers.back() + 1);
     } else if (take_prefix(command, "members ")) {
       while (!command.empty()) config_.members.push_back(take_until(command, ',').front() - 'A' + 1);
+    } else if (take_prefix(command, "message_entries ")) {
+      config_.message_entries = static_cast<uint32_t>(std::stoul(std::string(command)));
     } else if (take_prefix(command, "hide ")) {
       hidden_ = command;
     } else if (command == "run") {
@@ -158,8 +160,9 @@ class Transcript : Recorder {
     const std::string future = concat("    ", server_label(told.server), ": future ", told.news.number);
     if (told.news.fate == Fate::decided)
       return concat(future, " is resolved at index ", told.news.index, "\n");
-    if (told.news.fate == Fate::never) return concat(future, " is cancelled by ", told.news.rule, "\n");
-    return "";
+    if (told.news.fate != Fate::never) return "";
+    const std::string_view rule = told.news.rule != nullptr ? told.news.rule : "";
+    return concat(future, " is cancelled", rule.empty() ? "" : " by ", rule, "\n");
   }
 
   const Protocol<Command>& protocol_;
