@@ -7,10 +7,15 @@ target_compile_features(paxoscope_core INTERFACE cxx_std_20)
 if(NOT PROJECT_IS_TOP_LEVEL)
   file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/include)
   file(CREATE_LINK ${CMAKE_CURRENT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/include/paxoscope SYMBOLIC)
-  # The headers in compat/node/, compat/omnipaxos/ and compat/raft/ keep their released include paths.
+  # The headers in compat/node/ and compat/omnipaxos/, and compat/raft/raft_*.h, keep their released include paths.
   file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/include-compat/paxoscope)
-  foreach(directory node omnipaxos raft)
+  foreach(directory node omnipaxos)
     file(CREATE_LINK ${CMAKE_CURRENT_SOURCE_DIR}/compat/${directory} ${PROJECT_BINARY_DIR}/include-compat/paxoscope/${directory} SYMBOLIC)
+  endforeach()
+  file(GLOB raft_headers RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}/compat compat/raft/raft_*.h)
+  file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/include-compat/paxoscope/raft)
+  foreach(header ${raft_headers})
+    file(CREATE_LINK ${CMAKE_CURRENT_SOURCE_DIR}/compat/${header} ${PROJECT_BINARY_DIR}/include-compat/paxoscope/${header} SYMBOLIC)
   endforeach()
   target_include_directories(paxoscope_core INTERFACE $<BUILD_INTERFACE:${PROJECT_BINARY_DIR}/include>
                                                       $<BUILD_INTERFACE:${PROJECT_BINARY_DIR}/include-compat>

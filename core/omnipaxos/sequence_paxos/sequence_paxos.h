@@ -18,6 +18,7 @@
 #include "omnipaxos/sequence_paxos/state_hash.h"
 #include "omnipaxos/shadow_log/forwarder.h"
 #include "omnipaxos/well_formed.h"
+#include "replica/role_slot.h"
 
 namespace paxoscope::omnipaxos::detail {
 
@@ -266,11 +267,8 @@ class SequencePaxos {
   /// Returns the shadow log.
   Proposer<T>& proposer() { return server_.shadow_log; }
   const Proposer<T>& proposer() const { return server_.shadow_log; }
-  /// Returns an empty state unless this server leads. The reference is valid until the role changes.
-  const LeaderState& leader_state() const {
-    static const LeaderState kNone;
-    return leader_ ? leader_->state() : kNone;
-  }
+  /// Returns an empty state unless this server leads.
+  const LeaderState& leader_state() const { return leader_.or_empty().state(); }
   const Session& session() const { return follower_.session(); }
   const Route& route() const { return forwarder_.route(); }
   /// Returns whether this server still prepares its own ballot, and meanwhile uses a relay to a lower one.
@@ -523,7 +521,7 @@ class SequencePaxos {
 
   detail::ServerState<T, State> server_;
   detail::FollowerRole<T, State> follower_;
-  std::optional<detail::LeaderRole<T, State>> leader_;
+  paxoscope::detail::RoleSlot<detail::LeaderRole<T, State>> leader_;
   detail::Forwarder<T, State> forwarder_;
   detail::Relayer<T, State> relayer_;
   detail::Rejections rejections_;

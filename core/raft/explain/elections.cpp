@@ -134,11 +134,10 @@ void write_lines(const LineWriter& lines, const CampaignChosen& choice) {
                {choice.term + 1, line_server(lines.self()), choice.log.index, choice.log.term});
 }
 
-void write_notes(const NoteWriter& notes, const CampaignChosen& choice) {
-  if (choice.campaign != Campaign::pre_vote) return;
+void write_notes(const NoteWriter& notes, const PreVoteStarted& start) {
   notes.add(Rule::R8,
             "{s} sends PreVote for term {0}: it checks that it could win before it increments its term",
-            {note_count("term", choice.term + 1)});
+            {note_count("term", start.term)});
 }
 
 void write_lines(const LineWriter& lines, const ElectionStarted& start) {
@@ -271,7 +270,7 @@ void write_lines(const LineWriter& lines, const LeaderTimedOut& timeout) {
 }
 
 void write_notes(const NoteWriter& notes, const LeaderTimedOut& timeout) {
-  if (timeout.transfer_target == 0 || notes.rules().is_disabled(Switch::R11_abort)) return;
+  if (!timeout.aborts_transfer) return;
   notes.add(Rule::R11, "{s} aborts the leadership transfer: {0} did not take over in time",
             {note_server("to", timeout.transfer_target)});
 }
@@ -283,7 +282,7 @@ void write_lines(const LineWriter& lines, const QuorumChecked& check) {
 }
 
 void write_notes(const NoteWriter& notes, const QuorumChecked& check) {
-  if (!check.is_enforced || check.has_heard_quorum || notes.rules().is_disabled(Switch::R9_quorum)) return;
+  if (!check.steps_down) return;
   notes.add(
       Rule::R9,
       "{s} steps down in term {0}: it has not heard from a majority for an election timeout (CheckQuorum)",
@@ -296,7 +295,7 @@ void write_lines(const LineWriter& lines, const LeaderDiskChecked& disk) {
 }
 
 void write_notes(const NoteWriter& notes, const LeaderDiskChecked& disk) {
-  if (!disk.blocks_commits || notes.rules().is_disabled(Switch::R9_disk)) return;
+  if (!disk.steps_down) return;
   notes.add(Rule::R9, "{s} steps down in term {0}: it cannot commit because its own disk has stalled",
             {note_count("term", disk.term), note_index("commitIndex", disk.commit_index),
              note_index("log length", disk.length)});
@@ -334,7 +333,7 @@ void write_lines(const LineWriter& lines, const LateReplyReceived& late) {
 }
 
 void write_notes(const NoteWriter& notes, const LateReplyReceived& late) {
-  if (!late.is_chronic || notes.rules().is_disabled(Switch::R17_backoff)) return;
+  if (!late.lengthens) return;
   notes.add(Rule::R17,
             "{s} lengthens its election timeout to {0} times the configured one: replies keep arriving late",
             {note_count("factor", late.factor), note_server("late reply from", late.from)});

@@ -24,7 +24,7 @@ void write_notes(const NoteWriter&, const CandidateIgnored&);
 void write_lines(const LineWriter&, const ElectionTimedOut&);
 void write_notes(const NoteWriter&, const ElectionTimedOut&);
 void write_lines(const LineWriter&, const CampaignChosen&);
-void write_notes(const NoteWriter&, const CampaignChosen&);
+void write_notes(const NoteWriter&, const PreVoteStarted&);
 void write_lines(const LineWriter&, const ElectionStarted&);
 void write_notes(const NoteWriter&, const ElectionStarted&);
 void write_lines(const LineWriter&, const VoteChecked&);

@@ -84,13 +84,13 @@ void write_lines(const LineWriter& lines, const HeartbeatReplyReceived& reply) {
 
 void write_lines(const LineWriter& lines, const LossChecked& loss) {
   if (lines.rules().has(Switch::R15_window))
-    lines.test("beat-reply.missing", loss.has_lost_entries, "has {}", {loss.received});
+    lines.test("beat-reply.missing", loss.resends, "has {}", {loss.received});
   else
     lines.step("beat-reply.missing", Switch::R15_window, loss.blocks_follower, "has {}", {loss.received});
 }
 
 void write_notes(const NoteWriter& notes, const LossChecked& loss) {
-  if (!loss.has_lost_entries || notes.rules().is_disabled(Switch::R15_window)) return;
+  if (!loss.resends) return;
   notes.add(Rule::R15,
             "{s} resends the entries after index {0} to {1}: the heartbeat reply shows that they are missing",
             {note_index("follower's last index", loss.received), note_server("follower", loss.follower)});

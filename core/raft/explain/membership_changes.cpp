@@ -74,7 +74,7 @@ void write_lines(const LineWriter& lines, const RemovalCommitted& removal) {
 }
 
 void write_notes(const NoteWriter& notes, const RemovalCommitted& removal) {
-  if (notes.rules().is_disabled(Switch::R7_step_down)) return;
+  if (!removal.steps_down) return;
   notes.add(Rule::R7, "{s} steps down: its removal is committed at index {0}",
             {note_index("configuration entry", removal.index)});
 }

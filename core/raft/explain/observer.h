@@ -37,7 +37,7 @@ class Observer : public paxoscope::detail::Observer<RuleSet, LineTracerFor<Entry
 
   /// Reports a step of `raft`'s state. `mark` is that of an entry which is about to be appended, or null.
   template <class Raft>
-  void report_step(Move move, const Raft& raft, const Mark* mark) {
+  void report_step(Move move, Raft& raft, const Mark* mark) {
     if (keeps_steps_) steps_.push_back(raft.step(move, mark));
     if constexpr (requires { user_.moved(move, raft, mark); }) user_.moved(move, raft, mark);
   }

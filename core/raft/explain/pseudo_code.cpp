@@ -1,5 +1,5 @@
-// Raft's pseudo-code, in the format of view/pseudo_code.h. The hooks with these ids are in the raft_*.h
-// files.
+// Raft's pseudo-code, in the format of view/pseudo_code.h. The other files of this directory report these
+// ids.
 #include "raft/rules.h"
 
 namespace paxoscope::raft {

@@ -26,9 +26,10 @@ void notice_late_reply(Server& server, const Message<T>& message) {
   ElectionBackoff& backoff = server.backoff;
   if (!is_awaited || !backoff.reply_arrived(message.term)) return;
   const uint32_t previous = backoff.min_timeout();
-  if (backoff.replies_are_slow() && server.rules.has(Switch::R17_backoff)) backoff.lengthen(server.now);
-  server.observer.report(LateReplyReceived{message.from, message.term, backoff.replies_are_slow(), previous,
-                                           backoff.min_timeout(), backoff.stretch(1)});
+  const bool lengthens = backoff.replies_are_slow() && server.rules.has(Switch::R17_backoff);
+  if (lengthens) backoff.lengthen(server.now);
+  server.observer.report(LateReplyReceived{message.from, message.term, backoff.replies_are_slow(), lengthens,
+                                           previous, backoff.min_timeout(), backoff.stretch(1)});
 }
 
 /// Shortens the timeout again if the leader, which is known to be alive, has lasted long enough.

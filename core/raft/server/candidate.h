@@ -16,6 +16,7 @@ class CandidateRole {
     server.leader = 0;
     server.report_step(Move::follower);
     tally_.begin(server.config.id);
+    server.observer.report(PreVoteStarted{server.term() + 1});
     for (const ServerId voter : server.other_voters())
       server.template send<PreVoteRequest>(voter, server.term() + 1) = {server.log.length(),
                                                                         server.log.last().term};

@@ -96,7 +96,7 @@ class DurableLog {
   void vote_for(ServerId candidate) { has_new_term_ |= std::exchange(edit().vote, candidate) != candidate; }
   /// Nothing depends on these two being on disk, so they wait for a write that is made anyway.
   void set_commit_index(LogIndex index) { edit().commit = index; }
-  void set_lease_promise_ticks(uint32_t ticks) { edit().lease_promise_ticks = ticks; }
+  void shorten_lease_promise(uint32_t ticks) { edit().lease_promise_ticks = ticks; }
 
   void append(const T& entry, const Mark& mark, const Origin& origin) {
     storage_.log.append(entry);

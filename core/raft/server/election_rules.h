@@ -25,8 +25,8 @@ struct TermInputs {
   Term term = 0;  ///< 0: the message has no term.
   Term current_term = 0;
   TermKind kind = TermKind::other;
-  bool disrupts_leader =
-      false;  ///< With CheckQuorum: it is a RequestVote, and this server still hears a leader.
+  /// The message is a RequestVote, and this server uses CheckQuorum and still hears a leader.
+  bool disrupts_leader = false;
 };
 enum class TermOutcome : uint8_t { handle, stale, adopt_term, ignore_candidate };
 
@@ -56,9 +56,9 @@ struct VoteInputs {
   ServerId candidate = 0;
   LogPosition candidate_log;
   LogPosition own_log;
-  ServerId voted_for = 0;  ///< In the current term, or 0.
-  ServerId leader = 0;     ///< Of the current term, or 0.
-  bool is_voter = true;    ///< By this server's own configuration.
+  ServerId voted_for = 0;  ///< Its vote in the current term, or 0.
+  ServerId leader = 0;     ///< The current term's leader, or 0.
+  bool is_voter = true;    ///< This server votes in its own configuration.
   bool is_bound_by_lease = false;
 };
 enum class VoteOutcome : uint8_t {

@@ -313,7 +313,7 @@ class FollowerRole {
   LogIndex matched_index_ = 0;
   LogIndex reported_index_ = 0;  ///< The matchIndex in the latest reply.
   bool is_reply_due_ = false;
-  HeartbeatPart due_beat_;       ///< For that reply.
+  HeartbeatPart due_beat_;       ///< The reply that is due echoes this round.
   PendingAcks pending_replies_;  ///< They take that reply's place if each request is answered separately.
   std::optional<IncomingSnapshot> incoming_;
 };

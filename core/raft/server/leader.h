@@ -15,7 +15,7 @@ namespace paxoscope::raft::detail {
 
 /// Leads one term. It exists from the election until the server steps down, and nothing in it is persistent.
 ///
-/// A handler only updates what is known about a follower. collect() sends what follows from that.
+/// A handler updates what is known about a follower, and collect() sends the entries that are then due.
 ///
 /// Invariant: a leader never deletes or overwrites an entry in its log (Leader Append-Only).
 template <class Server>
@@ -23,6 +23,7 @@ class LeaderRole {
  public:
   using T = typename Server::Entry;
 
+  LeaderRole() = default;
   explicit LeaderRole(const Server& server) : durable_at_last_collect_(own_match_index(server)) {
     state_.track_members(server);
   }
@@ -114,8 +115,9 @@ class LeaderRole {
   /// A transfer gets one election timeout. Otherwise an unreachable target would block proposals for ever
   /// (R11).
   void on_election_timeout(Server& server) {
-    server.observer.report(LeaderTimedOut{server.term(), state_.transfer_target});
-    if (server.rules.is_disabled(Switch::R11_abort)) return;
+    const bool aborts = state_.transfer_target != 0 && server.rules.has(Switch::R11_abort);
+    server.observer.report(LeaderTimedOut{server.term(), state_.transfer_target, aborts});
+    if (!aborts) return;
     state_.transfer_target = 0;
     state_.is_timeout_now_due = false;
   }
@@ -215,12 +217,13 @@ class LeaderRole {
     const bool has_lost_entries = lacks_entry_before(follower.next_at_heartbeat);
     const bool blocks_follower = round == server.rounds.newest() &&
                                  (follower.paused || lacks_entry_before(follower.next_at_newest_heartbeat));
-    server.observer.report(LossChecked{follower.id, received, has_lost_entries, blocks_follower});
+    const bool resends = has_lost_entries && server.rules.has(Switch::R15_window);
+    server.observer.report(LossChecked{follower.id, received, resends, blocks_follower});
     if (server.rules.is_disabled(Switch::R15_window)) return;
 
     follower.heartbeat_round = 0;
     follower.paused = false;
-    if (!has_lost_entries) return;
+    if (!resends) return;
     follower.narrow(server.config.max_message_entries);
     follower.next = received + 1;
   }
@@ -237,8 +240,9 @@ class LeaderRole {
     if (is_settled && membership.joint() && membership.auto_leave) {
       reconfigurer_.leave_joint_configuration(server, state_);
     } else if (is_settled && !membership.joint() && !membership.votes(server.config.id)) {
-      server.observer.report(RemovalCommitted{server.log.membership_index()});
-      if (server.rules.has(Switch::R7_step_down)) {
+      const bool steps_down = server.rules.has(Switch::R7_step_down);
+      server.observer.report(RemovalCommitted{server.log.membership_index(), steps_down});
+      if (steps_down) {
         if (server.uses(Optimization::commit_notice)) send_last_commit(server);
         return false;
       }
@@ -296,7 +300,7 @@ class LeaderRole {
   ReadServer<Server> reads_;
   Reconfigurer<Server> reconfigurer_;
   MembershipRef commit_membership_;
-  LogIndex durable_at_last_collect_;
+  LogIndex durable_at_last_collect_ = 0;
 };
 
 }  // namespace paxoscope::raft::detail

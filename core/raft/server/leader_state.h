@@ -16,8 +16,8 @@ struct LeaderState {
 
   std::vector<Progress<T>> followers = {};  ///< Every other member, with its nextIndex and matchIndex.
   bool is_heartbeat_due = true;
-  ServerId transfer_target =
-      0;  ///< The server that is to take over, or 0. No proposal is appended meanwhile (R11).
+  /// The server that is to take over, or 0. No proposal is appended meanwhile (R11).
+  ServerId transfer_target = 0;
   bool is_timeout_now_due = false;
 
   [[nodiscard]] const Progress<T>* find(ServerId id) const { return find_follower(followers, id); }
@@ -65,7 +65,7 @@ void append_as_leader(Server& server, const typename Server::Entry& entry, const
 
 template <class Server>
 void append_no_op(Server& server) {
-  append_as_leader(server, {}, Mark{server.term(), EntryKind::no_op, nullptr});
+  append_as_leader(server, typename Server::Entry{}, Mark{server.term(), EntryKind::no_op, nullptr});
 }
 
 /// Returns how much of its own log a leader counts as stored (R4).

@@ -19,6 +19,7 @@
 #include "raft/server/state_hash.h"
 #include "raft/server/voter.h"
 #include "replica/propose_error.h"
+#include "replica/role_slot.h"
 #include "storage/disk_watchdog.h"
 
 namespace paxoscope::raft {
@@ -320,16 +321,10 @@ class Raft : detail::ServerState<T, Log, State, Observer> {
   /// Returns who has voted for this candidate, or has said that it would, including itself.
   const Servers& granted() const { return candidate_.tally().granted(); }
   const Servers& refused() const { return candidate_.tally().refused(); }
-  /// Returns what a leader knows of each other member. The reference is valid until the role changes.
-  const std::vector<Progress<T>>& progress() const {
-    static const std::vector<Progress<T>> kNone;
-    return leader_ ? leader_->state().followers : kNone;
-  }
+  /// Returns what a leader knows of each other member. It is empty in the other roles.
+  const std::vector<Progress<T>>& progress() const { return leader_.or_empty().state().followers; }
   /// Returns the configuration whose majorities last advanced this leader's commit index, or null.
-  const MembershipRef& commit_membership() const {
-    static const MembershipRef kNone;
-    return leader_ ? leader_->commit_membership() : kNone;
-  }
+  const MembershipRef& commit_membership() const { return leader_.or_empty().commit_membership(); }
   /// Returns the voters that this leader is working toward, or null.
   const Servers* wanted_voters() const { return leader_ ? leader_->target_voters() : nullptr; }
   ServerId handing_over_to() const { return leader_ ? leader_->state().transfer_target : 0; }
@@ -648,9 +643,10 @@ class Raft : detail::ServerState<T, Log, State, Observer> {
   /// CheckQuorum: followers that still hear such a leader would otherwise refuse every other candidate (R9).
   bool has_lost_quorum() {
     const bool has_quorum = leader_->has_heard_quorum(server(), heard_count_);
-    server().observer.report(detail::QuorumChecked{config().check_quorum, has_quorum, heard_count_,
-                                                   membership()->voters.size(), term()});
-    return !has_quorum && config().check_quorum && server().rules.has(Switch::R9_quorum);
+    const bool steps_down = !has_quorum && config().check_quorum && server().rules.has(Switch::R9_quorum);
+    server().observer.report(detail::QuorumChecked{config().check_quorum, has_quorum, steps_down,
+                                                   heard_count_, membership()->voters.size(), term()});
+    return steps_down;
   }
 
   /// With PreVote or CheckQuorum, a follower that hears the leader refuses to vote. A leader that needs its
@@ -662,8 +658,10 @@ class Raft : detail::ServerState<T, Log, State, Observer> {
     if (!config().pre_votes() && !config().sticky()) return false;
     // With fewer than two other voters, there is no majority without this server.
     const bool blocks_commits = is_stalled && !keeps_committing && server().other_voters().size() >= 2;
-    server().observer.report(detail::LeaderDiskChecked{blocks_commits, term(), commit_index(), log_length()});
-    return blocks_commits && server().rules.has(Switch::R9_disk);
+    const bool steps_down = blocks_commits && server().rules.has(Switch::R9_disk);
+    server().observer.report(
+        detail::LeaderDiskChecked{blocks_commits, steps_down, term(), commit_index(), log_length()});
+    return steps_down;
   }
 
   // ---- Requests that wait
@@ -726,7 +724,7 @@ class Raft : detail::ServerState<T, Log, State, Observer> {
 
   detail::FollowerRole<Server> follower_;
   detail::CandidateRole<Server> candidate_;
-  std::optional<detail::LeaderRole<Server>> leader_;
+  paxoscope::detail::RoleSlot<detail::LeaderRole<Server>> leader_;
   detail::ProposalQueue<Server> proposals_;
 
   // A leader's timers and checks. They keep their last values between its terms.

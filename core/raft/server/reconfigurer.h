@@ -136,15 +136,15 @@ class Reconfigurer {
   static void append(Server& server, Leader& leader, Membership next) {
     const ChangeInputs inputs = change_inputs(server, leader);
     const RuleSet& rules = server.rules;
-    PAXO_ASSERT(!(server.membership().joint() &&
-                  next.joint()));  // §6: only the new configuration follows a joint one.
+    // §6: only the new configuration follows a joint one.
+    PAXO_ASSERT(!(server.membership().joint() && next.joint()));
     PAXO_ASSERT(inputs.is_previous_committed || rules.is_disabled(Switch::R7_one));
     PAXO_ASSERT(inputs.has_committed_in_term || rules.is_disabled(Switch::R7_own_term) ||
                 rules.is_disabled(Switch::R5_term));
     const LogIndex previous_index = server.log.membership_index();
     next.number = server.membership().number + 1;
     append_as_leader(
-        server, {},
+        server, typename Server::Entry{},
         Mark{server.term(), EntryKind::membership, std::make_shared<const Membership>(std::move(next))});
     server.log.find_membership(server.log.length());
     leader.track_members(server);

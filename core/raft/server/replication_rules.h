@@ -141,7 +141,7 @@ enum class CommitOutcome : uint8_t { commit, nothing_new, no_voters, older_term 
 template <class T>
 CommitOutcome check_commit(LogIndex index, const CommitInputs<T>& in, const RuleSet& rules) {
   if (index <= in.commit_index) return CommitOutcome::nothing_new;
-  if (index > in.terms.length()) return CommitOutcome::no_voters;
+  if (index > in.terms.length()) return CommitOutcome::no_voters;  // `index` is kNoVoters.
   // An older term's entry can be on a majority and still be overwritten, by a server whose last term lies
   // between (Figure 8). It is committed only together with a later entry of this term, which bars such a
   // server from winning (R5).

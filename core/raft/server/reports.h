@@ -65,6 +65,9 @@ struct CampaignChosen {
   uint32_t timeout;
   const Servers& voters;
 };
+struct PreVoteStarted {
+  Term term;  ///< The term in which the server would be a candidate.
+};
 struct ElectionStarted {
   Term previous_term;
   ServerId previous_vote;
@@ -110,12 +113,14 @@ struct BecameLeader {
 struct QuorumChecked {
   bool is_enforced;
   bool has_heard_quorum;
+  bool steps_down;
   uint32_t heard;
   uint32_t voters;
   Term term;
 };
 struct LeaderDiskChecked {
   bool blocks_commits;
+  bool steps_down;
   Term term;
   LogIndex commit_index;
   LogIndex length;
@@ -123,6 +128,7 @@ struct LeaderDiskChecked {
 struct LeaderTimedOut {
   Term term;
   ServerId transfer_target;
+  bool aborts_transfer;
 };
 struct TransferStarted {
   ServerId target;
@@ -142,6 +148,7 @@ struct LateReplyReceived {
   ServerId from;
   Term term;
   bool is_chronic;
+  bool lengthens;
   uint32_t previous_timeout;
   uint32_t timeout;
   uint32_t factor;
@@ -330,7 +337,7 @@ struct HeartbeatReplyReceived {
 struct LossChecked {
   ServerId follower;
   LogIndex received;
-  bool has_lost_entries;
+  bool resends;
   bool blocks_follower;  ///< Without the rule, nothing else will repair this follower.
 };
 
@@ -413,6 +420,7 @@ struct JointCommitted {
 };
 struct RemovalCommitted {
   LogIndex index;
+  bool steps_down;
 };
 struct ReconfigurationAbandoned {};
 

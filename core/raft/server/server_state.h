@@ -46,8 +46,8 @@ struct ServerState {
   /// These two outlive a leader's term: a round's number is never used again, and the clock's delay stays.
   HeartbeatRounds rounds = {};
   LeaderLease lease = {};
-  bool has_sent_timeout_now =
-      false;  ///< In its latest term as leader. A late copy may still start an election.
+  /// The server has sent TimeoutNow in its latest term as leader. A late copy may still start an election.
+  bool has_sent_timeout_now = false;
 
   bool must_replay_log = false;  ///< The server has restarted with entries, and has committed none since.
   std::optional<Invariant> broken_invariant = {};
@@ -73,7 +73,7 @@ struct ServerState {
     if (!broken_invariant) broken_invariant = invariant;
   }
   void report_step(Move move, const Mark* mark = nullptr) {
-    observer.report_step(move, static_cast<const Raft<T, Log, State, User>&>(*this), mark);
+    observer.report_step(move, static_cast<Raft<T, Log, State, User>&>(*this), mark);
   }
 
   // ---- Time
@@ -104,7 +104,7 @@ struct ServerState {
     // Once the promises of earlier starts have run out, the next restart need not wait for them.
     const uint32_t own_promise = config.lease_promise().ticks;
     if (log.values().lease_promise_ticks > own_promise && now >= promises.inherited_until())
-      log.set_lease_promise_ticks(own_promise);
+      log.shorten_lease_promise(own_promise);
     return log.commit();
   }
   /// Returns a write that holds the current term and vote.
