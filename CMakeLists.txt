@@ -26,6 +26,7 @@ list(PREPEND CMAKE_MODULE_PATH ${PROJECT_SOURCE_DIR}/core/cmake ${PROJECT_SOURCE
 include(Settings)  # language level, warnings, ccache
 include(Optimization)
 include(Units)
+include(DownloadSize)
 include(Packages)  # header-only libraries as targets
 
 # In the order of their dependencies.

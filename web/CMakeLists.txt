@@ -26,14 +26,10 @@ function(paxoscope_module name)
   if(EMSCRIPTEN_VERSION VERSION_EQUAL 3.1.6)
     # This version strips the module after Binaryen's last two passes, which discards their work.
     find_program(PAXOSCOPE_WASM_OPT wasm-opt NO_CMAKE_FIND_ROOT_PATH)
-    if(name STREQUAL "app")
-      # Rebuilding the control flow takes most of a minute, and saves half a percent of the download.
-      set(passes --low-memory-unused --one-caller-inline-max-function-size=40 --flatten --rereloop -Os -Os)
-    endif()
     if(PAXOSCOPE_WASM_OPT)
       add_custom_command(TARGET ${name} POST_BUILD
         COMMAND ${PAXOSCOPE_WASM_OPT} --enable-bulk-memory --enable-sign-ext --enable-nontrapping-float-to-int --shrink-level=1
-                ${passes} --generate-stack-ir --optimize-stack-ir ${PROJECT_BINARY_DIR}/${name}.wasm -o ${PROJECT_BINARY_DIR}/${name}.wasm
+                --generate-stack-ir --optimize-stack-ir ${PROJECT_BINARY_DIR}/${name}.wasm -o ${PROJECT_BINARY_DIR}/${name}.wasm
         VERBATIM)
     endif()
   endif()

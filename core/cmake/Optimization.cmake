@@ -49,13 +49,6 @@ if(EMSCRIPTEN AND NOT PAXOSCOPE_PUBLISHED_BUILD AND NOT PAXOSCOPE_EDITING)
     message(WARNING "The site is tuned for size only in a Release build without your own -O flag. Check CMAKE_CXX_FLAGS and CXXFLAGS.")
   endif()
 endif()
-if(PAXOSCOPE_PUBLISHING AND EMSCRIPTEN_VERSION VERSION_LESS 4)
-  # WebAssembly's calling convention copies each string_view and point to the stack twice. The linker sees every caller, and
-  # passes their fields as numbers instead. It must not inline: the units have done that, and more of it compresses worse.
-  # Without -flto among its options, it uses the ordinary system libraries.
-  add_compile_options(-flto)
-  add_link_options(-Wl,-mllvm,-inline-threshold=-20000)
-endif()
 if(EMSCRIPTEN AND NOT PAXOSCOPE_PUBLISHING)
   # libc++ has a second std::function, which compiles much faster. Its ABI differs, so only builds that are never installed use it.
   add_compile_definitions(_LIBCPP_ABI_OPTIMIZED_FUNCTION=)
