@@ -1,74 +1,81 @@
-// Paxos as a learner: it counts who accepted what.
-#include <algorithm>
+#include "paxos/learner.h"
 
-#include "paxos/paxos.h"
+#include "paxos/progress_rules.h"
 
-namespace paxoscope::paxos {
+namespace paxoscope::paxos::detail {
 
-/// S5: a quorum that accepted the same ballot makes its value the chosen one.
-void Paxos::handle_accepted(ServerId from, const Accepted& accepted) {
-  PAXO_LINE(lines(), "learn.on", "{}, {}, {}", accepted.ballot, accepted.value, line_server(from));
-  if (PAXO_IF(lines(), "learn.own", phase_ == Phase::accepting && accepted.ballot == ballot_, "")) answered_ |= server_bit(from);
-  if (PAXO_IF(lines(), "learn.known", values().decided, "")) return;
-  ask_at_ = now_ + 2 * config_.resend_ticks;
-  const auto same = [&](const Tally& tally) {
-    return tally.ballot == accepted.ballot && tally.value.identity() == accepted.value.identity();
-  };
-  auto at = std::find_if(tallies_.begin(), tallies_.end(), same);
-  if (at == tallies_.end()) {
-    at = std::find_if(tallies_.begin(), tallies_.end(), [&](const Tally& tally) { return accepted.ballot < tally.ballot; });
-    at = tallies_.insert(at, {accepted.ballot, accepted.value});
+bool Learner::handle_accepted(ServerState& server, ServerId acceptor, const Accepted& accepted) {
+  const bool has_learned = server.stable().decided;
+  server.observer.report(LearnedValueChecked{has_learned});
+  if (has_learned) return false;
+
+  postpone_query(server);
+  const Acceptances acceptances = record_acceptance(acceptor, accepted);
+  const bool chosen = is_chosen(acceptances, server.config.accepts, server.rules);
+  server.observer.report(AcceptancesCounted{accepted, acceptances, server.config, chosen});
+  return chosen;
+}
+
+void Learner::learn(ServerState& server, const Command& chosen) {
+  if (!server.stable().decided) {
+    server.edit_stable().decided = true;
+    server.edit_stable().decision = chosen;
   }
-  at->by |= server_bit(from);
-  PAXO_LINE(lines(), "learn.add", "{}", line_servers(at->by));
-  const bool same_ballot = PAXO_STEP(
-      lines(), "learn.ballot", on(Switch::S5_across),
-      count_of(at->by) < config_.accepts && count_of(acceptors_in_any_ballot(accepted.value)) >= config_.accepts, "{}",
-      line_servers(at->by));
-  const ServerSet by = same_ballot ? at->by : acceptors_in_any_ballot(accepted.value);
-  if (tallies_.size() > kMostBallots) tallies_.erase(tallies_.begin());
-  if (PAXO_RULE(lines(), "learn.quorum", on(Switch::S5_one), count_of(by) < config_.accepts, "{} < {}", count_of(by), config_.accepts))
-    return;
-  // The quorum sizes were settled when the server started.
-  (void)PAXO_STEP(lines(), "learn.intersect", on(Switch::S5_intersect),
-                  config_.promises + config_.accepts <= count_of(config_.acceptors()), "{} + {} > {}", config_.promises,
-                  config_.accepts, count_of(config_.acceptors()));
-  PAXO_LINE(lines(), "learn.decide", "{}", accepted.value);
-  note(Rule::S5, "{s} learns the chosen value: {1} acceptors have accepted it in ballot {0}",
-       {note_ballot("ballot", accepted.ballot), note_count("servers", count_of(by))});
-  decide(accepted.value);
-}
-
-/// One that never proposes may hear in no other way that there is something to learn.
-bool Paxos::wonders() const {
-  if (values().decided || !contains(config_.roles.learners, config_.id)) return false;
-  return values().accepted || !tallies_.empty() || !contains(config_.roles.proposers, config_.id);
-}
-
-/// S6.
-void Paxos::handle_query(ServerId from) {
-  PAXO_LINE(lines(), "query.on", "from {}", line_server(from));
-  if (PAXO_IF(lines(), "query.learned", values().decided, ""))
-    send(from, Decided{values().decision});
-  else if (PAXO_IF(lines(), "query.accepted", static_cast<bool>(values().accepted), "{}", values().accepted))
-    send_durable(from, Accepted{values().accepted, values().value}, Switch::S4_durable);
-}
-
-void Paxos::decide(const Command& value) {
-  if (!values().decided) {
-    edit().decided = true;
-    edit().decision = value;
-  }
-  fact(values().decision.identity() == value.identity(), "a learned value never changes");
-  phase_ = Phase::idle;
-  refusals_ = 0;
+  if (server.stable().decision.identity() != chosen.identity()) has_seen_conflict_ = true;
   tallies_.clear();
-  for (const Request& request : std::exchange(requests_, {})) {
-    News<Command>& end = settled_.emplace_back(News<Command>{.number = request.number, .fate = Fate::readable, .index = 1});
-    if (request.reads) continue;
-    end.fate = request.value.identity() == values().decision.identity() ? Fate::decided : Fate::never;
-    if (end.fate == Fate::never) end.reason = "another value was chosen";
-  }
 }
 
-}  // namespace paxoscope::paxos
+Acceptances Learner::record_acceptance(ServerId acceptor, const Accepted& accepted) {
+  Tally& tally = tally_of(accepted);
+  tally.acceptors |= server_bit(acceptor);
+
+  Acceptances acceptances{.in_ballot = tally.acceptors};
+  for (const Tally& other : tallies_)
+    if (other.value.identity() == accepted.value.identity()) acceptances.in_any_ballot |= other.acceptors;
+  if (tallies_.size() > kMaxTallies) tallies_.erase(tallies_.begin());
+  return acceptances;
+}
+
+/// Finds or adds a proposal's tally. It compares values too, because a disabled rule can give a ballot two.
+Learner::Tally& Learner::tally_of(const Accepted& accepted) {
+  auto tally = tallies_.begin();
+  for (; tally != tallies_.end() && tally->ballot <= accepted.ballot; ++tally)
+    if (tally->ballot == accepted.ballot && tally->value.identity() == accepted.value.identity())
+      return *tally;
+  return *tallies_.insert(tally, {accepted.ballot, accepted.value});
+}
+
+// ---- Catching up after lost messages
+
+/// A server asks only once it knows of an accepted value, so that an idle cluster sends nothing. A learner
+/// that cannot propose always asks, because it has no other way to find out.
+bool Learner::is_waiting_for_value(const ServerState& server) const {
+  const Config& config = server.config;
+  if (server.stable().decided || !contains(config.roles.learners, config.id)) return false;
+  return server.stable().accepted || !tallies_.empty() || !contains(config.roles.proposers, config.id);
+}
+
+uint64_t Learner::deadline(const ServerState& server) const {
+  return is_waiting_for_value(server) && server.rules.has(Switch::S6_resend) ? query_at_ : kNoDeadline;
+}
+
+void Learner::tick(ServerState& server) {
+  if (!is_waiting_for_value(server) || server.now < query_at_) return;
+  server.observer.report(QueryTimedOut{});
+  if (server.rules.is_disabled(Switch::S6_resend)) return;
+
+  postpone_query(server);
+  for (const ServerId to : servers_in(server.config.members))
+    if (to != server.config.id) server.send(to, Query{});
+}
+
+void Learner::handle_query(ServerState& server, ServerId learner) {
+  const Values& stable = server.stable();
+  const QueryReply reply = choose_query_reply(stable);
+  server.observer.report(QueryReceived{learner, stable.accepted, reply});
+  if (reply == QueryReply::decided) server.send(learner, Decided{stable.decision});
+  if (reply == QueryReply::accepted)
+    server.send_once_durable(learner, Accepted{stable.accepted, stable.value}, Switch::S4_durable);
+}
+
+}  // namespace paxoscope::paxos::detail

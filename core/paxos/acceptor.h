@@ -1,0 +1,33 @@
+// The acceptor: the memory of Paxos.
+#pragma once
+
+#include <array>
+#include <cstdint>
+
+#include "paxos/server_state.h"
+
+namespace paxoscope::paxos::detail {
+
+/// Promises ballots and accepts proposals. It alone changes `promised`, `accepted` and `value` on stable
+/// storage. Neither ballot ever decreases, and no reply leaves before what it says is on disk.
+class Acceptor {
+ public:
+  explicit Acceptor(ServerState& server);
+
+  /// Phase 1b.
+  void handle_prepare(ServerState& server, ServerId proposer, const Prepare& prepare);
+  /// Phase 2b.
+  void handle_accept(ServerState& server, ServerId proposer, const Accept& accept);
+
+ private:
+  friend struct StateHash;
+
+  static void store_proposal(ServerState& server, const Accept& accept);
+  void reject(ServerState& server, ServerId proposer, Ballot ballot);
+  uint8_t& rejections_of(ServerId proposer) { return rejections_[proposer - 1]; }
+
+  /// For each proposer, how many requests in a row were rejected without a reply.
+  std::array<uint8_t, kMaxServers> rejections_{};
+};
+
+}  // namespace paxoscope::paxos::detail
