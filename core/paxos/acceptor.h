@@ -9,7 +9,7 @@
 namespace paxoscope::paxos::detail {
 
 /// Promises ballots and accepts proposals. It alone changes `promised`, `accepted` and `value` on stable
-/// storage. Neither ballot ever decreases, and no reply leaves before what it says is on disk.
+/// storage. Neither ballot ever decreases, and a Promise or an Accepted leaves only once it is on disk.
 class Acceptor {
  public:
   explicit Acceptor(ServerState& server);

@@ -48,7 +48,7 @@ class RequestQueue {
       results_.push_back({.number = read.number, .fate = Fate::readable});
   }
   void move_results_to(std::vector<News<Command>>& out) {
-    for (News<Command>& result : std::exchange(results_, {})) out.push_back(std::move(result));
+    for (const News<Command>& result : std::exchange(results_, {})) out.push_back(result);
   }
 
  private:
