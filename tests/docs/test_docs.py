@@ -89,6 +89,7 @@ class Samples(DocsTest):
         files = [*(ROOT / "core/examples").iterdir(), *(ROOT / "tests").rglob("*.cpp")]
         files.append(ROOT / "tests/packages/fetch_content/CMakeLists.txt")
         files.append(ROOT / "core/omnipaxos/sequence_paxos/follower.h")
+        files += (file for file in (ROOT / "core/paxos").rglob("*") if file.suffix in (".h", ".cpp"))
         sources = [without_indentation(file.read_text(encoding="utf-8")) for file in files]
         self.assertTrue(samples_in("cpp"))
         for name, code in samples_in("cpp") + samples_in("cmake"):
