@@ -9,7 +9,7 @@ namespace paxoscope::omnipaxos {
 
 namespace {
 
-// The simulator itself acts on staggered_rounds, and in part on leader_priority (world/world.cpp).
+// The simulator itself acts on staggered_rounds, and in part on leader_priority (world/hosts.cpp).
 constexpr OptimizationInfo kOptimizations[] = {
     {"immediate_takeover", "Immediate takeover",
      "A server that misses the leader only raises its ballot. The next heartbeat round elects the highest "

@@ -36,7 +36,11 @@ struct FlightInfo {
   LieKind lie = LieKind::none;  ///< How its Byzantine sender altered it.
 
   /// The planned delivery, whether or not it is held back: what decisions and hashes use.
-  TimeUs due_us() const { return deliver_us < 0 ? -deliver_us - 1 : deliver_us; }
+  TimeUs due_us() const { return is_parked() ? -deliver_us - 1 : deliver_us; }
+  /// Returns whether the message waits for its paused receiver.
+  bool is_parked() const { return deliver_us < 0; }
+  /// Parks the message, and makes due_us() return `time_us`.
+  void park_until(TimeUs time_us) { deliver_us = -time_us - 1; }
 };
 
 /// Whoever watches a world derives from it. All of it is told within an event.

@@ -79,11 +79,7 @@ void SigningClients::perform(World& world, const Action& action, Recorder* recor
   const uint32_t position = client_number(actor_of(world, action)) - 1;
   if (action.kind == ActionKind::fire) return time_out(world, position, recorder);
   if (position == clients_.size()) {
-    World::Client& added = world.clients_.emplace_back();
-    added.config.server = action.a;
-    added.config.timeout_us = signing_client_timeout(world.config());
-    added.next_us = -1;
-    added.on_demand = true;
+    world.clients_.add_on_demand(action.a, signing_client_timeout(world.config()));
     add(world);
   }
   request(world, position, ShortText(action.text), action.a, recorder);
@@ -91,12 +87,11 @@ void SigningClients::perform(World& world, const Action& action, Recorder* recor
 
 void SigningClients::add(World& world) {
   const WorldConfig& config = world.config();
-  ClientConfig& own = world.clients_.back().config;
-  own.most_open = 1;
-  own.tries = 0;
+  const uint32_t position = world.clients_.size() - 1;
+  world.clients_.make_signing(position);
 
   Start start;
-  start.id = client_address(static_cast<uint32_t>(world.clients_.size()));
+  start.id = client_address(position + 1);
   start.members = first_members(config, world.traits().reconfigures);
   start.explain = world.explain_;
   start.switches = world.switches();
@@ -107,21 +102,23 @@ void SigningClients::add(World& world) {
   clients_.push_back({world.protocol().byzantine()->start_client(start)});
 
   // The client is in the region of the server that it asks first. Both directions start alike.
-  for (int direction = 0; direction < 2; ++direction)
-    for (const World::Host& host : world.hosts()) {
-      const LatencyConfig latency =
-          latency_us_ ? LatencyConfig{*latency_us_, *latency_us_} : link_latency(config, own.server, host.id);
-      world.links_.push_back({true, latency, loss_permille_.value_or(config.loss_permille),
-                              duplication_permille_.value_or(config.duplication_permille)});
-    }
+  const ServerId server = world.clients_[position].config.server;
+  std::vector<SimLink> links;
+  for (const World::Host& host : world.hosts()) {
+    const LatencyConfig latency =
+        latency_us_ ? LatencyConfig{*latency_us_, *latency_us_} : link_latency(config, server, host.id);
+    links.push_back({true, latency, loss_permille_.value_or(config.loss_permille),
+                     duplication_permille_.value_or(config.duplication_permille)});
+  }
+  world.network_.add_client(links);
 }
 
 void SigningClients::request(World& world, uint32_t position, const ShortText& text, ServerId first,
                              Recorder* recorder) {
-  World::Client& client = world.clients_[position];
+  const World::Client& client = world.clients_[position];
   Participant& participant = clients_[position];
   PAXO_ASSERT(!client.waiting());
-  const Command command{position + 1, ++client.number, 0, 0, text};
+  const Command command{position + 1, client.number + 1, 0, 0, text};
   participant.signed_digests.append(command_digest(command));
   participant.computed.clear();
   participant.machine->request(command, identity_of(first));
@@ -135,16 +132,13 @@ void SigningClients::request(World& world, uint32_t position, const ShortText& t
   recent_commands_.push_back(command);
   recent_requests_.push_back(output.messages.front());
 
-  client.at = first != 0 ? first : output.messages.front().to;
-  client.open.push_back({command, client.at, world.now_us() + client.config.timeout_us, true});
-  world.record(HistoryEventKind::invoked, client.at, command);
-  world.schedule_client(position);
+  world.clients_.invoke_signed(command, first != 0 ? first : output.messages.front().to, world.queue_);
   const ServerId address = client_address(position + 1);
   for (const Envelope& message : output.messages) {
     // A proposal names one instance, so that each twin can be given a request of its own.
     if (client.on_demand && message.to == identity_of(first)) {
       note_message(world.event(), {address, message});
-      world.send(world.next_flight(address, first), Envelope(message), recorder);
+      world.send(world.network_.new_flight(address, first, world.queue_), Envelope(message), recorder);
     } else {
       world.route(address, message, recorder);
     }
@@ -152,11 +146,7 @@ void SigningClients::request(World& world, uint32_t position, const ShortText& t
 }
 
 void SigningClients::time_out(World& world, uint32_t position, Recorder* recorder) {
-  World::Client& client = world.clients_[position];
-  World::Waiting& waiting = client.open.front();
-  waiting.due_us = world.now_us() + client.config.timeout_us;
-  world.record(HistoryEventKind::asked, waiting.at, waiting.command);
-  world.schedule_client(position);
+  world.clients_.retransmit_signed(position, world.queue_);
   clients_[position].machine->time_out();
   for (const Envelope& message : take_output(position, recorder).messages)
     world.route(client_address(position + 1), message, recorder);
@@ -185,7 +175,7 @@ void SigningClients::accept(World& world, uint32_t position, ServerId server, co
     if (computed.result == result) result_.computed_by = computed.servers;
   const HistoryEventKind end =
       refused(result_.command, result) ? HistoryEventKind::failed : HistoryEventKind::ok;
-  world.end_operation(position, 0, end, server, result);
+  world.clients_.end_operation(position, 0, end, server, result, world.queue_);
 }
 
 void SigningClients::trace_lines(LineRecorder* recorder) {
@@ -206,10 +196,10 @@ void SigningClients::note_message(uint64_t event, World::SignedMessage message) 
   messages_.push_back(std::move(message));
 }
 
-void SigningClients::note_result(const World& world, ServerId server, const Command& command,
+void SigningClients::note_result(const SimClients& clients, ServerId server, const Command& command,
                                  const ShortText& result) {
   if (command.client == 0 || command.client > clients_.size()) return;
-  const World::Client& client = world.clients()[command.client - 1];
+  const World::Client& client = clients[command.client - 1];
   if (!client.waiting() || client.open.front().command.number != command.number) return;
   std::vector<ComputedResult>& computed = clients_[command.client - 1].computed;
   const auto same = std::find_if(computed.begin(), computed.end(),

@@ -57,7 +57,8 @@ class SigningClients {
   void note_link_setting(const Action& action);
   void note_message(uint64_t event, World::SignedMessage message);
   /// Records the result that a server's state machine has computed for a request.
-  void note_result(const World& world, ServerId server, const Command& command, const ShortText& result);
+  void note_result(const SimClients& clients, ServerId server, const Command& command,
+                   const ShortText& result);
 
  private:
   struct ComputedResult {

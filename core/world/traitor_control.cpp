@@ -128,8 +128,8 @@ bool TraitorControl::handles(const World& world, const Action& action) {
 /// A name means the newest message to which the action can apply.
 TraitorControl::Target TraitorControl::target_of(const World& world, const Action& action) {
   Target target;
-  if (const int slot = world.slot_of(action); slot >= 0 && action.kind != ActionKind::send_held)
-    target.flight = &*world.slots_[static_cast<size_t>(slot)];
+  if (const auto slot = world.network_.find(action); slot && action.kind != ActionKind::send_held)
+    target.flight = &world.network_.flight(*slot);
   const bool prefers_flight = action.kind == ActionKind::deliver || action.kind == ActionKind::delay;
   if (!world.traitors_ || (prefers_flight && target.flight != nullptr)) return target;
   for (const TrayMessage& message : world.traitors_->tray()) {
@@ -230,7 +230,7 @@ void TraitorControl::perform_on_message(const Action& action) {
     if (recorder_ != nullptr) recorder_->lost(info, true);
   } else if (action.kind == ActionKind::duplicate) {
     TrayMessage copy = *target.held;
-    copy.info = world_.next_flight(info.from, info.to);
+    copy.info = world_.network_.new_flight(info.from, info.to, world_.queue_);
     copy.info.lie = info.lie;
     copy.state = TrayState::waiting;
     copy.by_standing_lie = false;
@@ -259,29 +259,28 @@ void TraitorControl::release(uint64_t message_id, const Lie& lie) {
   }
   held.state = TrayState::sent;
   held.by_standing_lie = false;
-  held.sent_event = info.sent_event = world_.event_;
-  info.sent_us = info.deliver_us = world_.now_us_;
+  held.sent_event = info.sent_event = world_.event();
+  info.sent_us = info.deliver_us = world_.now_us();
   world_.send(info, std::move(message), recorder_, true);
 }
 
 void TraitorControl::alter_in_flight(uint64_t message_id, const Lie& lie) {
-  World::Flight& flight = *world_.slots_[static_cast<size_t>(world_.slot_of(message_id))];
+  const SimNetwork::Slot slot = *world_.network_.find(message_id);
+  const World::Flight& flight = world_.network_.flight(slot);
   TrayMessage& record = record_of(flight);
   record.told = lie;
-  record.sent_event = world_.event_;
-  flight.message = altered(flight.info.from, flight.message, record.told);
-  flight.info.lie = lie.kind;
+  record.sent_event = world_.event();
+  world_.network_.alter(slot, altered(flight.info.from, flight.message, record.told), lie.kind);
   if (recorder_ != nullptr) recorder_->released(flight.info, flight.message);
 }
 
 void TraitorControl::withhold(uint64_t message_id) {
-  if (const int slot = world_.slot_of(message_id); slot >= 0) {
-    const World::Flight& flight = *world_.slots_[static_cast<size_t>(slot)];
+  if (const auto slot = world_.network_.find(message_id)) {
+    const World::Flight& flight = world_.network_.flight(*slot);
     TrayMessage& record = record_of(flight);
     // A message that was altered stays so.
-    record.message = flight.message;
     record.info.lie = flight.info.lie;
-    world_.free_slot(static_cast<uint32_t>(slot));
+    record.message = world_.network_.take(*slot);
   }
   TrayMessage& held = *world_.traitors_->find(message_id);
   held.by_standing_lie = false;
@@ -318,7 +317,7 @@ void TraitorControl::intercept(ServerId from, ServerId to, const Envelope& messa
       if (original->told.kind != LieKind::none && send_altered(from, to, message, original->told)) return;
     }
   }
-  world_.send(world_.next_flight(from, to), Envelope(message), recorder_);
+  world_.send(world_.network_.new_flight(from, to, world_.queue_), Envelope(message), recorder_);
 }
 
 void TraitorControl::hold(ServerId from, ServerId to, const Envelope& message, bool by_standing_lie) {
@@ -326,7 +325,7 @@ void TraitorControl::hold(ServerId from, ServerId to, const Envelope& message, b
   const uint64_t digest = content_digest(world_, message);
   const TrayMessage* original = traitors.find_same(from, to, digest);
   if (original != nullptr && original->is_held()) return;
-  const FlightInfo info = world_.next_flight(from, to);
+  const FlightInfo info = world_.network_.new_flight(from, to, world_.queue_);
   if (recorder_ != nullptr) {
     recorder_->held(info, message);
     if (by_standing_lie) recorder_->withheld(info);
@@ -342,8 +341,8 @@ bool TraitorControl::send_altered(ServerId from, ServerId to, const Envelope& me
   if (!offers_lie(world_, message, lie.kind)) return false;
   Result<Envelope> told = try_lie(world_, from, message, lie);
   if (!told) return false;
-  world_.signing_clients_->note_message(world_.event_, {from, *told, lie.kind});
-  FlightInfo info = world_.next_flight(from, to);
+  world_.signing_clients_->note_message(world_.event(), {from, *told, lie.kind});
+  FlightInfo info = world_.network_.new_flight(from, to, world_.queue_);
   info.lie = lie.kind;
   world_.send(info, std::move(*told), recorder_);
   return true;
@@ -353,7 +352,7 @@ Envelope TraitorControl::altered(ServerId from, const Envelope& message, Lie& li
   Result<Envelope> told = try_lie(world_, from, message, lie);
   PAXO_ASSERT(told.has_value());
   SigningClients& clients = *world_.signing_clients_;
-  clients.note_message(world_.event_, {from, *told, lie.kind});
+  clients.note_message(world_.event(), {from, *told, lie.kind});
   if (lie.kind == LieKind::other_request && lie.request.view().empty()) {
     const uint64_t named = world_.protocol().label(*told).slot.request;
     for (const Command& command : clients.recent_commands())

@@ -22,9 +22,14 @@
 #include "view/futures.h"
 #include "view/observation.h"
 #include "world/action.h"
+#include "world/clients.h"
 #include "world/disk.h"
+#include "world/event_queue.h"
 #include "world/future_lives.h"
+#include "world/hosts.h"
+#include "world/network.h"
 #include "world/recorder.h"
+#include "world/request_tracker.h"
 #include "world/world_config.h"
 
 namespace paxoscope {
@@ -33,98 +38,23 @@ struct FaultBounds;    // replica/byzantine_support.h
 class SigningClients;  // world/signing_clients.h
 class Traitors;        // world/traitors.h
 
-/// Servers of one protocol, and all that is around them.
+/// Servers of one protocol, and all that is around them. The state is in five values that know nothing of the World:
+/// EventQueue, SimNetwork, SimHosts, SimClients and RequestTracker. The World checks actions, and passes each event from one
+/// value to the next.
 class World {
  public:
-  static constexpr size_t kMaxFlights = 20'000;  ///< beyond, the network drops what is sent
-  static constexpr TimeUs kTickUs = 1'000;       ///< a protocol's tick
-  static constexpr TimeUs kRetryUs = 1'000;      ///< from a cancellation to the next try
-  static constexpr uint32_t kMostTries = 60'000;
+  static constexpr size_t kMaxFlights = SimNetwork::kMaxFlights;
+  static constexpr TimeUs kTickUs = SimHosts::kTickUs;
+  static constexpr TimeUs kRetryUs = SimClients::kRetryUs;
+  static constexpr uint32_t kMostTries = SimClients::kMaxAttempts;
 
-  struct Flight {
-    FlightInfo info;
-    Envelope message;
-  };
-  struct Link {
-    bool up = true;
-    LatencyConfig latency;
-    uint32_t loss_permille = 0;
-    uint32_t duplication_permille = 0;
-    TimeUs last_deliver_us = 0;
-    TimeUs flap_us = 0;        ///< Unless 0, the link alternates between outages and working phases of this length.
-    TimeUs flap_start_us = 0;  ///< When its first outage began.
-
-    /// Returns whether flapping loses a message that is sent at `time_us`.
-    bool is_in_outage(TimeUs time_us) const { return flap_us != 0 && (time_us - flap_start_us) / flap_us % 2 == 0; }
-
-    PAXO_RELEASED_MEMBERS(up, latency, loss_permille, duplication_permille, last_deliver_us);
-  };
-  struct Host {
-    Host(ServerId server_id, Copied<Durable<Command>> empty) : id(server_id), disk(std::move(empty)) {}
-
-    ServerId id = 0;               ///< Its address, which differs from its identity if it is a twin.
-    ServerStatus status = ServerStatus::up;
-    bool state_lost = false;
-    Copied<Replica<Command>> server;  ///< empty while down
-    Facts facts = {};              ///< of the server, while there is one
-    SimDisk disk;                  ///< its content counts where writes take time, or while down
-    uint64_t scheduled_write = 0;
-    TimeUs tick_base_us = 0;       ///< time up to which ticks are accounted
-    TimeUs timer_due_us = 0;
-    uint32_t timer_generation = 0;
-    TimeUs clock_offset_us = 0;
-    int32_t rate_ppm = 0;
-    Shared<KeyValues> store;       ///< the state machine, on a disk of its own: what it has applied was decided
-    LogIndex applied = 0;          ///< entries up to here are in it
-    bool store_whole = true;       ///< false: entries were dropped without a snapshot before it could apply them
-    std::vector<OpenFuture> futures;  ///< that it waits for, ascending by number
-    uint32_t starts = 0;
-    uint32_t forgotten_starts = 0;    ///< `starts` when its disk was last wiped
-
-    /// What the server holds, or left behind.
-    const Durable<Command>& storage() const { return server ? server->durable() : disk.content(); }
-    auto future(uint64_t number) const {
-      const auto at = std::lower_bound(futures.begin(), futures.end(), number,
-                                       [](const OpenFuture& future, uint64_t n) { return future.number < n; });
-      return at != futures.end() && at->number == number ? at : futures.end();
-    }
-  };
-  /// An operation that a client waits for.
-  struct Waiting {
-    Command command;               ///< its newest try
-    ServerId at = 0;
-    TimeUs due_us = 0;             ///< when this try is given up, or the next one begins
-    bool asked = false;            ///< its server knows of it
-    bool again = false;            ///< the next try begins then: this one was cancelled
-    bool certain = true;           ///< no try before this one may take effect
-  };
-  struct Client {
-    ClientConfig config;
-    ServerId at = 0;               ///< the server it talks to
-    uint32_t number = 0;           ///< of its newest operation
-    uint32_t completed = 0;
-    uint32_t given_up = 0;         ///< ended without a result: failed, or unknown
-    std::vector<Waiting> open;     ///< ascending by number
-    TimeUs next_us = 0;            ///< its next operation, < 0: none
-    uint32_t generation = 0;
-    bool gone = false;             ///< it asks nothing any more
-    bool on_demand = false;        ///< It is a signing client that sends only what `propose` actions give it.
-    std::array<ShortText, ClientConfig::kMaxKeys> seen;  ///< by key: the value that it knew last
-    bool waiting() const { return !open.empty(); }
-  };
-  /// What a server found out about proposals of its own during the last event.
-  struct Told {
-    ServerId server = 0;
-    News<Command> news;
-  };
-  /// A read that was answered beside the log during the last event, from the state after entry `index`. Without a log: any
-  /// operation that came to an end at its coordinator, whether or not somebody still waited for it.
-  struct ReadAt {
-    Command command;
-    LogIndex index = 0;
-    uint64_t asked_event = 0;  ///< 0: too long ago to tell
-    WriteStamp stamp = {};
-  };
+  using Flight = SimFlight;
+  using Link = SimLink;
+  using Host = SimHost;
+  using Waiting = SimOperation;
+  using Client = SimClient;
+  using Told = ProposalOutcome;
+  using ReadAt = UnloggedRead;
   /// A signed message as a participant's code produced it, or as a lie changed it.
   struct SignedMessage {
     ServerId from = 0;  ///< The address of a server, twin or client.
@@ -156,13 +86,10 @@ class World {
   /// between report to it too. Tracing changes no run.
   void trace_lines(LineRecorder* recorder);
   /// Lets virtual time pass up to `time_us`, before the next event.
-  void advance_to(TimeUs time_us) {
-    PAXO_ASSERT(time_us >= now_us_);
-    now_us_ = time_us;
-  }
+  void advance_to(TimeUs time_us) { queue_.advance_to(time_us); }
 
-  uint64_t event() const { return event_; }
-  TimeUs now_us() const { return now_us_; }
+  uint64_t event() const { return queue_.event(); }
+  TimeUs now_us() const { return queue_.now_us(); }
   /// When the next event happens; < 0: never.
   TimeUs next_event_us();
   /// Adds a client without an event, and beyond kMaxClients. Unlike an action, that cannot be replayed, so it is for copies.
@@ -179,38 +106,36 @@ class World {
   const WorldConfig& config() const { return config_; }
   const SwitchSet& switches() const { return switches_; }
   /// The configured servers, and then the twins in the order of their creation. A host never changes its position.
-  const std::vector<Host>& hosts() const { return hosts_; }
+  const std::vector<Host>& hosts() const { return hosts_.all(); }
   /// Null: there is no such server or twin. A client has no host.
-  const Host* host(ServerId id) const { return position_of(id) < 0 ? nullptr : &hosts_[static_cast<size_t>(position_of(id))]; }
+  const Host* host(ServerId id) const { return hosts_.find(id); }
   /// What a crash of this server now would leave.
   const Durable<Command>& disk_of(const Host& host) const {
     return config_.disk.max_us == 0 ? host.storage() : host.disk.content();
   }
   /// Returns how long a write that starts now takes at this server.
   LatencyConfig disk_latency(const Host& host) const;
-  const std::vector<Client>& clients() const { return clients_; }
+  const std::vector<Client>& clients() const { return clients_.all(); }
   /// Returns whether this address belongs to a server, a twin or a signing client.
-  bool has_participant(ServerId address) const {
-    return is_client(address) ? bool(signing_clients_) && client_number(address) <= clients_.size() : position_of(address) >= 0;
-  }
+  bool has_participant(ServerId address) const { return network_.has_endpoint(address); }
   /// Both ends must be participants, and at most one of them a client.
-  const Link& link(ServerId from, ServerId to) const { return links_[link_position(from, to)]; }
+  const Link& link(ServerId from, ServerId to) const { return network_.link(from, to); }
   /// Messages in flight, ascending by id. Those that a Byzantine server holds back are in traitors().
   std::vector<const Flight*> flights() const;
   /// Returns null unless a message with this ID is in flight.
   const Flight* flight(uint64_t message_id) const {
-    const int slot = slot_of(message_id);
-    return slot < 0 ? nullptr : &*slots_[static_cast<size_t>(slot)];
+    const std::optional<Slot> slot = network_.find(message_id);
+    return slot ? &network_.flight(*slot) : nullptr;
   }
-  size_t flight_count() const { return flight_count_; }
+  size_t flight_count() const { return network_.flight_count(); }
   /// What clients and persons asked and saw.
-  const History& history() const { return history_; }
-  const FutureTable& futures() const { return futures_; }
+  const History& history() const { return clients_.history(); }
+  const FutureTable& futures() const { return requests_.futures(); }
   /// Empty unless the world explains its steps and the protocol has a shadow log.
   const FutureLives& lives() const { return lives_; }
   /// What became of proposals and reads during the last event.
-  const std::vector<Told>& told() const { return told_; }
-  const std::vector<ReadAt>& reads() const { return reads_; }
+  const std::vector<Told>& told() const { return requests_.outcomes(); }
+  const std::vector<ReadAt>& reads() const { return requests_.reads(); }
 
   /// Returns the servers that are marked as Byzantine.
   ServerSet marked() const { return marked_; }
@@ -246,53 +171,23 @@ class World {
   friend class SigningClients;
   friend class TraitorControl;  // world/traitor_control.h
 
-  /// A decided operation whose result its server cannot compute yet, because only a relay has the entries before it.
-  struct AwaitedResult {
-    ServerId server = 0;
-    LogIndex index = 0;
-    Command command;
-    bool answered = false;
-  };
+  using Slot = SimNetwork::Slot;
 
-  enum class KeyKind : uint8_t { flight, timer, client, disk };
-  struct Key {
-    TimeUs time_us;
-    uint64_t order;
-    KeyKind kind;
-    uint32_t where;       ///< flight slot, host or client position
-    uint64_t generation;  ///< flight id, timer or client generation, disk write
-    /// By time, then by order; without a branch, which a heap would mispredict.
-    bool operator>(const Key& other) const { return time_us + (order > other.order ? 1 : 0) > other.time_us; }
-  };
-
-  /// `links_` holds a square of the hosts' links, and then each signing client's links to and from every host.
-  size_t link_position(ServerId from, ServerId to) const {
-    const int source = position_of(from), target = position_of(to);
-    if ((source | target) < 0) return client_link_position(from, to);
-    return static_cast<size_t>(source) * hosts_.size() + static_cast<size_t>(target);
-  }
-  size_t client_link_position(ServerId from, ServerId to) const;
-  int position_of(ServerId id) const { return id - 1 < kLastTwinAddress ? positions_[id - 1] : -1; }
-  void push(TimeUs time_us, KeyKind kind, uint32_t where, uint64_t generation);
-  bool stale(const Key& key) const;
+  // --- events (world.cpp)
+  bool stale(const ScheduledEvent& event) const;
   void drop_stale();
-  /// Advances the time by `duration_us` and postpones everything that is scheduled by as much.
-  void hold(TimeUs duration_us);
-
-  void deliver(uint32_t slot, Recorder* recorder);
+  void deliver(Slot slot, Recorder* recorder);
   /// Takes a message out of the network and gives it to its receiver, within an event that has begun.
-  void arrive(uint32_t slot, Recorder* recorder);
+  void arrive(Slot slot, Recorder* recorder);
   void fire_timer(uint32_t position, Recorder* recorder);
-  void client_acts(uint32_t position, Recorder* recorder);
   void disk_done(uint32_t position, Recorder* recorder);
   /// An event begins at `server`. `fill` adds what else an EventInfo says, and is only called where somebody watches.
   template <class Fill>
   void begin(EventKind kind, ServerId server, Recorder* recorder, Fill&& fill) {
     touched_ = server;
-    told_.clear();
-    reads_.clear();
+    requests_.begin_event();
     if (recorder == nullptr || !recorder->wants_events()) return;
-    EventInfo info{event_, now_us_, kind, server, 0, 0, {}, {}};
+    EventInfo info{event(), now_us(), kind, server, 0, 0, {}, {}};
     fill(info);
     recorder->event_begins(info);
   }
@@ -303,84 +198,35 @@ class World {
   void pump(uint32_t position, Recorder* recorder);
   /// Sends a message from the participant at address `from` to every instance of its receiver.
   void route(ServerId from, const Envelope& message, Recorder* recorder);
-  /// Returns the record of a message that is created now, with the next ID.
-  FlightInfo next_flight(ServerId from, ServerId to) { return {next_message_++, from, to, now_us_, now_us_, event_}; }
   /// Puts a message on its link, which may lose or duplicate it. `was_held`: it comes from the tray.
-  void send(FlightInfo info, Envelope&& message, Recorder* recorder, bool was_held = false);
-  void launch(const FlightInfo& info, Envelope&& message);
-  void remove_flight(uint32_t slot, bool by_person, Recorder* recorder);
-  void free_slot(uint32_t slot);
-  int slot_of(uint64_t message_id) const;
-  /// Of the message that a person speaks of, by its number or as the newest of its name on a link; < 0: there is none.
-  int slot_of(const Action& action) const;
-  /// What messages of this name take longer than others.
-  TimeUs extra_us(const Envelope& message) const;
-  void start_writes(Host& host, uint32_t position, uint64_t newest);
-  void resume_writes(Host& host, uint32_t position);
-  /// Makes instant disks asynchronous, with a negligible latency, so that one of them can become slow.
-  void defer_writes();
-  void schedule_timer(Host& host, uint32_t position);
+  void send(const FlightInfo& info, Envelope&& message, Recorder* recorder, bool was_held = false);
+  /// Tells the recorder and the tray that a message in flight is lost.
+  void report_loss(const FlightInfo& info, bool by_person, Recorder* recorder);
+  void remove_flight(Slot slot, bool by_person, Recorder* recorder);
+  void boot(uint32_t position, bool first);
   /// What happens now may start a timer, which counts from now on.
   bool counts_ticks() const { return traits().timers_restart || config_.batch_entries > 1; }
-  /// A server's clock went on while it stood still.
-  void catch_up_ticks(Host& host);
-  void account_ticks(Host& host);
-  TimeUs ticks_to_us(const Host& host, uint64_t ticks) const;
+  RequestTracker::Context request_context() { return {config_, traits(), kind_->clients, queue_, clients_, signing_clients_, line_recorder_}; }
 
-  // --- state machines, clients and futures
-  void apply_decided(Host& host);
-  /// Applies the entry after `host.applied`. Null stands for a trimmed one.
-  void apply_next(Host& host, const Command* command, LogIndex decided);
-  /// Applies what the server has fetched for `awaited_`, and asks for the rest. Returns true if it has a request to send.
-  bool fetch_results(Host& host);
-  /// Ends the wait for this server's results up to `index`.
-  void forget_awaited(const Host& host, LogIndex index);
-  void adopt_snapshot(Host& host, LogIndex index, const KeyValues& state);
-  /// A server has applied this command: whoever asked it for it gets the result. False: nobody waits for it.
-  bool answer(Host& host, const Command& command, const ShortText& result);
-  /// What its own state answers, without an entry in the log.
-  void answer_beside_log(Host& host, const News<Command>& news);
-  void settle_future(Host& host, const News<Command>& news);
-  void future_resolved(const Host& host, const OpenFuture& future, LogIndex index);
-  void future_cancelled(const Host& host, const OpenFuture& future);
-  void lose_futures(Host& host);
-  /// Where a proposal waits, for views.
-  void note_placed(const Host& host, const News<Command>& news);
+  // --- requests on their way from clients to servers (world_clients.cpp)
+  void client_acts(uint32_t position, Recorder* recorder);
+  void ask_next(uint32_t position, Recorder* recorder);
+  void ask(uint32_t position, size_t which, Recorder* recorder);
   bool propose_at(Host& host, const Command& command);
   /// `operation`: somebody waits for what it gives.
   void add_future(Host& host, uint64_t number, const Command& command, bool operation);
-  void schedule_client(uint32_t position);
-  /// What it still waits for may take effect at any later time, or never.
-  void remove_client(uint32_t position);
-  ShortText next_text(Client& client, uint32_t position);
-  /// A proposal of a person's, under the next number.
-  Command persons(std::string_view text);
-  void end_operation(uint32_t position, size_t which, HistoryEventKind end, ServerId server, const ShortText& text);
-  bool may_try(const Client& client, const Waiting& waiting) const {
-    return waiting.command.attempt + 1u < (client.config.tries == 0 ? kMostTries : client.config.tries);
-  }
-  void move_on(Client& client, ServerId from);
-  void retry_later(uint32_t position, size_t which);
-  void ask(uint32_t position, size_t which, Recorder* recorder);
-  void ask_next(uint32_t position, Recorder* recorder);
-  void record(HistoryEventKind kind, ServerId server, const Command& command, const ShortText& text = {}) {
-    history_.add({kind, server, command, text, now_us_, event_});
-  }
-  void boot(Host& host, uint32_t position, bool first);
-  void add_spare(ServerId id, Recorder* recorder);
-  void add_twin(ServerId server, bool empty, Recorder* recorder);
-  /// Appends a host and its links, and returns its position.
-  uint32_t add_host(Host host);
-  Start start_of(uint32_t position);
 
-  Result<void> act_on_server(const Action& action, Recorder* recorder);
-  Result<void> act_on_message(const Action& action, Recorder* recorder);
-  void set_link(ServerId from, ServerId to, bool up, Recorder* recorder);
-  void act_on_links(const Action& action, Recorder* recorder);
+  // --- actions (world_actions.cpp)
   Result<void> check_action(const Action& action) const;
-  int reconfigurer() const;
   /// The value is the future's number where there is one.
   Result<uint64_t> ask_server(const Action& action);
+  /// Advances the time by `duration_us` and postpones everything that is scheduled by as much.
+  void hold(TimeUs duration_us);
+  void act_on_server(const Action& action, Recorder* recorder);
+  void act_on_message(const Action& action, Recorder* recorder);
+  void crash(uint32_t position, bool wipes, Recorder* recorder);
+  void add_spare(ServerId id, Recorder* recorder);
+  void add_twin(ServerId server, bool empty, Recorder* recorder);
 
   const Protocol<Command>* protocol_;
   const ProtocolKind* kind_;
@@ -389,37 +235,17 @@ class World {
   bool explain_;
   LineRecorder* line_recorder_ = nullptr;
   Rng rng_;
-  TimeUs now_us_ = 0;
-  uint64_t event_ = 0;
-  uint64_t next_order_ = 1;
-  uint64_t next_message_ = 1;
-  uint32_t next_proposal_ = 1;
   ServerId touched_ = 0;
   ServerSet marked_ = 0;
-  std::vector<Host> hosts_;
-  std::vector<Client> clients_;
-  std::vector<Link> links_;
-  int8_t positions_[kLastTwinAddress];
-  std::vector<std::optional<Flight>> slots_;
-  std::vector<uint32_t> free_slots_;
-  size_t flight_count_ = 0;
-  struct SlowKind {
-    ShortText name;
-    TimeUs by_us;
-  };
-  std::vector<SlowKind> slow_kinds_;  ///< each name once
-  std::vector<Key> queue_;            ///< a heap; keys of what was cancelled are skipped when they surface
-  Output<Command> output_;            ///< used again
-  std::vector<Told> told_;
-  std::vector<ReadAt> reads_;
-  std::vector<AwaitedResult> awaited_;
-  History history_;
-  FutureTable futures_;
+  EventQueue queue_;
+  SimNetwork network_;
+  SimHosts hosts_;
+  SimClients clients_;
+  RequestTracker requests_;
+  Output<Command> output_;  ///< used again
   FutureLives lives_;
   Copied<Traitors> traitors_;               ///< Empty while no server is marked.
   Copied<SigningClients> signing_clients_;  ///< Empty unless the protocol signs messages.
 };
 
 }  // namespace paxoscope
-
-PAXO_RELEASED_MEMBER_COUNT(paxoscope::World::Link, 5);

@@ -15,9 +15,10 @@ namespace paxoscope {
 
 namespace {
 
-constexpr size_t kMostSlowKinds = 16;
-
-bool can_defer_writes(const World::Host& host) { return !host.server || host.server->copy()->defer_writes(); }
+/// Returns the position of the server that a valid reconfiguration or compaction goes to: the one it names, or else the leader.
+uint32_t addressed_host(const SimHosts& hosts, const Action& action) {
+  return action.a == 0 ? *hosts.newest_leader() : hosts.position_of(action.a);
+}
 
 }  // namespace
 
@@ -60,12 +61,12 @@ Result<void> World::check_action(const Action& action) const {
     case ActionKind::remove_client:
       if (action.amount < 1 || static_cast<uint64_t>(action.amount) > clients_.size())
         return fail(concat("there is no client k", action.amount));
-      if (clients_[static_cast<size_t>(action.amount) - 1].gone) return fail(concat("client k", action.amount, " has already been removed"));
+      if (clients()[static_cast<size_t>(action.amount) - 1].gone) return fail(concat("client k", action.amount, " has already been removed"));
       return {};
     case ActionKind::add_spare: {
       if (!traits().reconfigures) return sorry("reconfiguration");
-      if (is_twin(hosts_.back().id)) return fail("a spare server cannot start after a twin; start it before the first twin");
-      const ServerId next = hosts_.back().id + 1;
+      if (is_twin(hosts().back().id)) return fail("a spare server cannot start after a twin; start it before the first twin");
+      const ServerId next = hosts().back().id + 1;
       if (next > kMaxServers) return fail(concat("a cluster can have at most ", kMaxServers, " servers"));
       if (action.a != next) return fail(concat("the next server must be named ", server_name(config_.names, next)));
       return {};
@@ -82,11 +83,11 @@ Result<void> World::check_action(const Action& action) const {
     case ActionKind::drop:
     case ActionKind::duplicate:
     case ActionKind::delay:
-      if (action.slows_kind() && slow_kinds_.size() >= kMostSlowKinds)
-        return fail(concat("at most ", kMostSlowKinds, " message types can be delayed at once"));
+      if (action.slows_kind() && network_.delayed_type_count() >= SimNetwork::kMaxDelayedTypes)
+        return fail(concat("at most ", SimNetwork::kMaxDelayedTypes, " message types can be delayed at once"));
       for (const uint64_t id : action.more_messages)
-        if (slot_of(id) < 0) return fail(concat("message ", id, " is not in flight"));
-      if (action.slows_kind() || slot_of(action) >= 0) return {};
+        if (!network_.find(id)) return fail(concat("message ", id, " is not in flight"));
+      if (action.slows_kind() || network_.find(action)) return {};
       if (action.message_id == 0)
         return fail(concat("no ", action.text, " is in flight from ", server_name(config_.names, action.a), " to ", server_name(config_.names, action.b)));
       return fail(concat("message ", action.message_id, " is not in flight"));
@@ -94,20 +95,20 @@ Result<void> World::check_action(const Action& action) const {
       if (!traits().reconfigures) return sorry("reconfiguration");
       for (ServerId id : servers_in(action.groups.at(0)))
         if (!known(id)) return missing(id);
-      if (reconfigurer() < 0) return fail("there is no leader to propose the reconfiguration");
+      if (!hosts_.newest_leader()) return fail("there is no leader to propose the reconfiguration");
       return {};
     case ActionKind::snapshot:
     case ActionKind::trim:
       if (!traits().compacts) return sorry("log compaction");
       if (action.a != 0) break;
-      if (reconfigurer() < 0) return fail("there is no leader, and only the leader knows what every server has decided");
+      if (!hosts_.newest_leader()) return fail("there is no leader, and only the leader knows what every server has decided");
       return {};
     default:
       break;
   }
   if (!known(action.a)) return missing(action.a);
   if (signing_clients_ && SigningClients::handles(action)) return SigningClients::check(*this, action);
-  const Host& host = hosts_[static_cast<size_t>(position_of(action.a))];
+  const Host& host = hosts_[hosts_.position_of(action.a)];
   const bool down = host.status == ServerStatus::down;
   const std::string name = "server " + server_name(config_.names, action.a);
   switch (action.kind) {
@@ -119,7 +120,7 @@ Result<void> World::check_action(const Action& action) const {
       return {};
     case ActionKind::set_disk:
       if (action.slows_disk() && traits().keeps_disks && config_.disk.max_us == 0)
-        return std::all_of(hosts_.begin(), hosts_.end(), can_defer_writes) ? Result<void>() : sorry("slowing down an instant disk");
+        return hosts_.can_defer_writes() ? Result<void>() : sorry("slowing down an instant disk");
       if (config_.disk.max_us == 0 && action.disk_state() != DiskState::ok)
         return fail(traits().keeps_disks ? "disk faults need a disk latency; set 'latency' in [disk], or Disk latency in Setup"
                                          : concat(protocol_->info().name, " does not use disks, so disk faults do not apply"));
@@ -150,7 +151,7 @@ Result<void> World::perform(const Action& action, EventKind kind, Recorder* reco
   const Result<uint64_t> taken = ask_server(action);
   if (!taken) return tl::unexpected<Error>(taken.error());
   if (action.hold_us > 0) hold(action.hold_us);
-  ++event_;
+  queue_.begin_unscheduled();
   const bool at_client = signing_clients_ && SigningClients::handles(action);
   begin(kind, at_client ? SigningClients::actor_of(*this, action) : action.a, recorder, [&](EventInfo& event) {
     event.message_id = action.message_id;
@@ -175,18 +176,21 @@ Result<void> World::perform(const Action& action, EventKind kind, Recorder* reco
     case ActionKind::set_latency:
     case ActionKind::set_loss:
     case ActionKind::set_duplication:
-      act_on_links(action, recorder);
+      touched_ = 0;
+      if (signing_clients_) signing_clients_->note_link_setting(action);
+      network_.change_links(action, config_, now_us(), [&](const FlightInfo& lost) { report_loss(lost, false, recorder); });
       return {};
     case ActionKind::deliver:
     case ActionKind::drop:
     case ActionKind::duplicate:
     case ActionKind::delay:
-      return act_on_message(action, recorder);
+      act_on_message(action, recorder);
+      return {};
     case ActionKind::add_client: {
       touched_ = 0;
       ClientConfig client;
       client.server = action.a;
-      client.start_us = now_us_;
+      client.start_us = now_us();
       client.mix = action.mix;
       if (signing_clients_) client.timeout_us = signing_client_timeout(config_);
       (action.open_loop ? client.every_us : client.think_us) = action.amount;
@@ -194,50 +198,37 @@ Result<void> World::perform(const Action& action, EventKind kind, Recorder* reco
       return {};
     }
     case ActionKind::remove_client:
-      remove_client(static_cast<uint32_t>(action.amount - 1));
+      clients_.remove(static_cast<uint32_t>(action.amount - 1), queue_);
       return {};
     case ActionKind::add_spare:
       add_spare(action.a, recorder);
       return {};
     case ActionKind::set_retry:
       config_.resubmit = action.amount != 0;
-      for (Host& host : hosts_)
-        if (host.server) host.server->set_resubmit(config_.resubmit);
+      for (uint32_t position = 0; position < hosts_.size(); ++position)
+        if (hosts_[position].server) hosts_[position].server->set_resubmit(config_.resubmit);
       return {};
     case ActionKind::reconfigure:
     case ActionKind::snapshot:
     case ActionKind::trim: {
-      const auto position = static_cast<uint32_t>(action.a == 0 ? reconfigurer() : position_of(action.a));
+      const uint32_t position = addressed_host(hosts_, action);
       touched_ = hosts_[position].id;
       if (action.kind == ActionKind::reconfigure && *taken != 0)
-        add_future(hosts_[position], *taken, Command::make(0, next_proposal_ - 1, "stop"), false);
+        add_future(hosts_[position], *taken, Command::make(0, clients_.next_proposal() - 1, "stop"), false);
       pump(position, recorder);
       return {};
     }
     default:
-      return act_on_server(action, recorder);
+      act_on_server(action, recorder);
+      return {};
   }
 }
 
 void World::hold(TimeUs duration_us) {
-  now_us_ += duration_us;
-  for (Key& key : queue_) key.time_us += duration_us;
-  for (std::optional<Flight>& flight : slots_)
-    if (flight) flight->info.deliver_us += flight->info.deliver_us < 0 ? -duration_us : duration_us;
-  for (Link& link : links_) {
-    link.last_deliver_us += duration_us;
-    link.flap_start_us += duration_us;
-  }
-  for (Client& client : clients_) {
-    if (client.next_us >= 0) client.next_us += duration_us;
-    for (Waiting& waiting : client.open) waiting.due_us += duration_us;
-  }
-  for (uint32_t position = 0; position < hosts_.size(); ++position) {
-    Host& host = hosts_[position];
-    host.tick_base_us += duration_us;
-    if (host.timer_due_us >= 0) host.timer_due_us += duration_us;
-    resume_writes(host, position);  // A write that came due meanwhile completes after the action.
-  }
+  queue_.postpone(duration_us);
+  network_.postpone(duration_us);
+  clients_.postpone(duration_us);
+  hosts_.postpone(duration_us, queue_);
 }
 
 /// Starts a server that is in no configuration, with the links that the topology gives it.
@@ -245,75 +236,44 @@ void World::add_spare(ServerId id, Recorder* recorder) {
   if (config_.members.empty()) config_.members = config_.servers;
   config_.servers.push_back(id);
   config_.names = resize_server_names(std::move(config_.names), id);
-  const uint32_t position = add_host(Host(id, protocol_->empty()));
-  boot(hosts_[position], position, false);
+  network_.add_host(id, config_);
+  const uint32_t position = hosts_.add(Host(id, protocol_->empty()));
+  boot(position, false);
   pump(position, recorder);
 }
 
 /// Starts the twin of a server, from an empty disk or as a copy. The copy of a server that is down starts from its disk.
 void World::add_twin(ServerId server, bool empty, Recorder* recorder) {
-  const Host& original = *host(server);
-  Host copy = empty ? Host(server, protocol_->empty()) : original;
-  if (empty) copy.starts = copy.forgotten_starts = original.starts;
-  copy.id = touched_ = twin_address(server);
-  copy.futures.clear();  // Clients wait only for the instance to which they sent their requests.
-  copy.state_lost = false;
-  const uint32_t position = add_host(std::move(copy));
-  Host& twin = hosts_[position];
-  if (twin.server) {
-    if (std::exchange(twin.status, ServerStatus::up) == ServerStatus::paused) twin.tick_base_us = now_us_;
-    twin.timer_due_us = -1;
+  touched_ = twin_address(server);
+  network_.add_host(twin_address(server), config_);
+  const uint32_t position = hosts_.add_twin(server, empty ? protocol_->empty() : nullptr, queue_);
+  if (Host& twin = hosts_[position]; twin.server)
     twin.server->trace_lines(LineTracer(line_recorder_, twin.id));
-    resume_writes(twin, position);
-  } else {
-    boot(twin, position, false);
-  }
+  else
+    boot(position, false);
   pump(position, recorder);
-}
-
-/// A twin's links start as copies of its server's, and a spare server's as the configuration says.
-uint32_t World::add_host(Host host) {
-  std::vector<ServerId> ends;
-  for (const Host& old : hosts_) ends.push_back(old.id);
-  ends.push_back(host.id);
-  const auto first_link = [&](ServerId from, ServerId to) {
-    if (from != host.id && to != host.id) return link(from, to);
-    if (is_twin(host.id)) return link(from == host.id ? identity_of(from) : from, to == host.id ? identity_of(to) : to);
-    return Link{has_link(config_, from, to), link_latency(config_, from, to), config_.loss_permille, config_.duplication_permille};
-  };
-  std::vector<Link> links;
-  for (const ServerId from : ends)
-    for (const ServerId to : ends) links.push_back(first_link(from, to));
-  for (ServerId client = client_address(1); has_participant(client); ++client) {
-    for (const ServerId to : ends) links.push_back(first_link(client, to));
-    for (const ServerId from : ends) links.push_back(first_link(from, client));
-  }
-  links_ = std::move(links);
-  const auto position = static_cast<uint32_t>(hosts_.size());
-  positions_[host.id - 1] = static_cast<int8_t>(position);
-  hosts_.push_back(std::move(host));
-  return position;
 }
 
 /// What the server that an action speaks to may refuse. Then it is as if nobody had asked, also for its clock.
 Result<uint64_t> World::ask_server(const Action& action) {
   if (action.kind == ActionKind::propose && action.amount != 0) {
-    Replica<Command>& proposer = *hosts_[static_cast<size_t>(position_of(action.a))].server;
+    Replica<Command>& proposer = *hosts_[hosts_.position_of(action.a)].server;
     return proposer.choose_ballot(static_cast<uint32_t>(action.amount)).map([] { return uint64_t{0}; });
   }
   if (action.kind == ActionKind::set_priority) {
-    Replica<Command>& server = *hosts_[static_cast<size_t>(position_of(action.a))].server;
+    Replica<Command>& server = *hosts_[hosts_.position_of(action.a)].server;
     return server.set_priority(static_cast<uint32_t>(action.amount)).map([] { return uint64_t{0}; });
   }
   const bool compacts = action.kind == ActionKind::snapshot || action.kind == ActionKind::trim;
   if (action.kind != ActionKind::reconfigure && !compacts) return 0;
-  Host& host = hosts_[static_cast<size_t>(action.a == 0 ? reconfigurer() : position_of(action.a))];
+  const uint32_t position = addressed_host(hosts_, action);
+  Host& host = hosts_[position];
   const Host before = host;
-  if (counts_ticks()) account_ticks(host);
+  if (counts_ticks()) hosts_.account_ticks(position, now_us());
   const Compaction how = action.kind == ActionKind::trim ? Compaction::trim
                          : action.a != 0                 ? Compaction::here
                                                          : Compaction::everywhere;
-  const Command stop = Command::make(0, next_proposal_, "stop");
+  const Command stop = Command::make(0, clients_.next_proposal(), "stop");
   const Result<uint64_t> taken =
       compacts             ? host.server->compact(static_cast<LogIndex>(action.amount), how).map([] { return uint64_t{0}; })
       : action.amount == 0 ? host.server->reconfigure(stop, action.groups.at(0), action.b)
@@ -321,244 +281,96 @@ Result<uint64_t> World::ask_server(const Action& action) {
   if (!taken)
     host = before;
   else if (!compacts)
-    ++next_proposal_;
+    clients_.take_proposal_number();
   return taken;
 }
 
-/// The server that leads the newest configuration, or -1.
-int World::reconfigurer() const {
-  int best = -1;
-  Epoch highest;
-  for (size_t i = 0; i < hosts_.size(); ++i) {
-    if (!hosts_[i].server || hosts_[i].status != ServerStatus::up) continue;
-    const Epoch& leads = hosts_[i].facts.leads;
-    if (!leads || (best >= 0 && leads < highest)) continue;
-    best = static_cast<int>(i);
-    highest = leads;
-  }
-  return best;
-}
-
-void World::set_link(ServerId from, ServerId to, bool up, Recorder* recorder) {
-  Link& link = links_[link_position(from, to)];
-  if (link.up == up) return;
-  link.up = up;
-  link.last_deliver_us = 0;
-  if (up) return;
-  for (uint32_t slot = 0; slot < slots_.size(); ++slot)
-    if (slots_[slot] && slots_[slot]->info.from == from && slots_[slot]->info.to == to)
-      remove_flight(slot, false, recorder);
-}
-
-void World::act_on_links(const Action& action, Recorder* recorder) {
+void World::act_on_message(const Action& action, Recorder* recorder) {
   touched_ = 0;
-  const auto each_pair = [&](auto&& visit) {
-    for (const Host& from : hosts_)
-      for (const Host& to : hosts_)
-        if (identity_of(from.id) != identity_of(to.id)) visit(from.id, to.id);
-    // Faults that divide the servers leave the clients connected to all of them.
-    const bool divides = action.kind == ActionKind::partition || action.kind == ActionKind::only ||
-                         (action.kind == ActionKind::isolate && !is_client(action.a)) || (action.kind == ActionKind::flap && action.a == 0);
-    for (ServerId client = client_address(1); !divides && has_participant(client); ++client)
-      for (const Host& server : hosts_) {
-        visit(client, server.id);
-        visit(server.id, client);
-      }
-  };
-  const auto exists = [&](ServerId from, ServerId to) {
-    return is_client(from) || is_client(to) || has_link(config_, identity_of(from), identity_of(to));
-  };
-  if (signing_clients_) signing_clients_->note_link_setting(action);
-  const auto group_of = [&](ServerId id) {
-    const std::vector<ServerSet>& groups = is_twin(id) ? action.twin_groups : action.groups;
-    for (size_t g = 0; g < groups.size(); ++g)
-      if (contains(groups[g], id)) return static_cast<int>(g);
-    return -1;  // a server in no group stands alone
-  };
-  each_pair([&](ServerId from, ServerId to) {
-    Link& link = links_[link_position(from, to)];
-    switch (action.kind) {
-      case ActionKind::cut:
-        if (action.names(from, to)) set_link(from, to, false, recorder);
-        break;
-      case ActionKind::heal:
-        if (!action.names(from, to)) break;
-        link.flap_us = 0;
-        set_link(from, to, true, recorder);
-        break;
-      case ActionKind::heal_all:
-        link.flap_us = 0;
-        if (exists(from, to)) set_link(from, to, true, recorder);
-        break;
-      case ActionKind::isolate:
-        if (from == action.a || to == action.a) set_link(from, to, false, recorder);
-        break;
-      case ActionKind::only:
-        if (from != action.a && to != action.a) set_link(from, to, false, recorder);
-        break;
-      case ActionKind::partition:
-        set_link(from, to, group_of(from) == group_of(to) && group_of(from) >= 0 && (link.up || exists(from, to)), recorder);
-        break;
-      case ActionKind::flap:
-        if (!action.names(from, to)) break;
-        link.flap_us = action.amount;
-        link.flap_start_us = now_us_;
-        break;
-      case ActionKind::set_latency:
-        if (action.names(from, to)) link.latency = {action.amount, action.amount};
-        break;
-      case ActionKind::set_loss:
-        if (action.names(from, to)) link.loss_permille = static_cast<uint32_t>(action.amount);
-        break;
-      case ActionKind::set_duplication:
-        if (action.names(from, to)) link.duplication_permille = static_cast<uint32_t>(action.amount);
-        break;
-      default:
-        break;
-    }
-  });
-}
-
-Result<void> World::act_on_message(const Action& action, Recorder* recorder) {
-  touched_ = 0;
-  if (action.slows_kind()) {
-    const ShortText name(action.text);
-    std::erase_if(slow_kinds_, [&](const SlowKind& slow) { return slow.name == name; });
-    slow_kinds_.push_back({name, action.amount});
-    return {};
-  }
-  const auto slot = static_cast<uint32_t>(slot_of(action));
-  Flight& flight = *slots_[slot];
+  if (action.slows_kind()) return network_.delay_type(ShortText(action.text), action.amount);
+  const Slot slot = *network_.find(action);
   switch (action.kind) {
     case ActionKind::deliver: {
-      if (const Host* receiver = host(flight.info.to); receiver != nullptr && receiver->status == ServerStatus::paused) {
-        flight.info.deliver_us = -1;  // due at once
-        return {};
-      }
-      touched_ = flight.info.to;
-      arrive(slot, recorder);
-      return {};
+      const ServerId to = network_.flight(slot).info.to;
+      if (const Host* receiver = host(to); receiver != nullptr && receiver->status == ServerStatus::paused)
+        return network_.park(slot, 0);  // due at once
+      touched_ = to;
+      return arrive(slot, recorder);
     }
     case ActionKind::drop:
       remove_flight(slot, true, recorder);
       for (const uint64_t id : action.more_messages)
-        if (const int other = slot_of(id); other >= 0) remove_flight(static_cast<uint32_t>(other), true, recorder);
-      return {};
-    case ActionKind::duplicate: {
-      Envelope copy = flight.message;
-      FlightInfo info = next_flight(flight.info.from, flight.info.to);
-      info.deliver_us = std::max(flight.info.due_us(), now_us_);
-      info.lie = flight.info.lie;
-      if (recorder != nullptr) recorder->sent(info, copy);
-      launch(info, std::move(copy));
-      return {};
-    }
-    default: {  // delay
-      const TimeUs base = flight.info.due_us() < now_us_ ? now_us_ : flight.info.due_us();
-      flight.info.deliver_us = base + action.amount;
-      push(flight.info.deliver_us, KeyKind::flight, slot, flight.info.id);
-      return {};
-    }
+        if (const std::optional<Slot> other = network_.find(id)) remove_flight(*other, true, recorder);
+      return;
+    case ActionKind::duplicate:
+      return network_.duplicate(slot, queue_, recorder);
+    default:
+      return network_.delay(slot, action.amount, queue_);
   }
 }
 
-Result<void> World::act_on_server(const Action& action, Recorder* recorder) {
-  const auto position = static_cast<uint32_t>(position_of(action.a));
+void World::crash(uint32_t position, bool wipes, Recorder* recorder) {
+  Host& host = hosts_[position];
+  lives_.lose(*this, host.id);
+  requests_.lose_futures(host, request_context());
+  hosts_.crash(position, config_.disk, rng_);
+  network_.drop_parked(host.id, [&](const FlightInfo& lost) { report_loss(lost, false, recorder); });
+  if (wipes) hosts_.wipe(position, protocol_->empty());
+  if (!traits().keeps_disks) host.state_lost = true;
+  if (!traits().keeps_disks || runs_without(config_, protocol_->info(), optimization_id::kStoredCommitIndex))
+    hosts_.forget_volatile_state(position);
+}
+
+void World::act_on_server(const Action& action, Recorder* recorder) {
+  const uint32_t position = hosts_.position_of(action.a);
   Host& host = hosts_[position];
   switch (action.kind) {
     case ActionKind::crash:
-    case ActionKind::wipe: {
-      if (host.server && config_.disk.max_us == 0) host.disk.replace_content(host.server->durable().copy());
-      lose_futures(host);
-      host.disk.crash(config_.disk.torn ? &rng_ : nullptr, config_.disk.values_first);
-      host.server.reset();
-      host.status = ServerStatus::down;
-      // What waited for a paused server waits for nobody now.
-      for (uint32_t slot = 0; slot < slots_.size(); ++slot)
-        if (slots_[slot] && slots_[slot]->info.to == host.id && slots_[slot]->info.deliver_us < 0)
-          remove_flight(slot, false, recorder);
-      if (action.kind == ActionKind::wipe) {
-        host.disk.replace(protocol_->empty());
-        host.forgotten_starts = host.starts;
-      }
-      const bool forgets = !traits().keeps_disks || runs_without(config_, protocol_->info(), optimization_id::kStoredCommitIndex);
-      if (forgets) host.disk.content().forget();
-      if (action.kind == ActionKind::wipe || !traits().keeps_disks) host.state_lost = true;
-      if (action.kind == ActionKind::wipe || forgets) {
-        host.store = Shared<KeyValues>();
-        host.applied = 0;
-        host.store_whole = true;
-      }
-      return {};
-    }
+    case ActionKind::wipe:
+      return crash(position, action.kind == ActionKind::wipe, recorder);
     case ActionKind::restart:
-      boot(host, position, false);
-      host.state_lost = false;
-      pump(position, recorder);
-      return {};
+      boot(position, false);
+      return pump(position, recorder);
     case ActionKind::pause:
-      account_ticks(host);
-      host.status = ServerStatus::paused;
-      return {};
-    case ActionKind::resume: {
-      host.status = ServerStatus::up;
-      if (traits().timers_restart) catch_up_ticks(host);
-      host.tick_base_us = now_us_;
-      host.timer_due_us = -1;
-      for (uint32_t slot = 0; slot < slots_.size(); ++slot) {
-        if (!slots_[slot] || slots_[slot]->info.to != host.id || slots_[slot]->info.deliver_us >= 0) continue;
-        FlightInfo& info = slots_[slot]->info;
-        info.deliver_us = info.due_us() > now_us_ ? info.due_us() : now_us_;
-        push(info.deliver_us, KeyKind::flight, slot, info.id);
-      }
-      resume_writes(host, position);
-      pump(position, recorder);
-      return {};
-    }
+      return hosts_.pause(position, now_us());
+    case ActionKind::resume:
+      network_.unpark(host.id, queue_);
+      hosts_.resume(position, traits().timers_restart, queue_);
+      return pump(position, recorder);
     case ActionKind::propose: {
-      if (counts_ticks()) account_ticks(host);
-      const Command command = persons(action.text);
-      record(HistoryEventKind::invoked, host.id, command);
-      if (!propose_at(host, command)) record(HistoryEventKind::failed, host.id, command, ShortText("refused"));
-      pump(position, recorder);
-      return {};
+      if (counts_ticks()) hosts_.account_ticks(position, now_us());
+      Command command = Command::make(0, clients_.take_proposal_number(), action.text);
+      if (!config_.sessions) command.open = Command::kNoSession;
+      clients_.record(HistoryEventKind::invoked, host.id, command, queue_);
+      if (!propose_at(host, command)) clients_.record(HistoryEventKind::failed, host.id, command, queue_, ShortText("refused"));
+      return pump(position, recorder);
     }
     case ActionKind::fire:
-      account_ticks(host);
-      host.server->fire(action.text);
-      host.timer_due_us = -1;
-      pump(position, recorder);
-      return {};
+      hosts_.fire_timer(position, action.text, now_us());
+      return pump(position, recorder);
     case ActionKind::reconnect:
       host.server->reconnected(identity_of(action.b));
-      pump(position, recorder);
-      return {};
+      return pump(position, recorder);
     case ActionKind::set_disk:
-      if (action.slows_disk()) {
-        defer_writes();
-        host.disk.slow_down(action.amount);
-        return {};
+      if (!action.slows_disk()) return hosts_.set_disk_state(position, action.disk_state().value_or(DiskState::ok), queue_);
+      // Instant disks become asynchronous, with a negligible latency, so that one of them can be slow.
+      if (config_.disk.max_us == 0) {
+        config_.disk.max_us = kNegligibleDiskUs;
+        hosts_.defer_writes();
       }
-      host.disk.set_state(action.disk_state().value_or(DiskState::ok));
-      if (host.disk.state() == DiskState::ok) host.disk.speed_up(now_us_);
-      resume_writes(host, position);
-      return {};
+      return host.disk.slow_down(action.amount);
     case ActionKind::set_priority:
       // The server has taken it already. A restart reads it from here.
       config_.priorities.resize(std::max<size_t>(config_.priorities.size(), position + 1));
       config_.priorities[position] = static_cast<uint32_t>(action.amount);
-      return {};
+      return;
     case ActionKind::set_clock:
       host.clock_offset_us = action.amount;
-      return {};
+      return;
     case ActionKind::set_rate:
-      account_ticks(host);
-      host.rate_ppm = static_cast<int32_t>(action.amount);
-      host.timer_due_us = -1;
-      if (host.server && host.status == ServerStatus::up) schedule_timer(host, position);
-      return {};
+      return hosts_.set_clock_rate(position, static_cast<int32_t>(action.amount), queue_);
     default:
-      return {};
+      return;
   }
 }
 

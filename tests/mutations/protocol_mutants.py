@@ -99,10 +99,8 @@ PROTOCOL_MUTANTS = {
     ),
     "sessions-lost": mistake(
         "A restarted server has forgotten its sessions.",
-        Edit(
-            "core/world/world.cpp",
-            "}\n\nvoid World::trace_lines(",
-            "if (MUTANT && !first) host.store.own().answers.clear();\n}\n\nvoid World::trace_lines(",
+        inserted_in_mutant(
+            "core/world/hosts.cpp", "if (!is_first) host.store.own().answers.clear();", before="++host.starts;"
         ),
     ),
     "own-reads": mistake(
@@ -111,8 +109,9 @@ PROTOCOL_MUTANTS = {
             "core/world/world_clients.cpp",
             "if (parse_operation(waiting.command.label()).kind == OperationKind::get) {\n"
             "KeyValues copy = *host.store;\n"
-            "return void(answer(host, waiting.command, apply_command(copy, 1, waiting.command).result));\n}",
-            before="waiting.asked = propose_at(host, waiting.command);",
+            "const ShortText result = apply_command(copy, 1, waiting.command).result;\n"
+            "return void(requests_.answer(host, waiting.command, result, request_context()));\n}",
+            before="clients_.set_accepted(position, which, propose_at(host, waiting.command));",
         ),
     ),
     "undurable-accept": mistake(
@@ -158,7 +157,7 @@ PROTOCOL_MUTANTS = {
     ),
     "given-up-is-failed": mistake(
         "A client reports that its operation failed, although an earlier attempt went unanswered.",
-        unless_mutant("core/world/world_clients.cpp", "late.certain = false;"),
+        unless_mutant("core/world/clients.cpp", "late.certain = false;"),
     ),
     "votes-after-start": mistake(
         "A restarted server votes at once, although its leader's lease relies on its silence.",
