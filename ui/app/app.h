@@ -1,4 +1,4 @@
-// The router: owns the screens, shows one of them, and moves runs between them. One App per ImGui context. The
+// The app as its platform sees it: draws frames, and passes commands and calls on to its parts. One App per ImGui context. The
 // platform (browser shim, desktop window, test) feeds ImGuiIO, calls `frame` and draws the lists.
 //
 // Keys: words typed arrive as characters (ImGuiIO::AddInputCharacter, also when no text field is active);
@@ -12,25 +12,20 @@
 #include <utility>
 
 #include "scenarios/run/run.h"
+#include "ui/app/authoring.h"
 #include "ui/app/display.h"
+#include "ui/app/frame_schedule.h"
+#include "ui/app/navigator.h"
+#include "ui/app/router.h"
+#include "ui/app/run_opener.h"
+#include "ui/app/run_owner.h"
+#include "ui/app/saved_work.h"
+#include "ui/app/screens.h"
+#include "ui/app/search_overlay.h"
 #include "ui/app/settings.h"
 #include "ui/app/work_keeper.h"
 #include "ui/chrome/search/search_panel.h"
 #include "ui/kit/type_ahead.h"
-#include "ui/screens/assignment/assignment_screen.h"
-#include "ui/screens/author/author_host.h"
-#include "ui/screens/author/new_lesson_screen.h"
-#include "ui/screens/course/map.h"
-#include "ui/screens/history/history_screen.h"
-#include "ui/screens/home/home_screen.h"
-#include "ui/screens/lab/lab_screen.h"
-#include "ui/screens/lesson/host/lesson_host.h"
-#include "ui/screens/practice/practice_host.h"
-#include "ui/screens/reference/reference_screen.h"
-#include "ui/screens/solve/solve_screen.h"
-#include "ui/screens/sweep/sweep_screen.h"
-#include "ui/screens/teachers/teachers_screen.h"
-#include "ui/screens/work/work_screen.h"
 #include "ui/views/cluster/fingers.h"
 
 namespace paxoscope::ui {
@@ -54,16 +49,16 @@ class App {
   /// when idle.
   bool frame(double now_s);
   /// Call when input arrived or anything outside changed: the next 3 frames are drawn.
-  void wake() { frames_wanted_ = 3; }
+  void wake() { frames_.wake(); }
   Semantics& semantics() { return shell_.semantics; }
   /// Returns whether a field may be about to get the keyboard. A platform that queues keys holds them back meanwhile.
   bool awaits_field() const { return type_ahead_.waiting(); }
   /// Returns whether the search is open. It takes characters even while its field does not have the keyboard.
   bool searching() const { return search_.is_open(); }
   /// True when the wheel does something at the pointer's place (else the page may scroll).
-  bool wants_wheel() const { return shell_.bar.help_open || active_->wants_wheel(ImGui::GetIO().MousePos); }
+  bool wants_wheel() const { return shell_.bar.help_open || navigator_.screen().wants_wheel(ImGui::GetIO().MousePos); }
   /// True when two fingers or the wheel with Ctrl do something at the pointer's place.
-  bool wants_zoom() const { return active_->wants_zoom(ImGui::GetIO().MousePos); }
+  bool wants_zoom() const { return navigator_.screen().wants_zoom(ImGui::GetIO().MousePos); }
   /// Two fingers, and the wheel that stands for them; ImGuiIO knows of neither. Wake the App after each.
   Fingers& fingers() { return fingers_; }
   /// A card with this sentence over the screen until it is closed.
@@ -75,62 +70,66 @@ class App {
 
   // --- Opening things
 
-  void show_home() { show(home_); }
+  Location location() const { return navigator_.location(); }
+  void show_home() { navigator_.go_to(ScreenId::home); }
   /// Goes where a section's tab in the navigation bar leads.
-  void navigate_to(Section section);
-  bool at_home() const { return active_ == &home_; }
-  bool at_work() const { return active_ == &work_; }
+  void navigate_to(Section section) {
+    router_.go_to_section(section);
+    wake();
+  }
+  bool at_home() const { return navigator_.is_at(ScreenId::home); }
+  bool at_work() const { return navigator_.is_at(ScreenId::work); }
   /// Shows this run from where it stands, in the lab. Null empties the lab and shows the home screen. See LabScreen::show().
-  void load(std::unique_ptr<Run> run, bool keeps_previous = false);
+  void load(std::unique_ptr<Run> run, bool keeps_previous = false) { opener_.load(std::move(run), keeps_previous); }
   /// Shows a run that may have no simulator, such as a recording, in the lab.
-  void load_source(std::unique_ptr<RunSource> source);
+  void load_source(std::unique_ptr<RunSource> source) { opener_.load_source(std::move(source)); }
   /// Shows a live cluster in the lab, beginning with its trace's header. The platform then feeds live_session().
-  Result<void> open_live(const std::string& header);
+  Result<void> open_live(const std::string& header) { return opener_.load_live(header); }
   /// Returns null unless the lab has a live cluster.
-  LiveSession* live_session() { return lab_.live_session(); }
+  LiveSession* live_session() { return runs_.lab().live_session(); }
   /// A lesson that has not begun is taught from its first step; any other run is shown as `load` does.
-  void open(std::unique_ptr<Run> run);
+  void open(std::unique_ptr<Run> run) { opener_.open(std::move(run)); }
   /// Loads one of the built-in scenarios by id; an error is shown as a card. Returns whether it worked.
   bool load_scenario_by_id(std::string_view id);
   /// From a lesson to the lab, at the same moment of the same run.
-  void open_lab();
+  void open_lab() { opener_.move_lesson_to_lab(); }
   /// Questions made from real runs: "exam-1.9-7-10". Fails with a sentence for a name that none has.
-  Result<void> open_exam(std::string_view id);
+  Result<void> open_exam(std::string_view id) { return opener_.open_exam(id); }
   /// Checks a recorded client history and shows it. An error has the form "NAME:LINE: reason", and changes nothing.
   Result<void> open_history(const std::string& name, std::string_view text);
   /// Shows the typed question that a link beginning with "#solve/" carries. An error changes nothing.
   Result<void> open_question(std::string_view link);
   /// Returns null unless the Solve screen fills the view.
-  SolveScreen* shown_solve_screen() { return active_ == &solve_ ? &solve_ : nullptr; }
+  SolveScreen* shown_solve_screen() { return navigator_.is_at(ScreenId::solve) ? &screens_.solve : nullptr; }
   /// Plays the sweep that a link beginning with "#experiment/" carries. An error changes nothing.
   Result<void> open_sweep(std::string_view link) { return show_sweep(read_sweep_link(link)); }
   /// Returns null unless a sweep's results fill the view.
-  const SweepScreen* shown_sweep_screen() const { return active_ == &sweep_ ? &sweep_ : nullptr; }
+  const SweepScreen* shown_sweep_screen() const { return navigator_.is_at(ScreenId::sweep) ? &screens_.sweep : nullptr; }
   /// Shows fixed values instead of a run (tests, pictures).
   using Fixed = StillFrame;
-  void show_fixed(Fixed fixed);
+  void show_fixed(Fixed fixed) { opener_.load_still(std::move(fixed)); }
 
   // --- The open run
 
   /// The simulation on the screen, or behind a page or an exam; null if there is none, and during an assignment.
-  Run* run() const;
+  Run* run() const { return is_assignment(location().screen) ? nullptr : runs_.run(); }
   /// After driving the run from outside (bindings): reads it again and shows where it stands.
   void run_changed();
   void play(bool on);
-  bool playing() const { return player().playback().playing(); }
-  TimeUs shown_us() const { return player().playback().shown_us(); }
-  void select_server(ServerId id) { lab_.select_server(id); }
-  LabScreen& lab_screen() { return lab_; }
+  bool playing() const { return runs_.player().playback().playing(); }
+  TimeUs shown_us() const { return runs_.player().playback().shown_us(); }
+  void select_server(ServerId id) { runs_.lab().select_server(id); }
+  LabScreen& lab_screen() { return runs_.lab(); }
   /// Sets a breakpoint in the lab's run, as parse_breakpoint() reads it.
-  Result<void> add_breakpoint(std::string_view text) { return lab_.debugger().add_breakpoint(text); }
+  Result<void> add_breakpoint(std::string_view text) { return runs_.lab().debugger().add_breakpoint(text); }
   /// True in lecture mode and presenter mode, for which the platform fills the display.
-  bool presenting() const { return active_->presentation_scale() > 0; }
+  bool presenting() const { return navigator_.screen().presentation_scale() > 0; }
 
   // --- Lessons and exams
 
-  LessonScreen& lesson_screen() { return lesson_.lesson(); }
-  const LessonScreen& lesson_screen() const { return lesson_.lesson(); }
-  const ExamScreen& exam_screen() const { return practice_.exam(); }
+  LessonScreen& lesson_screen() { return runs_.lesson(); }
+  const LessonScreen& lesson_screen() const { return runs_.lesson(); }
+  const ExamScreen& exam_screen() const { return screens_.practice.exam(); }
   /// The question at this position of the present exam, as exam::write_question() has it.
   void take_question(size_t at, std::string_view text);
   /// How far somebody is in the lesson or exam that fills the view, for whoever keeps that (a course system, a frame that is unloaded).
@@ -145,28 +144,30 @@ class App {
   /// Goes on where `memo` says, in the same lesson or exam that was just opened.
   void recall(std::string_view memo);
   /// Returns what a link to run() leaves out: its other branches, and the lesson that is being made of it.
-  std::string run_memo() const;
+  std::string run_memo() const { return run() == nullptr ? "" : runs_.memo(); }
   /// Restores that, after the link has been opened. A damaged memo changes nothing.
   void recall_run(std::string_view memo);
 
   // --- Assignments
 
   /// Opens an assignment from its text form, at the attempt in `code` unless that is empty. An error changes nothing.
-  Result<void> open_assignment(std::string_view text, std::string_view code = {}, AssignmentMode mode = AssignmentMode::student);
+  Result<void> open_assignment(std::string_view text, std::string_view code = {}, AssignmentMode mode = AssignmentMode::student) {
+    return opener_.open_assignment(text, code, mode);
+  }
   /// Returns null unless an assignment fills the view.
-  const AssignmentScreen* shown_assignment() const { return active_ == &assignment_ ? &assignment_ : nullptr; }
-  void set_lms_student(assignment::Student student) { assignment_.set_lms_student(std::move(student)); }
+  const AssignmentScreen* shown_assignment() const { return is_assignment(location().screen) ? &screens_.assignment : nullptr; }
+  void set_lms_student(assignment::Student student) { screens_.assignment.set_lms_student(std::move(student)); }
 
   // --- My work
 
   /// The platform fills this, and carries out its writes after each frame. Wake the App after either.
   WorkLibrary& work() { return shell_.work; }
   /// Brings the library up to date at once. Call it before the window closes.
-  void save_work() { keeper_.save(run_owner_ == &lab_); }
+  void save_work() { keeper_.save(runs_.holder() == ScreenId::lab); }
   /// Returns what saves run().
-  Autosave& autosave() { return keeper_.autosave(run_owner_ == &author_); }
+  Autosave& autosave() { return keeper_.autosave(runs_.holder() == ScreenId::editor); }
   /// Imports a file that My work has exported, and shows the list. An error changes nothing.
-  Result<void> import_work(std::string_view text);
+  Result<void> import_work(std::string_view text) { return saved_work_.import_file(text); }
 
   // --- Preferences
 
@@ -190,76 +191,31 @@ class App {
   size_t take_progress(std::string_view link);
 
  private:
-  /// Makes a screen that has a run the active one.
-  void show(AppScreen& screen);
-  /// Makes a page the active screen. The run that was shown stays behind it.
-  void show(PageScreen& page);
-  /// Only a student's attempt waits behind the pages; a teacher's preview or review does not.
-  void show_assignment();
-  void activate(AppScreen& screen);
+  /// Passes `command` to the part that carries it out.
   void apply(const AppCommand& command);
-  void leave_screen();
-  void choose_scenario(const cmd::LoadScenario& command);
-  std::unique_ptr<Run> builtin_run(std::string_view id);
-  void start_lesson(std::unique_ptr<LessonPlay> play, bool draft);
-  void return_to_lesson();
-  /// Ends the preview of a draft.
-  void return_to_editor();
-  void start_authoring();
-  /// Opens the editor on `run`, with a saved draft or else with the run's own steps.
-  void edit(std::unique_ptr<Run> run, std::optional<Draft> draft = {});
-  Result<void> edit_scenario(const Scenario& scenario, const RunOptions& options);
-  Result<void> begin_lesson(const cmd::StartLesson& command);
-  Result<void> edit_shown_lesson();
-  Result<void> open_work(const cmd::OpenWork& command);
-  Result<void> open_saved_task(const WorkItem& item, WorkUse use);
-  Result<void> name_experiment();
+  /// Applies the commands that the frame has queued. Returns whether one of them may have edited something.
+  bool apply_commands();
   /// Shows the error, if there is one.
   void report(const Result<void>& result);
-  void end_authoring();
-  void open_rule(const std::string& code);
-  void show_solution_run(std::string_view claim);
   Result<void> show_sweep(Result<SweepPlan> plan);
-  void watch_sweep_run(const cmd::WatchSweepRun& command);
-  void open_search();
-  bool draw_with_search();
-  const RunPlayer& player() const { return run_owner_ == &author_ ? author_.player() : lab_.player(); }
-  RunPlayer& player() { return run_owner_ == &author_ ? author_.player() : lab_.player(); }
 
   Shell shell_;
   Display display_;
   Fingers fingers_;
   TypeAhead type_ahead_;
+  FrameSchedule frames_;
   SearchPanel search_;
 
-  HomeScreen home_{shell_};
-  CourseMap course_{shell_, search_.model()};
-  ReferenceScreen reference_{shell_};
-  TeachersScreen teachers_{shell_};
-  HistoryScreen history_{shell_};
-  SolveScreen solve_{shell_};
-  SweepScreen sweep_{shell_};
-  LessonHost lesson_{shell_};
-  PracticeHost practice_{shell_};
-  LabScreen lab_{shell_};
-  AuthorHost author_{shell_};
-  AssignmentScreen assignment_{shell_};
-  WorkScreen work_{shell_};
-  NewLessonScreen new_lesson_{shell_};
-  WorkKeeper keeper_{shell_, lab_, author_, teachers_.assignment_setup()};
-
-  AppScreen* active_ = &home_;
-  PageScreen* page_ = &home_;          ///< The active screen if it is a page; else null.
-  AppScreen* behind_page_ = nullptr;   ///< The screen with a run that was shown last.
-  AppScreen* run_owner_ = &lab_;       ///< Whose run the platform sees: the lesson's, the lab's or the author's.
-  AppScreen* lab_came_from_ = nullptr; ///< The lesson or the practice screen, whichever was shown last.
-  bool search_covers_run_ = false;     ///< Dismissing the search returns to `behind_page_`.
-  std::optional<size_t> step_to_open_; ///< In the lesson that the platform is fetching.
-  bool presents_next_ = false;         ///< The next scenario that is opened fills the display.
-  bool may_have_changed_ = false;      ///< Something outside the frames has driven or replaced a run.
-  bool prefers_lab_ = false;           ///< where lessons are opened
-  int frames_wanted_ = 3;
-  ImVec2 last_pointer_{-1, -1};
+  // Each part uses only those above it.
+  RunOwner runs_{shell_};
+  Screens screens_{shell_, search_.model(), runs_};
+  WorkKeeper keeper_{shell_, runs_.lab(), runs_.editor(), screens_.teachers.assignment_setup()};
+  Navigator navigator_{shell_, screens_, runs_, search_, frames_};
+  Authoring authoring_{shell_, runs_, navigator_, keeper_};
+  RunOpener opener_{shell_, screens_, runs_, navigator_, authoring_};
+  Router router_{shell_, screens_, runs_, navigator_, opener_, authoring_};
+  SavedWork saved_work_{shell_, screens_, runs_, navigator_, opener_, authoring_, keeper_};
+  SearchOverlay search_overlay_{shell_, search_, screens_, runs_, navigator_, opener_, router_};
 };
 
 }  // namespace paxoscope::ui

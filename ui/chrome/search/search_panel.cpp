@@ -104,27 +104,6 @@ std::string search_advice(const SearchModel& model) {
 
 }  // namespace
 
-Section section_of(const reference::SearchTarget& target) {
-  switch (target.screen) {
-    case reference::TargetScreen::course:
-      return Section::course;
-    case reference::TargetScreen::lab:
-      return Section::lab;
-    case reference::TargetScreen::exam_setup:
-    case reference::TargetScreen::assignment_setup:
-    case reference::TargetScreen::marking:
-      return Section::teachers;
-    default:
-      return question_kind_of(target) ? Section::solve : Section::practice;
-  }
-}
-
-std::optional<solve::QuestionKind> question_kind_of(const reference::SearchTarget& target) {
-  const int kind = static_cast<int>(target.screen) - static_cast<int>(reference::TargetScreen::solve_logs);
-  if (kind < 0 || target.screen > reference::TargetScreen::solve_clocks) return std::nullopt;
-  return static_cast<solve::QuestionKind>(kind);
-}
-
 void SearchPanel::open() {
   open_ = true;
   field_.reset();

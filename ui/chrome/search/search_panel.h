@@ -3,17 +3,11 @@
 
 #include <optional>
 
-#include "scenarios/solve/solution.h"
 #include "ui/chrome/search/page_scroll.h"
 #include "ui/chrome/search/search_field.h"
 #include "ui/chrome/search/search_model.h"
 
 namespace paxoscope::ui {
-
-/// Returns the section that a result opens if it names neither a page nor a scenario.
-Section section_of(const reference::SearchTarget& target);
-/// Returns the tab of the Solve screen that `target` opens, if it opens one.
-std::optional<solve::QuestionKind> question_kind_of(const reference::SearchTarget& target);
 
 class SearchPanel {
  public:

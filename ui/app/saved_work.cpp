@@ -1,0 +1,109 @@
+#include "ui/app/saved_work.h"
+
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "base/quantity.h"
+#include "base/text.h"
+#include "scenarios/work/run_memo.h"
+#include "scenarios/work/saved_run.h"
+#include "scenarios/work/work_file.h"
+#include "ui/app/authoring.h"
+#include "ui/app/navigator.h"
+#include "ui/app/run_opener.h"
+#include "ui/app/run_owner.h"
+#include "ui/app/screens.h"
+#include "ui/app/work_keeper.h"
+
+namespace paxoscope::ui {
+
+Result<void> SavedWork::open(const cmd::OpenWork& command) {
+  const Result<WorkItem> item = shell_.work.read(command.key);
+  if (!item) return fail(item.error().text);
+  if (item->summary.kind == WorkKind::assignment) return open_assignment(*item, command.use);
+  Result<OpenedRun> opened = open_saved_run(*item);
+  if (!opened) return fail(opened.error().text);
+  const bool presents = command.use == WorkUse::present;
+  if (!opened->draft) {
+    opener_.load(std::move(opened->run));
+    keeper_.open_experiment(presents);
+    if (presents) runs_.lab().apply(cmd::TogglePresenter{});
+    return {};
+  }
+  const Result<std::string> lesson = saved_lesson_text(*opened);
+  if (command.use != WorkUse::edit && lesson) return opener_.open_lesson_text(*lesson, presents);
+  authoring_.edit(std::move(opened->run), std::move(opened->draft));
+  if (command.use == WorkUse::edit) return {};
+  return fail(concat("This lesson cannot be played yet: ", lesson.error().text, "."));
+}
+
+Result<void> SavedWork::open_assignment(const WorkItem& item, WorkUse use) {
+  Result<AssignmentForm> form = open_saved_assignment(item);
+  if (!form) return fail(form.error().text);
+  // The designer gets the assignment for every use, because the preview leads back to it.
+  screens_.teachers.design_assignment(std::move(*form));
+  navigator_.go_to(ScreenId::teachers);
+  if (use == WorkUse::edit) return {};
+  const assignment::Assignment* task = screens_.teachers.assignment_setup().current();
+  if (task == nullptr)
+    return fail("This assignment is not finished yet. The end of the form says what it lacks.");
+  Result<void> opened = opener_.open_assignment(format_assignment(*task), {}, AssignmentMode::preview);
+  if (opened && use == WorkUse::present) screens_.assignment.present();
+  return opened;
+}
+
+void SavedWork::show_all_items() {
+  navigator_.go_to(ScreenId::work);
+  screens_.work.show_all();
+}
+
+Result<void> SavedWork::name_experiment() {
+  const Result<std::string> key = keeper_.keep_experiment();
+  if (!key) return fail(key.error().text);
+  show_all_items();
+  screens_.work.begin_rename(*key);
+  return {};
+}
+
+Result<void> SavedWork::import_file(std::string_view text) {
+  const Result<ImportedWork> imported = import_work(text, shell_.work);
+  if (!imported) return fail(imported.error().text);
+  show_all_items();
+  std::string outcome = concat("Imported ", quantity(imported->added, "item"), ".");
+  if (imported->known > 0)
+    outcome += concat(" Skipped ", quantity(imported->known, "item"), " that you have already.");
+  shell_.notice.dismiss();
+  if (imported->unreadable == 0) {
+    shell_.notice.add_notice(outcome);
+  } else {
+    shell_.notice.show_error(concat(outcome, " Could not read ", quantity(imported->unreadable, "item"),
+                                    ". The file is damaged or incomplete, or partly from a newer version."));
+  }
+  return {};
+}
+
+void SavedWork::restore_memo(std::string_view text) {
+  std::optional<RunMemo> memo = read_run_memo(text);
+  if (!memo || runs_.run() == nullptr || is_assignment(navigator_.location().screen)) return;
+  // A link without actions has opened its lesson, possibly at the opening scene, which is another run.
+  if (runs_.holder() == ScreenId::lesson || runs_.lab().borrows()) {
+    if (runs_.run()->event() != memo->event || memo->event == 0) runs_.lesson().go_to(1);
+    opener_.move_lesson_to_lab();
+    runs_.run()->seek(memo->event);
+  }
+  if (memo->draft) {
+    if (const Result<void> opened = authoring_.edit_lab_run(); !opened)
+      shell_.notice.show_error(opened.error().text);
+  }
+  const bool is_in_editor = runs_.holder() == ScreenId::editor;
+  if (memo->draft && is_in_editor) {
+    memo->draft->reattach(*runs_.run());
+    runs_.editor().resume(std::move(*memo->draft));
+  }
+  runs_.run()->branches().restore(std::move(memo->branches), memo->branch);
+  runs_.player().follow_run();
+  is_in_editor ? keeper_.begin_lesson() : keeper_.begin_experiment();
+}
+
+}  // namespace paxoscope::ui

@@ -1,0 +1,54 @@
+// Brings the user's work back: from My work, from an exported file, or after a reload. WorkKeeper saves it.
+#pragma once
+
+#include <string_view>
+
+#include "base/result.h"
+#include "scenarios/work/work_library.h"
+#include "ui/kit/command.h"
+
+namespace paxoscope::ui {
+
+class Authoring;
+class Navigator;
+class RunOpener;
+class RunOwner;
+class Screens;
+class WorkKeeper;
+struct Shell;
+
+class SavedWork {
+ public:
+  SavedWork(Shell& shell, Screens& screens, RunOwner& runs, Navigator& navigator, RunOpener& opener,
+            Authoring& authoring, WorkKeeper& keeper)
+      : shell_(shell),
+        screens_(screens),
+        runs_(runs),
+        navigator_(navigator),
+        opener_(opener),
+        authoring_(authoring),
+        keeper_(keeper) {}
+
+  /// Opens an item of My work in the screen that suits its kind and the command's use.
+  Result<void> open(const cmd::OpenWork& command);
+  /// Saves the lab's run, and shows its item in My work with the name ready to be edited.
+  Result<void> name_experiment();
+  /// Imports a file that My work has exported, and shows the list. An error changes nothing.
+  Result<void> import_file(std::string_view text);
+  /// Restores RunOwner::memo() after the run's link has been opened again. A damaged memo changes nothing.
+  void restore_memo(std::string_view text);
+
+ private:
+  Result<void> open_assignment(const WorkItem& item, WorkUse use);
+  void show_all_items();
+
+  Shell& shell_;
+  Screens& screens_;
+  RunOwner& runs_;
+  Navigator& navigator_;
+  RunOpener& opener_;
+  Authoring& authoring_;
+  WorkKeeper& keeper_;
+};
+
+}  // namespace paxoscope::ui
