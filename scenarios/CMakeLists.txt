@@ -58,7 +58,7 @@ add_custom_command(
   COMMENT "Embedding counterexamples" VERBATIM)
 
 set(reference_files glossary.txt sheets.txt search-topics.txt)
-list(TRANSFORM reference_files PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/reference/data/)
+list(TRANSFORM reference_files PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/teaching/reference/data/)
 set(PAXOSCOPE_REFERENCE_FILES ${reference_files} PARENT_SCOPE)
 add_custom_command(
   OUTPUT ${generated}/reference_files.cpp
@@ -67,26 +67,27 @@ add_custom_command(
   COMMENT "Embedding the reference" VERBATIM)
 add_custom_target(scenario-sources DEPENDS ${generated}/builtin.h ${generated}/counterexamples.json ${generated}/reference_files.cpp)
 
-file(GLOB sources CONFIGURE_DEPENDS answers/*.cpp assignment/*.cpp atlas/*.cpp availability/*.cpp causes/*.cpp debug/*.cpp diagram/*.cpp file/*.cpp run/*.cpp run/analysis/*.cpp lesson/*.cpp measure/*.cpp metrics/*.cpp export/*.cpp exam/*.cpp grading/*.cpp reference/*.cpp recording/*.cpp solve/*.cpp sweep/*.cpp work/*.cpp)
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS engine/*.cpp analysis/*.cpp teaching/*.cpp)
+list(FILTER sources EXCLUDE REGEX "/scenarios/engine/(history|link)/")  # These two are libraries of their own.
 if(EMSCRIPTEN)  # Only the native programs use these.
   list(FILTER sources EXCLUDE REGEX "/(atlas/atlas|debug/reload|debug/source_lines|export/etcd_[a-z]+|work/work_directory)\\.cpp$")
 endif()
-list(APPEND sources ${CMAKE_CURRENT_SOURCE_DIR}/link/url_text.cpp)  # The page needs base64url for assignments, but not the rest of link/.
+list(APPEND sources ${CMAKE_CURRENT_SOURCE_DIR}/engine/link/url_text.cpp)  # The page needs base64url for assignments, but not the rest of link/.
 if(PAXOSCOPE_PUBLISHING)  # These record or measure every event of a run, so the page does not compile them for size alone.
-  paxoscope_join(sources scenarios_each_event measure run/run_state.cpp run/timeline_builder.cpp OPTIMIZE -O2)
+  paxoscope_join(sources scenarios_each_event analysis/measure engine/run/run_state.cpp engine/run/timeline_builder.cpp OPTIMIZE -O2)
 endif()
 if(NOT EMSCRIPTEN)  # These are outside the simulator's inner loop, so their time to compile matters more than their speed.
-  paxoscope_join(sources scenarios_teaching assignment exam export grading lesson reference solve work OPTIMIZE -O1)
+  paxoscope_join(sources scenarios_teaching teaching engine/export OPTIMIZE -O1)
 endif()
 paxoscope_join(sources scenarios)
 paxoscope_library(paxoscope_scenarios ${sources} ${generated}/known_counterexamples.cpp ${generated}/reference_files.cpp ${generated}/builtin.cpp ${generated}/builtin.h)
 add_dependencies(paxoscope_scenarios scenario-sources)
 paxoscope_without_exceptions(paxoscope_scenarios)
-paxoscope_precompile(paxoscope_scenarios scenarios/run/simulation.h)
+paxoscope_precompile(paxoscope_scenarios scenarios/engine/run/simulation.h)
 target_link_libraries(paxoscope_scenarios PUBLIC paxoscope_core)
 
 # The picture of a recorded client history. Built only for the programs that link it.
-file(GLOB history_sources CONFIGURE_DEPENDS history/*.cpp)
+file(GLOB history_sources CONFIGURE_DEPENDS engine/history/*.cpp)
 paxoscope_join(history_sources scenarios_history)
 paxoscope_library(paxoscope_histories ${history_sources})
 set_target_properties(paxoscope_histories PROPERTIES EXCLUDE_FROM_ALL ON)
@@ -105,7 +106,7 @@ find_package(ZLIB QUIET)
 if(NOT ZLIB_FOUND)
   message(FATAL_ERROR "zlib was not found. Install zlib1g-dev (apt) or zlib (conda-forge).")
 endif()
-file(GLOB link_sources CONFIGURE_DEPENDS link/*.cpp)
+file(GLOB link_sources CONFIGURE_DEPENDS engine/link/*.cpp)
 list(FILTER link_sources EXCLUDE REGEX "/url_text\\.cpp$")
 paxoscope_join(link_sources scenarios_link)
 paxoscope_library(paxoscope_link ${link_sources})

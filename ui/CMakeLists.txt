@@ -25,7 +25,7 @@ paxoscope_library(paxoscope_ui ${sources} views/panels/panels.cpp ${PAXOSCOPE_FO
 target_link_libraries(paxoscope_ui PUBLIC paxoscope_scenarios paxoscope_histories imgui)
 add_dependencies(paxoscope_ui font-sources)
 paxoscope_small(paxoscope_ui imgui)
-paxoscope_precompile(paxoscope_ui scenarios/run/simulation.h ui/kit/view.h ui/kit/widgets.h)
+paxoscope_precompile(paxoscope_ui scenarios/engine/run/simulation.h ui/kit/view.h ui/kit/widgets.h)
 paxoscope_without_exceptions(paxoscope_ui imgui)
 
 # The book is written while the site is built, so the app does not contain its code.

@@ -1,17 +1,17 @@
 #include "web/engine.h"
-#include "scenarios/debug/breakpoints.h"
-#include "scenarios/run/pending.h"
+#include "scenarios/engine/debug/breakpoints.h"
+#include "scenarios/engine/run/pending.h"
 
 #include <algorithm>
 #include <cmath>
 
 #include "base/hash.h"
 #include "base/text.h"
-#include "scenarios/file/server_marks.h"
-#include "scenarios/file/warnings.h"
-#include "scenarios/file/writer.h"
-#include "scenarios/run/journal_text.h"
-#include "scenarios/run/run_inputs.h"
+#include "scenarios/engine/file/server_marks.h"
+#include "scenarios/engine/file/warnings.h"
+#include "scenarios/engine/file/writer.h"
+#include "scenarios/engine/run/journal_text.h"
+#include "scenarios/engine/run/run_inputs.h"
 #include "web/values.h"
 
 namespace paxoscope::web {

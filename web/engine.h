@@ -7,7 +7,7 @@
 #include <memory>
 #include <string>
 
-#include "scenarios/run/run.h"
+#include "scenarios/engine/run/run.h"
 
 namespace paxoscope::web {
 

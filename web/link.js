@@ -4,7 +4,7 @@
 
 /** Own scenarios may be this long (bytes), before and after inflating. */
 export const kMaxSourceBytes = 256 * 1024;
-/** The number in `#v1/`. Whatever changes a run raises it, here and in scenarios/run/run_inputs.h. */
+/** The number in `#v1/`. Whatever changes a run raises it, here and in scenarios/engine/run/run_inputs.h. */
 export const kLinkVersion = 1;
 export const kLinkStart = `#v${kLinkVersion}/`;
 /** The editions of a built-in scenario, as a link's `e` names them. A scenario has two only if scenarios/released/ has a copy of it. */

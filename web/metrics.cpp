@@ -1,10 +1,10 @@
 // Engine::metrics: the results of an experiment as plain JavaScript values.
-#include "scenarios/metrics/metrics.h"
+#include "scenarios/analysis/metrics/metrics.h"
 
 #include <cmath>
 
 #include "base/text.h"
-#include "scenarios/metrics/experiment.h"
+#include "scenarios/analysis/metrics/experiment.h"
 #include "web/engine.h"
 #include "web/values.h"
 

@@ -1,10 +1,10 @@
-// Google Benchmark over the loops of scenarios/measure/bench.h, beside what the machine does without consensus.
+// Google Benchmark over the loops of scenarios/analysis/measure/bench.h, beside what the machine does without consensus.
 #include <benchmark/benchmark.h>
 
 #include <cstdint>
 #include <vector>
 
-#include "scenarios/measure/bench.h"
+#include "scenarios/analysis/measure/bench.h"
 
 namespace {
 

@@ -9,11 +9,11 @@
 #include <vector>
 
 #include "base/text.h"
-#include "scenarios/recording/recording.h"
-#include "scenarios/run/journal_text.h"
-#include "scenarios/work/run_memo.h"
-#include "scenarios/work/saved_assignment.h"
-#include "scenarios/work/saved_run.h"
+#include "scenarios/engine/recording/recording.h"
+#include "scenarios/engine/run/journal_text.h"
+#include "scenarios/teaching/work/run_memo.h"
+#include "scenarios/teaching/work/saved_assignment.h"
+#include "scenarios/teaching/work/saved_run.h"
 
 namespace paxoscope::compat {
 

@@ -8,11 +8,11 @@
 #include <string>
 
 #include "contents.h"
-#include "scenarios/link/link.h"
-#include "scenarios/run/run_inputs.h"
-#include "scenarios/sweep/sweep_plan.h"
-#include "scenarios/work/work_directory.h"
-#include "scenarios/work/work_file.h"
+#include "scenarios/analysis/sweep/sweep_plan.h"
+#include "scenarios/engine/link/link.h"
+#include "scenarios/engine/run/run_inputs.h"
+#include "scenarios/teaching/work/work_directory.h"
+#include "scenarios/teaching/work/work_file.h"
 #include "tests/files.h"
 #include "tests/required.h"
 

@@ -16,7 +16,7 @@
 #include "protocols.h"
 #include "sample_cases.h"
 #include "sample_questions.h"
-#include "scenarios/solve/question_link.h"
+#include "scenarios/teaching/solve/question_link.h"
 #include "server_sim/workload/case_file.h"
 #include "tests/library/key_value.h"
 #include "tests/scenarios/assignment/solutions.h"

@@ -17,8 +17,8 @@
 #include "protocols.h"
 #include "replica/codec.h"
 #include "replica/register_request.h"
-#include "scenarios/exam/result_code.h"
-#include "scenarios/grading/submission.h"
+#include "scenarios/teaching/exam/result_code.h"
+#include "scenarios/teaching/grading/submission.h"
 #include "ui/app/settings.h"
 
 namespace {

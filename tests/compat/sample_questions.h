@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "scenarios/solve/solution.h"
+#include "scenarios/teaching/solve/solution.h"
 
 namespace paxoscope::solve {
 

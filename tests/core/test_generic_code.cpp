@@ -28,18 +28,19 @@ constexpr const char* kMayNameProtocols[] = {
     // OmniPaxos's futures, which are described only for a protocol with a shadow log.
     "core/world/describe_lives.cpp",
     // Teaching content about particular protocols.
-    "scenarios/file/lesson_text.cpp", "scenarios/exam/", "scenarios/measure/survival.cpp",
-    "ui/screens/course/topic_cards.cpp", "ui/chrome/search/search_panel.cpp",
-    "scenarios/assignment/ready_made.cpp", "ui/views/clocks/clock_example.h",
-    "ui/views/setup/two_proposers_lab.h", "public/atlas-views.js",
+    "scenarios/engine/file/lesson_text.cpp", "scenarios/teaching/exam/",
+    "scenarios/analysis/measure/survival.cpp", "ui/screens/course/topic_cards.cpp",
+    "ui/chrome/search/search_panel.cpp", "scenarios/teaching/assignment/ready_made.cpp",
+    "ui/views/clocks/clock_example.h", "ui/views/setup/two_proposers_lab.h", "public/atlas-views.js",
     // Traces of other systems' implementations of Raft.
-    "core/trace/etcd_events.cpp", "core/trace/line_decoder.cpp", "scenarios/recording/safety_checks.cpp",
+    "core/trace/etcd_events.cpp", "core/trace/line_decoder.cpp",
+    "scenarios/engine/recording/safety_checks.cpp",
     // The tests of an outside Raft, which name our rules for its bugs and the lab's package.
     "core/tester/checks/", "core/tester/model/trace_export.cpp", "core/tester/go/",
     // A node's report of its Raft state, which has the key "term".
     "core/tester/maelstrom/state_line.cpp",
     // The name of a kind of question, in links and on the command line.
-    "scenarios/solve/solve.h",
+    "scenarios/teaching/solve/solve.h",
     // Defaults.
     "core/default_protocols.h", "ui/screens/home/demo.cpp",
     // A released function.

@@ -7,8 +7,8 @@
 #include <cstdlib>
 #include <string_view>
 
-#include "scenarios/link/deflate.h"
-#include "scenarios/link/link.h"
+#include "scenarios/engine/link/deflate.h"
+#include "scenarios/engine/link/link.h"
 
 namespace {
 

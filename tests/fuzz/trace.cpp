@@ -4,7 +4,7 @@
 #include <cstdlib>
 
 #include "base/plain_line.h"
-#include "scenarios/recording/recording.h"
+#include "scenarios/engine/recording/recording.h"
 
 namespace {
 

@@ -8,8 +8,8 @@
 #include <iterator>
 
 #include "base/hash.h"
-#include "scenarios/run/journal_text.h"
-#include "scenarios/run/run.h"
+#include "scenarios/engine/run/journal_text.h"
+#include "scenarios/engine/run/run.h"
 
 namespace {
 

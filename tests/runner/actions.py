@@ -105,7 +105,7 @@ def desktop_window(run: SuiteRun) -> None:
             run.expect_exit(0, "env", f"XDG_DATA_HOME={data_home}", *command, *presses)
         return picture.read_bytes()
 
-    built_in = (ROOT / "scenarios/reference/data/glossary.txt").read_text()
+    built_in = (ROOT / "scenarios/teaching/reference/data/glossary.txt").read_text()
     original = reference_picture(built_in)
     run.check(reference_picture(None) == original, "an unchanged copy of the glossary changes the reference")
     corrected = built_in.replace('name = "ABD"', 'name = "Abacus"')

@@ -3,7 +3,7 @@
 
 #include "base/text.h"
 #include "protocols.h"
-#include "scenarios/file/scenario.h"
+#include "scenarios/engine/file/scenario.h"
 
 namespace paxoscope {
 

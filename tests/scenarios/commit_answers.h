@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/exam/exam.h"
+#include "scenarios/teaching/exam/exam.h"
 
 namespace paxoscope::exam::commit_answers {
 

@@ -12,9 +12,9 @@
 #include <vector>
 
 #include "protocols.h"
-#include "scenarios/file/scenario.h"
-#include "scenarios/file/writer.h"
-#include "scenarios/run/run.h"
+#include "scenarios/engine/file/scenario.h"
+#include "scenarios/engine/file/writer.h"
+#include "scenarios/engine/run/run.h"
 #include "tests/effort.h"
 #include "tests/files.h"
 #include "tests/places.h"

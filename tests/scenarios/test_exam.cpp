@@ -8,8 +8,8 @@
 
 #include "base/text.h"
 #include "scenarios/builtin.h"
-#include "scenarios/exam/question_text.h"
-#include "scenarios/exam/result_code.h"
+#include "scenarios/teaching/exam/question_text.h"
+#include "scenarios/teaching/exam/result_code.h"
 #include "tests/effort.h"
 #include "tests/scenarios/clocks/second_answers.h"
 #include "tests/scenarios/commit_answers.h"

@@ -5,10 +5,10 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/exam/exam.h"
-#include "scenarios/exam/marked_html.h"
-#include "scenarios/exam/new_views.h"
-#include "scenarios/exam/sheets.h"
+#include "scenarios/teaching/exam/exam.h"
+#include "scenarios/teaching/exam/marked_html.h"
+#include "scenarios/teaching/exam/new_views.h"
+#include "scenarios/teaching/exam/sheets.h"
 #include "tests/text.h"
 
 namespace paxoscope::exam {

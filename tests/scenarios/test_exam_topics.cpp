@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/exam/result_code.h"
-#include "scenarios/exam/topic_exam.h"
+#include "scenarios/teaching/exam/result_code.h"
+#include "scenarios/teaching/exam/topic_exam.h"
 
 namespace paxoscope::exam::topics_test {
 

@@ -5,9 +5,9 @@
 
 #include "base/text.h"
 #include "scenarios/builtin.h"
-#include "scenarios/file/writer.h"
-#include "scenarios/lesson/picture_check.h"
-#include "scenarios/lesson/play.h"
+#include "scenarios/engine/file/writer.h"
+#include "scenarios/teaching/lesson/picture_check.h"
+#include "scenarios/teaching/lesson/play.h"
 
 namespace paxoscope::lesson_emphasis_tests {
 namespace {

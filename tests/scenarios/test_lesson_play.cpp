@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/lesson/draft.h"
-#include "scenarios/lesson/play.h"
+#include "scenarios/teaching/lesson/draft.h"
+#include "scenarios/teaching/lesson/play.h"
 
 using namespace paxoscope;
 using namespace paxoscope::test;

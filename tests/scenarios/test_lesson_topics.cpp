@@ -6,8 +6,8 @@
 
 #include "base/text.h"
 #include "scenarios/builtin.h"
-#include "scenarios/file/writer.h"
-#include "scenarios/lesson/play.h"
+#include "scenarios/engine/file/writer.h"
+#include "scenarios/teaching/lesson/play.h"
 
 namespace paxoscope::lesson_topics_tests {
 namespace {

@@ -6,8 +6,8 @@
 #include <iterator>
 #include <string>
 
-#include "scenarios/file/scenario.h"
-#include "scenarios/file/writer.h"
+#include "scenarios/engine/file/scenario.h"
+#include "scenarios/engine/file/writer.h"
 #include "tests/files.h"
 #include "tests/places.h"
 

@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "scenarios/file/writer.h"
-#include "scenarios/run/played.h"
+#include "scenarios/engine/file/writer.h"
+#include "scenarios/engine/run/played.h"
 
 using namespace paxoscope;
 using namespace paxoscope::test;

@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "scenarios/file/writer.h"
+#include "scenarios/engine/file/writer.h"
 
 using namespace paxoscope;
 using namespace paxoscope::test;

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/lesson/play.h"
+#include "scenarios/teaching/lesson/play.h"
 
 using namespace paxoscope;
 using namespace paxoscope::test;

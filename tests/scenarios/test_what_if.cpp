@@ -9,8 +9,8 @@
 #include "fixture.h"
 #include "replica/protocol_kind.h"
 #include "scenarios/builtin.h"
-#include "scenarios/lesson/play.h"
-#include "scenarios/lesson/what_if.h"
+#include "scenarios/teaching/lesson/play.h"
+#include "scenarios/teaching/lesson/what_if.h"
 #include "tests/required.h"
 
 namespace paxoscope::test::what_if {

@@ -9,11 +9,11 @@
 
 #include "base/text.h"
 #include "protocols.h"
-#include "scenarios/debug/listings.h"
-#include "scenarios/export/xml_text.h"
-#include "scenarios/file/ignored_settings.h"
-#include "scenarios/file/warnings.h"
-#include "scenarios/reference/page_html.h"
+#include "scenarios/engine/debug/listings.h"
+#include "scenarios/engine/export/xml_text.h"
+#include "scenarios/engine/file/ignored_settings.h"
+#include "scenarios/engine/file/warnings.h"
+#include "scenarios/teaching/reference/page_html.h"
 #include "tests/scenarios/fixture.h"
 
 namespace paxoscope::reference::differences_test {

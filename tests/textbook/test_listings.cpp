@@ -12,7 +12,7 @@
 #include "base/text.h"
 #include "protocols.h"
 #include "replica/textbook.h"
-#include "scenarios/debug/listings.h"
+#include "scenarios/engine/debug/listings.h"
 #include "tests/scenarios/fixture.h"
 #include "tests/text.h"
 

@@ -6,7 +6,7 @@
 
 #include "check/log_feasibility.h"
 #include "protocols.h"
-#include "scenarios/answers/origins.h"
+#include "scenarios/engine/answers/origins.h"
 #include "tests/textbook/typed_state.h"
 #include "world/initial_logs.h"
 

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "protocols.h"
-#include "scenarios/debug/counterexample_script.h"
-#include "scenarios/run/run.h"
+#include "scenarios/engine/debug/counterexample_script.h"
+#include "scenarios/engine/run/run.h"
 
 namespace paxoscope::omnipaxos_switches_test {
 

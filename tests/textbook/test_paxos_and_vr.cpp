@@ -10,7 +10,7 @@
 #include "base/text.h"
 #include "protocols.h"
 #include "replica/initial_state.h"
-#include "scenarios/debug/counterexample.h"
+#include "scenarios/engine/debug/counterexample.h"
 #include "swarm/swarm.h"
 #include "tests/scenarios/fixture.h"
 

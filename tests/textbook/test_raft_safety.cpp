@@ -8,9 +8,9 @@
 
 #include "protocols.h"
 #include "replica/textbook.h"
-#include "scenarios/debug/counterexample.h"
-#include "scenarios/debug/diagnosis.h"
-#include "scenarios/file/writer.h"
+#include "scenarios/engine/debug/counterexample.h"
+#include "scenarios/engine/debug/diagnosis.h"
+#include "scenarios/engine/file/writer.h"
 #include "swarm/client_pacing.h"
 #include "swarm/shrink.h"
 #include "swarm/swarm.h"

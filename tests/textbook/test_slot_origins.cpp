@@ -5,8 +5,8 @@
 #include "check/acceptor_feasibility.h"
 #include "check/slot_feasibility.h"
 #include "protocols.h"
-#include "scenarios/answers/origins.h"
-#include "scenarios/file/writer.h"
+#include "scenarios/engine/answers/origins.h"
+#include "scenarios/engine/file/writer.h"
 #include "tests/textbook/typed_state.h"
 #include "world/initial_logs.h"
 

@@ -7,8 +7,8 @@
 #include "base/rng.h"
 #include "base/text.h"
 #include "base/words.h"
-#include "scenarios/solve/history_reader.h"
-#include "scenarios/solve/solve.h"
+#include "scenarios/teaching/solve/history_reader.h"
+#include "scenarios/teaching/solve/solve.h"
 #include "tests/effort.h"
 
 namespace paxoscope::test::solve_history_text_test {

@@ -2,10 +2,10 @@
 #include <doctest/doctest.h>
 
 #include "protocols.h"
-#include "scenarios/debug/counterexample.h"
-#include "scenarios/file/setup_edit.h"
-#include "scenarios/file/warnings.h"
-#include "scenarios/recording/reported_messages.h"
+#include "scenarios/engine/debug/counterexample.h"
+#include "scenarios/engine/file/setup_edit.h"
+#include "scenarios/engine/file/warnings.h"
+#include "scenarios/engine/recording/reported_messages.h"
 #include "swarm/swarm.h"
 #include "tests/ui/shown.h"
 #include "ui/views/menus/cluster_sizes.h"

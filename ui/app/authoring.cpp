@@ -3,9 +3,9 @@
 #include <string>
 #include <utility>
 
-#include "scenarios/file/setup_edit.h"
-#include "scenarios/file/writer.h"
-#include "scenarios/work/saved_run.h"
+#include "scenarios/engine/file/setup_edit.h"
+#include "scenarios/engine/file/writer.h"
+#include "scenarios/teaching/work/saved_run.h"
 #include "ui/app/navigator.h"
 #include "ui/app/run_owner.h"
 #include "ui/app/work_keeper.h"

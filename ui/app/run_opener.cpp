@@ -4,8 +4,8 @@
 
 #include "base/text.h"
 #include "scenarios/builtin.h"
-#include "scenarios/recording/recording.h"
-#include "scenarios/run/run_inputs.h"
+#include "scenarios/engine/recording/recording.h"
+#include "scenarios/engine/run/run_inputs.h"
 #include "ui/app/authoring.h"
 #include "ui/app/navigator.h"
 #include "ui/app/run_owner.h"

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "base/assert.h"
-#include "scenarios/work/run_memo.h"
+#include "scenarios/teaching/work/run_memo.h"
 
 namespace paxoscope::ui {
 

@@ -6,9 +6,9 @@
 
 #include "base/quantity.h"
 #include "base/text.h"
-#include "scenarios/work/run_memo.h"
-#include "scenarios/work/saved_run.h"
-#include "scenarios/work/work_file.h"
+#include "scenarios/teaching/work/run_memo.h"
+#include "scenarios/teaching/work/saved_run.h"
+#include "scenarios/teaching/work/work_file.h"
 #include "ui/app/authoring.h"
 #include "ui/app/navigator.h"
 #include "ui/app/run_opener.h"

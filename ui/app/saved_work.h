@@ -4,7 +4,7 @@
 #include <string_view>
 
 #include "base/result.h"
-#include "scenarios/work/work_library.h"
+#include "scenarios/teaching/work/work_library.h"
 #include "ui/kit/command.h"
 
 namespace paxoscope::ui {

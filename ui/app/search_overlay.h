@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "scenarios/reference/search_documents.h"
+#include "scenarios/teaching/reference/search_documents.h"
 
 namespace paxoscope::ui {
 

@@ -5,8 +5,8 @@
 #include <string_view>
 #include <variant>
 
-#include "scenarios/reference/search_documents.h"
-#include "scenarios/solve/solution.h"
+#include "scenarios/teaching/reference/search_documents.h"
+#include "scenarios/teaching/solve/solution.h"
 #include "ui/kit/destinations.h"
 
 namespace paxoscope::ui {

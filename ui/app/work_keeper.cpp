@@ -5,8 +5,8 @@
 
 #include "base/hash.h"
 #include "base/text.h"
-#include "scenarios/file/writer.h"
-#include "scenarios/work/saved_run.h"
+#include "scenarios/engine/file/writer.h"
+#include "scenarios/teaching/work/saved_run.h"
 #include "ui/chrome/lms_package.h"
 
 namespace paxoscope::ui {

@@ -6,7 +6,7 @@
 #include <set>
 #include <string>
 
-#include "scenarios/work/autosave.h"
+#include "scenarios/teaching/work/autosave.h"
 #include "ui/screens/author/author_host.h"
 #include "ui/screens/lab/lab_screen.h"
 #include "ui/screens/teachers/assignment_setup.h"

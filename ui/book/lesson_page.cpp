@@ -5,10 +5,10 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/exam/marked_html.h"
-#include "scenarios/export/xml_text.h"
-#include "scenarios/file/lesson_text.h"
-#include "scenarios/run/narration.h"
+#include "scenarios/engine/export/xml_text.h"
+#include "scenarios/engine/file/lesson_text.h"
+#include "scenarios/engine/run/narration.h"
+#include "scenarios/teaching/exam/marked_html.h"
 #include "ui/book/glossary_links.h"
 #include "ui/book/rule_section.h"
 #include "ui/book/step_figure.h"

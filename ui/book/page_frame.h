@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "scenarios/builtin.h"
-#include "scenarios/reference/pages.h"
+#include "scenarios/teaching/reference/pages.h"
 
 namespace paxoscope::ui::book {
 

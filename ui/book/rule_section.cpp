@@ -3,9 +3,9 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/exam/marked_html.h"
-#include "scenarios/export/xml_text.h"
-#include "scenarios/reference/page_html.h"
+#include "scenarios/engine/export/xml_text.h"
+#include "scenarios/teaching/exam/marked_html.h"
+#include "scenarios/teaching/reference/page_html.h"
 #include "ui/book/page_frame.h"
 
 namespace paxoscope::ui::book {

@@ -9,7 +9,7 @@
 
 #include "base/text.h"
 #include "kinds/kinds.h"
-#include "scenarios/file/lesson_text.h"
+#include "scenarios/engine/file/lesson_text.h"
 #include "ui/book/log_rows.h"
 #include "ui/kit/fonts.h"
 #include "ui/kit/svg/svg_canvas.h"

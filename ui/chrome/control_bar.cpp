@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/run/run.h"
+#include "scenarios/engine/run/run.h"
 #include "ui/kit/bar_button.h"
 #include "ui/views/cluster/lab_picking.h"
 #include "ui/views/cluster/links.h"

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "base/text.h"
-#include "scenarios/run/run.h"
-#include "scenarios/run/run_inputs.h"
+#include "scenarios/engine/run/run.h"
+#include "scenarios/engine/run/run_inputs.h"
 #include "ui/chrome/control_bar.h"
 #include "ui/chrome/lms_package.h"
 #include "ui/chrome/marks.h"

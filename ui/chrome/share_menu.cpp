@@ -3,7 +3,7 @@
 #include <vector>
 
 #include "base/text.h"
-#include "scenarios/lesson/draft.h"
+#include "scenarios/teaching/lesson/draft.h"
 #include "ui/chrome/navigation.h"
 #include "ui/kit/widgets.h"
 

@@ -1,5 +1,5 @@
 // paxoscope bench
-#include "scenarios/measure/bench.h"
+#include "scenarios/analysis/measure/bench.h"
 
 #include <chrono>
 #include <cstdio>

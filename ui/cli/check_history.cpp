@@ -9,7 +9,7 @@
 #include "base/quantity.h"
 #include "history/linearizability.h"
 #include "history/readers/history_reader.h"
-#include "scenarios/history/history_html.h"
+#include "scenarios/engine/history/history_html.h"
 #include "ui/cli/command.h"
 #include "ui/cli/reports/history_report.h"
 

@@ -1,8 +1,8 @@
 // paxoscope check-trace
 #include "base/plain_line.h"
 #include "base/quantity.h"
-#include "scenarios/recording/opened_files.h"
-#include "scenarios/recording/streamed_check.h"
+#include "scenarios/engine/recording/opened_files.h"
+#include "scenarios/engine/recording/streamed_check.h"
 #include "tester/json_writer.h"
 #include "ui/cli/command.h"
 

@@ -3,9 +3,9 @@
 
 #include "base/text.h"
 #include "ui/cli/command.h"
-#include "scenarios/exam/sheets.h"
-#include "scenarios/grading/gradebook.h"
-#include "scenarios/link/link.h"
+#include "scenarios/teaching/exam/sheets.h"
+#include "scenarios/teaching/grading/gradebook.h"
+#include "scenarios/engine/link/link.h"
 #include "tester/json_writer.h"
 
 namespace paxoscope::command {

@@ -3,9 +3,9 @@
 #include "base/text.h"
 #include "ui/cli/command.h"
 #include "ui/cli/open_run.h"
-#include "scenarios/debug/counterexample.h"
-#include "scenarios/link/link.h"
-#include "scenarios/run/search.h"
+#include "scenarios/engine/debug/counterexample.h"
+#include "scenarios/engine/link/link.h"
+#include "scenarios/engine/run/search.h"
 #include "tester/json_writer.h"
 
 namespace paxoscope::command {

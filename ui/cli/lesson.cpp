@@ -4,12 +4,12 @@
 
 #include "base/quantity.h"
 #include "base/text.h"
-#include "scenarios/file/bare_letters.h"
+#include "scenarios/engine/file/bare_letters.h"
 #include "ui/cli/command.h"
-#include "scenarios/file/lesson_text.h"
-#include "scenarios/lesson/check.h"
-#include "scenarios/lesson/highlighted_entry.h"
-#include "scenarios/lesson/picture_check.h"
+#include "scenarios/engine/file/lesson_text.h"
+#include "scenarios/teaching/lesson/check.h"
+#include "scenarios/teaching/lesson/highlighted_entry.h"
+#include "scenarios/teaching/lesson/picture_check.h"
 
 namespace paxoscope::command {
 

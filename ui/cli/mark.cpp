@@ -5,7 +5,7 @@
 #include <map>
 
 #include "base/quantity.h"
-#include "scenarios/assignment/class_results.h"
+#include "scenarios/teaching/assignment/class_results.h"
 #include "tester/json_writer.h"
 #include "ui/cli/command.h"
 #include "ui/cli/mark_files.h"

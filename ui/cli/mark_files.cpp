@@ -10,7 +10,7 @@
 #include "base/text.h"
 #include "base/utf8.h"
 #include "history/readers/text_input.h"
-#include "scenarios/grading/escaped_text.h"
+#include "scenarios/teaching/grading/escaped_text.h"
 #include "ui/cli/lms_files.h"
 
 namespace paxoscope::command {

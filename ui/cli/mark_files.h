@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "scenarios/assignment/markbook.h"
+#include "scenarios/teaching/assignment/markbook.h"
 
 namespace paxoscope::command {
 

@@ -10,7 +10,7 @@
 #include "base/text.h"
 #include "ui/cli/command.h"
 #include "base/words.h"
-#include "scenarios/link/link.h"
+#include "scenarios/engine/link/link.h"
 
 namespace paxoscope::command {
 

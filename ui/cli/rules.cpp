@@ -6,7 +6,7 @@
 #include "base/text.h"
 #include "protocols.h"
 #include "replica/textbook.h"
-#include "scenarios/reference/paper_sections.h"
+#include "scenarios/teaching/reference/paper_sections.h"
 #include "ui/cli/command.h"
 #include "tester/json_writer.h"
 

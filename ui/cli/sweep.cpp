@@ -7,8 +7,8 @@
 #include "base/text.h"
 #include "fuzzing/ordered_jobs.h"
 #include "protocols.h"
-#include "scenarios/link/link.h"
-#include "scenarios/sweep/sweep_text.h"
+#include "scenarios/analysis/sweep/sweep_text.h"
+#include "scenarios/engine/link/link.h"
 #include "tester/json_writer.h"
 #include "ui/cli/open_run.h"
 

@@ -1,7 +1,7 @@
 // paxoscope table SCENARIO
 #pragma once
 
-#include "scenarios/sweep/sweep_row.h"
+#include "scenarios/analysis/sweep/sweep_row.h"
 #include "ui/cli/command.h"
 
 namespace paxoscope::command {

@@ -8,12 +8,12 @@
 #include "ui/cli/command.h"
 #include "ui/cli/sweep.h"
 #include "fuzzing/ordered_jobs.h"
-#include "scenarios/atlas/atlas.h"
-#include "scenarios/file/scenario.h"
+#include "scenarios/analysis/atlas/atlas.h"
+#include "scenarios/engine/file/scenario.h"
 #include "base/words.h"
-#include "scenarios/link/link.h"
-#include "scenarios/measure/survival.h"
-#include "scenarios/sweep/sweep_plan.h"
+#include "scenarios/engine/link/link.h"
+#include "scenarios/analysis/measure/survival.h"
+#include "scenarios/analysis/sweep/sweep_plan.h"
 #include "tester/json_writer.h"
 
 namespace paxoscope::command {

@@ -5,8 +5,8 @@
 #include <fstream>
 
 #include "base/plain_line.h"
-#include "scenarios/recording/opened_files.h"
-#include "scenarios/work/work_file.h"
+#include "scenarios/engine/recording/opened_files.h"
+#include "scenarios/teaching/work/work_file.h"
 #include "ui/app/app.h"
 #include "ui/sample_failure.h"
 

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "imgui.h"
-#include "scenarios/run/run_types.h"
+#include "scenarios/engine/run/run_types.h"
 #include "ui/kit/destinations.h"
 #include "ui/kit/item.h"
 #include "ui/kit/panel_id.h"

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "explore/spread.h"
-#include "scenarios/run/run_types.h"
+#include "scenarios/engine/run/run_types.h"
 #include "ui/kit/action_picker.h"
 #include "ui/kit/command.h"
 #include "ui/kit/memory.h"
@@ -18,7 +18,7 @@
 
 namespace paxoscope {
 struct Exploration;  // explore/explorer.h
-class Recording;     // scenarios/recording/recording.h
+class Recording;     // scenarios/engine/recording/recording.h
 }
 
 namespace paxoscope::ui {

@@ -8,7 +8,7 @@
 
 #include "imgui_impl_opengl3.h"
 #include "imgui_internal.h"
-#include "scenarios/run/experiment_file.h"
+#include "scenarios/engine/run/experiment_file.h"
 #include "ui/kit/fonts.h"
 #include "ui/kit/theme.h"
 #include "web/app/glyphs.h"

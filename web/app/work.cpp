@@ -2,13 +2,13 @@
 
 #include <emscripten/bind.h>
 
-#include "scenarios/debug/counterexample.h"
-#include "scenarios/exam/question_text.h"
-#include "scenarios/exam/sheets.h"
-#include "scenarios/file/writer.h"
-#include "scenarios/run/journal_text.h"
-#include "scenarios/run/run_inputs.h"
-#include "scenarios/run/search.h"
+#include "scenarios/engine/debug/counterexample.h"
+#include "scenarios/teaching/exam/question_text.h"
+#include "scenarios/teaching/exam/sheets.h"
+#include "scenarios/engine/file/writer.h"
+#include "scenarios/engine/run/journal_text.h"
+#include "scenarios/engine/run/run_inputs.h"
+#include "scenarios/engine/run/search.h"
 #include "ui/chrome/lms_package.h"
 #include "web/values.h"
 

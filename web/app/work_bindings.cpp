@@ -1,7 +1,7 @@
 // Bindings through which public/work-store.js stores My work, and public/files.js imports it.
 #include <emscripten/bind.h>
 
-#include "scenarios/work/work_file.h"
+#include "scenarios/teaching/work/work_file.h"
 #include "web/app/screen.h"
 
 namespace paxoscope::web {

@@ -123,11 +123,11 @@ def initializers(path: str, array: str) -> list[list[str]]:
 
 
 def question_kinds() -> str:
-    path = "scenarios/exam/exam.cpp"
+    path = "scenarios/teaching/exam/exam.cpp"
     topics = dict(re.findall(r'(k\w+) = "(.*)";', source(path)))
     rows = []
     for number, name, question, protocol, _, topic, lesson, *_ in initializers(path, "kKinds"):
-        kind = number if number.isdigit() else str(constant("scenarios/exam/timeline_questions.h", number))
+        kind = number if number.isdigit() else str(constant("scenarios/teaching/exam/timeline_questions.h", number))
         rows.append([kind, f"{name}: {question}", topics[topic], protocol, lesson_link(lesson)])
     return table(["Kind", "Question", "Topic", "Protocol", "Taught in"], rows)
 

@@ -2,7 +2,7 @@
 #include <emscripten/bind.h>
 #include <emscripten/emscripten.h>
 
-#include "scenarios/measure/bench.h"
+#include "scenarios/analysis/measure/bench.h"
 
 namespace paxoscope::web {
 namespace {

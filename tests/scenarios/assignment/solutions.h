@@ -7,9 +7,9 @@
 #include <map>
 #include <sstream>
 
-#include "scenarios/assignment/hand_in.h"
-#include "scenarios/assignment/ready_made.h"
-#include "scenarios/assignment/referee.h"
+#include "scenarios/teaching/assignment/hand_in.h"
+#include "scenarios/teaching/assignment/ready_made.h"
+#include "scenarios/teaching/assignment/referee.h"
 #include "tests/required.h"
 #include "world/world.h"
 

@@ -2,7 +2,7 @@
 #include <doctest/doctest.h>
 
 #include "base/text.h"
-#include "scenarios/assignment/log_lines.h"
+#include "scenarios/teaching/assignment/log_lines.h"
 #include "tests/scenarios/assignment/solutions.h"
 
 namespace paxoscope::assignment::log_lines_test {

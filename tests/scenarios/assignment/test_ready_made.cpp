@@ -2,8 +2,8 @@
 #include <set>
 
 #include "check/log_feasibility.h"
-#include "scenarios/assignment/attempt.h"
-#include "scenarios/run/pending.h"
+#include "scenarios/engine/run/pending.h"
+#include "scenarios/teaching/assignment/attempt.h"
 #include "tests/scenarios/assignment/solutions.h"
 
 namespace paxoscope::assignment::test_ready_made {

@@ -6,8 +6,8 @@
 #include <map>
 
 #include "kinds/kinds.h"
-#include "scenarios/atlas/atlas.h"
-#include "scenarios/availability/progress_text.h"
+#include "scenarios/analysis/atlas/atlas.h"
+#include "scenarios/analysis/availability/progress_text.h"
 #include "tests/scenarios/availability/faulty_runs.h"
 
 namespace paxoscope::test_progress {

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "kinds/kinds.h"
-#include "scenarios/availability/progress_check.h"
-#include "scenarios/availability/repair_search.h"
+#include "scenarios/analysis/availability/progress_check.h"
+#include "scenarios/analysis/availability/repair_search.h"
 #include "tests/scenarios/availability/faulty_runs.h"
 
 namespace paxoscope::test_verdict_claims {

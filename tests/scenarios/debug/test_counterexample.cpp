@@ -5,14 +5,14 @@
 #include <set>
 
 #include "protocols.h"
-#include "scenarios/debug/breakpoints.h"
-#include "scenarios/debug/counterexample.h"
-#include "scenarios/debug/diagnosis.h"
-#include "scenarios/debug/known_counterexamples.h"
-#include "scenarios/file/writer.h"
-#include "scenarios/run/journal_text.h"
-#include "scenarios/run/played.h"
-#include "scenarios/run/run.h"
+#include "scenarios/engine/debug/breakpoints.h"
+#include "scenarios/engine/debug/counterexample.h"
+#include "scenarios/engine/debug/diagnosis.h"
+#include "scenarios/engine/debug/known_counterexamples.h"
+#include "scenarios/engine/file/writer.h"
+#include "scenarios/engine/run/journal_text.h"
+#include "scenarios/engine/run/played.h"
+#include "scenarios/engine/run/run.h"
 #include "tests/effort.h"
 #include "tests/required.h"
 

@@ -10,10 +10,10 @@
 #include <vector>
 
 #include "protocols.h"
-#include "scenarios/debug/counterexample.h"
-#include "scenarios/debug/counterexample_script.h"
-#include "scenarios/debug/diagnosis.h"
-#include "scenarios/run/run.h"
+#include "scenarios/engine/debug/counterexample.h"
+#include "scenarios/engine/debug/counterexample_script.h"
+#include "scenarios/engine/debug/diagnosis.h"
+#include "scenarios/engine/run/run.h"
 #include "tests/required.h"
 
 namespace paxoscope::short_counterexample_test {

@@ -1,7 +1,7 @@
 // Watchpoints, the other stops that the debugger adds, and what a stop reports.
 #include <map>
 
-#include "scenarios/debug/breakpoints.h"
+#include "scenarios/engine/debug/breakpoints.h"
 #include "tests/required.h"
 #include "tests/scenarios/availability/faulty_runs.h"
 

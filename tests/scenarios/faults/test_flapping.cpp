@@ -2,8 +2,8 @@
 #include <doctest/doctest.h>
 
 #include "base/text.h"
-#include "scenarios/availability/progress_check.h"
-#include "scenarios/run/run_inputs.h"
+#include "scenarios/analysis/availability/progress_check.h"
+#include "scenarios/engine/run/run_inputs.h"
 #include "tests/required.h"
 
 namespace paxoscope::test_flapping {

@@ -4,10 +4,10 @@
 #include <filesystem>
 
 #include "protocols.h"
-#include "scenarios/file/ignored_settings.h"
-#include "scenarios/file/warnings.h"
-#include "scenarios/file/writer.h"
-#include "scenarios/metrics/experiment.h"
+#include "scenarios/analysis/metrics/experiment.h"
+#include "scenarios/engine/file/ignored_settings.h"
+#include "scenarios/engine/file/warnings.h"
+#include "scenarios/engine/file/writer.h"
 #include "swarm/swarm.h"
 #include "tests/required.h"
 #include "tests/scenarios/calling.h"

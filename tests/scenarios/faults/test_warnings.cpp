@@ -7,7 +7,7 @@
 
 #include "check/atomic_commit.h"
 #include "protocols.h"
-#include "scenarios/file/warnings.h"
+#include "scenarios/engine/file/warnings.h"
 #include "tests/scenarios/faults/scripted_run.h"
 
 namespace test_warnings {

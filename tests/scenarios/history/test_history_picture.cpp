@@ -5,8 +5,8 @@
 
 #include "base/rng.h"
 #include "history/readers/history_reader.h"
-#include "scenarios/history/history_html.h"
-#include "scenarios/history/history_layout.h"
+#include "scenarios/engine/history/history_html.h"
+#include "scenarios/engine/history/history_layout.h"
 #include "tests/scenarios/calling.h"
 #include "tests/scenarios/history/example_histories.h"
 

@@ -2,7 +2,7 @@
 #include <doctest/doctest.h>
 
 #include "kinds/kinds.h"
-#include "scenarios/sweep/seed_run.h"
+#include "scenarios/analysis/sweep/seed_run.h"
 #include "tests/scenarios/availability/faulty_runs.h"
 
 namespace paxoscope::test_downtime {

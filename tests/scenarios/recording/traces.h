@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "scenarios/recording/recording.h"
+#include "scenarios/engine/recording/recording.h"
 
 namespace paxoscope::trace_tests {
 

@@ -9,9 +9,9 @@
 
 #include "base/text.h"
 #include "protocols.h"
-#include "scenarios/export/xml_text.h"
-#include "scenarios/reference/glossary.h"
-#include "scenarios/reference/page_html.h"
+#include "scenarios/engine/export/xml_text.h"
+#include "scenarios/teaching/reference/glossary.h"
+#include "scenarios/teaching/reference/page_html.h"
 #include "tests/files.h"
 #include "tests/scenarios/fixture.h"
 

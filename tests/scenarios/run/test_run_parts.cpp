@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "protocols.h"
-#include "scenarios/run/run.h"
+#include "scenarios/engine/run/run.h"
 #include "tests/scenarios/fixture.h"
 
 namespace paxoscope::test {

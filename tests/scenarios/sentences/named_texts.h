@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "kinds/kinds.h"
-#include "scenarios/run/pending.h"
-#include "scenarios/run/run.h"
+#include "scenarios/engine/run/pending.h"
+#include "scenarios/engine/run/run.h"
 #include "view/knowledge.h"
 #include "view/state_table.h"
 

@@ -1,11 +1,11 @@
 // How authored text marks its servers, and how text without marks gets them.
 #include "base/rng.h"
 #include "base/text.h"
-#include "scenarios/file/bare_letters.h"
-#include "scenarios/file/lesson_text.h"
-#include "scenarios/file/server_marks.h"
-#include "scenarios/file/writer.h"
-#include "scenarios/lesson/check.h"
+#include "scenarios/engine/file/bare_letters.h"
+#include "scenarios/engine/file/lesson_text.h"
+#include "scenarios/engine/file/server_marks.h"
+#include "scenarios/engine/file/writer.h"
+#include "scenarios/teaching/lesson/check.h"
 #include "tests/scenarios/fixture.h"
 #include "tests/server_letters.h"
 

@@ -9,7 +9,7 @@
 
 #include "base/text.h"
 #include "protocols.h"
-#include "scenarios/file/writer.h"
+#include "scenarios/engine/file/writer.h"
 #include "swarm/swarm.h"
 #include "tests/scenarios/fixture.h"
 #include "tests/text.h"

@@ -5,12 +5,12 @@
 
 #include "base/text.h"
 #include "protocols.h"
-#include "scenarios/availability/progress_check.h"
+#include "scenarios/analysis/availability/progress_check.h"
+#include "scenarios/analysis/metrics/experiment.h"
+#include "scenarios/analysis/sweep/sweep_text.h"
 #include "scenarios/builtin.h"
-#include "scenarios/link/link.h"
-#include "scenarios/metrics/experiment.h"
-#include "scenarios/run/experiment_file.h"
-#include "scenarios/sweep/sweep_text.h"
+#include "scenarios/engine/link/link.h"
+#include "scenarios/engine/run/experiment_file.h"
 #include "tests/effort.h"
 #include "tests/required.h"
 

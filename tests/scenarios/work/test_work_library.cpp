@@ -6,12 +6,12 @@
 
 #include "base/text.h"
 #include "scenarios/builtin.h"
-#include "scenarios/run/run_inputs.h"
-#include "scenarios/work/autosave.h"
-#include "scenarios/work/saved_assignment.h"
-#include "scenarios/work/saved_run.h"
-#include "scenarios/work/work_directory.h"
-#include "scenarios/work/work_file.h"
+#include "scenarios/engine/run/run_inputs.h"
+#include "scenarios/teaching/work/autosave.h"
+#include "scenarios/teaching/work/saved_assignment.h"
+#include "scenarios/teaching/work/saved_run.h"
+#include "scenarios/teaching/work/work_directory.h"
+#include "scenarios/teaching/work/work_file.h"
 #include "tests/files.h"
 #include "tests/required.h"
 

@@ -9,10 +9,10 @@
 #include <vector>
 
 #include "scenarios/builtin.h"
-#include "scenarios/file/writer.h"
-#include "scenarios/run/journal_text.h"
-#include "scenarios/run/run_inputs.h"
-#include "scenarios/solve/question_link.h"
+#include "scenarios/engine/file/writer.h"
+#include "scenarios/engine/run/journal_text.h"
+#include "scenarios/engine/run/run_inputs.h"
+#include "scenarios/teaching/solve/question_link.h"
 #include "tests/ui/shown.h"
 
 namespace paxoscope::ui {

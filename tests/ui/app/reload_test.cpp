@@ -1,8 +1,8 @@
 // What the page keeps across a reload besides a run's link: its branches and the editor's draft.
 #include "scenarios/builtin.h"
-#include "scenarios/run/journal_text.h"
-#include "scenarios/run/run_inputs.h"
-#include "scenarios/work/run_memo.h"
+#include "scenarios/engine/run/journal_text.h"
+#include "scenarios/engine/run/run_inputs.h"
+#include "scenarios/teaching/work/run_memo.h"
 #include "tests/ui/input.h"
 
 namespace paxoscope::ui::reload_test {

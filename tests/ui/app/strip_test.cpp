@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 #include "scenarios/builtin.h"
-#include "scenarios/lesson/play.h"
+#include "scenarios/teaching/lesson/play.h"
 #include "tests/required.h"
 #include "tests/ui/shown.h"
 #include "ui/app/slides/slide_export.h"

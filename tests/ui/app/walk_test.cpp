@@ -8,8 +8,8 @@
 
 #include "base/rng.h"
 #include "base/text.h"
-#include "scenarios/assignment/ready_made.h"
-#include "scenarios/work/saved_run.h"
+#include "scenarios/teaching/assignment/ready_made.h"
+#include "scenarios/teaching/work/saved_run.h"
 #include "tests/ui/app/browser_tab.h"
 #include "tests/ui/input.h"
 

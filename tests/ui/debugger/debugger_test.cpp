@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "protocols.h"
-#include "scenarios/debug/counterexample.h"
+#include "scenarios/engine/debug/counterexample.h"
 #include "tests/text.h"
 #include "tests/ui/input.h"
 #include "tests/ui/layout/layout_faults_of.h"

@@ -1,5 +1,5 @@
 // Logs that conflict: the grid shows where, and the right entry is marked as overwritten.
-#include "scenarios/run/analysis/log_conflicts.h"
+#include "scenarios/engine/run/analysis/log_conflicts.h"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 #include <doctest/doctest.h>
 
 #include "base/text.h"
-#include "scenarios/metrics/experiment.h"
+#include "scenarios/analysis/metrics/experiment.h"
 #include "tests/ui/layout/layout_faults_of.h"
 
 namespace paxoscope::ui::metrics_panel_test {

@@ -3,8 +3,8 @@
 #include <sstream>
 
 #include "scenarios/builtin.h"
-#include "scenarios/run/run_inputs.h"
-#include "scenarios/solve/question_link.h"
+#include "scenarios/engine/run/run_inputs.h"
+#include "scenarios/teaching/solve/question_link.h"
 #include "tests/places.h"
 #include "tests/ui/layout/layout_faults_of.h"
 #include "ui/app/open_files.h"

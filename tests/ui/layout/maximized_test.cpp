@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "base/text.h"
-#include "scenarios/assignment/ready_made.h"
+#include "scenarios/teaching/assignment/ready_made.h"
 #include "tests/files.h"
 #include "tests/ui/input.h"
 #include "tests/ui/layout/layout_faults_of.h"

@@ -5,7 +5,7 @@
 
 #include "base/text.h"
 #include "scenarios/builtin.h"
-#include "scenarios/run/analysis/logical_clocks.h"
+#include "scenarios/engine/run/analysis/logical_clocks.h"
 #include "tests/required.h"
 #include "tests/ui/shown.h"
 #include "ui/app/open_files.h"

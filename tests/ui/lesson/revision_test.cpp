@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 #include "scenarios/builtin.h"
-#include "scenarios/exam/lesson_practice.h"
+#include "scenarios/teaching/exam/lesson_practice.h"
 #include "tests/ui/input.h"
 #include "tests/ui/layout/layout_faults_of.h"
 

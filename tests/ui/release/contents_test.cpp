@@ -6,8 +6,8 @@
 #include <sstream>
 #include <string>
 
-#include "scenarios/work/work_directory.h"
-#include "scenarios/work/work_file.h"
+#include "scenarios/teaching/work/work_directory.h"
+#include "scenarios/teaching/work/work_file.h"
 #include "tests/files.h"
 #include "tests/required.h"
 

@@ -4,8 +4,8 @@
 #include <string>
 
 #include "base/text.h"
-#include "scenarios/exam/result_code.h"
-#include "scenarios/grading/gradebook.h"
+#include "scenarios/teaching/exam/result_code.h"
+#include "scenarios/teaching/grading/gradebook.h"
 
 namespace paxoscope::grading::grading_test {
 

@@ -1,7 +1,7 @@
 // My work: what is saved and when, and what its page does with the items.
 #include "scenarios/builtin.h"
-#include "scenarios/run/run_inputs.h"
-#include "scenarios/work/saved_run.h"
+#include "scenarios/engine/run/run_inputs.h"
+#include "scenarios/teaching/work/saved_run.h"
 #include "tests/ui/input.h"
 #include "tests/ui/layout/layout_faults_of.h"
 

@@ -5,7 +5,7 @@
 
 #include "base/text.h"
 #include "kinds/kinds.h"
-#include "scenarios/run/analysis/log_conflicts.h"
+#include "scenarios/engine/run/analysis/log_conflicts.h"
 #include "ui/kit/svg/svg_canvas.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lesson/look.h"

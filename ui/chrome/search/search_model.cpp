@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/reference/data_files.h"
+#include "scenarios/teaching/reference/data_files.h"
 #include "ui/views/panels/panels.h"
 
 namespace paxoscope::ui {

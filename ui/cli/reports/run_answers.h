@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/run/run.h"
+#include "scenarios/engine/run/run.h"
 #include "tester/json_writer.h"
 
 namespace paxoscope::command {

@@ -3,7 +3,7 @@
 
 #include <span>
 
-#include "scenarios/metrics/metrics.h"
+#include "scenarios/analysis/metrics/metrics.h"
 #include "tester/json_writer.h"
 
 namespace paxoscope::command {

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/run/simulation.h"
+#include "scenarios/engine/run/simulation.h"
 #include "tester/json_writer.h"
 
 namespace paxoscope::command {

@@ -1,7 +1,7 @@
 // The output of `paxoscope solve`.
 #pragma once
 
-#include "scenarios/solve/solution.h"
+#include "scenarios/teaching/solve/solution.h"
 #include "tester/json_writer.h"
 
 namespace paxoscope::command {

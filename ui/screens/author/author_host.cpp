@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "scenarios/file/writer.h"
+#include "scenarios/engine/file/writer.h"
 #include "ui/chrome/navigation.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/common/simulated_source.h"

@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "scenarios/lesson/draft.h"
+#include "scenarios/teaching/lesson/draft.h"
 #include "ui/kit/view.h"
 
 namespace paxoscope::ui {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/lesson/draft.h"
+#include "scenarios/teaching/lesson/draft.h"
 #include "ui/chrome/topbar.h"
 #include "ui/kit/view.h"
 #include "ui/screens/lesson/look.h"

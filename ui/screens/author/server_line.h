@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "scenarios/lesson/draft.h"
+#include "scenarios/teaching/lesson/draft.h"
 
 namespace paxoscope::ui {
 

@@ -1,7 +1,7 @@
 #include "ui/screens/common/platform.h"
 
 #include "base/text.h"
-#include "scenarios/reference/page_html.h"
+#include "scenarios/teaching/reference/page_html.h"
 
 namespace paxoscope::ui {
 

@@ -8,8 +8,8 @@
 #include "ui/kit/view.h"
 
 namespace paxoscope {
-struct CounterexampleQuery;     // scenarios/debug/counterexample.h
-struct CounterexampleProgress;  // scenarios/debug/counterexample.h
+struct CounterexampleQuery;     // scenarios/engine/debug/counterexample.h
+struct CounterexampleProgress;  // scenarios/engine/debug/counterexample.h
 }  // namespace paxoscope
 
 namespace paxoscope::ui {

@@ -4,7 +4,7 @@
 
 #include "base/text.h"
 #include "base/words.h"
-#include "scenarios/exam/exam.h"
+#include "scenarios/teaching/exam/exam.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "scenarios/work/work_file.h"
+#include "scenarios/teaching/work/work_file.h"
 #include "ui/chrome/navigation.h"
 #include "ui/chrome/topbar.h"
 #include "ui/kit/scroll.h"

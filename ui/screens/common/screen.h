@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/work/work_library.h"
+#include "scenarios/teaching/work/work_library.h"
 #include "ui/chrome/help_card.h"
 #include "ui/chrome/notice.h"
 #include "ui/chrome/topbar.h"

@@ -5,8 +5,8 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/run/run.h"
-#include "scenarios/run/run_source.h"
+#include "scenarios/engine/run/run.h"
+#include "scenarios/engine/run/run_source.h"
 
 namespace paxoscope::ui {
 

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "scenarios/history/checked_history.h"
+#include "scenarios/engine/history/checked_history.h"
 
 namespace paxoscope::ui {
 

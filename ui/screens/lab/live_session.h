@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "scenarios/recording/recording.h"
+#include "scenarios/engine/recording/recording.h"
 #include "ui/screens/common/run_player.h"
 #include "ui/views/live/live_view.h"
 

@@ -5,9 +5,9 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/run/analysis/downtime.h"
-#include "scenarios/run/run.h"
-#include "scenarios/run/analysis/scores.h"
+#include "scenarios/engine/run/analysis/downtime.h"
+#include "scenarios/engine/run/run.h"
+#include "scenarios/engine/run/analysis/scores.h"
 
 namespace paxoscope::ui {
 

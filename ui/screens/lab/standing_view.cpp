@@ -5,7 +5,7 @@
 
 #include "base/quantity.h"
 #include "base/text.h"
-#include "scenarios/availability/run_outcome.h"
+#include "scenarios/analysis/availability/run_outcome.h"
 #include "ui/kit/values.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/metrics/plot.h"

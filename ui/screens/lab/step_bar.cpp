@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "base/text.h"
-#include "scenarios/recording/recording.h"
+#include "scenarios/engine/recording/recording.h"
 #include "trace/text_pool.h"
 #include "ui/kit/bar_button.h"
 #include "ui/screens/lab/step_text.h"

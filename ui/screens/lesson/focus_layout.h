@@ -2,7 +2,7 @@
 // logs.
 #pragma once
 
-#include "scenarios/lesson/play.h"
+#include "scenarios/teaching/lesson/play.h"
 #include "ui/screens/lesson/look.h"
 #include "ui/views/focus/focus_view.h"
 

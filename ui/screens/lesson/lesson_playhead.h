@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "scenarios/lesson/play.h"
+#include "scenarios/teaching/lesson/play.h"
 
 namespace paxoscope::ui {
 

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "scenarios/lesson/play.h"
+#include "scenarios/teaching/lesson/play.h"
 #include "ui/screens/lesson/parts.h"
 
 namespace paxoscope::ui {

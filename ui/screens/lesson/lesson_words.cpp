@@ -6,7 +6,7 @@
 #include "base/quantity.h"
 #include "base/text.h"
 #include "scenarios/builtin.h"
-#include "scenarios/exam/lesson_practice.h"
+#include "scenarios/teaching/exam/lesson_practice.h"
 #include "ui/chrome/lms_package.h"
 #include "ui/screens/lesson/traitor_tools.h"
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <utility>
 
-#include "scenarios/lesson/play.h"
+#include "scenarios/teaching/lesson/play.h"
 #include "ui/screens/lesson/lesson_picture.h"
 
 namespace paxoscope::ui {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/lesson/what_if.h"
+#include "scenarios/teaching/lesson/what_if.h"
 #include "ui/screens/lesson/parts.h"
 #include "ui/screens/lesson/sides.h"
 #include "ui/views/progress/progress_watch.h"

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "scenarios/builtin.h"
-#include "scenarios/exam/exam.h"
+#include "scenarios/teaching/exam/exam.h"
 #include "ui/kit/view.h"
 
 namespace paxoscope::ui {

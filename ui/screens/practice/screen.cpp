@@ -4,9 +4,9 @@
 #include <cmath>
 
 #include "base/text.h"
-#include "scenarios/exam/consistency_models.h"
-#include "scenarios/exam/new_views.h"
-#include "scenarios/exam/result_code.h"
+#include "scenarios/teaching/exam/consistency_models.h"
+#include "scenarios/teaching/exam/new_views.h"
+#include "scenarios/teaching/exam/result_code.h"
 #include "ui/kit/draw.h"
 #include "ui/screens/practice/assignment_forms.h"
 #include "ui/chrome/marks.h"

@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "scenarios/diagram/column_layout.h"
-#include "scenarios/solve/solution.h"
+#include "scenarios/teaching/diagram/column_layout.h"
+#include "scenarios/teaching/solve/solution.h"
 
 namespace paxoscope::ui {
 

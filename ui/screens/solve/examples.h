@@ -3,7 +3,7 @@
 
 #include <array>
 
-#include "scenarios/solve/solution.h"
+#include "scenarios/teaching/solve/solution.h"
 
 namespace paxoscope::ui {
 

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "scenarios/solve/solution.h"
+#include "scenarios/teaching/solve/solution.h"
 #include "ui/views/spacetime/scene.h"
 
 namespace paxoscope::ui {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "scenarios/solve/solve.h"
+#include "scenarios/teaching/solve/solve.h"
 
 namespace paxoscope::ui {
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/solve/solution.h"
+#include "scenarios/teaching/solve/solution.h"
 
 namespace paxoscope::ui {
 

@@ -5,10 +5,10 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/file/server_marks.h"
-#include "scenarios/run/run.h"
-#include "scenarios/solve/question_link.h"
-#include "scenarios/solve/solution_runs.h"
+#include "scenarios/engine/file/server_marks.h"
+#include "scenarios/engine/run/run.h"
+#include "scenarios/teaching/solve/question_link.h"
+#include "scenarios/teaching/solve/solution_runs.h"
 #include "ui/chrome/navigation.h"
 #include "ui/screens/solve/answer_card.h"
 #include "ui/screens/solve/examples.h"

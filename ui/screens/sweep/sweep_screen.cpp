@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/run/analysis/downtime.h"
-#include "scenarios/sweep/sweep_text.h"
+#include "scenarios/analysis/sweep/sweep_text.h"
+#include "scenarios/engine/run/analysis/downtime.h"
 #include "ui/chrome/wrapped_text.h"
 #include "ui/kit/checkbox.h"
 #include "ui/views/sweep/sweep_network.h"

@@ -4,8 +4,8 @@
 #include <cmath>
 
 #include "base/text.h"
-#include "scenarios/run/analysis/downtime.h"
-#include "scenarios/sweep/sweep_text.h"
+#include "scenarios/analysis/sweep/sweep_text.h"
+#include "scenarios/engine/run/analysis/downtime.h"
 #include "ui/chrome/wrapped_text.h"
 #include "ui/screens/slide/slide.h"
 #include "ui/views/sweep/sweep_network.h"

@@ -5,10 +5,10 @@
 #include "base/text.h"
 #include "base/words.h"
 #include "protocols.h"
-#include "scenarios/assignment/goal.h"
-#include "scenarios/assignment/log_lines.h"
-#include "scenarios/assignment/ready_made.h"
-#include "scenarios/debug/counterexample_script.h"
+#include "scenarios/engine/debug/counterexample_script.h"
+#include "scenarios/teaching/assignment/goal.h"
+#include "scenarios/teaching/assignment/log_lines.h"
+#include "scenarios/teaching/assignment/ready_made.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "replica/protocol_info.h"
-#include "scenarios/work/saved_assignment.h"
+#include "scenarios/teaching/work/saved_assignment.h"
 #include "ui/screens/common/form.h"
 
 namespace paxoscope::ui {

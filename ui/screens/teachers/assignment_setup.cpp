@@ -4,7 +4,7 @@
 
 #include "base/text.h"
 #include "protocols.h"
-#include "scenarios/assignment/referee.h"
+#include "scenarios/teaching/assignment/referee.h"
 #include "ui/chrome/navigation.h"
 
 namespace paxoscope::ui {

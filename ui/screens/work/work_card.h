@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string>
 
-#include "scenarios/work/work_library.h"
+#include "scenarios/teaching/work/work_library.h"
 #include "ui/chrome/search/page_scroll.h"
 
 namespace paxoscope::ui {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/work/work_library.h"
+#include "scenarios/teaching/work/work_library.h"
 
 namespace paxoscope::ui {
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include "scenarios/debug/listings.h"
-#include "scenarios/run/run.h"
+#include "scenarios/engine/debug/listings.h"
+#include "scenarios/engine/run/run.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/algorithm/debug_state.h"
 

@@ -5,7 +5,7 @@
 
 #include "base/quantity.h"
 #include "base/text.h"
-#include "scenarios/run/run.h"
+#include "scenarios/engine/run/run.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/algorithm/debug_state.h"
 #include "view/describe_text.h"

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/debug/diagnosis.h"
-#include "scenarios/debug/listings.h"
+#include "scenarios/engine/debug/diagnosis.h"
+#include "scenarios/engine/debug/listings.h"
 
 namespace paxoscope::ui {
 

@@ -5,7 +5,7 @@
 
 #include "base/text.h"
 #include "protocols.h"
-#include "scenarios/run/run.h"
+#include "scenarios/engine/run/run.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/algorithm/code_listing.h"
 #include "ui/views/algorithm/debug_state.h"

@@ -7,8 +7,8 @@
 
 #include "base/quantity.h"
 #include "base/text.h"
-#include "scenarios/availability/progress_text.h"
-#include "scenarios/causes/leader_text.h"
+#include "scenarios/analysis/availability/progress_text.h"
+#include "scenarios/analysis/causes/leader_text.h"
 #include "ui/kit/names.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"

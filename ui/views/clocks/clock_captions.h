@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "scenarios/run/analysis/logical_clocks.h"
+#include "scenarios/engine/run/analysis/logical_clocks.h"
 #include "ui/kit/view.h"
 
 namespace paxoscope::ui {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/run/analysis/logical_clocks.h"
+#include "scenarios/engine/run/analysis/logical_clocks.h"
 #include "ui/kit/view.h"
 #include "ui/views/spacetime/scene.h"
 

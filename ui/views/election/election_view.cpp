@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "base/text.h"
-#include "scenarios/file/lesson_text.h"
+#include "scenarios/engine/file/lesson_text.h"
 #include "ui/kit/names.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"

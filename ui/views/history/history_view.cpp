@@ -4,8 +4,8 @@
 #include <cmath>
 
 #include "base/text.h"
-#include "scenarios/exam/consistency_models.h"
-#include "scenarios/exam/exam.h"
+#include "scenarios/teaching/exam/consistency_models.h"
+#include "scenarios/teaching/exam/exam.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/history/sequential_check.h"
 #include "ui/views/log_view/proposals.h"

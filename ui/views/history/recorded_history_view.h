@@ -4,7 +4,7 @@
 
 #include <optional>
 
-#include "scenarios/history/history_layout.h"
+#include "scenarios/engine/history/history_layout.h"
 #include "ui/kit/scroll.h"
 
 namespace paxoscope::ui {

@@ -9,7 +9,7 @@
 #include "base/text.h"
 #include "history/live_history.h"
 #include "history/run_consistency.h"
-#include "scenarios/run/run.h"
+#include "scenarios/engine/run/run.h"
 #include "ui/kit/reveal.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/history/history_view.h"

@@ -5,8 +5,8 @@
 #include "base/text.h"
 #include "kinds/kinds.h"
 #include "protocols.h"
-#include "scenarios/debug/diagnosis.h"
-#include "scenarios/run/analysis/log_conflicts.h"
+#include "scenarios/engine/debug/diagnosis.h"
+#include "scenarios/engine/run/analysis/log_conflicts.h"
 #include "ui/views/log_view/log_view.h"
 #include "view/difference.h"
 

@@ -1,8 +1,8 @@
 // What a picture shows of the servers' contents: the ends of their logs, or a single value.
 #pragma once
 
-#include "scenarios/lesson/highlighted_entry.h"
-#include "scenarios/run/run.h"
+#include "scenarios/engine/run/run.h"
+#include "scenarios/teaching/lesson/highlighted_entry.h"
 #include "view/observation.h"
 
 namespace paxoscope::ui {

@@ -3,8 +3,8 @@
 #include <array>
 
 #include "base/text.h"
-#include "scenarios/file/setup_edit.h"
-#include "scenarios/file/setup_reader.h"
+#include "scenarios/engine/file/setup_edit.h"
+#include "scenarios/engine/file/setup_reader.h"
 #include "ui/kit/values.h"
 #include "ui/views/menus/menus.h"
 #include "ui/views/regions/region_view.h"

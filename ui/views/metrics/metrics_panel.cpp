@@ -6,8 +6,8 @@
 #include <memory>
 
 #include "base/text.h"
-#include "scenarios/metrics/experiment.h"
-#include "scenarios/run/run.h"
+#include "scenarios/analysis/metrics/experiment.h"
+#include "scenarios/engine/run/run.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/log_view/proposals.h"

@@ -4,8 +4,8 @@
 
 #include "base/text.h"
 #include "protocols.h"
-#include "scenarios/debug/diagnosis.h"
-#include "scenarios/run/run.h"
+#include "scenarios/engine/debug/diagnosis.h"
+#include "scenarios/engine/run/run.h"
 #include "ui/kit/checkbox.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"

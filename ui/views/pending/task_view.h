@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <functional>
 
-#include "scenarios/assignment/assignment.h"
+#include "scenarios/teaching/assignment/assignment.h"
 #include "ui/kit/view.h"
 
 namespace paxoscope::ui {

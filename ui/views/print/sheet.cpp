@@ -1,9 +1,9 @@
 #include "ui/views/print/sheet.h"
 
 #include "base/text.h"
-#include "scenarios/exam/marked_html.h"
-#include "scenarios/export/xml_text.h"
-#include "scenarios/lesson/play.h"
+#include "scenarios/teaching/exam/marked_html.h"
+#include "scenarios/engine/export/xml_text.h"
+#include "scenarios/teaching/lesson/play.h"
 #include "ui/views/certificates/certificate_view.h"
 #include "ui/views/cluster/shop_view.h"
 #include "ui/views/log_view/entry_focus.h"

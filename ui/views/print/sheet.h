@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "scenarios/run/run.h"
+#include "scenarios/engine/run/run.h"
 
 namespace paxoscope::ui {
 

@@ -3,8 +3,8 @@
 #include <string>
 
 #include "scenarios/builtin.h"
-#include "scenarios/debug/known_counterexamples.h"
-#include "scenarios/recording/recording.h"
+#include "scenarios/engine/debug/known_counterexamples.h"
+#include "scenarios/engine/recording/recording.h"
 #include "ui/kit/widgets.h"
 
 namespace paxoscope::ui {

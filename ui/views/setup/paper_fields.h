@@ -3,7 +3,7 @@
 
 #include <span>
 
-#include "scenarios/debug/listings.h"
+#include "scenarios/engine/debug/listings.h"
 #include "ui/views/setup/fields.h"
 
 namespace paxoscope::ui {

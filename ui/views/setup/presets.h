@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "scenarios/file/setup_edit.h"
+#include "scenarios/engine/file/setup_edit.h"
 #include "ui/views/setup/fields.h"
 
 namespace paxoscope::ui {

@@ -6,9 +6,9 @@
 #include "base/assert.h"
 #include "base/text.h"
 #include "protocols.h"
-#include "scenarios/file/setup_edit.h"
-#include "scenarios/file/writer.h"
-#include "scenarios/run/run.h"
+#include "scenarios/engine/file/setup_edit.h"
+#include "scenarios/engine/file/writer.h"
+#include "scenarios/engine/run/run.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -6,9 +6,9 @@
 
 #include "base/text.h"
 #include "check/log_feasibility.h"
-#include "scenarios/file/lesson_text.h"
-#include "scenarios/file/setup_reader.h"
-#include "scenarios/file/typed_text.h"
+#include "scenarios/engine/file/lesson_text.h"
+#include "scenarios/engine/file/setup_reader.h"
+#include "scenarios/engine/file/typed_text.h"
 #include "ui/kit/reveal.h"
 #include "view/describe_text.h"
 #include "view/named_text.h"

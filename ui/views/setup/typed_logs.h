@@ -6,7 +6,7 @@
 
 #include "notation/log_reader.h"
 #include "replica/protocol_info.h"
-#include "scenarios/file/setup_edit.h"
+#include "scenarios/engine/file/setup_edit.h"
 #include "ui/views/setup/fields.h"
 
 namespace paxoscope::ui {

@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/run/mark_labels.h"
-#include "scenarios/run/run.h"
+#include "scenarios/engine/run/mark_labels.h"
+#include "scenarios/engine/run/run.h"
 #include "ui/kit/draw.h"
 #include "ui/views/spacetime/event_columns.h"
 #include "ui/views/spacetime/in_sight.h"

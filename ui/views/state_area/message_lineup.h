@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <optional>
 
-#include "scenarios/recording/tested_run.h"
+#include "scenarios/engine/recording/tested_run.h"
 #include "ui/views/log_view/log_view.h"
 
 namespace paxoscope::ui {

@@ -6,7 +6,7 @@
 
 #include "base/quantity.h"
 #include "base/text.h"
-#include "scenarios/sweep/sweep_text.h"
+#include "scenarios/analysis/sweep/sweep_text.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/progress/verdict_chip.h"
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "base/text.h"
-#include "scenarios/recording/reported_messages.h"
+#include "scenarios/engine/recording/reported_messages.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/recording/tested_frame.h"
 #include "ui/views/spacetime/label_placer.h"

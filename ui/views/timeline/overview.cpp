@@ -7,7 +7,7 @@
 
 #include "base/text.h"
 #include "kinds/kinds.h"
-#include "scenarios/run/run.h"
+#include "scenarios/engine/run/run.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/progress/progress_watch.h"
 #include "ui/views/recording/tested_frame.h"

@@ -4,7 +4,7 @@
 #include <span>
 #include <vector>
 
-#include "scenarios/recording/tested_run.h"
+#include "scenarios/engine/recording/tested_run.h"
 #include "ui/views/spacetime/painter.h"
 #include "ui/views/spacetime/run_scene.h"
 

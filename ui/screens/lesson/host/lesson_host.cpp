@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "scenarios/builtin.h"
-#include "scenarios/file/writer.h"
-#include "scenarios/work/saved_run.h"
+#include "scenarios/engine/file/writer.h"
+#include "scenarios/teaching/work/saved_run.h"
 #include "ui/chrome/lms_package.h"
 #include "ui/screens/common/revision.h"
 #include "ui/screens/lesson/host/figure_menu.h"

@@ -1,0 +1,35 @@
+#include "scenarios/analysis/availability/repair_check.h"
+
+namespace paxoscope {
+
+bool RepairCheck::advance(uint64_t& budget) {
+  while (budget > 0) {
+    if (!trial_) {
+      trial_.emplace(world_, plan_);
+      charge_for_copy(world_, budget);
+    }
+    if (!trial_->advance(budget)) return false;
+    if (!plan_next(trial_->outcome())) return true;
+    trial_.reset();
+  }
+  return false;
+}
+
+bool RepairCheck::plan_next(const TrialOutcome& outcome) {
+  // On unreliable links, a calm stretch after several elections may be luck.
+  constexpr uint32_t kMaxElectionsIfUnreliable = 3;
+  if (outcome.is_unstable || outcome.is_inconclusive) return false;
+  if (outcome.is_unreliable && outcome.elections > kMaxElectionsIfUnreliable) return false;
+  depends_on_luck_ |= outcome.is_unreliable || outcome.elections > 0;
+  if (plan_.load == TrialPlan::Load::steady) {
+    if (outcome.answer_us < 0 || !outcome.serves_writes) return false;
+    if (plan_.sample == 0) first_answer_us_ = outcome.answer_us;
+    plan_.load = TrialPlan::Load::none;
+    return true;
+  }
+  plan_.load = TrialPlan::Load::steady;
+  is_confirmed_ = ++plan_.sample == kSamples || !depends_on_luck_;
+  return !is_confirmed_;
+}
+
+}  // namespace paxoscope

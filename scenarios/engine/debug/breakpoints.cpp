@@ -1,0 +1,179 @@
+#include "scenarios/engine/debug/breakpoints.h"
+
+#include <algorithm>
+#include <vector>
+
+#include "base/text.h"
+#include "check/added_invariants.h"
+#include "protocols.h"
+#include "scenarios/engine/debug/diagnosis.h"
+#include "scenarios/engine/debug/listings.h"
+#include "scenarios/engine/file/byzantine_claim.h"
+#include "scenarios/engine/file/omnipaxos_claim.h"
+#include "scenarios/engine/file/timeline_claim.h"
+#include "scenarios/engine/run/run.h"
+#include "view/assignments.h"
+#include "view/describe_text.h"
+#include "view/fields.h"
+#include "world/describe_names.h"
+
+namespace paxoscope {
+namespace {
+
+void add_breakpoint_name(std::vector<std::string>& names, const std::string& name) {
+  if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
+}
+
+/// Turns "nextIndex[B]" into "nextIndex[SERVER]".
+std::string with_any_subscript(const std::string& variable) {
+  return variable.ends_with(']') ? variable.substr(0, variable.find('[')) + "[SERVER]" : variable;
+}
+
+/// Returns the names that a breakpoint of this unit can have in `run`. Those of a condition are rules.
+std::vector<std::string> breakpoint_names(StepUnit unit, const Run& run) {
+  const ProtocolInfo& protocol = find_protocol(run.options().protocol)->info();
+  std::vector<std::string> names;
+  if (unit == StepUnit::message) {
+    names.assign(protocol.message_names.begin(), protocol.message_names.end());
+  } else if (unit == StepUnit::violation) {
+    for (size_t i = 0; i < kCheckCount; ++i)
+      if (const auto id = static_cast<CheckId>(i); applies(id, protocol.traits))
+        names.emplace_back(check_info(id).id);
+    for (const InvariantInfo* added : added_invariants(protocol)) names.emplace_back(added->id);
+  } else if (unit == StepUnit::watch) {
+    // Some variables exist only at a leader, so this plays a little from the present and from the start.
+    constexpr int kEventsAhead = 500;
+    for (const uint64_t event : {run.event(), uint64_t{0}}) {
+      RunState state = run.simulation().state_at(event);
+      for (int ahead = 0; ahead == 0 || (ahead < kEventsAhead && run.simulation().replay(state)); ++ahead)
+        for (const World::Host& host : state.world.hosts()) {
+          if (ahead > 0 && host.id != state.world.touched()) continue;
+          for (const Field& field : watchable_fields(host))
+            add_breakpoint_name(names, with_any_subscript(watch_name(field)));
+        }
+    }
+  } else if (unit == StepUnit::condition) {
+    for (const RuleInfo& rule : protocol.rules) names.emplace_back(rule.id);
+  } else {
+    for (const Listing listing : {Listing::implementation, Listing::textbook})
+      for (const CodeHandler& handler : run.code().pseudo_code(listing).handlers)
+        for (const CodeLine& line : handler.lines)
+          if (line.kind == CodeLineKind::statement) add_breakpoint_name(names, line.id);
+  }
+  return names;
+}
+
+Result<void> check_breakpoint_name(StepUnit unit, const char* noun, const std::string& name, const Run& run) {
+  const std::vector<std::string> names = breakpoint_names(unit, run);
+  if (std::find(names.begin(), names.end(), name) != names.end()) return {};
+  std::string choices;
+  for (const std::string& choice : names) append_item(choices, ", ", choice);
+  return fail(concat(run.simulation().protocol().info().name, " has no ", noun, " named ", quote(name),
+                     "; expected one of: ", choices));
+}
+
+Result<void> check_breakpoint(const Stop& stop, const Run& run) {
+  const Condition condition = stop.unit == StepUnit::condition ? *parse_condition(stop.message) : Condition();
+  const ServerSet named = server_bit(stop.server) | server_bit(condition.server) |
+                          server_bit(condition.other) | named_servers(condition.state);
+  if (const ServerSet missing = named & ~set_of(run.world().config().servers); missing != 0)
+    return fail("this run has no server " + server_label(first_of(missing)));
+  const ProtocolInfo& protocol = run.simulation().protocol().info();
+  if (const StateKind kind = condition.state.kind;
+      (!protocol.traits.signs_messages &&
+       (is_client(stop.server) || is_twin(stop.server) || needs_signatures(kind))) ||
+      (!protocol.traits.has_shadow_log && (is_omnipaxos_claim(kind) || is_detector_claim(kind))))
+    return fail(concat(quote(format_stop(stop)), " does not apply to ", protocol.name));
+  if (condition.kind == ConditionKind::event_rule)
+    return check_breakpoint_name(stop.unit, "rule", condition.text, run);
+  if (condition.kind == ConditionKind::message)
+    return check_breakpoint_name(StepUnit::message, "message", condition.text, run);
+  if (stop.unit == StepUnit::watch) {
+    const std::string field = parse_watch_target(stop.message)->field;
+    bool has_peer = false;
+    for (const ServerId peer : run.world().config().servers)
+      has_peer |= field.ends_with(concat("[", server_label(peer), "]"));
+    return field.empty() ? Result<void>()
+                         : check_breakpoint_name(stop.unit, "variable",
+                                                 has_peer ? with_any_subscript(field) : field, run);
+  }
+  if (stop.message.empty() || stop.unit == StepUnit::condition || stop.unit == StepUnit::number) return {};
+  return check_breakpoint_name(stop.unit,
+                               stop.unit == StepUnit::line      ? "line"
+                               : stop.unit == StepUnit::message ? "message"
+                                                                : "invariant",
+                               stop.message, run);
+}
+
+/// Names the rule and the line that made the change, or else the rules that the event ran.
+std::string cause_of_change(const Stop& watch, const WatchTarget& target, const Run& run, Listing listing) {
+  const PseudoCode& code = run.code().pseudo_code(listing);
+  const std::vector<ExecutedLine>& lines = run.code().executed_lines(listing);
+  const ExecutedLine* assignment = find_assignment(code, lines, watch.server, target.field);
+  std::vector<std::string> rules;
+  for (const ExecutedLine& line : lines)
+    if (const std::string_view rule = rule_of_line(code, line);
+        !rule.empty() &&
+        (assignment == nullptr || assignment == &line || rule_of_line(code, *assignment).empty()))
+      add_breakpoint_name(rules, std::string(rule));
+  std::string list;
+  for (const std::string& rule : rules) append_item(list, ", ", rule);
+  return concat(
+      assignment == nullptr ? ""
+                            : concat(" It is set by line ", code.at(assignment->position).number, " of “",
+                                     code.handlers[assignment->position.handler].title, "”."),
+      rules.empty() ? "" : concat(rules.size() == 1 ? " Rule: " : " Rules of this event: ", list, "."));
+}
+
+std::string describe_watched_change(const Stop& watch, const Run& run, Listing listing) {
+  const WatchTarget target = *parse_watch_target(watch.message);
+  const auto value_in = [&](const World& world) {
+    const std::string value = watched_value(world, watch.server, target, run.names());
+    return value.empty() || value == server_label(0) ? "none" : concat("`", value, "`");
+  };
+  const std::string before = value_in(run.simulation().previous_state().world), after = value_in(run.world());
+  return concat(
+      server_name(run.names(), watch.server), "'s ", watch.message,
+      before == after ? " has an entry replaced." : concat(" changes from ", before, " to ", after, "."),
+      cause_of_change(watch, target, run, listing));
+}
+
+}  // namespace
+
+Result<Stop> parse_breakpoint(std::string_view text, const Run& run) {
+  const auto is_stop = [](std::string_view words) { return parse_stop(words).has_value(); };
+  Result<Stop> stop = parse_stop(with_server_letters(trim_blanks(text), run.names(), is_stop));
+  if (!stop) return stop;
+  if (stop->message.empty() && stop->server == 0)
+    return fail(concat(quote(text), " needs an argument or a server, as in 'leader at B' or 'event 42'"));
+  if (const Result<void> known = check_breakpoint(*stop, run); !known) return fail(known.error().text);
+  return stop;
+}
+
+std::string breakpoint_reason(const Stop& breakpoint, const Run& run, Listing listing) {
+  if (breakpoint.unit == StepUnit::line) {
+    // Several handlers may share a line's id, so the place comes from the execution.
+    for (const Listing searched : {listing, other_listing(listing)}) {
+      const PseudoCode& code = run.code().pseudo_code(searched);
+      for (const ExecutedLine& line : run.code().executed_lines(searched))
+        if (code.at(line.position).answers_to(breakpoint.message))
+          return concat("Server ", server_name(run.world().config().names, line.server), " reached line ",
+                        code.at(line.position).number, " of “", code.handlers[line.position.handler].title,
+                        "”.");
+    }
+  } else if (breakpoint.unit == StepUnit::message) {
+    for (const ArrowRecord& arrow : run.timeline().arrows)
+      if (arrow.sent_event == run.event() && type_of(arrow) == breakpoint.message)
+        return concat("Server ", server_name(run.world().config().names, arrow.from), " sent ", arrow.name,
+                      ".");
+  } else if (breakpoint.unit == StepUnit::violation && !breakpoint.message.empty()) {
+    return concat(capital(invariant_title(breakpoint.message, run.options().protocol)), " is violated.");
+  } else if (breakpoint.unit == StepUnit::watch) {
+    return describe_watched_change(breakpoint, run, listing);
+  } else if (breakpoint.server != 0 || !breakpoint.message.empty()) {
+    return concat("It meets `", format_stop(breakpoint, run.names()), "`.");
+  }
+  return {};
+}
+
+}  // namespace paxoscope

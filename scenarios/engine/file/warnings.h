@@ -1,0 +1,23 @@
+// Warnings about a valid scenario: the parts of it that a given protocol cannot obey.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "scenarios/engine/file/scenario.h"
+
+namespace paxoscope {
+
+/// Returns one message for each key, action, condition or expectation of `scenario` that has no effect when
+/// it is played with the protocol `protocol_id`, and for each server whose disk is wiped. Each message names
+/// what is ignored and the protocol that ignores it. If the scenario has a [right] side, that side is checked
+/// too. Initial logs that could have another meaning also get a message.
+///
+/// A key that is set to its default is not reported, and neither is an action that the simulator refuses,
+/// because that fails the run. An unknown `protocol_id` gives no warnings. Initial logs that no run can
+/// produce are reported only if `judges_logs`.
+std::vector<std::string> scenario_warnings(const Scenario& scenario, std::string_view protocol_id,
+                                           bool judges_logs = true);
+
+}  // namespace paxoscope

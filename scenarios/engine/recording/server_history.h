@@ -1,0 +1,77 @@
+// What one server has reported about itself, at every event of a recording.
+#pragma once
+
+#include <map>
+#include <set>
+
+#include "scenarios/engine/recording/versioned.h"
+#include "trace/trace_line.h"
+
+namespace paxoscope::traces {
+
+struct ServerState {
+  std::optional<StopReason> stopped;
+  Role role = Role::follower;
+  TextId role_text = 0, activity = 0;
+  Epoch promised, leads;
+  LogIndex length = 0, decided = 0, snapshot = 0, trimmed = 0;
+  std::optional<LogIndex> disk_length;
+  std::optional<Epoch> disk_promised;
+  TimeUs reported_us = -1;  ///< The time of its last state event; -1 if there was none.
+  bool inferred = false;    ///< Its last state event was guessed from messages.
+  LogIndex applied = 0;     ///< The last index that it has applied since it started.
+  LogIndex removed = 0;  ///< Its log lacks the entries after `length` and up to here, which it had to keep.
+  uint64_t removed_event = 0;  ///< The event that removed them.
+  // These are null until they are reported. The ServerHistory owns them.
+  const MembershipReport* membership = nullptr;
+  const ElectionView* election = nullptr;
+  const ShadowLogView* shadow_log = nullptr;
+  bool operator==(const ServerState&) const = default;
+};
+
+/// Returns the epoch that a server has won. A preparing server reports `leads` before a quorum has promised.
+inline Epoch won_epoch(const ServerState& state) {
+  return state.role == Role::preparing ? Epoch{} : state.leads;
+}
+
+inline bool wins_election(const ServerState& before, const ServerState& after) {
+  return won_epoch(after) && won_epoch(after) != won_epoch(before);
+}
+
+class ServerHistory {
+ public:
+  static constexpr size_t kMaxFields = 64;
+  using Cells = std::map<uint64_t, Versioned<ReportedEntry>>;
+
+  /// Applies a state event.
+  void report(uint64_t event, TimeUs time_us, const StateReport& report);
+  void set_applied(uint64_t event, LogIndex index);
+  /// `reason` is unset for a server that runs again.
+  void set_stopped(uint64_t event, std::optional<StopReason> reason);
+  /// Forgets what may have changed unreported, after a gap or restart.
+  void forget_uncertain(uint64_t event);
+
+  [[nodiscard]] const Versioned<ServerState>& state() const { return state_; }
+  [[nodiscard]] ReportedEntry entry(LogIndex index, uint64_t event) const;
+  /// Returns the registers by the id of their key.
+  [[nodiscard]] const Cells& registers() const { return registers_; }
+  /// Returns the inspector's extra rows, in order of appearance.
+  [[nodiscard]] const std::vector<std::pair<TextId, Versioned<TextId>>>& fields() const { return fields_; }
+
+ private:
+  void report_role(const StateReport& report, ServerState& state) const;
+  void report_details(const std::shared_ptr<const DetailReport>& details, ServerState& state);
+  void report_fields(uint64_t event, const StateReport& report);
+  void forget_entry(uint64_t event, LogIndex index);
+  void forget_undecided(uint64_t event);
+
+  Versioned<ServerState> state_;
+  Cells log_, registers_;
+  std::vector<std::shared_ptr<const DetailReport>> details_;
+  std::vector<std::pair<TextId, Versioned<TextId>>> fields_;
+  std::set<LogIndex> known_;      ///< The indexes whose latest version is an entry or a hole.
+  std::set<LogIndex> undecided_;  ///< Those of them that have not been decided yet.
+  bool promise_known_ = false;
+};
+
+}  // namespace paxoscope::traces

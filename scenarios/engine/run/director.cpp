@@ -1,0 +1,100 @@
+#include "scenarios/engine/run/director.h"
+
+#include <algorithm>
+
+#include "base/text.h"
+#include "scenarios/engine/file/server_marks.h"
+#include "scenarios/engine/run/run_state.h"
+
+namespace paxoscope {
+
+namespace {
+
+/// The step waits for an event of the other one of two runs, which this one does not have.
+bool waits_for_other(const ScenarioStep& step, Side plays) {
+  return step.when.kind == ConditionKind::event && (step.side == Side::right) != (plays == Side::right);
+}
+
+/// Returns nothing unless `when` is about the run's achievements.
+std::optional<bool> is_achieved(const Condition& when, const Progress& progress) {
+  switch (when.kind) {
+    case ConditionKind::decided:
+      return (when.server == 0 ? progress.decided_index() : progress.decided_index(when.server)) >= when.value;
+    case ConditionKind::sealed: return progress.sealed(when.server) >= when.value;
+    case ConditionKind::configuration: return progress.configuration(when.server) >= when.value;
+    default: return std::nullopt;
+  }
+}
+
+}  // namespace
+
+bool holds_in_state(const Condition& condition, const RunState& state, uint64_t& position) {
+  if (condition.kind == ConditionKind::state) return holds(condition.state, state);
+  if (condition.kind == ConditionKind::event) return state.world.event() >= condition.value;
+  if (condition.kind != ConditionKind::claim) return is_achieved(condition, state.progress).value_or(false);
+  const Claim& claim = condition.claim;
+  return claim.of_future ? holds(claim, state.world.futures()) : holds(claim, state.world.history(), position);
+}
+
+void Director::saw(ConditionKind kind, ServerId server, ServerId other, std::string_view text) {
+  const auto meets = [&](const Condition& when) {
+    return when.kind == kind && (when.server == 0 || when.server == server) && (when.other == 0 || when.other == other) &&
+           (when.text.empty() || when.text == text);
+  };
+  if (waits_for(kind) && meets(current().when)) seen_ = true;
+  if (watched_ != nullptr && meets(*watched_)) saw_watched_ = true;
+}
+
+void Director::look(const RunState& state) {
+  if (waits_for(ConditionKind::event)) seen_ = state.world.event() - moments_ >= current().when.value;
+  if (waits_for(ConditionKind::state) || waits_for(ConditionKind::claim)) seen_ = holds_in_state(current().when, state, looked_to_);
+}
+
+bool Director::holds(const Progress& progress) const {
+  const Condition& when = current().when;
+  if (when.kind == ConditionKind::none) return true;
+  if (when.kind == ConditionKind::decided_more) return progress.decided_index() >= decided_then_ + when.value;
+  return is_achieved(when, progress).value_or(seen_ || waits_for_other(current(), plays_));
+}
+
+TimeUs Director::earliest_us() const {
+  const ScenarioStep& step = current();
+  const TimeUs then = step.then_us >= 0 && held_us_ >= 0 ? held_us_ + step.then_us : 0;
+  if (step.at_us >= 0) return std::max(then, step.at_us);
+  if (step.after_us >= 0) return std::max(then, reached_us_ + step.after_us);
+  return then;
+}
+
+void Director::reach(TimeUs now_us, uint64_t event, const Progress& progress) {
+  reached_.push_back(event);
+  action_ = 0;
+  seen_ = false;
+  looked_to_ = 0;
+  held_us_ = -1;
+  reached_us_ = now_us;
+  decided_then_ = progress.decided_index();
+}
+
+void Director::settle(TimeUs now_us, uint64_t event, const Progress& progress) {
+  while (!done()) {
+    if (current().then_us >= 0 && held_us_ < 0 && holds(progress)) held_us_ = now_us;
+    const bool taken = paced() && !reached_.empty() && reached_.back() == event;
+    // What is only done on the other side must not hold up what is done here.
+    const bool passes = waits_for_other(current(), plays_) && current().title.empty();
+    if (!passes && (taken || !actions().empty() || now_us < earliest_us() || !holds(progress))) return;
+    reach(now_us, event, progress);
+  }
+}
+
+TimeUs Director::due_us(TimeUs now_us, const Progress& progress) const {
+  if (done() || (actions().empty() && !paced())) return -1;
+  if (action_ == 0 && !holds(progress)) return -1;
+  return std::max(now_us, earliest_us());
+}
+
+void Director::action_done(TimeUs now_us, uint64_t event, const Progress& progress, const std::string& error) {
+  if (!error.empty()) errors_.push_back(concat("the scripted action '", named_action(format_action(due_action()), narration_names(*scenario_)), "' could not be performed: ", error));
+  if (++action_ == actions().size()) reach(now_us, event, progress);
+}
+
+}  // namespace paxoscope

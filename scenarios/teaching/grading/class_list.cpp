@@ -1,0 +1,280 @@
+#include "scenarios/teaching/grading/class_list.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "base/ascii.h"
+#include "base/text.h"
+#include "base/words.h"
+#include "notation/normalizer.h"
+#include "notation/vocabulary.h"
+#include "scenarios/teaching/grading/gradebook.h"
+#include "scenarios/teaching/grading/row_layout.h"
+
+namespace paxoscope::grading {
+namespace {
+
+/// The parts of a name are joined in this order, and of several IDs the first is shown.
+enum class Field : uint8_t { name, first_name, last_name, student_number, id, login, other };
+
+constexpr std::pair<Field, std::string_view> kHeadings[] = {
+    {Field::name, "name names fullname student students studentname displayname"},
+    {Field::first_name, "firstname firstnames first givenname givennames forename forenames vorname"},
+    {Field::last_name, "lastname last surname familyname nachname"},
+    {Field::student_number,
+     "studentnumber studentno studentid idnumber sisuserid orgdefinedid matriculationnumber matrikelnummer"},
+    {Field::id, "id number userid"},
+    {Field::login, "username login loginid sisloginid"}};
+/// Canvas and Moodle add rows that begin with one of these to a class.
+constexpr std::string_view kOtherRows =
+    "manualposting pointspossible studenttest overallaverage groupaverage";
+/// Titles may stand above the headings.
+constexpr size_t kMaxTitleRows = 5;
+
+struct Row {
+  size_t line = 0;
+  std::vector<std::string> cells = {};
+
+  [[nodiscard]] size_t filled() const {
+    return static_cast<size_t>(std::count_if(cells.begin(), cells.end(), has_content));
+  }
+};
+
+tl::unexpected<Error> refuse_row(size_t line, std::string_view cause) {
+  return fail(concat("Line ", line, ": ", cause));
+}
+
+/// Returns the letters and digits of `text` in lower case. Beyond ASCII, only Latin-1 has a lower case here.
+std::string folded(std::string_view text) {
+  std::string letters;
+  for (const char c : text) {
+    const auto byte = static_cast<unsigned char>(c);
+    const bool is_capital = letters.ends_with('\xc3') && byte <= 0x9e && byte != 0x97;
+    if (is_ascii_alphanumeric(c) || byte >= 0x80)
+      letters += is_capital ? static_cast<char>(byte + 0x20) : ascii_lower(c);
+  }
+  return letters;
+}
+
+/// Removes a cell's quotation marks, and the marks with which a spreadsheet keeps a number as text.
+std::string cell_text(std::string_view cell) {
+  cell = trim_blanks(cell);
+  if (cell.starts_with("=\"")) cell.remove_prefix(1);
+  const bool is_quoted = cell.size() > 1 && cell.front() == '"' && cell.back() == '"';
+  if (is_quoted) cell = cell.substr(1, cell.size() - 2);
+  if (cell.size() > 1 && (cell[0] == '\'' || cell[0] == '#') && is_ascii_digit(cell[1]))
+    cell.remove_prefix(1);
+  std::string text;
+  for (size_t at = 0; at < cell.size(); at += is_quoted && cell.substr(at).starts_with("\"\"") ? 2 : 1)
+    text += cell[at];
+  return clean_name(text);
+}
+
+Field field_of(std::string_view heading) {
+  // The sign matters in "Student #", but not in "Student ID #".
+  for (const char* sign : {heading.size() > 1 && heading.ends_with('#') ? "number" : "", ""})
+    for (const auto& [field, headings] : kHeadings)
+      if (notation::is_listed(concat(folded(heading), sign), headings)) return field;
+  return Field::other;
+}
+
+std::vector<Row> rows_of(std::string_view text, char separator) {
+  const std::vector<TextRow> table = split_table(text, separator);
+  std::vector<Row> rows;
+  size_t line = 1, counted = 0;
+  for (const TextRow& typed : table) {
+    for (; counted < typed.begin; ++counted)
+      line += text[counted] == '\n' || (text[counted] == '\r' && text[counted + 1] != '\n') ? 1 : 0;
+    const std::string_view whole = text.substr(typed.begin, typed.end - typed.begin);
+    if (whole.starts_with("# ") || notation::is_file_syntax(whole)) continue;
+    Row row{line};
+    for (const std::string_view cell : typed.cells) row.cells.push_back(cell_text(cell));
+    const auto first = std::find_if(row.cells.begin(), row.cells.end(), has_content);
+    if (first != row.cells.end() && !notation::is_listed(folded(*first), kOtherRows))
+      rows.push_back(std::move(row));
+  }
+  return rows;
+}
+
+/// Returns the columns that `row` names, or nothing unless it has a heading for the students' names.
+std::vector<Field> headings_in(const Row& row) {
+  std::vector<Field> fields;
+  fields.reserve(row.cells.size());
+  for (const std::string& cell : row.cells) fields.push_back(field_of(cell));
+  const auto has = [&](Field field) {
+    return std::find(fields.begin(), fields.end(), field) != fields.end();
+  };
+  if (!has(Field::name) && !has(Field::last_name)) return {};
+  // Beside "Name", a column "Student" may hold anything.
+  for (size_t column = fields.size(); column-- > 0;)
+    if (fields[column] == Field::name && std::count(fields.begin(), fields.end(), Field::name) > 1 &&
+        notation::is_listed(folded(row.cells[column]), "student students displayname"))
+      fields[column] = Field::other;
+  // "Name" is the last name beside "First name" alone.
+  if (has(Field::first_name))
+    std::replace(fields.begin(), fields.end(), Field::name,
+                 has(Field::last_name) ? Field::other : Field::last_name);
+  return fields;
+}
+
+/// Splits the text at the separator that gives it headings. Otherwise a name may have a comma, so any other
+/// separator that most rows have comes first.
+std::vector<Row> best_rows_of(std::string_view text) {
+  constexpr char kSeparators[] = {'\t', ';', '|', ','};
+  const auto is_split = [](const Row& row) { return row.cells.size() > 1; };
+  std::vector<Row> best;
+  for (const char separator : kSeparators) {
+    std::vector<Row> rows = rows_of(text, separator);
+    for (const Row& row : std::span(rows).first(std::min(rows.size(), kMaxTitleRows + 1))) {
+      if (is_split(row) && !headings_in(row).empty()) return rows;
+      if (row.filled() > 1) break;
+    }
+    if (2 * std::count_if(best.begin(), best.end(), is_split) <= std::ssize(best)) best = std::move(rows);
+  }
+  return best;
+}
+
+/// Without headings, a cell is a name or a part of one, an ID, or an e-mail address.
+Result<std::vector<Field>> fields_in(const Row& row) {
+  std::vector<Field> fields;
+  size_t names = 0;
+  for (const std::string& cell : row.cells) {
+    const bool is_id =
+        cell.find(' ') == std::string::npos && std::any_of(cell.begin(), cell.end(), is_ascii_digit);
+    fields.push_back(!has_content(cell) || cell.find('@') != std::string::npos ? Field::other
+                     : is_id                                                   ? Field::id
+                                                                               : Field::name);
+    names += fields.back() == Field::name ? 1 : 0;
+  }
+  if (names > 2 || std::count(fields.begin(), fields.end(), Field::id) > 1)
+    return refuse_row(row.line,
+                      "It is unclear which cells are the name and the number. Begin the list with headings "
+                      "such as Name and ID.");
+  return fields;
+}
+
+ListedStudent student_in(const Row& row, const std::vector<Field>& fields) {
+  ListedStudent student{.line = row.line};
+  for (auto field = Field::name; field != Field::other;
+       field = static_cast<Field>(static_cast<int>(field) + 1))
+    for (size_t column = 0; column < std::min(fields.size(), row.cells.size()); ++column) {
+      const std::string& cell = row.cells[column];
+      if (fields[column] != field || !has_content(cell)) continue;
+      if (field <= Field::last_name) {
+        // Beside "Surname", "Name" may be the first name or the whole name.
+        const std::vector<std::string> known = comparable_words(student.name), added = comparable_words(cell);
+        if (field != Field::last_name || std::count(fields.begin(), fields.end(), Field::name) == 0 ||
+            known.size() <= added.size() ||
+            !std::includes(known.begin(), known.end(), added.begin(), added.end()))
+          append_item(student.name, field == Field::name ? ", " : " ", cell);
+        continue;
+      }
+      if (student.number.empty()) student.number = cell;
+      student.ids.push_back(comparable_id(cell));
+    }
+  student.name_words = comparable_words(student.name);
+  return student;
+}
+
+Result<void> check_distinct(const std::vector<ListedStudent>& students) {
+  std::map<std::string, const ListedStudent*> by_number;
+  std::map<std::string, const ListedStudent*> by_name;
+  for (const ListedStudent& student : students) {
+    const ListedStudent* other = by_name.try_emplace(comparable_name(student.name), &student).first->second;
+    if (other != &student && (other->number.empty() || student.number.empty()))
+      return refuse_row(student.line, concat("The name ", quote(student.name), " is also on line ",
+                                             other->line, ". Remove one, or add both students' numbers."));
+    other = student.number.empty() ? &student : by_number.try_emplace(student.ids[0], &student).first->second;
+    if (other != &student)
+      return refuse_row(student.line, concat("The number ", quote(student.number), " is also on line ",
+                                             other->line, ". Remove or correct one."));
+  }
+  return {};
+}
+
+std::vector<std::string> folded_words(std::string_view name) {
+  std::vector<std::string> words;
+  // This makes the apostrophes and hyphens of a word processor plain ones.
+  const std::string plain = notation::normalize(name).text;
+  for (std::string_view rest = plain; !rest.empty();)
+    if (std::string word = folded(take_field(rest, " \t,.-_/:;()")); !word.empty())
+      words.push_back(std::move(word));
+  return words;
+}
+
+}  // namespace
+
+std::vector<std::string> comparable_words(std::string_view name) {
+  std::vector<std::string> words = folded_words(name);
+  std::sort(words.begin(), words.end());
+  return words;
+}
+
+std::string comparable_name(std::string_view name) {
+  std::string words;
+  for (const std::string& word : folded_words(name)) append_item(words, " ", word);
+  return words;
+}
+
+std::string comparable_id(std::string_view id) {
+  if (id.ends_with(".0")) id.remove_suffix(2);
+  std::string plain = folded(id);
+  while (plain.size() > 1 && plain[0] == '0') plain.erase(0, 1);
+  return plain;
+}
+
+Result<std::vector<ListedStudent>> read_class_list(std::string_view text) {
+  if (text.size() > kMaxPastedBytes) return fail("The class list is longer than the limit of 1 MB.");
+  take_prefix(text, "\ufeff");
+  const std::vector<Row> rows = best_rows_of(text);
+  std::vector<Field> headings;
+  size_t first = 0;
+  for (size_t at = 0; at < std::min(rows.size(), kMaxTitleRows + 1) && headings.empty(); ++at) {
+    headings = headings_in(rows[at]);
+    // One heading does not prove that this is a table, so what stands above it may be a student.
+    if (at > 0 && rows[at].filled() == 1 && !headings.empty())
+      return refuse_row(
+          rows[0].line,
+          "This could be a title or a student. Begin a title with '# ', or move the line below the heading.");
+    const auto columns = [&](Field field) { return std::count(headings.begin(), headings.end(), field); };
+    if (std::max({columns(Field::name), columns(Field::first_name), columns(Field::last_name)}) > 1)
+      return refuse_row(rows[at].line, "Two columns could hold the names. Remove or rename one.");
+    if (columns(Field::last_name) > columns(Field::first_name) + columns(Field::name))
+      return refuse_row(rows[at].line,
+                        "No column has the first names. Use the headings First name and Last name, or Name.");
+    if (!headings.empty()) first = at + 1;
+    if (rows[at].filled() > 1) break;
+  }
+
+  std::vector<ListedStudent> students;
+  for (const Row& row : std::span(rows).subspan(first)) {
+    // Exports that were concatenated repeat their headings.
+    if (first > 0 && row.cells == rows[first - 1].cells) continue;
+    Result<std::vector<Field>> fields = headings.empty() ? fields_in(row) : headings;
+    if (!fields) return tl::unexpected<Error>(fields.error());
+    if (fields->size() == 1) fields->resize(row.cells.size(), Field::name);  // "Li, Anna" under "Name"
+    if (row.cells.size() > fields->size() &&
+        std::any_of(row.cells.begin() + std::ssize(*fields), row.cells.end(), has_content))
+      return refuse_row(
+          row.line,
+          "The row has more cells than the headings. Put a name that has a comma in quotation marks.");
+    ListedStudent student = student_in(row, *fields);
+    if (student.name_words.empty())
+      return refuse_row(row.line, "The row has no name. Add it, or remove the row.");
+    if (students.size() == kMaxStudents)
+      return fail(concat("A class list can have at most ", kMaxStudents, " students."));
+    students.push_back(std::move(student));
+  }
+  if (students.empty()) return fail("The class list has no students. Give one name on each line.");
+  if (headings.empty() && students.size() > 1 && students[0].number.empty() &&
+      std::none_of(students.begin() + 1, students.end(),
+                   [](const ListedStudent& one) { return one.number.empty(); }))
+    return refuse_row(students[0].line,
+                      "This could be a heading or a student without a number. Use the headings Name and ID.");
+  if (const Result<void> distinct = check_distinct(students); !distinct)
+    return tl::unexpected<Error>(distinct.error());
+  return students;
+}
+
+}  // namespace paxoscope::grading
