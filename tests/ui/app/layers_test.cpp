@@ -6,7 +6,6 @@
 #include <fstream>
 #include <map>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "tests/places.h"
@@ -18,20 +17,28 @@ namespace fs = std::filesystem;
 /// For each directory or file, the others that it includes from, each with one example.
 using IncludeGraph = std::map<std::string, std::map<std::string, std::string>>;
 
-constexpr std::string_view kOmniPaxos = "core/omnipaxos";
-
-bool is_in_omnipaxos(const fs::path& file) {
-  return file.generic_string().starts_with(kOmniPaxos);
+/// Returns the directory of the protocol that `file` belongs to, if that protocol is divided by subject.
+/// Otherwise it returns an empty string.
+std::string divided_protocol_of(const fs::path& file) {
+  for (const std::string directory : {"core/omnipaxos", "core/paxos", "core/raft"})
+    if (file.generic_string().starts_with(directory + "/")) return directory;
+  return {};
 }
 
-/// OmniPaxos counts as one directory. Its subdirectories are subjects and not layers: each has handlers that
-/// use the others' state.
+/// A protocol counts as one directory. Its subdirectories are subjects and not layers: handlers report to the
+/// explainer, which calls their rules.
 std::string directory_of(const fs::path& file) {
-  return is_in_omnipaxos(file) ? std::string(kOmniPaxos) : file.parent_path().generic_string();
+  const std::string protocol = divided_protocol_of(file);
+  return protocol.empty() ? file.parent_path().generic_string() : protocol;
 }
 
-std::string omnipaxos_file_or_directory_of(const fs::path& file) {
-  return is_in_omnipaxos(file) ? file.generic_string() : directory_of(file);
+std::string protocol_file_or_directory_of(const fs::path& file) {
+  return divided_protocol_of(file).empty() ? directory_of(file) : file.generic_string();
+}
+
+/// Returns "engine" for a file in scenarios/engine/.
+std::string scenarios_group_of(const fs::path& file) {
+  return std::next(file.begin())->string();
 }
 
 /// `node_of` names the node of the graph that a file belongs to.
@@ -117,10 +124,24 @@ TEST_CASE("layers: no directories form a cycle") {
   }
 }
 
-TEST_CASE("layers: the files of OmniPaxos form no cycle") {
-  const IncludeGraph graph = read_includes("core", omnipaxos_file_or_directory_of);
+TEST_CASE("layers: the files of a protocol form no cycle") {
+  const IncludeGraph graph = read_includes("core", protocol_file_or_directory_of);
   REQUIRE(graph.contains("core/omnipaxos/sequence_paxos/follower.h"));
+  REQUIRE(graph.contains("core/raft/server/follower.h"));
   CHECK(find_cycle(graph) == "");
+}
+
+TEST_CASE("layers: in scenarios/, analysis and teaching use only the engine") {
+  const IncludeGraph graph = read_includes("scenarios", scenarios_group_of);
+  REQUIRE(graph.size() >= 2);
+  for (const auto& [group, edges] : graph) {
+    for (const auto& [target, example] : edges) {
+      const std::string include = example;
+      CAPTURE(include);
+      CHECK((group == "analysis" || group == "teaching"));
+      CHECK(target == "engine");
+    }
+  }
 }
 
 }  // namespace layers_test
