@@ -77,6 +77,7 @@ bool LessonPlay::begin_hook(LessonPlace place) {
   scenario.world.clients.clear();
   scenario.switches_off = lesson().hook->switches_off;
   scenario.steps = lesson().hook->steps;
+  scenario.lesson->task.reset();  // It names one of the replaced steps, so the scenario could not be saved.
   for (ScenarioStep& step : scenario.steps) step.title.clear();
   scenario.steps.back().title = scenario.title;
   RunOptions options = alone(Side::left);

@@ -79,6 +79,16 @@ ClusterSketch sketch_of(const Run& run) {
   return sketch;
 }
 
+/// Release 0.4.0 saved a lesson's opening example with a task that names a step which the example lacks. The
+/// task stands after everything that determines the run, so such a text is read without it.
+Result<Scenario> load_saved_scenario(const std::string& source) {
+  Result<Scenario> whole = load_edited_scenario(source, "experiment");
+  if (whole) return whole;
+  Result<Scenario> shortened =
+      load_edited_scenario(source.substr(0, source.find("\n[[task]]\n")), "experiment");
+  return shortened ? std::move(shortened) : std::move(whole);
+}
+
 tl::unexpected<Error> cannot_open(const Error& error) {
   return fail(concat("This item cannot be opened: ", error.text));
 }
@@ -110,7 +120,7 @@ Result<OpenedRun> open_saved_run(const WorkItem& item) {
   if (!body) return fail(body.error().text);
   const Branch current = body->memo.branches[body->memo.branch];
   body->inputs.off = switches_text(current.switches_off);
-  const Result<Scenario> scenario = load_edited_scenario(body->source, "experiment");
+  const Result<Scenario> scenario = load_saved_scenario(body->source);
   if (!scenario) return cannot_open(scenario.error());
   Result<std::unique_ptr<Run>> started = start_run(*scenario, body->inputs);
   if (!started) return cannot_open(started.error());

@@ -244,6 +244,16 @@ TEST_CASE("reopening: a What if continues as an experiment, at any step of any l
   }
 }
 
+TEST_CASE("reopening: an opening example that was saved with its lesson's task") {
+  Scenario scenario = required(load_scenario(builtin_text("what-is-consensus"), "what-is-consensus"));
+  scenario.steps = scenario.lesson->hook->steps;
+  REQUIRE_FALSE(write_loadable_scenario(scenario));
+  const std::unique_ptr<Run> run = required(Run::create(scenario, {}));
+  run->seek(5);
+  REQUIRE(run->perform({.kind = ActionKind::crash, .a = 2}));
+  CHECK(required(open_saved_run(required(save_run(*run, nullptr)))).run->state_hash() == run->state_hash());
+}
+
 TEST_CASE("reopening: a run that a file cannot hold is refused, and My work still keeps it") {
   const std::string source(builtin_text("lab"));
   const std::unique_ptr<Run> run = required(start_run(source, {}));

@@ -205,11 +205,8 @@ class Walk {
     return true;
   }
 
-  /// My work cannot reopen a run whose scenario does not load, such as the opening example of some lessons.
-  bool is_run_savable() { return write_loadable_scenario(app().run()->scenario()).has_value(); }
-
   bool write_lesson() {
-    if (screen() == ScreenId::lab && is_run_savable()) {
+    if (screen() == ScreenId::lab) {
       shown().choose("Create a lesson from this run");
       REQUIRE(screen() == ScreenId::editor);
     } else if (screen() == ScreenId::editor && shown().find("Step 1") == nullptr) {
@@ -255,7 +252,7 @@ class Walk {
     if (screen() == ScreenId::lesson) return app().lesson_screen().go_to(1 + random_.below(3));
     if (screen() == ScreenId::practice) return answer();
     if (screen() == ScreenId::assignment) return sign_in();
-    if (!holds_run(screen()) || !is_run_savable()) return false;
+    if (!holds_run(screen())) return false;
     Run& run = *app().run();
     run.seek(run.event() + 1 + random_.below(20));
     const ActionKind kind = pick({ActionKind::crash, ActionKind::restart});
