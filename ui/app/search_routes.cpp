@@ -45,7 +45,7 @@ constexpr bool routes_follow_target_order() {
   size_t index = 0;
   for (const SearchRouteRow& row : kSearchRoutes)
     if (static_cast<size_t>(row.target) != index++) return false;
-  return index > static_cast<size_t>(reference::TargetScreen::comparison);
+  return index == static_cast<size_t>(reference::TargetScreen::count);
 }
 static_assert(routes_follow_target_order(),
               "kSearchRoutes needs one row for each TargetScreen, in its order");

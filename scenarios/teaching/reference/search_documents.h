@@ -45,6 +45,7 @@ enum class TargetScreen : uint8_t {
   two_proposers,  ///< The lab, ready for a duel.
   atlas,
   comparison,  ///< The book's comparison of the protocols.
+  count,
 };
 
 /// What a search result opens: a page of the reference, or else a scenario, or else a screen.
