@@ -1,7 +1,6 @@
 #include "world/hosts.h"
 
 #include <algorithm>
-#include <new>
 #include <utility>
 
 #include "world/initial_logs.h"
@@ -227,22 +226,6 @@ void SimHosts::trace_lines(LineRecorder* recorder) {
     if (host.server) host.server->trace_lines(LineTracer(recorder, host.id));
 }
 
-bool SimHosts::take_output(uint32_t position, const Protocol<Command>& protocol, Output<Command>& output) {
-  SimHost& host = hosts_[position];
-  output.clear();
-  host.server->take(output);
-  const std::pair before(host.facts.runs, host.facts.joins);
-  // The status is built in place, because copying what was just written field by field stalls the processor.
-  new (&host.facts) Facts(host.server->facts());
-  const auto is_to_itself = [](const Envelope& message) { return message.to == message.from; };
-  if (std::any_of(output.messages.begin(), output.messages.end(), is_to_itself) &&
-      !protocol.info().sends_to_itself) {
-    std::erase_if(output.messages, is_to_itself);
-    host.facts.broken = "a server never sends a message to itself";
-  }
-  return before != std::pair(host.facts.runs, host.facts.joins);
-}
-
 void SimHosts::account_ticks(uint32_t position, TimeUs now_us) {
   SimHost& host = hosts_[position];
   if (!host.server) return;
@@ -251,15 +234,6 @@ void SimHosts::account_ticks(uint32_t position, TimeUs now_us) {
   host.server->tick(ticks);
   host.facts.timer_ticks -= ticks;
   host.tick_base_us += duration_of_ticks(host, ticks);
-}
-
-void SimHosts::update_timer(uint32_t position, bool restarts, EventQueue& queue) {
-  SimHost& host = hosts_[position];
-  if (restarts) host.tick_base_us = queue.now_us();
-  if (host.tick_base_us > queue.now_us() && host.facts.leads)
-    host.server->clock_starts_in(
-        static_cast<uint32_t>((host.tick_base_us - queue.now_us() + kTickUs - 1) / kTickUs));
-  schedule_timer(position, queue);
 }
 
 void SimHosts::schedule_timer(uint32_t position, EventQueue& queue) {
@@ -299,14 +273,12 @@ LatencyConfig SimHosts::disk_latency(const SimHost& host, const WorldConfig& con
   return settings_of(config, identity_of(host.id)).disk_latency.value_or(usual);
 }
 
-void SimHosts::start_writes(uint32_t position, uint64_t newest, const WorldConfig& config, EventQueue& queue,
-                            Rng& rng) {
+void SimHosts::write_asynchronously(uint32_t position, uint64_t newest, const WorldConfig& config,
+                                    EventQueue& queue, Rng& rng) {
   SimHost& host = hosts_[position];
-  const bool is_new = std::exchange(host.scheduled_write, newest) != newest;
-  if (config.disk.max_us == 0) return;
   if (config.disk.values_first && !host.disk.owes())
     host.disk.content().learn_decided(host.server->durable());
-  if (!is_new) return;
+  if (newest == host.scheduled_write) return;
   const LatencyConfig latency = disk_latency(host, config);
   const TimeUs earliest_us = queue.now_us() + rng.between(latency.min_us, latency.max_us);
   const TimeUs due_us = host.disk.write(newest, earliest_us, host.server->durable().copy(), queue.event());

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <new>
 #include <optional>
 #include <string>
 #include <utility>
@@ -164,6 +165,8 @@ class SimHosts {
   void add_timeless_state_to(size_t position, Hasher& hasher) const;
 
  private:
+  void write_asynchronously(uint32_t position, uint64_t newest, const WorldConfig& config, EventQueue& queue,
+                            Rng& rng);
   void schedule_timer(uint32_t position, EventQueue& queue);
   /// Schedules the queued writes again, after the host or its disk has stalled.
   void resume_writes(uint32_t position, EventQueue& queue);
@@ -171,5 +174,41 @@ class SimHosts {
   std::vector<SimHost> hosts_;
   AddressIndex index_;  ///< Maps each host's address to its position in `hosts_`.
 };
+
+// These three run after every event, so they are inlined.
+
+[[gnu::always_inline]] inline bool SimHosts::take_output(uint32_t position, const Protocol<Command>& protocol,
+                                                         Output<Command>& output) {
+  SimHost& host = hosts_[position];
+  output.clear();
+  host.server->take(output);
+  const std::pair before(host.facts.runs, host.facts.joins);
+  // The status is built in place, because copying what was just written field by field stalls the processor.
+  new (&host.facts) Facts(host.server->facts());
+  const auto is_to_itself = [](const Envelope& message) { return message.to == message.from; };
+  if (std::any_of(output.messages.begin(), output.messages.end(), is_to_itself) &&
+      !protocol.info().sends_to_itself) {
+    std::erase_if(output.messages, is_to_itself);
+    host.facts.broken = "a server never sends a message to itself";
+  }
+  return before != std::pair(host.facts.runs, host.facts.joins);
+}
+
+[[gnu::always_inline]] inline void SimHosts::start_writes(uint32_t position, uint64_t newest,
+                                                          const WorldConfig& config, EventQueue& queue,
+                                                          Rng& rng) {
+  if (config.disk.max_us != 0) write_asynchronously(position, newest, config, queue, rng);
+  hosts_[position].scheduled_write = newest;
+}
+
+[[gnu::always_inline]] inline void SimHosts::update_timer(uint32_t position, bool restarts,
+                                                          EventQueue& queue) {
+  SimHost& host = hosts_[position];
+  if (restarts) host.tick_base_us = queue.now_us();
+  if (host.tick_base_us > queue.now_us() && host.facts.leads)
+    host.server->clock_starts_in(
+        static_cast<uint32_t>((host.tick_base_us - queue.now_us() + kTickUs - 1) / kTickUs));
+  schedule_timer(position, queue);
+}
 
 }  // namespace paxoscope

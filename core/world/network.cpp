@@ -176,8 +176,8 @@ std::vector<const SimFlight*> SimNetwork::flights() const {
 }
 
 std::optional<SimNetwork::Slot> SimNetwork::find(uint64_t message_id) const {
-  for (Slot slot = 0; slot < slots_.size(); ++slot)
-    if (slots_[slot] && slots_[slot]->info.id == message_id) return slot;
+  for (const std::optional<SimFlight>& flight : slots_)
+    if (flight && flight->info.id == message_id) return static_cast<Slot>(&flight - slots_.data());
   return std::nullopt;
 }
 
@@ -205,8 +205,8 @@ bool SimNetwork::send(FlightInfo info, Envelope&& message, bool was_held, EventQ
     return false;
   }
   for (bool duplicates = rng.chance_permille(link.duplication_permille);; duplicates = was_held = false) {
-    info.deliver_us =
-        queue.now_us() + rng.between(link.latency.min_us, link.latency.max_us) + type_delay_us(message);
+    info.deliver_us = queue.now_us() + rng.between(link.latency.min_us, link.latency.max_us);
+    if (!delayed_types_.empty()) info.deliver_us += type_delay_us(message);
     if (is_fifo_) info.deliver_us = std::max(info.deliver_us, link.last_deliver_us);
     link.last_deliver_us = std::max(link.last_deliver_us, info.deliver_us);
     if (recorder != nullptr) report();
