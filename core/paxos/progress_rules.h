@@ -82,15 +82,4 @@ inline uint32_t next_timeout_doublings(uint32_t doublings, bool was_promise_late
   return doublings < kMaxTimeoutDoublings && rules.has(Switch::S6_adapt) ? doublings + 1 : doublings;
 }
 
-// ---- The learner
-
-enum class QueryReply : uint8_t { decided, accepted, none };
-
-/// Decides how to answer a learner that has missed the outcome (Paxos Made Simple §2.3).
-inline QueryReply choose_query_reply(const Values& stable) {
-  if (stable.decided) return QueryReply::decided;
-  // A value may be chosen although no server knows it. The learner then has to count acceptances itself.
-  return stable.accepted ? QueryReply::accepted : QueryReply::none;
-}
-
 }  // namespace paxoscope::paxos::detail

@@ -136,4 +136,13 @@ inline bool is_chosen(const Acceptances& acceptances, uint32_t quorum, const Rul
   return count_acceptances(acceptances, rules) >= quorum || rules.is_disabled(Switch::S5_one);
 }
 
+enum class QueryReply : uint8_t { decided, accepted, none };
+
+/// Decides how to answer a learner that has missed the outcome (Paxos Made Simple §2.3).
+inline QueryReply choose_query_reply(const Values& stable) {
+  if (stable.decided) return QueryReply::decided;
+  // A value may be chosen although no server knows it. The learner then has to count acceptances itself.
+  return stable.accepted ? QueryReply::accepted : QueryReply::none;
+}
+
 }  // namespace paxoscope::paxos::detail

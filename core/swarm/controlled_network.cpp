@@ -52,7 +52,7 @@ TimeUs ControlledNetwork::next_write_us() const {
 void ControlledNetwork::hold_messages_due_by(TimeUs time_us) {
   MessageIds due;
   for (const World::Flight* flight : world().flights())
-    if (flight->info.deliver_us >= 0 && flight->info.deliver_us <= time_us) due.push_back(flight->info.id);
+    if (!flight->info.is_parked() && flight->info.deliver_us <= time_us) due.push_back(flight->info.id);
   const TimeUs hold_us = kHoldElectionTimeouts * world().config().election_timeout_us;
   for (const uint64_t id : due) perform(message_action(ActionKind::delay, id, hold_us));
 }

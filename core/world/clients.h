@@ -52,8 +52,8 @@ struct SimClient {
 class SimClients {
  public:
   static constexpr TimeUs kRetryUs = 1'000;  ///< The time from a cancellation to the next attempt.
-  static constexpr uint32_t kMaxAttempts =
-      60'000;  ///< The limit for a client that is configured to have none.
+  /// The limit for a client that is configured to have none.
+  static constexpr uint32_t kMaxAttempts = 60'000;
 
   const std::vector<SimClient>& all() const { return clients_; }
   uint32_t size() const { return static_cast<uint32_t>(clients_.size()); }

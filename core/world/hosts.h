@@ -42,9 +42,9 @@ struct SimHost {
   uint32_t timer_generation = 0;  ///< Timer events of earlier generations are stale.
   TimeUs clock_offset_us = 0;
   int32_t rate_ppm = 0;  ///< How much faster than virtual time its clock runs.
-  Shared<KeyValues>
-      store;             ///< The state machine. It has a disk of its own, and applies only decided entries.
-  LogIndex applied = 0;  ///< The last index that `store` reflects.
+  /// The state machine. It has a disk of its own, and applies only decided entries.
+  Shared<KeyValues> store;
+  LogIndex applied = 0;     ///< The last index that `store` reflects.
   bool store_whole = true;  ///< False if entries were trimmed without a snapshot before they were applied.
   std::vector<OpenFuture> futures;  ///< The unsettled futures, in ascending order of number.
   uint32_t starts = 0;

@@ -72,12 +72,13 @@ enum class VoteOutcome : uint8_t {
 
 /// Decides a RequestVote of the current term.
 inline VoteOutcome check_vote(const VoteInputs& in, const RuleSet& rules) {
-  // A learner does vote. It may have been promoted in a configuration that only the candidate has (R10).
+  // This refusal is a deliberate mistake. A learner must vote, because it may have been promoted in a
+  // configuration that only the candidate has (R10).
   if (rules.is_disabled(Switch::R10_vote) && !in.is_voter) return VoteOutcome::not_a_voter;
 
   // Two majorities share a server, so with one vote each a term has at most one leader (R1).
-  const bool is_new_vote = in.voted_for != in.candidate;
-  if (rules.has(Switch::R1_once) && is_new_vote) {
+  const bool repeats_vote = in.voted_for == in.candidate;
+  if (rules.has(Switch::R1_once) && !repeats_vote) {
     if (in.voted_for != 0) return VoteOutcome::already_voted;
     if (in.leader != 0 && rules.has(Optimization::known_leader_refusal)) return VoteOutcome::leader_known;
   }
@@ -85,7 +86,7 @@ inline VoteOutcome check_vote(const VoteInputs& in, const RuleSet& rules) {
   // it (R2).
   if (rules.has(Switch::R2_uptodate) && in.candidate_log < in.own_log) return VoteOutcome::outdated_log;
   // A leader may be answering reads alone, because this server has promised not to vote for a while (R12).
-  if (in.is_bound_by_lease && is_new_vote) return VoteOutcome::bound_by_lease;
+  if (in.is_bound_by_lease && !repeats_vote) return VoteOutcome::bound_by_lease;
   return VoteOutcome::granted;
 }
 

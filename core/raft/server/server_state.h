@@ -83,7 +83,7 @@ struct ServerState {
     election_timer.reset();
   }
   /// Returns whether a leader's lease may rely on this server, in any term and from before a restart too
-  /// (R12).
+  /// (R12). The promise is a form of leader stickiness, so it has that rule's switch.
   [[nodiscard]] bool is_bound_by_lease() const { return rules.has(Switch::R9_sticky) && promises.binds(now); }
   /// Returns whether this server leads, or has heard a leader within the minimum election timeout (R9).
   [[nodiscard]] bool hears_leader() const {
