@@ -39,7 +39,7 @@ void handle_request_vote(Server& server, ServerId candidate, const VoteRequest& 
       return server.send_after(server.persist_term(), candidate, VoteAnswer{false});
     case VoteOutcome::bound_by_lease:
     case VoteOutcome::not_a_voter:
-      return;  // The candidate is not at fault, so it gets no refusal that could make it concede.
+      return;  // Like a server that still hears its leader, it ignores the request (R9).
   }
 }
 
