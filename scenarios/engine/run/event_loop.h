@@ -20,6 +20,7 @@ struct EventSinks {
 struct PlayedEvent {
   uint8_t flags = 0;       ///< EventFlag bits.
   bool is_action = false;  ///< The user or the script caused it, rather than the simulator.
+  bool is_pause = false;   ///< That action only lets a lesson stand at a moment, and changes nothing.
 };
 
 /// Completes event 0 in a newly constructed `state`. Returns its EventFlag bits.
@@ -51,6 +52,7 @@ std::optional<PlayedEvent> play_event(RunState& state, const Scenario& scenario,
     const TimeUs next_us = state.world.next_event_us();
     if (next_us < 0 || next_us > end_us || !step_world(state, recorder)) return std::nullopt;
   }
+  played.is_pause = recorder.moment();
   played.flags = after_event(state, recorder);
   played.flags |= after_steps(state, scenario, steps_reached, sinks.timeline);
   return played;

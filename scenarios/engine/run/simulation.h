@@ -81,6 +81,8 @@ class Simulation {
   [[nodiscard]] RunState previous_state() const;
   /// Plays the next event on `copy`, a state of this simulation. Returns false at the end of the run.
   bool replay(RunState& copy, EventParts* parts = nullptr) const;
+  /// Does the same, and returns what kind of event it was.
+  std::optional<PlayedEvent> replay_event(RunState& copy) const { return play(copy, {}); }
   /// Executes the current event again on a copy, and calls `before` immediately before it.
   void repeat_event(const std::function<void()>& before) const;
   /// Returns what the script and the user did in the computed events, in order.

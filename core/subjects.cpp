@@ -1,0 +1,32 @@
+// Pairs each protocol's catalogue of rules with its subjects. A protocol's variants share both.
+#include "replica/subjects.h"
+
+#include "multipaxos/rules.h"
+#include "multipaxos/subjects.h"
+#include "omnipaxos/rules.h"
+#include "omnipaxos/subjects.h"
+#include "raft/rules.h"
+#include "raft/subjects.h"
+#include "replica/protocol_info.h"
+#include "vr/rules.h"
+#include "vr/subjects.h"
+
+namespace paxoscope {
+
+const SubjectCatalogue* subjects_of(const ProtocolInfo& protocol) {
+  struct Row {
+    std::span<const RuleInfo> (*rules)();
+    const SubjectCatalogue* subjects;
+  };
+  static constexpr Row kRows[] = {
+      {multipaxos::rules, &multipaxos::kSubjects},
+      {omnipaxos::rules, &omnipaxos::kSubjects},
+      {raft::rules, &raft::kSubjects},
+      {vr::rules, &vr::kSubjects},
+  };
+  for (const Row& row : kRows)
+    if (row.rules().data() == protocol.rules.data()) return row.subjects;
+  return nullptr;
+}
+
+}  // namespace paxoscope

@@ -1,0 +1,51 @@
+// The subjects that the lab shows of Viewstamped Replication, step by step.
+#pragma once
+
+#include "replica/subjects.h"
+
+namespace paxoscope::vr {
+
+inline constexpr StageText kLeaderChangeStages[] = {
+    {Stage::campaign, "{s} starts a view change", "{s} starts the change to view {b}.",
+     "Nobody is elected: the view number determines the next primary, which is {o}.", "A view change starts"},
+    {Stage::majority_joined, "A majority joins", "{set} {has|have} moved to view {b}.",
+     "They accept nothing more from the old primary. DoViewChange messages will take their logs to {s}.",
+     "A majority joins"},
+    {Stage::leader_established, "{s} adopts a log", "{s} {adopts}.",
+     "The latest normal view decides, and length only breaks a tie. That log has every committed operation.",
+     "The primary adopts a log"},
+    {Stage::followers_synchronized, "Backups synchronize", "{set} {has|have} {s}'s log in view {b}.",
+     "StartView replaces each backup's log by the primary's.", "Backups synchronize"},
+    {Stage::first_decision, "First commit", "{s} commits {e} at op-number {i}.",
+     "The view change is complete.", "First commit"},
+};
+
+inline constexpr StageText kLogStages[] = {
+    {Stage::proposed, "{s} receives {e}", "{s} receives the proposal {e}.",
+     "Only the primary can append it to the log.", "Proposed"},
+    {Stage::appended, "Appended by the primary", "{s} appends {e} at op-number {i}.",
+     "It sends the operation to the backups in a Prepare.", "Appended by the primary"},
+    {Stage::chosen, "Stored on a majority", "{set} {has|have} {e}.",
+     "Every later view will have it. The primary learns this from their PrepareOK messages.",
+     "Stored on a majority"},
+    {Stage::decided, "Committed by the primary", "{s} commits {e} at op-number {i}.",
+     "Together with the backups that have answered, it is a majority.", "Committed by the primary"},
+    {Stage::decided_everywhere, "Committed everywhere", "{set} {has|have} committed {e}.",
+     "The primary's later messages carry its commit-number, so every running replica can execute the "
+     "operations up to {i}.",
+     "Committed everywhere"},
+};
+
+inline constexpr SubjectInfo kSubjectList[] = {
+    {Subject::leader_change, "View change", kLeaderChangeStages},
+    {Subject::logs, "Logs", kLogStages},
+};
+
+inline constexpr SubjectCatalogue kSubjects = {.subjects = kSubjectList,
+                                               .log_order = LogOrder::accepted_epoch,
+                                               .epoch_heading = "View",
+                                               .log_epoch_heading = "Last normal view",
+                                               .support_type = "DoViewChange",
+                                               .support_word = "Sent its log"};
+
+}  // namespace paxoscope::vr

@@ -1,0 +1,29 @@
+// Which logs a new leader had to choose from, and which one it continues.
+#pragma once
+
+#include <vector>
+
+#include "scenarios/analysis/subjects/milestone.h"
+#include "scenarios/engine/run/simulation.h"
+
+namespace paxoscope {
+
+/// The two values by which a leader change compares a log.
+struct ComparedLog {
+  ServerId server = 0;
+  Epoch epoch = {};
+  LogIndex length = 0;
+};
+
+ComparedLog rank_of(const World::Host& host, LogOrder order);
+
+/// Returns the ranks of the leader and of the servers whose support had reached it, the best first. The
+/// leader comes before its equals. `before` is the world just before `established`, a
+/// Stage::leader_established at the simulation's current event.
+///
+/// The result is empty if the leader did not continue the best of those logs. That happens if a rule is
+/// disabled, or if a relay carried some of the support.
+std::vector<ComparedLog> compared_logs(const Simulation& simulation, const SubjectCatalogue& catalogue,
+                                       const World& before, const Milestone& established);
+
+}  // namespace paxoscope

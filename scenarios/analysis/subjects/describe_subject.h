@@ -1,0 +1,22 @@
+// Turns the current moment of a simulation into the picture of one subject.
+#pragma once
+
+#include "scenarios/analysis/subjects/milestone_index.h"
+#include "scenarios/analysis/subjects/subject_picture.h"
+
+namespace paxoscope {
+
+struct SubjectRequest {
+  const Simulation& simulation;
+  const SubjectCatalogue& catalogue;
+  const Observation& seen;  ///< The simulation's current event.
+  LogWindow window;         ///< The part of the logs that `seen` has.
+  Subject subject;
+  bool merges_equal_logs = false;  ///< Servers in the same state share a row.
+};
+
+/// `index` must belong to the request's simulation. If the event is a milestone only of another subject, the
+/// headline is that subject's.
+SubjectPicture describe_subject(const SubjectRequest& request, MilestoneIndex& index);
+
+}  // namespace paxoscope

@@ -1,0 +1,328 @@
+#include "scenarios/analysis/subjects/subject_tables.h"
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+#include "base/address.h"
+#include "base/text.h"
+#include "view/lookup.h"
+#include "view/named_text.h"
+
+namespace paxoscope {
+namespace {
+
+using SpanTone = PictureSpan::Tone;
+
+PictureSpan epoch_span(const Observation& seen, const Epoch& epoch) {
+  if (epoch.number == 0) return {epoch.owner != 0 ? "0" : "–", SpanTone::faint};
+  return {.text = ballot_name(seen.names, epoch), .epoch = epoch};
+}
+
+PictureSpan servers_span(const Observation& seen, ServerSet servers, ServerSet faint = 0) {
+  return {.text = listed_names(seen.names, servers), .servers = servers, .faint_servers = faint};
+}
+
+/// Returns "4 with entry 7, needs 3", in which `words` is " with entry 7".
+PictureLine quorum_line(uint32_t count, std::string_view words, uint32_t needed) {
+  return {{concat(count, words, ", needs ", needed), count >= needed ? SpanTone::good : SpanTone::normal}};
+}
+
+/// Begins a server's row with its badge.
+PictureTable::Row& add_server_row(const SubjectMoment& moment, const ServerView& server,
+                                  PictureTable& table) {
+  const Milestone* milestone = moment.milestone;
+  const bool is_named =
+      milestone != nullptr &&
+      (milestone->servers != 0 ? contains(milestone->servers, server.id) : milestone->server == server.id);
+  table.rows.push_back({.server = server.id,
+                        .cells = {{servers_span(moment.seen, server_bit(server.id))}},
+                        .is_highlighted = is_named,
+                        .is_dimmed = server.status == ServerStatus::down});
+  return table.rows.back();
+}
+
+void add_ballot_order(const SubjectMoment& moment, SubjectPicture& picture) {
+  std::vector<Epoch> ballots;
+  for (const ServerView& server : moment.seen.servers)
+    if (server.election && server.election->quorum_connected && server.election->ballot.number > 0)
+      ballots.push_back(server.election->ballot);
+  std::sort(ballots.begin(), ballots.end());
+  if (ballots.empty())
+    return picture.conclusion.push_back({"No quorum-connected server has raised its ballot above 0."});
+  for (const Epoch& ballot : ballots) {
+    if (!picture.conclusion.empty()) picture.conclusion.push_back({"<", SpanTone::faint});
+    picture.conclusion.push_back(epoch_span(moment.seen, ballot));
+  }
+  const Epoch &highest = ballots.back(),
+              &second = ballots[ballots.size() - std::min<size_t>(ballots.size(), 2)];
+  picture.conclusion.push_back(
+      {ballots.size() == 1 ? "is the only quorum-connected candidate. A ballot of 0 is no candidate."
+       : second.number != highest.number || second.configuration != highest.configuration
+           ? "The highest ballot wins."
+       : second.priority != highest.priority ? "The numbers tie, so the highest priority wins."
+                                             : "The numbers tie, so the highest server ID wins."});
+}
+
+void add_ballot_election(const SubjectMoment& moment, SubjectPicture& picture) {
+  const Observation& seen = moment.seen;
+  const bool shows_open_round = moment.is_at(Stage::leader_missed);
+  picture.servers.columns = {{},
+                             {"Own ballot"},
+                             {shows_open_round ? "Heard in this round" : "Heard in the last round"},
+                             {"Quorum-connected", true},
+                             {"Elects"}};
+  for (const ServerView& server : seen.servers) {
+    if (is_twin(server.id)) continue;
+    std::vector<PictureLine>& cells = add_server_row(moment, server, picture.servers).cells;
+    if (!server.election) {
+      cells.insert(cells.end(), {{}, {{server.role_text, SpanTone::faint}}, {}, {}});
+      continue;
+    }
+    const ElectionView& election = *server.election;
+    ServerSet heard = server_bit(server.id);
+    for (const HeartbeatReplyView& reply : shows_open_round ? election.open_round : election.last_round)
+      heard |= server_bit(reply.from);
+    const bool has_round = shows_open_round || election.round > 0;
+    cells.push_back({epoch_span(seen, election.ballot)});
+    cells.push_back({has_round ? PictureSpan{name_list(seen.names, heard)}
+                               : PictureSpan{"No round yet", SpanTone::faint}});
+    cells.push_back(has_round ? quorum_line(count_of(heard), "", election.quorum) : PictureLine());
+    cells.push_back({epoch_span(seen, election.elected)});
+  }
+  add_ballot_order(moment, picture);
+}
+
+bool shows_same_log(const SubjectMoment& moment, const ServerView& one, const ServerView& other) {
+  const LogOrder order = moment.catalogue.log_order;
+  const auto is_same_cell = [](const LogCell& a, const LogCell& b) {
+    return a.attempt_id == b.attempt_id && a.epoch == b.epoch;
+  };
+  return one.status == other.status && one.epoch == other.epoch && one.decided_index == other.decided_index &&
+         one.log_length == other.log_length &&
+         rank_of(*moment.world.host(one.id), order).epoch ==
+             rank_of(*moment.world.host(other.id), order).epoch &&
+         std::equal(one.cells.begin(), one.cells.end(), other.cells.begin(), other.cells.end(), is_same_cell);
+}
+
+PictureLine life_stages(const FutureLife& life) {
+  PictureLine line;
+  for (const LifeStage& stage : life.attempts.back().stages) {
+    if (!line.empty()) line.push_back({"→", SpanTone::faint});
+    line.push_back({stage.title, stage.kind == LifeStageKind::resolved    ? SpanTone::good
+                                 : stage.kind == LifeStageKind::cancelled ? SpanTone::bad
+                                                                          : SpanTone::normal});
+  }
+  return line;
+}
+
+/// Returns the servers whose logs have the entry at `index` in `log`.
+ServerSet holders_of(const World& world, const Durable<Command>& log, LogIndex index) {
+  ServerSet holders = 0;
+  for (const World::Host& host : world.hosts()) {
+    const DiskFacts disk = host.storage().facts();
+    const bool is_compacted = std::max(disk.gone, log.facts().gone) >= index;
+    const bool has_it = is_compacted
+                            ? disk.decided >= index
+                            : disk.length >= index && host.storage().identity(index) == log.identity(index);
+    if (has_it && !is_twin(host.id)) holders |= server_bit(host.id);
+  }
+  return holders;
+}
+
+}  // namespace
+
+std::string plain_text(const PictureLine& line) {
+  std::string text;
+  for (const PictureSpan& span : line) append_item(text, " ", span.text);
+  return text;
+}
+
+void add_election(const SubjectMoment& moment, SubjectPicture& picture) {
+  const Observation& seen = moment.seen;
+  if (seen.has_ballot_election) return add_ballot_election(moment, picture);
+  picture.servers.columns = {
+      {}, {"Role"}, {moment.catalogue.epoch_heading}, {"Supports"}, {"Has received", true}};
+  for (const ServerView& server : seen.servers) {
+    if (is_twin(server.id)) continue;
+    std::vector<PictureLine>& cells = add_server_row(moment, server, picture.servers).cells;
+    const ServerId supported = moment.world.host(server.id)->storage().facts().promised.owner;
+    cells.push_back({{server.role_text}});
+    cells.push_back({epoch_span(seen, server.epoch)});
+    cells.push_back({supported != 0 ? PictureSpan{server_name(seen, supported)}
+                                    : PictureSpan{"Nobody", SpanTone::faint}});
+    cells.push_back({{server.support}});
+  }
+}
+
+void add_logs(const SubjectMoment& moment, bool merges_equal_logs, SubjectPicture& picture) {
+  const SubjectCatalogue& catalogue = moment.catalogue;
+  const Observation& seen = moment.seen;
+  PictureTable& table = picture.servers;
+  const bool has_log_epoch = catalogue.log_epoch_heading != nullptr;
+  table.columns = {{}, {catalogue.epoch_heading, has_log_epoch}};
+  if (has_log_epoch) table.columns.push_back({catalogue.log_epoch_heading});
+  table.columns.push_back({"Log", false, true});
+  table.columns.push_back({"", true});
+
+  picture.logs = seen;
+  std::vector<ServerView>& shown = picture.logs.servers;
+  shown.clear();
+  for (const ServerView& server : seen.servers) {
+    if (is_twin(server.id)) continue;
+    const auto equal = std::find_if(shown.begin(), shown.end(), [&](const ServerView& other) {
+      return merges_equal_logs && shows_same_log(moment, server, other);
+    });
+    if (equal != shown.end()) {
+      PictureSpan& badges = table.rows[static_cast<size_t>(equal - shown.begin())].cells.front().front();
+      badges = servers_span(seen, badges.servers | server_bit(server.id));
+      continue;
+    }
+    shown.push_back(server);
+    PictureTable::Row& row = add_server_row(moment, server, table);
+    row.cells.push_back({epoch_span(seen, server.epoch)});
+    if (has_log_epoch)
+      row.cells.push_back(
+          {epoch_span(seen, rank_of(*moment.world.host(server.id), catalogue.log_order).epoch)});
+    const bool names_role =
+        server.status == ServerStatus::down || (!merges_equal_logs && server.role != Role::follower);
+    row.cells.insert(row.cells.end(), {{}, {{names_role ? server.role_text : "", SpanTone::faint}}});
+    row.is_highlighted = row.is_highlighted && !merges_equal_logs;
+  }
+  if (catalogue.log_order != LogOrder::accepted_epoch) return;
+  // Such a log has one epoch. Drawing one on each entry would teach Raft's rule.
+  for (ServerView& server : shown)
+    for (LogCell& cell : server.cells)
+      if (cell.content != CellContent::placeholder) cell.epoch = {};
+}
+
+void add_comparison(const SubjectMoment& moment, std::span<const ComparedLog> compared,
+                    SubjectPicture& picture) {
+  const SubjectCatalogue& catalogue = moment.catalogue;
+  const ComparedLog& best = compared.front();
+  const bool adopts = catalogue.log_order == LogOrder::accepted_epoch;
+  for (PictureTable::Row& row : picture.servers.rows) {
+    const auto log = std::find_if(compared.begin(), compared.end(),
+                                  [&](const ComparedLog& one) { return one.server == row.server; });
+    const bool was_down = std::exchange(row.is_dimmed, log == compared.end());
+    row.is_highlighted = row.server == best.server;
+    if (row.is_dimmed)
+      row.cells.back() = {{was_down ? "Down" : "Not counted"}};
+    else if (row.is_highlighted)
+      row.cells.back() = {{adopts ? "Adopted" : "Leader", SpanTone::strong}};
+    else if (!adopts)
+      row.cells.back() = {{catalogue.support_word}};
+    else
+      row.cells.back() = {{log->epoch != best.epoch     ? concat("Older ", moment.seen.words.epoch)
+                           : log->length != best.length ? "Shorter"
+                                                        : "The same"}};
+  }
+  if (catalogue.log_order == LogOrder::per_index) return;
+  picture.conclusion.push_back({"It compared", SpanTone::faint});
+  const ComparedLog* previous = nullptr;
+  for (const ComparedLog& log : compared) {
+    const bool is_equal =
+        previous != nullptr && previous->epoch == log.epoch && previous->length == log.length;
+    if (previous != nullptr) picture.conclusion.push_back({is_equal ? "=" : ">", SpanTone::strong});
+    picture.conclusion.insert(picture.conclusion.end(), {{server_name(moment.seen, log.server) + ":"},
+                                                         epoch_span(moment.seen, log.epoch),
+                                                         {concat("length ", log.length)}});
+    previous = &log;
+  }
+}
+
+void add_futures(const SubjectMoment& moment, SubjectPicture& picture) {
+  constexpr size_t kMaxCards = 2;
+  const Observation& seen = moment.seen;
+  const auto is_named = [&](const FutureLife& life) {
+    return moment.milestone != nullptr && life.server == moment.milestone->server &&
+           life.attempt_id == moment.milestone->entry.identity();
+  };
+  bool lacks_named = std::any_of(seen.lives.begin(), seen.lives.end(), is_named);
+  for (auto life = seen.lives.rbegin(); life != seen.lives.rend() && picture.futures.size() < kMaxCards;
+       ++life) {
+    if (lacks_named && !is_named(*life) && picture.futures.size() + 1 == kMaxCards) continue;
+    lacks_named = lacks_named && !is_named(*life);
+    const ShadowEntry& shadow = life->attempts.back().entry;
+    PictureLine title = {
+        {concat(life->command, " at ", server_name(seen, life->server)), SpanTone::strong},
+        {concat("shadow entry ", shadow_entry_name(seen.names, shadow), shadow.ballot ? ", sent in" : ""),
+         SpanTone::faint}};
+    if (shadow.ballot) title.push_back(epoch_span(seen, shadow.ballot));
+    picture.futures.insert(picture.futures.begin(),
+                           {std::move(title), life_stages(*life), life->why, is_named(*life)});
+  }
+  if (picture.futures.empty())
+    picture.conclusion = {{"There is no future yet. Choose Propose, and then a server."}};
+}
+
+void add_configurations(const SubjectMoment& moment, SubjectPicture& picture) {
+  const Observation& seen = moment.seen;
+  // The log that has come furthest tells the story.
+  const Durable<Command>* log = nullptr;
+  std::vector<Configuration> known;
+  std::tuple<ConfigurationId, bool, bool> furthest;
+  for (const World::Host& host : moment.world.hosts()) {
+    std::vector<Configuration> own;
+    host.storage().configurations(own);
+    if (own.empty()) continue;
+    const std::tuple progress{own.back().id, own.back().committed, host.storage().facts().next != 0};
+    if (progress <= furthest) continue;
+    furthest = progress;
+    log = &host.storage();
+    known = std::move(own);
+  }
+  if (log == nullptr) return;
+
+  PictureTable& table = picture.configurations;
+  table.columns = {{}, {"Members"}, {"Quorum"}, {"State", true}};
+  const auto add_row = [&](std::string title, ServerSet members, ServerSet holders, PictureLine quorum,
+                           std::string state) {
+    table.rows.push_back({.cells = {{{std::move(title)}},
+                                    {servers_span(seen, members, members & ~holders)},
+                                    std::move(quorum),
+                                    {{std::move(state)}}}});
+  };
+  const auto add_counted = [&](std::string title, ConfigurationId id, ServerSet members, LogIndex index,
+                               std::string state) {
+    const ServerSet holders = holders_of(moment.world, *log, index) & members;
+    const uint32_t chosen = log->chosen_quorums(id).write,
+                   needed = chosen != 0 ? chosen : majority_of(members);
+    add_row(std::move(title), members, holders,
+            index == 0 ? PictureLine{{concat("Any ", needed)}}
+                       : quorum_line(count_of(holders), concat(" with entry ", index), needed),
+            std::move(state));
+  };
+  const auto title_of = [](ConfigurationId id) { return concat("Configuration ", id); };
+  const Configuration& newest = known.back();
+  const DiskFacts disk = log->facts();
+  if (newest.outgoing != 0) {
+    add_counted("Old voters", newest.id, newest.outgoing, newest.begins, "Joint");
+    add_counted("New voters", newest.id, newest.members, newest.begins, "Joint");
+  } else if (disk.next != 0) {
+    add_counted(title_of(newest.id), newest.id, newest.members, disk.length, "Closing");
+    add_row(title_of(newest.id + 1), disk.next, 0, {}, "Not started");
+  } else {
+    if (known.size() > 1) {
+      const Configuration& previous = known[known.size() - 2];
+      const ServerSet members = previous.members | previous.outgoing;
+      add_row(title_of(previous.id), members, members, {}, concat("Ended at index ", newest.begins));
+      table.rows.back().is_dimmed = true;
+    }
+    const auto leads = [&](const ServerView& server) {
+      return server.role == Role::leader && server.configuration == newest.id;
+    };
+    add_counted(title_of(newest.id), newest.id, newest.members, newest.begins,
+                !newest.committed                                              ? "Not committed"
+                : std::any_of(seen.servers.begin(), seen.servers.end(), leads) ? "Running"
+                                                                               : "No leader yet");
+  }
+  if (newest.learners != 0)
+    add_row("Learners", newest.learners, newest.learners, {{"No vote", SpanTone::faint}}, "");
+  for (const ServerView& server : seen.servers)
+    if (!server.catch_up.empty() && (picture.joining == 0 || (moment.is_at(Stage::fetch_started) &&
+                                                              moment.milestone->server == server.id)))
+      picture.joining = server.id;
+}
+
+}  // namespace paxoscope
