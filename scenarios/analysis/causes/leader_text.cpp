@@ -103,9 +103,12 @@ LeaderChangeText describe_leader_change(const Simulation& simulation, LeaderHist
   const std::vector<std::string>& names = world.config().names;
   LeaderChangeText text;
   describe_cause(simulation, change, text);
-  text.supporters = count_of(change.supporters) == 1
-                        ? "It needed no other server's support"
-                        : concat("Elected by ", name_list(names, change.supporters));
+  text.supporters =
+      count_of(change.supporters) == 1
+          ? "It needed no other server's support"
+          : concat(world.traits().has_ballot_election ? "Had the highest ballot, and promises from "
+                                                      : "Elected by ",
+                   name_list(names, change.supporters));
   text.log = describe_log(history.adopted_log(position), server_name(names, change.leader), names);
   text.gap = change.gap_us == 0 ? concat("At ", rounded_seconds(change.elected_us),
                                          change.previous == 0 ? "" : ", without a gap")
