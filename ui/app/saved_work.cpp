@@ -26,6 +26,9 @@ Result<void> SavedWork::open(const cmd::OpenWork& command) {
   if (!opened) return fail(opened.error().text);
   const bool presents = command.use == WorkUse::present;
   if (!opened->draft) {
+    // A lecture tells the experiment from its first action.
+    if (presents && !opened->run->journal().empty())
+      opened->run->seek(opened->run->journal().front().after_event + 1);
     opener_.load(std::move(opened->run));
     keeper_.open_experiment(presents);
     if (presents) runs_.lab().apply(cmd::TogglePresenter{});

@@ -57,8 +57,8 @@ TEST_CASE("my work: an experiment is one item, with its branches and its positio
   shown.to(900'000);
   shown.to(400'000);
   act(shown, "crash B");
-  shown.to(1'200'000);
   const uint64_t state = shown.app.run()->state_hash();
+  shown.to(1'200'000);
   shown.press("Scenario");
   shown.press("Start over without my actions");
   CHECK(names_in(shown) == "B crashes");
