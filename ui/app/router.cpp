@@ -5,7 +5,7 @@
 #include "ui/app/run_opener.h"
 #include "ui/app/run_owner.h"
 #include "ui/app/screens.h"
-#include "ui/chrome/lab_menu.h"
+#include "ui/screens/lab/demonstrations.h"
 
 namespace paxoscope::ui {
 
@@ -43,11 +43,7 @@ void Router::go_to_lab() {
   if (navigator_.history().resume_target() == ScreenId::assignment && !screens_.assignment.is_finished())
     return navigator_.go_to(ScreenId::assignment);
   if (navigator_.is_at(ScreenId::lab)) return go_to_course(CoursePage::experiments);
-  if (runs_.is_lab_empty()) {
-    if (const Result<void> opened = opener_.choose({kEmptyLab}); !opened)
-      shell_.notice.show_error(opened.error().text);
-    return;
-  }
+  if (runs_.is_lab_empty()) return opener_.open(start_demonstration(demonstrations().front(), ""));
   if (runs_.is_editing()) runs_.discard_editor_run();
   // The lesson may have moved on since the lab borrowed its run.
   if (runs_.lab().borrows() && runs_.holder() != ScreenId::lab) return opener_.move_lesson_to_lab();

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <functional>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -11,11 +12,13 @@
 #include "ui/views/cluster/lab_picking.h"
 #include "ui/views/cluster/links.h"
 #include "ui/views/cluster/stage.h"
+#include "ui/views/log_view/entry_claims.h"
 #include "ui/views/menus/menu_choices.h"
 #include "ui/views/menus/menus.h"
 #include "ui/views/pending/task_view.h"
 #include "ui/views/recording/failure_panel.h"
 #include "ui/views/recording/tested_frame.h"
+#include "view/lookup.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -205,7 +208,116 @@ void draw_recording_hint(Context& context, Rect place) {
   context.semantics.add("recording hint", SemanticRole::text, kHint, "", place);
 }
 
+constexpr char kReplaceMenu[] = "replace menu";
+
+/// Returns the ID of the server that would replace a member, or 0 if there is no room for one.
+ServerId replacement_of(const Observation& seen) {
+  ServerId id = 1;
+  for (const ServerView& server : seen.servers) {
+    if (server.role_id == RoleId::spare) return server.id;
+    if (server.id <= kMaxServers) id = server.id + 1;
+  }
+  return id <= kMaxServers ? id : 0;
+}
+
+/// Leaves out the lab's rarer actions, and adds Replace.
+Controls subject_action_controls(Context& context) {
+  Controls controls = action_controls(context, RowDensity::no_action_icons);
+  std::erase_if(controls, [](const Control& control) {
+    const std::string_view key = control.key;
+    return key == "time out" || key == "clients menu" || key == "manage";
+  });
+  const Observation& seen = context.frame.observation;
+  if (!context.selection.picker.waits() && !manages_only_clients(seen) && traits_of(seen).reconfigures)
+    controls.insert(controls.end() - 1, {"replace",
+                                         {.word = "Replace",
+                                          .label = "Replace a member",
+                                          .style = ButtonStyle::filled,
+                                          .opens_menu = true,
+                                          .enabled = replacement_of(seen) != 0},
+                                         [&context](const Rect& rect) {
+                                           context.memory.of<std::optional<ImVec2>>(kReplaceMenu) = rect.min;
+                                         }});
+  return controls;
+}
+
+void draw_control_grid(Context& context, const Controls& controls, const Rect& area, size_t columns) {
+  const float gap = px(8), height = px(44), count = static_cast<float>(columns);
+  const float width = std::floor((area.width() - gap * (count + 1)) / count);
+  ImVec2 at{area.min.x + gap, area.min.y + gap};
+  for (size_t i = 0; i < controls.size(); ++i) {
+    if (i > 0 && i % columns == 0) at = {area.min.x + gap, at.y + height + gap};
+    draw_control(context, controls[i], {at, {at.x + width, at.y + height}});
+    at.x += width + gap;
+  }
+}
+
 }  // namespace
+
+bool draw_subject_controls(Context& context, const Rect& area, RunMenu& menu, bool shows_actions) {
+  canvas().AddRectFilled(area.min, area.max, ink.bg1);
+  hairline(canvas(), area.min, {area.max.x, area.min.y}, ink.line);
+  const bool playing = context.frame.playing;
+  Controls steps = {
+      command_control(context, "previous milestone", {.word = "Back", .icon = icon::angle_left},
+                      cmd::StepMilestone{true}),
+      command_control(
+          context, "next milestone",
+          {.word = "Next", .icon = icon::angle_right, .style = ButtonStyle::primary, .bold = true},
+          cmd::StepMilestone{}),
+      command_control(context, "play",
+                      {.word = playing ? "Pause" : "Play", .enabled = can_play_on(context.frame)},
+                      play_or_pause(playing))};
+  steps.back().min_width = 68;
+  bool toggles_actions = false;
+  if (phone()) {
+    steps.push_back({"actions",
+                     {.word = "Act", .label = "Actions", .selected = shows_actions, .toggles = true},
+                     [&](const Rect&) { toggles_actions = true; }});
+    draw_control_grid(context, steps, {{area.min.x, area.middle().y - px(30)}, area.max}, steps.size());
+    return toggles_actions;
+  }
+  const bool is_wide = area.width() >= px(920);
+  const Controls actions = subject_action_controls(context);
+  const Controls undo = {undo_control(context, undo_label(menu),
+                                      has_action_to_undo(context.frame) || menu.undo_restores, is_wide)};
+  const float gap = px(is_wide ? 8 : 2), margin = px(is_wide ? 16 : 4),
+              top = std::round(area.middle().y - px(16));
+  const float left = draw_control_row(context, steps, {area.min.x + margin, top}, gap);
+  draw_control_row(context, actions,
+                   {is_wide ? std::max(left + px(16), std::round(area.width() * 0.34f)) : left, top}, gap);
+  draw_control_row(context, undo, {area.max.x - margin - row_width(undo, 0), top}, gap);
+  return false;
+}
+
+void draw_subject_act_sheet(Context& context, const Rect& area) {
+  canvas().AddRectFilled(area.min, area.max, ink.bg1);
+  Controls controls = subject_action_controls(context);
+  controls.push_back(undo_control(context, "Undo the last action", has_action_to_undo(context.frame), true));
+  draw_control_grid(context, controls, area, 3);
+}
+
+void draw_replace_menu(Context& context, const Rect& view) {
+  auto& place = context.memory.of<std::optional<ImVec2>>(kReplaceMenu);
+  const Observation& seen = context.frame.observation;
+  if (!place || seen.configurations.empty()) return;
+  const std::vector<ServerId>& members = seen.configurations.back().members;
+  const ServerId replacement = replacement_of(seen);
+  std::vector<MenuEntry> entries;
+  ServerSet next = server_bit(replacement);
+  for (const ServerId id : members) {
+    entries.push_back({.label = "Replace " + server_name(seen, id)});
+    next |= server_bit(id);
+  }
+  const int chosen = popup_menu(context, kReplaceMenu, *place, view, "", entries, 160);
+  if (chosen != kMenuOpen) place.reset();
+  if (chosen < 0) return;
+  if (server_of(seen, replacement) == nullptr)
+    perform(context, {.kind = ActionKind::add_spare, .a = replacement});
+  perform(context, {.kind = ActionKind::reconfigure,
+                    .groups = {next & ~server_bit(members[static_cast<size_t>(chosen)])}});
+  ask(context, cmd::ShowSubject{Subject::reconfiguration});
+}
 
 void draw_transport(Context& context, const Rect& area, float speed, RunMenu& menu) {
   canvas().AddRectFilled(area.min, area.max, ink.bg1);
@@ -235,7 +347,6 @@ void draw_transport(Context& context, const Rect& area, float speed, RunMenu& me
 }
 
 void draw_act_sheet(Context& context, const Rect& area) {
-  constexpr size_t kColumns = 3;
   Controls controls = action_controls(context, RowDensity::full);
   if (context.frame.run != nullptr)
     controls.insert(controls.begin() + std::min<std::ptrdiff_t>(5, std::ssize(controls)),
@@ -245,14 +356,7 @@ void draw_act_sheet(Context& context, const Rect& area) {
         context, "open traitor",
         {.word = "Traitor", .icon = icon::user, .label = "Play the traitor", .style = ButtonStyle::filled},
         cmd::ShowPanel{PanelId::traitor}));
-  const float gap = px(8), height = px(44);
-  const float width = std::floor((area.width() - gap * (kColumns + 1)) / kColumns);
-  ImVec2 at{area.min.x + gap, area.min.y + gap};
-  for (size_t i = 0; i < controls.size(); ++i) {
-    if (i > 0 && i % kColumns == 0) at = {area.min.x + gap, at.y + height + gap};
-    draw_control(context, controls[i], {at, {at.x + width, at.y + height}});
-    at.x += width + gap;
-  }
+  draw_control_grid(context, controls, area, 3);
 }
 
 }  // namespace paxoscope::ui

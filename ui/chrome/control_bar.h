@@ -11,5 +11,11 @@ namespace paxoscope::ui {
 void draw_transport(Context& context, const Rect& area, float speed, RunMenu& menu);
 /// Draws the actions as a grid of buttons, for a phone.
 void draw_act_sheet(Context& context, const Rect& area);
+/// Draws the controls of a step-by-step view. Returns whether a phone's button for the actions was pressed.
+bool draw_subject_controls(Context& context, const Rect& area, RunMenu& menu, bool shows_actions);
+/// Draws that view's actions as a grid of buttons, for a phone.
+void draw_subject_act_sheet(Context& context, const Rect& area);
+/// Draws the menu of the Replace button while it is open. Call it after everything that the menu covers.
+void draw_replace_menu(Context& context, const Rect& view);
 
 }  // namespace paxoscope::ui

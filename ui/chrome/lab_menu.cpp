@@ -83,6 +83,9 @@ void draw_lab_menu(Context& context, const Rect& whole, float top, TopBarView& v
   }
   const auto key = [](const char* name) { return phone() ? "" : name; };
   if (phone()) add_phone_run_entries(menu, context.frame, whole, view);
+  if (view.offers_subjects)
+    menu.add_command({.label = "Step-by-step views", .icon = icon::step_forward},
+                     cmd::ShowSubject{Subject::logs});
   if (can_sweep(context.frame))
     menu.add_command({.label = kStartSweep, .icon = icon::flask}, cmd::StartSweep{});
   menu.add_command({.label = next_theme_label(ink.name), .hint = key("T"), .icon = next_theme_icon(ink.name)},

@@ -196,7 +196,7 @@ RunLayout maximized_run(const Rect& area, LabPart part, bool with_step) {
 
 }  // namespace
 
-Layout lay_out(float width, float height, LayoutMode mode) {
+Layout lay_out(float width, float height, LayoutMode mode, bool with_subject_tabs) {
   Layout layout;
   layout.view = {{0, 0}, {width, height}};
   layout.narrow = width < px(kNarrowBelow);
@@ -205,6 +205,7 @@ Layout lay_out(float width, float height, LayoutMode mode) {
   layout.phone = low || width < px(kPhoneBelow);
   Slicer body(layout.view);
   layout.top_bar = body.top(layout.phone && !sideways ? kPhoneTopBar : kTopBarHeight);
+  if (with_subject_tabs) layout.subject_tabs = body.top(kTabsHeight);
   const bool is_single = mode == LayoutMode::one_run || mode == LayoutMode::with_side_tools;
   layout.fits_side_tools = is_single && width >= px(kNarrowBelow + kSideToolsWidth) && height >= px(kFoldedBelow);
   if (layout.fits_side_tools && mode == LayoutMode::with_side_tools) layout.side_tools = body.right(kSideToolsWidth);
@@ -220,6 +221,38 @@ Layout lay_out(float width, float height, LayoutMode mode) {
     lay_out_narrow(layout, body);
   else
     lay_out_three_columns(layout, body);
+  return layout;
+}
+
+Layout lay_out_subject(float width, float height, bool with_actions) {
+  constexpr float kStripHeight = 52, kHeadlineHeight = 84, kMinSideBySideWidth = 560;
+  const Layout usual = lay_out(width, height, LayoutMode::one_run, true);
+  Layout layout;
+  layout.view = usual.view;
+  layout.top_bar = usual.top_bar;
+  layout.subject_tabs = usual.subject_tabs;
+  layout.phone = usual.phone;
+  layout.narrow = usual.narrow;
+  Slicer body({{0, layout.subject_tabs.max.y}, layout.view.max});
+  const bool is_low = body.height() < 400;
+  layout.controls = body.bottom(layout.phone && !is_low ? kPhoneControls : kControlsHeight);
+  const Rect above_controls = body.rest();
+  if (!is_low) layout.scrubber = body.bottom(layout.phone ? kPhoneScrubber : kStripHeight);
+  if (!layout.phone) layout.zoom = std::clamp(std::floor(std::min(width / px(160), height / px(90))) / 8, 1.0f, 2.0f);
+  if (body.width() >= kMinSideBySideWidth && body.width() > body.height()) {
+    if (!is_low) layout.run.step = body.top(kHeadlineHeight * layout.zoom);
+    layout.run.cluster = body.left(std::round(body.width() * 0.38f));
+    if (is_low) layout.run.step = body.top(64);
+  } else {
+    layout.run.step = body.top(layout.phone ? kPhoneStep : kHeadlineHeight);
+    layout.run.cluster = body.top(std::round(body.height() * 0.52f));
+  }
+  if (with_actions) layout.actions = {body.rest().min, above_controls.max};
+  body.left(layout.phone ? 6 : 8);
+  body.right(layout.phone ? 6 : 22);
+  body.top(layout.phone ? 0 : 6);
+  body.bottom(layout.phone ? 2 : 8);
+  layout.stage = body.rest();
   return layout;
 }
 

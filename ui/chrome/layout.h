@@ -21,6 +21,7 @@ enum class LabPart : uint8_t { none, cluster, logs, tool, timeline };
 struct Layout {
   Rect view;
   Rect top_bar;
+  Rect subject_tabs;
   RunLayout run;
   RunLayout right_run;  ///< The second run of a comparison.
   Rect tabs;
@@ -33,8 +34,9 @@ struct Layout {
   bool narrow = false;  ///< The view is too narrow for three columns.
   bool fits_side_tools = false;
   LabPart maximized = LabPart::none;
-  // These three exist only while a part is maximized.
-  Rect stage;    ///< The room that the maximized part fills.
+  float zoom = 1;  ///< How much a step-by-step view is magnified.
+  // These three exist only while a part is maximized, or in a step-by-step view.
+  Rect stage;    ///< The room that the maximized part or the subject's picture fills.
   Rect picker;   ///< The servers to which an armed action can be applied.
   Rect actions;  ///< A phone's sheet of actions.
 
@@ -54,7 +56,9 @@ enum class LayoutMode : uint8_t {
 };
 
 /// Lays out a view of this many device pixels. A phone's layout is the same in presenter mode.
-Layout lay_out(float width, float height, LayoutMode mode = LayoutMode::one_run);
+Layout lay_out(float width, float height, LayoutMode mode = LayoutMode::one_run, bool with_subject_tabs = false);
+/// Lays out a step-by-step view. Its headline is `run.step`, and its strip of stages is `scrubber`.
+Layout lay_out_subject(float width, float height, bool with_actions);
 /// Lets an upright phone's sheet cover everything between the top bar and the controls.
 void extend_phone_sheet(Layout& layout);
 /// Lowers an upright phone's sheet to three rows of buttons and puts the logs above it, if they then fit.

@@ -34,6 +34,7 @@ struct TopBarView {
   bool help_open = false;
   bool sections_folded = false;  ///< The lab's bar has no room for the sections, so its Menu lists them.
   bool lesson_left = false;      ///< There is a lesson to go back to.
+  bool offers_subjects = false;  ///< The run has step-by-step views, whose tabs are not shown.
   bool test_left = false;        ///< Another run has replaced a tested run, which the lab can show again.
   LessonEditing editing = LessonEditing::none;
   int speed_index = 0;                             ///< An index into kSpeeds.

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "imgui.h"
+#include "replica/subjects.h"
 #include "scenarios/engine/run/run_types.h"
 #include "ui/kit/destinations.h"
 #include "ui/kit/item.h"
@@ -120,6 +121,7 @@ struct ToStart {};
 struct ToEnd {};
 struct SeekEvent {
   uint64_t event = 0;
+  bool glides = false;  ///< The messages move to their new places, as they do in a step.
 };
 struct SeekTime {
   TimeUs time_us = 0;
@@ -163,6 +165,14 @@ struct ShowPanel {
 struct OpenMessageFilter {
   ImVec2 at;
 };
+/// Opens one of the step-by-step views, or else Everything.
+struct ShowSubject {
+  std::optional<Subject> subject;
+};
+/// Moves to the next or the previous milestone of the open view.
+struct StepMilestone {
+  bool backwards = false;
+};
 struct TogglePresenter {};
 /// Marks the current moment, so that others can be compared with it.
 struct MarkMoment {};
@@ -192,6 +202,10 @@ struct CompareWith {
 /// Returns to the run that the current one replaced.
 struct RestoreRun {};
 struct StartOver {};
+/// Opens one of the lab's demonstrations, with the current protocol.
+struct Demonstrate {
+  size_t position = 0;
+};
 /// Runs another scenario. The user's actions are replayed unless its logs are new.
 struct ApplySetup {
   std::string toml;
@@ -266,10 +280,10 @@ using PlayerCommand =
 using ViewCommand =
     std::variant<cmd::SelectServer, cmd::OpenMenu, cmd::ToggleChosen, cmd::ShowStage, cmd::ShowPanel,
                  cmd::OpenMessageFilter, cmd::TogglePresenter, cmd::MarkMoment, cmd::Unmark, cmd::SetPauses,
-                 cmd::ShowKnownBug, cmd::ReturnToTest>;
+                 cmd::ShowKnownBug, cmd::ReturnToTest, cmd::ShowSubject, cmd::StepMilestone>;
 using SimulationCommand =
     std::variant<cmd::Answer, cmd::MarkBranch, cmd::CompareWith, cmd::RestoreRun, cmd::StartOver,
-                 cmd::ApplySetup, cmd::ExtendRun, cmd::SetProtocol, cmd::SetServers>;
+                 cmd::ApplySetup, cmd::ExtendRun, cmd::SetProtocol, cmd::SetServers, cmd::Demonstrate>;
 using DebugCommand = std::variant<cmd::ToggleRule, cmd::ToggleBreakpoint, cmd::ToggleTrap, cmd::AddBreakpoint,
                                   cmd::Watch, cmd::FindWatched, cmd::UseSourceLine, cmd::FindCounterexample,
                                   cmd::CancelCounterexample, cmd::ShowCodeLine>;

@@ -90,9 +90,9 @@ class Lecturer {
   }
 }
 
-/** Opens the lab from the home screen, as on a first visit, presses the `preparation` buttons, and runs `body(lecturer, tools)`. */
-const withLab = (preparation, body) => withPage({hash: '', size: kSize}, async (page, tools) => {
-  await tools.pressAll('Show: Lab', ...preparation);
+/** Opens the empty lab, presses the `preparation` buttons, and runs `body(lecturer, tools)`. */
+const withLab = (preparation, body) => withPage({hash: '#v1/lab', size: kSize}, async (page, tools) => {
+  await tools.pressAll(...preparation);
   const lecturer = new Lecturer(page, tools);
   await lecturer.checkStage('at the start');
   await body(lecturer, tools);
@@ -215,3 +215,18 @@ test('Raft\'s Figure 8 is built by hand, and the timeline shows it', () => withL
     assert.ok([...shown].some((name) => arrow.test(name)), `${arrow} is among ${[...shown].join(' | ')}`);
   }
 }));
+
+test('a newcomer steps through a leader change with a clicker, and a reload keeps the view', async () => {
+  await withPage({hash: '', size: kSize}, async (page, {pressAll, ready, settled}) => {
+    const adoption = page.getByRole('heading', {name: /^E adopts B's log/});
+    await pressAll('Show: Lab', 'Crash the leader');
+    for (let clicks = 0; clicks < 3; ++clicks) {
+      await page.keyboard.press('PageDown');
+      await settled();
+    }
+    await adoption.waitFor();
+    await page.reload();
+    await ready();
+    await adoption.waitFor();
+  });
+});

@@ -16,6 +16,7 @@
 #include "ui/chrome/verdict_bar.h"
 #include "ui/kit/open_menu.h"
 #include "ui/kit/widgets.h"
+#include "ui/screens/lab/demonstrations.h"
 #include "ui/screens/lab/lab_export.h"
 #include "ui/screens/lab/lab_keys.h"
 #include "ui/screens/lesson/look.h"
@@ -74,8 +75,18 @@ uint32_t size_after_choosing(const std::string& protocol, const Run& run) {
 void LabScreen::show(std::unique_ptr<Run> run, bool keeps_previous) {
   keeps_previous ? runs_.replace_undoably(std::move(run)) : runs_.replace(std::move(run));
   workspace_.reset();
+  subjects_.close();
   start(runs_.source());
+  open_demonstrated_subject();
   tested_.reset();
+}
+
+void LabScreen::open_demonstrated_subject() {
+  const Run* run = runs_.current();
+  const Demonstration* demonstration = run != nullptr ? find_demonstration(run->scenario()) : nullptr;
+  if (demonstration == nullptr) return;
+  subjects_.open(demonstration->subject);
+  workspace_.choose_panel(PanelId::state);  // Its script has no narration.
 }
 
 void LabScreen::replay_actions() {
@@ -145,6 +156,7 @@ void LabScreen::show_reloaded(std::unique_ptr<Run> run, const std::string& notic
 void LabScreen::borrow(BorrowedRun lesson) {
   runs_.borrow(std::move(lesson));
   workspace_.reset();
+  subjects_.close();
   start(runs_.source());
 }
 
@@ -166,7 +178,12 @@ void LabScreen::start(std::unique_ptr<RunSource> source) {
   const Recording* shown = player_.source() != nullptr && !live_ ? player_.source()->recording() : nullptr;
   if (shown != nullptr && shown->tested_run() != nullptr) tested_ = player_.take_source();
   live_.reset();
+  Run* run = source ? source->simulator() : nullptr;
+  if (const Demonstration* demonstration = run != nullptr ? find_demonstration(run->scenario()) : nullptr;
+      demonstration != nullptr && run->event() == 0 && run->journal().empty())
+    run->seek_time(demonstration->opens_us);
   player_.show(std::move(source));
+  subjects_.attach(run);
   reset_views();
   debugger_.reset();
   dismiss_cards();
@@ -229,7 +246,8 @@ bool LabScreen::compares() const {
 }
 
 Layout LabScreen::make_layout() const {
-  return workspace_.layout(shell_.view, compares());
+  if (subjects_.subject()) return subjects_.layout(shell_.view);
+  return workspace_.layout(shell_.view, compares(), subjects_.has_tabs());
 }
 
 float LabScreen::presentation_scale() const {
@@ -274,16 +292,10 @@ bool LabScreen::draw() {
   Context context = begin_frame(frame, animating);
   if (player_.source() != nullptr) follow_acting_server(context);
   handle_keys(context);
-  // A tall tool makes room for the notice, so that the card hides none of its buttons.
-  const float notice = shell_.notice.foot_height(layout.notice_area());
-  const bool has_room = notice > 0 && layout.tool.height() - notice >= px(240);
-  std::optional<Observation> tidied;
-  if (debugger_.state().diagnosis)
-    debugger_.remove_forgotten_messages(tidied.emplace(player_.cluster_observation()));
-  workspace_.draw(context, layout,
-                  {tidied ? *tidied : player_.cluster_observation(), compares() ? &comparison_ : nullptr,
-                   player_.playback().speed, run_menu_, has_room ? notice : 0});
+  draw_workspace(context, layout);
   draw_bar(context, layout);
+  if (layout.subject_tabs.width() > 0) subjects_.draw_tab_menu(context, layout.view);
+  if (subjects_.subject()) draw_replace_menu(context, layout.view);
   draw_legend_card(context, layout.view);
   if (frame.read_only) selection_.menu = {};  // Every context menu acts on the simulation.
   draw_menus(context);
@@ -299,6 +311,20 @@ bool LabScreen::draw() {
   return animating;
 }
 
+void LabScreen::draw_workspace(Context& context, const Layout& layout) {
+  if (layout.subject_tabs.width() > 0) subjects_.draw_tabs(context, layout.subject_tabs);
+  if (subjects_.subject()) return subjects_.draw(context, layout, player_.cluster_observation(), run_menu_);
+  // A tall tool makes room for the notice, so that the card hides none of its buttons.
+  const float notice = shell_.notice.foot_height(layout.notice_area());
+  const bool has_room = notice > 0 && layout.tool.height() - notice >= px(240);
+  std::optional<Observation> tidied;
+  if (debugger_.state().diagnosis)
+    debugger_.remove_forgotten_messages(tidied.emplace(player_.cluster_observation()));
+  workspace_.draw(context, layout,
+                  {tidied ? *tidied : player_.cluster_observation(), compares() ? &comparison_ : nullptr,
+                   player_.playback().speed, run_menu_, has_room ? notice : 0});
+}
+
 void LabScreen::draw_bar(Context& context, const Layout& layout) {
   if (workspace_.presenting) {
     const bool showed_tool = workspace_.shows_tool(layout);
@@ -306,6 +332,7 @@ void LabScreen::draw_bar(Context& context, const Layout& layout) {
     draw_presenter_bar(context, layout.top_bar, compares() ? nullptr : &shows_tool,
                        showed_tool && workspace_.open_panel(context.frame, layout).id == PanelId::script);
     if (shows_tool == showed_tool) return;
+    subjects_.open(std::nullopt);
     workspace_.presenter_panel = shows_tool;
     workspace_.maximized = LabPart::none;
   } else if (const TestedRun* test = tested_run(context.frame)) {
@@ -321,6 +348,7 @@ void LabScreen::refresh() {
   const bool read = player_.refresh([&](const Observation& last) { return log_area_window(memory_, last); });
   const Run* run = player_.simulator();
   if (compares()) comparison_.refresh(*run, player_.observation(), read);
+  subjects_.refresh(player_);
   if (!read) return;
   marked_.refresh(*player_.source());
   if (run != nullptr) predictions_.refresh(*run);
@@ -351,7 +379,8 @@ void LabScreen::announce_event() {
       ((player_.playback().playing() || (live_ && live_->following())) && event.heartbeat))
     return;
   announced_event_ = event.number;
-  std::string words = event.title;
+  std::string words =
+      subjects_.subject() ? concat(subjects_.headline(), " ", subjects_.reason()) : event.title;
   const int index = present_step(player_.narration());
   const size_t step = index < 0 ? 0 : static_cast<size_t>(index) + 1;
   if (std::exchange(announced_step_, step) != step && step > 0) {
@@ -380,6 +409,7 @@ void LabScreen::update_menus() {
   const Run* right = run != nullptr ? run->beside() : nullptr;
   bar.beside = right != nullptr ? right->options().protocol : "";
   bar.beside_off = right != nullptr ? right->options().switches_off : std::vector<std::string>();
+  bar.offers_subjects = subjects_of(run) != nullptr && !subjects_.has_tabs() && !borrows();
   bar.test_left = tested_ != nullptr;
   bar.speed_index =
       static_cast<int>(std::find(kSpeeds, kSpeeds + kSpeedCount, player_.playback().speed) - kSpeeds);
@@ -393,6 +423,7 @@ HelpWords LabScreen::help(const Frame& frame) const {
 
 void LabScreen::handle_keys(Context& context) {
   handle_transport_keys(context);
+  handle_milestone_keys(context);
   if (key_pressed(ImGuiKey_Escape)) handle_escape();
   if (!shell_.letter_keys) return;
   // The zoom keys act on simulated time while a view with that axis is open.
@@ -408,6 +439,23 @@ void LabScreen::handle_keys(Context& context) {
       handle_lab_key(context, character, player_.playback().speed, run_menu_);
   }
   timeline_view_.event_order = event_order;
+}
+
+void LabScreen::handle_milestone_keys(Context& context) {
+  const bool has_milestones = subjects_.subject().has_value();
+  // Elsewhere these two keys scroll the open tool.
+  if (has_milestones || workspace_.presenting) {
+    if (key_pressed(ImGuiKey_PageDown, true)) ask(context, cmd::Step{});
+    if (key_pressed(ImGuiKey_PageUp, true)) ask(context, cmd::StepBack{});
+  }
+  if (!has_milestones) return;
+  for (Command& command : context.commands) {
+    const auto* step = command_if<cmd::Step>(command);
+    const auto* back = command_if<cmd::StepBack>(command);
+    if ((step != nullptr && step->until == StepUnit::change) ||
+        (back != nullptr && back->until == StepUnit::change))
+      command = cmd::StepMilestone{back != nullptr};
+  }
 }
 
 /// Closes the topmost thing. Menus, the legend and gestures handle the key themselves.
@@ -493,7 +541,12 @@ void LabScreen::apply_to_view(const ViewCommand& command) {
                  [&](const cmd::OpenMenu& open) { selection_.menu = open.item; },
                  [&](const cmd::ToggleChosen&) { selection_.nobody_knows = !selection_.nobody_knows; },
                  [&](const cmd::ShowStage&) { workspace_.show_stage(); },
-                 [&](const cmd::ShowPanel& panel) { workspace_.show_panel(panel.id); },
+                 [&](const cmd::ShowPanel& panel) {
+                   subjects_.open(std::nullopt);
+                   workspace_.show_panel(panel.id);
+                 },
+                 [&](const cmd::ShowSubject& show) { subjects_.open(show.subject); },
+                 [&](const cmd::StepMilestone& step) { step_to_milestone(step.backwards); },
                  [&](const cmd::OpenMessageFilter& open) { run_menu_.open(RunMenu::Page::shown, open.at); },
                  [&](const cmd::TogglePresenter&) {
                    workspace_.presenting = !workspace_.presenting && !phone();
@@ -530,7 +583,12 @@ void LabScreen::apply_to_simulation(const SimulationCommand& command, Run& run) 
                  },
                  [&](const cmd::CompareWith& compare) { compare_with(compare.right); },
                  [&](const cmd::RestoreRun&) {
-                   if (runs_.restore_previous()) start(runs_.source());
+                   if (!runs_.restore_previous()) return;
+                   start(runs_.source());
+                   open_demonstrated_subject();
+                 },
+                 [&](const cmd::Demonstrate& chosen) {
+                   show(start_demonstration(demonstrations()[chosen.position], options.protocol), true);
                  },
                  [&](const cmd::StartOver&) { start_over(options, false); },
                  [&](const cmd::ApplySetup& setup) {
@@ -565,6 +623,14 @@ void LabScreen::apply_to_simulation(const SimulationCommand& command, Run& run) 
   keep_clock_mode(view_before, timeline_view_);
 }
 
+void LabScreen::step_to_milestone(bool backwards) {
+  player_.play(false);
+  if (const std::optional<uint64_t> event = subjects_.find_milestone(backwards))
+    player_.apply(cmd::SeekEvent{*event, true}, shell_);
+  else
+    shell_.semantics.say("No further step comes by itself.");
+}
+
 void LabScreen::show_known_bug(const std::string& switch_id) {
   const std::string protocol = player_.observation().protocol;
   if (!debugger_.open_known_counterexample(protocol, switch_id))
@@ -574,6 +640,7 @@ void LabScreen::show_known_bug(const std::string& switch_id) {
 
 void LabScreen::show_marked_moment() {
   if (!marked_.is_set()) return;
+  subjects_.open(std::nullopt);
   workspace_.choose_panel(PanelId::differences);
   if (workspace_.maximized != LabPart::none) workspace_.show_panel(PanelId::differences);
   player_.invalidate();
@@ -608,6 +675,7 @@ void LabScreen::compare_with(const RightSide& right) {
   else
     show_warnings();
   unmark();
+  subjects_.attach(&run);
   player_.follow_run();
 }
 

@@ -11,6 +11,7 @@
 #include "ui/screens/lab/lab_runs.h"
 #include "ui/screens/lab/live_session.h"
 #include "ui/screens/lab/side_analysis.h"
+#include "ui/screens/lab/subject_workspace.h"
 #include "ui/screens/lab/workspace.h"
 
 namespace paxoscope::ui {
@@ -71,6 +72,8 @@ class LabScreen final : public AppScreen {
   [[nodiscard]] HelpWords help(const Frame& frame) const override;
   /// Shows `source` and resets everything that belongs to the previous run. A tested run is set aside.
   void start(std::unique_ptr<RunSource> source);
+  /// If the run is a demonstration, opens the view that shows it.
+  void open_demonstrated_subject();
   [[nodiscard]] Frame make_frame() const;
   [[nodiscard]] bool compares() const;
   [[nodiscard]] Layout make_layout() const;
@@ -81,12 +84,16 @@ class LabScreen final : public AppScreen {
   void announce_end();
   void update_menus();
   void handle_keys(Context& context);
+  /// Lets the arrows and a clicker move by milestones.
+  void handle_milestone_keys(Context& context);
   void handle_escape();
+  void draw_workspace(Context& context, const Layout& layout);
   void draw_bar(Context& context, const Layout& layout);
 
   void apply_to_player(const PlayerCommand& command);
   void apply_to_view(const ViewCommand& command);
   void apply_to_simulation(const SimulationCommand& command, Run& run);
+  void step_to_milestone(bool backwards);
   void show_known_bug(const std::string& switch_id);
   void show_marked_moment();
   void unmark();
@@ -103,6 +110,7 @@ class LabScreen final : public AppScreen {
   std::unique_ptr<RunSource>
       tested_;  ///< The tested run that a counterexample or a lesson's run has replaced.
   Workspace workspace_;
+  SubjectWorkspace subjects_;
   BesideLab comparison_;
   SideAnalysis analysis_;
   MarkedMoment marked_;

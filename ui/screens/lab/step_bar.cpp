@@ -93,6 +93,14 @@ void draw_progress_button(Context& context, const Rect& rect) {
 
 }  // namespace
 
+float draw_verdict_buttons(Context& context, const Rect& row) {
+  const float progress_width = progress_button_width(context, row);
+  const float safety_right = row.max.x - (progress_width > 0 ? progress_width + px(phone() ? 4 : 8) : 0);
+  draw_safety_button(context, {row.min, {safety_right, row.max.y}});
+  if (progress_width > 0) draw_progress_button(context, {{row.max.x - progress_width, row.min.y}, row.max});
+  return safety_right - px(84);
+}
+
 float draw_step_bar(Context& context, const Rect& area, const Rect& buttons) {
   const EventView& event = context.frame.observation.event;
   const std::string headline = step_headline(context.frame);

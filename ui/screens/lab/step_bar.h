@@ -8,5 +8,7 @@ namespace paxoscope::ui {
 /// Draws the headline and the reasons. Why? and the two verdicts stand in `buttons`, from its right edge,
 /// which may lie outside `area`. Returns where they begin.
 float draw_step_bar(Context& context, const Rect& area, const Rect& buttons);
+/// Draws only the verdicts on safety and progress, at the right end of `row`. Returns where they begin.
+float draw_verdict_buttons(Context& context, const Rect& row);
 
 }  // namespace paxoscope::ui

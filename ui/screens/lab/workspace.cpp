@@ -76,13 +76,13 @@ float tool_zoom(const Panel& panel, const MaximizeButtons& buttons, bool compari
 
 }  // namespace
 
-Layout Workspace::layout(const Rect& view, bool comparison) const {
+Layout Workspace::layout(const Rect& view, bool comparison, bool with_subject_tabs) const {
   const LayoutMode mode = comparison ? LayoutMode::comparison
                           : !presenting
                               ? (wants_side_tools_ ? LayoutMode::with_side_tools : LayoutMode::one_run)
                           : presenter_panel ? LayoutMode::presenter_with_tool
                                             : LayoutMode::presenter;
-  Layout layout = lay_out(view.width(), view.height(), mode);
+  Layout layout = lay_out(view.width(), view.height(), mode, with_subject_tabs);
   if (maximized != LabPart::none) {
     const bool is_timeline = maximized == LabPart::tool && shows_panel(PanelId::timeline);
     return maximize(layout, is_timeline ? LabPart::timeline : maximized, picker_height_,

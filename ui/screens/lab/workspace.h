@@ -22,7 +22,7 @@ struct WorkspaceContent {
 
 class Workspace {
  public:
-  [[nodiscard]] Layout layout(const Rect& view, bool comparison) const;
+  [[nodiscard]] Layout layout(const Rect& view, bool comparison, bool with_subject_tabs = false) const;
   void draw(Context& context, const Layout& layout, const WorkspaceContent& content);
 
   /// Opens a tool, and whatever has to be open for it to be seen. It replaces a maximized part.

@@ -1,0 +1,73 @@
+// The lab's step-by-step views: the cluster beside one large picture, moved from milestone to milestone.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <tuple>
+#include <vector>
+
+#include "scenarios/analysis/subjects/describe_subject.h"
+#include "scenarios/analysis/subjects/milestone_text.h"
+#include "ui/chrome/layout.h"
+#include "ui/chrome/phone.h"
+#include "ui/screens/common/run_player.h"
+#include "ui/views/menus/run_menu.h"
+
+namespace paxoscope::ui {
+
+/// Returns the subjects that can be shown of `run`, or null. A comparison and a recording have none.
+const SubjectCatalogue* subjects_of(const Run* run);
+
+class SubjectWorkspace {
+ public:
+  /// Returns the open subject. It is empty while the lab shows Everything.
+  [[nodiscard]] std::optional<Subject> subject() const { return subject_; }
+  /// Returns whether the tabs are shown. They are not until a subject has been opened.
+  [[nodiscard]] bool has_tabs() const { return catalogue_ != nullptr && has_opened_; }
+  [[nodiscard]] const std::string& headline() const { return picture_.headline; }
+  [[nodiscard]] const std::string& reason() const { return picture_.reason; }
+
+  /// Opens a subject, or Everything. If the protocol lacks the subject, its first one opens.
+  void open(std::optional<Subject> subject);
+  /// Opens Everything without tabs, as a released link does.
+  void close();
+  /// Shows `run`, which may be null, in the same view if possible. Call it whenever the run is replaced.
+  void attach(const Run* run);
+  /// Describes the player's moment, if that has changed. Requires an open subject, as does what follows.
+  void refresh(const RunPlayer& player);
+  /// Returns the event of the next or the previous milestone. If there is none ahead, the view says why.
+  std::optional<uint64_t> find_milestone(bool backwards);
+
+  [[nodiscard]] Layout layout(const Rect& view) const;
+  /// Draws everything below the top bar. `cluster` may lag behind the frame.
+  void draw(Context& context, const Layout& layout, const Observation& cluster, RunMenu& menu);
+  /// Draws the tabs, also for Everything.
+  void draw_tabs(Context& context, const Rect& row) const;
+  void draw_tab_menu(Context& context, const Rect& view) const;
+
+ private:
+  /// A revision of the simulation, an event, a subject and a log window.
+  using Moment = std::tuple<uint64_t, uint64_t, Subject, LogIndex, uint32_t>;
+
+  MilestoneIndex& index();
+  /// Returns whether the run is the untouched start, which offers the demonstrations.
+  [[nodiscard]] bool invites() const;
+  void draw_headline(Context& context, const Rect& area) const;
+  void draw_invitations(Context& context, Rect area) const;
+
+  const Run* run_ = nullptr;
+  const SubjectCatalogue* catalogue_ = nullptr;
+  std::optional<Subject> subject_;
+  bool has_opened_ = false;
+  bool is_start_ = false;
+  std::optional<MilestoneIndex> index_;
+  uint64_t indexed_revision_ = 0;
+  std::optional<Moment> described_;
+  SubjectPicture picture_;
+  std::vector<StripItem> strip_;
+  bool is_at_last_milestone_ = false;  ///< Next has found nothing from the described moment.
+  PhoneSheet sheet_ = PhoneSheet::none;
+};
+
+}  // namespace paxoscope::ui

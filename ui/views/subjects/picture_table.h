@@ -1,0 +1,18 @@
+// Draws a table of a subject's picture. Its column of logs is the log view.
+#pragma once
+
+#include <string_view>
+
+#include "scenarios/analysis/subjects/subject_picture.h"
+#include "ui/kit/view.h"
+
+namespace paxoscope::ui {
+
+/// Returns the table's height in device pixels, with text of `size` CSS pixels. It is 0 for an empty table.
+float picture_table_height(const PictureTable& table, float size);
+/// Draws the table at the top of `area`. If that is too narrow, optional columns go and then the text
+/// shrinks. `logs` has the rows' servers.
+void draw_picture_table(Context& context, std::string_view key, const Rect& area, const PictureTable& table,
+                        const Observation& logs, float size);
+
+}  // namespace paxoscope::ui
