@@ -10,6 +10,8 @@ from pathlib import Path
 
 # The directory in which the releases' layouts list the types of a newer one.
 RELEASED_DIRECTORIES = {"server_sim": "node", "notation": "world"}
+# The name under which the releases list a private type that has been renamed, and those of its renamed parts.
+RELEASED_NAMES = {"world/event_queue.h: enum Kind": ("enum KeyKind", {"delivery": "flight"})}
 
 
 def without_comments_and_strings(code):
@@ -54,8 +56,10 @@ def describe(source: Path):
         directory = RELEASED_DIRECTORIES.get(directory, directory)
         if path.suffix in (".h", ".cpp") and directory != "examples":
             for name, parts in layouts_in(path.read_text()):
+                released, renamed = RELEASED_NAMES.get(f"{directory}/{path.name}: {name}", (name, {}))
                 if path.suffix == ".h" or name.startswith("fields"):
-                    layouts.setdefault(f"{directory}: {name}", []).append(" ".join(parts))
+                    order = " ".join(renamed.get(part, part) for part in parts)
+                    layouts.setdefault(f"{directory}: {released}", []).append(order)
     return layouts
 
 
