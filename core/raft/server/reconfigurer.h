@@ -86,7 +86,7 @@ class Reconfigurer {
       if (Result<void> room = room_for(*next, *target_); !room) return room;
     server.observer.report(JointChecked{*next});
     if (next->joint() && server.rules.is_disabled(Switch::R7_joint)) next = leave_joint(*next);
-    append(server, leader, std::move(*next));
+    append(server, leader, *next);
     return {};
   }
 
@@ -130,7 +130,7 @@ class Reconfigurer {
     if (learners.empty()) return;
     Result<Membership> next = simple_change(server.membership(), learners);
     if (!next) return server.record_violation(Invariant::membership_within_limit);
-    append(server, leader, std::move(*next));
+    append(server, leader, *next);
   }
 
   static void append(Server& server, Leader& leader, Membership next) {
@@ -143,9 +143,8 @@ class Reconfigurer {
                 rules.is_disabled(Switch::R5_term));
     const LogIndex previous_index = server.log.membership_index();
     next.number = server.membership().number + 1;
-    append_as_leader(
-        server, typename Server::Entry{},
-        Mark{server.term(), EntryKind::membership, std::make_shared<const Membership>(std::move(next))});
+    append_as_leader(server, typename Server::Entry{},
+                     Mark{server.term(), EntryKind::membership, std::make_shared<const Membership>(next)});
     server.log.find_membership(server.log.length());
     leader.track_members(server);
     server.observer.report(MembershipAppended{inputs, previous_index, server.log.commit_index(),
