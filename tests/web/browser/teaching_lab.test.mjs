@@ -216,8 +216,8 @@ test('Raft\'s Figure 8 is built by hand, and the timeline shows it', () => withL
   }
 }));
 
-test('a newcomer steps through a leader change with a clicker, and a reload keeps the view', async () => {
-  await withPage({hash: '', size: kSize}, async (page, {pressAll, ready, settled}) => {
+test('a newcomer steps through a leader change with a clicker, and a reload keeps the moment', async () => {
+  await withPage({hash: '', size: kSize}, async (page, {position, pressAll, ready, settled}) => {
     const adoption = page.getByRole('heading', {name: /^E adopts B's log/});
     await pressAll('Show: Lab', 'Crash the leader');
     for (let clicks = 0; clicks < 3; ++clicks) {
@@ -225,8 +225,10 @@ test('a newcomer steps through a leader change with a clicker, and a reload keep
       await settled();
     }
     await adoption.waitFor();
+    const {event} = await position();
     await page.reload();
     await ready();
-    await adoption.waitFor();
+    await settled();
+    assert.equal((await position()).event, event);
   });
 });
