@@ -100,7 +100,9 @@ file(GLOB fixture_sources CONFIGURE_DEPENDS ui/fixture/*.cpp)
 paxoscope_library(paxoscope_fixture ${fixture_sources})
 target_link_libraries(paxoscope_fixture PUBLIC paxoscope_ui)
 paxoscope_tests(ui paxoscope_fixture paxoscope_book)
-target_sources(test-ui PRIVATE ../ui/desktop/editor.cpp ../ui/desktop/other_program.cpp)  # These need no window.
+if(TARGET test-ui)
+  target_sources(test-ui PRIVATE ../ui/desktop/editor.cpp ../ui/desktop/other_program.cpp)  # These need no window.
+endif()
 if(TARGET paxoscope_native)
   paxoscope_tests(native paxoscope_native)
 endif()

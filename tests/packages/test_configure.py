@@ -85,6 +85,18 @@ class ImGuiTest(ScratchTest):
         self.assertIn("-DPAXOSCOPE_IMGUI_DIR", errors)
 
 
+@unittest.skipUnless(IMGUI.is_dir(), "the build did not download Dear ImGui")
+class OptionalPartsTest(ScratchTest):
+    def test_the_programs_configure_without_any_optional_package(self):
+        absent = ["-Dheader_doctest_dir=OFF", "-DRAPIDCHECK_DIR=OFF", "-DPAXOSCOPE_HOCON=OFF"]
+        absent += [f"-DCMAKE_DISABLE_FIND_PACKAGE_{name}=ON" for name in ("benchmark", "glfw3", "OpenGL", "OpenSSL")]
+        self.output("cmake", "-G", "Ninja", "-S", SOURCE, "-B", "build", f"-DPAXOSCOPE_IMGUI_DIR={IMGUI}", *absent)
+        left_out = (self.directory / "build/left-out.txt").read_text()
+        for target in ("test-ui", "paxoscope-desktop", "paxoscope-bench"):
+            self.assertRegex(left_out, rf"(?m)^{target} ")
+        self.assertNotRegex(left_out, r"(?m)^paxoscope ")
+
+
 class MissingToolsTest(ScratchTest):
     def run_script(self, **variables):
         """Runs web/run.sh on a machine that has neither a package manager nor build tools."""
