@@ -40,24 +40,19 @@ DrawOptions draw_options(const ProtocolInfo& protocol) {
   return options;
 }
 
-static SwarmFailure failed_assertion(const std::string& assertion, TimeUs at_us, uint64_t event) {
-  return {check_info(CheckId::facts_hold).id, "an assertion failed at " + assertion, false, at_us, event};
-}
-
 SwarmResult play_case(const Protocol<Command>& protocol, const SwarmCase& drawn, const SwitchSet& switches) {
-  // The constructor starts the servers, and play() has a trap of its own.
-  SwarmResult result;
-  if (const auto assertion = trap_assertion([&] { result = SwarmPlay(protocol, drawn, switches).play(); }))
-    result.failure = failed_assertion(*assertion, 0, 0);
-  return result;
+  return SwarmPlay(protocol, drawn, switches).play();
 }
 
 SwarmPlay::SwarmPlay(const Protocol<Command>& protocol, const SwarmCase& drawn, const SwitchSet& switches, bool explain)
     : case_(drawn), world_(protocol, drawn.world, switches, drawn.world_seed, explain), checker_(world_, false) {}
 
 SwarmResult SwarmPlay::play() {
-  if (const auto assertion = trap_assertion([this] { play_phases(); }); assertion && !result_.failure)
-    result_.failure = failed_assertion(*assertion, world_.now_us(), world_.event());
+  play_phases();
+  return take_result();
+}
+
+SwarmResult SwarmPlay::take_result() {
   result_.simulated_us = world_.now_us();
   result_.events = world_.event();
   result_.decided = checker_.chosen_length();

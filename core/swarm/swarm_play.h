@@ -52,8 +52,9 @@ class SwarmPlay {
   /// `explain`: as in World.
   SwarmPlay(const Protocol<Command>& protocol, const SwarmCase& drawn, const SwitchSet& switches, bool explain = false);
 
-  /// A failed PAXO_ASSERT is a failure of the check `facts-hold`, and may leak the memory of the event that it ends.
   SwarmResult play();
+  /// Returns what has happened so far, also if an assertion has ended play(). Nothing can be played afterwards.
+  SwarmResult take_result();
   const World& world() const { return world_; }
 
  private:

@@ -5,7 +5,7 @@
 
 #include "base/assert.h"
 #include "swarm/shrink.h"
-#include "swarm/swarm.h"
+#include "swarm/trapped_case.h"
 #include "tests/toy/ring/token_ring.h"
 
 namespace paxoscope::test_failed_assertions {
@@ -23,7 +23,7 @@ class FragileRing final : public token_ring::RingProtocol {
 
 TEST_CASE("a failed assertion is a failure of the seed, whose run shrinks to the actions that cause it") {
   const FragileRing protocol;
-  const PlayCase play = [&](const SwarmCase& drawn) { return play_case(protocol, drawn, {}); };
+  const PlayCase play = [&](const SwarmCase& drawn) { return play_trapped_case(protocol, drawn, {}); };
   SwarmCase drawn;
   SwarmResult result;
   for (uint64_t seed = 1; seed <= 20 && !result.failure; ++seed) {
@@ -31,7 +31,7 @@ TEST_CASE("a failed assertion is a failure of the seed, whose run shrinks to the
     result = play(drawn);
   }
   const SwarmFailure failure = result.failure.value_or(SwarmFailure{});
-  CHECK(failure.check == "facts-hold");
+  CHECK(failure.check == "assertion");
   CHECK(failure.text.starts_with("an assertion failed at test_failed_assertions.cpp:"));
   CHECK(failure.text.ends_with(": !had_token"));
 
@@ -54,7 +54,9 @@ class DeadRing final : public token_ring::RingProtocol {
 TEST_CASE("an assertion that fails before the first event is a failure of the seed too") {
   const DeadRing protocol;
   const SwarmCase drawn = *draw_case(1, "default", draw_options(protocol.info().traits));
-  CHECK(play_case(protocol, drawn, {}).failure.value_or(SwarmFailure{}).text.ends_with(": start.id == 0"));
+  CHECK(play_trapped_case(protocol, drawn, {})
+            .failure.value_or(SwarmFailure{})
+            .text.ends_with(": start.id == 0"));
 }
 
 }  // namespace paxoscope::test_failed_assertions

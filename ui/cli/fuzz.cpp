@@ -19,7 +19,7 @@
 #include "scenarios/engine/file/writer.h"
 #include "swarm/client_pacing.h"
 #include "swarm/shrink.h"
-#include "swarm/swarm.h"
+#include "swarm/trapped_case.h"
 
 namespace paxoscope::command {
 
@@ -67,7 +67,7 @@ class Fuzzer {
       : arguments_(arguments),
         protocol_(protocol.info()),
         options_(draw_options(protocol.info())),
-        play_([&protocol, switches](const SwarmCase& drawn) { return play_case(protocol, drawn, switches); }) {
+        play_([&protocol, switches](const SwarmCase& drawn) { return play_trapped_case(protocol, drawn, switches); }) {
     options_.missing_quorums = quorums_may_miss();
   }
 

@@ -7,6 +7,7 @@
 #include "scenarios/engine/file/setup_reader.h"
 #include "scenarios/engine/file/timeline_claim.h"
 #include "base/words.h"
+#include "swarm/trapped_case.h"
 #include "view/describe_text.h"
 #include "view/observation.h"
 #include "view/server_names.h"
@@ -390,7 +391,9 @@ Scenario scenario_of(const SwarmCase& played, const SwarmResult& result, const s
     if (!joins) scenario.steps.emplace_back().at_us = timed.at_us;
     scenario.steps.back().actions.push_back(timed.action);
   }
-  if (!failure.stall) {
+  if (failure.check == kFailedAssertion) {
+    expect(scenario, "no violation");
+  } else if (!failure.stall) {
     expect(scenario, "violation " + failure.check);
   } else {
     expect(scenario, "no violation");
