@@ -217,8 +217,10 @@ TEST_CASE("notation: what differs in shape from its neighbours is refused with b
        {"P1: a b\nP2: c d\nb -> c\nIs a before e?\nP1: e f", "line 5: P1 appears again"},
        {"P1: a b\nP2: c d\ncompare a e\nP1: e f", "line 4: P1 appears again"},
        {"P1: a b\nP2: c\nP1: d e", "P1: a b d e | P2: c"}});
-  check_each(QuestionKind::paxos, {{"2. Q -> K: prepare(1)\n1. R -> K: prepare(2)",
-                                    "line 2: the numbers and the lines give different orders"}});
+  check_each(QuestionKind::paxos,
+             {{"2. Q -> K: prepare(1)\n1. R -> K: prepare(2)",
+               "line 2: the numbers and the lines give different orders"},
+              {"P -> A1-A5: prepare(3)", "line 1: '-A5: prepare(3)' is not understood; write a message as"}});
 }
 
 TEST_CASE("notation: a label or a step cannot change the cluster unnoticed") {
@@ -261,8 +263,17 @@ TEST_CASE("notation: OmniPaxos's terms beside 'accepted' are neither a server no
     return solution ? solution->plain.at(0) : solution.error().text;
   };
   CHECK(plain("A: [x, y] accepted 2 ld=1\nB: [x] accepted 2") == plain("A: [x, y] na=2 ld=1"));
-  CHECK(
-      plain("A [x] accepted 2\nB [x, y] accepted 2").starts_with("line 1: 'x' could be a remark or A's log"));
+  CHECK(plain("A: 1 1 ld=1 accepted 2") == plain("A: 1 1 na=2 ld=1"));
+  for (const std::string second : {"B: 1 ld=1 accepted 1", "B: [x] accepted 2 ld=-", "B: promised 2 ld=0"})
+    CHECK(solved({.text = "A: [x, y] accepted 2 ld=1\n" + second, .protocol = "omnipaxos"})
+              .value_or(solve::Solution{})
+              .plain.size() == 2);
+  for (const char* text : {"A: 1 1 ld=1", "A: [x] accepted 2 ld=-"})
+    CHECK(plain(text).starts_with("line 1: 'ld' could be a server or a decided index"));
+  for (const char* text : {"A [x] accepted 2\nB [x, y] accepted 2", "A [addNode] accepted 2"})
+    CHECK(plain(text).find("could be a remark or A's log") != std::string::npos);
+  for (const char* text : {"A [slow] log 1 1 accepted 2", "A [stale] 1 1 accepted 2; B [old] term 3"})
+    CHECK(plain(text) == "A: 1 1 accepted 2");
 }
 
 TEST_CASE("notation: the forms of 0.4.0 that resemble newer ones keep their meaning") {
@@ -270,6 +281,7 @@ TEST_CASE("notation: the forms of 0.4.0 that resemble newer ones keep their mean
            {"A [leader]: 1 1 accepted 2", "A: 1 1 accepted 2"},
            {"A [leader] accepted 2", "A: accepted 2"},
            {"Ld: 1:ld 1:add accepted 2", "Ld: 1:ld 1:add accepted 2"},
+           {"A: 1 1 accepted 2; Ld: 1 term 2", "A: 1 1 accepted 2"},
            {"A: 1:x\\ 2:y", "A: 1:x\\ 2:y"},
            {"Leader: 1\nF1: 1 1\nF2: 1", "Leader: 1"},
            {"Ldr: 1 1 3\nS2: 1 1\nS3: 1", "Ldr: 1 1 3"}})

@@ -23,6 +23,7 @@ void ItemTranslator::begin_log(WordCursor& words, LogDraft& log) {
   log_ = &log;
   holes_ = state_size_ = late_size_ = promised_ = 0;
   has_steps_ = has_value_ = reads_pairs_ = false;
+  remark_or_log_ = {};
   if (words.previous().has_colon || peek().bracket == 0 || lettered_server(peek().text) != 0 ||
       is_acceptor_step(peek().text) || (tuple_here() != 0 && peek(1).follows_comma))
     return;
@@ -33,12 +34,18 @@ void ItemTranslator::begin_log(WordCursor& words, LogDraft& log) {
     if (peek(1).follows_comma || std::any_of(words.words.begin(), words.words.end(), is_accepted_round))
       return;
     const auto remark = words.rest().first(length);
-    if (std::none_of(remark.begin(), remark.end(),
-                     [](const Word& word) { return is_role(word.text) || is_down_word(word.text); }))
-      doubt(concat(quote(peek().text), " could be a remark or ", log.name,
-                   "'s log; write a remark in parentheses, or a log after ", quote(concat(log.name, ":"))));
+    if (std::none_of(remark.begin(), remark.end(), [](const Word& word) {
+          return is_listed(word.text, kRoleWords) || is_down_word(word.text);
+        }))
+      remark_or_log_ = peek().text;
   }
   for (size_t count = length; count > 0; --count) skip_remark_word();
+}
+
+void ItemTranslator::end_log() {
+  if (!remark_or_log_.empty() && log_->entries.empty() && log_->accepted != 0)
+    doubt(concat(quote(remark_or_log_), " could be a remark or ", log_->name,
+                 "'s log; write a remark in parentheses, or a log after ", quote(concat(log_->name, ":"))));
 }
 
 void ItemTranslator::warn(const std::string& warning) {
@@ -227,12 +234,12 @@ Result<void> ItemTranslator::translate_entry() {
   size_t nth = *term == 1 ? first_index_ : 1;
   for (const DraftEntry& entry : entries) nth += entry.term == *term ? 1 : 0;
   if (has_place && whole_number(place) != (numbering_ == EntryNumbering::term_nth ? nth : index))
-    return fail(
-        concat("the entry ", quote(written), " is at index ", index, " of ", log_->name,
-               "'s log; write every entry as ", kNumberingNames[static_cast<size_t>(numbering_)],
-               numbering_ == EntryNumbering::index_term
-                   ? ", or put 'term.index', 'term.nth' or a heading such as 'index 7 8 9' before the logs"
-                   : ""));
+    return fail(concat("the entry ", quote(written), " is at index ", index, " of ", log_->name,
+                       "'s log; write every entry as ", kNumberingNames[static_cast<size_t>(numbering_)],
+                       numbering_ == EntryNumbering::index_term
+                           ? ", or put 'term.index', 'term.nth' or a heading such as 'index 7 8 9' alone on "
+                             "the line before the logs"
+                           : ""));
   entries.resize(entries.size() + std::exchange(holes_, 0));
   entries.push_back({*term, command});
   log_->has_details |= has_place || !command.empty();

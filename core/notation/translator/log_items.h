@@ -23,6 +23,8 @@ class ItemTranslator {
   void begin_log(WordCursor& words, LogDraft& log);
   /// Takes the next item, and adds it to the log.
   Result<void> translate();
+  /// Doubts a remark that could have been the log, unless the log has followed it.
+  void end_log();
   /// Returns whether a list such as "[x, y]" begins here, in a row with an accepted ballot.
   [[nodiscard]] bool begins_commands() const;
 
@@ -62,10 +64,11 @@ class ItemTranslator {
   // The log that is being translated.
   WordCursor* words_ = nullptr;
   LogDraft* log_ = nullptr;
-  size_t state_size_ = 0;  ///< That of the draft's state at its last bare term.
-  size_t late_size_ = 0;   ///< That of the steps that were moved to its beginning.
-  size_t holes_ = 0;       ///< The empty cells since the last entry. At the end they mean nothing.
-  uint32_t promised_ = 0;  ///< The highest ballot so far, in tenths.
+  size_t state_size_ = 0;           ///< That of the draft's state at its last bare term.
+  size_t late_size_ = 0;            ///< That of the steps that were moved to its beginning.
+  size_t holes_ = 0;                ///< The empty cells since the last entry. At the end they mean nothing.
+  uint32_t promised_ = 0;           ///< The highest ballot so far, in tenths.
+  std::string_view remark_or_log_;  ///< The x of "A [x] accepted 2".
   bool has_steps_ = false;
   bool has_value_ = false;
   bool reads_pairs_ = false;

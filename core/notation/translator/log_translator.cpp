@@ -120,6 +120,7 @@ class LogTranslator {
       place_ = peek().place;
       if (auto read = items_.translate(); !read) return read;
     }
+    items_.end_log();
     if (log.lists_commands && !log.entries.empty() && log.accepted == 0)
       return fail(concat("give ", log.name,
                          "'s log the ballot in which it was accepted, as in 'A: [x, y] acceptedRnd 2'"));
@@ -215,6 +216,10 @@ class LogTranslator {
       result_.doubts.push_back({place_, is_label});
     if (is_down_word(name))
       result_.doubts.push_back({place_, concat("write ", quote(name), " at the end of that server's line")});
+    if (name == "ld" && !is_first_word && !has_title)
+      result_.doubts.push_back({place_,
+                                "'ld' could be a server or a decided index; write 'decidedIdx', or give that "
+                                "server a line of its own"});
     if (!std::all_of(name.begin(), name.end(), is_name_character) ||
         (!is_short_name(name) && !is_marked && !is_listed(name, "leader primary")))
       return items_.not_understood(name,

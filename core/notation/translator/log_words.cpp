@@ -196,27 +196,38 @@ class WordJoiner {
   bool ends_bare_pair_ = false;
 };
 
-/// "ld" is OmniPaxos's decided index only in a text that has its accepted ballot too, or with one number
-/// after "accepted". Even there it may be a leader's name, a value or a command.
-void keep_ld_as_word(std::span<Row> rows) {
-  const bool has_ballot = std::any_of(rows.begin(), rows.end(), [](const Row& row) {
-    return std::any_of(row.words.begin(), row.words.end(), is_accepted_round);
-  });
-  for (Row& row : rows) {
-    bool follows_accepted = false;
-    for (WordCursor words{row.words}; !words.done(); ++words.at) {
-      const Word &word = words.peek(), &previous = words.previous();
-      follows_accepted |= word.keyword == Keyword::accepted;
-      if (word.keyword != Keyword::decided || is_listed(word.text, "decidedidx decided_idx")) continue;
-      const bool is_name = words.at == 0 && word.has_colon && !whole_number(words.peek(1).text);
-      const bool is_value = previous.keyword == Keyword::value && previous.has_colon && !word.has_colon;
-      const bool is_command =
-          (word.closes && !word.has_colon) || (previous.has_colon && is_entry(previous.text));
-      const bool is_index = has_ballot || (follows_accepted && whole_number(words.peek(1).text) &&
-                                           !is_entry(words.peek(2).text));
-      if (!is_index || is_name || is_value || is_command) row.words[words.at].keyword = Keyword::none;
-    }
+bool is_ld(const Word& word) {
+  return word.keyword == Keyword::decided && !is_listed(word.text, "decidedidx decided_idx");
+}
+
+/// Returns whether the next word stands where a leader's name, a value or a command does.
+bool is_in_place_of_name(const WordCursor& words) {
+  const Word &word = words.peek(), &previous = words.previous();
+  const bool is_name = words.at == 0 && word.has_colon && !whole_number(words.peek(1).text);
+  const bool is_value = previous.keyword == Keyword::value && previous.has_colon && !word.has_colon;
+  const bool is_command = (word.closes && !word.has_colon) || (previous.has_colon && is_entry(previous.text));
+  return is_name || is_value || is_command;
+}
+
+/// Returns whether a row has OmniPaxos's accepted ballot, or both "accepted" and an "ld" with one number.
+bool has_omnipaxos_state(const Row& row) {
+  bool has_accepted = false, has_index = false;
+  for (WordCursor words{row.words}; !words.done(); ++words.at) {
+    if (is_accepted_round(words.peek())) return true;
+    has_accepted |= words.peek().keyword == Keyword::accepted;
+    has_index |= words.at > 0 && words.peek().text == "ld" && !is_in_place_of_name(words) &&
+                 whole_number(words.peek(1).text) && !is_entry(words.peek(2).text);
   }
+  return has_accepted && has_index;
+}
+
+/// "ld" is the decided index only in a text that has OmniPaxos's state.
+void keep_ld_as_word(std::span<Row> rows) {
+  const bool has_state = std::any_of(rows.begin(), rows.end(), has_omnipaxos_state);
+  for (Row& row : rows)
+    for (WordCursor words{row.words}; !words.done(); ++words.at)
+      if (is_ld(words.peek()) && (!has_state || is_in_place_of_name(words)))
+        row.words[words.at].keyword = Keyword::none;
 }
 
 /// In a table without outer borders, a pipe at the start of a line ends an empty cell.
@@ -353,9 +364,7 @@ bool is_reserved(std::string_view word) {
 
 bool is_role(std::string_view name) {
   const std::string lower = ascii_lowercase(name);
-  for (std::string_view roles =
-           "leader follower candidate primary backup learner master replica server node peer acceptor";
-       !roles.empty();)
+  for (std::string_view roles = kRoleWords; !roles.empty();)
     if (lower.find(take_until(roles, ' ')) != std::string::npos) return !lower.ends_with('s');
   return false;
 }

@@ -131,6 +131,8 @@ bool is_acceptor_step(std::string_view word);
 bool is_down_word(std::string_view word);
 /// Returns whether `word` is a part of a sentence or a status, and so a value only in quotes.
 bool is_reserved(std::string_view word);
+inline constexpr std::string_view kRoleWords =
+    "leader follower candidate primary backup learner master replica server node peer acceptor";
 /// Returns whether `name` contains a role, as "OldLeader" does.
 bool is_role(std::string_view name);
 /// Returns whether `word` only draws a line, as "---" does.

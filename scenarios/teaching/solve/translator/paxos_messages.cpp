@@ -293,8 +293,12 @@ class MessageTranslator {
 bool has_paxos_messages(std::string_view text) {
   for (const Line& line : notation::tokenize(text)) {
     Cursor cursor{&line};
-    if (MessagePhrase phrase; take_message(cursor, phrase) && line[phrase.request].is(kRequests) &&
-                              !line.is_question() && !may_be_history(line, phrase))
+    MessagePhrase phrase;
+    const bool is_request = take_message(cursor, phrase) && line[phrase.request].is(kRequests);
+    // "Q -> A1-A5: prepare(3)" is refused as a message, because no state looks like it.
+    const bool has_range = !phrase.receivers.empty() && cursor.peek().is("- ..") && cursor.peek(2).is(":") &&
+                           cursor.peek(3).is(kRequests);
+    if ((is_request || has_range) && !line.is_question() && (has_range || !may_be_history(line, phrase)))
       return true;
   }
   return false;
