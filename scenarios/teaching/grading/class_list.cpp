@@ -140,7 +140,7 @@ struct Numbering {
 };
 
 /// Returns the size of a bullet or of a number such as "3." or "(3)" at the start of `cell`, with its space.
-/// A bare number counts if it is the next one, or rises above a bare one. `last` is updated.
+/// A bare number counts if it is the next one, or rises above a bare one before a capital. `last` is updated.
 size_t list_mark_size(std::string_view cell, Numbering& last) {
   const std::string_view first_word = cell.substr(0, cell.find(' '));
   if (notation::is_listed(notation::normalize(first_word).text, concat("- * + ", notation::kBullet)))
@@ -151,8 +151,9 @@ size_t list_mark_size(std::string_view cell, Numbering& last) {
   const std::optional<uint64_t> number = read_number(digits, kMaxStudents);
   const bool has_stop = take_prefix(rest, ".") || take_prefix(rest, ")") || take_prefix(rest, ":");
   const bool has_space = take_prefix(rest, " ");
+  const bool may_skip = last.is_bare && !rest.empty() && (rest[0] < 'a' || rest[0] > 'z');
   const bool counts_on =
-      number && has_space && (*number == last.number + 1 || (last.is_bare && *number > last.number));
+      number && has_space && (*number == last.number + 1 || (may_skip && *number > last.number));
   if (!number || (!has_stop && !counts_on) || (!has_space && !rest.empty() && is_ascii_digit(rest[0])))
     return 0;
   last = {*number, !has_stop};
@@ -160,8 +161,10 @@ size_t list_mark_size(std::string_view cell, Numbering& last) {
 }
 
 /// Removes the rows' numbering or bullets. A row without one among them is likely to be a heading or a total.
-Result<void> remove_list_marks(std::span<Row> rows) {
+/// Returns whether every row had one.
+Result<bool> remove_list_marks(std::span<Row> rows) {
   size_t marked = 0;
+  bool breaks_numbering = false;
   Numbering last;
   const Row* unmarked = nullptr;
   for (Row& row : rows) {
@@ -169,9 +172,12 @@ Result<void> remove_list_marks(std::span<Row> rows) {
     const size_t size = list_mark_size(cell, last);
     marked += size != 0 ? 1 : 0;
     if (size == 0 && unmarked == nullptr) unmarked = &row;
+    const std::string_view first_word = std::string_view(cell).substr(0, cell.find(' '));
+    breaks_numbering |=
+        size == 0 && last.number != 0 && first_word != cell && read_number(first_word, kMaxStudents);
     cell.erase(0, size);
   }
-  if (unmarked == nullptr || 2 * marked <= rows.size()) return {};
+  if (unmarked == nullptr || (2 * marked <= rows.size() && !breaks_numbering)) return unmarked == nullptr;
   return refuse_row(unmarked->line,
                     "This could be a title, a total or a student. Begin a title with '# ', or number the "
                     "line like the others.");
@@ -203,9 +209,11 @@ const ListedStudent* find_label(std::span<const ListedStudent> students, bool ha
     return has_label_words(one) && 2 * labels[one.name_words.back()] <= students.size();
   };
   for (const ListedStudent& student : students) {
-    // A title or a total may have a number in the column of the IDs, but then it is one word or an outer row.
+    // A title or a total may have a number in the column of the IDs, but then its place or its words show it.
     const bool is_outer = &student == &students.back() || (&student == &students.front() && !has_headings);
-    if (!student.number.empty() && !is_outer && !is_one_word(student)) continue;
+    const bool says_total = std::count(student.name_words.begin(), student.name_words.end(), "total") != 0;
+    if (!student.number.empty() && !is_outer && !says_total && (has_headings || !is_one_word(student)))
+      continue;
     if (has_rare_label(student) || (are_signs_rare && has_signs(student))) return &student;
   }
   const size_t size = students.size();
@@ -342,9 +350,9 @@ Result<std::vector<ListedStudent>> read_class_list(std::string_view text) {
       first > 0 ? rows[first - 1].cells : std::vector<std::string>();
   rows.erase(rows.begin(), rows.begin() + static_cast<ptrdiff_t>(first));
   std::erase_if(rows, [&](const Row& row) { return row.cells == heading_cells; });
-  if (headings.empty() || headings[0] <= Field::last_name)
-    if (const Result<void> removed = remove_list_marks(rows); !removed)
-      return tl::unexpected<Error>(removed.error());
+  const bool may_be_numbered = headings.empty() || headings[0] <= Field::last_name;
+  const Result<bool> is_numbered = may_be_numbered ? remove_list_marks(rows) : false;
+  if (!is_numbered) return tl::unexpected<Error>(is_numbered.error());
   std::vector<ListedStudent> students;
   for (const Row& row : rows) {
     Result<std::vector<Field>> fields = headings.empty() ? fields_in(row) : headings;
@@ -368,13 +376,16 @@ Result<std::vector<ListedStudent>> read_class_list(std::string_view text) {
                    [](const ListedStudent& one) { return one.number.empty(); }))
     return refuse_row(students[0].line,
                       "This could be a heading or a student without a number. Use the headings Name and ID.");
-  if (const ListedStudent* label = find_label(students, !headings.empty()))
-    return refuse_row(label->line,
-                      concat(quote(label->name),
-                             " could be a title, a total or a student. Begin a title or a total with '# '",
-                             !headings.empty()       ? "."
-                             : label->number.empty() ? ", or begin the list with the heading Name."
-                                                     : ", or begin the list with the headings Name and ID."));
+  // Numbering below headings is how a teacher says that "Group 1" or "Sum" is a student.
+  if (const ListedStudent* label = find_label(students, !headings.empty());
+      label != nullptr && (headings.empty() || !*is_numbered))
+    return refuse_row(
+        label->line,
+        concat(quote(label->name),
+               " could be a title, a total or a student. Begin a title or a total with '# '",
+               !headings.empty()       ? ", or put the names first and number them '1.', '2.' and so on."
+               : label->number.empty() ? ", or begin the list with the heading Name."
+                                       : ", or begin the list with the headings Name and ID."));
   if (const Result<void> distinct = check_distinct(students); !distinct)
     return tl::unexpected<Error>(distinct.error());
   return students;
