@@ -32,6 +32,7 @@ export function watchAddress(app, simulation, library, wake) {
   let known = location.hash;  // that was followed or written last; null while one is being opened
   let replaced = null;  // The URL that write() replaced last.
   let asked = 0;
+  let restoring = null;  // A new address waits for the stored work, which would be lost if it were interrupted.
   let page = '';  // 'home', 'solve' or 'sweep' if the last frame showed that screen.
 
   /**
@@ -123,8 +124,8 @@ export function watchAddress(app, simulation, library, wake) {
     const {hash} = location;
     known = replaced = null;
     const isCurrent = () => hash === location.hash;  // Another address may come while the stored work is restored.
-    const restore = async (link) => isCurrent() && open(link);
-    if (resume && await resume({open: restore, showsAddress: () => known === location.hash, replacedAddress: () => replaced})) wake();
+    if (resume) restoring = resume({open, showsAddress: () => known === location.hash, replacedAddress: () => replaced});
+    if (resume && await restoring) wake();
     else if (isCurrent()) await show(async () => await readHash(hash.startsWith(kProgress) ? '' : hash) ?? (kEmbedded ? plain(library.first) : null));
     if (isCurrent()) known = hash;
   }
@@ -169,7 +170,10 @@ export function watchAddress(app, simulation, library, wake) {
     return encodeLink(link.source === null ? {scenario: link.scenario, protocol: link.protocol, edition: link.edition} : link);
   }
 
-  window.addEventListener('hashchange', () => follow());
+  window.addEventListener('hashchange', async () => {
+    await restoring;
+    await follow();
+  });
   return {
     follow,
     /** Shows what a link's hash says, or throws an Error with the reason. */

@@ -138,5 +138,6 @@ test('an address that comes while the kept work is restored is not replaced by t
     await tools.ready();
     await until(() => page.evaluate(() => location.hash !== '#solve'), 'the page writes its address');
     assert.match(page.url(), /#solve\//);
+    assert.equal((await tools.position())?.scenario, 'empty-lab', 'the kept run is still in the lab');
   });
 });
