@@ -52,7 +52,8 @@ std::optional<Violation> PromiseCheck::compare(uint64_t event, ServerId server, 
   Promise& promise = promises_[server];
   const Epoch now = *report.promised;  // NOLINT(bugprone-unchecked-optional-access): add() has checked it.
   const Epoch& before = promise.epoch;
-  if (!now && !before.is_term) {
+  // A retired server has no promise left, and shows its stop-sign's ballot instead.
+  if ((!now || report.role == Role::retired) && !before.is_term) {
     // Ballots begin again in each configuration, so only the role and the membership can tell.
     if (!report.role) return {};
     const bool has_membership = report.details && report.details->membership;

@@ -194,6 +194,7 @@ TEST_SUITE("debugging a recording") {
     CHECK(restart("omnipaxos", "'promised':[2,2]", promise, "'promised':[2,2]") == "");
     CHECK(restart("omnipaxos", "'promised':[2,2]", "'name':'Heartbeat'", "'promised':[1,3]") == "");
     CHECK(restart("omnipaxos", "'promised':[2,2]", promise, "'role':'retired','promised':null") == "");
+    CHECK(restart("omnipaxos", "'promised':[2,2]", promise, "'role':'retired','promised':[1,2]") == "");
     CHECK(restart("omnipaxos", "'promised':[2,2]", promise, "'promised':[1,1,2,0]") == "");
     CHECK(restart("raft", "'promised':5", vote, "'promised':5") == "");
     CHECK(restart("raft", "'promised':[5,2]", "'family':'reply','epoch':5", "'promised':5") == "");
