@@ -29,6 +29,7 @@ struct Chance {
   bool restarts = false;
   TimeUs until_us = 0;          ///< above 0: time passes, so far at most, and only one server's timer is hurried
   uint32_t moves = 80;
+  bool heeds_leaders = false;   ///< A server that hears a leader does not time out.
 };
 
 struct Attack {
@@ -146,8 +147,9 @@ Attack commit(const Question& question, const World& now) {
   return attack;
 }
 
-Attack partition(const Question& question, const World& now) {
-  Attack attack{now, {.timer = "election", .wish = "x=2"}};
+/// Only a hard question has one-way links, and says that a follower that hears a leader does not time out.
+Attack partition(const Question& question, const World& now, Level level) {
+  Attack attack{now, {.timer = "election", .wish = "x=2", .heeds_leaders = level == Level::hard}};
   for (const Option& option : question.options)
     if (option.words != "None of them")
       attack.claims.push_back({option.words, option.right, [&](const World& world) {
@@ -158,7 +160,7 @@ Attack partition(const Question& question, const World& now) {
   return attack;
 }
 
-Attack attack_on(const Question& question) {
+Attack attack_on(const Question& question, Level level) {
   const std::unique_ptr<Run> run = open(question.at);
   const World now = run->world();
   switch (question.kind) {
@@ -168,7 +170,7 @@ Attack attack_on(const Question& question) {
     case 5: return old_request(question, now);
     case 7: return hidden_log(question, now);
     case 8: return commit(question, now);
-    default: return partition(question, now);
+    default: return partition(question, now, level);
   }
 }
 
@@ -186,6 +188,13 @@ bool is_shown(const Question& question, const Claim& claim) {
   return false;
 }
 
+bool hears_leader(const World& world, ServerId server) {
+  return count_hosts(world, [&](const Host& host) {
+    return host.id != server && host.facts.leads && host.facts.leads.number >= world.host(server)->facts.promised.number &&
+           world.link(host.id, server).up;
+  }) > 0;
+}
+
 /// `calm`: one move in so many is a fault. What the world refuses does not happen.
 void move_at_random(World& world, Rng& rng, const Chance& chance, uint64_t calm, ServerId hurried) {
   if (world.flight_count() > 0 && rng.below(calm) != 0) {
@@ -197,6 +206,7 @@ void move_at_random(World& world, Rng& rng, const Chance& chance, uint64_t calm,
   if (what >= 8) {
     if (world.next_event_us() <= chance.until_us) world.step();
   } else if (what >= 5) {
+    if (chance.heeds_leaders && hears_leader(world, server)) return;
     if (chance.timer != nullptr) (void)world.perform({.kind = ActionKind::fire, .a = chance.until_us > 0 ? hurried : server, .text = chance.timer});
   } else if (what >= 1) {
     if (chance.wish != nullptr) (void)world.perform({.kind = ActionKind::propose, .a = server, .text = chance.wish});
@@ -225,7 +235,7 @@ void attack_seeds(uint32_t kind, uint64_t first, uint64_t last, uint64_t continu
   for (uint64_t seed = first; seed <= last; ++seed) {
     CAPTURE(seed);
     const Question question = make_question(kind, seed, kLevels[seed % 3]);
-    const Attack attack = attack_on(question);
+    const Attack attack = attack_on(question, kLevels[seed % 3]);
     Rng rng(seed);
     const std::vector<Claim> open = never_met(attack, continuations, rng);
     for (const Claim& claim : attack.claims) {
@@ -253,6 +263,7 @@ TEST_SUITE("exam attacks") {
   TEST_CASE("a log that a server cannot have never comes about") { attack_kind(7); }
   TEST_CASE("a leader never commits to another index") { attack_kind(8); }
   TEST_CASE("a group that cannot commit never does") { attack_kind(10); }
+  TEST_CASE("a majority that hears the old leader elects nobody") { attack_seeds(10, 5, 5, 500); }
   TEST_CASE("a request that is sent again may overtake the one that is on its way") { attack_seeds(5, 175, 175, 1000); }
   TEST_CASE("the run that is shown goes on until the leader has the answer") { attack_seeds(8, 245, 245, 100); }
 }
