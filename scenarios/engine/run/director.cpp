@@ -121,6 +121,26 @@ TimeUs Director::due_us(TimeUs now_us, const Progress& progress) const {
   return std::max(now_us, earliest_us());
 }
 
+std::vector<ScenarioStep> Director::remaining_steps(std::optional<uint64_t> event, const Progress& progress) const {
+  std::vector<ScenarioStep> steps(scenario_->steps.begin() + std::ssize(reached_), scenario_->steps.end());
+  if (done()) return steps;
+  ScenarioStep& next = steps.front();
+  next.actions.erase(next.actions.begin(), next.actions.begin() + static_cast<ptrdiff_t>(action_));
+  if (next.after_us >= 0 || held_us_ >= 0) next.at_us = earliest_us();
+  next.after_us = -1;
+  if (held_us_ >= 0) next.then_us = -1;
+  if (event && (action_ > 0 || holds(progress))) {
+    // What has met the condition may not happen again.
+    next.when = {};
+    next.when.kind = ConditionKind::event;
+    next.when.value = *event - moments_;
+  } else if (next.when.kind == ConditionKind::decided_more) {
+    next.when.kind = ConditionKind::decided;
+    next.when.value += decided_then_;
+  }
+  return steps;
+}
+
 void Director::action_done(TimeUs now_us, uint64_t event, const Progress& progress, const std::string& error) {
   if (!error.empty()) errors_.push_back(concat("the scripted action '", named_action(format_action(due_action()), narration_names(*scenario_)), "' could not be performed: ", error));
   if (++action_ == actions().size()) reach(now_us, event, progress);

@@ -62,6 +62,17 @@ bool only_left_lacks_rule(const Run& left, const Run& right) {
       [&](const std::string& rule) { return std::find(lacked.begin(), lacked.end(), rule) == lacked.end(); });
 }
 
+ScenarioStep without_narration(const ScenarioStep& step) {
+  ScenarioStep plain;
+  plain.at_us = step.at_us;
+  plain.after_us = step.after_us;
+  plain.when = step.when;
+  plain.then_us = step.then_us;
+  plain.actions = step.actions;
+  plain.side = step.side;
+  return plain;
+}
+
 }  // namespace
 
 std::string experiment_title(const Run& run) {
@@ -118,11 +129,13 @@ Result<std::string> experiment_file(const Run& run) {
   if (!scenario) return fail(scenario.error().text);
   // The steps that the run has not reached yet follow, because the file may replace the only copy of them.
   Scenario whole = *scenario;
-  const std::vector<ScenarioStep>& script = run.scenario().steps;
-  for (size_t step = run.simulation().last_state().director.reached().size(); step < script.size(); ++step)
-    if (!script[step].actions.empty()) whole.steps.push_back(script[step]);
+  const RunState& last = run.simulation().last_state();
+  const auto event = run.beside() == nullptr ? std::optional(last.world.event()) : std::nullopt;
+  for (ScenarioStep& step : last.director.remaining_steps(event, last.progress)) {
+    if (run.scenario().lesson && !whole.lesson) step = without_narration(step);
+    whole.steps.push_back(std::move(step));
+  }
   if (Result<std::string> text = write_loadable_scenario(whole)) return text;
-
   return write_scenario(*scenario);
 }
 

@@ -270,6 +270,29 @@ TEST_CASE("reopening: a run that a file cannot hold is refused, and My work stil
   check_item(*run);
 }
 
+TEST_CASE("work: the unreached steps of a saved file happen when they would have, and once") {
+  const std::string source =
+      "title = 'T'\nduration = '2s'\n[cluster]\nservers = 3\nfirst_leader = 'A'\n"
+      "[[step]]\nat = '100ms'\ndo = 'cut B-C'\n"
+      "[[step]]\nafter = '200ms'\ndo = ['propose A x=1', 'propose A x=2']\n"
+      "[[step]]\nwhen = 'decided 1 more'\nthen = '30ms'\ndo = ['propose A x=3', 'propose A x=4']\n"
+      "[[step]]\nwhen = 'decided 2 more'\ndo = 'propose A x=5'\n"
+      "[[step]]\nwhen = 'message Accepted to A'\nafter = '100ms'\nsay = 'A wait'\n"
+      "[[step]]\nafter = '50ms'\ndo = 'crash A'";
+  const std::unique_ptr<Run> plain = required(start_run(source, {}));
+  plain->seek_time(800'000);
+  REQUIRE(plain->world().host(1)->status == ServerStatus::down);
+  for (uint64_t event = 1; event < plain->event(); ++event) {
+    CAPTURE(event);
+    const std::unique_ptr<Run> run = required(start_run(source, {}));
+    run->seek(event);
+    REQUIRE(run->perform({.kind = ActionKind::heal_all}));
+    const std::unique_ptr<Run> saved = required(start_run(required(experiment_file(*run)), {}));
+    for (Run* one : {run.get(), saved.get()}) one->seek_time(900'000);
+    CHECK(saved->state_hash() == run->state_hash());
+  }
+}
+
 TEST_CASE("reopening: an experiment is named after its faults, and its file lists them as steps") {
   const std::unique_ptr<Run> run = required(start_run(builtin_text("lab"), {}));
   for (const char* action : {"propose A x=1", "crash C", "cut A-B", "cut D-E", "cut A-E", "cut B-D",
