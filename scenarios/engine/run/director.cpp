@@ -121,19 +121,25 @@ TimeUs Director::due_us(TimeUs now_us, const Progress& progress) const {
   return std::max(now_us, earliest_us());
 }
 
-std::vector<ScenarioStep> Director::remaining_steps(std::optional<uint64_t> event, const Progress& progress) const {
-  std::vector<ScenarioStep> steps(scenario_->steps.begin() + std::ssize(reached_), scenario_->steps.end());
-  if (done()) return steps;
-  ScenarioStep& next = steps.front();
+std::vector<ScenarioStep> Director::remaining_steps(TimeUs now_us, std::optional<uint64_t> event, const Progress& progress) const {
+  if (done()) return {};
+  std::vector<ScenarioStep> steps(1);
+  steps.insert(steps.end(), scenario_->steps.begin() + std::ssize(reached_), scenario_->steps.end());
+  ScenarioStep &wait = steps[0], &next = steps[1];
+  if (event) {
+    wait.when.kind = ConditionKind::event;
+    wait.when.value = *event - moments_;
+  } else {
+    wait.at_us = now_us;
+  }
   next.actions.erase(next.actions.begin(), next.actions.begin() + static_cast<ptrdiff_t>(action_));
-  if (next.after_us >= 0 || held_us_ >= 0) next.at_us = earliest_us();
-  next.after_us = -1;
-  if (held_us_ >= 0) next.then_us = -1;
+  if (next.after_us >= 0 || held_us_ >= 0) {
+    next.after_us = std::max<TimeUs>(earliest_us() - now_us, 0);
+    next.at_us = -1;
+  }
   if (event && (action_ > 0 || holds(progress))) {
-    // What has met the condition may not happen again.
-    next.when = {};
-    next.when.kind = ConditionKind::event;
-    next.when.value = *event - moments_;
+    next.when = wait.when;  // What has met the condition may not happen again.
+    next.then_us = -1;
   } else if (next.when.kind == ConditionKind::decided_more) {
     next.when.kind = ConditionKind::decided;
     next.when.value += decided_then_;

@@ -64,9 +64,9 @@ class Director {
 
   /// The event that reached step i; steps are reached in order.
   const std::vector<uint64_t>& reached() const { return reached_; }
-  /// Returns the rest of the script. Its first step no longer counts from the one before, so that others can be put between them.
+  /// Returns the rest of the script, after a step that waits for the present moment. Any earlier steps can be put before them.
   /// `event` is the last one, or nothing for two runs, which number their events differently.
-  std::vector<ScenarioStep> remaining_steps(std::optional<uint64_t> event, const Progress& progress) const;
+  std::vector<ScenarioStep> remaining_steps(TimeUs now_us, std::optional<uint64_t> event, const Progress& progress) const;
   /// Actions of the script that could not be done, as sentences.
   const std::vector<std::string>& errors() const { return errors_; }
   /// Counts the events that exist only for a lesson's step to pause at.

@@ -131,7 +131,7 @@ Result<std::string> experiment_file(const Run& run) {
   Scenario whole = *scenario;
   const RunState& last = run.simulation().last_state();
   const auto event = run.beside() == nullptr ? std::optional(last.world.event()) : std::nullopt;
-  for (ScenarioStep& step : last.director.remaining_steps(event, last.progress)) {
+  for (ScenarioStep& step : last.director.remaining_steps(last.world.now_us(), event, last.progress)) {
     if (run.scenario().lesson && !whole.lesson) step = without_narration(step);
     whole.steps.push_back(std::move(step));
   }

@@ -278,7 +278,7 @@ TEST_CASE("work: the unreached steps of a saved file happen when they would have
       "[[step]]\nwhen = 'decided 1 more'\nthen = '30ms'\ndo = ['propose A x=3', 'propose A x=4']\n"
       "[[step]]\nwhen = 'decided 2 more'\ndo = 'propose A x=5'\n"
       "[[step]]\nwhen = 'message Accepted to A'\nafter = '100ms'\nsay = 'A wait'\n"
-      "[[step]]\nafter = '50ms'\ndo = 'crash A'";
+      "[[step]]\nafter = '50ms'\ndo = 'crash A'\n[[step]]\nafter = '1900ms'\ndo = 'restart A'";
   const std::unique_ptr<Run> plain = required(start_run(source, {}));
   plain->seek_time(800'000);
   REQUIRE(plain->world().host(1)->status == ServerStatus::down);
@@ -290,7 +290,20 @@ TEST_CASE("work: the unreached steps of a saved file happen when they would have
     const std::unique_ptr<Run> saved = required(start_run(required(experiment_file(*run)), {}));
     for (Run* one : {run.get(), saved.get()}) one->seek_time(900'000);
     CHECK(saved->state_hash() == run->state_hash());
+    CHECK(saved->scenario().steps.back().actions.at(0).kind == ActionKind::restart);  // Due after the end.
   }
+}
+
+TEST_CASE("work: a saved file does not look for a step's condition before the wait that precedes it") {
+  const std::unique_ptr<Run> run =
+      required(start_run("title = 'T'\nduration = '1s'\n[cluster]\nfirst_leader = 'A'\n[[step]]\nat = "
+                         "'100ms'\ndo = 'propose A x=1'\n"
+                         "[[step]]\nat = '500ms'\n[[step]]\nwhen = 'message Accepted to A'\ndo = 'crash A'",
+                         {}));
+  run->seek_time(100'000);
+  REQUIRE(run->perform({.kind = ActionKind::heal_all}));
+  run->seek_time(700'000);
+  check_file(*run, {});
 }
 
 TEST_CASE("reopening: an experiment is named after its faults, and its file lists them as steps") {
