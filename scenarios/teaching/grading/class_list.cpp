@@ -161,9 +161,9 @@ size_t list_mark_size(std::string_view cell, Numbering& last) {
 }
 
 /// Removes the rows' numbering or bullets. A row without one among them is likely to be a heading or a total.
-/// Returns whether every row had one.
+/// Returns whether every row had a number such as "3.".
 Result<bool> remove_list_marks(std::span<Row> rows) {
-  size_t marked = 0;
+  size_t marked = 0, numbered = 0;
   bool breaks_numbering = false;
   Numbering last;
   const Row* unmarked = nullptr;
@@ -171,13 +171,14 @@ Result<bool> remove_list_marks(std::span<Row> rows) {
     std::string& cell = row.cells[0];
     const size_t size = list_mark_size(cell, last);
     marked += size != 0 ? 1 : 0;
+    numbered += cell.find_first_of(".)") < size ? 1 : 0;
     if (size == 0 && unmarked == nullptr) unmarked = &row;
     const std::string_view first_word = std::string_view(cell).substr(0, cell.find(' '));
     breaks_numbering |=
         size == 0 && last.number != 0 && first_word != cell && read_number(first_word, kMaxStudents);
     cell.erase(0, size);
   }
-  if (unmarked == nullptr || (2 * marked <= rows.size() && !breaks_numbering)) return unmarked == nullptr;
+  if (unmarked == nullptr || (2 * marked <= rows.size() && !breaks_numbering)) return numbered == rows.size();
   return refuse_row(unmarked->line,
                     "This could be a title, a total or a student. Begin a title with '# ', or number the "
                     "line like the others.");
@@ -212,8 +213,7 @@ const ListedStudent* find_label(std::span<const ListedStudent> students, bool ha
     // A title or a total may have a number in the column of the IDs, but then its place or its words show it.
     const bool is_outer = &student == &students.back() || (&student == &students.front() && !has_headings);
     const bool says_total = std::count(student.name_words.begin(), student.name_words.end(), "total") != 0;
-    if (!student.number.empty() && !is_outer && !says_total && (has_headings || !is_one_word(student)))
-      continue;
+    if (!student.number.empty() && !is_outer && !says_total && !is_one_word(student)) continue;
     if (has_rare_label(student) || (are_signs_rare && has_signs(student))) return &student;
   }
   const size_t size = students.size();

@@ -47,7 +47,7 @@ TEST_CASE("class list: names and tables are read as spreadsheets and LMSs save t
   CHECK(students_in("1 Anna Li\n2 Bo Ek\n4 Cy Do\n5.Di Wu") == "Anna Li=; Bo Ek=; Cy Do=; Di Wu=");
   CHECK(students_in("Name\nGroup 1\nGroup 2") == "Group 1=; Group 2=");
   CHECK(students_in("Name\n1. Group 1\n2. Team Rocket") == "Group 1=; Team Rocket=");
-  CHECK(students_in("Name,ID\nAnna Li,17\nSum,18\nBo Ek,19") == "Anna Li=17; Sum=18; Bo Ek=19");
+  CHECK(students_in("Name,ID\n1. Anna Li,17\n2. Sum,18\n3. Bo Ek,19") == "Anna Li=17; Sum=18; Bo Ek=19");
   CHECK(students_in("Cher,16\nSum Mean,17\nBo Ek,18") == "Cher=16; Sum Mean=17; Bo Ek=18");
   CHECK(students_in("Group,Name\n-,Anna Li\n-,Bo Ek\nLate,Cy Do") == "Anna Li=; Bo Ek=; Cy Do=");
   CHECK(students_in("Ann Ali\nAnna Li") == "Ann Ali=; Anna Li=");
@@ -73,6 +73,9 @@ TEST_CASE("class list: text that could mean two things is refused with its line"
            {"1 Anna Li\n2 Bo Ek\n25 enrolled", "Line 3: This could be a title, a total"},
            {"1. Anna Li\n3 Bo Ek\n4 Cy Do\n5 Di Wu", "Line 2: This could be a title, a total"},
            {"Name,ID\nTotal students,2\nAnna Li,17\nBo Ek,18", "Line 2: 'Total students' could be"},
+           {"Name\n- Anna Li\n- Bo Ek\n- Total: 2", "Line 4: 'Total: 2' could be"},
+           {"Name\n1 Anna Li\n2 Bo Ek\n3 students", "Line 4: 'students' could be"},
+           {"Name,ID\nAnna Li,17\nCount,1\nBo Ek,18", "Line 3: 'Count' could be"},
            {"Name,ID\nAnna Li,17\nTotal,1", "Line 3: 'Total' could be"},
            {"Our class\n1. Anna Li\n2. Bo Ek", "Line 1: This could be a title, a total"},
            {"Anna,Li,Physics", "Line 1: It is unclear which cells"},
