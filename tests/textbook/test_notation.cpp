@@ -263,12 +263,12 @@ TEST_CASE("notation: OmniPaxos's terms beside 'accepted' are neither a server no
     return solution ? solution->plain.at(0) : solution.error().text;
   };
   CHECK(plain("A: [x, y] accepted 2 ld=1\nB: [x] accepted 2") == plain("A: [x, y] na=2 ld=1"));
-  CHECK(plain("A: 1 1 ld=1 accepted 2") == plain("A: 1 1 na=2 ld=1"));
+  CHECK(plain("A: 1 1 Ld=1 accepted 2") == plain("A: 1 1 na=2 ld=1"));
   for (const std::string second : {"B: 1 ld=1 accepted 1", "B: [x] accepted 2 ld=-", "B: promised 2 ld=0"})
     CHECK(solved({.text = "A: [x, y] accepted 2 ld=1\n" + second, .protocol = "omnipaxos"})
               .value_or(solve::Solution{})
               .plain.size() == 2);
-  for (const char* text : {"A: 1 1 ld=1", "A: [x] accepted 2 ld=-"})
+  for (const char* text : {"A: 1 1 ld=1", "A: 1 1 Ld=1", "A: [x] accepted 2 ld=-"})
     CHECK(plain(text).starts_with("line 1: 'ld' could be a server or a decided index"));
   for (const char* text : {"A [x] accepted 2\nB [x, y] accepted 2", "A [addNode] accepted 2"})
     CHECK(plain(text).find("could be a remark or A's log") != std::string::npos);

@@ -216,7 +216,7 @@ class LogTranslator {
       result_.doubts.push_back({place_, is_label});
     if (is_down_word(name))
       result_.doubts.push_back({place_, concat("write ", quote(name), " at the end of that server's line")});
-    if (name == "ld" && !is_first_word && !has_title)
+    if ((name == "ld" || (is_listed(name, "ld") && peek().follows_equals)) && !is_first_word && !has_title)
       result_.doubts.push_back({place_,
                                 "'ld' could be a server or a decided index; write 'decidedIdx', or give that "
                                 "server a line of its own"});

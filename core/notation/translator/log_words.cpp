@@ -215,8 +215,10 @@ bool has_omnipaxos_state(const Row& row) {
   for (WordCursor words{row.words}; !words.done(); ++words.at) {
     if (is_accepted_round(words.peek())) return true;
     has_accepted |= words.peek().keyword == Keyword::accepted;
-    has_index |= words.at > 0 && words.peek().text == "ld" && !is_in_place_of_name(words) &&
-                 whole_number(words.peek(1).text) && !is_entry(words.peek(2).text);
+    has_index |= words.at > 0 && is_ld(words.peek()) &&
+                 words.peek().cell[kSemicolon] == words.previous().cell[kSemicolon] &&
+                 !is_in_place_of_name(words) && whole_number(words.peek(1).text) &&
+                 !is_entry(words.peek(2).text);
   }
   return has_accepted && has_index;
 }
