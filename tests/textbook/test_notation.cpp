@@ -264,6 +264,8 @@ TEST_CASE("notation: OmniPaxos's terms beside 'accepted' are neither a server no
   };
   CHECK(plain("A: [x, y] accepted 2 ld=1\nB: [x] accepted 2") == plain("A: [x, y] na=2 ld=1"));
   CHECK(plain("A: 1 1 Ld=1 accepted 2") == plain("A: 1 1 na=2 ld=1"));
+  for (const char* text : {"A: 1 1 accepted 2; ld: 1 term 2", "A = 1 1 accepted 2, Ld = 1 term 2"})
+    CHECK(plain(text).find("could be a server or a decided index") != std::string::npos);
   for (const std::string second : {"B: 1 ld=1 accepted 1", "B: [x] accepted 2 ld=-", "B: promised 2 ld=0"})
     CHECK(solved({.text = "A: [x, y] accepted 2 ld=1\n" + second, .protocol = "omnipaxos"})
               .value_or(solve::Solution{})
@@ -282,6 +284,7 @@ TEST_CASE("notation: the forms of 0.4.0 that resemble newer ones keep their mean
            {"A [leader] accepted 2", "A: accepted 2"},
            {"Ld: 1:ld 1:add accepted 2", "Ld: 1:ld 1:add accepted 2"},
            {"A: 1 1 accepted 2; Ld: 1 term 2", "A: 1 1 accepted 2"},
+           {"A: 1 1 accepted 2, Ld: 1 term 2", "A: 1 1 accepted 2"},
            {"A: 1:x\\ 2:y", "A: 1:x\\ 2:y"},
            {"Leader: 1\nF1: 1 1\nF2: 1", "Leader: 1"},
            {"Ldr: 1 1 3\nS2: 1 1\nS3: 1", "Ldr: 1 1 3"}})

@@ -209,14 +209,20 @@ bool is_in_place_of_name(const WordCursor& words) {
   return is_name || is_value || is_command;
 }
 
+/// Returns whether the next word, an "ld", follows a semicolon or is written like a server's name.
+bool may_begin_server(const WordCursor& words) {
+  const bool is_assigned_unlike_name = words.peek(1).follows_equals && !words.words[1].follows_equals;
+  return words.peek().cell[kSemicolon] != words.previous().cell[kSemicolon] ||
+         (words.peek().text != "ld" && !is_assigned_unlike_name);
+}
+
 /// Returns whether a row has OmniPaxos's accepted ballot, or both "accepted" and an "ld" with one number.
 bool has_omnipaxos_state(const Row& row) {
   bool has_accepted = false, has_index = false;
   for (WordCursor words{row.words}; !words.done(); ++words.at) {
     if (is_accepted_round(words.peek())) return true;
     has_accepted |= words.peek().keyword == Keyword::accepted;
-    has_index |= words.at > 0 && is_ld(words.peek()) &&
-                 words.peek().cell[kSemicolon] == words.previous().cell[kSemicolon] &&
+    has_index |= words.at > 0 && is_ld(words.peek()) && !may_begin_server(words) &&
                  !is_in_place_of_name(words) && whole_number(words.peek(1).text) &&
                  !is_entry(words.peek(2).text);
   }
