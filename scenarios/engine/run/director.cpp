@@ -137,12 +137,19 @@ std::vector<ScenarioStep> Director::remaining_steps(TimeUs now_us, std::optional
     next.after_us = std::max<TimeUs>(earliest_us() - now_us, 0);
     next.at_us = -1;
   }
-  if (event && (action_ > 0 || holds(progress))) {
+  const bool is_met = action_ > 0 || holds(progress);
+  if (is_met) {
     next.when = wait.when;  // What has met the condition may not happen again.
     next.then_us = -1;
   } else if (next.when.kind == ConditionKind::decided_more) {
     next.when.kind = ConditionKind::decided;
     next.when.value += decided_then_;
+  }
+  // The other of two runs ends the wait only at its next event, so nothing may count from there.
+  if (!event && earliest_us() <= scenario_->duration_us) {
+    next.at_us = std::max(earliest_us(), now_us);
+    next.after_us = -1;
+    if (is_met) steps.erase(steps.begin());
   }
   return steps;
 }

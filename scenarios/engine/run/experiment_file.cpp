@@ -131,7 +131,15 @@ Result<std::string> experiment_file(const Run& run) {
   Scenario whole = *scenario;
   const RunState& last = run.simulation().last_state();
   const auto event = run.beside() == nullptr ? std::optional(last.world.event()) : std::nullopt;
-  for (ScenarioStep& step : last.director.remaining_steps(last.world.now_us(), event, last.progress)) {
+  std::vector<ScenarioStep> remaining =
+      last.director.remaining_steps(last.world.now_us(), event, last.progress);
+  if (!event && !remaining.empty()) {
+    // Events can share a time, so the left side also waits for its last event. The right passes this step.
+    Condition& when = whole.steps.emplace_back().when;
+    when.kind = ConditionKind::event;
+    when.value = last.world.event() - last.director.moments();
+  }
+  for (ScenarioStep& step : remaining) {
     if (run.scenario().lesson && !whole.lesson) step = without_narration(step);
     whole.steps.push_back(std::move(step));
   }

@@ -294,6 +294,40 @@ TEST_CASE("work: the unreached steps of a saved file happen when they would have
   }
 }
 
+TEST_CASE("work: the unreached steps of a saved comparison keep their times") {
+  const std::string start =
+      "title = 'T'\nduration = '2s'\nprotocols = ['omnipaxos', 'raft']\n[right]\nprotocol = 'raft'\n"
+      "[cluster]\nservers = 3\nfirst_leader = 'A'\n[[step]]\nat = '100ms'\ndo = 'propose A x=1'\n"
+      "[[step]]\ndo = 'crash A'\n";
+  for (const std::string trigger : {"after = '503ms'", "when = 'decided 1'\nthen = '503ms'",
+                                    "when = 'message Accepted to A'\nafter = '503ms'"})
+    for (TimeUs saved_us = 200'000; saved_us < 600'000; saved_us += 37'000) {
+      CAPTURE(trigger);
+      CAPTURE(saved_us);
+      const std::unique_ptr<Run> run = required(start_run(start + trigger, {}));
+      run->seek_time(100'000);
+      REQUIRE(run->perform({.kind = ActionKind::heal_all}));
+      run->seek_time(saved_us);
+      const std::unique_ptr<Run> saved = required(start_run(required(experiment_file(*run)), {}));
+      for (Run* one : {run.get(), saved.get()}) one->seek_time(900'000);
+      REQUIRE(run->world().host(1)->status == ServerStatus::down);
+      CHECK(saved->state_hash() == run->state_hash());
+      // A condition is met at another time on the right, and the file has only the left's.
+      if (trigger.starts_with("after")) CHECK(saved->beside()->state_hash() == run->beside()->state_hash());
+    }
+  // The file is saved before the condition is met, at the event that meets it, and after the crash.
+  for (uint64_t events = 0; events < 30; ++events) {
+    CAPTURE(events);
+    const std::unique_ptr<Run> run = required(start_run(start + "when = 'decided 1'", {}));
+    run->seek_time(100'000);
+    REQUIRE(run->perform({.kind = ActionKind::heal_all}));
+    run->seek(run->event() + events);
+    const std::unique_ptr<Run> saved = required(start_run(required(experiment_file(*run)), {}));
+    for (Run* one : {run.get(), saved.get()}) one->seek_time(900'000);
+    CHECK(saved->state_hash() == run->state_hash());
+  }
+}
+
 TEST_CASE("work: a saved file does not look for a step's condition before the wait that precedes it") {
   const std::unique_ptr<Run> run =
       required(start_run("title = 'T'\nduration = '1s'\n[cluster]\nfirst_leader = 'A'\n[[step]]\nat = "
