@@ -232,6 +232,18 @@ TEST_CASE("notation: a label or a step cannot change the cluster unnoticed") {
              {{"A: 1 1\nB: 1\nMajority: 2\nQuorum: 2", "line 3: 'Majority' is not a server"}});
 }
 
+TEST_CASE("notation: a table's unknown heading or last row does not become servers") {
+  const std::string rows = "\nS1,1,1,2\nS2,1,1,\nS3,1,,";
+  for (const char* heading : {"server,e1,e2,e3", "Server,A,B,C", "e1 e2 e3", "Node\tL1\tL2\tL3"})
+    check_each(QuestionKind::logs,
+               {{heading + rows, "line 1: this line could be a heading or servers with empty logs"}});
+  check_each(QuestionKind::logs,
+             {{"server,e1\nS1,1\nS2,1", "line 1: 'e1' could be a server or a label"},
+              {"A: 1 1 2\nB: 1 1\nC: 1\nld: 1 1 1", "line 4: 'ld' could be a server or a label"},
+              {"A: 1\nB: 1\nServer ld: 1 1", "A: 1.1 | B: 1.1 | ld: 1.1 2.1"},
+              {"A; B\nC: 1", "A: empty | B: empty | C: 1"}});
+}
+
 TEST_CASE("notation: a gap counts among entries with commands as it does among terms") {
   for (const std::string logs :
        {"A    1:a   1:b   2:c\nB    1:a         2:c", "A    (1,a) (1,b) (2,c)\nB    (1,a)       (2,c)"}) {

@@ -56,6 +56,8 @@ Fit fit_of(const LogDraft& log, std::span<const LogDraft> logs) {
   if (log.has_details) return is_word && words == 0 && series > 0 ? Fit::unusual : Fit::fits;
   if (is_word && (log.follows_short_name || others - words > words + 1 || (words == 0 && is_one_number(log))))
     return Fit::doubtful;
+  // OmniPaxos's "ld" may label a row with one decided index for each server.
+  if (is_listed(log.name, "ld") && series > 0 && log.entries.size() == others) return Fit::doubtful;
   // "Leader: 2" may say that S2 leads, but F2 is a follower.
   if (is_role(log.name) || is_listed(log.name, kShortLeaders))
     return series == 0 || !is_short || has_followers              ? Fit::fits
@@ -68,6 +70,19 @@ Fit fit_of(const LogDraft& log, std::span<const LogDraft> logs) {
     return Fit::doubtful;
   return (series > 0 && (!is_word || words == 0)) || (is_highest && is_shortest && is_word) ? Fit::unusual
                                                                                             : Fit::fits;
+}
+
+/// Returns whether the first line has several names and nothing else, and none is in a later server's series.
+bool may_begin_with_heading(std::span<const LogDraft> logs) {
+  const auto later = std::find_if(logs.begin(), logs.end(), [&](const LogDraft& log) {
+    return log.place.text != logs[0].place.text || log.place.line != logs[0].place.line;
+  });
+  const auto may_be_label = [&](const LogDraft& log) {
+    return !log.has_colon && log.entries.empty() && log.state.empty() &&
+           std::none_of(later, logs.end(),
+                        [&](const LogDraft& other) { return are_siblings(log.name, other.name); });
+  };
+  return later - logs.begin() > 1 && later != logs.end() && std::all_of(logs.begin(), later, may_be_label);
 }
 
 /// Returns what stands between two terms: a space, one of kDelimiters, '_' for a gap that is wider than
@@ -137,6 +152,10 @@ std::string plain_entries(std::span<const DraftEntry> entries) {
 }
 
 std::string compare_shapes(std::span<const LogDraft> logs, std::vector<Finding>& doubts) {
+  if (may_begin_with_heading(logs))
+    doubts.push_back({logs[0].place, concat("this line could be a heading or servers with empty logs; write "
+                                            "'Server,1,2,3' for a heading, or '",
+                                            logs[0].name, ":' for an empty log")});
   std::string warning;
   size_t falling = 0;
   bool all_begin_with_dash = true;

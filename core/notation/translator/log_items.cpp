@@ -438,7 +438,7 @@ std::string ItemTranslator::take_value(bool is_announced) {
   has_value_ = true;
   if (!is_announced && !word.is_quoted && is_reserved(value))
     doubt(concat(quote(value), " could be a value or a remark; write 'accepted 3 value ", value,
-                 "', or remove it"));
+                 "' for a value, 'accepted none' for no proposal, or remove it"));
   return value;
 }
 

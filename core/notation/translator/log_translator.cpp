@@ -194,6 +194,8 @@ class LogTranslator {
   Result<bool> read_name() {
     const bool is_in_column = peek().is_name, is_first_word = words_.at == 0;
     const bool has_title = (peek().keyword == Keyword::server && !peek().has_colon) || begins_numbered_role();
+    // In "Server,e1", the title may head a column of its own.
+    const bool is_titled = has_title && peek(1).cell == peek().cell;
     std::string name(has_title && whole_number(peek(1).text) ? peek().text : "");  // "Server 1" is Server1.
     if (has_title && !peek(1).text.empty()) ++words_.at;
     const Word& word = words_.take();
@@ -229,7 +231,7 @@ class LogTranslator {
     if (logs_.size() == kMaxServers)
       return fail(concat("a cluster can have at most ", kMaxServers, " servers"));
     LogDraft& log = logs_.emplace_back(
-        LogDraft{.name = name, .place = place_, .has_equals = peek().follows_equals, .has_title = has_title});
+        LogDraft{.name = name, .place = place_, .has_equals = peek().follows_equals, .has_title = is_titled});
     items_.begin_log(words_, log);
     log.has_colon = words_.previous().has_colon;
     return true;
