@@ -275,8 +275,10 @@ TEST_CASE("notation: OmniPaxos's terms beside 'accepted' are neither a server no
     return solution ? solution->plain.at(0) : solution.error().text;
   };
   CHECK(plain("A: [x, y] accepted 2 ld=1\nB: [x] accepted 2") == plain("A: [x, y] na=2 ld=1"));
-  CHECK(plain("A: 1 1 Ld=1 accepted 2") == plain("A: 1 1 na=2 ld=1"));
-  for (const char* text : {"A: 1 1 accepted 2; ld: 1 term 2", "A = 1 1 accepted 2, Ld = 1 term 2"})
+  for (const char* text : {"A: 1 1 Ld=1 accepted 2", "A: 1 1 accepted 2 Ld 1"})
+    CHECK(plain(text) == plain("A: 1 1 na=2 ld=1"));
+  for (const char* text : {"A: 1 1 accepted 2; ld: 1 term 2", "A = 1 1 accepted 2, Ld = 1 term 2",
+                           "A: [x, y] accepted 2, Ld: 1"})
     CHECK(plain(text).find("could be a server or a decided index") != std::string::npos);
   for (const std::string second : {"B: 1 ld=1 accepted 1", "B: [x] accepted 2 ld=-", "B: promised 2 ld=0"})
     CHECK(solved({.text = "A: [x, y] accepted 2 ld=1\n" + second, .protocol = "omnipaxos"})
@@ -298,6 +300,11 @@ TEST_CASE("notation: the forms of 0.4.0 that resemble newer ones keep their mean
            {"A: 1 1 accepted 2; Ld: 1 term 2", "A: 1 1 accepted 2"},
            {"A: 1 1 accepted 2, Ld: 1 term 2", "A: 1 1 accepted 2"},
            {"A: 1:x\\ 2:y", "A: 1:x\\ 2:y"},
+           {"Ld: 1 2\nS2: 1 1\nS3: 1", "Ld: 1 2"},
+           {"F1: 1 1\nF2: 1\nLd: 1 1", "F1: 1 1"},
+           {"F1 empty, F2 empty\nLeader: 1 1 2", "F1: empty"},
+           {"F1 [] F2 []\nLeader [1,1,2]", "F1: empty"},
+           {"Server\tAlice:\t1\t1\nServer\tB:\t1\nServer\tC:\t1", "Alice: 1.1 2.1"},
            {"Leader: 1\nF1: 1 1\nF2: 1", "Leader: 1"},
            {"Ldr: 1 1 3\nS2: 1 1\nS3: 1", "Ldr: 1 1 3"}})
     CHECK(solved({.text = text, .protocol = "omnipaxos"}).value().plain.at(0) == plain);

@@ -56,8 +56,10 @@ Fit fit_of(const LogDraft& log, std::span<const LogDraft> logs) {
   if (log.has_details) return is_word && words == 0 && series > 0 ? Fit::unusual : Fit::fits;
   if (is_word && (log.follows_short_name || others - words > words + 1 || (words == 0 && is_one_number(log))))
     return Fit::doubtful;
-  // OmniPaxos's "ld" may label a row with one decided index for each server.
-  if (is_listed(log.name, "ld") && series > 0 && log.entries.size() == others) return Fit::doubtful;
+  // Below the logs, OmniPaxos's "ld" may label a row with one decided index for each server.
+  if (is_listed(log.name, "ld") && &log == &logs.back() && series > 0 && !has_followers &&
+      log.entries.size() == others)
+    return Fit::doubtful;
   // "Leader: 2" may say that S2 leads, but F2 is a follower.
   if (is_role(log.name) || is_listed(log.name, kShortLeaders))
     return series == 0 || !is_short || has_followers              ? Fit::fits
@@ -78,9 +80,10 @@ bool may_begin_with_heading(std::span<const LogDraft> logs) {
     return log.place.text != logs[0].place.text || log.place.line != logs[0].place.line;
   });
   const auto may_be_label = [&](const LogDraft& log) {
-    return !log.has_colon && log.entries.empty() && log.state.empty() &&
-           std::none_of(later, logs.end(),
-                        [&](const LogDraft& other) { return are_siblings(log.name, other.name); });
+    return !log.has_colon && !log.has_details && !log.is_among_lists && log.entries.empty() &&
+           log.state.empty() && std::none_of(later, logs.end(), [&](const LogDraft& other) {
+             return are_siblings(log.name, other.name);
+           });
   };
   return later - logs.begin() > 1 && later != logs.end() && std::all_of(logs.begin(), later, may_be_label);
 }

@@ -33,6 +33,7 @@ struct LogDraft {
   bool follows_short_name = false;    ///< It begins within the line of a server such as A or S1.
   bool has_title = false;             ///< It follows "Server", or is one of several names for one log.
   bool has_details = false;           ///< It has a keyword, an index or a command, which a label seldom has.
+  bool is_among_lists = false;        ///< Its line has an empty list, "[]".
   bool begins_with_dash = false;      ///< Its first slot is empty only if a hyphen means that.
   std::vector<Word> bare_terms = {};  ///< The entries that have neither an index nor a command.
 };

@@ -84,8 +84,9 @@ class LogTranslator {
       const SharedLog shared = shared_log_here();
       const size_t added = logs_.size();
       if (auto read = shared.names.empty() ? read_log() : read_shared_log(shared); !read) return read;
-      if (added > first && added < logs_.size())
-        logs_[added].follows_short_name = is_short_name(logs_[first].name);
+      if (added == logs_.size()) continue;
+      logs_[added].follows_short_name = added > first && is_short_name(logs_[first].name);
+      logs_[added].is_among_lists = row.text.find("[]") != std::string_view::npos;
     }
     return {};
   }
@@ -195,7 +196,7 @@ class LogTranslator {
     const bool is_in_column = peek().is_name, is_first_word = words_.at == 0;
     const bool has_title = (peek().keyword == Keyword::server && !peek().has_colon) || begins_numbered_role();
     // In "Server,e1", the title may head a column of its own.
-    const bool is_titled = has_title && peek(1).cell == peek().cell;
+    const bool is_titled = has_title && (peek(1).has_colon || peek(1).cell == peek().cell);
     std::string name(has_title && whole_number(peek(1).text) ? peek().text : "");  // "Server 1" is Server1.
     if (has_title && !peek(1).text.empty()) ++words_.at;
     const Word& word = words_.take();
@@ -218,7 +219,10 @@ class LogTranslator {
       result_.doubts.push_back({place_, is_label});
     if (is_down_word(name))
       result_.doubts.push_back({place_, concat("write ", quote(name), " at the end of that server's line")});
-    if ((name == "ld" || (is_listed(name, "ld") && peek().follows_equals)) && !is_first_word && !has_title)
+    const bool ends_accepted_log =
+        !logs_.empty() && logs_.back().accepted != 0 && whole_number(peek().text) && peek(1).text.empty();
+    if ((name == "ld" || (is_listed(name, "ld") && (peek().follows_equals || ends_accepted_log))) &&
+        !is_first_word && !has_title)
       result_.doubts.push_back({place_,
                                 "'ld' could be a server or a decided index; write 'decidedIdx', or give that "
                                 "server a line of its own"});

@@ -213,7 +213,7 @@ bool is_in_place_of_name(const WordCursor& words) {
 bool may_begin_server(const WordCursor& words) {
   const bool is_assigned_unlike_name = words.peek(1).follows_equals && !words.words[1].follows_equals;
   return words.peek().cell[kSemicolon] != words.previous().cell[kSemicolon] ||
-         (words.peek().text != "ld" && !is_assigned_unlike_name);
+         (words.peek().text != "ld" && words.peek().has_colon && !is_assigned_unlike_name);
 }
 
 /// Returns whether a row has OmniPaxos's accepted ballot, or both "accepted" and an "ld" with one number.
