@@ -17,9 +17,9 @@ zig=$environments/zig libraries=$scratch/libraries
 create_conda_environment "$zig" core/cmake/packaging/zig.yml && create_conda_environment "$libraries" tests/packages/libcxx.yml || exit
 
 # link_host_headers DIRECTORY OPENGL_NAME: zig lacks Apple's frameworks, so Mesa's header stands in under the system's name for it.
-# conda-forge has no cpp-hocon.
+# conda-forge has no cpp-hocon, and pkg-config finds the host's libportal.
 link_host_headers() {
-  mkdir -p "$1" && ln -sfn /usr/include/GL "$1/$2" && ln -sf /usr/include/{KHR,hocon,leatherman} "$1"
+  mkdir -p "$1" && ln -sfn /usr/include/GL "$1/$2" && ln -sf /usr/include/{KHR,hocon,leatherman,libportal} "$1"
 }
 
 # configure SYSTEM ZIG_TARGET OPENGL_NAME
