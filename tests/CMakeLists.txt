@@ -99,7 +99,7 @@ paxoscope_tests(textbook paxoscope_link)
 file(GLOB fixture_sources CONFIGURE_DEPENDS ui/fixture/*.cpp)
 paxoscope_library(paxoscope_fixture ${fixture_sources})
 target_link_libraries(paxoscope_fixture PUBLIC paxoscope_ui)
-paxoscope_tests(ui paxoscope_fixture paxoscope_book)
+paxoscope_tests(ui paxoscope_fixture paxoscope_book paxoscope_link)
 if(TARGET test-ui)
   target_sources(test-ui PRIVATE ../ui/desktop/editor.cpp ../ui/desktop/other_program.cpp)  # These need no window.
 endif()

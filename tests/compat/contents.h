@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "base/text.h"
+#include "scenarios/analysis/facts/observed_run.h"
 #include "scenarios/engine/recording/recording.h"
 #include "scenarios/engine/run/journal_text.h"
 #include "scenarios/teaching/work/run_memo.h"
@@ -154,6 +155,21 @@ inline std::string contents_of(Recording& recording) {
         if (before[id].find(line) == std::string::npos) text += concat(event, " ", id, " ", line);
       }
     before = std::move(now);
+  }
+  return text;
+}
+
+/// Lists what version 4 of the trace format added: each log's accepted ballot, and the members that an
+/// accepted stop-sign names. A line has the event at which it begins to hold.
+inline std::string accepted_ballots_of(const Recording& recording) {
+  std::string text;
+  std::map<ServerId, std::string> before;
+  for (uint64_t event = 0; event <= recording.last_event(); ++event) {
+    const std::unique_ptr<ClusterFacts> facts = ObservedRun(recording).facts_at(event);
+    for (const ServerId id : servers_in(facts->servers())) {
+      const std::string line = row("accepted", id, facts->server(id).accepted, facts->server(id).disk.next);
+      if (std::exchange(before[id], line) != line) text += concat(event, " ", line);
+    }
   }
   return text;
 }

@@ -1,5 +1,5 @@
-// Writes the fixtures of My work, a run memo and experiment links, and lists what they and the traces of
-// version 3 contain. record_release.py builds and runs it: record_app OUTPUT_DIRECTORY
+// Writes the fixtures of My work, a run memo, experiment links and links that name a view, and lists what
+// they and the traces contain. record_release.py builds and runs it: record_app OUTPUT_DIRECTORY
 #define DOCTEST_CONFIG_IMPLEMENT
 #include <doctest/doctest.h>
 
@@ -15,6 +15,7 @@
 #include "scenarios/teaching/work/work_file.h"
 #include "tests/files.h"
 #include "tests/required.h"
+#include "ui/screens/lab/demonstrations.h"
 
 namespace {
 
@@ -164,10 +165,34 @@ TEST_CASE("experiment links") {
   write_file("experiment-links.txt", links);
 }
 
+TEST_CASE("links that name a view") {
+  std::string links, contents;
+  const auto add = [&](Run& run, std::string_view source, Subject view) {
+    run.seek(run.event() + 60);
+    Link link = link_to(run, source);
+    link.view = view;
+    links += encode_link(link) + "\n";
+    contents += compat::row("view", view) + compat::contents_of_side(run);
+  };
+  for (const ui::Demonstration& demonstration : ui::demonstrations()) {
+    const auto run = ui::start_demonstration(demonstration, {});
+    add(*run, run->scenario().edited_source, demonstration.subject);
+  }
+  const auto run =
+      required(start_run(builtin_text("quorum-loss"), {.name = "quorum-loss", .protocol = "raft"}));
+  run->seek(400);
+  act(*run, {"crash E"});
+  add(*run, builtin_text("quorum-loss"), Subject::election);
+  write_file("view-links.txt", links);
+  write_file("view-links-contents.txt", contents);
+}
+
 TEST_CASE("the contents of the traces") {
   for (const std::string name : {"trace-omnipaxos", "trace-raft"}) {
     const NamedText file{name, read_file(output_directory / (name + ".jsonl"))};
-    write_file(name + "-contents.txt", contents_of(*required(Recording::open({&file, 1}))));
+    const auto recording = required(Recording::open({&file, 1}));
+    write_file(name + "-contents.txt", contents_of(*recording));
+    write_file(name + "-accepted.txt", compat::accepted_ballots_of(*recording));
   }
 }
 

@@ -143,7 +143,7 @@ void write_assignments(const std::string& path) {
 
 void write_solve_links(const std::string& path) {
   std::ofstream file(path);
-  for (const solve::Question& question : solve::sample_linked_questions_since_040())
+  for (const solve::Question& question : solve::sample_linked_questions_since_050())
     file << solve::question_link(question) << '\n';
 }
 

@@ -40,4 +40,14 @@ inline std::vector<Question> sample_linked_questions_since_040() {
   return questions;
 }
 
+/// Returns the same, followed by the notation that 0.5.0 added.
+inline std::vector<Question> sample_linked_questions_since_050() {
+  std::vector<Question> questions = sample_linked_questions_since_040();
+  questions.push_back(
+      {QuestionKind::logs,
+       "A: va=[x, y] na=1 ld=1\nB: log=[x, w] acceptedRnd=2\nC: [x] acceptedRnd 1 promisedRnd 2",
+       "omnipaxos"});
+  return questions;
+}
+
 }  // namespace paxoscope::solve

@@ -170,7 +170,7 @@ class ChecksSince030(ChecksSince020):
 class ChecksSince040(ChecksSince030):
     def test_linked_experiments_keep_their_protocols_seeds_and_results(self):
         links = (self.directory / "experiment-links.txt").read_text().split()
-        results = zip(links, self.fixture("experiment-results"), CORRECTIONS["experiment-results"], strict=True)
+        results = zip(links, self.fixture("experiment-results"), self.corrected_experiments, strict=True)
         for link, released, corrected in results:
             expected = {protocol: row | corrected.get(protocol, {}) for protocol, row in released.items()}
             self.assertEqual(released_part(record_release.experiment_results(PROGRAM, link), expected), expected)
@@ -194,3 +194,9 @@ class Release030Test(ChecksSince030, unittest.TestCase):
 
 class Release040Test(ChecksSince040, unittest.TestCase):
     directory = HERE / "a58d9801"
+    corrected_experiments = CORRECTIONS["experiment-results"]
+
+
+class Release050Test(ChecksSince040, unittest.TestCase):
+    directory = HERE / "399863af"
+    corrected_experiments = ({}, {})

@@ -21,7 +21,8 @@ namespace fs = std::filesystem;
 using CharFile = native::StorageFile<char>;
 using test_library::KeyValue;
 
-constexpr const char* kReleases[] = {"9676fd3", "94a3fe2", "6f9e6d80", "a6b796cd", "4b5bd5d4", "a58d9801"};
+constexpr const char* kReleases[] = {"9676fd3",  "94a3fe2",  "6f9e6d80", "a6b796cd",
+                                     "4b5bd5d4", "a58d9801", "399863af"};
 
 std::string fixture(const std::string& release) {
   return read_file(source_path("tests/compat/" + release + "/storage-reconfigured.bin"));
@@ -141,6 +142,7 @@ TEST_SUITE("library") {
     SUBCASE("0.2.0") release = "a6b796cd";
     SUBCASE("0.3.0") release = "4b5bd5d4";
     SUBCASE("0.4.0") release = "a58d9801";
+    SUBCASE("0.5.0") release = "399863af";
     const StoredFile stored(source_text("tests/compat/" + release + "/storage-compacted.bin"));
     CHECK_FALSE(File::open(stored.path, "green"));
     const auto file = File::open(stored.path, "blue");
@@ -166,6 +168,7 @@ TEST_SUITE("library") {
     std::string release;
     SUBCASE("0.3.0") release = "4b5bd5d4";
     SUBCASE("0.4.0") release = "a58d9801";
+    SUBCASE("0.5.0") release = "399863af";
     const std::string journal = source_text("tests/compat/" + release + "/storage-changes.bin");
     const auto records = from_bytes<std::vector<std::string>>(journal).value();
     omnipaxos::Storage<KeyValue> storage;

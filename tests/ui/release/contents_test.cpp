@@ -1,4 +1,5 @@
-// Work, run memos and traces that a release wrote (tests/compat/record_app.cpp) still open with every value.
+// Work, run memos, links and traces that a release wrote (tests/compat/record_app.cpp) still open with every
+// value.
 #include "tests/compat/contents.h"
 
 #include <doctest/doctest.h>
@@ -6,21 +7,31 @@
 #include <sstream>
 #include <string>
 
+#include "scenarios/engine/link/link.h"
 #include "scenarios/teaching/work/work_directory.h"
 #include "scenarios/teaching/work/work_file.h"
 #include "tests/files.h"
 #include "tests/required.h"
+#include "tests/ui/shown.h"
 
 namespace contents_test {
 
 using namespace paxoscope;
 using compat::contents_of;
 
-const std::string kRelease040 = "tests/compat/a58d9801/";
+const std::string kRelease040 = "tests/compat/a58d9801/", kRelease050 = "tests/compat/399863af/";
 
-/// Reports the first line in which `contents` differs from the fixture `name`.
-void check_contents(const std::string& contents, const std::string& name) {
-  std::istringstream current_lines(contents), released_lines(source_text(kRelease040 + name));
+/// Makes the calling test case run once for each release from 0.4.0 on, and returns its directory.
+std::string each_release() {
+  std::string release;
+  SUBCASE("0.4.0") release = kRelease040;
+  SUBCASE("0.5.0") release = kRelease050;
+  return release;
+}
+
+/// Reports the first line in which `contents` differs from the fixture at `path`.
+void check_contents(const std::string& contents, const std::string& path) {
+  std::istringstream current_lines(contents), released_lines(source_text(path));
   REQUIRE_FALSE(released_lines.str().empty());
   while (current_lines || released_lines) {
     std::string current, released;
@@ -42,41 +53,63 @@ std::string contents_of_item(const WorkItem& item) {
   return summary + contents_of(*opened.run, opened.draft ? &*opened.draft : nullptr);
 }
 
-TEST_CASE("work that release 0.4.0 exported keeps its assignment, experiment and lesson whole") {
-  const std::string file = source_text(kRelease040 + "work.paxoscope");
+TEST_CASE("work that a release exported keeps its assignment, experiment and lesson whole") {
+  const std::string release = each_release();
+  const std::string file = source_text(release + "work.paxoscope");
   CHECK(is_work_file("renamed.txt", file));
   WorkLibrary library;
   CHECK(required(import_work(file, library)).unreadable == 0);
   std::string contents;
   for (const WorkLibrary::Entry* entry : library.list())
     contents += contents_of_item(required(library.read(entry->key)));
-  check_contents(contents, "work-contents.txt");
+  check_contents(contents, release + "work-contents.txt");
 }
 
-TEST_CASE("a work directory of release 0.4.0 keeps its item") {
+TEST_CASE("a work directory of a release keeps its item") {
+  const std::string release = each_release();
   WorkLibrary library;
-  WorkDirectory(source_path(kRelease040 + "work")).load_changes(library);
+  WorkDirectory(source_path(release + "work")).load_changes(library);
   REQUIRE(library.list().size() == 1);
   const WorkItem item = required(library.read(library.list().front()->key));
   CHECK(item.summary.key == library.list().front()->key);
-  CHECK(source_text(kRelease040 + "work-contents.txt").starts_with(contents_of_item(item)));
+  CHECK(source_text(release + "work-contents.txt").starts_with(contents_of_item(item)));
 }
 
-TEST_CASE("a run memo of release 0.4.0 keeps its branches and its draft") {
-  const std::optional<RunMemo> memo = read_run_memo(source_text(kRelease040 + "run-memo.txt"));
+TEST_CASE("a run memo of a release keeps its branches and its draft") {
+  const std::string release = each_release();
+  const std::optional<RunMemo> memo = read_run_memo(source_text(release + "run-memo.txt"));
   REQUIRE(memo);
-  check_contents(contents_of(*memo), "run-memo-contents.txt");
+  check_contents(contents_of(*memo), release + "run-memo-contents.txt");
 }
 
-TEST_CASE(
-    "traces of release 0.4.0 keep the configurations, elections, shadow logs and futures of version 3") {
-  std::string name;
-  SUBCASE("OmniPaxos") name = "trace-omnipaxos";
-  SUBCASE("Raft") name = "trace-raft";
-  const NamedText file{name, source_text(kRelease040 + name + ".jsonl")};
-  const auto recording = required(Recording::open({&file, 1}));
-  CHECK(recording->warnings().empty());
-  check_contents(contents_of(*recording), name + "-contents.txt");
+TEST_CASE("traces of a release keep their configurations, elections, shadow logs and futures") {
+  const std::string release = each_release();
+  for (const std::string name : {"trace-omnipaxos", "trace-raft"}) {
+    const NamedText file{name, source_text(release + name + ".jsonl")};
+    const auto recording = required(Recording::open({&file, 1}));
+    CHECK(recording->warnings().empty());
+    check_contents(contents_of(*recording), release + name + "-contents.txt");
+    if (release != kRelease040)
+      check_contents(compat::accepted_ballots_of(*recording), release + name + "-accepted.txt");
+  }
+}
+
+TEST_CASE("links of release 0.5.0 that name a view open in it, at the same event") {
+  std::istringstream links(source_text(kRelease050 + "view-links.txt"));
+  std::string contents;
+  for (std::string text; std::getline(links, text);) {
+    const Link link = required(decode_link(text));
+    REQUIRE((link.at && link.view));
+    std::unique_ptr<Run> run = required(open_link(link));
+    run->seek(*link.at);
+    ui::Shown shown("lab", 0, 1280);
+    shown.app.load(std::move(run));
+    shown.app.show_lab_view(*link.view);
+    shown.settle();
+    contents += compat::row("view", shown.app.lab_view().value_or(Subject::count)) +
+                compat::contents_of_side(*shown.app.run());
+  }
+  check_contents(contents, kRelease050 + "view-links-contents.txt");
 }
 
 // The ballot appears only in a sentence, whose wording may change, so the list of contents lacks it.

@@ -19,6 +19,7 @@ std::string fixture(const std::string& name) {
   SUBCASE("0.2.0") release = "a6b796cd";
   SUBCASE("0.3.0") release = "4b5bd5d4";
   SUBCASE("0.4.0") release = "a58d9801";
+  SUBCASE("0.5.0") release = "399863af";
   return source_text("tests/compat/" + release + "/" + name);
 }
 

@@ -18,6 +18,10 @@ TEST_CASE("Solve links that a release wrote keep their kind, protocol and text")
     release = "a58d9801";
     questions = paxoscope::solve::sample_linked_questions_since_040();
   }
+  SUBCASE("0.5.0") {
+    release = "399863af";
+    questions = paxoscope::solve::sample_linked_questions_since_050();
+  }
   std::istringstream links(source_text("tests/compat/" + release + "/solve-links.txt"));
   for (const auto& expected : questions) {
     std::string link;

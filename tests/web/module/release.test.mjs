@@ -9,7 +9,7 @@ import {kRoot, kSite} from './native.mjs';
 
 let currentInterface;
 
-for (const release of ['94a3fe2', '6f9e6d80', 'a6b796cd', '4b5bd5d4', 'a58d9801']) {
+for (const release of ['94a3fe2', '6f9e6d80', 'a6b796cd', '4b5bd5d4', 'a58d9801', '399863af']) {
   const fixture = (name) => JSON.parse(readFileSync(path.join(kRoot, 'tests/compat', release, name), 'utf8'));
 
   test(`every export, method, type and key of ${release} still exists`, async () => {
