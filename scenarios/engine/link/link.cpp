@@ -133,7 +133,7 @@ std::string encode_link(const Link& link) {
   add("seed", form_encoded(link.seed));
   if (link.at) add("at", std::to_string(*link.at));
   if (link.step != 0) add("step", std::to_string(link.step));
-  if (link.view) add("view", std::string(kViewNames[static_cast<size_t>(*link.view)]));
+  if (link.view) add("view", view_name(*link.view));
   if (link.edition != 0 && !link.source) add("e", std::to_string(link.edition));
   // Commas may stand in a query, and are easier to read.
   const auto add_switches = [&add](const char* name, const std::string& switches) {

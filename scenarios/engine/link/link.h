@@ -27,6 +27,7 @@ inline constexpr uint32_t kReleasedEdition = 1, kCurrentEdition = 2;
 inline constexpr std::string_view kViewNames[] = {"election", "leader-change", "logs", "futures",
                                                   "reconfiguration"};
 static_assert(std::size(kViewNames) == static_cast<size_t>(Subject::count));
+inline std::string view_name(Subject view) { return std::string(kViewNames[static_cast<size_t>(view)]); }
 
 /// What makes the run, of a scenario that comes with the program and is called `name`, or of one's own.
 struct Link : RunInputs {

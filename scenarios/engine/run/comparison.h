@@ -23,6 +23,8 @@ class Comparison {
   ~Comparison();
 
   [[nodiscard]] const Run& right() const { return *right_; }
+  /// The caller must not move it.
+  Run& right() { return *right_; }
 
   // These move both sides, as Stepper moves one. Where either side stops or pauses, both do.
   bool step(const Stop& to);

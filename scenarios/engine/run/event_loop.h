@@ -15,6 +15,7 @@ inline constexpr uint64_t kMaxRunEvents = 500'000;
 struct EventSinks {
   TimelineBuilder* timeline = nullptr;
   EventParts* parts = nullptr;
+  Recorder* listener = nullptr;  ///< Is told of the event's beginning, and of each message's way.
 };
 
 struct PlayedEvent {
@@ -44,7 +45,7 @@ template <class UserAction>
 std::optional<PlayedEvent> play_event(RunState& state, const Scenario& scenario, TimeUs end_us,
                                       const EventSinks& sinks, const UserAction& play_user_action) {
   if (state.world.event() >= kMaxRunEvents) return std::nullopt;
-  RunRecorder recorder(state.world.protocol(), state.director, sinks.timeline, sinks.parts);
+  RunRecorder recorder(state.world.protocol(), state.director, sinks.timeline, sinks.parts, sinks.listener);
   const size_t steps_reached = state.director.reached().size();
   PlayedEvent played;
   played.is_action = play_user_action(recorder) || play_script_action(state, end_us, recorder);

@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "protocols.h"
 #include "scenarios/engine/file/server_marks.h"
+#include "scenarios/engine/file/writer.h"
 #include "scenarios/engine/run/portable_action.h"
 #include "scenarios/engine/run/variable_conditions.h"
 #include "world/initial_logs.h"
@@ -125,6 +126,20 @@ Result<std::vector<SkippedAction>> Run::branch_with_rules(std::vector<std::strin
   std::vector<SkippedAction> skipped = (*replay)->replay_actions_of(*this);
   branches_.fork_from((*replay)->simulation(), name);
   return skipped;
+}
+
+Result<void> Run::extend() {
+  if (end_us() >= kMaxScenarioDurationUs) return fail("the run has reached the longest duration");
+  Scenario longer = scenario();
+  longer.duration_us = std::min(2 * longer.duration_us, kMaxScenarioDurationUs);
+  const Result<std::string> source = write_scenario(longer);
+  if (!source) return tl::unexpected<Error>(source.error());
+  for (Run* side : {this, comparison_ ? &comparison_->right() : nullptr}) {
+    if (side == nullptr) continue;
+    side->simulation_.extend_to(longer.duration_us, *source);
+    side->named_scenario_.reset();
+  }
+  return {};
 }
 
 Result<void> Run::stand_beside(const RightSide& right) {

@@ -99,6 +99,9 @@ class Run {
   /// options().switches_off. Returns the actions that could not be repeated. An error changes nothing.
   Result<std::vector<SkippedAction>> branch_with_rules(std::vector<std::string> switches_off, std::string_view name);
 
+  /// Doubles the scenario's duration on both sides, up to the limit, and stays at the current event.
+  Result<void> extend();
+
   // --- comparing
   /// Puts another run of the scenario on the right, at the same time and with the same actions.
   Result<void> stand_beside(const RightSide& right);

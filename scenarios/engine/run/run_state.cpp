@@ -243,6 +243,7 @@ RunState::~RunState() = default;
 
 void RunRecorder::event_begins(const EventInfo& info) {
   info_ = info;
+  if (listener_ != nullptr) listener_->event_begins(info);
   if (timeline_ != nullptr)
     timeline_->begin_event(info.number, info.time_us,
                            {info.kind, info.server, info.message_id, info.kind != EventKind::delivery ? info.cause_event : 0});
@@ -259,6 +260,7 @@ void RunRecorder::count(const FlightInfo& flight, const MessageLabel& label) {
 void RunRecorder::sent(const FlightInfo& flight, const Envelope& message) {
   const MessageLabel label = protocol_.label(message);
   count(flight, label);
+  if (listener_ != nullptr) listener_->sent(flight, message);
   if (parts_ != nullptr) parts_->sent.push_back(describe_with_names(protocol_, flight, message, parts_->names));
   if (timeline_ == nullptr && !director_.watches(ConditionKind::message)) return;
   director_.saw_message(type_of(label), flight.from, flight.to);
@@ -283,6 +285,7 @@ void RunRecorder::held(const FlightInfo& flight, const Envelope& message) {
 }
 
 void RunRecorder::withheld(const FlightInfo& flight) {
+  if (listener_ != nullptr) listener_->withheld(flight);
   const bool at_once = flight.id == last_held_;  // A standing lie covers it, so it never waits for the user.
   if (at_once) --newly_waiting_;
   if (parts_ != nullptr && at_once) parts_->sent.back().tray = TrayState::withheld;
@@ -298,6 +301,7 @@ void RunRecorder::withheld(const FlightInfo& flight) {
 void RunRecorder::released(const FlightInfo& flight, const Envelope& message) {
   const MessageLabel label = protocol_.label(message);
   if (flight.sent_event == info_.number) count(flight, label);  // Otherwise it was altered on its way.
+  if (listener_ != nullptr) listener_->released(flight, message);
   if (parts_ != nullptr) parts_->sent.push_back(describe_with_names(protocol_, flight, message, parts_->names));
   director_.saw_message(type_of(label), flight.from, flight.to);
   if (timeline_ == nullptr) return;
@@ -313,6 +317,7 @@ void RunRecorder::released(const FlightInfo& flight, const Envelope& message) {
 }
 
 void RunRecorder::delivered(const FlightInfo& flight) {
+  if (listener_ != nullptr) listener_->delivered(flight);
   if (timeline_ == nullptr) return;
   const ArrowRecord* arrow = timeline_->find(flight.id);
   if (arrow == nullptr || arrow->family != MessageFamily::heartbeat) busy_ = true;
@@ -320,6 +325,7 @@ void RunRecorder::delivered(const FlightInfo& flight) {
 }
 
 void RunRecorder::lost(const FlightInfo& flight, bool by_person) {
+  if (listener_ != nullptr) listener_->lost(flight, by_person);
   if (timeline_ != nullptr)
     timeline_->message_ended(flight.id, by_person ? MessageFate::dropped : MessageFate::lost);
 }

@@ -68,8 +68,8 @@ struct RunState {
 /// the event if they are given.
 class RunRecorder final : public Recorder {
  public:
-  RunRecorder(const Protocol<Command>& protocol, Director& director, TimelineBuilder* timeline, EventParts* parts)
-      : protocol_(protocol), director_(director), timeline_(timeline), parts_(parts) {}
+  RunRecorder(const Protocol<Command>& protocol, Director& director, TimelineBuilder* timeline, EventParts* parts, Recorder* listener = nullptr)
+      : protocol_(protocol), director_(director), timeline_(timeline), parts_(parts), listener_(listener) {}
 
   void event_begins(const EventInfo& info) override;
   void sent(const FlightInfo& flight, const Envelope& message) override;
@@ -101,6 +101,7 @@ class RunRecorder final : public Recorder {
   Director& director_;
   TimelineBuilder* timeline_;
   EventParts* parts_;
+  Recorder* listener_;
   EventInfo info_;
   bool busy_ = false;
   bool moment_ = false;

@@ -62,8 +62,8 @@ const JournalEntry* Simulation::entry_after(uint64_t event) const {
   return found != journal_.end() && found->after_event == event ? &*found : nullptr;
 }
 
-std::optional<PlayedEvent> Simulation::play(RunState& state, const EventSinks& sinks) const {
-  return play_event(state, scenario_, scenario_.duration_us, sinks, [&](RunRecorder& recorder) {
+std::optional<PlayedEvent> Simulation::play(RunState& state, const EventSinks& sinks, TimeUs end_us) const {
+  return play_event(state, scenario_, end_us, sinks, [&](RunRecorder& recorder) {
     const JournalEntry* entry = entry_after(state.world.event());
     if (entry == nullptr) return false;
     state.world.advance_to(journal_entry_us(state, scenario_, *entry));
@@ -79,7 +79,7 @@ bool Simulation::extend() {
   std::optional<World> last;
   if (next_us < 0 || next_us > scenario_.duration_us) last = tip.world;
   const uint64_t moments = tip.director.moments();
-  const std::optional<PlayedEvent> played = play(tip, {.timeline = &timeline_});
+  const std::optional<PlayedEvent> played = play(tip, {.timeline = &timeline_}, scenario_.duration_us);
   if (!played) {
     if (last) tip.world = std::move(*last);
     ended_ = true;
@@ -159,7 +159,12 @@ RunState Simulation::previous_state() const {
 }
 
 bool Simulation::replay(RunState& copy, EventParts* parts) const {
-  return play(copy, {.parts = parts}).has_value();
+  return play(copy, {.parts = parts}, scenario_.duration_us).has_value();
+}
+
+std::optional<PlayedEvent> Simulation::replay_onwards(RunState& copy, Recorder& listener) const {
+  const std::optional<PlayedEvent> played = play(copy, {.listener = &listener}, scenario_.duration_us);
+  return played ? played : play(copy, {.listener = &listener}, kMaxScenarioDurationUs);
 }
 
 void Simulation::repeat_event(const std::function<void()>& before) const {
@@ -259,6 +264,26 @@ void Simulation::switch_rules(const std::vector<std::string>& switches_off) {
   journal_.clear();
   state_ = initial_state();
   start();
+}
+
+void Simulation::extend_to(TimeUs duration_us, std::string source) {
+  PAXO_ASSERT(duration_us > scenario_.duration_us);
+  // The old end may have held back a script's action that begins with a hold, or brought a user's forward.
+  const RunState& last = last_state();
+  const TimeUs due_us = last.director.due_us(last.world.now_us(), last.progress);
+  const bool has_shaped_run =
+      (due_us >= 0 && due_us <= scenario_.duration_us && !last.director.due_is_moment() &&
+       due_us + last.director.due_action().hold_us > scenario_.duration_us) ||
+      std::any_of(journal_.begin(), journal_.end(),
+                  [&](const JournalEntry& entry) { return entry.at_us > scenario_.duration_us; });
+  scenario_.duration_us = duration_us;
+  scenario_.edited_source = std::move(source);
+  ended_ = false;
+  if (!has_shaped_run) return;
+  const uint64_t position = event();
+  state_ = initial_state();
+  start();
+  seek(position);
 }
 
 }  // namespace paxoscope

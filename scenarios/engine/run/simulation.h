@@ -81,8 +81,9 @@ class Simulation {
   [[nodiscard]] RunState previous_state() const;
   /// Plays the next event on `copy`, a state of this simulation. Returns false at the end of the run.
   bool replay(RunState& copy, EventParts* parts = nullptr) const;
-  /// Does the same, and returns what kind of event it was.
-  std::optional<PlayedEvent> replay_event(RunState& copy) const { return play(copy, {}); }
+  /// Does the same, and returns what kind of event it was. It continues after the scenario's end, as it would
+  /// after extend_to() with the longest duration.
+  std::optional<PlayedEvent> replay_onwards(RunState& copy, Recorder& listener) const;
   /// Executes the current event again on a copy, and calls `before` immediately before it.
   void repeat_event(const std::function<void()>& before) const;
   /// Returns what the script and the user did in the computed events, in order.
@@ -101,6 +102,9 @@ class Simulation {
   Result<void> load_journal(std::vector<JournalEntry> journal, JournalMismatch mismatch);
   /// Restarts with an empty journal if `switches_off`, which must be valid, differs from the current rules.
   void switch_rules(const std::vector<std::string>& switches_off);
+  /// Makes the scenario last until `duration_us`, which must be later. `source` is its new text. The position
+  /// does not change.
+  void extend_to(TimeUs duration_us, std::string source);
 
  private:
   [[nodiscard]] RunState initial_state() const;
@@ -110,12 +114,12 @@ class Simulation {
   void truncate();
   /// Computes one more event. The position follows if it was last_event().
   bool extend();
-  std::optional<PlayedEvent> play(RunState& state, const EventSinks& sinks) const;
+  std::optional<PlayedEvent> play(RunState& state, const EventSinks& sinks, TimeUs end_us) const;
   [[nodiscard]] const JournalEntry* entry_after(uint64_t event) const;
   [[nodiscard]] Result<void> try_action(RunState trial, const JournalEntry& entry) const;
 
   const Protocol<Command>& protocol_;
-  const Scenario scenario_;
+  Scenario scenario_;
   RunOptions options_;
   std::vector<JournalEntry> journal_;
 
