@@ -240,7 +240,7 @@ StepSentences action_sentences(const Action& action, const MessageView* message,
     case ActionKind::partition:
       return cut(partition_headline(action, seen));
     case ActionKind::only:
-      return cut(concat("Every link is cut, except ", server, "'s."));
+      return cut(concat("Every link that does not touch ", server, " is cut."));
     case ActionKind::heal:
       return healed(links_as_subject(action, seen) + " healed.");
     case ActionKind::heal_all:
