@@ -6,59 +6,54 @@
 namespace paxoscope::omnipaxos {
 
 inline constexpr StageText kElected = {
-    Stage::campaign, "{o} is elected", "{o} elects itself with {b}, the highest ballot that it has heard.",
-    "Nobody votes. Each quorum-connected server picks the highest ballot, and its owner sends Prepare.",
-    "The highest is elected"};
+    Stage::campaign, "{o} is elected", "{o} elects itself with ballot {b}, and sends Prepare.",
+    "{why} Nobody votes: each quorum-connected server picks the highest ballot that it knows."};
+inline constexpr StageText kRivals = {Stage::rival_campaigns, "{set} send Prepare",
+                                      "{set} each elect themselves, and send Prepare.",
+                                      "{cause} The highest of their ballots will outbid the others."};
+inline constexpr StageText kRejected = {Stage::support_refused, "{o} gets no promise",
+                                        "{set} {does|do} not promise {o}'s ballot, {b}.", "{cause}"};
 inline constexpr StageText kPromised = {
-    Stage::majority_joined, "A quorum promises", "{set} {has|have} promised {b}.",
-    "They now reject lower ballots. Each Promise has a log's accepted ballot, its length and the entries "
-    "that {s} may lack. {s} counts them as they arrive.",
-    "A quorum promises"};
+    Stage::majority_joined, "A quorum promises {b}", "{set} {has|have} promised {b}.",
+    "They now reject lower ballots. Each Promise reports a log's accepted ballot and its length, and {s} "
+    "counts them as they arrive."};
 inline constexpr StageText kTakesOver = {
     Stage::leader_established, "{s} takes over", "{s} takes over with ballot {b}, and {adopts}.",
     "A quorum has promised {b}, so no leader with a lower ballot can get a new entry chosen."};
 
 inline constexpr StageText kElectionStages[] = {
-    {Stage::leader_missed, "{o} misses a round", "No heartbeat reply has come from the leader, {o}.",
-     "In each round, every server asks the others for their ballots. {s} is about to end a round without "
-     "hearing {o}.",
-     "The leader misses a round"},
     {Stage::ballots_raised, "Ballots are raised", "{set} {raises its ballot|raise their ballots}.",
-     "A round has ended in which no quorum-connected leader was heard. The next round compares the new "
-     "ballots.",
-     "Ballots are raised"},
+     "{cause} The next round compares the new ballots."},
     kElected,
+    kRivals,
+    kRejected,
     kPromised,
 };
 
 inline constexpr StageText kLeaderChangeStages[] = {
     kElected,
+    kRivals,
+    kRejected,
     kPromised,
-    {Stage::leader_established, "{s} adopts a log", "{s} {adopts}.",
-     "The highest accepted ballot decides, and length only breaks a tie. That log has every entry that may "
-     "have been decided.",
-     "It adopts a log"},
+    {Stage::leader_established, "{s} takes over", "{s} takes over, and {adopts}.",
+     "{why} The highest accepted ballot decides, and length only breaks a tie."},
     {Stage::followers_synchronized, "Followers synchronize", "{set} {has|have} accepted {s}'s log in {b}.",
-     "AcceptSync replaces whatever differs from the leader's log. With a quorum, that whole log is chosen.",
-     "Followers synchronize"},
+     "AcceptSync replaces whatever differs from the leader's log. With a quorum, that whole log is chosen."},
     {Stage::first_decision, "First decision", "{s} decides {e} at index {i}.",
-     "A quorum has accepted it in ballot {b}, so the leader change is complete.", "First decision"},
+     "A quorum has accepted it in ballot {b}, so the leader change is complete."},
 };
 
 inline constexpr StageText kLogStages[] = {
-    {Stage::proposed, "{s} receives {e}", "{s} receives the proposal {e}.",
-     "Only the leader can append it to the log.", "Proposed"},
-    {Stage::appended, "Accepted by the leader", "{s} appends {e} at index {i}.",
-     "It sends the entry to its followers. One accepted ballot covers the whole log.",
-     "Accepted by the leader"},
-    {Stage::chosen, "Accepted by a quorum", "{set} {has|have} accepted {e}, so it is chosen.",
+    {Stage::proposed, "{s} receives {e}", "{s} receives the proposal {e}.", "{event} {why}"},
+    {Stage::appended, "{s} appends {e}", "{s} appends {e} at index {i}.",
+     "It sends the entry to its followers. One accepted ballot covers the whole log."},
+    {Stage::chosen, "{e} is chosen", "{set} {has|have} accepted {e}, so it is chosen.",
      "It can no longer be lost, because every later leader will adopt a log that has it. The leader learns "
-     "this from their Accepted messages.",
-     "Accepted by a quorum"},
-    {Stage::decided, "Decided by the leader", "{s} decides {e} at index {i}.",
-     "It has counted a quorum of Accepted messages, and tells its followers.", "Decided by the leader"},
+     "this from their Accepted messages."},
+    {Stage::decided, "{s} decides {e}", "{s} decides {e} at index {i}.",
+     "It has counted a quorum of Accepted messages, and tells its followers."},
     {Stage::decided_everywhere, "Decided everywhere", "{set} {has|have} decided {e}.",
-     "Every running member has the same entries up to index {i}, and can apply them.", "Decided everywhere"},
+     "Every running member has the same entries up to index {i}, and can apply them."},
 };
 
 inline constexpr StageText kFutureStages[] = {
@@ -70,26 +65,28 @@ inline constexpr StageText kFutureStages[] = {
      "As far as {s} knows, another server may still have the entry, and a later leader could adopt that "
      "log."},
     {Stage::future_resolved, "{e} resolves", "{s}'s future for {e} resolves at index {i}.",
-     "{s} has learned that its shadow entry is decided.", "Resolved or cancelled"},
-    {Stage::future_cancelled, "{e} is cancelled", "{s} cancels its proposal {e}."},
+     "{s} has learned that its shadow entry is decided."},
+    {Stage::future_cancelled, "{e} is cancelled", "{s} cancels its future for {e}.", "{reasons}"},
+    {Stage::future_retried, "{s} retries {e}",
+     "{s} cancels its attempt to get {e} decided, and proposes it again.", "{reasons}"},
 };
 
 inline constexpr StageText kReconfigurationStages[] = {
     {Stage::change_appended, "Stop-sign appended", "{s} appends a stop-sign that names {set}.",
-     "It is the last entry of this configuration. Nothing can be appended after it.", "Stop-sign appended"},
+     "It is the last entry of this configuration. Nothing can be appended after it."},
     {Stage::change_chosen, "Stop-sign chosen", "{set} {has|have} accepted the stop-sign.",
-     "They are a quorum of the old configuration, so it is chosen like any other entry.", "Stop-sign chosen"},
+     "They are a quorum of the old configuration, so it is chosen like any other entry."},
     {Stage::configuration_begun, "Stop-sign decided",
      "{s} decides the stop-sign, so configuration {c} can begin.",
-     "Its members are {set}. Each can take part once it has the whole old log.", "Stop-sign decided"},
-    {Stage::fetch_started, "{s} fetches the log", "{s} fetches the log for configuration {c}.",
-     "The old log is decided, so any server that has it can send a part. The leader is not needed.",
-     "The log migrates"},
-    {Stage::joined, "{s} joins", "{s} has the whole log, and joins configuration {c}.",
-     "It can now promise ballots and accept entries like the other members.", "The new server joins"},
+     "Its members are {set}. Each can take part once it has the whole old log."},
+    {Stage::fetch_started, "{set} {fetches|fetch} the log",
+     "{set} {fetches|fetch} the log for configuration {c}.",
+     "The old log is decided, so any server that has it can send a part. The leader is not needed."},
+    {Stage::joined, "{set} {joins|join}",
+     "{set} {has|have} the whole log, and {joins|join} configuration {c}.",
+     "{It|They} can now promise ballots and accept entries like the other members."},
     {Stage::leader_established, "{s} leads", "{s} takes over with ballot {b}.",
-     "Ballots are counted within a configuration, and each configuration elects its own leaders.",
-     "A leader is elected"},
+     "It leads configuration {c}. Ballots are counted within a configuration."},
 };
 
 inline constexpr SubjectInfo kSubjectList[] = {
@@ -106,6 +103,8 @@ inline constexpr SubjectCatalogue kSubjects = {.subjects = kSubjectList,
                                                .log_epoch_heading = "Accepted in",
                                                .support_type = "Promise",
                                                .support_word = "Promised",
+                                               .request_type = "Prepare",
+                                               .change_word = "stop-sign",
                                                .epoch_variable = "promisedRnd",
                                                .decided_variable = "decidedIdx",
                                                .accepted_variable = "acceptedRnd"};

@@ -11,52 +11,80 @@ struct ProtocolInfo;  // replica/protocol_info.h
 /// Each subject has a view of its own in the lab.
 enum class Subject : uint8_t { election, leader_change, logs, futures, reconfiguration, count };
 
-/// A kind of milestone. Generic code recognizes each in the replicas' facts, and a subject chooses those that
-/// its protocol has. The comments name the placeholders that a stage's texts may use.
+/// A kind of milestone. Generic code recognizes each in the replicas' facts. A protocol words the stages of
+/// its progress, and leaves out those that it does not have; the story words the others. The comments name
+/// the placeholders that a stage's texts may use.
 enum class Stage : uint8_t {
-  action,  ///< The user or the script acts, or an invariant is violated. The event's own text describes it.
+  action,     ///< The user or the script acts.
+  remark,     ///< The script reaches a step that has a title.
+  violation,  ///< An invariant is violated.
 
-  leader_missed,           ///< {s}'s heartbeat round is about to end without a reply from its leader, {o}.
+  leader_missed,  ///< The heartbeat rounds of {set} are about to end without a reply from the leader, {o}.
+  quorum_lost,    ///< The servers {set} have heard too few others in their last round. {s} is the latest.
+  leader_disconnected,     ///< The leader {o} tells {s} that it is not quorum-connected.
   ballots_raised,          ///< The servers {set} raise their own ballots, without using them yet.
+  polled,                  ///< The servers {set} ask whether they would be elected. {s} is the latest.
   campaign,                ///< {s} is the first to join {b}, which {o} would lead.
+  rival_campaigns,         ///< The servers {set} all run for leader. {s} is the latest.
+  support_refused,         ///< The servers {set} have not supported {o} for {b}. {s} is the latest.
+  campaign_failed,         ///< No message can help {s} to lead {b} any more. It has the support of {set}.
   majority_joined,         ///< The servers {set} have joined {b}, but {s} does not lead it yet.
   leader_established,      ///< {s} leads {b}. {adopts} says whose log it continues.
   leader_announced,        ///< The servers {set}, a quorum, know that {s} leads {b}.
   followers_synchronized,  ///< The servers {set}, a quorum, have accepted {s}'s log in {b}.
   first_decision,          ///< The new leader {s} decides the entry {e} at index {i}.
+  stepped_down,            ///< {s} no longer leads {b}.
+  caught_up,               ///< The servers {set} were out of reach, and now follow {o} in {b}.
+  elections_repeat,        ///< {n} more elections fail, which the servers {set} start.
+  leaders_repeat,          ///< {s} takes over. That is the first of {n} more changes among the servers {set}.
 
   proposed,            ///< {s} receives the proposal {e}.
   appended,            ///< The leader {s} appends {e} at index {i}.
+  entry_stuck,         ///< Only the servers {set} have {e}, and its leader {s} reaches too few others.
+  entry_kept,          ///< The log of the new leader {s} has the undecided entry {e}.
+  entry_left_out,      ///< That log lacks {e}, which the servers {set} have.
   chosen,              ///< The servers {set} have accepted {e} at index {i}, which no server may know yet.
   decided,             ///< {s} is the first to decide {e} at index {i}.
   decided_everywhere,  ///< All running members, {set}, have decided {e} at index {i}.
+  client_served,       ///< {s} decides {e}, the first command of a background client since the latest action.
+  read_answered,       ///< {s} answers the read {e} without an entry.
+  entry_overwritten,   ///< The servers {set} have lost {e}, at index {i}. {s} is the latest.
+  entry_displaced,     ///< Another entry is chosen at index {i}, where the servers {set} still have {e}.
 
   future_overwritten,  ///< {e} is removed from the log of its proposer {s}, whose future stays open.
   future_resolved,     ///< {s} resolves its future for {e} with index {i}.
   future_cancelled,    ///< {s} cancels its attempt to get {e} decided.
+  future_retried,      ///< {s} cancels that attempt, and proposes {e} again.
+  future_lost,         ///< {s} has crashed or given up, so nobody learns what becomes of {e}.
 
   learners_added,           ///< {s} appends a configuration in which {set} are learners.
   change_appended,          ///< {s} appends the entry, at index {i}, that leads to the members {set}.
   change_chosen,            ///< The servers {set} have accepted that entry, so it is chosen.
   configuration_begun,      ///< {s} is the first to have configuration {c}, with the members {set}.
   configuration_committed,  ///< {s} knows that configuration {c} is committed.
-  fetch_started,            ///< {s} begins to fetch the log that configuration {c} continues.
-  joined,                   ///< {s} has that log, and takes part in configuration {c}.
+  fetch_started,            ///< The servers {set} begin to fetch the log that configuration {c} continues.
+  joined,                   ///< The servers {set} have that log, and take part in configuration {c}.
+  change_unheard,           ///< The servers {set} are out of reach of all that know configuration {c}.
+  change_abandoned,         ///< {s} has stopped leading before it could change the members to {set}.
+
+  rest,  ///< Nothing new happens any more. It is always the last.
 };
 
-/// In these texts, "{one|many}" depends on the size of {set}.
+/// In these texts, "{one|many}" depends on the size of {set}. {event} is the event's own headline, {reasons}
+/// is what the protocol has reported about it, and {why} the first sentence of that. {cause} is {why}, after
+/// {event} if that is needed to say which server it is about. Any other text may state a rule, but must not
+/// name a cause, which could differ from run to run.
 struct StageText {
   Stage stage;
-  const char* label = "";     ///< A few words for the strip of stages.
+  const char* label = "";     ///< A few words for the strip of steps.
   const char* headline = "";  ///< What has happened.
   const char* reason = "";    ///< Why, or what follows from it. If empty, the event's own reasons are shown.
-  const char* forecast = nullptr;  ///< The label while the stage is still to come; null if it often does not.
 };
 
 struct SubjectInfo {
   Subject subject;
-  const char* name;                   ///< The tab's title.
-  std::span<const StageText> stages;  ///< In their usual order. Every subject also stops at Stage::action.
+  const char* name;  ///< The tab's title.
+  std::span<const StageText> stages;
 };
 
 /// How a leader change compares logs.
@@ -73,6 +101,12 @@ struct SubjectCatalogue {
   const char* log_epoch_heading;  ///< For the epoch by which logs are compared. Null for LogOrder::per_index.
   const char* support_type;       ///< The type of the message with which a server supports a new leader.
   const char* support_word;       ///< What such a server has done: "Voted".
+  const char* request_type = "";  ///< The type of the message that asks for it; empty if there is none.
+  const char* poll_type = "";     ///< The same for a poll before an election, which binds nobody.
+  const char* poll_reply_type = "";
+  const char* election_word = "election";
+  const char* chosen_word = "chosen";               ///< What an entry is once a quorum has accepted it.
+  const char* change_word = "configuration entry";  ///< An entry that changes the members.
   // The paper's names for the variables that every trace reports. A simulated server has the same.
   const char* epoch_variable = "";
   const char* decided_variable = "";

@@ -7,33 +7,29 @@ namespace paxoscope::vr {
 
 inline constexpr StageText kLeaderChangeStages[] = {
     {Stage::campaign, "{s} starts a view change", "{s} starts the change to view {b}.",
-     "Nobody is elected: the view number determines the next primary, which is {o}.", "A view change starts"},
+     "{why} Nobody is elected: the view number determines the next primary, which is {o}."},
     {Stage::majority_joined, "A majority joins", "{set} {has|have} moved to view {b}.",
-     "They accept nothing more from the old primary. DoViewChange messages will take their logs to {s}.",
-     "A majority joins"},
-    {Stage::leader_established, "{s} adopts a log", "{s} {adopts}.",
-     "The latest normal view decides, and length only breaks a tie. That log has every committed operation.",
-     "The primary adopts a log"},
+     "They accept nothing more from the old primary. DoViewChange messages will take their logs to {s}."},
+    {Stage::campaign_failed, "View {b} cannot start", "View {b} cannot start."},
+    {Stage::leader_established, "{s} takes over", "{s} becomes the primary of view {b}, and {adopts}.",
+     "{why} The latest normal view decides, and length only breaks a tie."},
     {Stage::followers_synchronized, "Backups synchronize", "{set} {has|have} {s}'s log in view {b}.",
-     "StartView replaces each backup's log by the primary's.", "Backups synchronize"},
+     "StartView replaces each backup's log by the primary's."},
     {Stage::first_decision, "First commit", "{s} commits {e} at op-number {i}.",
-     "The view change is complete.", "First commit"},
+     "The view change is complete."},
 };
 
 inline constexpr StageText kLogStages[] = {
-    {Stage::proposed, "{s} receives {e}", "{s} receives the proposal {e}.",
-     "Only the primary can append it to the log.", "Proposed"},
-    {Stage::appended, "Appended by the primary", "{s} appends {e} at op-number {i}.",
-     "It sends the operation to the backups in a Prepare.", "Appended by the primary"},
-    {Stage::chosen, "Stored on a majority", "{set} {has|have} {e}.",
-     "Every later view will have it. The primary learns this from their PrepareOK messages.",
-     "Stored on a majority"},
-    {Stage::decided, "Committed by the primary", "{s} commits {e} at op-number {i}.",
-     "Together with the backups that have answered, it is a majority.", "Committed by the primary"},
+    {Stage::proposed, "{s} receives {e}", "{s} receives the proposal {e}.", "{event} {why}"},
+    {Stage::appended, "{s} appends {e}", "{s} appends {e} at op-number {i}.",
+     "It sends the operation to the backups in a Prepare."},
+    {Stage::chosen, "A majority has {e}", "{set} {has|have} {e}.",
+     "Every later view will have it. The primary learns this from their PrepareOK messages."},
+    {Stage::decided, "{s} commits {e}", "{s} commits {e} at op-number {i}.",
+     "Together with the backups that have answered, it is a majority."},
     {Stage::decided_everywhere, "Committed everywhere", "{set} {has|have} committed {e}.",
      "The primary's later messages carry its commit-number, so every running replica can execute the "
-     "operations up to {i}.",
-     "Committed everywhere"},
+     "operations up to {i}."},
 };
 
 inline constexpr SubjectInfo kSubjectList[] = {
@@ -47,6 +43,8 @@ inline constexpr SubjectCatalogue kSubjects = {.subjects = kSubjectList,
                                                .log_epoch_heading = "Last normal view",
                                                .support_type = "DoViewChange",
                                                .support_word = "Sent its log",
+                                               .election_word = "view change",
+                                               .chosen_word = "committed",
                                                .epoch_variable = "view-number",
                                                .decided_variable = "commit-number"};
 

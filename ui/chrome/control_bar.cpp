@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "scenarios/engine/run/run.h"
+#include "ui/chrome/members_menu.h"
 #include "ui/kit/bar_button.h"
 #include "ui/views/cluster/lab_picking.h"
 #include "ui/views/cluster/links.h"
@@ -208,19 +209,7 @@ void draw_recording_hint(Context& context, Rect place) {
   context.semantics.add("recording hint", SemanticRole::text, kHint, "", place);
 }
 
-constexpr char kReplaceMenu[] = "replace menu";
-
-/// Returns the ID of the server that would replace a member, or 0 if there is no room for one.
-ServerId replacement_of(const Observation& seen) {
-  ServerId id = 1;
-  for (const ServerView& server : seen.servers) {
-    if (server.role_id == RoleId::spare) return server.id;
-    if (server.id <= kMaxServers) id = server.id + 1;
-  }
-  return id <= kMaxServers ? id : 0;
-}
-
-/// Leaves out the lab's rarer actions, and adds Replace.
+/// Leaves out the lab's rarer actions, and adds the menu of members.
 Controls subject_action_controls(Context& context) {
   Controls controls = action_controls(context, RowDensity::no_action_icons);
   std::erase_if(controls, [](const Control& control) {
@@ -229,15 +218,10 @@ Controls subject_action_controls(Context& context) {
   });
   const Observation& seen = context.frame.observation;
   if (!context.selection.picker.waits() && !manages_only_clients(seen) && traits_of(seen).reconfigures)
-    controls.insert(controls.end() - 1, {"replace",
-                                         {.word = "Replace",
-                                          .label = "Replace a member",
-                                          .style = ButtonStyle::filled,
-                                          .opens_menu = true,
-                                          .enabled = replacement_of(seen) != 0},
-                                         [&context](const Rect& rect) {
-                                           context.memory.of<std::optional<ImVec2>>(kReplaceMenu) = rect.min;
-                                         }});
+    controls.insert(controls.end() - 1,
+                    {"members",
+                     {.word = "Members", .style = ButtonStyle::filled, .opens_menu = true},
+                     [&context](const Rect& rect) { open_members_menu(context, rect.min); }});
   return controls;
 }
 
@@ -254,17 +238,22 @@ void draw_control_grid(Context& context, const Controls& controls, const Rect& a
 
 }  // namespace
 
-bool draw_subject_controls(Context& context, const Rect& area, RunMenu& menu, bool shows_actions) {
+bool draw_subject_controls(Context& context, const Rect& area, RunMenu& menu, bool shows_actions,
+                           const NextButton& next) {
   canvas().AddRectFilled(area.min, area.max, ink.bg1);
   hairline(canvas(), area.min, {area.max.x, area.min.y}, ink.line);
   const bool playing = context.frame.playing;
   Controls steps = {
-      command_control(context, "previous milestone", {.word = "Back", .icon = icon::angle_left},
-                      cmd::StepMilestone{true}),
-      command_control(
-          context, "next milestone",
-          {.word = "Next", .icon = icon::angle_right, .style = ButtonStyle::primary, .bold = true},
-          cmd::StepMilestone{}),
+      command_control(context, "previous step", {.word = "Back", .icon = icon::angle_left},
+                      cmd::StepStory{true}),
+      command_control(context, "next step",
+                      {.word = area.width() >= px(1100) ? next.word : next.short_word,
+                       .icon = phone() && !next.detail.empty() ? nullptr : icon::angle_right,
+                       .label = next.word,
+                       .value = next.detail,
+                       .style = ButtonStyle::primary,
+                       .bold = true},
+                      cmd::StepStory{}),
       command_control(context, "play",
                       {.word = playing ? "Pause" : "Play", .enabled = can_play_on(context.frame)},
                       play_or_pause(playing))};
@@ -297,28 +286,6 @@ void draw_subject_act_sheet(Context& context, const Rect& area) {
   Controls controls = subject_action_controls(context);
   controls.push_back(undo_control(context, "Undo the last action", has_action_to_undo(context.frame), true));
   draw_control_grid(context, controls, area, 3);
-}
-
-void draw_replace_menu(Context& context, const Rect& view) {
-  auto& place = context.memory.of<std::optional<ImVec2>>(kReplaceMenu);
-  const Observation& seen = context.frame.observation;
-  if (!place || seen.configurations.empty()) return;
-  const std::vector<ServerId>& members = seen.configurations.back().members;
-  const ServerId replacement = replacement_of(seen);
-  std::vector<MenuEntry> entries;
-  ServerSet next = server_bit(replacement);
-  for (const ServerId id : members) {
-    entries.push_back({.label = "Replace " + server_name(seen, id)});
-    next |= server_bit(id);
-  }
-  const int chosen = popup_menu(context, kReplaceMenu, *place, view, "", entries, 160);
-  if (chosen != kMenuOpen) place.reset();
-  if (chosen < 0) return;
-  if (server_of(seen, replacement) == nullptr)
-    perform(context, {.kind = ActionKind::add_spare, .a = replacement});
-  perform(context, {.kind = ActionKind::reconfigure,
-                    .groups = {next & ~server_bit(members[static_cast<size_t>(chosen)])}});
-  ask(context, cmd::ShowSubject{Subject::reconfiguration});
 }
 
 void draw_transport(Context& context, const Rect& area, float speed, RunMenu& menu) {

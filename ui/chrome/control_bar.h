@@ -7,15 +7,21 @@
 
 namespace paxoscope::ui {
 
+/// What the Next button of a step-by-step view says.
+struct NextButton {
+  std::string_view word = "Next";
+  std::string_view short_word = "Next";  ///< For a narrow row.
+  std::string_view detail = {};          ///< For screen readers.
+};
+
 /// Draws the row of controls. In a narrow row, the playback buttons lose their words before the actions do.
 void draw_transport(Context& context, const Rect& area, float speed, RunMenu& menu);
 /// Draws the actions as a grid of buttons, for a phone.
 void draw_act_sheet(Context& context, const Rect& area);
 /// Draws the controls of a step-by-step view. Returns whether a phone's button for the actions was pressed.
-bool draw_subject_controls(Context& context, const Rect& area, RunMenu& menu, bool shows_actions);
+bool draw_subject_controls(Context& context, const Rect& area, RunMenu& menu, bool shows_actions,
+                           const NextButton& next);
 /// Draws that view's actions as a grid of buttons, for a phone.
 void draw_subject_act_sheet(Context& context, const Rect& area);
-/// Draws the menu of the Replace button while it is open. Call it after everything that the menu covers.
-void draw_replace_menu(Context& context, const Rect& view);
 
 }  // namespace paxoscope::ui

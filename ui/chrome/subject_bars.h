@@ -1,22 +1,41 @@
-// The two bars of the lab's step-by-step views: their tabs, and the strip of stages.
+// The two bars of the lab's step-by-step views: their tabs, and the strip of steps.
 #pragma once
 
+#include <cstdint>
 #include <optional>
-#include <span>
+#include <string>
+#include <vector>
 
-#include "scenarios/analysis/subjects/milestone_text.h"
 #include "ui/kit/view.h"
 
 namespace paxoscope::ui {
 
-/// Draws a tab for each subject, and one for Everything, which is open if `open` is empty. If they do not
-/// fit, a menu takes their place.
-void draw_subject_tabs(Context& context, const Rect& row, const SubjectCatalogue& catalogue,
-                       std::optional<Subject> open);
+struct SubjectTabs {
+  const SubjectCatalogue& catalogue;
+  std::optional<Subject> open;  ///< Empty for Everything.
+  bool follows_story = true;
+};
+
+/// The latest steps of a story. It does not give away the later ones.
+struct StoryStrip {
+  static constexpr size_t kMaxItems = 6;  ///< The count of the steps ahead is one of them.
+
+  struct Item {
+    std::string caption;  ///< Who has acted, or the step's view.
+    std::string label;
+    uint64_t event = 0;
+    bool is_action = false;
+  };
+
+  std::vector<Item> passed;
+  size_t steps_ahead = 0;
+};
+
+/// Draws a tab for each subject and one for Everything. If they do not fit, a menu takes their place.
+void draw_subject_tabs(Context& context, const Rect& row, const SubjectTabs& view);
 /// Draws that menu while it is open. Call it after everything that the menu covers.
-void draw_subject_menu(Context& context, const Rect& view, const SubjectCatalogue& catalogue,
-                       std::optional<Subject> open);
-/// A click on a stage that has been passed returns to it. A phone labels only the latest one.
-void draw_stage_strip(Context& context, const Rect& row, std::span<const StripItem> strip);
+void draw_subject_menu(Context& context, const Rect& whole, const SubjectTabs& view);
+/// A click on a step returns to it. A phone labels only the latest one.
+void draw_story_strip(Context& context, const Rect& row, const StoryStrip& strip);
 
 }  // namespace paxoscope::ui

@@ -171,9 +171,16 @@ struct OpenMessageFilter {
 struct ShowSubject {
   std::optional<Subject> subject;
 };
-/// Moves to the next or the previous milestone of the open view.
-struct StepMilestone {
+/// Moves to the next or the previous step of the run's story.
+struct StepStory {
   bool backwards = false;
+};
+/// Returns to a step that has been passed.
+struct ShowStoryStep {
+  uint64_t event = 0;
+};
+struct FollowStory {
+  bool follows = true;
 };
 struct TogglePresenter {};
 /// Marks the current moment, so that others can be compared with it.
@@ -282,7 +289,8 @@ using PlayerCommand =
 using ViewCommand =
     std::variant<cmd::SelectServer, cmd::OpenMenu, cmd::ToggleChosen, cmd::ShowStage, cmd::ShowPanel,
                  cmd::OpenMessageFilter, cmd::TogglePresenter, cmd::MarkMoment, cmd::Unmark, cmd::SetPauses,
-                 cmd::ShowKnownBug, cmd::ReturnToTest, cmd::ShowSubject, cmd::StepMilestone>;
+                 cmd::ShowKnownBug, cmd::ReturnToTest, cmd::ShowSubject, cmd::StepStory, cmd::ShowStoryStep,
+                 cmd::FollowStory>;
 using SimulationCommand =
     std::variant<cmd::Answer, cmd::MarkBranch, cmd::CompareWith, cmd::RestoreRun, cmd::StartOver,
                  cmd::ApplySetup, cmd::ExtendRun, cmd::SetProtocol, cmd::SetServers, cmd::Demonstrate>;

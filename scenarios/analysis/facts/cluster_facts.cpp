@@ -2,10 +2,20 @@
 
 namespace paxoscope {
 
-ServerSet ClusterFacts::quorum_among(ServerId id, QuorumUse use, ServerSet supporters) const {
+Configuration ClusterFacts::newest_configuration(ServerId id) const {
   const std::vector<Configuration> known = configurations(id);
-  const Configuration newest =
-      known.empty() ? Configuration{1, server(id).disk.members, 0, 0, 0, true} : known.back();
+  return known.empty() ? Configuration{1, server(id).disk.members, 0, 0, 0, true} : known.back();
+}
+
+ServerSet ClusterFacts::holders(LogIndex index, uint64_t wanted) const {
+  ServerSet found = 0;
+  for (const ServerId id : servers_in(wanted != 0 ? servers() : 0))
+    if (identity(id, index) == wanted) found |= server_bit(id);
+  return found;
+}
+
+ServerSet ClusterFacts::quorum_among(ServerId id, QuorumUse use, ServerSet supporters) const {
+  const Configuration newest = newest_configuration(id);
   if (newest.members == 0) return 0;
   const QuorumSizes sizes = quorums(id, newest.id, newest.members);
   const bool is_quorum =

@@ -2,15 +2,21 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
+#include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "replica/facts.h"
 #include "replica/options.h"
 #include "view/observation.h"
+#include "world/action.h"
 
 namespace paxoscope {
+
+class World;  // world/world.h
 
 struct ServerFacts {
   ServerId id = 0;
@@ -22,8 +28,18 @@ struct ServerFacts {
 };
 
 struct EntryName {
+  enum class Kind : uint8_t {
+    command,         ///< The user's or the script's, or any command of a recording.
+    client_command,  ///< A background client's.
+    no_op,
+    change,  ///< It changes the members.
+  };
+
   std::string label = {};
   uint64_t identity = 0;  ///< Equals FutureLife::attempt_id, if the entry is a future's.
+  Kind kind = Kind::command;
+
+  bool operator==(const EntryName&) const = default;
 };
 
 struct ChosenEntry {
@@ -33,21 +49,37 @@ struct ChosenEntry {
 };
 
 struct FutureChange {
-  enum class Kind : uint8_t { proposed, overwritten, resolved, cancelled };
+  enum class Kind : uint8_t { proposed, overwritten, resolved, read, cancelled, retried, lost };
   Kind kind = Kind::proposed;
   ServerId server = 0;
   LogIndex index = 0;
   EntryName entry = {};
 };
 
+struct MessageFacts {
+  uint64_t id = 0;
+  ServerId from = 0;
+  ServerId to = 0;
+  TimeUs sent_us = 0;
+  std::string_view type = {};  ///< Empty for a heartbeat.
+  ReplyKind reply = ReplyKind::none;
+  Epoch epoch = {};
+};
+
 /// What one event has done.
 struct FactsStep {
-  bool is_action = false;  ///< The user, a script or a fault has acted.
-  bool is_violation = false;
-  ServerSet touched = 0;     ///< No other server's facts have changed.
-  ServerSet introduced = 0;  ///< These report for the first time, so their facts tell of no change.
+  bool is_action = false;     ///< The user, a script or a fault has acted.
+  bool is_scripted = false;   ///< It was not the user.
+  bool has_remark = false;    ///< The script has reached a step with a title.
+  bool is_violation = false;  ///< An invariant that had held so far is violated.
+  ServerSet touched = 0;      ///< No other server's facts have changed.
+  ServerSet introduced = 0;   ///< These report for the first time, so their facts tell of no change.
   std::optional<ChosenEntry> chosen = {};  ///< The newest entry that the event has made chosen.
   std::vector<FutureChange> futures = {};
+  // Only a simulation has these.
+  std::optional<Action> action = {};
+  std::optional<MessageFacts> delivered = {};
+  std::vector<MessageFacts> sent = {};  ///< Without heartbeats.
 };
 
 enum class QuorumUse : uint8_t { electing, accepting };
@@ -70,6 +102,8 @@ class ClusterFacts {
   /// Returns whether entries may be unknown. The older entries of that log are then taken to be unknown too.
   [[nodiscard]] virtual bool may_lack_entries() const { return false; }
   [[nodiscard]] virtual EntryName entry(ServerId id, LogIndex index) const = 0;
+  /// Describes a running server, without its log. This is slow compared with server().
+  [[nodiscard]] virtual ServerView describe(ServerId id) const = 0;
   /// Returns the configurations in the server's log, oldest first.
   [[nodiscard]] virtual std::vector<Configuration> configurations(ServerId id) const = 0;
   /// `configuration` is one that server `id` knows. Majorities apply unless the setup or a stop-sign chooses
@@ -79,6 +113,13 @@ class ClusterFacts {
   /// Returns the servers' state, without the messages in flight.
   [[nodiscard]] virtual Observation observe(const LogWindow& window) const = 0;
 
+  /// Returns null for a recording, which knows neither its links nor its disks.
+  [[nodiscard]] virtual const World* world() const { return nullptr; }
+
+  /// Returns the server's newest configuration. It has no members if the server knows none.
+  [[nodiscard]] Configuration newest_configuration(ServerId id) const;
+  /// Returns the servers whose logs have the entry with this identity at `index`, running or not.
+  [[nodiscard]] ServerSet holders(LogIndex index, uint64_t identity) const;
   /// Returns those of `supporters` that vote in the newest configuration of server `id`, if they are a quorum
   /// of it, and otherwise none. A joint configuration also needs a majority of its outgoing voters.
   [[nodiscard]] ServerSet quorum_among(ServerId id, QuorumUse use, ServerSet supporters) const;
@@ -92,12 +133,18 @@ class RunReplay {
   RunReplay& operator=(const RunReplay&) = delete;
   virtual ~RunReplay() = default;
 
+  [[nodiscard]] virtual std::unique_ptr<RunReplay> copy() const = 0;
   [[nodiscard]] virtual const ClusterFacts& facts() const = 0;
-  /// Moves to the next event. Returns nothing at the end of the run.
+  /// Moves to the next event, in a simulation also after the scenario's end. Returns nothing if there is
+  /// none.
   virtual std::optional<FactsStep> advance() = 0;
   /// Returns nothing unless the entry at `index` is chosen by now. Its identity is 0 if that is all one
   /// knows.
   [[nodiscard]] virtual std::optional<ChosenEntry> chosen_at(LogIndex index) const = 0;
+  /// Returns a simulation's messages in flight, without heartbeats.
+  [[nodiscard]] virtual std::span<const MessageFacts> in_flight() const { return {}; }
+  /// Returns whether the user, the script or a client that has not started yet may still act.
+  [[nodiscard]] virtual bool awaits_input() const = 0;
 };
 
 }  // namespace paxoscope

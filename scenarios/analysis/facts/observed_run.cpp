@@ -2,7 +2,7 @@
 
 #include "protocols.h"
 #include "scenarios/analysis/facts/recorded_facts.h"
-#include "scenarios/analysis/facts/simulated_facts.h"
+#include "scenarios/analysis/facts/simulated_replay.h"
 
 namespace paxoscope {
 

@@ -5,6 +5,7 @@
 #include "base/hash.h"
 #include "protocols.h"
 #include "scenarios/engine/recording/recorded_observation.h"
+#include "view/lookup.h"
 #include "world/connectivity.h"
 
 namespace paxoscope {
@@ -99,7 +100,15 @@ uint64_t RecordedFacts::identity(ServerId id, LogIndex index) const {
 }
 
 EntryName RecordedFacts::entry(ServerId id, LogIndex index) const {
-  return {traces::without_markup(store_.texts().shown(reported_entry(id, index).label))};
+  const traces::ReportedEntry held = reported_entry(id, index);
+  return {traces::without_markup(store_.texts().shown(held.label)), 0,
+          held.stop_sign ? EntryName::Kind::change : EntryName::Kind::command};
+}
+
+ServerView RecordedFacts::describe(ServerId id) const {
+  const Observation seen = observe({1, 0});
+  const ServerView* server = server_of(seen, id);
+  return server != nullptr ? *server : ServerView();
 }
 
 std::vector<Configuration> RecordedFacts::configurations(ServerId id) const {
@@ -126,10 +135,21 @@ Observation RecordedFacts::observe(const LogWindow& window) const {
   return traces::observe_recorded(store_, event_, window);
 }
 
+std::unique_ptr<RunReplay> RecordedReplay::copy() const {
+  auto copy = std::make_unique<RecordedReplay>(store_);
+  copy->facts_.event_ = facts_.event_;
+  copy->facts_.follows_ = facts_.follows_;
+  copy->known_ = known_;
+  copy->leader_ = leader_;
+  copy->chosen_ = chosen_;
+  return copy;
+}
+
 std::optional<FactsStep> RecordedReplay::advance() {
   if (facts_.event_ == store_.timeline().timeline().last_event) return std::nullopt;
   const uint64_t event = ++facts_.event_;
   FactsStep step{.is_action = store_.event(event).is_action,
+                 .is_scripted = true,
                  .is_violation = store_.meets(StepUnit::violation, event)};
   for (const auto& [id, history] : store_.servers())
     if (id <= kMaxServerId && history.has_changed_at(event)) step.touched |= server_bit(id);
@@ -148,6 +168,7 @@ std::optional<FactsStep> RecordedReplay::advance() {
     const Kind kind = change.kind == LifeStageKind::pending       ? Kind::proposed
                       : change.kind == LifeStageKind::overwritten ? Kind::overwritten
                       : change.kind == LifeStageKind::resolved    ? Kind::resolved
+                      : change.kind == LifeStageKind::lost        ? Kind::lost
                                                                   : Kind::cancelled;
     step.futures.push_back({kind,
                             change.server,

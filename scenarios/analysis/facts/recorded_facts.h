@@ -20,6 +20,7 @@ class RecordedFacts final : public ClusterFacts {
   [[nodiscard]] uint64_t identity(ServerId id, LogIndex index) const override;
   [[nodiscard]] bool may_lack_entries() const override { return true; }
   [[nodiscard]] EntryName entry(ServerId id, LogIndex index) const override;
+  [[nodiscard]] ServerView describe(ServerId id) const override;
   [[nodiscard]] std::vector<Configuration> configurations(ServerId id) const override;
   [[nodiscard]] QuorumSizes quorums(ServerId id, ConfigurationId configuration,
                                     ServerSet members) const override;
@@ -44,9 +45,12 @@ class RecordedReplay final : public RunReplay {
  public:
   explicit RecordedReplay(const traces::EventStore& store) : store_(store), facts_(store, 0) {}
 
+  [[nodiscard]] std::unique_ptr<RunReplay> copy() const override;
   [[nodiscard]] const ClusterFacts& facts() const override { return facts_; }
   std::optional<FactsStep> advance() override;
   [[nodiscard]] std::optional<ChosenEntry> chosen_at(LogIndex index) const override;
+  /// A recording is read to its end.
+  [[nodiscard]] bool awaits_input() const override { return true; }
 
  private:
   /// Returns the server that has just heard from a leader that is new to it, or 0.

@@ -1,7 +1,6 @@
 // Reads the facts of a simulation from its replicas.
 #pragma once
 
-#include <map>
 #include <memory>
 #include <utility>
 
@@ -23,35 +22,19 @@ class SimulatedFacts final : public ClusterFacts {
   [[nodiscard]] ServerFacts server(ServerId id) const override;
   [[nodiscard]] uint64_t identity(ServerId id, LogIndex index) const override;
   [[nodiscard]] EntryName entry(ServerId id, LogIndex index) const override;
+  [[nodiscard]] ServerView describe(ServerId id) const override;
   [[nodiscard]] std::vector<Configuration> configurations(ServerId id) const override;
   [[nodiscard]] QuorumSizes quorums(ServerId id, ConfigurationId configuration,
                                     ServerSet members) const override;
   [[nodiscard]] Observation observe(const LogWindow& window) const override;
+  [[nodiscard]] const World* world() const override { return &world_; }
 
  private:
   std::unique_ptr<RunState> state_;  ///< Null if the world is another's.
   const World& world_;
 };
 
-/// Replays a copy, so the run itself records nothing for the analyses.
-class SimulatedReplay final : public RunReplay {
- public:
-  explicit SimulatedReplay(const Simulation& simulation)
-      : simulation_(simulation), state_(simulation.state_at(0)) {}
-
-  [[nodiscard]] const ClusterFacts& facts() const override { return facts_; }
-  std::optional<FactsStep> advance() override;
-  [[nodiscard]] std::optional<ChosenEntry> chosen_at(LogIndex index) const override;
-
- private:
-  std::optional<ChosenEntry> newly_chosen();
-  void add_future_changes(FactsStep& step, bool may_have_settled) const;
-
-  const Simulation& simulation_;
-  RunState state_;
-  SimulatedFacts facts_{state_.world};
-  LogIndex chosen_ = 0;                                  ///< Every index up to here is chosen.
-  std::map<ServerId, std::pair<Epoch, LogIndex>> logs_;  ///< Each log's accepted epoch and length.
-};
+/// Returns the label of a command that is not a change of the members, and whose it is.
+EntryName name_of_command(const Command& command);
 
 }  // namespace paxoscope

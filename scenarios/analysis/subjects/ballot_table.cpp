@@ -33,7 +33,7 @@ PictureTable ballot_table(const Observation& seen, const BallotTableOptions& opt
   table.columns = {{},
                    {"Own ballot"},
                    {is_open ? "Heard so far" : "Heard last round"},
-                   {"Quorum-connected", 1},
+                   {is_open ? "QC last round" : "Quorum-connected", 1},
                    {"Elects"}};
   if (options.shows_hand_over) table.columns.push_back({"Sequence Paxos", 2});
   for (const ServerView& server : seen.servers) {
@@ -59,7 +59,9 @@ PictureTable ballot_table(const Observation& seen, const BallotTableOptions& opt
       const bool is_connected = election.quorum_connected;
       cells[3] = {{concat(is_connected ? "Yes" : "No", ": ", election.last_round.size() + 1, ", needs ",
                           election.quorum),
-                   is_connected ? PictureSpan::Tone::good : PictureSpan::Tone::bad}};
+                   is_open        ? PictureSpan::Tone::faint
+                   : is_connected ? PictureSpan::Tone::good
+                                  : PictureSpan::Tone::bad}};
     }
     cells[4] = {epoch_span(seen, election.elected)};
     if (options.shows_hand_over) cells[5] = {{hand_over_summary(seen.names, election)}};

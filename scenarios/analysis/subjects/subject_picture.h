@@ -49,15 +49,13 @@ struct FutureCard {
 
 /// The parts are shown in this order, and empty ones are left out.
 struct SubjectPicture {
-  std::string headline;
-  std::string reason;
   ServerId actor = 0;  ///< The server that the headline is about, if there is one.
   std::vector<FutureCard> futures;
   PictureTable summary;  ///< The configurations, or a history's verdicts.
   ServerId joining = 0;  ///< A server whose migration is shown, piece by piece.
   PictureTable servers;
   PictureLine conclusion;
-  /// Has one server for each row of `servers`. At a leader change, its logs are those that were compared.
+  /// Has one server for each row of `servers`.
   Observation logs;
 };
 

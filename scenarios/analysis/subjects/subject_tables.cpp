@@ -75,10 +75,14 @@ ServerSet holders_of(const ClusterFacts& facts, ServerId teller, LogIndex index)
 void add_election(const SubjectMoment& moment, SubjectPicture& picture) {
   const Observation& seen = moment.seen;
   if (seen.has_ballot_election) {
-    picture.servers = ballot_table(seen, {.shows_open_round = moment.is_at(Stage::leader_missed)});
+    const bool is_told = moment.is_at(Stage::leader_disconnected);
+    picture.servers = ballot_table(
+        seen, {.shows_open_round = is_told || moment.is_at(Stage::leader_missed), .shows_replies = is_told});
     const Simulation* simulation = moment.run.simulation();
-    picture.conclusion =
-        ballot_order(seen, simulation != nullptr ? simulation->scenario().world.first_leader : 0);
+    // While a round is open, it is not known yet who is quorum-connected at its end.
+    if (!is_told && !moment.is_at(Stage::leader_missed))
+      picture.conclusion =
+          ballot_order(seen, simulation != nullptr ? simulation->scenario().world.first_leader : 0);
     return highlight_named_servers(moment.milestone, picture.servers);
   }
   picture.servers.columns = {
@@ -153,7 +157,10 @@ void add_comparison(const SubjectMoment& moment, std::span<const ComparedLog> co
     if (row.is_dimmed)
       row.cells.back() = {{was_down ? "Down" : is_by_votes ? "No vote" : "Not heard"}};
     else if (row.is_highlighted)
-      row.cells.back() = {{adopts ? "Adopted" : "Leader", SpanTone::strong}};
+      row.cells.back() = {
+          {adopts && row.server != moment.milestone->server ? "Adopted" : "Leader", SpanTone::strong}};
+    else if (row.server == moment.milestone->server)
+      row.cells.back() = {{"Leader", SpanTone::strong}};
     else if (!adopts)
       row.cells.back() = {{catalogue.support_word}};
     else

@@ -3,7 +3,7 @@
 #include "base/words.h"
 #include "library/paxos.h"
 #include "scenarios/analysis/causes/leader_text.h"
-#include "scenarios/analysis/subjects/describe_subject.h"
+#include "scenarios/analysis/story/step_text.h"
 #include "scenarios/engine/debug/breakpoints.h"
 #include "tests/files.h"
 #include "tests/required.h"
@@ -63,14 +63,13 @@ std::unique_ptr<Recording> record_partition() {
 
 std::string headlines_of(Recording& recording, Subject subject) {
   const SubjectCatalogue& catalogue = *subjects_of(*ObservedRun(recording).protocol());
-  recording.seek(0);
-  MilestoneIndex index(recording, catalogue);
+  Story story(recording, catalogue);
+  story.advance();
   std::string headlines;
-  while (const std::optional<Milestone> next = index.next(subject)) {
-    recording.seek(next->event);
-    headlines +=
-        describe_subject({recording, catalogue, recording.observe({1, 8}), {1, 8}, subject}, index).headline;
-    headlines += "\n";
+  for (const StoryStep& step : story.steps()) {
+    if (!concerns(catalogue, step, subject)) continue;
+    recording.seek(step.event);
+    headlines += tell_step(story, step, {recording.observe({1, 8}), {}, subject}).headline + "\n";
   }
   return headlines;
 }
@@ -79,10 +78,11 @@ TEST_SUITE("debugging a recording") {
   TEST_CASE("a library's recording has the five views, the leaders, watches and reasons") {
     const auto recording = record_partition();
     const std::pair<Subject, const char*> expected[] = {
-        {Subject::election, "No heartbeat reply has come from the leader, C."},
-        {Subject::leader_change, "B keeps its own log."},
+        {Subject::election, "A has had no heartbeat reply from the leader, C, in this round."},
+        {Subject::leader_change,
+         "B takes over, and keeps its own log.\nC steps down.\ny is overwritten at C."},
         {Subject::logs, "have accepted x, so it is chosen."},
-        {Subject::futures, "C cancels its proposal y."},
+        {Subject::futures, "C cancels its future for y."},
         {Subject::reconfiguration, "B appends a stop-sign that names A and B."},
         {Subject::reconfiguration, "have accepted the stop-sign."}};
     for (const auto& [subject, headline] : expected) {

@@ -154,8 +154,12 @@ TEST_CASE("debugger: a search can be cancelled, and its result leads to the guil
   CHECK(shown.value("Leader Completeness will be violated") == "not yet checked");
   CHECK(shown.count("violation ") == 0);
   CHECK(shown.count("Step ") > 2);
-  CHECK(shown.app.run()->event() == 0);
   CHECK(layout_faults_of(shown, {}) == "");
+  for (const char* label : {"View: Logs", "Next", "Next"}) shown.press(label);
+  CHECK_FALSE(shown.app.run()->violated());
+  shown.press("Next");
+  CHECK(shown.find("Step: Violation") != nullptr);
+  shown.press("View: Everything");
   shown.press("Go to the offending line");
   CHECK(shown.value("Handler") == "RequestVote handler");
   CHECK(shown.count("Disabled: would have refused here") == 1);

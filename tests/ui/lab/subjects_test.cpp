@@ -1,6 +1,7 @@
 // The lab's step-by-step views, as a user moves through them.
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -9,6 +10,7 @@
 #include "tests/ui/input.h"
 #include "tests/ui/layout/layout_check.h"
 #include "tests/ui/shown.h"
+#include "ui/screens/lab/demonstrations.h"
 
 namespace paxoscope::ui::subjects_test {
 
@@ -27,16 +29,29 @@ struct Lab : Shown {
         return label_of(app.semantics(), item);
     return "";
   }
-  /// Presses the clicker's forward key until the run stays where it is, and returns the headlines. One more
-  /// press would open the next demonstration.
+  /// Presses the clicker's forward key until the story is at rest, and returns the headlines.
   std::vector<std::string> click_through() {
-    std::vector<std::string> headlines;
-    for (uint64_t before = UINT64_MAX; std::exchange(before, app.run()->event()) != app.run()->event();) {
-      headlines.push_back(headline());
-      check_layout();
+    std::vector<std::string> headlines = {headline()};
+    while (check_layout(), find_ending("more step") || find_ending("more steps")) {
       press_key(*this, ImGuiKey_PageDown);
+      headlines.push_back(headline());
+      REQUIRE(headlines.size() < 40);
     }
     return headlines;
+  }
+  bool find_ending(std::string_view end) {
+    return std::any_of(
+        app.semantics().items().begin(), app.semantics().items().end(),
+        [&](const SemanticItem& item) { return label_of(app.semantics(), item).ends_with(end); });
+  }
+  bool says(const char* words) { return app.semantics().text().find(words) != std::string::npos; }
+  void act_on(const char* button, const char* server) {
+    press(button);
+    press(beginning(concat("Server ", server)));
+  }
+  void change(const Command& command) {
+    app.lab_screen().apply(command);
+    settle();
   }
   void check_layout() {
     const LayoutRecorder recorder;
@@ -50,15 +65,14 @@ TEST_CASE("subjects: the lab starts settled, and a leader change ends with the a
   Lab lab;
   CHECK(lab.headline() == "A is the leader, and all running servers have decided 2 entries.");
   lab.press("Crash the leader");
-  const std::vector<std::string> expected = {
-      "Server A crashes.",
-      "E elects itself with 2·E, the highest ballot that it has heard.",
-      "B, C, D and E have promised 2·E.",
-      "E adopts B's log.",
-      "B, C, D and E have accepted E's log in 2·E.",
-      "E decides z=3 at index 3."};
+  const std::vector<std::string> expected = {"Server A crashes.",
+                                             "E elects itself with ballot 2·E, and sends Prepare.",
+                                             "B, C, D and E have promised 2·E.",
+                                             "E takes over, and adopts B's log.",
+                                             "B, C, D and E have accepted E's log in 2·E.",
+                                             "E decides z=3 at index 3.",
+                                             "Nothing more happens until you act."};
   CHECK(lab.click_through() == expected);
-  CHECK(lab.value(expected.back()).starts_with("This view has no further step."));
 
   for (size_t i = expected.size() - 1; i-- > 0;) {
     press_key(lab, ImGuiKey_PageUp);
@@ -67,7 +81,7 @@ TEST_CASE("subjects: the lab starts settled, and a leader change ends with the a
   }
 }
 
-TEST_CASE("subjects: switching views never changes the run, and a stage's label returns to it") {
+TEST_CASE("subjects: switching views never changes the run, and a step's label returns to it") {
   Lab lab;
   lab.press("Crash the leader");
   lab.press("Next");
@@ -78,53 +92,124 @@ TEST_CASE("subjects: switching views never changes the run, and a stage's label 
     CHECK(lab.app.run()->state_hash() == hash);
   }
   lab.press("Next");
-  lab.press("Stage 2: E is elected");
+  lab.press("Step: E is elected");
   CHECK(lab.app.run()->event() == elected);
 }
 
-TEST_CASE("subjects: each demonstration takes a few clicks, at every size") {
+TEST_CASE("subjects: each demonstration takes a few clicks, at every size of screen") {
   for (const ImVec2 size : {ImVec2{1440, 900}, ImVec2{1280, 720}, ImVec2{390, 844}}) {
     Lab lab(static_cast<int>(size.x), static_cast<int>(size.y));
     CAPTURE(size.x);
     lab.check_layout();
-    const auto run_through = [&](const char* title) {
-      lab.press(title);
+    for (const Demonstration& demonstration : demonstrations().subspan(1)) {
+      lab.press(demonstration.title);
       const std::vector<std::string> headlines = lab.click_through();
       CHECK(headlines.size() >= 5);
-      CHECK(headlines.size() <= 8);
-      lab.app.lab_screen().apply(cmd::Undo{});
-      lab.settle();
-      return headlines.back();
-    };
-    run_through("Crash the leader");
-    CHECK(run_through("Cut off the leader while it has a write") == "A cancels its proposal z=3.");
-    run_through("Replace a server");
+      CHECK(headlines.size() <= 9);
+      lab.change(cmd::Undo{});
+    }
   }
 }
 
-TEST_CASE("subjects: without a quorum, Next stays and gives the verdict") {
+TEST_CASE("subjects: every protocol and size of cluster has a card for each of its subjects") {
+  for (const char* protocol : {"omnipaxos", "raft", "multipaxos", "vr"}) {
+    for (const uint32_t servers : {3U, 5U, 9U}) {
+      INFO(std::string(protocol), " with ", servers);
+      Lab lab;
+      lab.change(cmd::SetProtocol{protocol});
+      lab.change(cmd::SetServers{servers});
+      CHECK(lab.value("Scenario") == (servers == 3   ? "Three servers"
+                                      : servers == 5 ? "Five servers"
+                                                     : "Nine servers"));
+      for (const Demonstration& demonstration : demonstrations().subspan(1)) {
+        const bool has_subject = find_subject(*subjects_of(lab.app.run()), demonstration.subject) != nullptr;
+        REQUIRE((lab.find(demonstration.title) != nullptr) == has_subject);
+        if (!has_subject) continue;
+        lab.press(demonstration.title);
+        CHECK(lab.app.run()->scenario().world.servers.size() == servers);
+        CHECK(lab.click_through().size() >= 4);
+        CHECK_FALSE(lab.says("waits"));
+        lab.change(cmd::Undo{});
+      }
+    }
+  }
+}
+
+TEST_CASE("subjects: Raft's demonstration says what becomes of z=3") {
   Lab lab;
+  lab.change(cmd::SetProtocol{"raft"});
   lab.press("Crash the leader");
-  for (const char* server : {"Server B", "Server C"}) {
-    lab.press("Crash");
-    lab.press(lab.beginning(server));
-  }
-  const uint64_t event = lab.app.run()->event();
-  lab.press("Next");
-  CHECK(lab.app.run()->event() == event);
-  CHECK(lab.value(lab.headline()).find("No new request can be decided") != std::string::npos);
+  const std::vector<std::string> headlines = lab.click_through();
+  CHECK(std::any_of(headlines.begin(), headlines.end(),
+                    [](const std::string& one) { return one.find("z=3") != std::string::npos; }));
 }
 
-TEST_CASE("subjects: Replace needs only the choice of a server, and each protocol has its own views") {
+TEST_CASE("subjects: after the user's own crash, the view follows the story, unless they choose a tab") {
   Lab lab;
-  lab.app.lab_screen().apply(cmd::SetProtocol{"raft"});
-  lab.settle();
+  lab.act_on("Crash", "A");
+  CHECK(lab.find("Next") != nullptr);
+  lab.press("Next");
+  CHECK(lab.app.lab_view() == Subject::election);
+  const size_t followed = lab.click_through().size();
+  CHECK(followed <= 9);
+  while (lab.headline() != "Server A crashes.") lab.press("Back");
+  CHECK(lab.app.lab_view() == Subject::logs);
+
+  lab.press("View: Leader change");
+  CHECK(lab.find("Follow the story")->state == 0);
+  CHECK(lab.click_through().size() < followed);
+  CHECK(lab.app.lab_view() == Subject::leader_change);
+  lab.press("Restart A");
+  CHECK(lab.find("Follow the story")->state == 1);
+}
+
+TEST_CASE("subjects: without a quorum, the last step says so, and its table agrees") {
+  Lab lab;
+  for (const char* server : {"B", "C", "D"}) lab.act_on("Crash", server);
+  lab.click_through();
+  CHECK(lab.value(lab.headline()).starts_with("Only A and E are running, and a majority is 3."));
+  CHECK(lab.app.lab_view() == Subject::election);
+  CHECK(lab.value("Row A").find("No: 2, needs 3") != std::string::npos);
+  CHECK(lab.find("Restart B") != nullptr);
+}
+
+TEST_CASE("subjects: Next opens a demonstration only if its label says so") {
+  Lab lab;
+  CHECK(lab.find("First demonstration") != nullptr);
+  lab.press("Propose");
+  lab.press("Next");
+  CHECK(lab.value("Scenario") == "Five servers");
+}
+
+TEST_CASE("subjects: Next continues beyond the scenario's duration") {
+  Lab lab;
+  lab.to(lab.app.run()->end_us());
+  lab.act_on("Propose", "A");
+  lab.click_through();
+  CHECK(lab.app.run()->observe({}).servers.back().decided_index == 3);
+}
+
+TEST_CASE("subjects: a single event has its own sentence, also a heartbeat") {
+  Lab lab;
+  lab.change(cmd::Step{StepUnit::event});
+  REQUIRE(lab.app.run()->observe({}).event.heartbeat);
+  CHECK(lab.headline() == lab.app.run()->observe({}).event.title);
+}
+
+TEST_CASE("subjects: members are added, replaced and removed in the views, which differ by protocol") {
+  Lab lab;
+  lab.change(cmd::SetProtocol{"raft"});
   CHECK(lab.find("View: Futures") == nullptr);
-  lab.press("Replace a member");
-  lab.press("Replace B");
-  CHECK(lab.find("View: Membership")->state == 1);
-  CHECK(lab.click_through().back() == "A commits the new configuration.");
-  CHECK(lab.app.run()->observe({}).configurations.back().members == std::vector<ServerId>{1, 3, 4, 5, 6});
+  const auto members_after = [&](std::initializer_list<const char*> labels) {
+    lab.press("Members");
+    for (const char* label : labels) lab.press(label);
+    CHECK(lab.find("View: Membership")->state == 1);
+    lab.click_through();
+    return lab.app.run()->observe({}).configurations.back().members;
+  };
+  CHECK(members_after({"Replace a member…", "Replace B"}) == std::vector<ServerId>{1, 3, 4, 5, 6});
+  CHECK(members_after({"Add two servers"}) == std::vector<ServerId>{1, 3, 4, 5, 6, 7, 8});
+  CHECK(members_after({"Remove a member…", "Remove C"}) == std::vector<ServerId>{1, 4, 5, 6, 7, 8});
 }
 
 TEST_CASE("subjects: a clicker alone leads through all demonstrations, and back to the start") {
@@ -132,7 +217,7 @@ TEST_CASE("subjects: a clicker alone leads through all demonstrations, and back 
   lab.press("Lecture mode");
   const auto place = [&] { return concat(lab.app.run()->scenario().title, " ", lab.app.run()->event()); };
   std::vector<std::string> places = {place()};
-  for (int press = 0; press < 30; ++press) {
+  for (int press = 0; press < 50; ++press) {
     press_key(lab, ImGuiKey_PageDown);
     lab.check_layout();
     if (place() != places.back()) places.push_back(place());
@@ -171,8 +256,7 @@ TEST_CASE("subjects: naming a run keeps its view, and the menu leads back to the
 
 TEST_CASE("subjects: one Undo takes back a replacement") {
   Lab lab;
-  lab.press("Replace a member");
-  lab.press("Replace B");
+  for (const char* label : {"Members", "Replace a member…", "Replace B"}) lab.press(label);
   lab.press("Undo the last action");
   CHECK(lab.app.run()->journal().empty());
 }
@@ -201,14 +285,12 @@ TEST_CASE("subjects: Everything shows OmniPaxos's leader change in its own terms
   Lab lab(1440, 900);
   lab.press("Crash the leader");
   for (const char* button : {"Next", "Next", "View: Everything"}) lab.press(button);
-  const auto says = [&](const char* words) {
-    return lab.app.semantics().text().find(words) != std::string::npos;
-  };
+
   CHECK(lab.beginning("B's log").ends_with("promised 2·E, accepted ballot 1·A"));
 
   lab.press("Why?");
-  CHECK(says("E finds its own ballot, 2·E, the highest"));
-  CHECK_FALSE(says("election timeout"));
+  CHECK(lab.says("E finds its own ballot, 2·E, the highest"));
+  CHECK_FALSE(lab.says("election timeout"));
 
   // The round whose replies are listed is the one before that of the requests in flight.
   lab.open_tool("Election");
@@ -217,7 +299,7 @@ TEST_CASE("subjects: Everything shows OmniPaxos's leader change in its own terms
         std::string::npos);
 
   lab.press("Jump to end");
-  CHECK(lab.headline() == "E is the leader, and all running servers have decided 4 entries.");
+  CHECK(lab.headline() == "E is the leader, and all running servers have decided 3 entries.");
 }
 
 }  // namespace paxoscope::ui::subjects_test

@@ -218,7 +218,7 @@ test('Raft\'s Figure 8 is built by hand, and the timeline shows it', () => withL
 
 test('a newcomer steps through a leader change with a clicker, and a reload or a link keeps the view', async () => {
   await withPage({hash: '', size: kSize}, async (page, {pressAll, ready, settled}) => {
-    const adoption = page.getByRole('heading', {name: /^E adopts B's log/});
+    const adoption = page.getByRole('heading', {name: /^E takes over, and adopts B's log/});
     await pressAll('Show: Lab', 'Crash the leader');
     for (let clicks = 0; clicks < 3; ++clicks) {
       await page.keyboard.press('PageDown');

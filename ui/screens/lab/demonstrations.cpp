@@ -1,20 +1,120 @@
 #include "ui/screens/lab/demonstrations.h"
 
+#include <algorithm>
+
 #include "base/text.h"
+#include "scenarios/analysis/facts/simulated_facts.h"
+#include "scenarios/analysis/story/cluster_standing.h"
 #include "scenarios/engine/file/setup_edit.h"
 #include "scenarios/engine/file/writer.h"
 #include "scenarios/engine/run/experiment_file.h"
 #include "ui/chrome/lab_menu.h"
+#include "view/named_text.h"
 
 namespace paxoscope::ui {
 namespace {
 
-constexpr char kSettledCluster[] = R"(
+using DemonstrationScript = Demonstration::Script;
+
+/// Returns a step of a script. An empty action is left out.
+std::string script_step(const char* time, std::initializer_list<std::string> actions) {
+  std::string list;
+  for (const std::string& action : actions)
+    if (!action.empty()) append_item(list, ", ", "\"", action, "\"");
+  return concat("\n[[step]]\nat = \"", time, "\"\ndo = [", list, "]\n");
+}
+
+/// Returns the servers from `first` to `last`.
+ServerSet server_range(ServerId first, ServerId last) {
+  ServerSet servers = 0;
+  for (ServerId id = first; id <= last; ++id) servers |= server_bit(id);
+  return servers;
+}
+
+DemonstrationScript settled_start(uint32_t /*servers*/) {
+  return {"", "Choose something to try, or use the buttons below. Click a link to cut it."};
+}
+
+DemonstrationScript replicate_write(uint32_t servers) {
+  return {script_step("1003ms", {concat("propose ", server_label(std::min(servers, 2U)), " z=3")})};
+}
+
+DemonstrationScript isolate_leader(uint32_t /*servers*/) {
+  return {script_step("1003ms", {"isolate A"})};
+}
+
+DemonstrationScript crash_leader(uint32_t servers) {
+  std::string links;
+  for (const ServerId id : servers_in(server_range(3, servers)))
+    append_item(links, ",", "A-", server_label(id));
+  const std::string steps = script_step("1003ms", {links.empty() ? "" : "cut " + links, "propose A z=3"}) +
+                            script_step("1018ms", {"heal all", "crash A"});
+  if (servers < 3) return {steps};
+  return {
+      steps,
+      "A was the leader. Its last write, z=3, had reached only B, because its other links had failed for a "
+      "moment. Will z=3 survive?",
+      script_step("3s", {"propose C w=4"})};
+}
+
+DemonstrationScript cut_off_write(uint32_t servers) {
+  if (servers < 3) return replicate_write(servers);
+  const uint32_t minority = (servers - 1) / 2;
+  const std::string partition = concat("partition ", name_list({}, server_range(1, minority), ","), "|",
+                                       name_list({}, server_range(minority + 1, servers), ","));
+  return {
+      script_step("1003ms", {partition, "propose A z=3"}) +
+          script_step("2500ms", {concat("propose ", server_label(minority + 2), " w=4")}) +
+          script_step("2700ms", {"heal all"}),
+      concat(listed_names({}, server_range(1, minority)), minority == 1 ? " is" : " are",
+             " cut off from the majority. A returns a future for the write, which will say whether z=3 is "
+             "decided.")};
+}
+
+DemonstrationScript replace_server(uint32_t servers) {
+  const ServerId leaving = std::min(servers, 3U), joining = servers + 1;
+  if (joining > kMaxServers)
+    return {script_step("1003ms", {"reconfigure " +
+                                   name_list({}, server_range(1, servers) & ~server_bit(leaving), ",")}),
+            "The cluster has no room for another server, so C leaves without a replacement."};
+  const std::string members = name_list({}, server_range(1, joining) & ~server_bit(leaving), ",");
+  return {script_step("1003ms", {"spare " + server_label(joining), "reconfigure " + members}),
+          concat(server_label(joining), " is a new server with an empty log. It is to take ",
+                 server_label(leaving), "'s place, while the cluster keeps running.")};
+}
+
+// No timer fires at these odd times, so each demonstration opens at its own action.
+constexpr Demonstration kDemonstrations[] = {
+    {"", "", Subject::logs, kDemonstrationStartUs, settled_start},
+    {"Replicate a write", "See one entry travel from a client to every log.", Subject::logs, 1'003'000,
+     replicate_write},
+    {"Isolate the leader", "See how the others notice, and whom they elect.", Subject::election, 1'003'000,
+     isolate_leader},
+    {"Crash the leader", "See who takes over, and whose log survives.", Subject::leader_change, 1'018'000,
+     crash_leader},
+    {"Cut off the leader while it has a write", "See one future cancelled and another resolved.",
+     Subject::futures, 1'003'000, cut_off_write},
+    {"Replace a server", "See the members change, and the new server get the log.", Subject::reconfiguration,
+     1'003'000, replace_server},
+};
+
+std::string demonstration_title(const Demonstration& demonstration, uint32_t servers) {
+  constexpr const char* kNumbers[] = {"One", "Two", "Three", "Four", "Five", "Six", "Seven", "Eight", "Nine"};
+  if (*demonstration.title != 0) return demonstration.title;
+  return concat(servers <= std::size(kNumbers) ? kNumbers[servers - 1] : concat(servers),
+                servers == 1 ? " server" : " servers");
+}
+
+Scenario scenario_with_steps(const Demonstration& demonstration, uint32_t servers, const std::string& steps) {
+  return *load_edited_scenario(
+      concat("title = \"", demonstration_title(demonstration, servers), "\"\ntopic = \"", kDemonstrationTopic,
+             R"("
 protocols = ["omnipaxos", "raft", "multipaxos", "vr"]
 duration = "1min"
 
 [cluster]
-servers = 5
+servers = )",
+             servers, R"(
 first_leader = "A"
 election_timeout = "400ms"
 
@@ -24,67 +124,9 @@ latency = "10ms"
 [options]
 resubmit = false
 textbook = true
-
-[[step]]
-at = "500ms"
-do = ["propose A x=1"]
-
-[[step]]
-at = "600ms"
-do = ["propose A y=2"]
-)";
-
-// No timer fires at these odd times, so each demonstration opens at its own action.
-constexpr Demonstration kDemonstrations[] = {
-    {"Five servers", "", "Choose something to try, or use the buttons below. Click a link to cut it.",
-     Subject::logs, 900'000, ""},
-    {"Crash the leader", "See who takes over, and whose log survives.",
-     "A was the leader. Its last write, z=3, had reached only B, because its other links had failed for a "
-     "moment. Will z=3 survive?",
-     Subject::leader_change, 1'018'000, R"(
-[[step]]
-at = "1003ms"
-do = ["cut A-C,A-D,A-E", "propose A z=3"]
-
-[[step]]
-at = "1018ms"
-do = ["heal all", "crash A"]
-
-[[step]]
-at = "3s"
-do = ["propose C w=4"]
-)"},
-    {"Cut off the leader while it has a write", "See one future cancelled and another resolved.",
-     "The cluster has started afresh. A and B are cut off from the majority. A returns a future for the "
-     "write, which will say whether z=3 is "
-     "decided.",
-     Subject::futures, 1'003'000, R"(
-[[step]]
-at = "1003ms"
-do = ["partition A,B|C,D,E", "propose A z=3"]
-
-[[step]]
-at = "2500ms"
-do = ["propose D w=4"]
-
-[[step]]
-at = "2700ms"
-do = ["heal all"]
-)"},
-    {"Replace a server", "See the members change, and the new server get the log.",
-     "The cluster has started afresh. F is a new server with an empty log. It is to take C's place, while "
-     "the others keep running.",
-     Subject::reconfiguration, 1'003'000, R"(
-[[step]]
-at = "1003ms"
-do = ["spare F", "reconfigure A,B,D,E,F"]
-)"},
-};
-
-Scenario demonstration_scenario(const Demonstration& demonstration) {
-  return *load_edited_scenario(concat("title = \"", demonstration.title, "\"\ntopic = \"",
-                                      kDemonstrationTopic, "\"", kSettledCluster, demonstration.steps),
-                               kEmptyLab);
+)",
+             script_step("500ms", {"propose A x=1"}), script_step("600ms", {"propose A y=2"}), steps),
+      kEmptyLab);
 }
 
 }  // namespace
@@ -94,16 +136,37 @@ std::span<const Demonstration> demonstrations() {
 }
 
 const Demonstration* find_demonstration(const Scenario& scenario) {
+  if (scenario.topic != kDemonstrationTopic) return nullptr;
+  const auto servers = static_cast<uint32_t>(scenario.world.servers.size());
   // A link or My work keeps only the scenario's contents.
-  for (const Demonstration& demonstration : kDemonstrations)
-    if (scenario.title == demonstration.title &&
-        write_scenario(scenario).value_or("") == *write_scenario(demonstration_scenario(demonstration)))
-      return &demonstration;
+  for (const Demonstration& demonstration : kDemonstrations) {
+    if (scenario.title != demonstration_title(demonstration, servers)) continue;
+    const DemonstrationScript script = demonstration.script(servers);
+    for (const std::string& steps : {script.steps, script.steps + script.follow_up})
+      if (write_scenario(scenario).value_or("") ==
+          *write_scenario(scenario_with_steps(demonstration, servers, steps)))
+        return &demonstration;
+  }
   return nullptr;
 }
 
-std::unique_ptr<Run> start_demonstration(const Demonstration& demonstration, const RunOptions& options) {
-  std::unique_ptr<Run> run = std::move(*Run::create(demonstration_scenario(demonstration), options));
+Scenario demonstration_scenario(const Demonstration& demonstration, const RunOptions& options) {
+  constexpr TimeUs kFollowUpUs = 3'000'000;
+  const uint32_t servers = options.servers != 0 ? options.servers : 5;
+  const DemonstrationScript script = demonstration.script(servers);
+  Scenario scenario = scenario_with_steps(demonstration, servers, script.steps);
+  if (script.follow_up.empty()) return scenario;
+  const auto trial = Run::create(scenario, {options.protocol, options.seed, options.switches_off});
+  if (!trial) return scenario;
+  (*trial)->run_until(kFollowUpUs);
+  const bool is_open = !ClusterStanding(SimulatedFacts((*trial)->world())).waiting.empty();
+  return is_open ? scenario_with_steps(demonstration, servers, script.steps + script.follow_up) : scenario;
+}
+
+std::unique_ptr<Run> start_demonstration(const Demonstration& demonstration, RunOptions options) {
+  const Scenario scenario = demonstration_scenario(demonstration, options);
+  options.servers = 0;
+  std::unique_ptr<Run> run = std::move(*Run::create(scenario, options));
   run->seek_time(demonstration.opens_us);
   return run;
 }

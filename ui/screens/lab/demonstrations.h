@@ -1,29 +1,42 @@
-// The settled cluster with which the lab starts, and the three things to try in it.
+// The settled cluster with which the lab starts, and a thing to try in it for each subject.
 #pragma once
 
 #include <memory>
 #include <span>
+#include <string>
 
 #include "replica/subjects.h"
 #include "scenarios/engine/run/run.h"
 
 namespace paxoscope::ui {
 
-/// An ordinary scenario, which the user can interfere with.
+/// The start's two writes are decided by this time. They are no part of a demonstration's story.
+inline constexpr TimeUs kDemonstrationStartUs = 900'000;
+
+/// An ordinary scenario, which the user can interfere with. It exists for every size of cluster.
 struct Demonstration {
-  const char* title;
+  struct Script {
+    std::string steps;              ///< In TOML. They follow the start's two writes.
+    std::string introduction = {};  ///< Explains the moment at which it opens. It may be empty.
+    std::string follow_up =
+        {};  ///< Further steps, for a run in which an entry would otherwise wait for ever.
+  };
+
+  const char* title;  ///< The start is named after the size of its cluster instead.
   const char* invitation;
-  const char* introduction;  ///< Explains the moment at which it opens.
-  Subject subject;           ///< The view that shows it.
-  TimeUs opens_us;           ///< The lab opens it at this time.
-  const char* steps;         ///< In TOML. They follow the start's two writes.
+  Subject subject;  ///< The view that shows it.
+  TimeUs opens_us;  ///< The lab opens it at this time.
+  Script (*script)(uint32_t servers);
 };
 
 /// Returns the start, followed by the things to try.
 std::span<const Demonstration> demonstrations();
 /// Returns null unless `scenario` is one of them, unchanged.
 const Demonstration* find_demonstration(const Scenario& scenario);
-/// Creates the run at the moment at which it opens. `options` must leave the cluster's size alone.
-std::unique_ptr<Run> start_demonstration(const Demonstration& demonstration, const RunOptions& options);
+/// Returns the scenario for a run with `options`. It has `options.servers` servers, or five if that is 0, and
+/// so needs no resizing.
+Scenario demonstration_scenario(const Demonstration& demonstration, const RunOptions& options);
+/// Creates the run at the moment at which it opens.
+std::unique_ptr<Run> start_demonstration(const Demonstration& demonstration, RunOptions options);
 
 }  // namespace paxoscope::ui

@@ -7,6 +7,7 @@
 #include "base/overloaded.h"
 #include "base/sort_items.h"
 #include "base/text.h"
+#include "scenarios/analysis/story/story.h"
 #include "scenarios/engine/debug/breakpoints.h"
 #include "scenarios/engine/debug/counterexample.h"
 #include "scenarios/engine/debug/counterexample_script.h"
@@ -299,6 +300,15 @@ bool LabDebugger::open_known_counterexample(const std::string& protocol, const s
   return true;
 }
 
+uint64_t counterexample_opening(const Run& run) {
+  const SubjectCatalogue* catalogue = subjects_of(run.simulation().protocol().info());
+  if (catalogue == nullptr || run.scenario().topic != kCounterexampleTopic || !run.journal().empty())
+    return 0;
+  Story story(run.simulation(), *catalogue);
+  story.advance();
+  return lead_in_event(story);
+}
+
 void LabDebugger::open_counterexample(const CounterexampleProgress& found, const CounterexampleQuery& query) {
   auto scenario = load_scenario(found.scenario, "counterexample");
   if (!scenario) return shell_.notice.show_error(scenario.error().text);
@@ -312,7 +322,7 @@ void LabDebugger::open_counterexample(const CounterexampleProgress& found, const
   if (!run) return shell_.notice.show_error(run.error().text);
   (*run)->run_to_end();                 // The timeline shows only what has been computed.
   (*run)->seek_time((*run)->end_us());  // That has paused at the first violation.
-  (*run)->seek(0);
+  (*run)->seek(counterexample_opening(**run));
   const char* way_back = runs_.current() != nullptr ? " Undo restores the previous run." : "";
   runs_.replace_undoably(std::move(*run));
   show_run_();

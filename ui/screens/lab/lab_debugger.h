@@ -81,4 +81,8 @@ class LabDebugger {
   bool stepped_ = false;     ///< A command since then has run forward in a way that stops at breakpoints.
 };
 
+/// Returns the event at which a counterexample opens: a few steps before its violation, if its protocol has a
+/// story. Any other run opens at 0.
+uint64_t counterexample_opening(const Run& run);
+
 }  // namespace paxoscope::ui

@@ -9,9 +9,9 @@
 #include "scenarios/engine/file/ignored_settings.h"
 #include "scenarios/engine/file/setup_edit.h"
 #include "scenarios/engine/file/warnings.h"
-#include "scenarios/engine/file/writer.h"
 #include "ui/kit/view.h"
 #include "ui/screens/common/simulated_source.h"
+#include "ui/screens/lab/demonstrations.h"
 #include "ui/views/setup/ready_setups.h"
 
 namespace paxoscope::ui {
@@ -133,7 +133,13 @@ Result<std::unique_ptr<Run>> LabRuns::copy(const RunOptions& options) const {
 
 Result<std::string> LabRuns::start_over(RunOptions options, bool replay) {
   std::string notice = drop_foreign_rules(options);
-  auto fresh = Run::create(scenario_for_protocol(current()->scenario(), options.protocol), options);
+  Scenario scenario = current()->scenario();
+  if (const Demonstration* demonstration = find_demonstration(scenario)) {
+    if (options.servers == 0) options.servers = static_cast<uint32_t>(scenario.world.servers.size());
+    scenario = demonstration_scenario(*demonstration, options);
+    options.servers = 0;
+  }
+  auto fresh = Run::create(scenario_for_protocol(scenario, options.protocol), options);
   if (!fresh) return tl::unexpected<Error>(fresh.error());
   const size_t actions = current()->journal().size();
   if (replay && actions > 0) notice += replay_actions(**fresh, *current());
@@ -180,21 +186,6 @@ Result<std::string> LabRuns::apply_setup(const std::string& source) {
     previous_.push(std::move(*kept), (*fresh)->journal());
   set(std::move(*fresh));
   return notice;
-}
-
-Result<void> LabRuns::extend() {
-  Scenario longer = current()->scenario();
-  longer.duration_us = std::min(2 * longer.duration_us, kMaxScenarioDurationUs);
-  const auto source = write_scenario(longer);
-  if (!source) return tl::unexpected<Error>(source.error());
-  longer.edited_source = *source;
-  auto run = Run::create(longer, current_options(*current()));
-  if (!run) return tl::unexpected<Error>(run.error());
-  if (auto loaded = (*run)->load_journal(current()->journal()); !loaded) return loaded;
-  (*run)->seek(current()->event());
-  if (current()->branches().size() > 1) keep_current({});
-  set(std::move(*run));
-  return {};
 }
 
 bool LabRuns::restore_previous() {

@@ -54,8 +54,6 @@ class LabRuns {
   /// be told. A source from renamed_source() only renames the servers of the current run, and
   /// kTwoProposersLab starts without the user's actions.
   Result<std::string> apply_setup(const std::string& source);
-  /// Doubles the scenario's duration, up to the limit, and stays at the current event.
-  Result<void> extend();
   /// Returns to the most recently replaced run. Returns false if there is none.
   bool restore_previous();
 

@@ -13,6 +13,7 @@
 #include "trace/text_pool.h"
 #include "ui/chrome/control_bar.h"
 #include "ui/chrome/lab_menu.h"
+#include "ui/chrome/members_menu.h"
 #include "ui/chrome/topbar.h"
 #include "ui/chrome/verdict_bar.h"
 #include "ui/kit/open_menu.h"
@@ -56,12 +57,17 @@ std::string step_announcement(const std::vector<LessonStep>& steps, size_t step)
   return spoken(reached.question == nullptr ? words : concat(words, " Predict: ", reached.question->words));
 }
 
-/// Returns whether the last two actions are those of Replace, which one Undo takes back.
-bool ends_with_replacement(const std::vector<JournalEntry>& journal) {
-  if (journal.size() < 2) return false;
-  const JournalEntry &spare = journal[journal.size() - 2], &change = journal.back();
-  return spare.action.kind == ActionKind::add_spare && change.action.kind == ActionKind::reconfigure &&
-         change.after_event == spare.after_event + 1;
+/// Returns how many of the last actions one Undo takes back: a reconfiguration goes with the spares started
+/// for it.
+size_t count_joint_actions(const std::vector<JournalEntry>& journal) {
+  if (journal.empty() || journal.back().action.kind != ActionKind::reconfigure) return 1;
+  size_t count = 1;
+  for (auto spare = journal.rbegin() + 1;
+       spare != journal.rend() && spare->action.kind == ActionKind::add_spare &&
+       spare->after_event + count == journal.back().after_event;
+       ++spare)
+    ++count;
+  return count;
 }
 
 /// Returns the cluster size that comes with choosing `protocol`, or 0 if the size stays.
@@ -89,8 +95,7 @@ void LabScreen::show(std::unique_ptr<Run> run, bool keeps_previous) {
 
 void LabScreen::show_linked_view(Subject view) {
   if (subjects_.has(view)) return subjects_.open(view);
-  add_notice(concat("The link names the view “", kViewNames[static_cast<size_t>(view)],
-                    "”, which this run does not have."));
+  add_notice(concat("The link names the view “", view_name(view), "”, which this run does not have."));
 }
 
 void LabScreen::replay_actions() {
@@ -208,7 +213,7 @@ void LabScreen::start(std::unique_ptr<RunSource> source) {
   analysis_ = {};
   predictions_ = {};
   marked_.clear();
-  announced_event_ = announced_step_ = 0;
+  announced_event_ = announced_step_ = presses_ = 0;
   if (const auto& servers = player_.observation().servers; !servers.empty())
     selection_.server = servers.front().id;
 }
@@ -291,10 +296,13 @@ bool LabScreen::draw() {
   if (Run* run = player_.simulator()) run->pause_at_tray(user_empties_tray(*run));
   bool animating = player_.advance(shell_.now_s);
   animating |= debugger_.update(animating);
+  animating |= subjects_.work(player_.playback().playing());
+  animating |= follow_presses();
   const Layout layout = make_layout();
   use_phone(layout.phone);
   refresh();
   animating |= analyse(layout);
+  subjects_.refresh(player_, analysis_.report());
   announce_event();
   announce_end();
   update_menus();
@@ -310,7 +318,7 @@ bool LabScreen::draw() {
   draw_workspace(context, layout);
   draw_bar(context, layout);
   if (layout.subject_tabs.width() > 0) subjects_.draw_tab_menu(context, layout.view);
-  if (subjects_.subject()) draw_replace_menu(context, layout.view);
+  if (subjects_.subject()) draw_members_menu(context, layout.view);
   draw_legend_card(context, layout.view);
   if (frame.read_only) selection_.menu = {};  // Every context menu acts on the simulation.
   draw_menus(context);
@@ -364,7 +372,6 @@ void LabScreen::refresh() {
   const bool read = player_.refresh([&](const Observation& last) { return log_area_window(memory_, last); });
   const Run* run = player_.simulator();
   if (compares()) comparison_.refresh(*run, player_.observation(), read);
-  subjects_.refresh(player_);
   if (!read) return;
   marked_.refresh(*player_.source());
   if (run != nullptr) predictions_.refresh(*run);
@@ -393,12 +400,20 @@ bool LabScreen::analyse(const Layout& layout) {
 
 void LabScreen::announce_event() {
   const EventView& event = player_.observation().event;
-  if (player_.source() == nullptr || event.number == announced_event_ ||
+  if (player_.source() == nullptr ||
       ((player_.playback().playing() || (live_ && live_->following())) && event.heartbeat))
     return;
-  announced_event_ = event.number;
-  std::string words =
-      subjects_.subject() ? concat(subjects_.headline(), " ", subjects_.reason(make_frame())) : event.title;
+  if (view()) {
+    // A step can change without the event, because the last one may share it.
+    const ToldStep& told = subjects_.told();
+    std::string words = concat(told.headline, " ", told.reason, told.remark.empty() ? "" : " ", told.remark);
+    const bool is_new = std::exchange(announced_step_text_, words) != words;
+    if (std::exchange(announced_event_, event.number) != event.number || (is_new && !shell_.notice.visible()))
+      shell_.semantics.say(words);
+    return;
+  }
+  if (std::exchange(announced_event_, event.number) == event.number) return;
+  std::string words = event.title;
   const int index = present_step(player_.narration());
   const size_t step = index < 0 ? 0 : static_cast<size_t>(index) + 1;
   if (std::exchange(announced_step_, step) != step && step > 0) {
@@ -441,7 +456,7 @@ HelpWords LabScreen::help(const Frame& frame) const {
 
 void LabScreen::handle_keys(Context& context) {
   handle_transport_keys(context);
-  handle_milestone_keys(context);
+  handle_story_keys(context);
   if (key_pressed(ImGuiKey_Escape)) handle_escape();
   if (!shell_.letter_keys) return;
   // The zoom keys act on simulated time while a view with that axis is open.
@@ -459,20 +474,20 @@ void LabScreen::handle_keys(Context& context) {
   timeline_view_.event_order = event_order;
 }
 
-void LabScreen::handle_milestone_keys(Context& context) {
-  const bool has_milestones = subjects_.subject().has_value();
+void LabScreen::handle_story_keys(Context& context) {
+  const bool has_story = subjects_.subject().has_value();
   // Elsewhere these two keys scroll the open tool.
-  if (has_milestones || workspace_.presenting) {
+  if (has_story || workspace_.presenting) {
     if (key_pressed(ImGuiKey_PageDown, true)) ask(context, cmd::Step{});
     if (key_pressed(ImGuiKey_PageUp, true)) ask(context, cmd::StepBack{});
   }
-  if (!has_milestones) return;
+  if (!has_story) return;
   for (Command& command : context.commands) {
     const auto* step = command_if<cmd::Step>(command);
     const auto* back = command_if<cmd::StepBack>(command);
     if ((step != nullptr && step->until == StepUnit::change) ||
         (back != nullptr && back->until == StepUnit::change))
-      command = cmd::StepMilestone{back != nullptr};
+      command = cmd::StepStory{back != nullptr};
   }
 }
 
@@ -526,6 +541,7 @@ void LabScreen::apply(const Command& command) {
 
 void LabScreen::apply_to_player(const PlayerCommand& command) {
   Run* run = player_.simulator();
+  presses_ = 0;
   if (std::holds_alternative<cmd::Undo>(command) && run != nullptr && runs_.previous().undo_restores(*run))
     return apply_to_simulation(cmd::RestoreRun{}, *run);
   if (std::holds_alternative<cmd::Play>(command) && at_open_end(player_) &&
@@ -536,15 +552,22 @@ void LabScreen::apply_to_player(const PlayerCommand& command) {
   const auto* step = std::get_if<cmd::Step>(&command);
   if (step != nullptr && step->until.unit != StepUnit::change && at_open_end(player_) &&
       player_.end_us() < kMaxScenarioDurationUs) {
-    apply_to_simulation(cmd::ExtendRun{}, *run);
-    player_.play(false);
+    extend_run();
+    run = player_.simulator();
   }
-  const bool undoes_replacement = std::holds_alternative<cmd::Undo>(command) && view() && run != nullptr &&
-                                  ends_with_replacement(run->journal());
-  const size_t actions = undoes_replacement ? run->journal().size() : 0;
+  const size_t actions = run != nullptr ? run->journal().size() : 0;
+  const size_t joint = std::holds_alternative<cmd::Undo>(command) && view() && run != nullptr
+                           ? count_joint_actions(run->journal())
+                           : 1;
   player_.apply(command, shell_);
   // The first Undo may have taken back a change of the rules instead.
-  if (undoes_replacement && run->journal().size() + 1 == actions) player_.apply(command, shell_);
+  for (size_t undone = 1; undone < joint && run->journal().size() + undone == actions; ++undone)
+    player_.apply(command, shell_);
+  if (std::holds_alternative<cmd::Perform>(command) && run != nullptr && !run->journal().empty() &&
+      run->journal().back().after_event + 1 == run->event()) {
+    subjects_.set_follows(true);
+    subjects_.follow_to(run->event());
+  }
   // A run pauses at its first violation, but a counterexample continues until the damage shows.
   const std::optional<Diagnosis>& diagnosis = debugger_.state().diagnosis;
   if (std::holds_alternative<cmd::ToEnd>(command) && diagnosis && run != nullptr && !run->at_pause() &&
@@ -569,8 +592,24 @@ void LabScreen::apply_to_view(const ViewCommand& command) {
                    subjects_.open(std::nullopt);
                    workspace_.show_panel(panel.id);
                  },
-                 [&](const cmd::ShowSubject& show) { subjects_.open(show.subject); },
-                 [&](const cmd::StepMilestone& step) { step_to_milestone(step.backwards); },
+                 [&](const cmd::ShowSubject& show) {
+                   // Coming from Everything is no choice among the views.
+                   if (view() && show.subject) subjects_.set_follows(false);
+                   const Run* run = player_.simulator();
+                   if (!view() && show.subject && run != nullptr && run->event() == 0)
+                     if (const uint64_t opening = counterexample_opening(*run); opening != 0)
+                       apply(cmd::SeekEvent{opening});
+                   subjects_.open(show.subject);
+                 },
+                 [&](const cmd::StepStory& step) { step_story(step.backwards); },
+                 [&](const cmd::ShowStoryStep& step) {
+                   apply(cmd::SeekEvent{step.event});
+                   subjects_.follow_to(step.event);
+                 },
+                 [&](const cmd::FollowStory& follow) {
+                   subjects_.set_follows(follow.follows);
+                   if (source != nullptr) subjects_.follow_to(source->event());
+                 },
                  [&](const cmd::OpenMessageFilter& open) { run_menu_.open(RunMenu::Page::shown, open.at); },
                  [&](const cmd::TogglePresenter&) { toggle_lecture(); },
                  [&](const cmd::Unmark&) { unmark(); },
@@ -622,10 +661,7 @@ void LabScreen::apply_to_simulation(const SimulationCommand& command, Run& run) 
                    show_warnings();
                  },
                  [&](const cmd::ExtendRun&) {
-                   if (const auto extended = runs_.extend(); !extended)
-                     return shell_.notice.show_error(extended.error().text);
-                   start(runs_.source());
-                   player_.play(true);
+                   if (extend_run()) player_.play(true);
                  },
                  [&](const cmd::SetProtocol& protocol) {
                    options.protocol = protocol.id;
@@ -643,29 +679,79 @@ void LabScreen::apply_to_simulation(const SimulationCommand& command, Run& run) 
   keep_clock_mode(view_before, timeline_view_);
 }
 
-void LabScreen::step_to_milestone(bool backwards) {
+void LabScreen::step_story(bool backwards) {
   if (!view()) return;
   player_.play(false);
-  subjects_.refresh(player_);
+  if (!backwards) {
+    ++presses_;
+    return;
+  }
   // A clicker alone leads through all demonstrations, and back.
-  if (const size_t due = subjects_.due_demonstration(); due != 0 && !backwards) return demonstrate(due);
-  if (Run* run = player_.simulator(); backwards && subjects_.is_at_opening() &&
-                                      runs_.previous().undo_restores(*run) &&
+  if (Run* run = player_.simulator(); subjects_.is_at_opening() && runs_.previous().undo_restores(*run) &&
                                       runs_.previous().top()->scenario().topic == kDemonstrationTopic &&
                                       runs_.previous().top()->scenario().title != run->scenario().title)
     return apply_to_simulation(cmd::RestoreRun{}, *run);
-  if (const std::optional<uint64_t> event = subjects_.find_milestone(backwards))
-    apply(cmd::SeekEvent{*event, true});
+  apply(cmd::SeekEvent{subjects_.go_back(), true});
+}
+
+bool LabScreen::follow_presses() {
+  constexpr uint64_t kEventsPerFrame = 1000;
+  if (!view()) presses_ = 0;
+  if (presses_ == 0) return false;
+  const uint32_t later_presses = presses_ - 1;
+  if (const size_t due = subjects_.due_demonstration(selection_); due != 0) {
+    demonstrate(due);
+  } else {
+    const std::optional<StoryCursor::Place> place = subjects_.next_place();
+    if (!place) return true;
+    if (Run* run = player_.simulator()) {
+      if (place->moment.time_us > run->end_us()) {
+        presses_ = extend_run() ? later_presses + 1 : 0;
+        return true;
+      }
+      // A distant step is computed over several frames, while the view stays where it is.
+      if (const uint64_t known = run->simulation().last_event();
+          place->moment.event > known + kEventsPerFrame) {
+        const uint64_t position = run->event();
+        run->seek(known + kEventsPerFrame);
+        run->seek(position);
+        if (run->simulation().last_event() > known) return true;
+      }
+    }
+    subjects_.go_forward(*place);
+    apply(cmd::SeekEvent{place->moment.event, true});
+  }
+  presses_ = later_presses;
+  return true;
+}
+
+bool LabScreen::own_run() {
+  if (!borrows()) return true;
+  auto copy = runs_.copy(runs_.current()->options());
+  if (copy)
+    show_copy(std::move(*copy));
   else
-    shell_.semantics.say(subjects_.reason(make_frame()));
+    shell_.notice.show_error(copy.error().text);
+  return copy.has_value();
+}
+
+bool LabScreen::extend_run() {
+  if (!own_run()) return false;
+  const Result<void> extended = player_.simulator()->extend();
+  if (!extended) shell_.notice.show_error(extended.error().text);
+  player_.invalidate();
+  return extended.has_value();
 }
 
 void LabScreen::demonstrate(size_t position) {
   const Demonstration& demonstration = demonstrations()[position];
-  // The protocol and its disabled rules carry over, but the demonstrations are written for five servers.
-  const RunOptions& current = player_.simulator()->options();
+  const Run& current = *player_.simulator();
   RunOptions options;
-  if (subjects_.has(demonstration.subject)) options = {current.protocol, current.seed, current.switches_off};
+  if (subjects_.has(demonstration.subject)) {
+    options = {current.options().protocol, current.options().seed, current.options().switches_off};
+    if (current.scenario().topic == kDemonstrationTopic)
+      options.servers = static_cast<uint32_t>(current.scenario().world.servers.size());
+  }
   show(start_demonstration(demonstration, options), true);
   subjects_.open(demonstration.subject);
 }
@@ -708,11 +794,7 @@ void LabScreen::start_over(const RunOptions& options, bool replay) {
 }
 
 void LabScreen::compare_with(const RightSide& right) {
-  if (borrows()) {  // The lesson's own run must stay as it is.
-    auto copy = runs_.copy(runs_.current()->options());
-    if (!copy) return shell_.notice.show_error(copy.error().text);
-    show_copy(std::move(*copy));
-  }
+  if (!own_run()) return;
   Run& run = *player_.simulator();
   shell_.notice.dismiss();
   comparison_ = {};

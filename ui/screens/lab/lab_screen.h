@@ -91,8 +91,8 @@ class LabScreen final : public AppScreen {
   void announce_end();
   void update_menus();
   void handle_keys(Context& context);
-  /// Lets the arrows and a clicker move by milestones.
-  void handle_milestone_keys(Context& context);
+  /// Lets the arrows and a clicker move through the story.
+  void handle_story_keys(Context& context);
   void handle_escape();
   void draw_workspace(Context& context, const Layout& layout);
   void draw_bar(Context& context, const Layout& layout);
@@ -100,7 +100,14 @@ class LabScreen final : public AppScreen {
   void apply_to_player(const PlayerCommand& command);
   void apply_to_view(const ViewCommand& command);
   void apply_to_simulation(const SimulationCommand& command, Run& run);
-  void step_to_milestone(bool backwards);
+  void step_story(bool backwards);
+  /// Carries out a press of Next, or one frame's share of it. Returns whether presses are left.
+  bool follow_presses();
+  /// Doubles the simulation's duration. Returns false, after saying why, if that is not possible.
+  bool extend_run();
+  /// Replaces a lesson's run, which must stay as it is, by a copy. Returns false, after saying why, if that
+  /// fails.
+  bool own_run();
   void demonstrate(size_t position);
   void toggle_lecture();
   void show_known_bug(const std::string& switch_id);
@@ -128,9 +135,11 @@ class LabScreen final : public AppScreen {
   LabDebugger debugger_{
       shell_, runs_, player_, workspace_, run_menu_.pauses, [this] { start(runs_.source()); }};
   TimeUs followed_us_ = -1;  ///< The playhead's position when the timeline last followed it.
+  uint32_t presses_ = 0;     ///< The presses of Next that wait for the story or for the run.
   bool announced_end_ = false;
   uint64_t announced_event_ = 0;
-  size_t announced_step_ = 0;  ///< Counted from 1; 0 before the first step.
+  std::string announced_step_text_;  ///< What a step-by-step view has last said.
+  size_t announced_step_ = 0;        ///< Counted from 1; 0 before the first step.
 };
 
 }  // namespace paxoscope::ui

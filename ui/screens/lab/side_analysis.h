@@ -28,6 +28,9 @@ class SideAnalysis {
     if (!recorded_leaders_) recorded_leaders_.emplace(recording);
   }
 
+  /// Returns the verdict on the run's present state, or null while there is none.
+  [[nodiscard]] const ProgressReport* report() const { return progress_ ? progress_->report() : nullptr; }
+
   void add_to(FrameSetting& frame) const {
     frame.progress = progress_ ? &*progress_ : nullptr;
     frame.progress_is_hidden = causes_ && !progress_;

@@ -6,29 +6,76 @@
 #include <utility>
 
 #include "base/text.h"
+#include "scenarios/engine/run/experiment_file.h"
 #include "ui/chrome/control_bar.h"
-#include "ui/chrome/subject_bars.h"
 #include "ui/chrome/wrapped_text.h"
 #include "ui/kit/magnified.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lab/step_bar.h"
 #include "ui/views/cluster/stage.h"
 #include "ui/views/following/server_following.h"
-#include "ui/views/progress/progress_watch.h"
+#include "ui/views/subjects/choice_cards.h"
 #include "ui/views/subjects/subject_view.h"
 
 namespace paxoscope::ui {
 namespace {
 
-/// Draws `content` as large as fits into `area`, from `style`'s size down. Returns its height.
-float draw_fitted_text(const Rect& area, TextStyle style, const std::string& content) {
-  constexpr float kMinSize = 12, kLinePitch = 1.25f;
+/// Returns `style`, with the largest size up to its own at which `content` fits.
+TextStyle fitted_style(TextStyle style, float width, float height, const std::string& content) {
+  constexpr float kMinSize = 11, kLinePitch = 1.25f;
   for (;; --style.size) {
     style.line_height = std::round(style.size * kLinePitch);
-    if (style.size <= kMinSize || wrapped_text(nullptr, {}, area.width(), style, content) <= area.height())
-      break;
+    if (style.size <= kMinSize || wrapped_text(nullptr, {}, width, style, content) <= height) return style;
   }
-  return wrapped_text(&canvas(), area.min, area.width(), style, content);
+}
+
+/// Draws `content` as large as fits into `area`, from `style`'s size down. Returns its height.
+float draw_fitted_text(const Rect& area, const TextStyle& style, const std::string& content) {
+  return wrapped_text(&canvas(), area.min, area.width(),
+                      fitted_style(style, area.width(), area.height(), content), content);
+}
+
+/// Draws what the script says at the foot of `area`, and returns where it begins.
+float draw_remark(Context& context, const Rect& area, const std::string& remark) {
+  const float padding = px(phone() ? 4 : 8), indent = px(phone() ? 10 : 16),
+              width = area.width() - indent - padding;
+  const TextStyle style = fitted_style({.size = phone() ? 13.0f : 17.0f, .colour = ink.body}, width,
+                                       area.height() * 0.3f, remark);
+  const Rect card{{area.min.x, area.max.y - wrapped_text(nullptr, {}, width, style, remark) - 2 * padding},
+                  area.max};
+  rounded_rect(canvas(), card, px(4), ink.bg2, 0, 0);
+  canvas().AddRectFilled(card.min, {card.min.x + px(3), card.max.y}, ink.accent);
+  wrapped_text(&canvas(), {card.min.x + indent, card.min.y + padding}, width, style, remark);
+  context.semantics.add("remark", SemanticRole::text, "The script says", remark, card);
+  return card.min.y;
+}
+
+/// Draws the suggestions at the foot of `area`, and returns where they begin.
+float draw_suggestions(Context& context, const Rect& area, const std::vector<Suggestion>& suggestions) {
+  const bool is_low = phone() || area.height() < px(300);
+  const Rect row{{area.min.x, area.max.y - px(is_low ? 44 : 68)}, area.max};
+  if (!is_low) text({row.min.x, row.min.y - px(14)}, Font::regular, 15, ink.text2, "What next?");
+  std::vector<ChoiceCard> cards;
+  cards.reserve(suggestions.size());
+  for (const Suggestion& one : suggestions) cards.push_back({one.title, one.question});
+  if (const std::optional<size_t> chosen =
+          draw_choice_cards(context, "suggestion", row, cards, kMaxSuggestions))
+    for (const Action& action : suggestions[*chosen].actions) perform(context, action);
+  return row.min.y - px(is_low ? 0 : 24);
+}
+
+/// Says in the last column of a table of logs who answers clients, and who is cut off from that server.
+void add_standing_notes(const ClusterStanding& standing, PictureTable& table) {
+  if (standing.leader == 0 || table.columns.empty() || !table.columns.back().heading.empty()) return;
+  const ServerSet cut_off =
+      standing.members & standing.network.running() & ~standing.network.peers_of(standing.leader);
+  for (PictureTable::Row& row : table.rows) {
+    const ServerSet servers = row.cells.front().front().servers;
+    if (servers == server_bit(standing.leader))
+      row.cells.back() = {{"Answers clients", PictureSpan::Tone::good}};
+    else if ((servers & ~cut_off) == 0)
+      row.cells.back() = {{"Cut off", PictureSpan::Tone::faint}};
+  }
 }
 
 /// A view's texts describe our protocols, so a trace of the user's own Raft has none.
@@ -47,7 +94,8 @@ const SubjectCatalogue* subjects_of(const Run* run) {
 void SubjectWorkspace::open(std::optional<Subject> subject) {
   subject_ = has_subjects() ? subject : std::nullopt;
   sheet_ = PhoneSheet::none;
-  moves_.clear();
+  followed_event_.reset();
+  if (cursor_) cursor_->forget_moves();
   if (subject_ && !has(*subject_)) subject_ = catalogue_->subjects.front().subject;
 }
 
@@ -67,18 +115,25 @@ void SubjectWorkspace::attach(const RunSource* source) {
   run_ = source != nullptr ? source->simulator() : nullptr;
   recording_ = source != nullptr ? source->recording() : nullptr;
   catalogue_ = recording_ != nullptr ? subjects_of(*recording_) : subjects_of(run_);
-  demonstration_ =
-      run_ != nullptr && run_->options().servers == 0 ? find_demonstration(run_->scenario()) : nullptr;
-  index_.reset();
+  demonstration_ = run_ != nullptr ? find_demonstration(run_->scenario()) : nullptr;
+  cursor_.reset();
   described_.reset();
   open(subject_);
+  // A demonstration keeps to its own subject until the user takes part.
+  follows_ =
+      demonstration_ == nullptr || demonstration_ == &demonstrations().front() || !run_->journal().empty();
 }
 
-MilestoneIndex& SubjectWorkspace::index() {
-  const ObservedRun run = observed();
-  if (std::exchange(indexed_revision_, run.revision()) == run.revision() && index_) return *index_;
-  moves_.clear();
-  return index_.emplace(run, *catalogue_);
+StoryCursor& SubjectWorkspace::cursor() {
+  const bool has_set_up = run_ != nullptr && run_->scenario().topic == kDemonstrationTopic;
+  return cursor_ ? *cursor_
+                 : cursor_.emplace(observed(), *catalogue_, has_set_up ? kDemonstrationStartUs : 0);
+}
+
+bool SubjectWorkspace::work(bool is_playing) {
+  // The verdict on progress plays as many events in a frame.
+  constexpr uint64_t kEventsWhilePaused = 1000, kEventsWhilePlaying = 400;
+  return subject_ && !cursor().advance(is_playing ? kEventsWhilePlaying : kEventsWhilePaused);
 }
 
 bool SubjectWorkspace::invites() const {
@@ -91,51 +146,123 @@ bool SubjectWorkspace::invites() const {
   });
 }
 
-size_t SubjectWorkspace::following_demonstration() const {
+size_t SubjectWorkspace::due_demonstration(const Selection& selection) const {
   const std::span<const Demonstration> all = demonstrations();
-  // Once the user has acted in the start, it is their own experiment.
-  if (demonstration_ == nullptr || (demonstration_ == &all.front() && !run_->journal().empty())) return 0;
+  // Once the user has acted, or is about to, it is their own experiment.
+  if (demonstration_ == nullptr || !run_->journal().empty() || selection.picker.waits() ||
+      (demonstration_ == &all.front() ? !invites() : stage_ != Stage::rest))
+    return 0;
   for (auto i = static_cast<size_t>(demonstration_ - all.data()) + 1; i < all.size(); ++i)
     if (has(all[i].subject)) return i;
   return 0;
 }
 
-size_t SubjectWorkspace::due_demonstration() const {
-  return invites() || is_at_last_milestone_ ? following_demonstration() : 0;
+void SubjectWorkspace::go_forward(const StoryCursor::Place& place) {
+  resting_pointer_ = ImGui::GetIO().MousePos;
+  cursor().go_forward(place, *subject_);
+  follow_to(place.moment.event);
 }
 
-void SubjectWorkspace::refresh(const RunPlayer& player) {
+uint64_t SubjectWorkspace::go_back() {
+  resting_pointer_ = ImGui::GetIO().MousePos;
+  const StoryCursor::Place place = cursor().go_back(only_subject());
+  followed_event_.reset();
+  if (!place.has_view)
+    follow_to(place.moment.event);
+  else if (follows_)
+    subject_ = place.view;
+  return place.moment.event;
+}
+
+void SubjectWorkspace::refresh(RunPlayer& player, const ProgressReport* progress) {
   if (!subject_) return;
   const ObservedRun run = observed();
-  const Moment moment{run.revision(), run.event(), *subject_, player.window().first, player.window().count};
-  if (std::exchange(described_, moment) == moment) return;
-  picture_ = describe_subject({run, *catalogue_, player.observation(), player.window(), *subject_, invites()},
-                              index());
-  strip_ = stage_strip(run, *find_subject(*catalogue_, *subject_), index().passed(*subject_));
-  is_at_last_milestone_ = false;
+  cursor().advance(0);
+  const StoryStep* step = invites() ? nullptr : cursor().current();
+  if (followed_event_ != run.event()) followed_event_.reset();
+  if (followed_event_ && step != nullptr) {
+    followed_event_.reset();
+    const std::optional<Subject> shown = tell_step(cursor().story(), *step, {player.observation()}).subject;
+    // The user's own action leaves them in a view that has something to say about it.
+    const Milestone& leading = leading_milestone(*catalogue_, *step, subject_);
+    const bool stays = kind_of(*step) == StepKind::action && belongs_to(*catalogue_, leading, *subject_);
+    if (follows_ && shown && !stays) subject_ = shown;
+  }
+  const Moment moment{run.revision(),
+                      cursor().story().revision(),
+                      run.event(),
+                      step,
+                      *subject_,
+                      follows_,
+                      player.window().first,
+                      player.window().count,
+                      player.playback().playing()};
+  if (std::exchange(described_, moment) == moment && !(told_.wants_progress && progress != nullptr)) return;
+
   is_at_opening_ = demonstration_ != nullptr && run_->journal().empty() &&
                    run_->now_us() <= demonstration_->opens_us &&
                    run_->simulation().situation().world.next_event_us() > demonstration_->opens_us;
+  tell(player, step, progress);
+  list_steps();
 }
 
-std::optional<uint64_t> SubjectWorkspace::find_milestone(bool backwards) {
-  resting_pointer_ = ImGui::GetIO().MousePos;
-  if (!backwards) {
-    const std::optional<Milestone> next = index().next(*subject_);
-    is_at_last_milestone_ = !next;
-    if (!next) return std::nullopt;
-    moves_.push_back({observed().event(), next->event});
-    return next->event;
+void SubjectWorkspace::tell(RunPlayer& player, const StoryStep* step, const ProgressReport* progress) {
+  const ObservedRun run = observed();
+  const Observation& seen = player.observation();
+  const Milestone* leading = step != nullptr ? &leading_milestone(*catalogue_, *step, subject_) : nullptr;
+  stage_ = leading != nullptr ? std::optional(leading->stage) : std::nullopt;
+  // A heartbeat's sentence is not worth reading while the run plays, or where the user has only stopped to
+  // act.
+  const std::vector<OriginRecord>& origins = run.timeline().origins;
+  const bool is_idle =
+      seen.event.title.empty() ||
+      (seen.event.heartbeat &&
+       (player.playback().playing() || is_at_opening_ ||
+        (run.event() + 1 < origins.size() && origins[run.event() + 1].kind == EventKind::action)));
+  tells_heartbeat_ = step == nullptr && seen.event.heartbeat && !is_idle;
+  if (step != nullptr)
+    told_ = tell_step(cursor().story(), *step, {seen, player.narration(), subject_, progress});
+  else if (is_idle)
+    told_ = {state_headline(seen)};
+  else
+    told_ = {seen.event.title, seen.event.reasons.empty() ? seen.event.subtitle : seen.event.reasons};
+  if (demonstration_ == &demonstrations().front() ? invites() && is_idle
+                                                  : is_at_opening_ && has(demonstration_->subject))
+    if (std::string introduction =
+            demonstration_->script(static_cast<uint32_t>(run_->scenario().world.servers.size())).introduction;
+        !introduction.empty())
+      told_.reason = std::move(introduction);
+
+  const bool is_rest = stage_ == Stage::rest;
+  picture_ = describe_subject({run, *catalogue_, seen, *subject_, is_rest ? nullptr : leading, invites()});
+  suggestions_.clear();
+  if (!is_rest || run_ == nullptr) return;
+  const std::unique_ptr<ClusterFacts> facts = run.facts_at(run.event());
+  const ClusterStanding standing(*facts);
+  add_standing_notes(standing, picture_.servers);
+  suggestions_ = suggest_actions(phrases_of(run), *facts, standing, next_write(seen));
+}
+
+void SubjectWorkspace::list_steps() {
+  strip_ = {};
+  if (invites()) return;
+  const Story& story = cursor().story();
+  strip_.steps_ahead = story.is_complete() ? cursor().count_ahead(only_subject()) : 0;
+  const std::vector<const StoryStep*> passed = cursor().passed(only_subject());
+  const size_t count = std::min(passed.size(), StoryStrip::kMaxItems - (stage_ == Stage::rest ? 0 : 1));
+  for (const StoryStep* step : std::span(passed).last(count)) {
+    const Milestone& first = step->milestones.front();
+    const bool is_action = kind_of(*step) == StepKind::action;
+    const std::optional<Subject> subject =
+        subject_of(*catalogue_, leading_milestone(*catalogue_, *step, only_subject()));
+    const char* caption = is_action  ? (!first.is_scripted ? "You"
+                                        : run_ != nullptr  ? "Script"
+                                                           : "")
+                          : !subject ? ""
+                                     : find_subject(*catalogue_, follows_ ? *subject : *subject_)->name;
+    strip_.passed.push_back({caption, step_label(story, *step, only_subject()),
+                             first.stage == Stage::rest ? observed().event() : step->event, is_action});
   }
-  std::span<const Milestone> passed = index().passed(*subject_);
-  if (!moves_.empty() && moves_.back().to == observed().event()) {
-    const uint64_t from = moves_.back().from;
-    moves_.pop_back();
-    return from;
-  }
-  moves_.clear();
-  if (!passed.empty() && passed.back().event == observed().event()) passed = passed.first(passed.size() - 1);
-  return passed.empty() ? 0 : passed.back().event;
 }
 
 Layout SubjectWorkspace::layout(const Rect& view, bool is_lecture) const {
@@ -149,11 +276,11 @@ void SubjectWorkspace::draw_tabs(Context& context, const Rect& row) const {
   const Rect buttons{{row.min.x, row.middle().y - half},
                      {row.max.x - px(phone() ? 4 : 16), row.middle().y + half}};
   const float right = subject_ ? draw_verdict_buttons(context, buttons) : row.max.x;
-  draw_subject_tabs(context, {row.min, {right, row.max.y}}, *catalogue_, subject_);
+  draw_subject_tabs(context, {row.min, {right, row.max.y}}, {*catalogue_, subject_, follows_});
 }
 
 void SubjectWorkspace::draw_tab_menu(Context& context, const Rect& view) const {
-  draw_subject_menu(context, view, *catalogue_, subject_);
+  draw_subject_menu(context, view, {*catalogue_, subject_, follows_});
 }
 
 void SubjectWorkspace::draw(Context& context, const Layout& layout, const Observation& cluster,
@@ -163,19 +290,18 @@ void SubjectWorkspace::draw(Context& context, const Layout& layout, const Observ
     const Magnified magnified(layout.zoom);
     draw_headline(context, layout);
     draw_network(context, layout.run.cluster, cluster);
-    if (sheet_ == PhoneSheet::none) {
-      const Rect& area = layout.stage;
-      const float height = draw_subject_view(context, area, picture_);
-      if (invites())
-        draw_invitations(context, {{area.min.x, area.min.y + height + px(phone() ? 6 : 16)}, area.max});
-    }
+    if (sheet_ == PhoneSheet::none) draw_picture(context, layout.stage);
   }
   if (sheet_ == PhoneSheet::actions)
     draw_subject_act_sheet(context, layout.actions);
   else
-    draw_stage_strip(context, layout.scrubber, strip_);
+    draw_story_strip(context, layout.scrubber, strip_);
+  NextButton next;
+  if (const size_t due = due_demonstration(context.selection); due != 0)
+    next = invites() ? NextButton{"First demonstration", "First demo", demonstrations()[due].title}
+                     : NextButton{"Next demonstration", "Next demo", demonstrations()[due].title};
   const bool toggles_sheet =
-      draw_subject_controls(context, layout.controls, menu, sheet_ == PhoneSheet::actions);
+      draw_subject_controls(context, layout.controls, menu, sheet_ == PhoneSheet::actions, next);
   if (toggles_sheet) sheet_ = sheet_ == PhoneSheet::none ? PhoneSheet::actions : PhoneSheet::none;
   context.animating |= toggles_sheet;
 }
@@ -189,6 +315,10 @@ void SubjectWorkspace::draw_network(Context& context, const Rect& area, const Ob
     std::erase_if(thinned.emplace(cluster).messages, [&](const MessageView& message) {
       return message.from != picture_.actor && message.to != picture_.actor;
     });
+  // The headline counts the servers that have joined, but a candidate's label only the replies that have
+  // arrived.
+  if (stage_ == Stage::majority_joined)
+    for (ServerView& server : (thinned ? *thinned : thinned.emplace(cluster)).servers) server.support.clear();
   const Frame frame = context.frame.with(thinned ? *thinned : cluster, context.frame.timeline);
   Context lagging = context.with(frame);
 
@@ -205,36 +335,16 @@ void SubjectWorkspace::draw_network(Context& context, const Rect& area, const Ob
   const std::string note =
       is_thinned ? concat("Only ", server_name(cluster, picture_.actor), "'s messages are drawn") : "";
   draw_stage(lagging, area,
-             {.name = note, .is_step_by_step = true, .shows_election = subject_ == Subject::election});
+             {.name = note,
+              .is_step_by_step = true,
+              .shows_election = subject_ == Subject::election,
+              .tells_heartbeat = tells_heartbeat_});
   io.MousePos = pointer;
   if (context.selection.server == 0) context.selection.server = selected;
 }
 
-std::string SubjectWorkspace::reason(const Frame& frame) const {
-  if (!is_at_last_milestone_) {
-    const bool introduces = demonstration_ == &demonstrations().front()
-                                ? invites()
-                                : is_at_opening() && has(demonstration_->subject);
-    return introduces ? demonstration_->introduction : picture_.reason;
-  }
-  if (recording_ != nullptr) return "This view has no further step in the recording.";
-  const TimeUs horizon_us = MilestoneIndex::kHorizonTimeouts * run_->scenario().world.election_timeout_us;
-  const std::string ending =
-      run_->now_us() + horizon_us > run_->end_us()
-          ? concat("This view has no further step before the run ends, at ", time_label(run_->end_us()), ".")
-          : "This view has no further step.";
-  const ProgressWatch* progress = frame.progress;
-  if (progress != nullptr && progress->report() != nullptr &&
-      progress->report()->verdict >= ProgressVerdict::unstable)
-    return concat(ending, " ", progress->summary());
-  const size_t following = following_demonstration();
-  return following == 0 ? concat(ending, " Propose a command, or cause a fault.")
-                        : concat(ending, " Press Next again for “", demonstrations()[following].title, "”.");
-}
-
 void SubjectWorkspace::draw_headline(Context& context, const Layout& layout) const {
   const Rect& area = layout.run.step;
-  const std::string words = reason(context.frame);
   const float margin = px(phone() ? 12 : 22);
   const Rect box{{area.min.x + margin, area.min.y + px(phone() ? 4 : 10)}, {area.max.x - margin, area.max.y}};
   const float height = draw_fitted_text({box.min, {box.max.x, box.min.y + box.height() * 0.45f}},
@@ -243,33 +353,33 @@ void SubjectWorkspace::draw_headline(Context& context, const Layout& layout) con
                                                  : layout.is_lecture ? 30.0f
                                                                      : 26.0f,
                                          .colour = ink.text},
-                                        picture_.headline);
+                                        told_.headline);
   draw_fitted_text({{box.min.x, box.min.y + height + px(2)}, box.max},
                    {.size = phone()             ? 14.0f
                             : layout.is_lecture ? 25.0f
                                                 : 18.0f,
-                    .colour = is_at_last_milestone_ ? ink.accent : ink.body},
-                   words);
-  context.semantics.add("stage title", SemanticRole::heading, picture_.headline, words, box);
+                    .colour = ink.body},
+                   told_.reason);
+  context.semantics.add("stage title", SemanticRole::heading, told_.headline, told_.reason, box);
 }
 
-void SubjectWorkspace::draw_invitations(Context& context, Rect area) const {
-  const std::span<const Demonstration> all = demonstrations();
+void SubjectWorkspace::draw_picture(Context& context, Rect area) const {
   const float gap = px(phone() ? 4 : 10);
-  const float height = std::min(px(76), std::floor(area.height() / static_cast<float>(all.size() - 1)) - gap);
-  for (size_t i = 1; i < all.size(); ++i) {
-    if (!has(all[i].subject)) continue;
-    const Rect card{area.min, {area.max.x, area.min.y + height}};
-    rounded_rect(canvas(), card, px(8), hovered(card) ? ink.bg3 : ink.bg2, ink.line2, px(1));
-    const float x = card.min.x + px(phone() ? 12 : 18), room = card.max.x - x - px(8),
-                size = phone() ? 14 : 18;
-    elided_text({x, card.middle().y - px(size * 0.66f)}, Font::semibold, size, ink.text, all[i].title, room);
-    elided_text({x, card.middle().y + px(size * 0.66f)}, Font::regular, size - 2, ink.body, all[i].invitation,
-                room);
-    if (hot_area(context, concat("demonstration ", i), card, all[i].title, all[i].invitation))
-      ask(context, cmd::Demonstrate{i});
-    area.min.y += height + gap;
+  if (!suggestions_.empty() && !context.frame.read_only)
+    area.max.y = draw_suggestions(context, area, suggestions_) - gap;
+  if (!told_.remark.empty()) area.max.y = draw_remark(context, area, told_.remark) - gap;
+  area.min.y += draw_subject_view(context, area, picture_) + gap;
+  if (!invites()) return;
+  std::vector<ChoiceCard> cards;
+  std::vector<size_t> positions;
+  for (size_t i = 1; i < demonstrations().size(); ++i) {
+    if (!has(demonstrations()[i].subject)) continue;
+    cards.push_back({demonstrations()[i].title, demonstrations()[i].invitation});
+    positions.push_back(i);
   }
+  const size_t columns = area.height() >= px(phone() ? 44 : 48) * static_cast<float>(cards.size()) ? 1 : 2;
+  if (const std::optional<size_t> chosen = draw_choice_cards(context, "demonstration", area, cards, columns))
+    ask(context, cmd::Demonstrate{positions[*chosen]});
 }
 
 }  // namespace paxoscope::ui

@@ -1,4 +1,4 @@
-// The lab's step-by-step views: the cluster beside one large picture, moved from milestone to milestone.
+// The lab's step-by-step views: the cluster beside one large picture, moved through the run's story.
 #pragma once
 
 #include <cstdint>
@@ -7,10 +7,13 @@
 #include <tuple>
 #include <vector>
 
+#include "scenarios/analysis/story/step_text.h"
+#include "scenarios/analysis/story/story_cursor.h"
+#include "scenarios/analysis/story/suggestions.h"
 #include "scenarios/analysis/subjects/describe_subject.h"
-#include "scenarios/analysis/subjects/milestone_text.h"
 #include "ui/chrome/layout.h"
 #include "ui/chrome/phone.h"
+#include "ui/chrome/subject_bars.h"
 #include "ui/screens/common/run_player.h"
 #include "ui/screens/lab/demonstrations.h"
 #include "ui/views/menus/run_menu.h"
@@ -28,23 +31,33 @@ class SubjectWorkspace {
   [[nodiscard]] bool has(Subject subject) const {
     return has_subjects() && find_subject(*catalogue_, subject) != nullptr;
   }
-  [[nodiscard]] const std::string& headline() const { return picture_.headline; }
-  /// Returns the text under the headline. `frame` has the verdict on progress.
-  [[nodiscard]] std::string reason(const Frame& frame) const;
+  [[nodiscard]] const ToldStep& told() const { return told_; }
 
   /// Opens a subject, or Everything. If the protocol lacks the subject, its first one opens.
   void open(std::optional<Subject> subject);
   /// Opens the subject that the run's first fault is most likely to be about. Requires a simulation.
   void open_likeliest();
+  /// While the view follows the story, each step opens its own. Otherwise Next keeps to the open subject.
+  void set_follows(bool follows) { follows_ = follows; }
+  /// Lets the view follow the step at `event`, once the run is there and the story has it.
+  void follow_to(uint64_t event) { followed_event_ = event; }
   /// Shows `source`, which may be null, in the same view if possible. Call it whenever the run is replaced.
   void attach(const RunSource* source);
-  /// Describes the player's moment, if that has changed. Requires an open subject, as does what follows.
-  void refresh(const RunPlayer& player);
-  /// Returns the event of the next or the previous milestone. If there is none ahead, the view says why.
-  std::optional<uint64_t> find_milestone(bool backwards);
+  /// Works on the story for one frame. Returns whether there is more to do.
+  bool work(bool is_playing);
+  /// Describes the player's moment, if that has changed. `progress` is the verdict, or null while there is
+  /// none.
+  void refresh(RunPlayer& player, const ProgressReport* progress);
 
+  // These require an open subject.
+  /// Returns where Next leads, or nothing while that is not known yet.
+  [[nodiscard]] std::optional<StoryCursor::Place> next_place() { return cursor().next(only_subject()); }
+  /// Notes that the run is about to go there.
+  void go_forward(const StoryCursor::Place& place);
+  /// Returns the event to which Back leads.
+  uint64_t go_back();
   /// Returns the position of the demonstration that Next opens now, or 0 if it opens none.
-  [[nodiscard]] size_t due_demonstration() const;
+  [[nodiscard]] size_t due_demonstration(const Selection& selection) const;
   /// Returns whether the run is a demonstration in which the user has not acted, at the moment that it opens.
   [[nodiscard]] bool is_at_opening() const { return is_at_opening_; }
 
@@ -56,39 +69,41 @@ class SubjectWorkspace {
   void draw_tab_menu(Context& context, const Rect& view) const;
 
  private:
-  /// A revision of the simulation, an event, a subject and a log window.
-  using Moment = std::tuple<uint64_t, uint64_t, Subject, LogIndex, uint32_t>;
-
-  /// A press of Next.
-  struct Move {
-    uint64_t from = 0;
-    uint64_t to = 0;
-  };
+  /// All that the description depends on: the revisions of the run and its story, the event, the step, the
+  /// subject and whether it is followed, the log window, and whether the run plays.
+  using Moment =
+      std::tuple<uint64_t, uint64_t, uint64_t, const StoryStep*, Subject, bool, LogIndex, uint32_t, bool>;
 
   [[nodiscard]] ObservedRun observed() const {
     return recording_ != nullptr ? ObservedRun(*recording_) : ObservedRun(run_->simulation());
   }
-  MilestoneIndex& index();
-  /// Returns the position of the demonstration that follows this run's, or 0.
-  [[nodiscard]] size_t following_demonstration() const;
+  StoryCursor& cursor();
+  /// Returns the subject that Next keeps to, if it does not follow the story.
+  [[nodiscard]] std::optional<Subject> only_subject() const { return follows_ ? std::nullopt : subject_; }
   /// Returns whether the run is the untouched start, which offers the demonstrations.
   [[nodiscard]] bool invites() const;
+  void tell(RunPlayer& player, const StoryStep* step, const ProgressReport* progress);
+  void list_steps();
   void draw_headline(Context& context, const Layout& layout) const;
   void draw_network(Context& context, const Rect& area, const Observation& cluster);
-  void draw_invitations(Context& context, Rect area) const;
+  void draw_picture(Context& context, Rect area) const;
 
   const Run* run_ = nullptr;  ///< Null for a recording.
   const Recording* recording_ = nullptr;
   const SubjectCatalogue* catalogue_ = nullptr;
   std::optional<Subject> subject_;
+  bool follows_ = true;
+  std::optional<uint64_t> followed_event_;
   const Demonstration* demonstration_ = nullptr;
-  std::optional<MilestoneIndex> index_;
-  uint64_t indexed_revision_ = 0;
-  std::vector<Move> moves_;  ///< Back retraces these, because the first may have begun between milestones.
+  std::optional<StoryCursor> cursor_;
+
   std::optional<Moment> described_;
+  ToldStep told_;
+  std::optional<Stage> stage_;  ///< What the headline is about; empty if it is a single event's.
+  bool tells_heartbeat_ = false;
   SubjectPicture picture_;
-  std::vector<StripItem> strip_;
-  bool is_at_last_milestone_ = false;  ///< Next has found nothing from the described moment.
+  std::vector<Suggestion> suggestions_;
+  StoryStrip strip_;
   bool is_at_opening_ = false;
   std::optional<ImVec2> resting_pointer_;  ///< Where the pointer has been since the last step.
   PhoneSheet sheet_ = PhoneSheet::none;

@@ -56,6 +56,7 @@ struct ClusterStyle {
   ServerSet hidden_tallies = 0;  ///< These servers' labels leave out "2 of 3 votes".
   bool messages = true;
   bool heartbeats = true;
+  bool labels_heartbeats = false;  ///< Labels the current event's heartbeats, as Labels::status does anyway.
   bool decisions = true;
   /// Draws messages for a lesson: a label names the commands that it carries instead of their indexes.
   bool explains_messages = false;

@@ -336,7 +336,8 @@ class MessagePlacer {
       // Heartbeats stay small unless the user has chosen one, or has stopped the lab at a step that only
       // sends them.
       const bool heartbeat_step =
-          current && frame_.observation.event.heartbeat && style_.labels == ClusterStyle::Labels::status;
+          current && frame_.observation.event.heartbeat &&
+          (style_.labels == ClusterStyle::Labels::status || style_.labels_heartbeats);
       const bool notable = !frame_.playing && (priority[i] == 0 || heartbeat_step);
       if (capsule.form == CapsuleForm::dot || (capsule.form == CapsuleForm::heartbeat && notable))
         candidates.push_back(i);

@@ -155,7 +155,8 @@ void draw_stage(Context& context, const Rect& area, const StageStyle& style) {
   ClusterStyle cluster{.top_margin = kStageHeading};
   if (style.is_step_by_step) {
     cluster.timers = style.shows_election ? ClusterStyle::Timers::election : ClusterStyle::Timers::none;
-    cluster.heartbeats = style.shows_election;
+    cluster.heartbeats = style.shows_election || style.tells_heartbeat;
+    cluster.labels_heartbeats = style.tells_heartbeat;
     // The picture beside the cluster has the ballots, so a label needs only the role. Larger clusters and
     // regions need the lab's ring.
     if (context.frame.scenario.world.regions.empty() && context.frame.observation.servers.size() <= 5 &&

@@ -24,6 +24,7 @@ struct StageStyle {
   bool explains_progress = false;  ///< Marks what the Progress tool says.
   bool is_step_by_step = false;    ///< Uses larger type, and leaves out timers and heartbeats.
   bool shows_election = false;     ///< Keeps the timers and heartbeats of a step-by-step view.
+  bool tells_heartbeat = false;    ///< Keeps its heartbeats, and labels those of the current event.
 };
 
 void draw_stage(Context& context, const Rect& area, const StageStyle& style = {});

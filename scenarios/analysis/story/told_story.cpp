@@ -1,0 +1,49 @@
+#include "scenarios/analysis/story/told_story.h"
+
+#include "base/text.h"
+#include "scenarios/analysis/availability/progress_check.h"
+#include "scenarios/engine/run/run.h"
+
+namespace paxoscope {
+
+Result<ToldStory> tell_story(const Run& original, TimeUs until_us) {
+  const ProtocolInfo& protocol = original.simulation().protocol().info();
+  const SubjectCatalogue* catalogue = subjects_of(protocol);
+  if (catalogue == nullptr)
+    return fail(concat(protocol.name, " has no story; only OmniPaxos, Raft, Multi-Paxos and VR have one"));
+  RunOptions options = original.options();
+  options.right = RightSide{kNobody};
+  const auto created = Run::create(original.scenario(), options);
+  if (!created) return tl::unexpected<Error>(created.error());
+  Run& run = **created;
+  if (const Result<void> loaded = run.load_journal(original.journal()); !loaded)
+    return tl::unexpected<Error>(loaded.error());
+
+  // A story reaches at least as far as its run has been played.
+  until_us = std::min(until_us, run.end_us());
+  for (uint64_t before = UINT64_MAX; std::exchange(before, run.event()) != run.event();)
+    run.run_until(until_us);
+  const uint64_t last_event = run.event();
+  Story story(run.simulation(), *catalogue);
+  story.advance();
+
+  ToldStory told;
+  for (const StoryStep& step : story.steps()) {
+    if (step.event > last_event) break;
+    run.seek(step.event);
+    const Observation seen = run.observe({1, 0});
+    const std::vector<LessonStep> narration = run.lesson();
+    ToldStep text = tell_step(story, step, {seen, narration});
+    if (text.wants_progress) {
+      const ProgressReport report = check_progress(run.world());
+      text = tell_step(story, step, {seen, narration, {}, &report});
+    }
+    const Milestone* rest = step.find(Stage::rest);
+    const bool is_at_rest = rest != nullptr && rest->rest != Rest::run_ends;
+    told.steps.push_back({std::move(text), step.event, step.time_us, kind_of(step), is_at_rest,
+                          is_at_rest && rest->rest != Rest::settled});
+  }
+  return told;
+}
+
+}  // namespace paxoscope

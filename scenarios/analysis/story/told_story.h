@@ -1,0 +1,28 @@
+// A whole story as text, for the command line and JavaScript.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "base/result.h"
+#include "scenarios/analysis/story/step_text.h"
+
+namespace paxoscope {
+
+struct ToldStory {
+  struct Step : ToldStep {
+    uint64_t event = 0;
+    TimeUs time_us = 0;
+    StepKind kind = StepKind::progress;
+    bool is_at_rest = false;  ///< It is the last, and the run has come to rest.
+    bool repeats = false;     ///< At rest, the same things keep happening.
+  };
+
+  std::vector<Step> steps;
+};
+
+/// Tells the steps of `run`'s current branch up to `until_us`, or to the scenario's end if that is earlier.
+/// Of a comparison, it tells the left side. It plays a copy, and fails if the protocol has no subjects.
+Result<ToldStory> tell_story(const Run& run, TimeUs until_us);
+
+}  // namespace paxoscope

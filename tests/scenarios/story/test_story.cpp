@@ -1,0 +1,163 @@
+// What the story says about particular runs.
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "scenarios/analysis/story/told_story.h"
+#include "scenarios/engine/link/link.h"
+#include "scenarios/engine/run/run_inputs.h"
+#include "tests/scenarios/story/story_reader.h"
+
+namespace paxoscope::story_test {
+
+using Lines = std::vector<std::string>;
+
+/// Starts five settled servers, of which A leads and has decided x=1.
+StoryReader settled_cluster(const char* protocol, const char* more = "") {
+  const std::string toml = concat(R"(title = "t"
+protocols = ["omnipaxos", "raft", "multipaxos", "vr"]
+duration = "1500ms"
+[cluster]
+servers = 5
+first_leader = "A"
+election_timeout = "400ms"
+[network]
+latency = "10ms"
+[options]
+resubmit = false
+textbook = true
+[[step]]
+at = "500ms"
+do = "propose A x=1"
+)",
+                                  more);
+  std::unique_ptr<Run> run = required(Run::create(required(load_scenario(toml, "test")), {protocol, 1, {}}));
+  run->run_until(1'003'000);
+  return StoryReader(std::move(run));
+}
+
+Lines act_and_read(StoryReader& reader, std::initializer_list<const char*> actions) {
+  for (const char* action : actions) REQUIRE_MESSAGE(reader.try_action(action), std::string(action));
+  return reader.read_to_rest();
+}
+
+/// Checks that each of `parts` is in a line, and none in an earlier line than the part before it.
+void check_tells(const Lines& lines, std::initializer_list<const char*> parts) {
+  std::string all;
+  for (const std::string& line : lines) all += line + "\n";
+  size_t position = 0;
+  for (const char* part : parts) {
+    position = all.find(part, position);
+    REQUIRE_MESSAGE(position != std::string::npos, std::string(part), " is missing in:\n", all);
+    position = all.rfind('\n', position) + 1;
+  }
+}
+
+Lines lines_of(const ToldStory& story) {
+  Lines lines;
+  for (const ToldStory::Step& step : story.steps) lines.push_back(concat(step.headline, " ", step.reason));
+  return lines;
+}
+
+TEST_CASE("story: crashing the leader leads to rest in a few steps, beyond the scenario's end") {
+  for (const char* protocol : {"omnipaxos", "raft", "multipaxos", "vr"}) {
+    CAPTURE(std::string(protocol));
+    StoryReader reader = settled_cluster(protocol);
+    const Lines lines = act_and_read(reader, {"crash A"});
+    CHECK(lines.size() <= 8);
+    CHECK(reader.run().now_us() > 1'400'000);
+    check_tells({lines.back()}, {"Nothing more happens until you act.", "follow it", "A is down."});
+  }
+}
+
+TEST_CASE("story: a write in a minority gets stuck, and has an ending once the network heals") {
+  for (const char* protocol : {"omnipaxos", "raft", "multipaxos", "vr"}) {
+    CAPTURE(std::string(protocol));
+    StoryReader reader = settled_cluster(protocol);
+    check_tells(act_and_read(reader, {"partition A,B|C,D,E", "propose B z=3"}),
+                {"only A and B have it. A majority is 3. A's links to C, D and E are cut.", "log lacks z=3",
+                 "z=3 waits on A and B"});
+    act_and_read(reader, {"propose C w=4"});
+    check_tells(act_and_read(reader, {"heal all"}), {"z=3 is overwritten", "and A, B"});
+  }
+}
+
+TEST_CASE("story: without a majority, the last step says who runs and what a majority is") {
+  for (const char* protocol : {"omnipaxos", "raft", "multipaxos", "vr"}) {
+    CAPTURE(std::string(protocol));
+    StoryReader reader = settled_cluster(protocol);
+    check_tells({act_and_read(reader, {"crash B", "crash C", "crash D"}).back()},
+                {"Only A and E are running, and a majority is 3."});
+    check_tells(act_and_read(reader, {"restart B"}), {"Nothing more happens until you act."});
+  }
+}
+
+TEST_CASE("story: a restarted server catches up") {
+  for (const char* protocol : {"omnipaxos", "raft", "multipaxos", "vr"}) {
+    CAPTURE(std::string(protocol));
+    StoryReader reader = settled_cluster(protocol);
+    act_and_read(reader, {"crash E", "propose A y=2"});
+    check_tells(act_and_read(reader, {"restart E"}), {"E has caught up with A.", "B, C, D and E follow it"});
+  }
+}
+
+TEST_CASE("story: a stop-sign in a minority is cancelled, and no configuration is blamed for the takeover") {
+  StoryReader reader = settled_cluster("omnipaxos");
+  const Lines lines = act_and_read(reader, {"partition A,B|C,D,E", "spare F", "reconfigure A,B,D,E,F"});
+  check_tells(lines,
+              {"The stop-sign cannot be chosen for now", "E takes over", "The stop-sign waits on A and B"});
+  for (const std::string& line : lines) CHECK(line.find("configuration 2") == std::string::npos);
+  act_and_read(reader, {"propose C w=4"});
+  check_tells(act_and_read(reader, {"heal all"}), {"A cancels its future for the stop-sign."});
+}
+
+TEST_CASE("story: servers that join together are told together") {
+  StoryReader reader = settled_cluster("omnipaxos");
+  check_tells(act_and_read(reader, {"spare F", "spare G", "reconfigure A,B,C,D,E,F,G"}),
+              {"F and G fetch the log", "F and G have the whole log"});
+}
+
+TEST_CASE("story: a membership change that a new leader lacks is told again when it is retried") {
+  StoryReader reader = settled_cluster("raft");
+  REQUIRE(reader.try_action("isolate A"));
+  check_tells(act_and_read(reader, {"spare F", "reconfigure A,B,C,D,F", "crash A"}), {"wins term 2"});
+  act_and_read(reader, {"propose C w=4"});
+  REQUIRE(reader.try_action("reconfigure B,C,D,E,F"));
+  CHECK(reader.tell(reader.run().observe({})).headline == "F becomes a learner.");
+}
+
+TEST_CASE("story: in the quorum-loss scenario, A hears from C that C has lost its quorum") {
+  const std::unique_ptr<Run> run = required(start_run(builtin_text("quorum-loss"), {}));
+  check_tells(lines_of(required(tell_story(*run, run->end_us()))),
+              {"A hears from C that C has lost its quorum.", "A takes over", "A is the leader"});
+}
+
+TEST_CASE("story: elections that never end are told once, and the last step says that they repeat") {
+  StoryReader reader = settled_cluster("raft");
+  const Lines lines = act_and_read(reader, {"isolate E"});
+  CHECK(lines.size() <= 3);
+  check_tells(lines, {"E becomes a candidate", "E's links to A, B, C and D are cut.", "again and again",
+                      "E keeps starting elections that fail."});
+}
+
+TEST_CASE("story: a script's remark comes with its action") {
+  StoryReader reader = settled_cluster(
+      "raft",
+      "[[step]]\nat = \"1100ms\"\ndo = \"crash E\"\nsay = \"One is gone\"\ntext = \"Four are left.\"\n");
+  reader.next();
+  const ToldStep told = reader.tell(reader.run().observe({}));
+  CHECK(told.headline == "Server E crashes.");
+  CHECK(told.remark == "One is gone. Four are left.");
+}
+
+TEST_CASE("story: a protocol without subjects has none, and says which have one") {
+  const std::unique_ptr<Run> run =
+      required(Run::create(required(load_scenario(builtin_text("lab"), "lab")), {"pbft", 1, {}}));
+  const Result<ToldStory> told = tell_story(*run, run->end_us());
+  REQUIRE_FALSE(told);
+  CHECK(told.error().text.find("only OmniPaxos, Raft, Multi-Paxos and VR") != std::string::npos);
+}
+
+}  // namespace paxoscope::story_test

@@ -1,0 +1,57 @@
+#include "ui/views/subjects/choice_cards.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "base/text.h"
+#include "ui/kit/widgets.h"
+
+namespace paxoscope::ui {
+namespace {
+
+void draw_card_text(const Rect& card, const ChoiceCard& choice) {
+  const float x = card.min.x + px(phone() ? 8 : 16), room = card.max.x - x - px(phone() ? 4 : 8);
+  const float size = phone() ? 14 : card.height() >= px(56) ? 18 : 16;
+  const float title_size = fitting_size(Font::semibold, size, size - 3, choice.title, room);
+  const bool is_title_cut = text_width(Font::semibold, title_size, choice.title) > room;
+  if (is_title_cut || card.height() < px(2.6f * size)) {
+    // The title alone, in two lines if it needs them.
+    const size_t space =
+        is_title_cut ? choice.title.find(' ', choice.title.size() / 2 - 2) : std::string_view::npos;
+    const float offset =
+        space != std::string_view::npos && card.height() >= px(2.4f * title_size) ? px(title_size * 0.6f) : 0;
+    elided_text({x, card.middle().y - offset}, Font::semibold, title_size, ink.text,
+                offset > 0 ? choice.title.substr(0, space) : choice.title, room);
+    if (offset > 0)
+      elided_text({x, card.middle().y + offset}, Font::semibold, title_size, ink.text,
+                  choice.title.substr(space + 1), room);
+    return;
+  }
+  elided_text({x, card.middle().y - px(size * 0.62f)}, Font::semibold, title_size, ink.text, choice.title,
+              room);
+  elided_text({x, card.middle().y + px(size * 0.62f)}, Font::regular,
+              fitting_size(Font::regular, size - 2, 11, choice.detail, room), ink.body, choice.detail, room);
+}
+
+}  // namespace
+
+std::optional<size_t> draw_choice_cards(Context& context, std::string_view key, const Rect& area,
+                                        std::span<const ChoiceCard> cards, size_t columns) {
+  const float gap = px(phone() ? 4 : 8);
+  const size_t rows = (cards.size() + columns - 1) / columns;
+  const float width = std::floor((area.width() + gap) / static_cast<float>(columns)) - gap;
+  const float height = std::min(px(76), std::floor((area.height() + gap) / static_cast<float>(rows)) - gap);
+  std::optional<size_t> pressed;
+  for (size_t i = 0; i < cards.size(); ++i) {
+    const size_t row = i / columns;
+    const ImVec2 corner{area.min.x + (width + gap) * static_cast<float>(i % columns),
+                        area.min.y + (height + gap) * static_cast<float>(row)};
+    const Rect card{corner, {corner.x + width, corner.y + height}};
+    rounded_rect(canvas(), card, px(8), hovered(card) ? ink.bg3 : ink.bg2, ink.line2, px(1));
+    draw_card_text(card, cards[i]);
+    if (hot_area(context, concat(key, " ", i), card, cards[i].title, cards[i].detail)) pressed = i;
+  }
+  return pressed;
+}
+
+}  // namespace paxoscope::ui
