@@ -36,6 +36,7 @@ struct RunArguments {
   uint32_t seeds = 1;
   std::string compare;  ///< A second protocol.
   bool answers = false;
+  bool story = false;
 };
 int run(const RunArguments& arguments);
 

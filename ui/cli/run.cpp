@@ -15,6 +15,7 @@
 #include "ui/cli/reports/run_answers.h"
 #include "ui/cli/reports/run_metrics.h"
 #include "ui/cli/reports/run_progress.h"
+#include "ui/cli/run_story.h"
 #include "scenarios/engine/file/warnings.h"
 #include "scenarios/engine/link/link.h"
 #include "scenarios/analysis/metrics/experiment.h"
@@ -178,6 +179,8 @@ int run_one(const RunArguments& arguments, Opened opened) {
   if (const std::string problem = trace_problem(arguments, run); !problem.empty()) return bad_input(problem);
   const Result<ExperimentOptions> measuring = arguments.metrics.empty() ? ExperimentOptions{} : metrics_options(arguments, opened);
   if (!measuring) return bad_input(measuring.error().text);
+  const Result<ToldStory> story = arguments.story ? tell_story(run, opened.until_us) : ToldStory();
+  if (!story) return bad_input("--story: " + story.error().text);
   std::ofstream trace;
   if (!arguments.trace.empty()) {
     trace.open(arguments.trace, std::ios::binary | std::ios::trunc);
@@ -197,12 +200,14 @@ int run_one(const RunArguments& arguments, Opened opened) {
   if (!series) return bad_input(series.error().text);
   if (arguments.json) {
     if (!series->empty()) json["metrics"] = metrics_json(*series);
+    if (arguments.story) json["story"] = story_json(*story);
     say(json_line(json));
   } else {
     print_text(run.scenario(), summary, progress_lines(run.simulation()));
     print_metrics(*series);
     if (arguments.print_link) say("  ", json["link"].get<std::string>());
     for (const std::string& line : answers) say(line);
+    if (arguments.story) print_story(*story);
   }
   return held(run.scenario(), summary) ? kHeld : kNotHeld;
 }
@@ -225,7 +230,12 @@ int run_links(const RunArguments& arguments) {
     auto opened = open_linked(line, uses_names(arguments));
     if (opened) {
       play(*opened);
-      say(json_line(result_json(arguments, *opened)));
+      Json json = result_json(arguments, *opened);
+      if (arguments.story) {
+        const Result<ToldStory> story = tell_story(*opened->run, opened->until_us);
+        json["story"] = story ? story_json(*story) : Json();
+      }
+      say(json_line(json));
     } else {
       say(json_line(Json{{"error", opened.error().text}}));
     }

@@ -1,0 +1,12 @@
+// What `paxoscope run --story` prints.
+#pragma once
+
+#include "scenarios/analysis/story/told_story.h"
+#include "tester/json_writer.h"
+
+namespace paxoscope::command {
+
+void print_story(const ToldStory& story);
+Json story_json(const ToldStory& story);
+
+}  // namespace paxoscope::command
