@@ -5,7 +5,7 @@
 const kVersion = 1;
 const kMostArguments = 2, kMostCharacters = 256 * 1024, kMostWaiting = 1000;
 const kCalls = ['step', 'stepBack', 'runUntil', 'seek', 'runToEnd', 'perform', 'undo', 'observe', 'pending', 'violations',
-  'pseudoCode', 'executedLines', 'lesson', 'summary', 'progress', 'position', 'permalink'];
+  'pseudoCode', 'executedLines', 'lesson', 'summary', 'progress', 'story', 'position', 'permalink'];
 
 /** Who may drive the page: its own origin, and those that the frame's address names, as ?parent=https://school.example */
 function allowedOrigins() {

@@ -46,6 +46,7 @@ EMSCRIPTEN_BINDINGS(paxoscope) {
       .function("lesson", &Engine::lesson)
       .function("summary", &Engine::summary)
       .function("progress", &Engine::progress)
+      .function("story", &Engine::story)
       .function("metrics", &Engine::metrics)
       .function("script", &Engine::script)
       .function("madeSource", &Engine::made_source)

@@ -55,6 +55,8 @@ class Engine {
   emscripten::val lesson();
   emscripten::val summary();
   emscripten::val progress();
+  /// Tells the whole run on a copy. Returns its steps or {error}.
+  emscripten::val story();
   /// Measures the whole run on a copy. Returns {series, csv} or {error}.
   emscripten::val metrics(double window_us, double seeds);
   /// {scenario, protocol, seed, off, event, timeUs, journal, right, rightSeed, rightOff, stateHash}: what a permalink and the page need.

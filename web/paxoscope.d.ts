@@ -543,6 +543,23 @@ export interface Summary {
   futures: {resolved: number; cancelled: number; pending: number; unknown: number};
 }
 
+/** An element of the `story` member of `paxoscope run --story --json`. */
+export interface StoryStep {
+  event: number;
+  time_us: number;
+  kind: 'action' | 'progress' | 'obstacle' | 'ending' | 'rest';
+  /** The view that shows it best, as a link names it; null for an action that is about no subject. */
+  subject: 'election' | 'leader-change' | 'logs' | 'futures' | 'reconfiguration' | null;
+  headline: string;
+  reason: string;
+  /** What the scenario's script says at this event. */
+  remark: string | null;
+  /** It is the last step, and the run has come to rest. */
+  at_rest: boolean;
+  /** At rest, the same elections keep happening. */
+  repeats: boolean;
+}
+
 /** The `progress` member of `paxoscope run --json`. Times count from the start of the trial run. */
 export interface Progress {
   verdict: 'available' | 'recovering' | 'unstable' | 'stuck';
@@ -682,6 +699,8 @@ export declare class Simulation {
   summary(): Summary;
   /** Says whether the cluster would answer requests now, and if not, why. It plays a copy, so the run stays where it is. */
   progress(): Progress;
+  /** Tells the story of the whole run, and leaves the run where it is. Throws for a protocol without step-by-step views. */
+  story(): StoryStep[];
   /** Measures latency and throughput over the whole run. It simulates a copy, so the run stays where it is. */
   metrics(options?: MetricsOptions): Metrics;
   position(): Position;
@@ -756,7 +775,7 @@ export interface EmbedRequest {
   id: number | string;
   /** `open` takes a link's hash, `play` a boolean; the others are those of Simulation. */
   call: 'open' | 'play' | 'step' | 'stepBack' | 'runUntil' | 'seek' | 'runToEnd' | 'perform' | 'undo' | 'observe' | 'pending' |
-    'pseudoCode' | 'executedLines' | 'violations' | 'lesson' | 'summary' | 'progress' | 'position' | 'permalink';
+    'pseudoCode' | 'executedLines' | 'violations' | 'lesson' | 'summary' | 'progress' | 'story' | 'position' | 'permalink';
   arguments?: unknown[];
 }
 

@@ -207,6 +207,10 @@ export function simulationClass(module) {
     progress() {
       return this.#alive.progress();
     }
+    /** Tells the story of the whole run, whatever its position. */
+    story() {
+      return unwrap(this.#alive.story());
+    }
     /** Measures the whole run on a copy, whatever its position. */
     metrics({windowUs = 500_000, seeds = 1} = {}) {
       return unwrap(this.#alive.metrics(Number(windowUs), Number(seeds)));
