@@ -9,6 +9,7 @@ import {decodeLink, encodeLink, kLinkStart, kLinkVersion, kViewNames, meansRelea
 export const kIsLoopback = /^((.+\.)?localhost|127(\.\d+){3}|0\.0\.0\.0|\[::1\])$/.test(location.hostname);
 
 const kSettleMs = 300;
+const kBusyMs = 1000;  // How long the address may lag while frames are being drawn, as they are during a check.
 const kStride = 20_000;
 const kProgress = '#progress/';
 const kSayMs = 8000;
@@ -144,6 +145,7 @@ export function watchAddress(app, simulation, library, wake) {
   }
 
   async function write() {
+    timer = 0;
     const knownBefore = known;
     const hash = await currentHash();
     // Packing takes time, so `hash` may describe what an earlier address showed.
@@ -193,9 +195,10 @@ export function watchAddress(app, simulation, library, wake) {
       else await show(() => what.startsWith('#') ? readHash(what) : plain(what));
     },
     update,
-    /** Neither the home screen's animation nor a run that Solve has opened rests, so these changes are noticed after a frame. */
+    /** Keeps the address current while the page does not rest. A change of screen is written sooner than a move within a run. */
     afterFrame() {
       const shown = app.atHome() ? 'home' : app.questionLink() ? 'solve' : app.sweepLink() ? 'sweep' : '';
+      timer ||= setTimeout(write, kBusyMs);
       if (page === shown) return;
       page = shown;
       update();

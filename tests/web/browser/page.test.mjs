@@ -129,6 +129,18 @@ test('a link cut by its name gives the run that the native build gives', async (
   });
 });
 
+test('the address follows the run although the page never rests', () => withPage({hash: '#v1/chained/omnipaxos?seed=9'}, async (page) => {
+  await page.evaluate(() => {
+    window.paxoscope.simulation.seek(40);
+    const keepDrawing = () => {
+      window.paxoscope.wake();
+      if (!location.hash.endsWith('at=40')) requestAnimationFrame(keepDrawing);
+    };
+    keepDrawing();
+  });
+  await until(() => page.evaluate(() => location.hash.endsWith('at=40')), 'the address is written');
+}));
+
 test('the address follows the run, and opening it brings the run back', async () => {
   let link;
   await withPage({hash: '#v1/chained/omnipaxos?seed=9'}, async (page, {press, position}) => {
