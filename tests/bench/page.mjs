@@ -248,6 +248,24 @@ async function verdictAfterCut(page, {button, press, settled}) {
   return `${median(delays).toFixed(0)} ms, longest frame ${Math.max(...frames).toFixed(1)} ms`;
 }
 
+const kLateCrash = linkTo(`title = "Late crash"\nduration = "60s"\n[cluster]\nservers = 5\nfirst_leader = "A"\n[network]\nlatency = "5ms"
+[[client]]\nserver = "B"\nthink = "10ms"\n[[step]]\nat = "25s"\ndo = "crash A"\n`);
+
+/** The longest frame while Next leads to rest. One press crosses 20,000 events that have not been computed yet. */
+async function nextInLongRun(page, {button, event}) {
+  if (await button('Follow the story').count() === 0) return 'no story';
+  let longest = 0;
+  for (let before = -1; before !== await event();) {
+    before = await event();
+    longest = Math.max(longest, await button('Next').evaluate((next) => {
+      next.click();
+      return Math.max(...Array.from({length: 80}, window.paxoscope.frameCost));
+    }));
+  }
+  assert.ok(await event() >= 20_000, `${await event()} events`);
+  return `longest frame ${longest.toFixed(1)} ms`;
+}
+
 /** The time that 20 seeds of every protocol take on a hub, and the longest wait for a frame meanwhile. */
 async function testOnAllProtocols(page, {button, press}) {
   await page.evaluate(() => window.paxoscope.simulation.perform('only E'));
@@ -273,6 +291,7 @@ async function benchmarkFrames(sites) {
     ['2 s idle in the lab', {hash: kLab, reducedMotion: 'no-preference'}, framesWhileIdle],
     ['frame: 5 servers', {hash: '#v1/quorum-loss/omnipaxos?seed=1&at=936'}, frameCost],
     ['verdict after a cut, 5 servers', {hash: '#v1/lab/multipaxos'}, verdictAfterCut],
+    ['Next in 20,000 events', {hash: `${kLateCrash}&view=logs`}, nextInLongRun],
     ['test on all protocols, 5 servers', {hash: '#v1/lab/omnipaxos'}, testOnAllProtocols],
     crowded(4, '3ms', 1000),
     crowded(8, '2ms', 2000),
