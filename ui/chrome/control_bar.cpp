@@ -251,7 +251,7 @@ bool draw_subject_controls(Context& context, const Rect& area, RunMenu& menu, bo
                        .icon = phone() && !next.detail.empty() ? nullptr : icon::angle_right,
                        .label = next.word,
                        .value = next.detail,
-                       .style = ButtonStyle::primary,
+                       .style = next.is_at_rest ? ButtonStyle::outline : ButtonStyle::primary,
                        .bold = true},
                       cmd::StepStory{}),
       command_control(context, "play",

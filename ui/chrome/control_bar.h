@@ -12,6 +12,7 @@ struct NextButton {
   std::string_view word = "Next";
   std::string_view short_word = "Next";  ///< For a narrow row.
   std::string_view detail = {};          ///< For screen readers.
+  bool is_at_rest = false;               ///< Next has nowhere to go, so it does not stand out.
 };
 
 /// Draws the row of controls. In a narrow row, the playback buttons lose their words before the actions do.

@@ -9,7 +9,7 @@ import {deflateSync} from 'node:zlib';
 import {serve} from '../../../web/serve.mjs';
 import {kRoot, kSite, replay, runCommand} from '../module/native.mjs';
 import {effort, kFirstLesson, start, stop, until, withPage} from './page.mjs';
-import {passFrames} from './timing.mjs';
+import {advanceTimers, passFrames} from './timing.mjs';
 
 after(stop);
 
@@ -138,6 +138,8 @@ test('the address follows the run although the page never rests', () => withPage
     };
     keepDrawing();
   });
+  await passFrames(page, 3);
+  await advanceTimers(page, 1000);
   await until(() => page.evaluate(() => location.hash.endsWith('at=40')), 'the address is written');
 }));
 

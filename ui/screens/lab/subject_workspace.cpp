@@ -159,6 +159,7 @@ size_t SubjectWorkspace::due_demonstration(const Selection& selection) const {
 
 void SubjectWorkspace::go_forward(const StoryCursor::Place& place) {
   resting_pointer_ = ImGui::GetIO().MousePos;
+  sheet_ = PhoneSheet::none;  // It covers the step's picture.
   cursor().go_forward(place, *subject_);
   follow_to(place.moment.event);
 }
@@ -296,7 +297,7 @@ void SubjectWorkspace::draw(Context& context, const Layout& layout, const Observ
     draw_subject_act_sheet(context, layout.actions);
   else
     draw_story_strip(context, layout.scrubber, strip_);
-  NextButton next;
+  NextButton next{.is_at_rest = stage_ == Stage::rest};
   if (const size_t due = due_demonstration(context.selection); due != 0)
     next = invites() ? NextButton{"First demonstration", "First demo", demonstrations()[due].title}
                      : NextButton{"Next demonstration", "Next demo", demonstrations()[due].title};
