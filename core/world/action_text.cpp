@@ -145,7 +145,7 @@ std::string describe_action(const Action& action, const std::vector<std::string>
     case ActionKind::heal_all: return "heal every link";
     case ActionKind::isolate: return shown(action.a) + " is isolated";
     case ActionKind::partition: return "partition " + named_groups(action.groups, action.twin_groups, shown);
-    case ActionKind::only: return concat("cut every link except ", shown(action.a), "'s");
+    case ActionKind::only: return concat("cut every link that avoids ", shown(action.a));
     case ActionKind::crash: return shown(action.a) + " crashes";
     case ActionKind::restart: return shown(action.a) + " restarts";
     case ActionKind::pause: return shown(action.a) + " is paused";

@@ -81,6 +81,13 @@ struct StageFiller {
   }
 };
 
+/// A view words only the milestones that it tells.
+const StageText& text_of(const SubjectCatalogue& catalogue, const Milestone& milestone,
+                         std::optional<Subject> view) {
+  return *find_stage(catalogue, milestone.stage,
+                     view && belongs_to(catalogue, milestone, *view) ? view : std::nullopt);
+}
+
 /// Returns the verb of a fault that has struck several servers, or null.
 const char* plural_fault(const Milestone& milestone) {
   if (!milestone.action || count_of(milestone.servers) < 2) return nullptr;
@@ -292,7 +299,7 @@ std::string aside_sentence(const StageFiller& filler, const Milestone& leading, 
   if (stage == Stage::entry_overwritten && !facts.server(milestone.server).is_running)
     return filler.fill("{s} loses {e}, which is not on its disk.");
   if (stage == Stage::future_resolved && is_same_entry) return filler.fill("{s}'s future resolves.");
-  return filler.fill(find_stage(filler.catalogue, stage, view)->headline);
+  return filler.fill(text_of(filler.catalogue, milestone, view).headline);
 }
 
 std::string remarks_at(uint64_t event, std::span<const LessonStep> narration) {
@@ -344,7 +351,7 @@ ToldStep tell_step(const Story& story, const StoryStep& step, const StepSetting&
   if (const Milestone* established = step.find(Stage::leader_established))
     logs = compared_logs(run.timeline(), catalogue, *run.facts_at(run.event() - 1), *facts, *established);
   const StageFiller filler{phrases, catalogue, leading, &event, logs};
-  const StageText& text = *find_stage(catalogue, leading.stage, setting.view);
+  const StageText& text = text_of(catalogue, leading, setting.view);
   ToldStep told{filler.fill(text.headline), "", remarks_at(step.event, setting.narration),
                 subject_of(catalogue, leading)};
   if (const char* verb = plural_fault(leading))
@@ -408,7 +415,7 @@ std::string step_label(const Story& story, const StoryStep& step, std::optional<
   }
   const Milestone& leading = leading_milestone(story.catalogue(), step, view);
   return StageFiller{phrases, story.catalogue(), leading}.fill(
-      find_stage(story.catalogue(), leading.stage, view)->label);
+      text_of(story.catalogue(), leading, view).label);
 }
 
 }  // namespace paxoscope

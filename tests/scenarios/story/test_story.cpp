@@ -108,7 +108,14 @@ TEST_CASE("story: a stop-sign in a minority is cancelled, and no configuration i
   const Lines lines = act_and_read(reader, {"partition A,B|C,D,E", "spare F", "reconfigure A,B,D,E,F"});
   check_tells(lines,
               {"The stop-sign cannot be chosen for now", "E takes over", "The stop-sign waits on A and B"});
-  for (const std::string& line : lines) CHECK(line.find("configuration 2") == std::string::npos);
+  for (const StoryStep& step : reader.story().steps()) {
+    if (step.find(Stage::leader_established) == nullptr) continue;
+    reader.run().seek(step.event);
+    const ToldStep told =
+        tell_step(reader.story(), step, {reader.run().observe({}), {}, Subject::reconfiguration});
+    CHECK(told.reason.find("configuration") == std::string::npos);
+  }
+  reader.read_to_rest();
   act_and_read(reader, {"propose C w=4"});
   check_tells(act_and_read(reader, {"heal all"}), {"A cancels its future for the stop-sign."});
 }
