@@ -12,7 +12,7 @@ inline constexpr StageText kRivals = {Stage::rival_campaigns, "{set} send Prepar
                                       "{set} each start phase 1.",
                                       "{event} The highest of their ballots will outbid the others."};
 inline constexpr StageText kRefuses = {Stage::support_refused, "{o} gets no promise",
-                                       "{set} {does|do} not promise {o}'s ballot, {b}.", "{cause}"};
+                                       "{set} {does|do} not promise {o}'s ballot, {b}.", "{event} {why}"};
 inline constexpr StageText kPromised = {
     Stage::majority_joined, "A quorum promises", "{set} {has|have} promised {b}.",
     "They now reject lower ballots. Each Promise tells {s} what its sender has accepted."};
@@ -39,7 +39,7 @@ inline constexpr StageText kLeaderChangeStages[] = {
 };
 
 inline constexpr StageText kLogStages[] = {
-    {Stage::proposed, "{s} receives {e}", "{s} receives the proposal {e}.", "{event} {why}"},
+    {Stage::proposed, "{s} receives {e}", "{s} receives {proposal}.", "{event} {why}"},
     {Stage::appended, "{s} accepts {e}", "{s} accepts {e} in slot {i}.",
      "Each slot is its own instance of Paxos, with its own accepted ballot."},
     {Stage::chosen, "{e} is chosen", "{set} {has|have} accepted {e}, so it is chosen.",

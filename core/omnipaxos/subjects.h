@@ -12,7 +12,7 @@ inline constexpr StageText kRivals = {Stage::rival_campaigns, "{set} send Prepar
                                       "{set} each elect themselves, and send Prepare.",
                                       "{cause} The highest of their ballots will outbid the others."};
 inline constexpr StageText kRejected = {Stage::support_refused, "{o} gets no promise",
-                                        "{set} {does|do} not promise {o}'s ballot, {b}.", "{cause}"};
+                                        "{set} {does|do} not promise {o}'s ballot, {b}.", "{event} {why}"};
 inline constexpr StageText kPromised = {
     Stage::majority_joined, "A quorum promises {b}", "{set} {has|have} promised {b}.",
     "They now reject lower ballots. Each Promise reports a log's accepted ballot and its length, and {s} "
@@ -36,7 +36,7 @@ inline constexpr StageText kLeaderChangeStages[] = {
     kRejected,
     kPromised,
     {Stage::leader_established, "{s} takes over", "{s} takes over, and {adopts}.",
-     "{why} The highest accepted ballot decides, and length only breaks a tie."},
+     "{comparison} The highest accepted ballot decides, and length only breaks a tie."},
     {Stage::followers_synchronized, "Followers synchronize", "{set} {has|have} accepted {s}'s log in {b}.",
      "AcceptSync replaces whatever differs from the leader's log. With a quorum, that whole log is chosen."},
     {Stage::first_decision, "First decision", "{s} decides {e} at index {i}.",
@@ -44,7 +44,7 @@ inline constexpr StageText kLeaderChangeStages[] = {
 };
 
 inline constexpr StageText kLogStages[] = {
-    {Stage::proposed, "{s} receives {e}", "{s} receives the proposal {e}.", "{event} {why}"},
+    {Stage::proposed, "{s} receives {e}", "{s} receives {proposal}.", "{event} {why}"},
     {Stage::appended, "{s} appends {e}", "{s} appends {e} at index {i}.",
      "It sends the entry to its followers. One accepted ballot covers the whole log."},
     {Stage::chosen, "{e} is chosen", "{set} {has|have} accepted {e}, so it is chosen.",
@@ -65,7 +65,8 @@ inline constexpr StageText kFutureStages[] = {
      "As far as {s} knows, another server may still have the entry, and a later leader could adopt that "
      "log."},
     {Stage::future_resolved, "{e} resolves", "{s}'s future for {e} resolves at index {i}.",
-     "{s} has learned that its shadow entry is decided."},
+     "A future is the answer that a server owes its client. {s} has learned that {e} is decided, so it can "
+     "say so."},
     {Stage::future_cancelled, "{e} is cancelled", "{s} cancels its future for {e}.", "{reasons}"},
     {Stage::future_retried, "{s} retries {e}",
      "{s} cancels its attempt to get {e} decided, and proposes it again.", "{reasons}"},
@@ -73,12 +74,13 @@ inline constexpr StageText kFutureStages[] = {
 
 inline constexpr StageText kReconfigurationStages[] = {
     {Stage::change_appended, "Stop-sign appended", "{s} appends a stop-sign that names {set}.",
-     "It is the last entry of this configuration. Nothing can be appended after it."},
+     "A stop-sign ends a configuration and names the next members. Nothing can be appended after it."},
     {Stage::change_chosen, "Stop-sign chosen", "{set} {has|have} accepted the stop-sign.",
      "They are a quorum of the old configuration, so it is chosen like any other entry."},
     {Stage::configuration_begun, "Stop-sign decided",
      "{s} decides the stop-sign, so configuration {c} can begin.",
-     "Its members are {set}. Each can take part once it has the whole old log."},
+     "Its members are {set}, and its ballots begin with c{c}. A member can take part once it has the whole "
+     "old log."},
     {Stage::fetch_started, "{set} {fetches|fetch} the log",
      "{set} {fetches|fetch} the log for configuration {c}.",
      "The old log is decided, so any server that has it can send a part. The leader is not needed."},

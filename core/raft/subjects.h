@@ -15,7 +15,7 @@ inline constexpr StageText kRivals = {
     Stage::rival_campaigns, "{set} are candidates", "{set} are candidates at the same time.",
     "{event} Each has voted for itself, so they compete for the other votes."};
 inline constexpr StageText kRefuses = {Stage::support_refused, "{set} {refuses|refuse} {o}",
-                                       "{set} {refuses|refuse} to vote for {o}.", "{cause}"};
+                                       "{set} {refuses|refuse} to vote for {o}.", "{event} {why}"};
 inline constexpr StageText kFails = {Stage::campaign_failed, "{s} gets too few votes",
                                      "{s} gets too few votes for term {b}."};
 inline constexpr StageText kVoted = {
@@ -52,7 +52,7 @@ inline constexpr StageText kLeaderChangeStages[] = {
 };
 
 inline constexpr StageText kLogStages[] = {
-    {Stage::proposed, "{s} receives {e}", "{s} receives the proposal {e}.", "{event} {why}"},
+    {Stage::proposed, "{s} receives {e}", "{s} receives {proposal}.", "{event} {why}"},
     {Stage::appended, "{s} appends {e}", "{s} appends {e} at index {i}.",
      "The entry keeps the leader's term, and travels in AppendEntries."},
     {Stage::chosen, "A majority has {e}", "{set} {has|have} stored {e}.",

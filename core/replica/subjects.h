@@ -29,17 +29,17 @@ enum class Stage : uint8_t {
   support_refused,         ///< The servers {set} have not supported {o} for {b}. {s} is the latest.
   campaign_failed,         ///< No message can help {s} to lead {b} any more. It has the support of {set}.
   majority_joined,         ///< The servers {set} have joined {b}, but {s} does not lead it yet.
-  leader_established,      ///< {s} leads {b}. {adopts} says whose log it continues.
+  leader_established,      ///< {s} leads {b}. {adopts} and {comparison} tell its choice of log.
   leader_announced,        ///< The servers {set}, a quorum, know that {s} leads {b}.
   followers_synchronized,  ///< The servers {set}, a quorum, have accepted {s}'s log in {b}.
   first_decision,          ///< The new leader {s} decides the entry {e} at index {i}.
   stepped_down,            ///< {s} no longer leads {b}.
-  caught_up,               ///< The servers {set} were out of reach, and now follow {o} in {b}.
+  caught_up,               ///< The servers {set} follow {o} in {b} again. {s} had missed {n} entries.
   elections_repeat,        ///< {n} more elections fail, which the servers {set} start.
   leaders_repeat,          ///< {s} takes over. That is the first of {n} more changes among the servers {set}.
 
-  proposed,            ///< {s} receives the proposal {e}.
-  appended,            ///< The leader {s} appends {e} at index {i}.
+  proposed,            ///< {s} receives {e}. {proposal} calls it a proposal if it is a command.
+  appended,            ///< The leader {s} appends {e} at index {i}. It has waited at {o}, if any.
   entry_stuck,         ///< Only the servers {set} have {e}, and its leader {s} reaches too few others.
   entry_kept,          ///< The log of the new leader {s} has the undecided entry {e}.
   entry_left_out,      ///< That log lacks {e}, which the servers {set} have.

@@ -12,7 +12,7 @@ inline constexpr StageText kLeaderChangeStages[] = {
      "They accept nothing more from the old primary. DoViewChange messages will take their logs to {s}."},
     {Stage::campaign_failed, "View {b} cannot start", "View {b} cannot start."},
     {Stage::leader_established, "{s} takes over", "{s} becomes the primary of view {b}, and {adopts}.",
-     "{why} The latest normal view decides, and length only breaks a tie."},
+     "{comparison} The latest normal view decides, and length only breaks a tie."},
     {Stage::followers_synchronized, "Backups synchronize", "{set} {has|have} {s}'s log in view {b}.",
      "StartView replaces each backup's log by the primary's."},
     {Stage::first_decision, "First commit", "{s} commits {e} at op-number {i}.",
@@ -20,7 +20,7 @@ inline constexpr StageText kLeaderChangeStages[] = {
 };
 
 inline constexpr StageText kLogStages[] = {
-    {Stage::proposed, "{s} receives {e}", "{s} receives the proposal {e}.", "{event} {why}"},
+    {Stage::proposed, "{s} receives {e}", "{s} receives {proposal}.", "{event} {why}"},
     {Stage::appended, "{s} appends {e}", "{s} appends {e} at op-number {i}.",
      "It sends the operation to the backups in a Prepare."},
     {Stage::chosen, "A majority has {e}", "{set} {has|have} {e}.",

@@ -30,6 +30,10 @@ class Story(unittest.TestCase):
         self.assertFalse(steps[-1]["at_rest"])
         self.assertLessEqual(steps[-1]["time_us"], 300_000)
 
+    def test_the_story_stops_with_the_run_at_a_violation(self):
+        result = json.loads(run("one-step-change", "--json", "--without", "R7.joint").stdout)
+        self.assertEqual(result["story"][-1]["event"], result["violations"][0]["event"])
+
     def test_a_protocol_without_a_story_is_refused(self):
         refused = run("lab", "--protocol", "pbft")
         self.assertEqual(refused.returncode, 2)

@@ -174,13 +174,17 @@ Result<std::vector<MetricsSeries>> write_metrics(const RunArguments& arguments, 
   return experiment.series();
 }
 
+/// Tells the story of a run that has been played, and that a violation may have stopped early.
+Result<ToldStory> story_so_far(const Opened& opened) {
+  return tell_story(*opened.run, opened.until_us, opened.run->violated() ? opened.run->event() : UINT64_MAX);
+}
+
 int run_one(const RunArguments& arguments, Opened opened) {
   Run& run = *opened.run;
   if (const std::string problem = trace_problem(arguments, run); !problem.empty()) return bad_input(problem);
   const Result<ExperimentOptions> measuring = arguments.metrics.empty() ? ExperimentOptions{} : metrics_options(arguments, opened);
   if (!measuring) return bad_input(measuring.error().text);
-  const Result<ToldStory> story = arguments.story ? tell_story(run, opened.until_us) : ToldStory();
-  if (!story) return bad_input("--story: " + story.error().text);
+  if (const Result<ToldStory> story = arguments.story ? tell_story(run, 0) : ToldStory(); !story) return bad_input("--story: " + story.error().text);
   std::ofstream trace;
   if (!arguments.trace.empty()) {
     trace.open(arguments.trace, std::ios::binary | std::ios::trunc);
@@ -200,14 +204,14 @@ int run_one(const RunArguments& arguments, Opened opened) {
   if (!series) return bad_input(series.error().text);
   if (arguments.json) {
     if (!series->empty()) json["metrics"] = metrics_json(*series);
-    if (arguments.story) json["story"] = story_json(*story);
+    if (arguments.story) json["story"] = story_json(*story_so_far(opened));
     say(json_line(json));
   } else {
     print_text(run.scenario(), summary, progress_lines(run.simulation()));
     print_metrics(*series);
     if (arguments.print_link) say("  ", json["link"].get<std::string>());
     for (const std::string& line : answers) say(line);
-    if (arguments.story) print_story(*story);
+    if (arguments.story) print_story(*story_so_far(opened));
   }
   return held(run.scenario(), summary) ? kHeld : kNotHeld;
 }
@@ -232,7 +236,7 @@ int run_links(const RunArguments& arguments) {
       play(*opened);
       Json json = result_json(arguments, *opened);
       if (arguments.story) {
-        const Result<ToldStory> story = tell_story(*opened->run, opened->until_us);
+        const Result<ToldStory> story = story_so_far(*opened);
         json["story"] = story ? story_json(*story) : Json();
       }
       say(json_line(json));

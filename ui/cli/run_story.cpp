@@ -13,7 +13,7 @@ void print_story(const ToldStory& story) {
     if (!step.remark.empty()) say("        Script: ", step.remark);
   }
   if (story.steps.empty() || !story.steps.back().is_at_rest)
-    say("    The run stops before it has come to rest. A longer duration tells more.");
+    say("    The run stops before it has come to rest.");
 }
 
 Json story_json(const ToldStory& story) {

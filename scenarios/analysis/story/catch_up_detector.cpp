@@ -1,5 +1,6 @@
 #include "scenarios/analysis/story/catch_up_detector.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "world/connectivity.h"
@@ -21,18 +22,21 @@ bool is_following(const ClusterChange& change, const ServerFacts& server, const 
 void CatchUpDetector::update_reach(const ClusterChange& change, const ServerFacts* leader) {
   const ClusterFacts& facts = change.facts();
   const ServerSet running = change.running_where([](const ServerFacts&) { return true; });
-  const ServerSet reached = leader == nullptr          ? 0
-                            : facts.world() == nullptr ? running
-                                                       : Connectivity(*facts.world()).peers_of(leader->id);
+  const ServerSet reached = leader == nullptr ? 0
+                            : facts.world() == nullptr
+                                ? running
+                                : running & Connectivity(*facts.world()).peers_of(leader->id);
   stopped_ |= facts.servers() & ~running;
   returned_ = 0;
   returning_ &= reached;
   const ServerSet back = std::exchange(unreached_, facts.servers() & ~reached) & reached;
   if (back == 0) return;
   target_ = leader->facts.decided;
-  for (const ServerId id : servers_in(back & ~server_bit(leader->id)))
+  for (const ServerId id : servers_in(back & ~server_bit(leader->id))) {
+    decided_[id] = change.running(id)->facts.decided;
     if (contains(stopped_, id) || !is_following(change, *change.running(id), leader_, target_))
       returning_ |= server_bit(id);
+  }
   stopped_ &= ~back;
 }
 
@@ -54,7 +58,8 @@ void CatchUpDetector::conclude(const ClusterChange& change, const Epoch& leader,
                      .other = leader.owner,
                      .servers = returned_,
                      .epoch = leader,
-                     .index = target_});
+                     .index = target_,
+                     .count = target_ - std::min(target_, decided_[id])});
   }
 }
 

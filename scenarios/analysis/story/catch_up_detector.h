@@ -1,7 +1,7 @@
 // Recognizes when a server that was down or cut off follows the leader again.
 #pragma once
 
-#include <array>
+#include <map>
 
 #include "scenarios/analysis/story/cluster_change.h"
 
@@ -21,6 +21,7 @@ class CatchUpDetector {
   ServerSet returned_ = 0;   ///< These have caught up since the latest action.
   ServerSet stopped_ = 0;    ///< These were down, and so catch up even if they have missed nothing.
   LogIndex target_ = 0;      ///< What the leader had decided when the latest of them came back.
+  std::map<ServerId, LogIndex> decided_;  ///< What each had decided itself when it came back.
 };
 
 }  // namespace paxoscope

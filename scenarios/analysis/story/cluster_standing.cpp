@@ -76,6 +76,7 @@ ClusterStanding::ClusterStanding(const ClusterFacts& facts)
       continue;
     }
     if (host.disk.state() == DiskState::full) full |= self;
+    if (host.facts.broken != nullptr) failed |= self;
     if (host.facts.leads && id != leader) old_leaders |= self;
     if (host.facts.standing == Standing::joining) joining |= self;
     if (host.facts.standing == Standing::removed) removed |= self;
@@ -84,6 +85,7 @@ ClusterStanding::ClusterStanding(const ClusterFacts& facts)
          host.facts.promised == world.host(leader)->facts.leads))
       followers |= self;
   }
+  followers &= ~failed;
   if (informed == 0) return;
   const Configuration newest = facts.newest_configuration(informed);
   members = newest.members | newest.outgoing;

@@ -29,6 +29,7 @@ struct ClusterStanding {
   ServerSet down = 0;
   ServerSet paused = 0;
   ServerSet full = 0;               ///< These run with a full disk.
+  ServerSet failed = 0;             ///< These run, but have failed an assertion.
   ServerSet old_leaders = 0;        ///< These run and believe that they lead, but can decide nothing.
   ServerSet followers = 0;          ///< These exchange messages with the leader, and follow it.
   ServerSet joining = 0;            ///< These run, but wait for a log.

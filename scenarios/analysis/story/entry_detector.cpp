@@ -103,6 +103,10 @@ void EntryDetector::observe_futures(const ClusterChange& change, Milestones& fou
         future.kind == Kind::proposed || change.facts().world() != nullptr
             ? admits(change, future.entry)
             : std::find(admitted_.begin(), admitted_.end(), future.entry.label) != admitted_.end();
+    if (is_followed && future.kind == Kind::proposed)
+      proposals_[future.entry.identity] = {future.server, leader_};
+    if (future.kind >= Kind::resolved && future.kind != Kind::retried)
+      proposals_.erase(future.entry.identity);
     if (is_followed || future.kind == Kind::cancelled || future.kind == Kind::retried)
       found.push_back({.stage = kStages[static_cast<size_t>(future.kind)],
                        .server = future.server,
@@ -172,8 +176,11 @@ void EntryDetector::observe_additions(const ClusterChange& change, const ServerF
     const bool is_routine = name.kind == EntryKind::client_command;
     if (is_routine ? !std::exchange(awaits_client_, false) : !admits(change, name)) continue;
     followed_.push_back({name, index, identity, is_routine});
-    if (!is_routine && name.kind != EntryKind::change)
-      found.push_back(milestone_of(Stage::appended, followed_.back(), server.id, 0));
+    if (is_routine || name.kind == EntryKind::change) continue;
+    found.push_back(milestone_of(Stage::appended, followed_.back(), server.id, 0));
+    if (const auto proposal = proposals_.find(name.identity);
+        proposal != proposals_.end() && proposal->second.leader != server.facts.leads)
+      found.back().other = proposal->second.server;
   }
   log.decided = server.disk.decided;
   log.entries.erase(log.entries.begin(), log.entries.upper_bound(log.decided));

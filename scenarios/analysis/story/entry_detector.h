@@ -40,6 +40,11 @@ class EntryDetector {
     ServerSet losers = 0;  ///< These have had it, and lost it.
   };
 
+  struct Proposal {
+    ServerId server = 0;
+    Epoch leader;  ///< The latest one when it was made.
+  };
+
   /// Returns whether the story follows this entry. It may be asked again about the same one.
   bool admits(const ClusterChange& change, const EntryName& name);
   void observe_futures(const ClusterChange& change, Milestones& found);
@@ -54,6 +59,7 @@ class EntryDetector {
   Epoch leader_;
   std::map<ServerId, OpenLog> logs_;
   std::vector<FollowedEntry> followed_;
+  std::map<uint64_t, Proposal> proposals_;  ///< The open ones, by identity.
   bool awaits_client_ = true;  ///< No background client's entry has been followed since the latest action.
   // For a recording:
   std::vector<std::string> admitted_;  ///< The labels of the latest entries that are followed.

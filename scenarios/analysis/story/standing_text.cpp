@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "scenarios/analysis/availability/trial_pace.h"
 #include "view/spoken.h"
+#include "world/describe_names.h"
 
 namespace paxoscope {
 namespace {
@@ -28,7 +29,8 @@ class StandingWriter {
   [[nodiscard]] std::string missing_quorum() const {
     const ServerSet running = network_.running() & standing_.members;
     if (network_.running() == 0) return "No server is running.";
-    if (standing_.leader != 0 || standing_.informed == 0) return "";
+    if (standing_.informed == 0) return "No server knows who the members are.";
+    if (standing_.leader != 0) return "";
     const std::string size = phrases_.quorum_size(facts_, standing_.informed, QuorumUse::electing);
     if (running == 0) return "No member is running.";
     if (const ServerSet voters = running & ~standing_.joining;
@@ -81,13 +83,16 @@ class StandingWriter {
                     ".");
     }
     if (rest.rest != Rest::leaders_repeat && standing_.old_leaders != 0)
-      append_sentences(text, concat(phrases_.subject(standing_.old_leaders, "still believes that it leads",
-                                                     "still believe that they lead"),
-                                    ", but can ", phrases_.words.decide, " nothing."));
+      append_sentences(text, old_leaders());
     if (rest.rest == Rest::elections_repeat)
       append_sentences(text, concat(phrases_.subject(rest.servers, "keeps", "keep"), " starting ",
                                     phrases_.election_word, "s that fail."));
     append_sentences(text, stall_rule);
+    if (const TrialPace pace = trial_pace(world_); pace.is_unreliable())
+      append_sentences(text, pace.loses ? "The network keeps losing messages at random."
+                                        : "A link keeps failing and recovering.");
+    if (standing_.failed != 0)
+      append_sentences(text, phrases_.subject(standing_.failed, "has", "have") + " failed an assertion.");
     if (!lacks_quorum) append_sentences(text, absentees(rest.rest == Rest::leaders_repeat));
     append_sentences(text, waiting_entries());
     append_sentences(text, membership());
@@ -96,6 +101,17 @@ class StandingWriter {
   }
 
  private:
+  [[nodiscard]] std::string old_leaders() const {
+    const ProtocolWords& words = phrases_.words;
+    std::string text = concat(phrases_.subject(standing_.old_leaders, "still believes that it leads",
+                                               "still believe that they lead"),
+                              ", but can ", words.decide, " nothing");
+    if (standing_.leader == 0) return text + ".";
+    return concat(text, ": no message has told ", count_of(standing_.old_leaders) == 1 ? "it" : "them",
+                  " of ", words.epoch, " ",
+                  ballot_name(phrases_.names, facts_.server(standing_.leader).facts.leads), ".");
+  }
+
   /// Says which members are not with the leader, and why.
   [[nodiscard]] std::string absentees(bool is_passing) const {
     const ServerId leader = standing_.leader;
@@ -105,7 +121,7 @@ class StandingWriter {
         phrases_.why_unreached(world_, leader != 0 ? leader : first_of(standing_.full), absent);
     if (const ServerSet full = standing_.full & (standing_.followers | server_bit(leader)))
       append_sentences(text, phrases_.subject(full, "has a full disk.", "have full disks."));
-    absent &= ~standing_.joining & ~standing_.old_leaders;
+    absent &= ~standing_.joining & ~standing_.old_leaders & ~standing_.failed;
     if (absent != 0 && !is_passing)
       append_sentences(
           text, concat(phrases_.subject(absent, "does", "do"), " not follow ", phrases_.name(leader), "."));
@@ -121,9 +137,11 @@ class StandingWriter {
     if (entry.is_displaced)
       return concat(" remains only on ", holders, ": another entry is ", words.final, " at index ",
                     entry.index, ".");
-    if (leader == 0) return concat(" waits on ", holders, ".");
+    const std::string waits = count_of(entry.holders) == 1 ? concat(" waits in ", holders, "'s log")
+                                                           : " waits in the logs of " + holders;
+    if (leader == 0) return waits + ".";
     if (!contains(entry.holders, leader))
-      return concat(" waits on ", holders, ", but ", phrases_.name(leader), "'s log lacks it.");
+      return concat(waits, ", but ", phrases_.name(leader), "'s log lacks it.");
     const ServerFacts server = facts_.server(leader);
     if (server.disk.last && server.disk.last.number < server.facts.leads.number)
       return concat(" is on ", holders, ", but is from an earlier ", words.epoch, ", so ",
@@ -196,8 +214,7 @@ bool needs_stall_rule(const ClusterStanding& standing, const Milestone& rest) {
 const char* rest_headline(const World& world, const Milestone& rest) {
   if (rest.rest == Rest::run_ends) return "The run has reached its limit, and has not come to rest.";
   if (rest.rest != Rest::settled) return "From here on, the same thing happens again and again.";
-  if (trial_pace(world).is_unreliable())
-    return "Nothing new happens for a long time, but messages are still being lost.";
+  if (trial_pace(world).is_unreliable()) return "Nothing new happens for a long time.";
   return has_active_client(world) ? "Nothing new happens until you act."
                                   : "Nothing more happens until you act.";
 }

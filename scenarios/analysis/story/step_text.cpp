@@ -45,6 +45,13 @@ struct StageFiller {
     return text;
   }
 
+  [[nodiscard]] std::string comparison() const {
+    if (logs.size() < 2 || logs.front().epoch != logs.back().epoch ||
+        logs.front().length != logs.back().length)
+      return value("why", true);
+    return concat("The ", logs.size(), " logs that it has compared are the same.");
+  }
+
   [[nodiscard]] std::string adoption() const {
     if (logs.empty()) return "adopts a log";
     if (logs.front().server == milestone.server) return "keeps its own log";
@@ -64,6 +71,10 @@ struct StageFiller {
     if (key == "n") return concat(milestone.count);
     if (key == "e")
       return phrases.entry(milestone.entry, begins_sentence, milestone.has_successor ? "earlier " : "");
+    if (key == "proposal")
+      return (milestone.entry.kind == EntryName::Kind::change ? "" : "the proposal ") +
+             phrases.entry(milestone.entry);
+    if (key == "comparison") return comparison();
     if (key == "adopts") return adoption();
     if (key == "event") return event != nullptr ? event->title : "";
     if (key == "why") return event != nullptr ? first_sentence_of(event->reasons) : "";
@@ -141,6 +152,12 @@ class ReasonWriter {
         return quorum_lost(milestone);
       case Stage::campaign_failed:
         return campaign_failed(milestone);
+      case Stage::majority_joined:
+        return majority_joined(milestone);
+      case Stage::caught_up:
+        return caught_up(milestone);
+      case Stage::future_lost:
+        return future_lost(milestone);
       case Stage::stepped_down:
         return stepped_down(milestone);
       case Stage::elections_repeat:
@@ -155,16 +172,49 @@ class ReasonWriter {
     }
   }
 
+  /// Returns what this run adds to the stage's own reason. It is mostly empty.
+  [[nodiscard]] std::string addition_to(const Milestone& milestone) const {
+    if (milestone.stage == Stage::appended && milestone.other != 0)
+      return concat("The proposal has waited at ", phrases_.name(milestone.other), " during the ",
+                    phrases_.words.leader, " change.");
+    const ServerId leader = facts_.server(milestone.server).aims.follows.owner;
+    if (milestone.stage != Stage::proposed || world_ == nullptr || leader == milestone.server) return "";
+    ServerSet unreached = leader != 0 ? server_bit(leader) : 0;
+    const std::string obstacle = phrases_.why_unreached(*world_, milestone.server, unreached);
+    return obstacle.empty() ? "" : "But " + obstacle;
+  }
+
  private:
+  [[nodiscard]] std::optional<std::string> majority_joined(const Milestone& milestone) const {
+    if (facts_.server(milestone.server).is_running) return std::nullopt;
+    return concat("But ", phrases_.name(milestone.server), " is down, and so cannot take over.");
+  }
+
+  [[nodiscard]] std::string caught_up(const Milestone& milestone) const {
+    const std::string name = phrases_.name(milestone.server);
+    return concat(name, " had missed ", milestone.count == 0 ? "no" : concat(milestone.count), " ",
+                  phrases_.words.final, milestone.count > 1 ? " entries" : " entry", ". It now follows ",
+                  phrases_.name(milestone.other), " in ", phrases_.words.epoch, " ",
+                  ballot_name(phrases_.names, milestone.epoch), ", and knows what is ", phrases_.words.final,
+                  " up to index ", milestone.index, ".");
+  }
+
+  [[nodiscard]] std::string future_lost(const Milestone& milestone) const {
+    return facts_.server(milestone.server).is_running
+               ? "It has stopped waiting for the outcome, and tells its client that the outcome is unknown."
+               : "It has crashed, so its client gets no answer.";
+  }
+
   [[nodiscard]] std::optional<std::string> action(const Milestone& milestone) const {
     const char* rule = milestone.action ? rule_of_fault(milestone.action->kind) : nullptr;
     if (rule == nullptr && plural_fault(milestone) == nullptr) return std::nullopt;
     if (milestone.action->kind == ActionKind::add_spare)
       return "A spare is no member until a reconfiguration names it.";
     if (rule == nullptr) return "";
-    std::string text = describe_fault(phrases_, facts_, milestone.other);
-    if (plural_fault(milestone) == nullptr)
-      append_sentences(text, *rule != 0 ? rule : first_sentence_of(event_.reasons));
+    std::string text =
+        *rule == 0 && plural_fault(milestone) == nullptr ? first_sentence_of(event_.reasons) : "";
+    append_sentences(text, describe_fault(phrases_, facts_, milestone.other));
+    append_sentences(text, rule);
     return text;
   }
 
@@ -182,11 +232,18 @@ class ReasonWriter {
 
   [[nodiscard]] std::string quorum_lost(const Milestone& milestone) const {
     const ServerFacts server = facts_.server(milestone.server);
-    const ServerSet heard = server.disk.members & ~server.aims.suspects & ~server_bit(server.id);
+    const ServerSet others = server.disk.members & ~server_bit(server.id),
+                    heard = others & ~server.aims.suspects;
+    ServerSet departed = 0;
+    for (const ServerId id : servers_in(others & server.aims.suspects))
+      if (facts_.newest_configuration(id).id > facts_.newest_configuration(server.id).id)
+        departed |= server_bit(id);
     return concat("In its last heartbeat round, ", phrases_.name(server.id), " heard ",
                   heard == 0 ? "no other server" : "only " + phrases_.list(heard), ", and ",
-                  phrases_.quorum_size(facts_, server.id, QuorumUse::electing),
-                  ". A server that is not quorum-connected can neither elect nor be elected.");
+                  phrases_.quorum_size(facts_, server.id, QuorumUse::electing), ". ",
+                  departed != 0 ? phrases_.subject(departed, "has", "have") +
+                                      " left its configuration, which it does not know."
+                                : "A server that is not quorum-connected can neither elect nor be elected.");
   }
 
   [[nodiscard]] std::string campaign_failed(const Milestone& milestone) const {
@@ -203,7 +260,7 @@ class ReasonWriter {
       const bool are_enough = facts_.quorum_among(starter, QuorumUse::electing, joined) != 0;
       text = concat(are_enough ? "" : "Only ", phrases_.subject(joined, "has", "have"), " moved to it",
                     are_enough ? concat(", but its ", phrases_.words.leader, ", ", phrases_.name(candidate),
-                                        ", has too few of their logs.")
+                                        ", does not get their logs.")
                                : concat(", and ", size, "."));
       missing = are_enough ? server_bit(candidate) : (known.members & ~joined);
       append_sentences(text, phrases_.why_unreached(*world_, starter, missing));
@@ -302,15 +359,19 @@ std::string aside_sentence(const StageFiller& filler, const Milestone& leading, 
   return filler.fill(text_of(filler.catalogue, milestone, view).headline);
 }
 
-std::string remarks_at(uint64_t event, std::span<const LessonStep> narration) {
-  std::string text;
+std::string with_full_stop(const std::string& title) {
+  return title.empty() || title.find_last_of(".?!") + 1 == title.size() ? title : title + ".";
+}
+
+/// Returns the first title and the rest of what the script says at `event`.
+std::pair<std::string, std::string> remarks_at(uint64_t event, std::span<const LessonStep> narration) {
+  std::string title, text;
   for (const LessonStep& step : narration) {
     if (!step.reached || step.event != event) continue;
-    const std::string title = without_marks(step.title);
-    append_sentences(text, title.find_last_of(".?!") + 1 == title.size() ? title : title + ".");
+    append_sentences(title.empty() ? title : text, with_full_stop(without_marks(step.title)));
     append_sentences(text, without_marks(step.text));
   }
-  return text;
+  return {title, text};
 }
 
 ToldStep tell_rest(const Phrases& phrases, const ClusterFacts& facts, const SubjectCatalogue& catalogue,
@@ -352,28 +413,31 @@ ToldStep tell_step(const Story& story, const StoryStep& step, const StepSetting&
     logs = compared_logs(run.timeline(), catalogue, *run.facts_at(run.event() - 1), *facts, *established);
   const StageFiller filler{phrases, catalogue, leading, &event, logs};
   const StageText& text = text_of(catalogue, leading, setting.view);
-  ToldStep told{filler.fill(text.headline), "", remarks_at(step.event, setting.narration),
-                subject_of(catalogue, leading)};
+  const auto [title, remark] = remarks_at(step.event, setting.narration);
+  if (leading.stage == Stage::remark && !title.empty())
+    return {title, event.heartbeat ? state_headline(setting.seen) : filler.fill("{event} {why}"), remark};
+  ToldStep told{filler.fill(text.headline), "", title, subject_of(catalogue, leading)};
+  append_sentences(told.remark, remark);
   if (const char* verb = plural_fault(leading))
     told.headline = concat("Servers ", phrases.list(leading.servers), verb, ".");
-  if (leading.stage == Stage::remark && event.heartbeat) {
-    told.headline = state_headline(setting.seen);
-    return told;
-  }
 
-  // A stage's reason assumes the protocol's rules, but the event's own reasons know which are disabled.
+  // A stage's reason assumes that the protocol is safe, but the event's own reasons know which rules are
+  // disabled.
   const World* world = facts->world();
-  const bool has_all_rules = world == nullptr || (world->switches() == SwitchSet() && world->marked() == 0);
+  const bool is_safe = !story.has_violation() &&
+                       (world == nullptr || (world->switches() == SwitchSet() && world->marked() == 0));
   const ReasonWriter writer(phrases, *facts, event);
   if (const std::optional<std::string> reason = writer.reason_for(leading);
-      reason && (has_all_rules || leading.stage != Stage::entry_overwritten))
+      reason &&
+      (is_safe || (leading.stage != Stage::entry_overwritten && leading.stage != Stage::entry_displaced)))
     told.reason = *reason;
-  else if (*text.reason != 0 && (has_all_rules || !is_worded_by_protocol(leading.stage)))
+  else if (*text.reason != 0 && (is_safe || !is_worded_by_protocol(leading.stage)))
     told.reason = filler.fill(text.reason);
   else
     told.reason = told.headline != event.title ? filler.fill("{event} {why}")
                   : event.reasons.empty()      ? event.subtitle
                                                : event.reasons;
+  append_sentences(told.reason, writer.addition_to(leading));
   for (const Milestone& milestone : step.milestones) {
     if (&milestone == &leading || leading.stage == Stage::violation) continue;
     append_sentences(told.reason, aside_sentence({phrases, catalogue, milestone, &event, logs}, leading,

@@ -65,8 +65,10 @@ bool Story::advance(uint64_t max_events) {
     if (!finder_.advance(milestones_)) {
       // A simulation runs out of events when all of its servers have stopped.
       const World* world = finder_.replay().facts().world();
-      end_ = world != nullptr && World(*world).next_event_us() < 0 ? StoryEnd::Kind::calm
-                                                                   : StoryEnd::Kind::run_ends;
+      const TimeUs next_us = world != nullptr ? World(*world).next_event_us() : 0;
+      const bool is_idle =
+          world != nullptr && (next_us < 0 || next_us - world->now_us() >= finder_.calm_us());
+      end_ = is_idle ? StoryEnd::Kind::calm : StoryEnd::Kind::run_ends;
       break;
     }
     if (run_.simulation() != nullptr && finder_.now().event % kCheckpointInterval == 0)
@@ -85,6 +87,11 @@ void Story::edit() {
   steps_ = edit_story(*catalogue_, milestones_,
                       {end_, finder_.now(), finder_.settled(), finder_.period_us(), finder_.calm_us()});
   ++revision_;
+}
+
+bool Story::has_violation() const {
+  return std::any_of(steps_.begin(), steps_.end(),
+                     [](const StoryStep& step) { return step.find(Stage::violation) != nullptr; });
 }
 
 size_t Story::count_until(uint64_t event) const {

@@ -32,6 +32,7 @@ class Story {
   [[nodiscard]] bool is_final(const StoryStep& step) const {
     return is_complete() || finder_.now().time_us - step.time_us > 2 * finder_.calm_us();
   }
+  [[nodiscard]] bool has_violation() const;
   /// Changes whenever steps() does.
   [[nodiscard]] uint64_t revision() const { return revision_; }
   /// Returns how many steps are at or before `event`. A last step that shares its event counts as after it.

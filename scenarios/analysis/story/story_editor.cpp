@@ -302,6 +302,12 @@ class StoryEditor {
     const auto repeat = std::find_if(repeats_.begin(), repeats_.end(),
                                      [&](const Repeat& one) { return one.event > last.event; });
     if (rest.rest != Rest::settled && repeat != repeats_.end()) moment = {repeat->event, repeat->time_us};
+    // On an unreliable link, servers keep missing each other without any consequence.
+    const auto untold = std::find_if(milestones_.begin(), milestones_.end(), [&](const Milestone& one) {
+      return one.time_us > last.time_us + end_.period_us;
+    });
+    if (rest.rest == Rest::settled && end_.kind == StoryEnd::Kind::restless && untold != milestones_.end())
+      moment = {untold->event, untold->time_us};
     if (moment.event < last.event) moment = last;
     for (const Milestone& milestone : milestones_)
       if (milestone.event > last.event) drop(milestone);

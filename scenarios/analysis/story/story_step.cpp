@@ -106,7 +106,7 @@ std::span<const StageInfo> stage_table() {
        kObstacle,
        kElection,
        true},
-      {{caught_up, "{set} {catches|catch} up", "{set} {has|have} caught up with {o}.", "{event} {why}"},
+      {{caught_up, "{set} {catches|catch} up", "{set} {has|have} caught up with {o}."},
        kEnding,
        kLogs,
        true,
@@ -227,6 +227,7 @@ std::optional<Subject> subject_of(const SubjectCatalogue& catalogue, const Miles
 }
 
 bool belongs_to(const SubjectCatalogue& catalogue, const Milestone& milestone, Subject subject) {
+  if (milestone.entry.kind == EntryName::Kind::change && subject == Subject::logs) return false;
   // Each configuration elects a leader, but a later leader change is no part of the reconfiguration.
   if (milestone.stage == Stage::leader_established && subject == Subject::reconfiguration)
     return milestone.epoch.configuration > 1 && milestone.epoch.number <= 1;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "scenarios/analysis/availability/trial_pace.h"
 #include "world/world.h"
 
 namespace paxoscope {
@@ -43,6 +44,10 @@ std::vector<Suggestion> suggest_actions(const Phrases& phrases, const ClusterFac
                           ? concat("Does ", phrases.name(first_of(standing.old_leaders)), " step down?")
                           : concat("Does ", phrases.name(leader), " stay the ", phrases.words.leader, "?")}),
          {{.kind = ActionKind::heal_all}}});
+  if (trial_pace(world).loses)
+    found.push_back({"Stop the message loss",
+                     first_given({fate, "Does the cluster settle?"}),
+                     {{.kind = ActionKind::set_loss}}});
   const auto repair = [&](ServerSet servers, const char* verb, Action action, const char* object = "") {
     if (servers == 0) return;
     // The server that holds a waiting entry makes for the better question.

@@ -6,7 +6,7 @@
 
 namespace paxoscope {
 
-Result<ToldStory> tell_story(const Run& original, TimeUs until_us) {
+Result<ToldStory> tell_story(const Run& original, TimeUs until_us, uint64_t until_event) {
   const ProtocolInfo& protocol = original.simulation().protocol().info();
   const SubjectCatalogue* catalogue = subjects_of(protocol);
   if (catalogue == nullptr)
@@ -23,7 +23,7 @@ Result<ToldStory> tell_story(const Run& original, TimeUs until_us) {
   until_us = std::min(until_us, run.end_us());
   for (uint64_t before = UINT64_MAX; std::exchange(before, run.event()) != run.event();)
     run.run_until(until_us);
-  const uint64_t last_event = run.event();
+  const uint64_t last_event = std::min(run.event(), until_event);
   Story story(run.simulation(), *catalogue);
   story.advance();
 

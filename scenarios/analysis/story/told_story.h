@@ -21,8 +21,8 @@ struct ToldStory {
   std::vector<Step> steps;
 };
 
-/// Tells the steps of `run`'s current branch up to `until_us`, or to the scenario's end if that is earlier.
+/// Tells the steps of `run`'s current branch up to `until_us`, `until_event` or the scenario's end.
 /// Of a comparison, it tells the left side. It plays a copy, and fails if the protocol has no subjects.
-Result<ToldStory> tell_story(const Run& run, TimeUs until_us);
+Result<ToldStory> tell_story(const Run& run, TimeUs until_us, uint64_t until_event = UINT64_MAX);
 
 }  // namespace paxoscope

@@ -8,6 +8,23 @@
 
 namespace paxoscope {
 
+namespace {
+
+/// Lists the server itself and those whose ballots count for it, and then those that have said that they are
+/// not quorum-connected.
+PictureLine heard_servers(const Observation& seen, const ServerView& server, bool of_open_round) {
+  ServerSet counted = server_bit(server.id), disconnected = 0;
+  for (const HeartbeatReplyView& reply :
+       of_open_round ? server.election->open_round : server.election->last_round)
+    (reply.quorum_connected ? counted : disconnected) |= server_bit(reply.from);
+  PictureLine line{{name_list(seen.names, counted)}};
+  if (disconnected != 0)
+    line.push_back({concat("(not QC: ", name_list(seen.names, disconnected), ")"), PictureSpan::Tone::faint});
+  return line;
+}
+
+}  // namespace
+
 bool lacks_election_report(const ServerView& server) {
   return !server.election && server.status != ServerStatus::down &&
          (server.role_id == RoleId::unknown || server.configuration != 0);
@@ -46,13 +63,10 @@ PictureTable ballot_table(const Observation& seen, const BallotTableOptions& opt
       continue;
     }
     const ElectionView& election = *server.election;
-    ServerSet heard = server_bit(server.id);
-    for (const HeartbeatReplyView& reply : is_open ? election.open_round : election.last_round)
-      heard |= server_bit(reply.from);
     cells[1] = {epoch_span(seen, election.ballot)};
     cells[2] = !is_open && election.round == 0 ? PictureLine{{"No round yet", PictureSpan::Tone::faint}}
                : options.shows_replies         ? heard_ballots(seen, election, is_open)
-                                               : PictureLine{{name_list(seen.names, heard)}};
+                                               : heard_servers(seen, server, is_open);
     if (election.round == 0) {
       cells[3] = {{"Assumed", PictureSpan::Tone::faint}};
     } else {
@@ -75,6 +89,9 @@ PictureLine ballot_order(const Observation& seen, ServerId first_leader) {
     if (server.election && server.election->quorum_connected && server.election->ballot.number > 0)
       ballots.push_back(server.election->ballot);
   std::sort(ballots.begin(), ballots.end());
+  if (std::none_of(seen.servers.begin(), seen.servers.end(),
+                   [](const ServerView& one) { return one.election && one.election->quorum_connected; }))
+    return {{"No server is quorum-connected, so none can be elected."}};
   if (ballots.empty()) return {{"No quorum-connected server has raised its ballot above 0."}};
   PictureLine line;
   for (const Epoch& ballot : ballots) {

@@ -18,7 +18,7 @@ using Lines = std::vector<std::string>;
 StoryReader settled_cluster(const char* protocol, const char* more = "") {
   const std::string toml = concat(R"(title = "t"
 protocols = ["omnipaxos", "raft", "multipaxos", "vr"]
-duration = "1500ms"
+duration = "1200ms"
 [cluster]
 servers = 5
 first_leader = "A"
@@ -67,7 +67,7 @@ TEST_CASE("story: crashing the leader leads to rest in a few steps, beyond the s
     StoryReader reader = settled_cluster(protocol);
     const Lines lines = act_and_read(reader, {"crash A"});
     CHECK(lines.size() <= 8);
-    CHECK(reader.run().now_us() > 1'400'000);
+    CHECK(reader.run().now_us() > 1'200'000);
     check_tells({lines.back()}, {"Nothing more happens until you act.", "follow it", "A is down."});
   }
 }
@@ -78,7 +78,7 @@ TEST_CASE("story: a write in a minority gets stuck, and has an ending once the n
     StoryReader reader = settled_cluster(protocol);
     check_tells(act_and_read(reader, {"partition A,B|C,D,E", "propose B z=3"}),
                 {"only A and B have it. A majority is 3. A's links to C, D and E are cut.", "log lacks z=3",
-                 "z=3 waits on A and B"});
+                 "z=3 waits in the logs of A and B"});
     act_and_read(reader, {"propose C w=4"});
     check_tells(act_and_read(reader, {"heal all"}), {"z=3 is overwritten", "and A, B"});
   }
@@ -106,8 +106,8 @@ TEST_CASE("story: a restarted server catches up") {
 TEST_CASE("story: a stop-sign in a minority is cancelled, and no configuration is blamed for the takeover") {
   StoryReader reader = settled_cluster("omnipaxos");
   const Lines lines = act_and_read(reader, {"partition A,B|C,D,E", "spare F", "reconfigure A,B,D,E,F"});
-  check_tells(lines,
-              {"The stop-sign cannot be chosen for now", "E takes over", "The stop-sign waits on A and B"});
+  check_tells(lines, {"The stop-sign cannot be chosen for now", "E takes over",
+                      "The stop-sign waits in the logs of A and B"});
   for (const StoryStep& step : reader.story().steps()) {
     if (step.find(Stage::leader_established) == nullptr) continue;
     reader.run().seek(step.event);
@@ -157,6 +157,46 @@ TEST_CASE("story: a script's remark comes with its action") {
   const ToldStep told = reader.tell(reader.run().observe({}));
   CHECK(told.headline == "Server E crashes.");
   CHECK(told.remark == "One is gone. Four are left.");
+}
+
+TEST_CASE("story: a proposal that cannot be forwarded says so, and so does its ending") {
+  StoryReader reader = settled_cluster("vr");
+  REQUIRE(reader.try_action("crash A"));
+  REQUIRE(reader.try_action("propose E z=3"));
+  CHECK(reader.tell(reader.run().observe({})).reason.ends_with("But A is down."));
+  check_tells(reader.read_to_rest(), {"The proposal has waited at E during the primary change."});
+  StoryReader isolated = settled_cluster("raft");
+  act_and_read(isolated, {"isolate C"});
+  check_tells(act_and_read(isolated, {"propose C z=3"}), {"what became of z=3. It has stopped waiting"});
+}
+
+TEST_CASE("story: odd clusters come to rest, and say why") {
+  const auto last_step = [](const char* protocol, const char* cluster, const char* actions) {
+    const std::string toml = concat("title = \"t\"\nprotocols = [\"", protocol,
+                                    "\"]\nduration = \"6s\"\n[cluster]\nservers = 3\nfirst_leader = \"A\"\n",
+                                    cluster, "\n[[step]]\nat = \"400ms\"\ndo = [", actions, "]\n");
+    const std::unique_ptr<Run> run = required(start_run(toml, {}));
+    const ToldStory::Step last = required(tell_story(*run, run->end_us())).steps.back();
+    CHECK_MESSAGE(last.is_at_rest, toml);
+    return last.reason;
+  };
+  CHECK(last_step("raft", R"(members = ["A"])", R"("wipe A")")
+            .starts_with("No server knows who the members are."));
+  CHECK(last_step("omnipaxos", R"(members = ["A", "B"])", R"("crash A", "crash B")")
+            .starts_with("No member is running."));
+  CHECK(last_step("omnipaxos-calm", "", R"("flap C-A 150ms")").find("A link keeps failing") !=
+        std::string::npos);
+  StoryReader reader = settled_cluster("raft");
+  act_and_read(reader, {"crash A"});
+  act_and_read(reader, {"byzantine A", "twin A"});
+}
+
+TEST_CASE("story: nothing is called safe in a run that is not") {
+  const std::unique_ptr<Run> run = required(Run::create(
+      required(load_scenario(builtin_text("one-step-change"), "test")), {"raft", 1, {"R7.joint"}}));
+  const Lines lines = lines_of(required(tell_story(*run, run->end_us())));
+  check_tells(lines, {"is violated"});
+  for (const std::string& line : lines) CHECK(line.find("That is safe") == std::string::npos);
 }
 
 TEST_CASE("story: a protocol without subjects has none, and says which have one") {

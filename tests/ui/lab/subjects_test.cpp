@@ -118,9 +118,6 @@ TEST_CASE("subjects: every protocol and size of cluster has a card for each of i
       Lab lab;
       lab.change(cmd::SetProtocol{protocol});
       lab.change(cmd::SetServers{servers});
-      CHECK(lab.value("Scenario") == (servers == 3   ? "Three servers"
-                                      : servers == 5 ? "Five servers"
-                                                     : "Nine servers"));
       for (const Demonstration& demonstration : demonstrations().subspan(1)) {
         const bool has_subject = find_subject(*subjects_of(lab.app.run()), demonstration.subject) != nullptr;
         REQUIRE((lab.find(demonstration.title) != nullptr) == has_subject);
@@ -178,7 +175,7 @@ TEST_CASE("subjects: Next opens a demonstration only if its label says so") {
   CHECK(lab.find("First demonstration") != nullptr);
   lab.press("Propose");
   lab.press("Next");
-  CHECK(lab.value("Scenario") == "Five servers");
+  CHECK(lab.value("Scenario") == "Your cluster");
 }
 
 TEST_CASE("subjects: Next continues beyond the scenario's duration") {
@@ -194,6 +191,14 @@ TEST_CASE("subjects: a single event has its own sentence, also a heartbeat") {
   lab.change(cmd::Step{StepUnit::event});
   REQUIRE(lab.app.run()->observe({}).event.heartbeat);
   CHECK(lab.headline() == lab.app.run()->observe({}).event.title);
+}
+
+TEST_CASE("subjects: a click on a message offers to drop it") {
+  Lab lab;
+  lab.act_on("Propose", "C");
+  lab.press(lab.beginning("Forward"));
+  lab.press(lab.beginning("Drop"));
+  CHECK(lab.app.run()->journal().back().action.kind == ActionKind::drop);
 }
 
 TEST_CASE("subjects: members are added, replaced and removed in the views, which differ by protocol") {

@@ -158,7 +158,7 @@ void RunPlayer::act(const Action& action, Shell& shell) {
   playback_.last_paced_event = 0;
   // The action happens at the time on the clock, which may be later than the last event.
   const auto done = simulator()->perform(action, playback_.gliding() ? 0 : playback_.shown_us());
-  if (!done) shell.notice.show_error(done.error().text);
+  if (!done) shell.notice.show_error("That is not possible: " + done.error().text);
   stale_ = true;
   if (done && !playback_.playing()) follow_run();
 }

@@ -85,7 +85,7 @@ DemonstrationScript replace_server(uint32_t servers) {
 
 // No timer fires at these odd times, so each demonstration opens at its own action.
 constexpr Demonstration kDemonstrations[] = {
-    {"", "", Subject::logs, kDemonstrationStartUs, settled_start},
+    {"Your cluster", "", Subject::logs, kDemonstrationStartUs, settled_start},
     {"Replicate a write", "See one entry travel from a client to every log.", Subject::logs, 1'003'000,
      replicate_write},
     {"Isolate the leader", "See how the others notice, and whom they elect.", Subject::election, 1'003'000,
@@ -98,16 +98,9 @@ constexpr Demonstration kDemonstrations[] = {
      1'003'000, replace_server},
 };
 
-std::string demonstration_title(const Demonstration& demonstration, uint32_t servers) {
-  constexpr const char* kNumbers[] = {"One", "Two", "Three", "Four", "Five", "Six", "Seven", "Eight", "Nine"};
-  if (*demonstration.title != 0) return demonstration.title;
-  return concat(servers <= std::size(kNumbers) ? kNumbers[servers - 1] : concat(servers),
-                servers == 1 ? " server" : " servers");
-}
-
-Scenario scenario_with_steps(const Demonstration& demonstration, uint32_t servers, const std::string& steps) {
+Scenario scenario_with_steps(std::string_view title, uint32_t servers, const std::string& steps) {
   return *load_edited_scenario(
-      concat("title = \"", demonstration_title(demonstration, servers), "\"\ntopic = \"", kDemonstrationTopic,
+      concat("title = \"", title, "\"\ntopic = \"", kDemonstrationTopic,
              R"("
 protocols = ["omnipaxos", "raft", "multipaxos", "vr"]
 duration = "1min"
@@ -140,11 +133,14 @@ const Demonstration* find_demonstration(const Scenario& scenario) {
   const auto servers = static_cast<uint32_t>(scenario.world.servers.size());
   // A link or My work keeps only the scenario's contents.
   for (const Demonstration& demonstration : kDemonstrations) {
-    if (scenario.title != demonstration_title(demonstration, servers)) continue;
+    // Up to 0.5.0, the start was named after its size.
+    if (scenario.title != demonstration.title &&
+        (&demonstration != kDemonstrations || scenario.title != "Five servers"))
+      continue;
     const DemonstrationScript script = demonstration.script(servers);
     for (const std::string& steps : {script.steps, script.steps + script.follow_up})
       if (write_scenario(scenario).value_or("") ==
-          *write_scenario(scenario_with_steps(demonstration, servers, steps)))
+          *write_scenario(scenario_with_steps(scenario.title, servers, steps)))
         return &demonstration;
   }
   return nullptr;
@@ -154,13 +150,14 @@ Scenario demonstration_scenario(const Demonstration& demonstration, const RunOpt
   constexpr TimeUs kFollowUpUs = 3'000'000;
   const uint32_t servers = options.servers != 0 ? options.servers : 5;
   const DemonstrationScript script = demonstration.script(servers);
-  Scenario scenario = scenario_with_steps(demonstration, servers, script.steps);
+  Scenario scenario = scenario_with_steps(demonstration.title, servers, script.steps);
   if (script.follow_up.empty()) return scenario;
   const auto trial = Run::create(scenario, {options.protocol, options.seed, options.switches_off});
   if (!trial) return scenario;
   (*trial)->run_until(kFollowUpUs);
   const bool is_open = !ClusterStanding(SimulatedFacts((*trial)->world())).waiting.empty();
-  return is_open ? scenario_with_steps(demonstration, servers, script.steps + script.follow_up) : scenario;
+  return is_open ? scenario_with_steps(demonstration.title, servers, script.steps + script.follow_up)
+                 : scenario;
 }
 
 std::unique_ptr<Run> start_demonstration(const Demonstration& demonstration, RunOptions options) {

@@ -22,7 +22,7 @@ struct Demonstration {
         {};  ///< Further steps, for a run in which an entry would otherwise wait for ever.
   };
 
-  const char* title;  ///< The start is named after the size of its cluster instead.
+  const char* title;
   const char* invitation;
   Subject subject;  ///< The view that shows it.
   TimeUs opens_us;  ///< The lab opens it at this time.

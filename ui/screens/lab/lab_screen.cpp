@@ -681,6 +681,7 @@ void LabScreen::apply_to_simulation(const SimulationCommand& command, Run& run) 
 
 void LabScreen::step_story(bool backwards) {
   if (!view()) return;
+  shell_.notice.dismiss();
   player_.play(false);
   if (!backwards) {
     ++presses_;

@@ -65,7 +65,7 @@ float draw_suggestions(Context& context, const Rect& area, const std::vector<Sug
 }
 
 /// Says in the last column of a table of logs who answers clients, and who is cut off from that server.
-void add_standing_notes(const ClusterStanding& standing, PictureTable& table) {
+void add_standing_notes(const Phrases& phrases, const ClusterStanding& standing, PictureTable& table) {
   if (standing.leader == 0 || table.columns.empty() || !table.columns.back().heading.empty()) return;
   const ServerSet cut_off =
       standing.members & standing.network.running() & ~standing.network.peers_of(standing.leader);
@@ -74,7 +74,7 @@ void add_standing_notes(const ClusterStanding& standing, PictureTable& table) {
     if (servers == server_bit(standing.leader))
       row.cells.back() = {{"Answers clients", PictureSpan::Tone::good}};
     else if ((servers & ~cut_off) == 0)
-      row.cells.back() = {{"Cut off", PictureSpan::Tone::faint}};
+      row.cells.back() = {{"Cut off from " + phrases.name(standing.leader), PictureSpan::Tone::faint}};
   }
 }
 
@@ -240,7 +240,7 @@ void SubjectWorkspace::tell(RunPlayer& player, const StoryStep* step, const Prog
   if (!is_rest || run_ == nullptr) return;
   const std::unique_ptr<ClusterFacts> facts = run.facts_at(run.event());
   const ClusterStanding standing(*facts);
-  add_standing_notes(standing, picture_.servers);
+  add_standing_notes(phrases_of(run), standing, picture_.servers);
   suggestions_ = suggest_actions(phrases_of(run), *facts, standing, next_write(seen));
 }
 
@@ -341,6 +341,9 @@ void SubjectWorkspace::draw_network(Context& context, const Rect& area, const Ob
               .shows_election = subject_ == Subject::election,
               .tells_heartbeat = tells_heartbeat_});
   io.MousePos = pointer;
+  // These views have no panel that shows a chosen message, so a click offers what can be done to it.
+  if (context.selection.chosen.kind == Item::Kind::message)
+    open_menu(context, std::exchange(context.selection.chosen, {}), pointer);
   if (context.selection.server == 0) context.selection.server = selected;
 }
 
