@@ -5,9 +5,9 @@
 
 namespace paxoscope::multipaxos {
 
-inline constexpr StageText kPrepares = {Stage::campaign, "{o} sends Prepare",
-                                        "{o} starts phase 1 with ballot {b}.",
-                                        "{why} One Prepare covers every slot that it has not seen decided."};
+inline constexpr StageText kPrepares = {
+    Stage::campaign, "{o} sends Prepare", "{o} starts phase 1 with ballot {b}.",
+    "{why} It asks for promises, with one Prepare for all the log slots that it has not seen decided."};
 inline constexpr StageText kRivals = {Stage::rival_campaigns, "{set} send Prepare",
                                       "{set} each start phase 1.",
                                       "{event} The highest of their ballots will outbid the others."};
@@ -43,7 +43,7 @@ inline constexpr StageText kLogStages[] = {
     {Stage::appended, "{s} accepts {e}", "{s} accepts {e} in slot {i}.",
      "Each slot is its own instance of Paxos, with its own accepted ballot."},
     {Stage::chosen, "{e} is chosen", "{set} {has|have} accepted {e}, so it is chosen.",
-     "Every later leader will find it in phase 1. The leader learns this from their Accepted messages."},
+     "Every later leader will find it in phase 1. A leader knows that only from their Accepted messages."},
     {Stage::decided, "{s} decides {e}", "{s} decides {e} in slot {i}.",
      "It has counted a quorum of Accepted messages, and has no gap before that slot."},
     {Stage::decided_everywhere, "Decided everywhere", "{set} {has|have} decided {e}.",

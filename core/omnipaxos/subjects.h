@@ -23,7 +23,7 @@ inline constexpr StageText kTakesOver = {
 
 inline constexpr StageText kElectionStages[] = {
     {Stage::ballots_raised, "Ballots are raised", "{set} {raises its ballot|raise their ballots}.",
-     "{cause} The next round compares the new ballots."},
+     "{cause} A ballot is like a Raft term with an owner, and the next round compares the new ones."},
     kElected,
     kRivals,
     kRejected,
@@ -48,10 +48,10 @@ inline constexpr StageText kLogStages[] = {
     {Stage::appended, "{s} appends {e}", "{s} appends {e} at index {i}.",
      "It sends the entry to its followers. One accepted ballot covers the whole log."},
     {Stage::chosen, "{e} is chosen", "{set} {has|have} accepted {e}, so it is chosen.",
-     "It can no longer be lost, because every later leader will adopt a log that has it. The leader learns "
-     "this from their Accepted messages."},
+     "It can no longer be lost, because every later leader will adopt a log that has it. A leader knows that "
+     "only from their Accepted messages."},
     {Stage::decided, "{s} decides {e}", "{s} decides {e} at index {i}.",
-     "It has counted a quorum of Accepted messages, and tells its followers."},
+     "A quorum of Accepted messages has told it that the entry is chosen, and it tells its followers."},
     {Stage::decided_everywhere, "Decided everywhere", "{set} {has|have} decided {e}.",
      "Every running member has the same entries up to index {i}, and can apply them."},
 };
@@ -99,16 +99,19 @@ inline constexpr SubjectInfo kSubjectList[] = {
     {Subject::reconfiguration, "Reconfiguration", kReconfigurationStages},
 };
 
-inline constexpr SubjectCatalogue kSubjects = {.subjects = kSubjectList,
-                                               .log_order = LogOrder::accepted_epoch,
-                                               .epoch_heading = "Promised",
-                                               .log_epoch_heading = "Accepted in",
-                                               .support_type = "Promise",
-                                               .support_word = "Promised",
-                                               .request_type = "Prepare",
-                                               .change_word = "stop-sign",
-                                               .epoch_variable = "promisedRnd",
-                                               .decided_variable = "decidedIdx",
-                                               .accepted_variable = "acceptedRnd"};
+inline constexpr SubjectCatalogue kSubjects = {
+    .subjects = kSubjectList,
+    .log_order = LogOrder::accepted_epoch,
+    .epoch_heading = "Promised",
+    .log_epoch_heading = "Accepted in",
+    .support_type = "Promise",
+    .support_word = "Promised",
+    .request_type = "Prepare",
+    .change_word = "stop-sign",
+    .old_leader_rule =
+        "A heartbeat reply has only its sender's own ballot, not the one that it has promised.",
+    .epoch_variable = "promisedRnd",
+    .decided_variable = "decidedIdx",
+    .accepted_variable = "acceptedRnd"};
 
 }  // namespace paxoscope::omnipaxos

@@ -56,7 +56,7 @@ inline constexpr StageText kLogStages[] = {
     {Stage::appended, "{s} appends {e}", "{s} appends {e} at index {i}.",
      "The entry keeps the leader's term, and travels in AppendEntries."},
     {Stage::chosen, "A majority has {e}", "{set} {has|have} stored {e}.",
-     "No candidate that lacks it can win now. The leader learns this from their replies."},
+     "No candidate that lacks it can win now. A leader knows that only from their replies."},
     {Stage::decided, "{s} commits {e}", "{s} commits {e} at index {i}.",
      "A majority of matchIndex values has reached an entry of its own term."},
     {Stage::decided_everywhere, "Committed everywhere", "{set} {has|have} committed {e}.",

@@ -33,10 +33,10 @@ enum class Stage : uint8_t {
   leader_announced,        ///< The servers {set}, a quorum, know that {s} leads {b}.
   followers_synchronized,  ///< The servers {set}, a quorum, have accepted {s}'s log in {b}.
   first_decision,          ///< The new leader {s} decides the entry {e} at index {i}.
-  stepped_down,            ///< {s} no longer leads {b}.
-  caught_up,               ///< The servers {set} follow {o} in {b} again. {s} had missed {n} entries.
-  elections_repeat,        ///< {n} more elections fail, which the servers {set} start.
-  leaders_repeat,          ///< {s} takes over. That is the first of {n} more changes among the servers {set}.
+  stepped_down,            ///< {s} no longer leads {b}, or gives it up after a majority has joined it.
+  caught_up,               ///< The servers {set} follow {o} in {b} again. {s} is the latest.
+  elections_repeat,        ///< More elections fail, which the servers {set} start.
+  leaders_repeat,          ///< {s} takes over. That is the first of many changes among the servers {set}.
 
   proposed,            ///< {s} receives {e}. {proposal} calls it a proposal if it is a command.
   appended,            ///< The leader {s} appends {e} at index {i}. It has waited at {o}, if any.
@@ -48,7 +48,7 @@ enum class Stage : uint8_t {
   decided_everywhere,  ///< All running members, {set}, have decided {e} at index {i}.
   client_served,       ///< {s} decides {e}, the first command of a background client since the latest action.
   read_answered,       ///< {s} answers the read {e} without an entry.
-  entry_overwritten,   ///< The servers {set} have lost {e}, at index {i}. {s} is the latest.
+  entry_overwritten,   ///< The servers {set} have lost {e}, at index {i}. {lost} says how.
   entry_displaced,     ///< Another entry is chosen at index {i}, where the servers {set} still have {e}.
 
   future_overwritten,  ///< {e} is removed from the log of its proposer {s}, whose future stays open.
@@ -107,6 +107,8 @@ struct SubjectCatalogue {
   const char* election_word = "election";
   const char* chosen_word = "chosen";               ///< What an entry is once a quorum has accepted it.
   const char* change_word = "configuration entry";  ///< An entry that changes the members.
+  /// Why an old leader does not learn of the new one from the followers that it reaches. It may be empty.
+  const char* old_leader_rule = "";
   // The paper's names for the variables that every trace reports. A simulated server has the same.
   const char* epoch_variable = "";
   const char* decided_variable = "";

@@ -50,6 +50,9 @@ void ElectionDetector::observe(const ServerChange& change, Milestones& found) {
     if (change.before.is_running && before.leads && !facts.leads &&
         !has_ended(change.cluster, id, before.leads))
       add({.stage = Stage::stepped_down, .server = id, .epoch = before.leads}, found);
+    else if (supported_.owner == id && supported_ != leader_ && before.promised == supported_ &&
+             supersedes(facts.promised, supported_))
+      add({.stage = Stage::stepped_down, .server = id, .epoch = supported_}, found);
   }
   if (!facts.leads || (leader_ && !supersedes(facts.leads, leader_)))
     return observe_new_leader(change, found);
@@ -125,8 +128,10 @@ void ElectionDetector::observe_campaign(const ServerChange& change, Milestones& 
   }
   if (const ServerSet set =
           grown_quorum(change, joined.owner, QuorumUse::electing,
-                       [&](const ServerFacts& one) { return one.facts.promised == joined; }))
+                       [&](const ServerFacts& one) { return one.facts.promised == joined; })) {
+    supported_ = joined;
     add({.stage = Stage::majority_joined, .server = joined.owner, .servers = set, .epoch = joined}, found);
+  }
 }
 
 void ElectionDetector::observe_new_leader(const ServerChange& change, Milestones& found) {

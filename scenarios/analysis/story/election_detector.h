@@ -40,6 +40,7 @@ class ElectionDetector {
   void add(Milestone milestone, Milestones& found) const;
 
   Epoch leader_;
+  Epoch supported_;  ///< The latest one that a majority has joined.
   uint32_t election_ = 1;
   uint32_t won_election_ = 0;  ///< The one that `leader_` has won.
   std::vector<Candidacy> candidacies_;

@@ -23,8 +23,9 @@ bool is_displaced_at(const RunReplay& replay, LogIndex index, uint64_t identity)
   return chosen && chosen->identity != 0 && chosen->identity != identity;
 }
 
-/// Notes whether server `id` has another change of the members in place of the one that `lost` is about.
+/// Notes what server `id` has in place of the entry that `lost` is about.
 void note_successor(const ClusterFacts& facts, ServerId id, Milestone& lost) {
+  lost.is_replaced = facts.identity(id, lost.index) != 0;
   lost.has_successor =
       lost.entry.kind == EntryKind::change && facts.entry(id, lost.index).kind == EntryKind::change;
 }
@@ -44,7 +45,7 @@ Milestone EntryDetector::milestone_of(Stage stage, const FollowedEntry& entry, S
 void EntryDetector::conclude(const ClusterChange& change, const Epoch& leader, Milestones& found) {
   const FactsStep& step = change.step;
   const ClusterFacts& facts = change.facts();
-  const bool is_new_leader = std::exchange(leader_, leader) != leader;
+  const bool is_new_leader = leader_ != leader;
   if (is_new_leader || (step.is_action && !(step.action && step.action->kind == ActionKind::propose)))
     awaits_client_ = true;
   const size_t followed_before = followed_.size();
@@ -54,10 +55,12 @@ void EntryDetector::conclude(const ClusterChange& change, const Epoch& leader, M
     observe_losses(change, server, found);
     observe_additions(change, server, found);
   }
+  leader_ = leader;
   for (size_t i = 0; is_new_leader && i < followed_before; ++i) {
     FollowedEntry& entry = followed_[i];
     const ServerSet holders = facts.holders(entry.index, entry.identity);
-    if (contains(holders, leader.owner)) entry.is_stuck = false;
+    entry.is_left_out = !contains(holders, leader.owner);
+    if (!entry.is_left_out) entry.is_stuck = false;
     if (!entry.is_decided && !entry.is_routine && holders != 0)
       found.push_back(
           milestone_of(contains(holders, leader.owner) ? Stage::entry_kept : Stage::entry_left_out, entry,
@@ -150,7 +153,9 @@ void EntryDetector::observe_losses(const ClusterChange& change, const ServerFact
     }
     held = entries.erase(held);
   }
-  if (routine.count != 0) found.push_back(routine);
+  if (routine.count == 0) return;
+  note_successor(facts, server.id, routine);
+  found.push_back(routine);
 }
 
 void EntryDetector::observe_additions(const ClusterChange& change, const ServerFacts& server,
@@ -166,20 +171,24 @@ void EntryDetector::observe_additions(const ClusterChange& change, const ServerF
     const uint64_t identity = facts.identity(server.id, index);
     if (identity == 0 || log.entries.contains(index)) continue;
     const EntryName& name = (log.entries[index] = {identity, facts.entry(server.id, index)}).name;
-    const auto is_same = [&](const FollowedEntry& one) {
+    auto followed = std::find_if(followed_.begin(), followed_.end(), [&](const FollowedEntry& one) {
       return one.index == index && one.identity == identity;
-    };
-    // A leader also gets entries by adopting them.
-    if (!server.facts.leads || facts.holders(index, identity) != server_bit(server.id) ||
-        std::any_of(followed_.begin(), followed_.end(), is_same))
-      continue;
-    const bool is_routine = name.kind == EntryKind::client_command;
-    if (is_routine ? !std::exchange(awaits_client_, false) : !admits(change, name)) continue;
-    followed_.push_back({name, index, identity, is_routine});
-    if (is_routine || name.kind == EntryKind::change) continue;
-    found.push_back(milestone_of(Stage::appended, followed_.back(), server.id, 0));
+    });
+    if (!server.facts.leads) continue;
+    if (followed != followed_.end()) {
+      // Its proposer may send it again to a leader that lacks it.
+      if (server.facts.leads != leader_ || !std::exchange(followed->is_left_out, false)) continue;
+    } else {
+      // A leader also gets entries by adopting them.
+      if (facts.holders(index, identity) != server_bit(server.id)) continue;
+      const bool is_routine = name.kind == EntryKind::client_command;
+      if (is_routine ? !std::exchange(awaits_client_, false) : !admits(change, name)) continue;
+      followed = followed_.insert(followed, {name, index, identity, is_routine});
+    }
+    if (followed->is_routine || name.kind == EntryKind::change) continue;
+    found.push_back(milestone_of(Stage::appended, *followed, server.id, 0));
     if (const auto proposal = proposals_.find(name.identity);
-        proposal != proposals_.end() && proposal->second.leader != server.facts.leads)
+        proposal != proposals_.end() && supersedes(server.facts.leads, proposal->second.leader))
       found.back().other = proposal->second.server;
   }
   log.decided = server.disk.decided;

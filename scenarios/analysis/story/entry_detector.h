@@ -35,6 +35,7 @@ class EntryDetector {
     uint64_t identity = 0;
     bool is_routine = false;
     bool is_stuck = false;
+    bool is_left_out = false;  ///< The latest leader did not have it when it took over.
     bool is_chosen = false;
     bool is_decided = false;
     ServerSet losers = 0;  ///< These have had it, and lost it.

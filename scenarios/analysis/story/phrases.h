@@ -11,8 +11,9 @@ namespace paxoscope {
 struct Phrases {
   std::vector<std::string> names;
   ProtocolWords words;
-  const char* change_word = "";  ///< See SubjectCatalogue for these two.
+  const char* change_word = "";  ///< See SubjectCatalogue for these three.
   const char* election_word = "";
+  const char* old_leader_rule = "";
 
   [[nodiscard]] std::string name(ServerId id) const { return server_name(names, id); }
   /// Returns "A, B and C".

@@ -95,6 +95,7 @@ class StandingWriter {
       append_sentences(text, phrases_.subject(standing_.failed, "has", "have") + " failed an assertion.");
     if (!lacks_quorum) append_sentences(text, absentees(rest.rest == Rest::leaders_repeat));
     append_sentences(text, waiting_entries());
+    append_sentences(text, unknown_decisions());
     append_sentences(text, membership());
     append_sentences(text, clients());
     return text;
@@ -107,9 +108,24 @@ class StandingWriter {
                                                "still believe that they lead"),
                               ", but can ", words.decide, " nothing");
     if (standing_.leader == 0) return text + ".";
-    return concat(text, ": no message has told ", count_of(standing_.old_leaders) == 1 ? "it" : "them",
+    text = concat(text, ": no message has told ", count_of(standing_.old_leaders) == 1 ? "it" : "them",
                   " of ", words.epoch, " ",
                   ballot_name(phrases_.names, facts_.server(standing_.leader).facts.leads), ".");
+    if ((network_.peers_of(first_of(standing_.old_leaders)) & standing_.followers) != 0)
+      append_sentences(text, phrases_.old_leader_rule);
+    return text;
+  }
+
+  /// A leader that has committed nothing yet may not know how far an earlier one has come.
+  [[nodiscard]] std::string unknown_decisions() const {
+    const ServerFacts leader = facts_.server(standing_.leader);
+    if (standing_.leader == 0 || !leader.disk.last || leader.disk.last.number >= leader.facts.leads.number)
+      return "";
+    for (const ServerId id : servers_in(network_.running()))
+      if (const LogIndex decided = facts_.server(id).facts.decided; decided > leader.facts.decided)
+        return concat(phrases_.name(leader.id), " will learn that index ", decided, " is ",
+                      phrases_.words.final, " only with an entry of its own ", phrases_.words.epoch, ".");
+    return "";
   }
 
   /// Says which members are not with the leader, and why.

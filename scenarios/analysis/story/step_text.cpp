@@ -68,7 +68,7 @@ struct StageFiller {
     if (key == "b") return ballot_name(phrases.names, milestone.epoch);
     if (key == "i") return concat(milestone.index);
     if (key == "c") return concat(milestone.configuration);
-    if (key == "n") return concat(milestone.count);
+    if (key == "lost") return milestone.is_replaced ? "overwritten" : "deleted";
     if (key == "e")
       return phrases.entry(milestone.entry, begins_sentence, milestone.has_successor ? "earlier " : "");
     if (key == "proposal")
@@ -160,8 +160,7 @@ class ReasonWriter {
         return future_lost(milestone);
       case Stage::stepped_down:
         return stepped_down(milestone);
-      case Stage::elections_repeat:
-        return elections_repeat(milestone);
+
       case Stage::entry_stuck:
         return entry_stuck(milestone);
       case Stage::entry_overwritten:
@@ -181,7 +180,10 @@ class ReasonWriter {
     if (milestone.stage != Stage::proposed || world_ == nullptr || leader == milestone.server) return "";
     ServerSet unreached = leader != 0 ? server_bit(leader) : 0;
     const std::string obstacle = phrases_.why_unreached(*world_, milestone.server, unreached);
-    return obstacle.empty() ? "" : "But " + obstacle;
+    if (!obstacle.empty()) return "But " + obstacle;
+    return leader == 0 || facts_.server(leader).facts.leads
+               ? ""
+               : concat("But ", phrases_.name(leader), " is not the ", phrases_.words.leader, " now.");
   }
 
  private:
@@ -200,9 +202,18 @@ class ReasonWriter {
   }
 
   [[nodiscard]] std::string future_lost(const Milestone& milestone) const {
-    return facts_.server(milestone.server).is_running
-               ? "It has stopped waiting for the outcome, and tells its client that the outcome is unknown."
-               : "It has crashed, so its client gets no answer.";
+    constexpr LogIndex kMaxSearched = 256;
+    std::string text =
+        facts_.server(milestone.server).is_running
+            ? "It has stopped waiting for the outcome, and tells its client that the outcome is unknown."
+            : "It has crashed, so its client gets no answer.";
+    for (const ServerId id : servers_in(facts_.servers())) {
+      const DiskFacts disk = facts_.server(id).disk;
+      if (world_ == nullptr || disk.gone != 0 || disk.length > kMaxSearched) return text;
+      for (LogIndex index = 1; index <= disk.length; ++index)
+        if (facts_.entry(id, index).identity == milestone.entry.identity) return text;
+    }
+    return concat(text, " No log has ", phrases_.entry(milestone.entry), ".");
   }
 
   [[nodiscard]] std::optional<std::string> action(const Milestone& milestone) const {
@@ -283,16 +294,9 @@ class ReasonWriter {
     const ServerFacts server = facts_.server(milestone.server);
     const Epoch higher = std::max(server.facts.promised, server.aims.follows);
     if (!supersedes(higher, milestone.epoch)) return std::nullopt;
-    return concat("It led ", phrases_.words.epoch, " ", ballot_name(phrases_.names, milestone.epoch),
+    return concat("It was in ", phrases_.words.epoch, " ", ballot_name(phrases_.names, milestone.epoch),
                   ", and has now learned of ", phrases_.words.epoch, " ", ballot_name(phrases_.names, higher),
                   ", which is higher.");
-  }
-
-  [[nodiscard]] std::string elections_repeat(const Milestone& milestone) const {
-    const std::string starters = phrases_.list(milestone.servers);
-    if (milestone.count == 1) return concat(starters, " has started it, and gets too little support.");
-    return concat("The story leaves out ", milestone.count, " ", phrases_.election_word,
-                  "s that get too little support, started by ", starters, ".");
   }
 
   [[nodiscard]] std::string entry_stuck(const Milestone& milestone) const {
@@ -395,7 +399,8 @@ ToldStep tell_rest(const Phrases& phrases, const ClusterFacts& facts, const Subj
 
 Phrases phrases_of(const ObservedRun& run) {
   const SubjectCatalogue& catalogue = *subjects_of(*run.protocol());
-  return {run.names(), run.protocol()->words, catalogue.change_word, catalogue.election_word};
+  return {run.names(), run.protocol()->words, catalogue.change_word, catalogue.election_word,
+          catalogue.old_leader_rule};
 }
 
 ToldStep tell_step(const Story& story, const StoryStep& step, const StepSetting& setting) {

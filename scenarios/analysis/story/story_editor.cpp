@@ -200,7 +200,7 @@ class StoryEditor {
     }
   }
 
-  /// Counts `milestone` in `series`. The first one becomes the series, with this `stage`.
+  /// Adds `milestone` to `series`. The first one becomes the series, with this `stage`.
   void add_to_series(Milestone*& series, Milestone& milestone, Stage stage) {
     const ServerSet actor =
         server_bit(milestone.stage == Stage::campaign_failed ? milestone.other : milestone.server);
@@ -211,7 +211,6 @@ class StoryEditor {
       series->servers = 0;
     }
     series->servers |= actor;
-    ++series->count;
   }
 
   /// Of a chain of milestones that each cover the one before, keeps the last. It keeps an earlier one instead

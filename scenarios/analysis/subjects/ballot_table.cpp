@@ -19,7 +19,9 @@ PictureLine heard_servers(const Observation& seen, const ServerView& server, boo
     (reply.quorum_connected ? counted : disconnected) |= server_bit(reply.from);
   PictureLine line{{name_list(seen.names, counted)}};
   if (disconnected != 0)
-    line.push_back({concat("(not QC: ", name_list(seen.names, disconnected), ")"), PictureSpan::Tone::faint});
+    line.push_back({concat("(", name_list(seen.names, disconnected),
+                           count_of(disconnected) == 1 ? " was" : " were", " not QC)"),
+                    PictureSpan::Tone::faint});
   return line;
 }
 
@@ -94,8 +96,12 @@ PictureLine ballot_order(const Observation& seen, ServerId first_leader) {
     return {{"No server is quorum-connected, so none can be elected."}};
   if (ballots.empty()) return {{"No quorum-connected server has raised its ballot above 0."}};
   PictureLine line;
+  if (std::none_of(seen.servers.begin(), seen.servers.end(), [&](const ServerView& one) {
+        return one.election && one.election->elected == ballots.back();
+      }))
+    line.push_back({"In the next round:", PictureSpan::Tone::faint});
   for (const Epoch& ballot : ballots) {
-    if (!line.empty()) line.push_back({"<", PictureSpan::Tone::faint});
+    if (ballot != ballots.front()) line.push_back({"<", PictureSpan::Tone::faint});
     line.push_back(epoch_span(seen, ballot));
   }
   const Epoch& highest = ballots.back();

@@ -29,9 +29,10 @@ struct Milestone {
   LogIndex index = 0;                 ///< {i}
   EntryName entry = {};               ///< {e}
   ConfigurationId configuration = 0;  ///< {c}
-  uint64_t count = 0;                 ///< {n}
+  uint64_t count = 0;                 ///< How many entries {s} has lost or missed.
   ServerSet opponents = 0;            ///< With Stage::campaign_failed: the servers that have refused.
   bool is_poll = false;               ///< That campaign was only a poll.
+  bool is_replaced = false;           ///< {s} has another entry in place of the lost one.
   bool has_successor = false;  ///< The entry changes the members, and so does the one that has its index now.
   bool is_routine = false;     ///< It is about a background client's entry.
   bool is_scripted = false;    ///< The action is not the user's.

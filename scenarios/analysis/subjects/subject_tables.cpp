@@ -181,9 +181,9 @@ PictureLine comparison_line(const Observation& seen, std::span<const ComparedLog
     const bool is_equal =
         previous != nullptr && previous->epoch == log.epoch && previous->length == log.length;
     if (previous != nullptr) line.push_back({is_equal ? "=" : ">", SpanTone::strong});
-    line.insert(line.end(), {{server_name(seen, log.server) + ":"},
-                             epoch_span(seen, log.epoch),
-                             {concat("length ", log.length)}});
+    line.push_back({server_name(seen, log.server) + ":"});
+    if (log.epoch) line.push_back(epoch_span(seen, log.epoch));
+    line.push_back({concat("length ", log.length)});
     previous = &log;
   }
   return line;

@@ -79,8 +79,7 @@ TEST_SUITE("debugging a recording") {
     const auto recording = record_partition();
     const std::pair<Subject, const char*> expected[] = {
         {Subject::election, "A has had no heartbeat reply from the leader, C, in this round."},
-        {Subject::leader_change,
-         "B takes over, and keeps its own log.\nC steps down.\ny is overwritten at C."},
+        {Subject::leader_change, "B takes over, and keeps its own log.\nC steps down.\ny is deleted at C."},
         {Subject::logs, "have accepted x, so it is chosen."},
         {Subject::futures, "C cancels its future for y."},
         {Subject::reconfiguration, "B appends a stop-sign that names A and B."},

@@ -71,7 +71,7 @@ inline bool is_borne_out(const Milestone& milestone, const Observation& seen, co
     case Stage::leader_disconnected:
       return !reply_from(*server, milestone.other)->quorum_connected;
     case Stage::ballots_raised:
-      return all_named([](const ServerView& one) { return one.election->ballot > one.epoch; });
+      return all_named([](const ServerView& one) { return one.election->ballot >= one.epoch; });
     case Stage::polled:
     case Stage::rival_campaigns:
       return all_named(

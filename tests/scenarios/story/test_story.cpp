@@ -170,6 +170,20 @@ TEST_CASE("story: a proposal that cannot be forwarded says so, and so does its e
   check_tells(act_and_read(isolated, {"propose C z=3"}), {"what became of z=3. It has stopped waiting"});
 }
 
+TEST_CASE("story: an entry that its proposer sends again to the new leader is appended again") {
+  StoryReader reader = settled_cluster("multipaxos");
+  act_and_read(reader, {"partition A,B|C,D,E", "propose A z=3"});
+  check_tells(act_and_read(reader, {"heal all"}), {"The proposal has waited at A", "have accepted z=3"});
+}
+
+TEST_CASE("story: a write at an old leader has not waited for the new one") {
+  StoryReader reader = settled_cluster("omnipaxos");
+  check_tells(act_and_read(reader, {"cut A-B"}),
+              {"no message has told it of ballot 2·B. A heartbeat reply has only"});
+  REQUIRE(reader.try_action("propose A z=3"));
+  CHECK(reader.tell(reader.run().observe({})).reason.find("waited") == std::string::npos);
+}
+
 TEST_CASE("story: odd clusters come to rest, and say why") {
   const auto last_step = [](const char* protocol, const char* cluster, const char* actions) {
     const std::string toml = concat("title = \"t\"\nprotocols = [\"", protocol,

@@ -568,6 +568,7 @@ void LabScreen::apply_to_player(const PlayerCommand& command) {
     subjects_.set_follows(true);
     subjects_.follow_to(run->event());
   }
+  if (std::holds_alternative<cmd::Undo>(command) && run != nullptr) subjects_.follow_to(run->event());
   // A run pauses at its first violation, but a counterexample continues until the damage shows.
   const std::optional<Diagnosis>& diagnosis = debugger_.state().diagnosis;
   if (std::holds_alternative<cmd::ToEnd>(command) && diagnosis && run != nullptr && !run->at_pause() &&

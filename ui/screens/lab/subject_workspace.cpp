@@ -157,9 +157,13 @@ size_t SubjectWorkspace::due_demonstration(const Selection& selection) const {
   return 0;
 }
 
-void SubjectWorkspace::go_forward(const StoryCursor::Place& place) {
+void SubjectWorkspace::follow_to(uint64_t event) {
+  followed_event_ = event;
   resting_pointer_ = ImGui::GetIO().MousePos;
   sheet_ = PhoneSheet::none;  // It covers the step's picture.
+}
+
+void SubjectWorkspace::go_forward(const StoryCursor::Place& place) {
   cursor().go_forward(place, *subject_);
   follow_to(place.moment.event);
 }

@@ -40,7 +40,7 @@ class SubjectWorkspace {
   /// While the view follows the story, each step opens its own. Otherwise Next keeps to the open subject.
   void set_follows(bool follows) { follows_ = follows; }
   /// Lets the view follow the step at `event`, once the run is there and the story has it.
-  void follow_to(uint64_t event) { followed_event_ = event; }
+  void follow_to(uint64_t event);
   /// Shows `source`, which may be null, in the same view if possible. Call it whenever the run is replaced.
   void attach(const RunSource* source);
   /// Works on the story for one frame. Returns whether there is more to do.
