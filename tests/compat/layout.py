@@ -12,6 +12,8 @@ from pathlib import Path
 RELEASED_DIRECTORIES = {"server_sim": "node", "notation": "world"}
 # The name under which the releases list a private type that has been renamed, and those of its renamed parts.
 RELEASED_NAMES = {"world/event_queue.h: enum Kind": ("enum KeyKind", {"delivery": "flight"})}
+# The releases' layouts list these too, but no file, message or installed header has them.
+NEVER_STORED = {"replica: enum Stage"}
 
 
 def without_comments_and_strings(code):
@@ -68,6 +70,7 @@ def changes(released, current):
     return [
         f"{name} was [{order}], is {current.get(name, 'gone')}"
         for name, orders in released.items()
+        if name not in NEVER_STORED
         for order in (re.sub(r" /\*.*?\*/", "", recorded) for recorded in orders)  # Some were recorded with comments.
         if not any(
             now == order or (": fields " not in name and now.startswith(order + " ")) for now in current.get(name, [])
