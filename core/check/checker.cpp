@@ -56,6 +56,14 @@ const CheckInfo& check_info(CheckId id) {
        "A client accepts only a result that a correct server has computed for its request."},
       {"no-forgery", "Unforgeability: nobody signs for a correct server",
        "A valid signature of a correct server or a client is always on something that it has signed itself."},
+      {"chosen-kept", "Single Choice: what a quorum has accepted is never lost",
+       "An entry that a quorum has accepted in one ballot is never lost or replaced, whether or not any server knows of that."},
+      {"decided-chosen", "Safe Learning: decided entries were accepted in one ballot",
+       "An entry is decided only after a quorum has accepted it, or a later entry of the same log, in one ballot."},
+      {"log-matching", "Log Matching: logs that agree on an entry agree before it",
+       "If two logs have an entry with the same index and term, they are identical up to that index."},
+      {"leader-append-only", "Leader Append-Only: a leader never changes its entries",
+       "A leader never deletes or overwrites an entry in its own log."},
   };
   static_assert(sizeof(kChecks) / sizeof(kChecks[0]) == kCheckCount);
   return kChecks[static_cast<size_t>(id)];
@@ -64,6 +72,7 @@ const CheckInfo& check_info(CheckId id) {
 bool applies(CheckId id, const ProtocolTraits& traits) {
   switch (id) {
     case CheckId::decided_once: return traits.has_log && traits.decides_once;
+    case CheckId::decided_chosen:
     case CheckId::decided_durable: return traits.has_log && traits.keeps_disks;
     case CheckId::reads_fresh: return traits.reads_beside_log;
     case CheckId::stamps_unique:
@@ -79,6 +88,12 @@ bool applies(CheckId id, const ProtocolTraits& traits) {
   }
 }
 
+bool is_early_warning(std::string_view check_id) {
+  for (auto id = static_cast<size_t>(CheckId::chosen_kept); id <= static_cast<size_t>(CheckId::leader_append_only); ++id)
+    if (check_id == check_info(static_cast<CheckId>(id)).id) return true;
+  return false;
+}
+
 void Checker::add_to(Hasher& hasher, const History& history, uint64_t since_event) const {
   for (const Seen& seen : seen_) hasher.add(seen.promised, seen.decided, seen.compared, seen.snapshot, seen.applied, seen.leads, seen.left);
   for (const auto& [ballot, led] : leaders_) hasher.add(ballot, led.server);
@@ -90,6 +105,7 @@ void Checker::add_to(Hasher& hasher, const History& history, uint64_t since_even
   history.add_to(hasher, since_event);
   hasher.add(cancelled_sum_, registers_);
   added_.add_to(hasher);
+  if (own_chosen_) own_chosen_->add_to(hasher);
   if (is_signed_) byzantine_.add_to(hasher);
   for (const auto& [index, entry] : unconfirmed_) hasher.add(index, entry.identity);
   for (const Violation& violation : violations_) hasher.add(violation.check);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -10,6 +11,7 @@
 #include "base/text.h"
 #include "check/added_invariants.h"
 #include "check/byzantine_checks.h"
+#include "check/log_theorems.h"
 #include "check/register_checks.h"
 #include "history/live_history.h"
 #include "replica/key_value.h"
@@ -45,6 +47,10 @@ enum class CheckId : uint8_t {
   one_certificate,
   reply_correct,
   no_forgery,
+  chosen_kept,
+  decided_chosen,
+  log_matching,
+  leader_append_only,
   count
 };
 
@@ -67,6 +73,8 @@ std::string entry_words(const Command& command);
 inline constexpr size_t kCheckCount = static_cast<size_t>(CheckId::count);
 /// Whether the check has a sense for such a protocol.
 bool applies(CheckId id, const ProtocolTraits& traits);
+/// Returns whether the invariant is about entries that nobody has decided, so that it usually fails some time before another does.
+bool is_early_warning(std::string_view check_id);
 
 /// Watches one world. Call after_event after every event, in order. The invariants cover correct servers only: a server is
 /// exempt from the event that marks it as Byzantine, and what it decided before then still counts.
@@ -78,6 +86,8 @@ class Checker {
   explicit Checker(const World& world, bool live = true);
 
   void after_event(const World& world);
+  /// For a caller that follows what is chosen anyway, which saves doing that twice. `chosen` has seen the event.
+  void after_event(const World& world, const ChosenLog& chosen);
   /// Looks at the whole history at once.
   void at_end(const World& world, const LinearizabilityBudget& budget) {
     if (checks_history_ && history_.look_back(world.history(), applied_, budget)) report(CheckId::linearizable, history_.text(), history_.events());
@@ -135,6 +145,9 @@ class Checker {
     uint64_t event;
   };
 
+  /// `chosen` is null if no invariant needs it.
+  void check_event(const World& world, const ChosenLog* chosen);
+  void check_theorems(const World& world, const World::Host& host, const ChosenLog* chosen, LogIndex decided_before);
   void check_server(const World& world, const World::Host& host, Seen& seen);
   /// Takes note of a mark, a twin or a spare server that was added.
   void count_servers(const World& world);
@@ -199,6 +212,8 @@ class Checker {
   const ProtocolInfo* protocol_;
   AddedInvariants added_;
   ByzantineChecks byzantine_;
+  LogTheorems theorems_;
+  std::optional<ChosenLog> own_chosen_;  ///< Only while the caller passes none.
   std::map<LogIndex, Unconfirmed> unconfirmed_;
   ServerSet exempt_ = 0;         ///< The servers that are marked as Byzantine.
   uint32_t correct_servers_ = 0;

@@ -40,6 +40,7 @@ std::string Checker::explain(CheckId check, EntryEvidence evidence, const std::s
 
 Checker::Checker(const World& world, bool live)
     : seen_(world.hosts().size()), registers_(world.hosts().size()), protocol_(&world.protocol().info()), added_(*protocol_),
+      theorems_(*protocol_, name_slot),
       is_signed_(world.protocol().byzantine() != nullptr),
       checks_history_(invariant_applies(CheckId::linearizable, *protocol_)), live_(live && checks_history_) {
   registers_.name_servers_with(name_slot);
@@ -69,10 +70,36 @@ void Checker::check_added(const World& world) {
 }
 
 void Checker::after_event(const World& world) {
+  if (own_chosen_)
+    own_chosen_->look(world);
+  else if (theorems_.needs_chosen_log())
+    own_chosen_.emplace(world);
+  check_event(world, own_chosen_ ? &*own_chosen_ : nullptr);
+}
+
+void Checker::after_event(const World& world, const ChosenLog& chosen) {
+  own_chosen_.reset();
+  check_event(world, theorems_.needs_chosen_log() ? &chosen : nullptr);
+}
+
+void Checker::check_theorems(const World& world, const World::Host& host, const ChosenLog* chosen, LogIndex decided_before) {
+  std::vector<LogTheorems::Failure> failures;
+  if (!contains(exempt_, host.id)) theorems_.check_log(world, host, failures);
+  if (chosen != nullptr && (chosen->breach() != nullptr || decided_before < chosen_.length()))
+    theorems_.check_chosen(world, host, *chosen, decided_before + 1, chosen_.length(), failures);
+  // Each is reported once, because its repetitions would use up the room for the violations that follow from it.
+  for (LogTheorems::Failure& failure : failures)
+    if (std::none_of(violations_.begin(), violations_.end(), [&](const Violation& one) { return one.check == check_info(failure.check).id; }))
+      report(failure.check, failure.text, std::move(failure.events), {failure.index, 0});
+}
+
+void Checker::check_event(const World& world, const ChosenLog* chosen) {
   const ServerId touched = world.touched();
   if (exempt_ != world.marked() || seen_.size() < world.hosts().size()) count_servers(world);
   if (touched == 0 && !is_signed_) return;
-  if (const World::Host* host = world.host(touched)) check_server(world, *host, seen_[static_cast<size_t>(host - world.hosts().data())]);
+  const World::Host* host = world.host(touched);
+  const LogIndex decided_before = chosen_.length();
+  if (host != nullptr) check_server(world, *host, seen_[static_cast<size_t>(host - world.hosts().data())]);
   if (!world.told().empty()) check_told(world);
   if (protocol_->traits.has_log && looked_at_ < world.history().length()) check_failed(world);
   if (protocol_->traits.reads_beside_log) check_reads(world);
@@ -80,6 +107,7 @@ void Checker::after_event(const World& world) {
   if (!added_.empty()) check_added(world);
   if (is_signed_) check_signed(world);
   if (live_ && history_.look(world.history())) report(CheckId::linearizable, history_.text(), history_.events());
+  if (host != nullptr) check_theorems(world, *host, chosen, decided_before);
 }
 
 void Checker::check_server(const World& world, const World::Host& host,
@@ -306,6 +334,9 @@ std::vector<CheckView> Checker::describe_with_names(const std::vector<std::strin
     switch (static_cast<CheckId>(i)) {
       case CheckId::decided_agree:
       case CheckId::decided_grow:
+      case CheckId::log_matching:
+      case CheckId::leader_append_only:
+      case CheckId::chosen_kept:
         view.detail = servers + "logs";
         break;
       case CheckId::one_leader:

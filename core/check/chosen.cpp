@@ -40,7 +40,7 @@ void ChosenLog::look_at(const World& world, size_t position) {
   if (host.state_lost) {
     if (!is_twin(host.id)) forget(host.id);
     servers_[position].accepted = {};
-    return;
+    return check_kept(world, 1, length());
   }
   if (world.traits().signs_messages && uses_certificates(signing_kind_of(world.protocol().info())))
     look_at_certificates(world, position);
@@ -62,6 +62,7 @@ void ChosenLog::look_at_log(const World& world, size_t position) {
   const bool may_share_ballots = !world.kind().elects_leaders;
   if (now == server.accepted && !learns && !may_share_ballots) return;
   const AcceptedLog before = std::exchange(server.accepted, now);
+  if (now.ballot != before.ballot || now.length < before.length || may_share_ballots) check_kept(world, server.decided() + 1, length());
   const bool ended = before.ballot && before.ballot.configuration != now.ballot.configuration && before.quorum.count == 1;
   // Where one is enough, it has accepted the end of its configuration and gone on to the next one at once.
   if (Round* round = ended ? accept(host.id, before, now.sealed) : nullptr) count(world, *round, before.quorum, now.sealed);
@@ -98,14 +99,14 @@ void ChosenLog::look_at_log(const World& world, size_t position) {
 void ChosenLog::look_at_slots(const World& world, size_t position) {
   const auto& host = world.hosts()[position];
   const Durable<Command>& disk = world.disk_of(host);
-  for (LogIndex index = entries_.length() + 1; index <= disk.facts().length; ++index) {
+  const LogIndex first = std::min(entries_.length(), servers_[position].decided()) + 1, last = disk.facts().length;
+  for (LogIndex index = first; index <= last; ++index) {
     const Epoch ballot = disk.accepted_in(index);
-    if (!ballot || (index <= length() && at(index).by != 0)) continue;
-    auto tally = std::find_if(tallies_.begin(), tallies_.end(),
-                              [&](const Tally& one) { return one.index == index && one.ballot == ballot; });
-    if (tally == tallies_.end()) tally = tallies_.insert(tally, {index, ballot});
-    tally->by |= server_bit(host.id);
-    if (count_of(tally->by) >= first_.count) choose_slot(world, *tally, disk.identity(index));
+    if (!ballot) continue;
+    const Tally* tally = tally_slot(index, ballot, disk.identity(index), host.id);
+    if (tally == nullptr) continue;
+    if (count_of(tally->by) >= first_.count) choose_slot(world, *tally, tally->identity);
+    check_kept(world, index, std::min(index, length()));
   }
   settle_slots(world, position);
 }
@@ -121,28 +122,53 @@ void ChosenLog::look_at_certificates(const World& world, size_t position) {
     // A server that has since accepted another request there was counted when it got this certificate.
     const Command* entry = disk.at(index);
     if (entry == nullptr || !(*entry == certificate.request) || index > entries_.length() + kMaxCertifiedAhead) continue;
-    if (index <= length() && at(index).by != 0) continue;
-    const Tally own{index, certificate.epoch, 0, disk.identity(index)};
-    auto tally = std::find_if(tallies_.begin(), tallies_.end(), [&](const Tally& one) {
-      return one.index == own.index && one.ballot == own.ballot && one.identity == own.identity;
-    });
-    if (tally == tallies_.end()) tally = tallies_.insert(tally, own);
-    tally->by |= server_bit(host.id);
+    tally_slot(index, certificate.epoch, disk.identity(index), host.id);
   }
   // Marking a server changes both sides of this comparison, so every tally is examined.
   const uint32_t quorum = world.fault_bounds().quorum;
   const uint32_t needed = std::max(1U, quorum - std::min(quorum, count_of(world.marked())));
   for (Tally& tally : tallies_) {
     tally.by &= ~world.marked();
-    const bool is_open = tally.index > length() || at(tally.index).by == 0;
-    if (is_open && count_of(tally.by) >= needed) choose_slot(world, tally, tally.identity);
+    if (count_of(tally.by) >= needed) choose_slot(world, tally, tally.identity);
   }
   settle_slots(world, position);
 }
 
+ChosenLog::Tally* ChosenLog::tally_slot(LogIndex index, const Epoch& ballot, uint64_t identity, ServerId id) {
+  if (index <= length() && at(index).by != 0 && at(index).identity == identity) return nullptr;
+  auto tally = std::find_if(tallies_.begin(), tallies_.end(), [&](const Tally& one) {
+    return one.index == index && one.ballot == ballot && one.identity == identity;
+  });
+  if (tally == tallies_.end()) tally = tallies_.insert(tally, {index, ballot, 0, identity});
+  tally->by |= server_bit(id);
+  return &*tally;
+}
+
+void ChosenLog::note_replaced(LogIndex index, const Entry& successor) {
+  const uint64_t identity = at(index).identity;
+  if (identity == 0 || successor.identity == 0 || identity == successor.identity) return;
+  changed_ = true;
+  // If the last copy has made way for the successor, that is the better account.
+  if (breach_.index == 0 || breach_.event == successor.event) breach_ = {index, successor.event, successor};
+}
+
+void ChosenLog::check_kept(const World& world, LogIndex first, LogIndex last) {
+  for (LogIndex index = first; index <= last && breach_.index == 0 && world.traits().keeps_disks; ++index) {
+    const Entry& entry = at(index);
+    const auto keeps = [&](const World::Host& host) {
+      const Durable<Command>& disk = world.disk_of(host);
+      return disk.identity(index) == entry.identity || index <= disk.facts().gone;
+    };
+    if (entry.by != 0 && entry.identity != 0 && std::none_of(world.hosts().begin(), world.hosts().end(), keeps))
+      breach_ = {index, world.event()};
+  }
+}
+
 void ChosenLog::choose_slot(const World& world, const Tally& tally, uint64_t identity) {
+  const Entry entry{identity, world.event(), world.now_us(), tally.by, tally.ballot};
+  if (tally.index <= length() && at(tally.index).by != 0) return note_replaced(tally.index, entry);
   if (tally.index > length()) ahead_.resize(tally.index - entries_.length());
-  ahead_[tally.index - entries_.length() - 1] = {identity, world.event(), world.now_us(), tally.by, tally.ballot};
+  ahead_[tally.index - entries_.length() - 1] = entry;
 }
 
 void ChosenLog::settle_slots(const World& world, size_t position) {
@@ -151,21 +177,22 @@ void ChosenLog::settle_slots(const World& world, size_t position) {
     entries_.append(ahead_.front());
     ahead_.erase(ahead_.begin());
   }
-  std::erase_if(tallies_, [&](const Tally& one) { return one.index <= length() && at(one.index).by != 0; });
   const LogIndex decided = host.server ? host.facts.decided : 0;
+  // A rival of a chosen entry is followed for as long as one of its supporters may still have it.
+  for (Tally& tally : tallies_)
+    if (tally.index <= decided && tally.index <= length() && at(tally.index).by != 0) tally.by &= ~server_bit(host.id);
+  std::erase_if(tallies_, [&](const Tally& one) {
+    return one.index <= length() && at(one.index).by != 0 && (one.identity == at(one.index).identity || one.by == 0);
+  });
   if (decided > servers_[position].decided()) servers_[position].learnt.append({decided, world.now_us()});
 }
 
 void ChosenLog::count(const World& world, Round& round, const Quorum& quorum, LogIndex most) {
   const LogIndex chosen = std::min(reached(round, quorum), most);
   if (chosen <= round.counted) return;
-  round.counted = chosen;
-  if (chosen <= length()) {
-    const uint64_t identity = identity_at(world, round, chosen), before = entries_.at(chosen).identity;
-    changed_ = changed_ || (identity != 0 && before != 0 && identity != before);
-    return;
-  }
   const ServerSet members = quorum.members | quorum.outgoing;
+  for (LogIndex index = std::exchange(round.counted, chosen) + 1; index <= std::min(chosen, length()); ++index)
+    note_replaced(index, {identity_at(world, round, index), world.event(), world.now_us(), holders(round, members, index), round.ballot});
   while (length() < chosen) {
     const LogIndex index = length() + 1;
     entries_.append({identity_at(world, round, index), world.event(), world.now_us(), holders(round, members, index), round.ballot});
@@ -263,7 +290,7 @@ void ChosenLog::add_to(Hasher& hasher) const {
   uint64_t tallies = 0;  // in whichever order they began
   for (const Tally& tally : tallies_) tallies += hash_of(tally.index, tally.ballot, tally.by) ^ tally.identity;
   for (const Register& one : registers_) hasher.add(one.held.key.view(), one.held.stamp);
-  hasher.add(tallies, changed_);
+  hasher.add(tallies, changed_, breach_.index);
 }
 
 ChosenLog::Round* ChosenLog::round_of(const AcceptedLog& accepted) {

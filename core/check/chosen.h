@@ -33,6 +33,12 @@ class ChosenLog {
     ServerId learnt_by = 0; ///< the first coordinator to know; 0: none yet
     TimeUs learnt_us = 0;
   };
+  /// The first time that a chosen entry was lost or replaced.
+  struct Breach {
+    LogIndex index = 0;
+    uint64_t event = 0;
+    Entry successor = {};  ///< What a quorum has accepted in its place. Its `by` is 0 if the entry is merely on no disk.
+  };
   static constexpr size_t kMaxRounds = 16;  ///< ballots that are followed: the newest
 
   /// At the world's beginning.
@@ -52,6 +58,8 @@ class ChosenLog {
   TimeUs learnt_us(size_t position, LogIndex index) const;
   /// An entry was chosen where another one had been: a rule does not hold.
   bool changed() const { return changed_; }
+  /// Returns null while every chosen entry is kept.
+  const Breach* breach() const { return breach_.index != 0 ? &breach_ : nullptr; }
 
   /// What it knows of the past beyond what the world's servers hold.
   void add_to(Hasher& hasher) const;
@@ -80,13 +88,18 @@ class ChosenLog {
     LogIndex index = 0;
     Epoch ballot;
     ServerSet by = 0;
-    uint64_t identity = 0;  ///< Set only for certificates, of which there may be several in one ballot.
+    uint64_t identity = 0;  ///< With a disabled rule or a liar, one ballot may have several.
   };
 
   void look_at(const World& world, size_t position);
   void look_at_log(const World& world, size_t position);
   void look_at_slots(const World& world, size_t position);
   void look_at_certificates(const World& world, size_t position);
+  /// Counts the server's entry at `index`, unless that one is chosen already.
+  Tally* tally_slot(LogIndex index, const Epoch& ballot, uint64_t identity, ServerId id);
+  void note_replaced(LogIndex index, const Entry& successor);
+  /// Notes a breach if no disk has the chosen entry at one of these indexes any more.
+  void check_kept(const World& world, LogIndex first, LogIndex last);
   void choose_slot(const World& world, const Tally& tally, uint64_t identity);
   /// Moves the chosen entries that no longer follow a gap into `entries_`, and records what the server has learned.
   void settle_slots(const World& world, size_t position);
@@ -114,6 +127,7 @@ class ChosenLog {
   std::vector<Tally> tallies_;   ///< of what is not chosen yet
   std::vector<Register> registers_;
   bool changed_ = false;
+  Breach breach_;
 };
 
 }  // namespace paxoscope

@@ -39,7 +39,8 @@ Walk::Walk(Situation start, std::vector<Action> wishes) : wishes_(std::move(wish
   // An action that is refused, such as a request beyond the limit on clients, is left out.
   const auto prepare = [&](const Action& action) {
     if (!world.perform(action)) return false;
-    start.checker.after_event(world);
+    start.chosen.look(world);
+    start.checker.after_event(world, start.chosen);
     calming_.push_back(action);
     return true;
   };
@@ -82,11 +83,11 @@ const Situation& Walk::follow(const Move& move, uint32_t place) {
   node.lie = move.kind == MoveKind::lie ? lies_[move.which % kMaxExploredLies] : Lie{};
   // A lie that would change nothing is refused, and the message arrives as it is.
   if (move.kind == MoveKind::lie && !world.perform(lie_before(node.action, node.lie))) node.lie = {};
-  if (node.lie.kind != LieKind::none) node.at.checker.after_event(world);
+  if (node.lie.kind != LieKind::none) node.at.checker.after_event(world, node.at.chosen);
   const bool played = world.perform(node.action).has_value();
   PAXO_ASSERT(played);
-  node.at.checker.after_event(world);
   node.at.chosen.look(world);
+  node.at.checker.after_event(world, node.at.chosen);
   return node.at;
 }
 

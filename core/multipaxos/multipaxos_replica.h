@@ -8,6 +8,7 @@
 #include "multipaxos/multipaxos.h"
 #include "multipaxos/preload.h"
 #include "multipaxos/slot_changes.h"
+#include "replica/further_invariants.h"
 #include "replica/coded.h"
 #include "replica/command.h"
 #include "replica/key_value.h"
@@ -199,7 +200,8 @@ class BasicMultiPaxosProtocol final
               .textbook = &multipaxos::textbook(),
               .message_classes = kClasses,
               .short_name = candidates_beat ? nullptr : "Quiet Multi-Paxos",
-              .sends_to_itself = false},
+              .sends_to_itself = false,
+              .further_invariants = kChosenInvariants},
         candidates_beat_(candidates_beat) {}
   const ProtocolInfo& info() const override { return info_; }
   std::unique_ptr<Durable<T>> empty() const override {

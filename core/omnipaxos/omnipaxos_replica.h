@@ -10,6 +10,7 @@
 #include "omnipaxos/preload.h"
 #include "omnipaxos/relayed_fetch.h"
 #include "omnipaxos/service.h"
+#include "replica/further_invariants.h"
 #include "replica/coded.h"
 #include "replica/command.h"
 #include "replica/key_value.h"
@@ -401,7 +402,8 @@ class BasicOmniPaxosProtocol
                                     .narration = omnipaxos::narration(),
                                     .textbook = &omnipaxos::textbook(),
                                     .message_classes = kClasses,
-                                    .sends_to_itself = false};
+                                    .sends_to_itself = false,
+                                    .further_invariants = kChosenInvariants};
     return kInfo;
   }
   std::unique_ptr<Durable<T>> empty() const override {

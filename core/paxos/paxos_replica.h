@@ -3,6 +3,7 @@
 
 #include "kinds/kinds.h"
 #include "paxos/paxos.h"
+#include "replica/further_invariants.h"
 #include "replica/coded.h"
 #include "replica/initial_state.h"
 #include "replica/key_value.h"
@@ -129,7 +130,8 @@ class PaxosProtocol final : public CodedProtocol<Command, paxos::Message, PaxosD
                                     .narration = paxos::narration(),
                                     .textbook = &paxos::textbook(),
                                     .message_classes = kClasses,
-                                    .sends_to_itself = false};
+                                    .sends_to_itself = false,
+                                    .further_invariants = kChosenInvariants};
     return kInfo;
   }
   std::unique_ptr<Durable<Command>> empty() const override { return std::make_unique<PaxosDurable>(paxos::Paxos::State()); }

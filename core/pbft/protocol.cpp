@@ -11,6 +11,7 @@
 #include "pbft/server.h"
 #include "pbft/server_view.h"
 #include "replica/coded.h"
+#include "replica/further_invariants.h"
 
 namespace paxoscope::pbft {
 namespace {
@@ -209,7 +210,8 @@ class PbftProtocol final : public CodedProtocol<Command, Message, PbftDurable, S
       .kind = &kByzantineLogKind,
       .narration = narration(),
       .textbook = &textbook(),
-      .sends_to_itself = false};
+      .sends_to_itself = false,
+      .further_invariants = kChosenInvariants};
 };
 
 }  // namespace

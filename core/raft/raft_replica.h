@@ -10,6 +10,7 @@
 #include "raft/promise_record.h"
 #include "raft/raft_view.h"
 #include "raft/service.h"
+#include "replica/further_invariants.h"
 #include "replica/coded.h"
 #include "replica/command.h"
 #include "replica/key_value.h"
@@ -72,6 +73,7 @@ class BasicRaftDurable final : public CodedDurable<T, BasicRaftDurable<T>, raft:
     hasher.add(entry_identity(mark, storage().log.at(index), index), mark.term);
     return hasher.value() | 1;
   }
+  Epoch created_in(LogIndex index) const override { return holds(index) ? term_epoch(storage().marks.at(index).term, 0) : Epoch{}; }
   /// By its place, term and index: a command that was forwarded may stand in two.
   AttemptName attempt(LogIndex index) const override {
     return holds(index) ? AttemptName{1, storage().marks.at(index).term, index} : AttemptName{};
@@ -315,7 +317,8 @@ class BasicRaftProtocol final : public CodedProtocol<T, raft::Message<T>, BasicR
               .extension = pre_vote && check_quorum ? "PreVote and CheckQuorum" : pre_vote ? "PreVote" : check_quorum ? "CheckQuorum" : nullptr,
               .textbook = &raft::textbook(),
               .message_classes = kClasses,
-              .sends_to_itself = false} {}
+              .sends_to_itself = false,
+              .further_invariants = kTermLogInvariants} {}
   /// The same, whose servers keep their steps: BasicRaftReplica::raft().steps().
   BasicRaftProtocol traced() const {
     BasicRaftProtocol same = *this;

@@ -103,6 +103,8 @@ struct ProtocolInfo {
   /// Whether a replica may hand its host a message that is addressed to itself. If not, the simulator refuses one as a
   /// failed assertion. CodedReplica delivers such messages itself if its server has kTalksToItself.
   bool sends_to_itself = true;
+  /// The IDs of built-in invariants that apply besides those of its kind; see replica/further_invariants.h.
+  std::span<const char* const> further_invariants = {};
 
   PAXO_RELEASED_MEMBERS(id, name, traits, words, rules, switches, timers, message_kinds, message_names, supports, pseudo_code,
                         code_features, kind, invariants, narration, extension, textbook, known_limit, message_classes);

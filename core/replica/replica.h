@@ -54,6 +54,8 @@ class Durable {
   virtual AttemptName attempt(LogIndex index) const = 0;
   virtual Snapshot snapshot() const = 0;
   virtual AcceptedLog accepted() const = 0;
+  /// The term in which entry `index` was created. It is none if the log lacks the entry, or records no terms.
+  virtual Epoch created_in(LogIndex) const { return {}; }
   /// The ballot in which entry `index` counts towards a quorum; none: in none. Logs with gaps have one for each.
   virtual Epoch accepted_in(LogIndex index) const {
     const AcceptedLog log = accepted();

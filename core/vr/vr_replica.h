@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "kinds/kinds.h"
+#include "replica/further_invariants.h"
 #include "replica/coded.h"
 #include "replica/command.h"
 #include "replica/key_value.h"
@@ -188,7 +189,8 @@ class VrProtocol final : public CodedProtocol<Command, vr::Message, VrDurable, v
               .textbook = &vr::textbook(disks),
               .message_classes = kClasses,
               .short_name = disks ? "VR" : nullptr,
-              .sends_to_itself = false} {}
+              .sends_to_itself = false,
+              .further_invariants = kChosenInvariants} {}
   const ProtocolInfo& info() const override { return info_; }
   std::unique_ptr<Durable<Command>> empty() const override { return std::make_unique<VrDurable>(vr::Storage()); }
   std::unique_ptr<Durable<Command>> preloaded(const InitialState<Command>& initial) const override {

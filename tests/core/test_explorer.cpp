@@ -133,7 +133,7 @@ TEST_SUITE("explorer") {
     const Case cases[] = {
         {"paxos", "S1.server", 8, true},
         {"paxos", "S2.lower", 3, true},
-        {"paxos", "S3.quorum", 5, true},
+        {"paxos", "S3.quorum", 4, true},
         {"paxos", "S3.own", 8},
         {"paxos", "S4.lower", 8},
         {"paxos", "S5.one", 3, true},
@@ -145,7 +145,7 @@ TEST_SUITE("explorer") {
         {"register", "A3.operation", 10, true, 0, 0, {"A x=1", "A get x"}},
         {"register", "A3.order", 7, true},
         {"register", "A4.intersect", 6, true, 0, 0, {"A x=1", "C get x"}, apart()},
-        {"paxos", "S5.intersect", 5, true, 0, 0, {"A x=1", "B x=2"}, apart()},
+        {"paxos", "S5.intersect", 4, true, 0, 0, {"A x=1", "B x=2"}, apart()},
         {"omnipaxos", "P6.phase", 9, true, 1, 0, {"A x=1"}, two_led_by_a()},
         {"omnipaxos", "P5.phase", 11, false, 2, 0, {"B x=1"}, two_led_by_a()},
         {"multipaxos", "M4.ballot", 11, false, 2},
@@ -229,7 +229,7 @@ TEST_SUITE("explorer") {
     WorldConfig config = three();
     config.loss_permille = config.duplication_permille = 700;
     const Exploration found = explore(start_of("paxos", "S3.quorum", config), bounds(100'000), kViolation);
-    REQUIRE(found.path.size() == 2 + 5);
+    REQUIRE(found.path.size() == 2 + 4);
     CHECK(format_action(found.path.front()) == "loss all 0%");
   }
 

@@ -77,10 +77,12 @@ TEST_SUITE("protocol kinds") {
       CAPTURE(id);
       ProtocolInfo released = info_of(id);
       released.kind = nullptr;
+      released.further_invariants = {};
       CHECK(&kind_of(released) == info_of(id).kind);
       for (size_t i = 0; i < kCheckCount; ++i)
         CHECK(invariant_applies(static_cast<CheckId>(i), released) ==
-              applies(static_cast<CheckId>(i), released.traits));
+              (applies(static_cast<CheckId>(i), released.traits) &&
+               !is_early_warning(check_info(static_cast<CheckId>(i)).id)));
     }
   }
 

@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "check/added_invariants.h"
+#include "check/atomic_commit.h"
 #include "protocols.h"
 #include "scenarios/engine/debug/diagnosis.h"
 #include "scenarios/engine/debug/listings.h"
@@ -35,7 +36,9 @@ std::vector<std::string> breakpoint_names(StepUnit unit, const Run& run) {
     names.assign(protocol.message_names.begin(), protocol.message_names.end());
   } else if (unit == StepUnit::violation) {
     for (size_t i = 0; i < kCheckCount; ++i)
-      if (const auto id = static_cast<CheckId>(i); applies(id, protocol.traits))
+      if (const auto id = static_cast<CheckId>(i); is_early_warning(check_info(id).id)
+                                                       ? invariant_applies(id, protocol)
+                                                       : applies(id, protocol.traits))
         names.emplace_back(check_info(id).id);
     for (const InvariantInfo* added : added_invariants(protocol)) names.emplace_back(added->id);
   } else if (unit == StepUnit::condition) {

@@ -14,6 +14,7 @@
 #include "scenarios/engine/debug/listings.h"
 #include "scenarios/engine/file/server_marks.h"
 #include "scenarios/engine/file/step_reader.h"
+#include "scenarios/engine/run/early_warnings.h"
 #include "scenarios/engine/run/played.h"
 #include "view/describe_text.h"
 
@@ -176,7 +177,8 @@ Diagnosis diagnose(Run& run) {
   Diagnosis diagnosis;
   diagnosis.last_event = run.event();
   if (run.violated()) {
-    diagnosis.invariant = invariant_title(run.violations().front().check, run.options().protocol);
+    diagnosis.invariant =
+        invariant_title(main_violation(run.scenario(), run.violations()).check, run.options().protocol);
   } else {
     // A run that lacks the violation which its scenario expects has not gone wrong.
     const std::vector<Expectation>& expected = run.scenario().expectations;
@@ -202,7 +204,7 @@ Scenario narrate_violation(Run& run, const std::string& origin) {
   run.seek(0);
   run.run_to_end();  // It pauses at the first violation.
   Findings findings;
-  findings.first = {run.violations(marking_names()).front(), run.event()};
+  findings.first = {main_violation(run.scenario(), run.violations(marking_names())), run.event()};
   find_guilty_line(run, findings.cause);
   findings.damage = play_to_damage(run, last_event, marking_names());
 

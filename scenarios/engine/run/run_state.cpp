@@ -397,8 +397,8 @@ uint8_t after_event(RunState& state, const RunRecorder& recorder) {
   World& world = state.world;
   TimelineBuilder* timeline = recorder.timeline();
   const size_t violations_before = state.checker.violations().size();
-  state.checker.after_event(world);
   state.chosen.look(world);
+  state.checker.after_event(world, state.chosen);
   const size_t known_before = state.known.size();
   state.known.resize(world.hosts().size());  // An action may have added a spare server or a twin.
   uint8_t flags = 0;

@@ -4,6 +4,7 @@
 
 #include "base/assert.h"
 #include "base/words.h"
+#include "scenarios/engine/run/early_warnings.h"
 
 namespace paxoscope {
 
@@ -71,12 +72,23 @@ std::optional<uint64_t> Stepper::find(const Stop& stop, bool backwards) {
   return found;
 }
 
-bool Stepper::violates(std::string_view check_id, uint64_t event) const {
+std::vector<Violation> Stepper::violations_at(uint64_t event) const {
   const size_t earlier = event == 0 ? 0 : simulation_.state_at(event - 1).checker.violations().size();
   const RunState after = simulation_.state_at(event);
   const std::vector<Violation>& all = after.checker.violations();
-  return std::any_of(all.begin() + static_cast<std::ptrdiff_t>(earlier), all.end(),
+  return {all.begin() + static_cast<std::ptrdiff_t>(earlier), all.end()};
+}
+
+bool Stepper::violates(std::string_view check_id, uint64_t event) const {
+  const std::vector<Violation> violations = violations_at(event);
+  return std::any_of(violations.begin(), violations.end(),
                      [&](const Violation& violation) { return violation.check == check_id; });
+}
+
+bool Stepper::stops_for_violation(uint64_t event) const {
+  if (!simulation_.has_flag(event, kFlagViolation)) return false;
+  return !passes_early_warnings(simulation_.scenario()) ||
+         !is_early_warning(main_violation(simulation_.scenario(), violations_at(event)).check);
 }
 
 bool Stepper::sends(std::string_view message, uint64_t event) const {
@@ -102,7 +114,7 @@ bool Stepper::step(const Stop& to) {
       simulation_.go_to(next - 1);
       if (!simulation_.advance(to.unit == StepUnit::event)) return simulation_.event() != from;
     }
-    const bool violation = simulation_.has_flag(next, kFlagViolation);
+    const bool violation = stops_for_violation(next);
     if (!meets(to, next) && !violation && !hits_breakpoint(next)) continue;
     simulation_.go_to(next);
     return !violation;
@@ -129,7 +141,7 @@ bool Stepper::run_until(TimeUs until_us) {
       simulation_.go_to(next - 1);
       return simulation_.event() != from;
     }
-    if (!simulation_.has_flag(next, kFlagViolation) && !hits_breakpoint(next)) continue;
+    if (!stops_for_violation(next) && !hits_breakpoint(next)) continue;
     simulation_.go_to(next);
     return false;
   }

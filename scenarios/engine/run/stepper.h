@@ -47,6 +47,8 @@ class Stepper {
  private:
   Watchpoint& watchpoint(const Stop& stop) const;
   [[nodiscard]] bool hits_breakpoint(uint64_t event) const;
+  [[nodiscard]] std::vector<Violation> violations_at(uint64_t event) const;
+  [[nodiscard]] bool stops_for_violation(uint64_t event) const;
   [[nodiscard]] bool violates(std::string_view check_id, uint64_t event) const;
   [[nodiscard]] bool sends(std::string_view message, uint64_t event) const;
 

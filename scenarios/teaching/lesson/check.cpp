@@ -187,7 +187,7 @@ class LessonChecker {
   /// A lesson may show an invariant being violated, provided that `expect` names that invariant.
   bool is_expected(const Violation& violation) const {
     return std::any_of(scenario_.expectations.begin(), scenario_.expectations.end(), [&](const Expectation& expected) {
-      return expected.kind == Expectation::Kind::violated && expected.name == violation.check;
+      return expected.kind == Expectation::Kind::violated && (expected.name == violation.check || is_early_warning(violation.check));
     });
   }
 

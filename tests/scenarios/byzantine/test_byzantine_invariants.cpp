@@ -77,7 +77,8 @@ TEST_SUITE("Byzantine invariants") {
   TEST_CASE("only a protocol that signs its messages has the new invariants") {
     CHECK(invariant_ids("pbft") ==
           "decided-agree decided-grow decided-proposed decided-durable one-leader promises-grow facts-hold "
-          "snapshots-agree applied-once stores-agree linearizable one-certificate reply-correct no-forgery ");
+          "snapshots-agree applied-once stores-agree linearizable one-certificate reply-correct no-forgery "
+          "chosen-kept decided-chosen ");
     for (const Protocol<Command>* protocol : protocols())
       CHECK(has_text(invariant_ids(protocol->info().id), "no-forgery") ==
             protocol->info().traits.signs_messages);

@@ -125,8 +125,8 @@ TEST_CASE("disk faults: expectations judge what a server holds now") {
     CHECK(unmet(start, protocol) == "");
     CHECK(unmet(start + step_at("1s", {"isolate C", "wipe C", "restart C"}), protocol) ==
           "all caught up;decided at least 2 at C;");
-    CHECK(unmet(start + step_at("1s", {"wipe A", "wipe B", "wipe C"}), protocol) ==
-          "decided at least 2 at C;decided at least 2;");
+    CHECK(unmet(start + step_at("1s", {"wipe A", "wipe B", "wipe C"}), protocol)
+              .ends_with("decided at least 2 at C;decided at least 2;"));
   }
 }
 

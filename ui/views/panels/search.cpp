@@ -94,7 +94,10 @@ void search_for_a_frame(Search& search, const Spread& spread) {
 std::string violated_invariant(const Search& search, const Frame& frame) {
   Situation end = *search.start;
   for (const Action& action : search.result.path)
-    if (end.world.perform(action)) end.checker.after_event(end.world);
+    if (end.world.perform(action)) {
+      end.chosen.look(end.world);
+      end.checker.after_event(end.world, end.chosen);
+    }
   return end.checker.violated() ? invariant_title(end.checker.violations().front().check, frame.observation.protocol) : "";
 }
 
