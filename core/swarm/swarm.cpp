@@ -194,6 +194,8 @@ bool SwarmPlay::too_many_forget(const Action& crash) const {
 }
 
 bool SwarmPlay::perform(const Action& action) {
+  // A saved case would play a later action of the same instant before the event that failed.
+  if (result_.failure) return false;
   if ((action.kind == ActionKind::restart && stopped(action.a)) || too_many_forget(action)) return false;
   if (action.kind == ActionKind::reconfigure) {
     for (const Host& host : world_.hosts()) {
