@@ -113,6 +113,12 @@ SERVER_MUTANTS = {
         {"membership"},
         [true_in_mutant(HOST + "membership_requests.cpp", "request.plan.voters_to_probe == 0")],
     ),
+    "removal-unconfirmed": Mutant(
+        "A removal is not confirmed if a server has joined right after it.",
+        "raft-both",
+        {"progress"},
+        [replaced_in_mutant(HOST + "membership_requests.cpp", "(roster_.wanted() ^ wish->members)", "0")],
+    ),
     "torn-snapshot": Mutant(
         "SNAPSHOT names a torn file that a crash has left at the same index.",
         "raft-both",

@@ -58,6 +58,7 @@ class CasePlayer {
     driver_.catch_up();
     if (testbed_.failure()) return;
     AvailabilityDrills(played_, testbed_, inventory_, clients_).perform();
+    if (!testbed_.failure()) driver_.membership.overlap_changes();
     if (testbed_.failure()) return;
     compare_stores();
     recorder_.check();

@@ -81,6 +81,16 @@ void MembershipTasks::perform(const CaseStep& task) {
   testbed_.milestones.count(task.action);
 }
 
+void MembershipTasks::overlap_changes() {
+  random_ = Rng(hash_of(played_.seed, "overlap"));
+  const std::vector<ServerEntry*> voters = inventory_.with_role(ServerEntry::Role::voter);
+  if (!played_.protocol->info().traits.reconfigures || voters.size() < 3 || !has_room() ||
+      !random_.chance_permille(300) || !wait_until_settled())
+    return;
+  testbed_.milestones.count(Milestone::changes_overlapped);
+  remove_during_join(*select(voters, random_.next()), true);
+}
+
 /// A trace can show 16 servers, and each failed attempt to join may use up an ID.
 bool MembershipTasks::has_room() {
   const auto has_high_id = [](const ServerEntry& server) { return server.id >= kMaxServers - 4; };
@@ -258,7 +268,7 @@ void MembershipTasks::remove_without_majority(ServerEntry& victim) {
   if (!refused) remove(victim);
 }
 
-ServerSet MembershipTasks::request_removal_beside_join(ServerId victim) {
+ServerSet MembershipTasks::request_removal_beside_join(ServerId victim, bool is_healthy) {
   const auto may_know_older_member = [this](const ServerEntry* server) {
     const std::optional<NodeStatus> status = testbed_.cluster.status(server->machine);
     return !status || !status->all_upgraded;
@@ -266,23 +276,30 @@ ServerSet MembershipTasks::request_removal_beside_join(ServerId victim) {
   const bool is_conditional = std::ranges::all_of(played_.servers, &ServerSettings::number_writes) ||
                               std::ranges::none_of(inventory_.members(), may_know_older_member);
   const MachineId machine = any_member();
-  const ServerReply reply = testbed_.call(machine, {{"MEMBERS", "REMOVE", concat(victim)}}, kCommandPatience);
+  const ServerReply reply = testbed_.call(machine, {{"MEMBERS", "REMOVE", concat(victim)}},
+                                          is_healthy ? Testbed::kProgressLimit : kCommandPatience);
   const std::optional<NodeStatus> status = testbed_.cluster.status(machine);
-  if (!is_conditional || !status || reply.type != ServerReply::Type::status) return 0;
+  if (is_healthy && reply.is_uncertain() && status && !contains(ids_of(status->members), victim))
+    testbed_.fail(Check::progress,
+                  concat("the removal of server ", victim,
+                         " took effect on a healthy network, but its client got ", describe(reply)),
+                  status->id);
+  if (!is_conditional || !status || reply.is_uncertain() || reply.type == ServerReply::Type::error) return 0;
   ServerSet known = 0;
   for (ServerId id = 1; id <= kMaxServerId - status->ids_left; ++id) known |= server_bit(id);
   return known & ~testbed_.cluster.wanted(machine);
 }
 
 /// Beside older members, the removal may abandon the join. The operator then adds the server.
-void MembershipTasks::remove_during_join(ServerEntry& victim) {
+void MembershipTasks::remove_during_join(ServerEntry& victim, bool is_healthy) {
   ServerEntry& joiner =
       inventory_.add({testbed_.cluster.add_machine(), 0, ServerEntry::Role::returning, true});
   Launch launch = launch_of_next_joiner(false);
   start_joining(joiner, launch);
-  testbed_.sleep(random_.between(0, 40 * kMillisecond));
+  // A join takes a few round trips, so without a pause the removal is often first in the log.
+  if (!is_healthy || random_.chance_permille(300)) testbed_.sleep(random_.between(0, 40 * kMillisecond));
   victim.role = ServerEntry::Role::leaving;
-  const ServerSet dropped = request_removal_beside_join(victim.id);
+  const ServerSet dropped = request_removal_beside_join(victim.id, is_healthy);
   const bool has_id = testbed_.insist("a new server's join", [&] {
     // A server whose join was abandoned exits too quickly to be asked, but its exit has revealed its ID.
     if (joiner.id != 0) return true;

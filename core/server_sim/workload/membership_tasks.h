@@ -16,6 +16,9 @@ class MembershipTasks {
 
   /// Does nothing if the cluster's current size does not allow the task.
   void perform(const CaseStep& task);
+  /// In some seeds, removes a server while another joins. The faults must have stopped, so a removal that
+  /// takes effect must be confirmed.
+  void overlap_changes();
   /// Waits until every member is running, knows the members, and is connected to each at its current address.
   bool wait_until_settled();
   /// Restarts, one by one, the members that cannot number their writes, so that they can.
@@ -47,8 +50,8 @@ class MembershipTasks {
   void remove_without_majority(ServerEntry& victim);
   /// Sends one MEMBERS REMOVE. Returns the servers that are not wanted afterwards, or none if the command
   /// failed or if older members let it abandon a join.
-  ServerSet request_removal_beside_join(ServerId victim);
-  void remove_during_join(ServerEntry& victim);
+  ServerSet request_removal_beside_join(ServerId victim, bool is_healthy);
+  void remove_during_join(ServerEntry& victim, bool is_healthy = false);
   void replace(ServerEntry& dead);
   void add_again(ServerEntry& server);
   /// Repeats MEMBERS ADD, and starts the server, until it is a voter.

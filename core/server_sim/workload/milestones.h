@@ -32,6 +32,7 @@ enum class Milestone : uint8_t {
   partial_partition,
   follower_removed,
   idle_history,
+  changes_overlapped,
 };
 
 /// In the order of the enumerators.
@@ -41,8 +42,9 @@ inline constexpr const char* kMilestoneIds[] = {
     "session-stale-refused", "session-survived-restore", "session-lost-in-restore",
     "snapshot-after-crash",  "server-upgraded",          "join-retried",
     "removed-server-exited", "unsafe-change-refused",    "old-server-kept-running",
-    "partial-partition",     "follower-removed",         "idle-history"};
-static_assert(std::size(kMilestoneIds) == static_cast<size_t>(Milestone::idle_history) + 1);
+    "partial-partition",     "follower-removed",         "idle-history",
+    "changes-overlapped"};
+static_assert(std::size(kMilestoneIds) == static_cast<size_t>(Milestone::changes_overlapped) + 1);
 
 class Milestones {
  public:

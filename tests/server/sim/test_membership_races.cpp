@@ -5,20 +5,25 @@ namespace membership_races_test {
 
 using namespace running_cluster;
 
-TEST_CASE("the removal of a founder that never started does not abandon a join at the same moment") {
+TEST_CASE(
+    "the removal of a founder that never started is confirmed, and does not abandon a join at the same "
+    "moment") {
   for_protocols_with(&ProtocolTraits::reconfigures, [](const Protocol<Payload>* protocol) {
-    for (TimeUs offset = -30 * kMillisecond; offset <= 30 * kMillisecond; offset += 3 * kMillisecond) {
+    for (TimeUs offset = -30 * kMillisecond; offset <= 30 * kMillisecond; offset += kMillisecond) {
       CAPTURE(offset);
       RunningCluster test(protocol, 1, {{}, {}, {}});
       test.cluster.crash(2);
       test.write(0);
       test.write(1);
-      test.after(30 * kMillisecond + offset, [&] { test.send(1, {"MEMBERS", "REMOVE", "3"}); });
+      decltype(test.send(0, {})) reply;
+      test.after(30 * kMillisecond + offset, [&] { reply = test.send(1, {"MEMBERS", "REMOVE", "3"}); });
       test.sleep(30 * kMillisecond);
       const MachineId joiner = test.start_joiner(0);
       CHECK(test.wait_for([&] { return contains(test.voters(0), 4); }, 5 * kSecond));
       test.sleep(kSecond);
       CHECK(test.id_on(joiner) == 4);
+      CHECK(test.wait_for([&] { return !reply->is_uncertain(); }, 2 * kSecond));
+      CHECK((reply->type == workload::ServerReply::Type::error) == contains(test.voters(0), 3));
     }
   });
 }
