@@ -586,6 +586,8 @@ export interface Progress {
   causes: {rule: string; text: string}[];
   /** Actions for `perform()` that a trial run has shown to help; empty if none are needed or none were found. */
   repair: string[];
+  /** A second stage: it stops the servers that a pending reconfiguration removes once `repair` has worked. */
+  repair_later: string[];
   /** The search for a repair reached its limit, so there may be one that it missed, or a smaller one. */
   repair_gave_up: boolean;
 }

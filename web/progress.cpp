@@ -37,7 +37,9 @@ emscripten::val Engine::progress() {
                one.set("text", cause.text());
                return one;
              }));
-  object.set("repair", list(repair.actions, [](const Action& action) { return val(format_action(action)); }));
+  const auto action_value = [](const Action& action) { return val(format_action(action)); };
+  object.set("repair", list(repair.actions, action_value));
+  object.set("repair_later", list(repair.later_actions, action_value));
   object.set("repair_gave_up", repair.gave_up);
   return object;
 }

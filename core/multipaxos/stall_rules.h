@@ -13,6 +13,10 @@ inline constexpr StallRule kStallRules[] = {
      "A follower runs for leader only if heartbeats stop, whoever sends them."},
     {Obstacle::unheard_leader, "M5",
      "A follower that hears no heartbeats runs for leader with a higher ballot."},
+    {Obstacle::late_leader, "M5",
+     "A follower that hears a new leader too late runs for leader with a higher ballot."},
+    {Obstacle::slow_quorum, "M5",
+     "A candidate starts over with a higher ballot if its promises do not arrive in time."},
     {Obstacle::interrupted, "S2", "An acceptor that has promised a higher ballot refuses a lower one."},
 };
 

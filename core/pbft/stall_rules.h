@@ -12,6 +12,7 @@ inline constexpr StallRule kStallRules[] = {
      "A commit needs Commits from a quorum, and a server sends one only after hearing from a quorum itself."},
     {Obstacle::abandoned_view, "Z7", "A server that has asked for a new view stops voting in the old one."},
     {Obstacle::unheard_leader, "Z9", "A backup whose request is not executed in time asks for a new view."},
+    {Obstacle::slow_quorum, "Z9", "A view change that does not finish in time gives way to the next one."},
 };
 
 }  // namespace paxoscope::pbft

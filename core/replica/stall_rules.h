@@ -25,6 +25,9 @@ enum class Obstacle : uint8_t {
   duel,            ///< The servers keep starting higher ballots in turn.
   unheard_leader,  ///< The servers lead in turn, because the others cannot hear them and run for leader.
   removed_server,  ///< The servers are no longer members, but keep running for leader.
+  missed_configuration,  ///< The servers would reach a quorum, but have not heard of their configuration.
+  slow_quorum,           ///< The servers have no quorum without the others, whose replies outlast a timeout.
+  late_leader,           ///< The servers lead in turn, because the others hear them late and run for leader.
 };
 
 struct StallRule {

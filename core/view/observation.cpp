@@ -148,7 +148,13 @@ std::string configuration_words(const Observation& seen, const ConfigurationView
   const bool newest = seen.configurations.empty() || configuration.id == seen.configurations.back().id;
   if (!configuration.committed) return configuration.joint ? "joint, not committed" : "not committed";
   if (!newest) return "being replaced";
-  return configuration.joint ? "joint" : "running";
+  if (configuration.joint) return "joint";
+  size_t outside = 0;  // The running members that do not take part in it yet.
+  for (const ServerView& server : seen.servers)
+    if (server.status == ServerStatus::up && server.configuration < configuration.id &&
+        std::find(configuration.members.begin(), configuration.members.end(), server.id) != configuration.members.end())
+      ++outside;
+  return configuration.id > 1 && 2 * outside >= configuration.members.size() ? "starting" : "running";
 }
 
 void name_learners(Observation& seen) {

@@ -16,6 +16,8 @@ inline constexpr StallRule kStallRules[] = {
      "majority itself."},
     {Obstacle::unheard_leader, "V3",
      "A backup that hears no primary starts a view change, and all who hear of it join."},
+    {Obstacle::late_leader, "V3", "A backup that hears a new primary too late starts another view change."},
+    {Obstacle::slow_quorum, "V3", "A view change that does not finish in time gives way to the next one."},
     {Obstacle::interrupted, "V3", "A replica abandons its view as soon as it hears of a higher one."},
 };
 

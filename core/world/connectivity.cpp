@@ -14,6 +14,11 @@ bool is_eligible(const World& world, ServerId server, const Quorum& quorum) {
   return contains(quorum.members | quorum.outgoing, server);
 }
 
+bool includes_quorum(ServerSet servers, const Quorum& quorum) {
+  return quorum.members != 0 && count_of(servers & quorum.members) >= quorum.count &&
+         count_of(servers & quorum.outgoing) >= quorum.outgoing_count;
+}
+
 }  // namespace
 
 std::optional<SettledConfiguration> settled_configuration(const World& world) {
@@ -37,7 +42,8 @@ bool supersedes(const Epoch& promised, const Epoch& epoch) {
 
 ServerId established_leader(const World& world, const Connectivity& network) {
   for (const World::Host& leader : world.hosts()) {
-    if (leader.status != ServerStatus::up || !leader.facts.leads) continue;
+    if (leader.status != ServerStatus::up || !leader.facts.leads || contains(network.outdated(), leader.id))
+      continue;
     ServerSet accepting = 0;
     for (const World::Host& peer : world.hosts())
       if (peer.disk.state() != DiskState::full && !supersedes(peer.facts.promised, leader.facts.leads))
@@ -68,36 +74,56 @@ Connectivity::Connectivity(const World& world, Flapping flapping) {
     if (host.facts.runs != 0) server.quorum = host.server->quorum(host.facts.length + 1);
     running_ |= self;
   }
-  apply_settled_configuration(world);
   for (const Server& server : servers_) {
     if (reaches_quorum(server.address)) quorum_connected_ |= server_bit(server.address);
     if (is_eligible(world, server.address, server.quorum)) eligible_ |= server_bit(server.address);
+    voters_ |= server.quorum.members | server.quorum.outgoing;
   }
+  if (world.traits().reconfigures) compare_configurations(world);
 }
 
-void Connectivity::apply_settled_configuration(const World& world) {
-  const auto runs = [&](const Server& server) { return world.host(server.address)->facts.runs; };
-  const auto differs = [&](const Server& server) { return runs(server) != runs(servers_.front()); };
-  if (std::none_of(servers_.begin(), servers_.end(), differs)) return;
+void Connectivity::compare_configurations(const World& world) {
   const std::optional<SettledConfiguration> settled = settled_configuration(world);
-  if (!settled || settled->configuration.id <= 1) return;
+  if (!settled) return;
   const Configuration& newest = settled->configuration;
-  const uint32_t chosen = settled->chosen_quorums.write;
-  const Quorum quorum{world.traits().seals_logs ? newest.id : 1, newest.members,
-                      chosen != 0 ? chosen : majority_of(newest.members), newest.outgoing,
-                      newest.outgoing != 0 ? majority_of(newest.outgoing) : 0};
-  for (Server& server : servers_) {
-    // A server that runs no configuration may have been removed by an even newer one.
-    if (runs(server) >= newest.id || world.host(server.address)->facts.standing == Standing::removed)
+  const auto facts = [&](const Server& server) -> const Facts& { return world.host(server.address)->facts; };
+  const auto runs_newest = [&](const Server& server) {
+    return facts(server).runs == newest.id && server.quorum.members == newest.members;
+  };
+  if (std::all_of(servers_.begin(), servers_.end(), runs_newest)) return;
+
+  voters_ = 0;
+  const ServerSet members = newest.members | newest.outgoing;
+  const uint32_t chosen = newest.id > 1 ? settled->chosen_quorums.write : world.config().write_quorum;
+  const Quorum settled_quorum{.members = newest.members,
+                              .count = chosen != 0 ? chosen : majority_of(newest.members),
+                              .outgoing = newest.outgoing,
+                              .outgoing_count = newest.outgoing != 0 ? majority_of(newest.outgoing) : 0};
+  for (const Server& server : servers_) {
+    const ServerSet self = server_bit(server.address);
+    const Facts& own = facts(server);
+    if (runs_newest(server) || own.runs > newest.id) {
+      add_live_quorum(server.quorum);
+      // A server whose removal is not committed may still be needed to commit it.
+      eligible_ |= self & members;
       continue;
-    server.quorum = contains(newest.members | newest.outgoing, server.address) ? quorum : Quorum{};
+    }
+    const bool is_member = (self & members) != 0;
+    if (is_member) add_live_quorum(settled_quorum);
+    if (newest.id > 1 && own.joins < newest.id && (is_member || own.runs != 0)) outdated_ |= self;
   }
+  eligible_ &= ~outdated_;
+}
+
+void Connectivity::add_live_quorum(const Quorum& quorum) {
+  voters_ |= quorum.members | quorum.outgoing;
+  for (const Server& server : servers_)
+    if (includes_quorum(server.peers, quorum))
+      potential_leaders_ |= server_bit(server.address) & (quorum.members | quorum.outgoing);
 }
 
 bool Connectivity::is_quorum_for(ServerId server, ServerSet servers) const {
-  const Quorum& quorum = quorum_for(server);
-  return quorum.members != 0 && count_of(servers & quorum.members) >= quorum.count &&
-         count_of(servers & quorum.outgoing) >= quorum.outgoing_count;
+  return includes_quorum(servers, quorum_for(server));
 }
 
 const Connectivity::Server& Connectivity::find(ServerId address) const {

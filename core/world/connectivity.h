@@ -30,9 +30,8 @@ class Connectivity {
   [[nodiscard]] ServerSet heard_by(ServerId server) const { return find(server).heard; }
   /// Returns the servers with which `server` can exchange messages in both directions, including itself.
   [[nodiscard]] ServerSet peers_of(ServerId server) const { return find(server).peers; }
-  /// Returns what `server` needs to decide a new entry. If it has missed a reconfiguration, that is the
-  /// quorum of settled_configuration(). It has no members if the server takes part in no configuration, or
-  /// has been removed.
+  /// Returns what `server` needs to decide a new entry, in the newest configuration that it knows itself. It
+  /// has no members if the server takes part in no configuration.
   [[nodiscard]] const Quorum& quorum_for(ServerId server) const { return find(server).quorum; }
   /// Returns whether `servers` include such a quorum.
   [[nodiscard]] bool is_quorum_for(ServerId server, ServerSet servers) const;
@@ -40,10 +39,18 @@ class Connectivity {
 
   [[nodiscard]] ServerSet running() const { return running_; }
   [[nodiscard]] ServerSet quorum_connected() const { return quorum_connected_; }
-  /// Returns the running servers whose role allows them to lead, propose or coordinate.
+  /// Returns the running servers that have missed a reconfiguration which can no longer be undone. They still
+  /// act on an older configuration, or on none.
+  [[nodiscard]] ServerSet outdated() const { return outdated_; }
+  /// Returns the running servers that may lead, propose or coordinate. No outdated one does.
   [[nodiscard]] ServerSet eligible() const { return eligible_; }
   /// Returns the eligible servers that reach a quorum. Nothing can be decided without one.
   [[nodiscard]] ServerSet possible_leaders() const { return eligible_ & quorum_connected_; }
+  /// Returns those, and the servers that would be among them if they acted on another server's configuration,
+  /// or caught up with the settled one. If there are none, no exchange of messages can lead to a decision.
+  [[nodiscard]] ServerSet potential_leaders() const { return possible_leaders() | potential_leaders_; }
+  /// Returns the servers that vote in any configuration that may still decide entries.
+  [[nodiscard]] ServerSet voters() const { return voters_; }
 
   bool operator==(const Connectivity&) const = default;
 
@@ -57,8 +64,10 @@ class Connectivity {
     bool operator==(const Server&) const = default;
   };
 
-  /// Corrects the quorums of the servers that have missed a reconfiguration.
-  void apply_settled_configuration(const World& world);
+  /// Compares the servers' configurations with each other, and with the settled one.
+  void compare_configurations(const World& world);
+  /// Takes note of a configuration that may still decide entries.
+  void add_live_quorum(const Quorum& quorum);
   /// Returns an empty record for a server that is not running.
   [[nodiscard]] const Server& find(ServerId address) const;
 
@@ -66,6 +75,9 @@ class Connectivity {
   ServerSet running_ = 0;
   ServerSet quorum_connected_ = 0;
   ServerSet eligible_ = 0;
+  ServerSet outdated_ = 0;
+  ServerSet potential_leaders_ = 0;
+  ServerSet voters_ = 0;
 };
 
 /// A configuration that can no longer be undone.

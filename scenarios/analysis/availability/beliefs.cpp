@@ -19,7 +19,8 @@ std::optional<SharedBelief> belief_of(const World& world, const Connectivity& ne
   // A server's own election may lag behind the ballot that it has promised.
   const ServerId leader = (elected && supersedes(promised, elected) ? promised : elected).owner;
   if (host.facts.standing == Standing::joining && !is_learner(host)) return SharedBelief{Kind::catching_up};
-  if (host.facts.standing != Standing::member && !is_learner(host)) return std::nullopt;
+  if (host.facts.standing != Standing::member && !is_learner(host))
+    return contains(network.outdated(), host.id) ? std::optional(SharedBelief{Kind::outdated}) : std::nullopt;
   if (view.role_id == RoleId::in_doubt || view.role_id == RoleId::blocked)
     return SharedBelief{Kind::in_doubt};
   if (view.role == Role::candidate || view.role == Role::preparing) return SharedBelief{Kind::campaigns};

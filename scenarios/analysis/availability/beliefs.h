@@ -9,7 +9,7 @@ namespace paxoscope {
 
 /// Servers that believe the same.
 struct SharedBelief {
-  enum class Kind : uint8_t { leads, follows, campaigns, in_doubt, catching_up, no_leader };
+  enum class Kind : uint8_t { leads, follows, campaigns, in_doubt, catching_up, no_leader, outdated };
 
   Kind kind = Kind::no_leader;
   ServerId leader = 0;  ///< With `follows`.

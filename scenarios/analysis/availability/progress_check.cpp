@@ -64,7 +64,7 @@ void ProgressCheck::write_report() {
     const ProgressTrial& trial = failed != nullptr ? *failed : idle_;
     report_.verdict = ProgressVerdict::stuck;
     report_.diagnosis = diagnose_stall(trial);
-    report_.is_certain = lacks_any_quorum(trial.world()) && Connectivity(world_).possible_leaders() == 0;
+    report_.is_certain = lacks_any_quorum(trial.world()) && Connectivity(world_).potential_leaders() == 0;
     return;
   }
   if (outcome() == RunOutcome::unstable) {

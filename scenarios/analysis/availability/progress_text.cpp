@@ -93,10 +93,11 @@ class ProgressWriter {
   }
 
   [[nodiscard]] ProgressPart quorum_reach() const {
-    const ServerSet running = network_.running(), connected = network_.quorum_connected();
+    const ServerSet running = network_.running(), outdated = network_.outdated();
+    const ServerSet connected = network_.quorum_connected() & ~outdated;
     if (running == 0) return {"No server is running."};
     ServerSet members = 0;
-    for (const ServerId id : servers_in(running))
+    for (const ServerId id : servers_in(running & ~outdated))
       if (network_.quorum_for(id).members != 0) members |= server_bit(id);
     const World::Host* informed = best_informed(members);
     const Quorum quorum = informed != nullptr ? network_.quorum_for(informed->id) : Quorum{};
@@ -106,16 +107,17 @@ class ProgressWriter {
                       : members == running ? "Every running server reaches a quorum."
                                            : "Every running member reaches a quorum.",
                       "", connected == members ? 0 : connected};
+    if (connected == 0 && (network_.potential_leaders() | network_.quorum_connected()) != 0)
+      part.headline = "No server that takes part in the newest configuration reaches a quorum.";
     if (world_.protocol().info().supports.roles && connected != 0 && network_.possible_leaders() == 0)
       part = {network_.eligible() == 0 ? "No proposer is running." : "No proposer reaches a quorum."};
-    if (informed != nullptr) add_sentence(part.detail, describe_quorum(*informed, quorum));
+    add_quorums(part.detail, members);
     if (const uint32_t size = unreachable_read_quorum(world_, network_); size != 0)
       part = {concat("No server reaches the read quorum of ", quantity(size, "server"), "."),
               concat("The write quorum is ", quorum.count, ".")};
     if (informed != nullptr) add_open_reconfiguration(part.detail, members);
     add_reach(part.detail, members & ~connected);
-    if (const ServerSet outsiders = running & ~quorum.members & ~quorum.outgoing;
-        outsiders != 0 && connected != members)
+    if (const ServerSet outsiders = running & ~network_.voters(); outsiders != 0 && connected != members)
       add_sentence(part.detail, subject(outsiders, "does not count", "do not count") + " towards a quorum");
     return part;
   }
@@ -133,17 +135,28 @@ class ProgressWriter {
     return best;
   }
 
-  [[nodiscard]] std::string describe_quorum(const World::Host& informed, const Quorum& quorum) const {
+  /// Says what a quorum is. While a change can still be undone, that may differ between `members`.
+  void add_quorums(std::string& text, ServerSet members) const {
+    for (ServerSet left = members; const World::Host* informed = best_informed(left);) {
+      ServerSet same = 0;
+      for (const ServerId id : servers_in(left))
+        if (network_.quorum_for(id) == network_.quorum_for(informed->id)) same |= server_bit(id);
+      left &= ~(same | server_bit(informed->id));
+      const std::string quorum = describe_quorum(*informed);
+      add_sentence(text, same == members ? capital(quorum) : concat("For ", list(same), ", ", quorum));
+    }
+  }
+
+  [[nodiscard]] std::string describe_quorum(const World::Host& informed) const {
+    const Quorum& quorum = network_.quorum_for(informed.id);
     if (quorum.outgoing != 0)
-      return concat("The membership is changing, so a quorum is a majority of the old members (",
+      return concat("the membership is changing, so a quorum is a majority of the old members (",
                     list(quorum.outgoing), ") and one of the new (", list(quorum.members), ")");
     const std::string size =
-        concat("A quorum is ", quorum.count, " of ", quantity(count_of(quorum.members), "server"));
-    const std::optional<SettledConfiguration> settled = settled_configuration(world_);
-    const ConfigurationId id = std::max(informed.facts.runs, settled ? settled->configuration.id : 0);
-    const bool has_choice = id > 1 || quorum.members != set_of(world_.config().servers);
+        concat("a quorum is ", quorum.count, " of ", quantity(count_of(quorum.members), "server"));
+    const bool has_choice = informed.facts.runs > 1 || quorum.members != set_of(world_.config().servers);
     return world_.traits().reconfigures && has_choice
-               ? concat(size, " in configuration ", id, " (", list(quorum.members), ")")
+               ? concat(size, " in configuration ", informed.facts.runs, " (", list(quorum.members), ")")
                : size;
   }
 
@@ -271,6 +284,8 @@ class ProgressWriter {
                        "have voted Yes, and do not know the outcome");
       case SharedBelief::Kind::catching_up:
         return subject(servers, "is waiting for the log", "are waiting for the log");
+      case SharedBelief::Kind::outdated:
+        return subject(servers, "has", "have") + " not heard of the newest configuration";
       case SharedBelief::Kind::no_leader:
         break;
     }
@@ -293,6 +308,17 @@ class ProgressWriter {
         return concat(others, " cannot write in time, which leaves too few servers.");
       case Obstacle::catching_up:
         return in_trial(servers + " never finished catching up");
+      case Obstacle::missed_configuration:
+        return in_trial(
+            concat(servers, " would have reached a quorum, but never heard of the newest configuration"));
+      case Obstacle::slow_quorum:
+        return concat(subject(cause.servers, "has", "have"), " no quorum without a slow link to ",
+                      count_of(cause.others) > 1 ? "some of " : "", others,
+                      ". A round trip on it outlasts the election timeout.");
+      case Obstacle::late_leader:
+        return in_trial(
+            concat(others, count_of(cause.others) > 1 ? " each" : "", " tried to replace a ", words_.leader,
+                   " at the other end of a slow link, on which a round trip outlasts the election timeout"));
       case Obstacle::outdated_log:
         if (count_of(cause.servers) > 1)
           return in_trial(servers +
@@ -379,6 +405,11 @@ ProgressPart describe_repair(const Repair& repair, const std::vector<std::string
   for (const Action& action : repair.actions)
     append_item(commands, &action == &repair.actions.back() ? " and " : ", ", repair_command(action, names));
   ProgressPart part{capital(commands)};
+  ServerSet removed = 0;
+  for (const Action& action : repair.later_actions) removed |= server_bit(action.a);
+  if (removed != 0)
+    add_sentence(part.detail, concat("That lets the reconfiguration finish. Then stop ",
+                                     listed_names(names, removed), ", which it removes"));
   add_sentence(part.detail,
                concat(repair.samples > 1 ? concat("With this repair, all ", repair.samples,
                                                   " trial runs with different seeds were")

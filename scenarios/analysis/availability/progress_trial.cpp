@@ -4,7 +4,9 @@
 #include <utility>
 
 #include "replica/protocol_kind.h"
+#include "scenarios/analysis/availability/stall_causes.h"
 #include "world/connectivity.h"
+#include "world/placement.h"
 
 namespace paxoscope {
 namespace {
@@ -42,6 +44,13 @@ bool has_waiting_client(const World& world) {
 
 bool has_one_winner(const ProtocolKind& kind) {
   return !kind.clients.retries_cancelled;
+}
+
+bool is_slow_link(const World& world, ServerId server, ServerId peer) {
+  const TimeUs own_us = settings_of(world.config(), identity_of(server)).election_timeout_us;
+  return server != peer && link_works(world, server, peer) && link_works(world, peer, server) &&
+         world.link(server, peer).latency.max_us + world.link(peer, server).latency.max_us >=
+             (own_us != 0 ? own_us : world.config().election_timeout_us);
 }
 
 void charge_for_copy(const World& world, uint64_t& budget) {
@@ -102,6 +111,10 @@ bool ProgressTrial::advance(uint64_t& budget) {
 uint64_t ProgressTrial::look() {
   world_.advance_to(next_look_us_);
   next_look_us_ += pace_.min_period_us;
+  if (plan_.stops_once_removed != 0)
+    for (const ServerId id :
+         servers_in(plan_.stops_once_removed & unknowingly_removed(world_, Connectivity(world_))))
+      (void)world_.perform({.kind = ActionKind::crash, .a = id});  // A running server can always crash.
   if (has_shown_enough(pace_.period_us)) conclude(pace_.period_us);
   return 1;
 }
@@ -134,6 +147,8 @@ void ProgressTrial::observe_server(const World::Host& host, ServerId sender) {
     activity.campaigns += campaigns ? 1 : 0;
     if (starts_epoch && outcome_.last_elected != 0 && may_miss(world_, host.id, outcome_.last_elected))
       ++activity.deaf_campaigns;
+    if (starts_epoch && outcome_.last_elected != 0 && is_slow_link(world_, host.id, outcome_.last_elected))
+      ++activity.late_campaigns;
     activity.elections += is_elected ? 1 : 0;
     activity.decided |= host.facts.decided > before.decided;
     if (is_raised && sender != 0 && sender != host.id) {

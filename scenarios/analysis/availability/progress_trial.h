@@ -13,6 +13,9 @@ namespace paxoscope {
 /// Returns whether proposals compete, and the losers are cancelled for good.
 bool has_one_winner(const ProtocolKind& kind);
 
+/// Returns whether a reply from `peer` can take longer to reach `server` than its election timeout lasts.
+bool is_slow_link(const World& world, ServerId server, ServerId peer);
+
 struct TrialPlan {
   enum class Load : uint8_t {
     none,         ///< Nothing is added, so sample 0 is the run's own future.
@@ -26,6 +29,7 @@ struct TrialPlan {
   uint32_t sample = 0;
   uint64_t max_events = UINT64_MAX;  ///< A lower limit than TrialPace's.
   bool keeps_clients = true;         ///< Otherwise the run's own clients are removed.
+  ServerSet stops_once_removed = 0;  ///< Each of these is stopped as soon as its removal is settled.
 };
 
 /// Times count from the start of the trial, and are negative for what did not happen.
@@ -58,6 +62,7 @@ struct TrialOutcome {
 struct TrialActivity {
   uint32_t campaigns = 0;        ///< How often it ran for leader, or started a ballot.
   uint32_t deaf_campaigns = 0;   ///< Those in which it could not hear the latest leader.
+  uint32_t late_campaigns = 0;   ///< Those in which its link to that leader was slow.
   uint32_t elections = 0;        ///< How often it became leader.
   uint32_t interruptions = 0;    ///< How often a message moved it to a higher epoch.
   ServerSet interrupted_by = 0;  ///< The senders of those messages.

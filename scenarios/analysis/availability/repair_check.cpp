@@ -1,5 +1,7 @@
 #include "scenarios/analysis/availability/repair_check.h"
 
+#include "scenarios/analysis/availability/stall_causes.h"
+
 namespace paxoscope {
 
 bool RepairCheck::advance(uint64_t& budget) {
@@ -9,7 +11,7 @@ bool RepairCheck::advance(uint64_t& budget) {
       charge_for_copy(world_, budget);
     }
     if (!trial_->advance(budget)) return false;
-    if (!plan_next(trial_->outcome())) return true;
+    if (!plan_next(trial_->outcome()) && (is_confirmed_ || !plan_second_stage())) return true;
     trial_.reset();
   }
   return false;
@@ -30,6 +32,18 @@ bool RepairCheck::plan_next(const TrialOutcome& outcome) {
   plan_.load = TrialPlan::Load::steady;
   is_confirmed_ = ++plan_.sample == kSamples || !depends_on_luck_;
   return !is_confirmed_;
+}
+
+bool RepairCheck::plan_second_stage() {
+  if (!world_.traits().removed_must_stop) return false;
+  const World& end = trial_->world();
+  const ServerSet removed = unknowingly_removed(end, Connectivity(end)) &
+                            ~unknowingly_removed(world_, Connectivity(world_)) & ~plan_.stops_once_removed;
+  if (removed == 0) return false;
+  plan_.stops_once_removed |= removed;
+  plan_.load = TrialPlan::Load::steady;
+  plan_.sample = 0;
+  return true;
 }
 
 }  // namespace paxoscope

@@ -24,10 +24,16 @@ class RepairCheck {
   [[nodiscard]] bool is_inconclusive() const { return trial_->outcome().is_inconclusive; }
   [[nodiscard]] uint32_t samples() const { return plan_.sample; }
   [[nodiscard]] TimeUs first_answer_us() const { return first_answer_us_; }  ///< In the first sample.
+  /// Returns the servers that a pending reconfiguration removes after the repair, and that must then be
+  /// stopped.
+  [[nodiscard]] ServerSet stopped_later() const { return plan_.stops_once_removed; }
 
  private:
   /// Takes in the trial run that has ended, and plans the next one. Returns false if there is none.
   bool plan_next(const TrialOutcome& outcome);
+  /// After a failed trial run, starts over if servers were removed during it that may have caused the
+  /// failure.
+  bool plan_second_stage();
 
   World world_;
   TrialPlan plan_{.load = TrialPlan::Load::steady, .keeps_clients = false};

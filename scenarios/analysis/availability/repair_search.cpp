@@ -1,6 +1,7 @@
 #include "scenarios/analysis/availability/repair_search.h"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 #include "scenarios/analysis/availability/stall_causes.h"
@@ -14,7 +15,7 @@ ServerSet removed_servers(const World& world) {
   const std::optional<SettledConfiguration> settled = settled_configuration(world);
   if (!settled || settled->configuration.id <= 1) return 0;
   return ~(settled->configuration.members | settled->configuration.outgoing |
-           settled->configuration.learners);
+           settled->configuration.learners | Connectivity(world).voters());
 }
 
 /// Returns one action for each server, disk or link between running servers that is worse than the
@@ -89,12 +90,13 @@ void FaultRepairSearch::rank_candidates() {
     World world = base;
     if (!world.perform(action)) continue;
     const Connectivity network(world);
-    Candidate candidate{std::move(action), count_of(network.possible_leaders())};
+    Candidate candidate{std::move(action), network.potential_leaders() != 0,
+                        count_of(network.possible_leaders())};
     for (const ServerId id : servers_in(network.eligible()))
       candidate.widest_reach = std::max(candidate.widest_reach, count_of(network.peers_of(id)));
     const auto is_as_good = [&](const Candidate& other) {
-      return std::pair(other.possible_leaders, other.widest_reach) >=
-             std::pair(candidate.possible_leaders, candidate.widest_reach);
+      return std::tuple(other.may_work, other.possible_leaders, other.widest_reach) >=
+             std::tuple(candidate.may_work, candidate.possible_leaders, candidate.widest_reach);
     };
     const auto position = std::find_if(candidates_.begin(), candidates_.end(), is_as_good);
     candidates_.insert(position, std::move(candidate));
@@ -118,7 +120,7 @@ bool FaultRepairSearch::choose_next(uint64_t& budget) {
     std::erase_if(tested_, [&](const Action& action) {
       return action.b != 0 && !(network.is_running(action.a) && network.is_running(action.b));
     });
-  } else if (untested_ > 0 && candidates_[untested_ - 1].possible_leaders > 0) {
+  } else if (untested_ > 0 && candidates_[untested_ - 1].may_work) {
     tested_ = kept_;
     tested_.push_back(candidates_[--untested_].action);
   } else {
@@ -143,7 +145,11 @@ bool FaultRepairSearch::advance_check(uint64_t& budget) {
   if (check_->is_confirmed()) {
     // The search has already tried it without the last action, and with each action alone.
     if (repair_.actions.empty() && tested_.size() > 2) droppable_ = tested_.size() - 1;
-    if (!tested_.empty()) repair_ = {tested_, check_->first_answer_us(), check_->samples(), repair_.gave_up};
+    if (!tested_.empty()) {
+      repair_ = {tested_, check_->first_answer_us(), check_->samples(), repair_.gave_up};
+      for (const ServerId id : servers_in(check_->stopped_later()))
+        repair_.later_actions.push_back({.kind = ActionKind::crash, .a = id});
+    }
   }
   has_doubts_ |= check_->is_inconclusive();
   check_.reset();

@@ -15,6 +15,9 @@ struct Repair {
   uint32_t samples = 0;  ///< How many samples agreed.
   /// The search reached a limit, so there may be a repair that it missed, or a smaller one.
   bool gave_up = false;
+  /// A second stage, which stops the servers that a pending reconfiguration removes once the first has
+  /// worked.
+  std::vector<Action> later_actions = {};
 };
 
 /// Tries to undo each fault alone, beginning with those that give the most servers a quorum. If none is
@@ -36,6 +39,7 @@ class FaultRepairSearch {
  private:
   struct Candidate {
     Action action;
+    bool may_work = false;  ///< After it, some server reaches a quorum, or could once it has caught up.
     uint32_t possible_leaders = 0;
     uint32_t widest_reach = 0;  ///< The most peers that a server has which may lead.
   };

@@ -21,15 +21,21 @@ class ObstacleFinder {
   bool find(StallCause& cause, ServerSet candidates) const {
     switch (cause.rule->obstacle) {
       case Obstacle::no_quorum:
-        return network_.possible_leaders() == 0;
+        return network_.possible_leaders() == 0 &&
+               (network_.potential_leaders() & (network_.outdated() | joining())) == 0;
+      case Obstacle::missed_configuration:
+        if (network_.possible_leaders() == 0)
+          cause.servers = network_.potential_leaders() & network_.outdated();
+        break;
       case Obstacle::no_read_quorum:
         return !has_had_leader() && unreachable_read_quorum(world_, network_) != 0;
       case Obstacle::in_doubt:
         cause.servers = running_where([&](ServerId id) { return is_blocked(id); });
         break;
       case Obstacle::catching_up:
-        if (where(network_.possible_leaders(), [&](ServerId id) { return manages_without(id, joining()); }) ==
-            0)
+        if (network_.potential_leaders() != 0 && where(network_.possible_leaders(), [&](ServerId id) {
+                                                   return manages_without(id, joining());
+                                                 }) == 0)
           cause.servers = joining();
         break;
       case Obstacle::removed_server:
@@ -40,8 +46,13 @@ class ObstacleFinder {
         cause.servers = running_where([&](ServerId id) { return trial_.activity(id).campaigns > 1; });
         return count_of(cause.servers) > 1 && candidates != 0;
       case Obstacle::unheard_leader:
+      case Obstacle::late_leader:
         cause.servers = running_where([&](ServerId id) { return trial_.activity(id).elections > 0; });
-        cause.others = running_where([&](ServerId id) { return trial_.activity(id).deaf_campaigns > 0; });
+        cause.others = running_where([&](ServerId id) {
+          const TrialActivity& activity = trial_.activity(id);
+          return (cause.rule->obstacle == Obstacle::late_leader ? activity.late_campaigns
+                                                                : activity.deaf_campaigns) > 0;
+        });
         return cause.servers != 0 && cause.others != 0 && candidates != 0;
       default:
         for (const ServerId id : servers_in(candidates)) {
@@ -118,7 +129,10 @@ class ObstacleFinder {
   [[nodiscard]] ServerSet in_the_way_of(ServerId id, Obstacle obstacle) const {
     if (!network_.is_running(id)) return 0;
     const auto if_needed = [&](ServerSet missing, ServerSet also_missing = 0) {
-      return manages_without(id, missing | also_missing) ? 0 : missing & network_.peers_of(id);
+      const Quorum& quorum = network_.quorum_for(id);
+      return manages_without(id, missing | also_missing)
+                 ? 0
+                 : missing & network_.peers_of(id) & (quorum.members | quorum.outgoing);
     };
     switch (obstacle) {
       case Obstacle::full_disks:
@@ -126,6 +140,8 @@ class ObstacleFinder {
           return host(peer).disk.state() == DiskState::full ||
                  host(peer).disk.slow_us() > world_.config().election_timeout_us;
         }));
+      case Obstacle::slow_quorum:
+        return if_needed(running_where([&](ServerId peer) { return is_slow_link(world_, id, peer); }));
       case Obstacle::outdated_log:
         return has_had_leader() ? 0 : if_needed(with_newer_log_than(id));
       case Obstacle::futile_leader:
@@ -153,9 +169,18 @@ class ObstacleFinder {
 
 /// Returns whether messages that are merely late could look like this obstacle.
 bool depends_on_timing(Obstacle obstacle) {
-  constexpr Obstacle kTimeless[] = {Obstacle::no_quorum, Obstacle::no_read_quorum, Obstacle::full_disks,
-                                    Obstacle::in_doubt,  Obstacle::catching_up,    Obstacle::futile_leader};
+  constexpr Obstacle kTimeless[] = {
+      Obstacle::no_quorum,   Obstacle::no_read_quorum, Obstacle::full_disks,           Obstacle::in_doubt,
+      Obstacle::catching_up, Obstacle::futile_leader,  Obstacle::missed_configuration, Obstacle::slow_quorum,
+      Obstacle::late_leader};
   return std::find(std::begin(kTimeless), std::end(kTimeless), obstacle) == std::end(kTimeless);
+}
+
+/// Returns whether this obstacle can keep the leader changing in a cluster that answers requests.
+bool deposes_leaders(Obstacle obstacle) {
+  constexpr Obstacle kDeposing[] = {Obstacle::unheard_leader, Obstacle::late_leader, Obstacle::slow_quorum,
+                                    Obstacle::removed_server, Obstacle::duel};
+  return std::find(std::begin(kDeposing), std::end(kDeposing), obstacle) != std::end(kDeposing);
 }
 
 StallDiagnosis diagnose(const ProgressTrial& trial, bool is_stuck) {
@@ -172,9 +197,7 @@ StallDiagnosis diagnose(const ProgressTrial& trial, bool is_stuck) {
     // Where no leader has enough connected followers, only the messages of an election can decide an entry.
     const bool stops_every_leader = rule.obstacle == Obstacle::few_connected && cause.servers == candidates &&
                                     !trial.outcome().is_unreliable;
-    const bool deposes_leaders = rule.obstacle == Obstacle::unheard_leader ||
-                                 rule.obstacle == Obstacle::removed_server || rule.obstacle == Obstacle::duel;
-    if (!is_stuck && !deposes_leaders && !stops_every_leader) continue;
+    if (!is_stuck && !deposes_leaders(rule.obstacle) && !stops_every_leader) continue;
     diagnosis.causes.push_back(cause);
     // A cause without others concerns the whole cluster.
     candidates = cause.others == 0 ? 0 : candidates & ~cause.servers;
@@ -195,7 +218,7 @@ StallDiagnosis diagnose_instability(const ProgressTrial& trial) {
 
 bool lacks_any_quorum(const World& world) {
   const Connectivity network(world);
-  if (network.possible_leaders() != 0 || world.marked() != 0) return false;
+  if (network.potential_leaders() != 0 || world.marked() != 0) return false;
   // With certificates, one-way links may be enough.
   for (const ServerId id : servers_in(uses_certificates(world.kind()) ? network.running() : 0))
     if (network.is_quorum_for(id, network.heard_by(id))) return false;
@@ -223,10 +246,13 @@ bool is_learner(const World::Host& host) {
 }
 
 ServerSet unknowingly_removed(const World& world, const Connectivity& network) {
+  const std::optional<SettledConfiguration> settled = settled_configuration(world);
+  if (!settled || settled->configuration.id <= 1) return 0;
+  const Configuration& newest = settled->configuration;
   ServerSet removed = 0;
   for (const World::Host& host : world.hosts())
     if (network.is_running(host.id) && host.facts.standing == Standing::member && host.facts.runs != 0 &&
-        network.quorum_for(host.id).members == 0)
+        host.facts.runs <= newest.id && !contains(newest.members | newest.outgoing, host.id))
       removed |= server_bit(host.id);
   return removed;
 }

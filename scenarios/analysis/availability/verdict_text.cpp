@@ -82,7 +82,8 @@ class VerdictWriter {
   [[nodiscard]] std::string requests() const {
     const RequestOutlook& now = report_.now;
     if (report_.verdict == ProgressVerdict::stuck && !now.has_answers()) return silence();
-    return joined_sentences({present_requests(), doubts(now), later_requests()});
+    const std::string later = later_requests();
+    return joined_sentences({present_requests(!later.empty()), doubts(now), later});
   }
 
   [[nodiscard]] std::string caveat() const {
@@ -115,17 +116,22 @@ class VerdictWriter {
   [[nodiscard]] std::string answers_since(TimeUs since_us) const {
     const History& history = world_.history();
     if (history.full()) return "answers are no longer recorded";
-    uint64_t answers = 0;
+    uint64_t answers = 0, reads = 0;
     TimeUs newest_us = 0;
-    for (uint64_t at = history.length(); at > 0 && history.at(at).time_us >= since_us; --at)
-      if (history.at(at).kind == HistoryEventKind::ok && ++answers == 1) newest_us = history.at(at).time_us;
+    for (uint64_t at = history.length(); at > 0 && history.at(at).time_us >= since_us; --at) {
+      if (history.at(at).kind != HistoryEventKind::ok) continue;
+      if (++answers == 1) newest_us = history.at(at).time_us;
+      reads += is_read(history.at(at).command) ? 1 : 0;
+    }
     const bool has_requests = (history.length() > 0 && history.at(history.length()).time_us >= since_us) ||
                               std::any_of(world_.hosts().begin(), world_.hosts().end(),
                                           [](const World::Host& host) { return !host.futures.empty(); });
     if (answers == 0) return has_requests ? "no request has completed" : "nobody has sent a request";
     return concat(
-        quantity(answers, "request has", "requests have"), " completed",
-        answers > 1 ? ", the last one " : ", ",
+        // Reads need no new entry, so they alone do not show that writes work.
+        reads == answers ? quantity(answers, "read has", "reads have")
+                         : quantity(answers, "request has", "requests have"),
+        " completed", answers > 1 ? ", the last one " : ", ",
         newest_us == world_.now_us() ? "just now" : rounded_seconds(world_.now_us() - newest_us) + " ago");
   }
 
@@ -148,17 +154,19 @@ class VerdictWriter {
                   outlook.unanswered != 0 ? ", but not at " + list(outlook.unanswered) : "");
   }
 
-  [[nodiscard]] std::string present_requests() const {
+  /// If the outlook changes, it matters when a request is sent, so the text says that.
+  [[nodiscard]] std::string present_requests(bool outlook_changes) const {
     const RequestOutlook& now = report_.now;
     const std::string answer = concat("would get an answer ", places(now), ".");
-    if (!now.has_answers()) return "A client " + answer;
+    const char* client = outlook_changes ? "A request that is sent now " : "A client ";
+    if (!now.has_answers()) return client + answer;
     const bool has_laggard = now.last_answer_us > now.first_answer_us + world_.config().election_timeout_us;
     const std::string delay = concat(
         " In a trial run, that took ", rounded_seconds(now.first_answer_us),
         has_laggard ? concat(" at best, but ", rounded_seconds(now.last_answer_us), " at ", name(now.slowest))
                     : "",
         ".");
-    if (now.is_prompt || now.elected_first == 0) return concat("A client ", answer, delay);
+    if (now.is_prompt || now.elected_first == 0 || outlook_changes) return concat(client, answer, delay);
     if (idle_.elections == 0)
       return concat("A request would itself start an election. After that, the client ", answer, delay);
     // A request shifts the random latencies, and so may change who wins a race.

@@ -10,6 +10,11 @@
 namespace paxoscope {
 namespace {
 
+/// Returns the servers whose links would do for a quorum of a configuration that is still in force.
+ServerSet connected_servers(const Connectivity& network) {
+  return (network.quorum_connected() & ~network.outdated()) | network.potential_leaders();
+}
+
 bool has_active_client(const World& world) {
   return std::any_of(world.clients().begin(), world.clients().end(), [](const World::Client& client) {
     return !client.gone && (client.config.operations == 0 || client.number < client.config.operations);
@@ -41,7 +46,7 @@ class StandingWriter {
     if (!standing_.has_running_quorum)
       return concat(running != network_.running() ? "Of the members, only " : "Only ",
                     phrases_.subject(running, "is", "are"), " running, and ", size, ".");
-    if (network_.quorum_connected() != 0) return "";
+    if (connected_servers(network_) != 0) return "";
     uint32_t largest = 0;
     for (const ServerId id : servers_in(running))
       largest = std::max(largest, count_of(network_.peers_of(id) & standing_.members));
@@ -78,8 +83,8 @@ class StandingWriter {
                     ".");
     } else if (!lacks_quorum) {
       text = concat("No ", role, " can ", phrases_.words.decide, " anything, although ",
-                    phrases_.subject(network_.quorum_connected(), "reaches", "reach"), " a ",
-                    Phrases::quorum_word(facts_, first_of(network_.quorum_connected()), QuorumUse::accepting),
+                    phrases_.subject(connected_servers(network_), "reaches", "reach"), " a ",
+                    Phrases::quorum_word(facts_, first_of(connected_servers(network_)), QuorumUse::accepting),
                     ".");
     }
     if (rest.rest != Rest::leaders_repeat && standing_.old_leaders != 0)
@@ -224,7 +229,7 @@ std::string describe_fault(const Phrases& phrases, const ClusterFacts& facts, Se
 bool needs_stall_rule(const ClusterStanding& standing, const Milestone& rest) {
   return rest.rest == Rest::leaders_repeat ||
          (rest.rest != Rest::run_ends && standing.leader == 0 && standing.has_running_quorum &&
-          standing.network.quorum_connected() != 0);
+          connected_servers(standing.network) != 0);
 }
 
 const char* rest_headline(const World& world, const Milestone& rest) {

@@ -32,6 +32,17 @@ inline std::unique_ptr<Run> after(const std::string& protocol, const std::vector
   return run;
 }
 
+/// Returns a cluster that A has led for a while, and that has then gone through `steps`. `setup` continues
+/// its [cluster] table.
+inline std::unique_ptr<Run> cluster(const char* protocol, const std::string& setup,
+                                    const std::vector<std::string>& steps) {
+  auto run = test::start(test::load("title = 'T'\nduration = '60s'\n[cluster]\nfirst_leader = 'A'\n" + setup),
+                         1, {}, protocol);
+  play(*run, {"+500ms"});
+  play(*run, steps);
+  return run;
+}
+
 /// Returns a run with cuts, one-way links, crashes, pauses and proposals. Some runs also have slow or full
 /// disks, or a liveness rule disabled.
 inline std::unique_ptr<Run> random_run(const ProtocolInfo& protocol, uint64_t seed) {

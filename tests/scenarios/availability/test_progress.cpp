@@ -13,6 +13,7 @@
 namespace paxoscope::test_progress {
 
 using faulty_runs::after;
+using faulty_runs::cluster;
 
 /// What real clients got in the second half of a 20 s run.
 struct Service {
@@ -250,15 +251,6 @@ TEST_CASE("progress: PBFT keeps changing views if too few servers can send Commi
         "Z4");
 }
 
-std::unique_ptr<Run> cluster(const char* protocol, const std::string& setup,
-                             const std::vector<std::string>& steps) {
-  auto run = test::start(test::load("title = 'T'\nduration = '60s'\n[cluster]\nfirst_leader = 'A'\n" + setup),
-                         1, {}, protocol);
-  faulty_runs::play(*run, {"+500ms"});
-  faulty_runs::play(*run, steps);
-  return run;
-}
-
 bool has(const std::string& text, const char* part) {
   return text.find(part) != std::string::npos;
 }
@@ -276,7 +268,7 @@ TEST_CASE("progress: elections that a request would end are still reported") {
 TEST_CASE("progress: an answer that a coming takeover ends is reported with that takeover") {
   const auto run = cluster("omnipaxos", "servers = 5\n[options]\ntextbook = true\n", {"cut A-D,A-E,B-D,B-E"});
   const std::string requests = explained(*run).verdict.requests;
-  CHECK(requests.starts_with("A client would get an answer at every running server."));
+  CHECK(requests.starts_with("A request that is sent now would get an answer at every running server."));
   CHECK(requests.ends_with(
       "Once E has taken over, a new request would get an answer at C, D and E, but not at A and B."));
   const auto partitioned = after("raft", {"partition A,B|C,D,E"});
@@ -322,7 +314,9 @@ TEST_CASE("progress: learners, removed servers and later quorum sizes count as i
 
   const auto shrunk = cluster("raft-both", "servers = 4\n", {"cut B-D", "+300ms", "reconfigure B,D", "+2s"});
   CHECK(check_progress(shrunk->world()).is_certain);
-  CHECK(explained(*shrunk).network.headline == "No server reaches a quorum.");
+  // C still acts on the first configuration, in which it does reach one.
+  CHECK(explained(*shrunk).network.headline ==
+        "No server that takes part in the newest configuration reaches a quorum.");
 
   const auto grown =
       cluster("omnipaxos", "servers = 5\nmembers = ['A', 'B', 'C']\n",

@@ -54,6 +54,8 @@ Json progress_json(const Simulation& simulation) {
   json["repair"] = Json::array();
   const Repair repair = report.needs_repair() ? find_repair(world) : Repair();
   for (const Action& action : repair.actions) json["repair"].push_back(format_action(action));
+  json["repair_later"] = Json::array();
+  for (const Action& action : repair.later_actions) json["repair_later"].push_back(format_action(action));
   json["repair_gave_up"] = repair.gave_up;
   return json;
 }
