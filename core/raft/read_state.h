@@ -54,6 +54,10 @@ class OwnReads {
     reads_.pop();
     return read;
   }
+  /// Forgets the reads up to `ticket`.
+  void cancel(uint64_t ticket) {
+    while (!reads_.empty() && reads_.front().ticket <= ticket) reads_.pop();
+  }
 
   [[nodiscard]] size_t size() const { return reads_.size(); }
   [[nodiscard]] uint32_t next_number() const { return next_number_; }

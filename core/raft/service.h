@@ -3,6 +3,7 @@
 #pragma once
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -16,8 +17,9 @@ namespace paxoscope::raft {
 /// How a proposal or a read ended.
 enum class Outcome : uint8_t {
   committed,  ///< The entry is committed at `index`.
-  replaced,   ///< The entry can never commit, because a newer term has committed a log without it.
-  unknown,    ///< The entry was forwarded without an answer, or a snapshot covers its index (R15).
+  replaced,   ///< The entry can never commit, because a newer term has committed a log without it. A read
+              ///< ends in this way at a server that is not a member, or has long had no leader.
+  unknown,    ///< The entry was forwarded without an answer, a snapshot covers its index, or this server was removed (R15).
   readable,   ///< The state after entry `index`, or any later state, answers the read.
 };
 
@@ -39,6 +41,7 @@ class Service {
   using MessageType = Message<T>;
   static constexpr bool kTalksToItself = false;
   static constexpr uint32_t kPatience = 4;  ///< election timeouts until a forwarded proposal counts as lost or unknown
+  static constexpr uint32_t kReadPatience = 20;  ///< Election timeouts without a leader until a member ends its reads.
 
   static Result<Service> with(const Config& config, StorageType storage) {
     Result<Server> server = Server::with(config, std::move(storage));
@@ -116,13 +119,8 @@ class Service {
   void take_settled(std::vector<News<T>>& out) {
     settle_forwarded(out);
     while (!placed_.empty() && settle_placed(placed_.front(), out)) placed_.pop();
-    if (reads_.empty()) return;
-    for (const ReadReady& ready : server_.take_reads()) {
-      if (reads_.empty() || reads_.front().ticket != ready.ticket)
-        continue;  // the host asked the server itself
-      out.push_back({.number = reads_.front().number, .fate = Fate::readable, .index = ready.index});
-      reads_.pop();
-    }
+    settle_reads(out);
+    give_up_without_leader(out);
   }
 
   void take_settled(std::vector<Settled>& out) {
@@ -153,6 +151,7 @@ class Service {
     hasher.add(server_, next_number_, looked_);
     hasher.add_clock(now_);
     hasher.add(next_leader_);
+    if (leaderless_since_) hasher.add_clock(*leaderless_since_);
     for (const Placing& proposal : placed_)
       hasher.add(proposal.number, proposal.term, proposal.index);
     for (const Forwarded& proposal : forwarded_) {
@@ -191,6 +190,40 @@ class Service {
     if (now->joint() || !server_.membership_committed() || !(now->voters == next_voters_)) return;
     (void)server_.transfer_leadership(next_leader_);  // refused: the voters chose otherwise meanwhile
     next_leader_ = 0;
+  }
+
+  void settle_reads(std::vector<News<T>>& out) {
+    if (reads_.empty()) return;
+    for (const ReadReady& ready : server_.take_reads()) {
+      if (reads_.empty() || reads_.front().ticket != ready.ticket)
+        continue;  // the host asked the server itself
+      out.push_back({.number = reads_.front().number, .fate = Fate::readable, .index = ready.index});
+      reads_.pop();
+    }
+  }
+  /// No leader sends anything to a removed server, so its reads and its own entries would wait for ever. A
+  /// server outside its own configuration waits a while, because it may be about to join, or its removal may be
+  /// undone. One that was never told of its removal cannot tell that from a partition, and only ends its reads.
+  void give_up_without_leader(std::vector<News<T>>& out) {
+    const bool is_waiting = !reads_.empty() || !placed_.empty();
+    const bool is_outside = is_waiting && !server_.is_leader() && !server_.membership()->has(server_.config().id);
+    if (!is_outside && (reads_.empty() || server_.leader() != 0)) {
+      leaderless_since_.reset();
+      return;
+    }
+    if (!leaderless_since_) leaderless_since_ = now_;
+    if (now_ - *leaderless_since_ < uint64_t{is_outside ? kPatience : kReadPatience} * server_.min_election_ticks()) return;
+    leaderless_since_.reset();
+    for (; is_outside && !placed_.empty(); placed_.pop()) {
+      News<T>& news = out.emplace_back(end_of(placed_.front(), Fate::unknown));
+      news.attempt = {};
+      news.reason = "this server was removed before it learned the outcome";
+    }
+    for (; !reads_.empty(); reads_.pop()) {
+      server_.cancel_reads(reads_.front().ticket);
+      out.push_back({.number = reads_.front().number, .fate = Fate::never,
+                     .reason = is_outside ? "this server is not a member" : "this server has long had no leader"});
+    }
   }
 
   /// They come back in the log, in any order, as entries of this server's.
@@ -261,6 +294,7 @@ class Service {
   uint64_t next_number_ = 1;
   LogIndex looked_;  ///< entries up to here were looked through for forwarded proposals
   uint64_t now_ = 0;
+  std::optional<uint64_t> leaderless_since_;  ///< The tick since which requests have waited without a leader.
   ServerId next_leader_ = 0;
   Servers next_voters_;
 };

@@ -82,9 +82,9 @@ constexpr DifferenceInfo kRaftRemainingDifferences[] = {
      "disk blocks commits steps down.",
      "Choosing such a variant asks for them. Plain Raft has none of this."},
     {"Figure 2 has no reads, and §8 answers them after a no-op and a round of heartbeats.",
-     "A read waits until an entry of the leader's term is committed, which without the no-op takes a "
-     "client's write.",
-     "Until then the leader's commitIndex may be out of date. Followers and leases can serve reads too."},
+     "A leader without an entry of its term appends that no-op only when a read arrives.",
+     "Until it commits, the leader's commitIndex may be out of date. Followers and leases can serve reads "
+     "too."},
     {"Figure 2 has a fixed membership, and §6 changes it by joint consensus.",
      "A change of one voter takes a single entry, and a leader without an entry of its term first appends a "
      "no-op.",

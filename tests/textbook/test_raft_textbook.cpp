@@ -89,12 +89,11 @@ TEST_CASE("raft textbook: no_op") {
   CHECK(led_by_a("no_op", logs).shows("log A 12|"));
 
   Cluster cluster = led_by_a("", logs);
-  cluster.act({"propose A get x"}, 5000);
+  cluster.act({}, 5000);
   CHECK(cluster.shows("log A,B,C |1"));
-  CHECK_FALSE(cluster.shows("operation op#1 ok"));
-  cluster.act({"propose A x=7"}, 100);
+  cluster.act({"propose A get x"}, 100);
   CHECK(cluster.shows("log A 12|"));
-  CHECK(cluster.shows("returned op#1 7"));
+  CHECK(cluster.shows("operation op#1 ok"));
 }
 
 TEST_CASE("raft textbook: a membership change gets the entry that it waits for") {

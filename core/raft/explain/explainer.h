@@ -132,6 +132,7 @@ void write_lines(const LineWriter&, const ReadReceived&);
 void write_lines(const LineWriter&, const ReadRouted&);
 void write_lines(const LineWriter&, const ReadQueued&);
 void write_lines(const LineWriter&, const ReadChecked&);
+void write_lines(const LineWriter&, const NoOpNeededForRead&);
 void write_lines(const LineWriter&, const ReadIndexChosen&);
 void write_lines(const LineWriter&, const LeadershipChecked&);
 void write_lines(const LineWriter&, const ReadAnswered&);

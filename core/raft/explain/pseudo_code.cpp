@@ -283,6 +283,7 @@ if reads go through the log:                 @ read.log R12
 # A new leader does not know commitIndex yet
 if nothing of currentTerm is committed:      @ read.term R12.term "would have waited"
   wait                                       @ then
+  append a no-op to log if one is needed     @ read.no-op R5.noop "would have appended a no-op" ?!no_op
 ignore my lease during a transfer            @ read.transfer R11.lease "would not have used the lease" ?checkquorum
 end my lease when a majority of              @ read.promised R12.promise "would not have used the lease" ?checkquorum
     promised[] has ended

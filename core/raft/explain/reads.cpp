@@ -25,6 +25,10 @@ void write_lines(const LineWriter& lines, const ReadChecked& check) {
                {lease.end});
 }
 
+void write_lines(const LineWriter& lines, const NoOpNeededForRead& no_op) {
+  lines.step("read.no-op", Switch::R5_noop, true, "index {}", {no_op.index});
+}
+
 void write_lines(const LineWriter& lines, const ReadIndexChosen& read) {
   lines.run("read.index", "{}", {read.index});
   if (!read.has_lease) lines.step("read.round", Switch::R12_round, true, "{}", {read.next_round});

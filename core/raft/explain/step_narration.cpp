@@ -441,6 +441,11 @@ when send.snapshot(chunk, chunks)
 
 # Reads
 
+when read.no-op(index)
+= {s} appends a no-op at index {index} for a read.
+- It has committed nothing in term {epoch} yet, so its commitIndex may be out of date.
+- The read waits until the no-op commits.
+
 when read.term+(_own)
 = {s} makes a read wait.
 - It has committed nothing in term {epoch} yet, so its commitIndex may be out of date.

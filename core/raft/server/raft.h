@@ -228,6 +228,8 @@ class Raft : detail::ServerState<T, Log, State, Observer> {
     }
     return ready;
   }
+  /// Withdraws the reads up to `ticket`, which take_reads() then never hands out.
+  void cancel_reads(uint64_t ticket) { server().own_reads.cancel(ticket); }
 
   // ---- Membership, at a leader (R7, R10, R11)
 

@@ -106,7 +106,10 @@ class ReadServer {
     // predecessor's.
     const bool has_committed = server.log.has_committed_in_term();
     server.observer.report(ReadChecked{has_committed, server.log.last().term == server.term(), lease});
-    if (!has_committed && server.rules.has(Switch::R12_term)) return false;
+    if (!has_committed && server.rules.has(Switch::R12_term)) {
+      if (!server.uses(Optimization::no_op)) append_no_op_if_needed(server, leader);
+      return false;
+    }
 
     if (read.round == 0) {
       // Earlier heartbeats may have been answered before another leader took over, so it takes a new round.
@@ -120,6 +123,13 @@ class ReadServer {
     server.observer.report(
         LeadershipChecked{lease.holds, server.rounds.confirmed(), read.round, is_confirmed});
     return is_confirmed;
+  }
+
+  /// A leader that began its term without a no-op appends one now, or the read would wait for a write (§8).
+  static void append_no_op_if_needed(Server& server, const Leader& leader) {
+    if (server.log.last().term == server.term() || leader.transfer_target != 0) return;
+    server.observer.report(NoOpNeededForRead{server.log.length() + 1});
+    if (server.rules.has(Switch::R5_noop)) append_no_op(server);
   }
 
   static void answer(Server& server, const PendingRead& read) {

@@ -448,6 +448,9 @@ struct ReadChecked {
   bool has_entry_in_term;
   LeaseStatus lease;
 };
+struct NoOpNeededForRead {
+  LogIndex index;
+};
 struct ReadIndexChosen {
   LogIndex index;
   uint64_t next_round;
