@@ -606,6 +606,8 @@ export interface MetricFigures<T> {
   p99_us: T | null;
   max_us: T | null;
   downtime_us: T;
+  /** How often a client's timeout expired before its request was answered. */
+  timeouts: T;
   leader_changes: T;
   /** Messages between servers for each completed operation, without heartbeats. */
   messages_per_op: T | null;

@@ -155,6 +155,7 @@ bool SimClients::prepare_retry(uint32_t position, size_t operation, const WorldC
   SimClient& client = clients_[position];
   SimOperation& late = client.open[operation];
   if (!late.again) {
+    ++timeouts_;
     late.certain = false;
     fail_over(client, late.at, config);
   }
@@ -238,6 +239,7 @@ void SimClients::invoke_signed(const Command& command, ServerId server, EventQue
 void SimClients::retransmit_signed(uint32_t position, EventQueue& queue) {
   SimClient& client = clients_[position];
   PAXO_ASSERT(client.open.size() == 1);
+  ++timeouts_;
   SimOperation& open = client.open.front();
   open.due_us = queue.now_us() + client.config.timeout_us;
   record(HistoryEventKind::asked, open.at, open.command, queue);

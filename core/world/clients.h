@@ -59,6 +59,8 @@ class SimClients {
   uint32_t size() const { return static_cast<uint32_t>(clients_.size()); }
   const SimClient& operator[](uint32_t position) const { return clients_[position]; }
   const History& history() const { return history_; }
+  /// Returns how often a client's timeout has expired before its request was answered.
+  uint64_t timeouts() const { return timeouts_; }
   /// Adds an entry to the history, in the current event.
   void record(HistoryEventKind kind, ServerId server, const Command& command, const EventQueue& queue,
               const ShortText& text = {}) {
@@ -145,6 +147,7 @@ class SimClients {
 
   std::vector<SimClient> clients_;
   History history_;
+  uint64_t timeouts_ = 0;
   uint32_t next_proposal_ = 1;
 };
 

@@ -116,6 +116,7 @@ class World {
   /// Returns how long a write that starts now takes at this server.
   LatencyConfig disk_latency(const Host& host) const;
   const std::vector<Client>& clients() const { return clients_.all(); }
+  uint64_t client_timeouts() const { return clients_.timeouts(); }
   /// Returns whether this address belongs to a server, a twin or a signing client.
   bool has_participant(ServerId address) const { return network_.has_endpoint(address); }
   /// Both ends must be participants, and at most one of them a client.

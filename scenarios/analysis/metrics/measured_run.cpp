@@ -96,6 +96,7 @@ RunMetrics MeasuredRun::metrics(TimeUs window_us) const {
   metrics.outcome = ending.outcome;
   metrics.downtime_us = ending.downtime_us;
   for (const World::Client& client : state_.world.clients()) metrics.has_clients |= !client.on_demand;
+  metrics.timeouts = state_.world.client_timeouts();
   metrics.seed = seed_;
   metrics.truncated = at_limit();
   metrics.faults = faults_.intervals(end_us);

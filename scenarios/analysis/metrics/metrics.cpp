@@ -51,10 +51,13 @@ constexpr MetricDefinition kMetricDefinitions[] = {
      MetricUnit::latency, [](const RunMetrics& run) -> int64_t { return run.total.p50_us; }},
     {"p99_us", "Latency p99", "99% of the completed operations took at most this long.", MetricUnit::latency,
      [](const RunMetrics& run) -> int64_t { return run.total.p99_us; }},
-    {"max_us", "Latency max", "The latency of the slowest completed operation.", MetricUnit::latency,
-     [](const RunMetrics& run) -> int64_t { return run.total.max_us; }},
+    {"max_us", "Latency max",
+     "The longest time that an operation took, or that a client waited before it gave one up.",
+     MetricUnit::latency, [](const RunMetrics& run) -> int64_t { return run.total.max_us; }},
     {"downtime_us", "Downtime", kDowntimeDefinition, MetricUnit::duration,
      [](const RunMetrics& run) -> int64_t { return run.downtime_us; }, true},
+    {"timeouts", "Timeouts", "How often a client's timeout expired before its request was answered.",
+     MetricUnit::count, [](const RunMetrics& run) { return static_cast<int64_t>(run.timeouts); }},
     {"leader_changes", "Leader changes", "How often leadership moved to a different server.",
      MetricUnit::count, [](const RunMetrics& run) -> int64_t { return run.leader_changes; }},
     {"messages_per_op", "Messages/op",
@@ -82,6 +85,7 @@ RunMetrics measure_history(const History& history, TimeUs end_us, TimeUs window_
   std::vector<std::vector<TimeUs>> invoked_us;  // By client, then by operation number; -1 if it is not open.
   std::vector<TimeUs> latencies;                // In order of completion.
   std::vector<CompletedOperation> operations;   // In the same order.
+  TimeUs longest_in_vain_us = 0;
   for (uint64_t position = 1; position <= history.length(); ++position) {
     const HistoryEvent& event = history.at(position);
     if (invoked_us.size() <= event.command.client) invoked_us.resize(event.command.client + 1);
@@ -95,6 +99,8 @@ RunMetrics measure_history(const History& history, TimeUs end_us, TimeUs window_
       ++metrics.windows[std::min(static_cast<size_t>(event.time_us / window_us), metrics.windows.size() - 1)]
             .stats.completed;
     }
+    if (event.kind == HistoryEventKind::unknown && start_us >= 0)
+      longest_in_vain_us = std::max(longest_in_vain_us, event.time_us - start_us);
     if (event.ends()) start_us = -1;
   }
 
@@ -104,6 +110,7 @@ RunMetrics measure_history(const History& history, TimeUs end_us, TimeUs window_
   add_latencies(metrics.windows, latencies);
   add_latencies(metrics.plot_windows, latencies);
   metrics.total = latency_stats({latencies.data(), latencies.size()});
+  metrics.total.max_us = std::max(metrics.total.max_us, longest_in_vain_us);
   return metrics;
 }
 

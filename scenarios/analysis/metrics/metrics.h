@@ -48,12 +48,13 @@ struct RunMetrics {
   std::vector<MetricsWindow> windows;
   std::vector<MetricsWindow> plot_windows;  ///< As `windows`, but none is empty merely because it is short.
   std::vector<FaultInterval> faults;
-  LatencyStats total;
+  LatencyStats total;           ///< Its maximum also covers the operations that their clients gave up.
   TimeUs downtime_us = 0;       ///< The longest outage, including the part of one that outlasts the run.
   uint32_t leader_changes = 0;  ///< How often leadership moved to a different server.
   uint64_t peer_messages = 0;   ///< The messages that servers sent to each other, apart from heartbeats.
   RunOutcome outcome = RunOutcome::recovers;  ///< Concerns progress only, so it is never `unsafe`.
   bool has_clients = false;                   ///< Without clients, the only operations are single proposals.
+  uint64_t timeouts = 0;  ///< How often a client's timeout expired before its request was answered.
 };
 
 /// One protocol's results, for consecutive seeds.

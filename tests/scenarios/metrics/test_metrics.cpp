@@ -50,11 +50,12 @@ std::vector<MetricsSeries> measure(const Run& run, const ExperimentOptions& opti
 
 /// Returns the latencies of the operations that completed from `from_us` up to `to_us`, by looking each one
 /// up.
-std::vector<TimeUs> latencies_between(const History& history, TimeUs from_us, TimeUs to_us) {
+std::vector<TimeUs> latencies_between(const History& history, TimeUs from_us, TimeUs to_us,
+                                      HistoryEventKind ending = HistoryEventKind::ok) {
   std::vector<TimeUs> latencies;
   for (uint64_t end = 1; end <= history.length(); ++end) {
     const HistoryEvent& reply = history.at(end);
-    if (reply.kind != HistoryEventKind::ok || reply.time_us < from_us || reply.time_us >= to_us) continue;
+    if (reply.kind != ending || reply.time_us < from_us || reply.time_us >= to_us) continue;
     uint64_t first = 1;
     while (history.at(first).command.client != reply.command.client ||
            history.at(first).command.number != reply.command.number)
@@ -75,11 +76,11 @@ TimeUs percentile_by_counting(const std::vector<TimeUs>& values, size_t percent)
   return least;
 }
 
-void check_stats(const LatencyStats& stats, const std::vector<TimeUs>& latencies) {
+void check_stats(const LatencyStats& stats, const std::vector<TimeUs>& latencies, TimeUs given_up_us = 0) {
   CHECK(stats.completed == latencies.size());
   CHECK(stats.p50_us == percentile_by_counting(latencies, 50));
   CHECK(stats.p99_us == percentile_by_counting(latencies, 99));
-  CHECK(stats.max_us == percentile_by_counting(latencies, 100));
+  CHECK(stats.max_us == std::max(given_up_us, percentile_by_counting(latencies, 100)));
 }
 
 /// Compares `metrics` with the history of `run`, which has been played to its end.
@@ -87,7 +88,10 @@ void check_against_history(const RunMetrics& metrics, const Run& run) {
   for (const MetricsWindow& window : metrics.windows)
     check_stats(window.stats, latencies_between(run.world().history(), window.from_us,
                                                 window.to_us + (window.to_us == run.end_us() ? 1 : 0)));
-  check_stats(metrics.total, latencies_between(run.world().history(), 0, INT64_MAX));
+  const History& history = run.world().history();
+  check_stats(
+      metrics.total, latencies_between(history, 0, INT64_MAX),
+      percentile_by_counting(latencies_between(history, 0, INT64_MAX, HistoryEventKind::unknown), 100));
   std::vector<ServerId> leaders;
   for (const MarkRecord& mark : run.timeline().marks)
     if (mark.kind == MarkKind::leader_change && (leaders.empty() || leaders.back() != mark.server))
@@ -127,6 +131,17 @@ TEST_CASE("metrics: the first election is downtime only if a fault delays it") {
   CHECK(measured("[[step]]\nat = '0s'\ndo = 'partition A|B|C'\n[[step]]\nat = '1s'\ndo = 'heal all'\n")
             .downtime_us > 1'000'000);
   CHECK(measured("[[step]]\nat = '1990ms'\ndo = 'partition A|B|C'\n").outcome == RunOutcome::stuck);
+}
+
+TEST_CASE("metrics: a request that timed out shows, also if it was the first") {
+  const char* toml =
+      "title = 'Read'\nduration = '5s'\n[cluster]\nservers = 3\nfirst_leader = 'A'\n"
+      "[[step]]\nat = '0s'\ndo = 'client add A closed 50ms get 1'\n[[step]]\nat = '3s'\ndo = 'propose A "
+      "x=1'\n";
+  const RunMetrics metrics = measure(*start(toml, {"raft", 1, {"R5.noop"}})).at(0).runs.at(0);
+  CHECK(metrics.timeouts > 0);
+  CHECK(metrics.total.max_us >= 1'000'000);
+  CHECK(metrics.downtime_us > 2'000'000);
 }
 
 TEST_CASE("metrics: the hand-over to the setup's first leader is no leader change") {

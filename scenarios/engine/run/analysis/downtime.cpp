@@ -54,6 +54,9 @@ TimeUs DowntimeMeter::downtime_us(TimeUs until_us) const {
   const TimeUs wait_us = wait_us_ + (waits ? until_us - clock_us_ : 0);
   // Until the first answer, only a wait that is far longer than an election is more than the start-up.
   constexpr TimeUs kStartUpFactor = 10;
+  // But once the cluster can serve, the start-up is over for the operations that wait.
+  const TimeUs served_us = serving_wait_us_ + (waits && can_serve_ ? until_us - clock_us_ : 0);
+  if (is_starting_ && served_us > allowed_us_ && wait_us <= kStartUpFactor * allowed_us_) return served_us;
   const bool is_outage = is_starting_ ? wait_us > kStartUpFactor * allowed_us_
                                       : was_unable_ || (waits && !can_serve_) || wait_us > allowed_us_;
   return std::max(longest_us_, is_outage ? wait_us : 0);
@@ -62,6 +65,7 @@ TimeUs DowntimeMeter::downtime_us(TimeUs until_us) const {
 void DowntimeMeter::wait_until(TimeUs time_us) {
   if (open_ > 0 && time_us > clock_us_) {
     wait_us_ += time_us - clock_us_;
+    if (is_starting_ && can_serve_) serving_wait_us_ += time_us - clock_us_;
     was_unable_ |= !can_serve_ && !is_starting_;
   }
   clock_us_ = time_us;
@@ -75,7 +79,10 @@ void DowntimeMeter::read_history(const World& world) {
     if (event.ends() && open_ > 0) --open_;
     if (event.kind != HistoryEventKind::ok) continue;
     ++completed_;
-    if (!std::exchange(is_starting_, false)) longest_us_ = downtime_us(clock_us_);
+    if (!std::exchange(is_starting_, false))
+      longest_us_ = downtime_us(clock_us_);
+    else if (serving_wait_us_ > allowed_us_)
+      longest_us_ = serving_wait_us_;
     wait_us_ = 0;
     was_unable_ = false;
     allowed_us_ = ordinary_us_;

@@ -45,7 +45,8 @@ class DowntimeMeter {
   uint64_t open_ = 0;
   uint64_t completed_ = 0;
   TimeUs clock_us_ = 0;
-  TimeUs wait_us_ = 0;  ///< Since the last completed operation.
+  TimeUs wait_us_ = 0;          ///< Since the last completed operation.
+  TimeUs serving_wait_us_ = 0;  ///< The part of the first wait during which the cluster could serve.
   TimeUs longest_us_ = 0;
   TimeUs ordinary_us_ = 0;  ///< No operation should take longer on the present links and disks.
   TimeUs allowed_us_ = 0;   ///< The highest `ordinary_us_` during this wait.
