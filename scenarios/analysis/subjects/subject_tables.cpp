@@ -43,16 +43,16 @@ bool shows_same_log(const SubjectMoment& moment, const ServerView& one, const Se
          std::equal(one.cells.begin(), one.cells.end(), other.cells.begin(), other.cells.end(), is_same_cell);
 }
 
-PictureLine life_stages(const FutureLife& life) {
+PictureLine life_stages(const FutureLife& life, const LifeAttempt& attempt) {
   PictureLine line;
-  for (const LifeStage& stage : life.attempts.back().stages) {
+  for (const LifeStage& stage : attempt.stages) {
     if (!line.empty()) line.push_back({"→", SpanTone::faint});
     line.push_back({stage.title, stage.kind == LifeStageKind::resolved    ? SpanTone::good
                                  : stage.kind == LifeStageKind::cancelled ? SpanTone::bad
                                                                           : SpanTone::normal});
   }
-  if (const std::string& detail = life.attempts.back().stages.back().detail;
-      life.waiting() && !detail.empty())
+  if (const std::string& detail = attempt.stages.back().detail;
+      &attempt == &life.attempts.back() && life.waiting() && !detail.empty())
     line.push_back({concat("(", detail, ")"), SpanTone::faint});
   return line;
 }
@@ -189,14 +189,27 @@ PictureLine comparison_line(const Observation& seen, std::span<const ComparedLog
   return line;
 }
 
+/// Returns the attempt that a violation is about, which is the one that was accepted at its index. Without a
+/// violation, it returns the latest.
+const LifeAttempt& shown_attempt(const FutureLife& life, const CheckView* violation) {
+  if (violation == nullptr || violation->attempt_id != life.attempt_id) return life.attempts.back();
+  for (const LifeAttempt& attempt : life.attempts)
+    for (const LifeStage& stage : attempt.stages)
+      if (stage.kind == LifeStageKind::accepted && stage.index == violation->index) return attempt;
+  return life.attempts.front();
+}
+
 FutureCard future_card(const Observation& seen, const FutureLife& life) {
-  const ShadowEntry& shadow = life.attempts.back().entry;
+  const CheckView* violation = violation_in_log(seen);
+  const LifeAttempt& attempt = shown_attempt(life, violation);
+  const ShadowEntry& shadow = attempt.entry;
   PictureLine title = {
       {concat(life.command, " at ", server_name(seen, life.server)), SpanTone::strong},
       {concat("shadow entry ", shadow_entry_name(seen.names, shadow), shadow.ballot ? ", sent in" : ""),
        SpanTone::faint}};
   if (shadow.ballot) title.push_back(epoch_span(seen, shadow.ballot));
-  return {std::move(title), life_stages(life), life.why};
+  return {std::move(title), life_stages(life, attempt),
+          &attempt == &life.attempts.back() ? life.why : capital(violation->text) + "."};
 }
 
 void add_futures(const SubjectMoment& moment, SubjectPicture& picture) {

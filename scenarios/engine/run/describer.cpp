@@ -144,22 +144,47 @@ void mark_changed_values(Observation& seen, const Observation& before) {
 const Describer::ReplayedEvent& Describer::current_event() const {
   const uint64_t event = simulation_.event();
   if (replayed_ && replayed_->event == event) return *replayed_;
-  ReplayedEvent& replayed = replayed_.emplace(ReplayedEvent{event});
-  if (event == 0) return replayed;
-  const World& before = replayed.before.emplace(simulation_.previous_state()).world;
+  if (event == 0) return replayed_.emplace();
+  RunState state = simulation_.previous_state();
+  return replayed_.emplace(replay(state));
+}
+
+Describer::ReplayedEvent Describer::replay(RunState& state) const {
+  ReplayedEvent replayed{state.world.event() + 1, state};
+  const World& before = replayed.before->world;
   const Protocol<Command>& protocol = simulation_.protocol();
   EventParts& parts = replayed.parts;
   parts.names = names_;
-  RunState after = *replayed.before;
-  const std::vector<ExecutedLine> lines = code_.replay(after, &parts);
+  const std::vector<ExecutedLine> lines = code_.replay(state, &parts);
   parts.change_notes = explain_changes(
-      before, after.world, {code_.pseudo_code(), protocol.info().rules, lines, parts.notes}, names_);
+      before, state.world, {code_.pseudo_code(), protocol.info().rules, lines, parts.notes}, names_);
   if (const World::Flight* flight = before.flight(parts.info.message_id))
     parts.arrived = describe_with_names(protocol, flight->info, flight->message, names_);
-  add_client_activity(before, simulation_.state().world, parts);
-  parts.chatter = !simulation_.has_flag(event, kFlagChange);
-  explain_event(parts, before, after.world, code_.pseudo_code(), lines);
+  add_client_activity(before, state.world, parts);
+  parts.chatter = !simulation_.has_flag(replayed.event, kFlagChange);
+  explain_event(parts, before, state.world, code_.pseudo_code(), lines);
   return replayed;
+}
+
+void Describer::explain_by_evidence(Observation& seen) const {
+  const CheckView* check = violation_in_log(seen);
+  if (check == nullptr || check->attempt_id == 0) return;
+  const std::vector<Violation>& violations = simulation_.state().checker.violations();
+  const auto violation = std::find_if(violations.begin(), violations.end(),
+                                      [&](const Violation& one) { return one.check == check->id; });
+  if (violation == violations.end() || violation->events.empty()) return;
+  const uint64_t event = violation->events.front();
+  if (event == 0 || event >= seen.event.number) return;
+  RunState state = simulation_.state_at(event - 1);
+  const ReplayedEvent replayed = replay(state);
+  const auto is_cancellation = [](const World::Told& told) { return told.news.fate == Fate::never; };
+  if (std::none_of(state.world.told().begin(), state.world.told().end(), is_cancellation)) return;
+  EventView earlier = describe_event(replayed.parts, describe_without_flights(state.world, {1, 0}, names_));
+  seen.event.reasons =
+      concat("The evidence is event ", event, ": ", earlier.title, earlier.title.ends_with('.') ? "" : ".");
+  if (!earlier.reasons.empty()) append_item(seen.event.reasons, " ", earlier.reasons);
+  seen.event.deciding_values = std::move(earlier.deciding_values);
+  seen.event.notes = std::move(earlier.notes);
 }
 
 void Describer::mark_lost(Observation& seen) const {
@@ -231,6 +256,7 @@ Observation Describer::complete(Observation seen, const LogWindow& window) const
   mark_order(seen.operations, state.checker.applied(), state.checker.history(), has_registers);
   seen.event = describe_event(replayed.parts, seen);
   if (replayed.before) add_global_outcomes(seen.event, *replayed.before, state, names);
+  explain_by_evidence(seen);
   if (seen.event.cause_event == 0)
     seen.event.cause_event =
         simulation_.protocol().info().traits.timers_restart

@@ -34,6 +34,11 @@ class Describer {
   /// Adds the event and everything that depends on earlier events to a description of the current state.
   [[nodiscard]] Observation complete(Observation seen, const LogWindow& window) const;
   const ReplayedEvent& current_event() const;
+  /// Plays the event after `state`, which becomes the state after it.
+  [[nodiscard]] ReplayedEvent replay(RunState& state) const;
+  /// If the event has decided an entry whose future was cancelled, replaces its reasons by those of the
+  /// cancellation. What else the event did may concern other futures.
+  void explain_by_evidence(Observation& seen) const;
   /// Lists, for each server that is down, the values that it lost in its crash.
   void mark_lost(Observation& seen) const;
 

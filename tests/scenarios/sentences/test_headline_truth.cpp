@@ -103,6 +103,7 @@ class FactChecker {
     // A violation moves the step's own sentences under the headline.
     is_headline_ = !says({" is violated: "});
     if (!is_headline_) title_ = run.observe({1, 0}).event.reasons;
+    if (title_.starts_with("The evidence is event ")) return;  // Those are an earlier event's sentences.
     const World::Host* was = before.world.host(after.world.touched());
     const World::Host* is = after.world.host(after.world.touched());
     if (was == nullptr || is == nullptr || !is->server) return;

@@ -1,4 +1,5 @@
 // Why?: the step's whole sentence, the values that decided it, its chain of causes, and on request its rules.
+#include <algorithm>
 #include <cmath>
 
 #include "base/text.h"
@@ -246,6 +247,28 @@ float draw_causes(Context& context, const Rect& area, float top) {
   return timeout ? draw_timeout_cause(context, row, first, *timeout) : row.min.y;
 }
 
+/// Lists the earlier events that prove a violation which the current event has revealed. Returns its bottom.
+float draw_evidence(Context& context, const Rect& area, float top) {
+  const Frame& frame = context.frame;
+  const uint64_t now = frame.observation.event.number;
+  if (frame.violations == nullptr) return top;
+  const auto violation = std::find_if(frame.violations->begin(), frame.violations->end(), [&](const Violation& one) {
+    return one.events.size() > 1 && one.events.front() < now && one.events.back() == now;
+  });
+  if (violation == frame.violations->end()) return top;
+  constexpr size_t kMaxRows = 4;
+  top = draw_why_caption(context, area, top, "Evidence");
+  const float height = px(phone() ? 44 : 28);
+  for (size_t i = 0; i < kMaxRows && violation->events[i] < now; ++i, top += height + px(4)) {
+    const uint64_t event = violation->events[i];
+    const ServerId server = frame.timeline.origins[event].server;
+    draw_cause_row(context, {{area.min.x + px(16), top}, {area.max.x - px(16), top + height}}, concat("evidence ", i),
+                   concat("Evidence ", i + 1), icon::reply, event,
+                   server == 0 ? "" : "at " + server_name(frame.observation, server), true);
+  }
+  return top;
+}
+
 }  // namespace
 
 float draw_why(Context& context, const Rect& area) {
@@ -255,6 +278,7 @@ float draw_why(Context& context, const Rect& area) {
   y = draw_why_text(context, area, y, "Reasons", reasons_of(event));
   if (const std::vector<Field>& values = deciding_values_of(event); !values.empty())
     y = draw_why_values(context, area, draw_why_caption(context, area, y, "Deciding values"), "deciding", values);
+  y = draw_evidence(context, area, y);
   y = draw_causes(context, area, y);
   return draw_why_rules(context, area, y) + px(8);
 }
