@@ -30,6 +30,7 @@ const kOlderLink = 'This link was made by an older version of Paxoscope. The run
  */
 export function watchAddress(app, simulation, library, wake) {
   let timer = 0;
+  let busyTimer = 0;  // Unlike `timer`, it is never put off.
   let known = location.hash;  // that was followed or written last; null while one is being opened
   let replaced = null;  // The URL that write() replaced last.
   let asked = 0;
@@ -145,7 +146,8 @@ export function watchAddress(app, simulation, library, wake) {
   }
 
   async function write() {
-    timer = 0;
+    clearTimeout(busyTimer);
+    busyTimer = 0;
     const knownBefore = known;
     const hash = await currentHash();
     // Packing takes time, so `hash` may describe what an earlier address showed.
@@ -198,7 +200,7 @@ export function watchAddress(app, simulation, library, wake) {
     /** Keeps the address current while the page does not rest. A change of screen is written sooner than a move within a run. */
     afterFrame() {
       const shown = app.atHome() ? 'home' : app.questionLink() ? 'solve' : app.sweepLink() ? 'sweep' : '';
-      timer ||= setTimeout(write, kBusyMs);
+      busyTimer ||= setTimeout(write, kBusyMs);
       if (page === shown) return;
       page = shown;
       update();

@@ -9,7 +9,7 @@ import {deflateSync} from 'node:zlib';
 import {serve} from '../../../web/serve.mjs';
 import {kRoot, kSite, replay, runCommand} from '../module/native.mjs';
 import {effort, kFirstLesson, start, stop, until, withPage} from './page.mjs';
-import {advanceTimers, passFrames} from './timing.mjs';
+import {passFrames} from './timing.mjs';
 
 after(stop);
 
@@ -129,7 +129,8 @@ test('a link cut by its name gives the run that the native build gives', async (
   });
 });
 
-test('the address follows the run although the page never rests', () => withPage({hash: '#v1/chained/omnipaxos?seed=9'}, async (page) => {
+test('the address follows the run although the page never rests', () => withPage({hash: '#v1/chained/omnipaxos?seed=9'}, async (page, {settled}) => {
+  await settled();
   await page.evaluate(() => {
     window.paxoscope.simulation.seek(40);
     const keepDrawing = () => {
@@ -138,8 +139,6 @@ test('the address follows the run although the page never rests', () => withPage
     };
     keepDrawing();
   });
-  await passFrames(page, 3);
-  await advanceTimers(page, 1000);
   await until(() => page.evaluate(() => location.hash.endsWith('at=40')), 'the address is written');
 }));
 
