@@ -22,7 +22,7 @@ test('without the election restriction, the counterexample leads to the line tha
       await press('Next step');
       times.push((await position()).timeUs);
     }
-    assert.deepEqual(times, [1, 2, 3, 4, 5, 6, 7, 8, 9, 10].map((step) => step * 30_000));
+    assert.deepEqual(times, [270_000, 300_000], 'it opens three steps before the violation');
     await press('Algorithm');
     assert.match(await mirror(), /if lastLogTerm < log\.last\.term.*Disabled: would have refused here/s);
 

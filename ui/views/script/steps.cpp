@@ -290,7 +290,8 @@ void draw_all_steps(Context& context, const Rect& area) {
     context.semantics.add("off script", SemanticRole::text, "Off script", off, {area.min.x, y}, {area.max.x, y + used});
     y += used + px(12);
   }
-  if (present < 0) {
+  // A counterexample opens in the middle, and its summary says where it comes from.
+  if (present < 0 || context.frame.scenario.topic == kCounterexampleTopic) {
     const std::string summary = named_label(context.frame.scenario.summary, narration_names(context.frame.scenario));
     const float used = paragraph(&canvas(), {area.min.x + px(16), y + px(4)}, area.width() - px(32), 13, 20,
                                  ink.body, summary);
