@@ -73,7 +73,7 @@ std::string entry_words(const Command& command);
 inline constexpr size_t kCheckCount = static_cast<size_t>(CheckId::count);
 /// Whether the check has a sense for such a protocol.
 bool applies(CheckId id, const ProtocolTraits& traits);
-/// Returns whether the invariant is about entries that nobody has decided, so that it usually fails some time before another does.
+/// Returns whether the invariant is a lemma of the proof of agreement, so that it usually fails some time before agreement does.
 bool is_early_warning(std::string_view check_id);
 
 /// Watches one world. Call after_event after every event, in order. The invariants cover correct servers only: a server is

@@ -305,9 +305,13 @@ ChosenLog::Round* ChosenLog::accept(ServerId id, const AcceptedLog& accepted, Lo
   if (round == nullptr) {
     const Round fresh{accepted.ballot};
     const auto at = std::find_if(rounds_.begin(), rounds_.end(), [&](const Round& other) { return fresh.ballot < other.ballot; });
-    if (rounds_.size() == kMaxRounds && at == rounds_.begin()) return nullptr;
+    if (rounds_.size() == kMaxRounds && at == rounds_.begin()) {
+      uncounted_length_ = std::max(uncounted_length_, length);
+      return nullptr;
+    }
     round = &*rounds_.insert(at, fresh);
     if (rounds_.size() > kMaxRounds) {
+      for (const LogIndex dropped : rounds_.front().accepted) uncounted_length_ = std::max(uncounted_length_, dropped);
       rounds_.erase(rounds_.begin());
       --round;
     }

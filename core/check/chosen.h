@@ -60,6 +60,8 @@ class ChosenLog {
   bool changed() const { return changed_; }
   /// Returns null while every chosen entry is kept.
   const Breach* breach() const { return breach_.index != 0 ? &breach_ : nullptr; }
+  /// Returns the last index that may have been chosen unnoticed, in a ballot older than the newest kMaxRounds.
+  LogIndex uncounted_length() const { return uncounted_length_; }
 
   /// What it knows of the past beyond what the world's servers hold.
   void add_to(Hasher& hasher) const;
@@ -124,10 +126,11 @@ class ChosenLog {
   std::vector<Round> rounds_;    ///< ascending
   MemorySequence<Entry> entries_;
   std::vector<Entry> ahead_;     ///< behind a gap
-  std::vector<Tally> tallies_;   ///< of what is not chosen yet
+  std::vector<Tally> tallies_;   ///< of what is not chosen yet, and of the rivals of what is
   std::vector<Register> registers_;
   bool changed_ = false;
   Breach breach_;
+  LogIndex uncounted_length_ = 0;
 };
 
 }  // namespace paxoscope

@@ -91,11 +91,14 @@ void LogTheorems::check_chosen(const World& world, const World::Host& host, cons
   if (const ChosenLog::Breach* breach = chosen.breach();
       breach != nullptr && breach->event == world.event()) {
     const ChosenLog::Entry& first = chosen.at(breach->index);
+    const ChosenLog::Entry& successor = breach->successor;
+    const bool looks_the_same = chosen_words(world, breach->index, first.identity) ==
+                                chosen_words(world, breach->index, successor.identity);
     failures.push_back(
         {CheckId::chosen_kept,
          concat(describe_choice(world, first, breach->index), ", but now ",
-                breach->successor.by != 0 ? describe_choice(world, breach->successor, breach->index)
-                                          : "no disk has it"),
+                successor.by != 0 ? describe_choice(world, successor, breach->index) : "no disk has it",
+                successor.by != 0 && looks_the_same ? ", which is a different proposal" : ""),
          {first.event, world.event()},
          breach->index});
   }
@@ -104,11 +107,11 @@ void LogTheorems::check_chosen(const World& world, const World::Host& host, cons
   for (LogIndex index = first_decided; index <= last_decided; ++index) {
     const Command* command = host.storage().at(index);
     const ChosenLog::Entry entry = index <= chosen.length() ? chosen.at(index) : ChosenLog::Entry{};
-    if (command == nullptr ||
+    if (command == nullptr || (entry.by == 0 && index <= chosen.uncounted_length()) ||
         (entry.by != 0 && (entry.identity == 0 || entry.identity == host.storage().identity(index))))
       continue;
-    const std::string decision = concat("server ", name_(host.id), " decided ", entry_words(*command),
-                                        place_words(world, index), ", but ");
+    const std::string decision = concat("server ", name_(host.id), " regards ", entry_words(*command),
+                                        place_words(world, index), " as decided, but ");
     if (entry.by != 0)
       failures.push_back({CheckId::chosen_kept,
                           decision + describe_choice(world, entry, index),

@@ -1,5 +1,5 @@
-// A scenario that demonstrates a violation is played up to that one, although an invariant about undecided
-// entries usually fails first.
+// A scenario that demonstrates a violation is played up to that one, although a lemma such as Log
+// Matching usually fails first.
 #pragma once
 
 #include <vector>

@@ -6,7 +6,7 @@
 #include "scenarios/analysis/subjects/subject_tables.h"
 #include "scenarios/engine/debug/counterexample_script.h"
 #include "tests/required.h"
-#include "tests/scenarios/fixture.h"
+#include "tests/scenarios/availability/faulty_runs.h"
 #include "view/lookup.h"
 
 namespace paxoscope::test_log_theorems {
@@ -57,6 +57,20 @@ TEST_CASE("theorems: a value that a quorum has accepted may not be replaced, eve
   const auto intact = test::start(scenario);
   intact->run_to_end();
   CHECK_FALSE(intact->violated());
+}
+
+TEST_CASE("theorems: a ballot that completes its quorum after many later ones raises no alarm") {
+  const auto run = faulty_runs::cluster(
+      "paxos",
+      "servers = 5\nacceptors = ['A', 'B', 'C']\nproposers = ['D', 'E']\nlearners = []\n"
+      "[options]\ntextbook = true\n[network]\nlatency = '10ms'\n",
+      {"cut D-B,E-B", "prepare D 1 tea", "+14ms", "cut D>C", "heal D-B", "latency D>B 1500ms"});
+  for (size_t round = 0; round < ChosenLog::kMaxRounds + 2; ++round)
+    faulty_runs::play(
+        *run, {"+35ms", "heal E-C", concat("prepare E ", 20 + 10 * round, " milk"), "+15ms", "cut E>C"});
+  faulty_runs::play(*run, {"+1s"});
+  CHECK(run->world().host(4)->facts.decided == 1);
+  CHECK_FALSE(run->violated());
 }
 
 TEST_CASE("theorems: a violation about a future is explained by its cancellation, and shows that attempt") {
