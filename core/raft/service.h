@@ -3,7 +3,6 @@
 #pragma once
 
 #include <algorithm>
-#include <optional>
 #include <utility>
 #include <vector>
 
@@ -18,7 +17,7 @@ namespace paxoscope::raft {
 enum class Outcome : uint8_t {
   committed,  ///< The entry is committed at `index`.
   replaced,   ///< The entry can never commit, because a newer term has committed a log without it. A read
-              ///< ends in this way at a server that is not a member, or has long had no leader.
+              ///< ends in this way if it is cancelled, because no leader has confirmed it in time.
   unknown,    ///< The entry was forwarded without an answer, a snapshot covers its index, or this server was removed (R15).
   readable,   ///< The state after entry `index`, or any later state, answers the read.
 };
@@ -41,7 +40,7 @@ class Service {
   using MessageType = Message<T>;
   static constexpr bool kTalksToItself = false;
   static constexpr uint32_t kPatience = 4;  ///< election timeouts until a forwarded proposal counts as lost or unknown
-  static constexpr uint32_t kReadPatience = 20;  ///< Election timeouts without a leader until a member ends its reads.
+  static constexpr uint32_t kReadPatience = 20;  ///< Election timeouts until an unanswered read is cancelled.
 
   static Result<Service> with(const Config& config, StorageType storage) {
     Result<Server> server = Server::with(config, std::move(storage));
@@ -90,7 +89,7 @@ class Service {
   Result<uint64_t> read_command() {
     const Result<uint64_t> ticket = server_.read();
     if (!ticket) return ticket;
-    reads_.push({next_number_, *ticket});
+    reads_.push({next_number_, *ticket, now_ + uint64_t{kReadPatience} * server_.min_election_ticks()});
     return next_number_++;
   }
   /// Towards these voters, and then `next_leader` (0: whoever it is) takes over the lead (R7, R11). At a leader.
@@ -120,7 +119,7 @@ class Service {
     settle_forwarded(out);
     while (!placed_.empty() && settle_placed(placed_.front(), out)) placed_.pop();
     settle_reads(out);
-    give_up_without_leader(out);
+    give_up_if_not_member(out);
   }
 
   void take_settled(std::vector<Settled>& out) {
@@ -151,7 +150,7 @@ class Service {
     hasher.add(server_, next_number_, looked_);
     hasher.add_clock(now_);
     hasher.add(next_leader_);
-    if (leaderless_since_) hasher.add_clock(*leaderless_since_);
+    if (give_up_at_ != 0) hasher.add_clock(give_up_at_);
     for (const Placing& proposal : placed_)
       hasher.add(proposal.number, proposal.term, proposal.index);
     for (const Forwarded& proposal : forwarded_) {
@@ -177,6 +176,7 @@ class Service {
   struct Read {
     uint64_t number;
     uint64_t ticket;
+    uint64_t until;  ///< The tick at which it is cancelled. It is not hashed, so that released state hashes hold.
   };
 
   explicit Service(Server server) : server_(std::move(server)), looked_(server_.commit_index()) {}
@@ -200,30 +200,30 @@ class Service {
       out.push_back({.number = reads_.front().number, .fate = Fate::readable, .index = ready.index});
       reads_.pop();
     }
+    // A server that was never told of its removal cannot tell that from a partition.
+    while (!reads_.empty() && reads_.front().until <= now_) cancel_oldest_read("no leader could confirm the read in time", out);
   }
-  /// No leader sends anything to a removed server, so its reads and its own entries would wait for ever. A
-  /// server outside its own configuration waits a while, because it may be about to join, or its removal may be
-  /// undone. One that was never told of its removal cannot tell that from a partition, and only ends its reads.
-  void give_up_without_leader(std::vector<News<T>>& out) {
-    const bool is_waiting = !reads_.empty() || !placed_.empty();
-    const bool is_outside = is_waiting && !server_.is_leader() && !server_.membership()->has(server_.config().id);
-    if (!is_outside && (reads_.empty() || server_.leader() != 0)) {
-      leaderless_since_.reset();
+  /// No leader sends anything to a removed server, so its reads and its own entries would wait for ever. It waits
+  /// a while first, because it may be about to join, or its removal may be undone.
+  void give_up_if_not_member(std::vector<News<T>>& out) {
+    if ((reads_.empty() && placed_.empty()) || server_.is_leader() || server_.membership()->has(server_.config().id)) {
+      give_up_at_ = 0;
       return;
     }
-    if (!leaderless_since_) leaderless_since_ = now_;
-    if (now_ - *leaderless_since_ < uint64_t{is_outside ? kPatience : kReadPatience} * server_.min_election_ticks()) return;
-    leaderless_since_.reset();
-    for (; is_outside && !placed_.empty(); placed_.pop()) {
+    if (give_up_at_ == 0) give_up_at_ = now_ + uint64_t{kPatience} * server_.min_election_ticks();
+    if (now_ < give_up_at_) return;
+    give_up_at_ = 0;
+    for (; !placed_.empty(); placed_.pop()) {
       News<T>& news = out.emplace_back(end_of(placed_.front(), Fate::unknown));
       news.attempt = {};
       news.reason = "this server was removed before it learned the outcome";
     }
-    for (; !reads_.empty(); reads_.pop()) {
-      server_.cancel_reads(reads_.front().ticket);
-      out.push_back({.number = reads_.front().number, .fate = Fate::never,
-                     .reason = is_outside ? "this server is not a member" : "this server has long had no leader"});
-    }
+    while (!reads_.empty()) cancel_oldest_read("this server is not a member", out);
+  }
+  void cancel_oldest_read(const char* reason, std::vector<News<T>>& out) {
+    server_.cancel_reads(reads_.front().ticket);
+    out.push_back({.number = reads_.front().number, .fate = Fate::never, .reason = reason});
+    reads_.pop();
   }
 
   /// They come back in the log, in any order, as entries of this server's.
@@ -294,7 +294,7 @@ class Service {
   uint64_t next_number_ = 1;
   LogIndex looked_;  ///< entries up to here were looked through for forwarded proposals
   uint64_t now_ = 0;
-  std::optional<uint64_t> leaderless_since_;  ///< The tick since which requests have waited without a leader.
+  uint64_t give_up_at_ = 0;  ///< The tick at which a server that is no member ends its requests; 0 if none waits.
   ServerId next_leader_ = 0;
   Servers next_voters_;
 };

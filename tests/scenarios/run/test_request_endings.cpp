@@ -32,4 +32,9 @@ TEST_CASE("requests: a read or a write ends at every kind of server, at any mome
         }
 }
 
+TEST_CASE("requests: a read ends at a Raft leader that does not know of its successor") {
+  const auto run = cluster("raft", "servers = 3\n", {"isolate A", "propose A get x", "+3s"});
+  CHECK(run->world().host(1)->futures.empty());
+}
+
 }  // namespace paxoscope::test_request_endings
