@@ -176,9 +176,10 @@ bool MembershipRequests::is_complete(const Request& request, const CurrentMember
   if (current.changing) return false;
   if (const Wish* wish = std::get_if<Wish>(&request.plan.change)) {
     if (wish->leader != 0) return current.leader == wish->leader;
-    // The request does not wait for joiners, which it has only left alone. Nor does it wait for the servers
-    // that a later entry has added or removed: the leader may go straight to the members that this one names.
-    const ServerSet ignored = request.plan.joiners | (roster_.wanted() ^ wish->members);
+    // The request does not wait for joiners, which it has only left alone. Nor does it wait for the other
+    // servers that a later entry has added or removed, because the leader may make both changes in one step.
+    const ServerSet own_changes = request.wanted_before ^ wish->members;
+    const ServerSet ignored = request.plan.joiners | ((roster_.wanted() ^ wish->members) & ~own_changes);
     return ((current.members ^ (wish->members & ~roster_.learners())) & ~ignored) == 0;
   }
   const auto& change = std::get<LearnerChange>(request.plan.change);
