@@ -314,11 +314,11 @@ class ProgressWriter {
       case Obstacle::slow_quorum:
         return concat(subject(cause.servers, "has", "have"), " no quorum without a slow link to ",
                       count_of(cause.others) > 1 ? "some of " : "", others,
-                      ". A round trip on it outlasts the election timeout.");
+                      ". A round trip on it can use up the election timeout.");
       case Obstacle::late_leader:
-        return in_trial(
-            concat(others, count_of(cause.others) > 1 ? " each" : "", " tried to replace a ", words_.leader,
-                   " at the other end of a slow link, on which a round trip outlasts the election timeout"));
+        return in_trial(concat(
+            others, count_of(cause.others) > 1 ? " each" : "", " tried to replace a ", words_.leader,
+            " at the other end of a slow link, on which a round trip can use up the election timeout"));
       case Obstacle::outdated_log:
         if (count_of(cause.servers) > 1)
           return in_trial(servers +

@@ -198,6 +198,10 @@ StallDiagnosis diagnose(const ProgressTrial& trial, bool is_stuck) {
     const bool stops_every_leader = rule.obstacle == Obstacle::few_connected && cause.servers == candidates &&
                                     !trial.outcome().is_unreliable;
     if (!is_stuck && !deposes_leaders(rule.obstacle) && !stops_every_leader) continue;
+    // Once something else deposes the leaders, the elections that cross a slow link prove nothing.
+    const bool blames_slow_link =
+        rule.obstacle == Obstacle::late_leader || rule.obstacle == Obstacle::slow_quorum;
+    if (!is_stuck && blames_slow_link && !diagnosis.causes.empty()) continue;
     diagnosis.causes.push_back(cause);
     // A cause without others concerns the whole cluster.
     candidates = cause.others == 0 ? 0 : candidates & ~cause.servers;

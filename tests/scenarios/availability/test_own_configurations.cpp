@@ -60,6 +60,10 @@ TEST_CASE("progress: a slow link is a cause, and the disk of a server that is no
   REQUIRE(slow.causes.size() == 1);
   CHECK(slow.causes[0].detail.find(
             "A and B each tried to replace a leader at the other end of a slow link") != std::string::npos);
+  // Here the leader would change just as often without the slow links.
+  const auto deaf =
+      cluster("raft", "servers = 5\n", {"cut A>B,C>B,D>B,E>B", "latency E-A,E-B,E-C,E-D 50ms", "+1500ms"});
+  CHECK(explained(*deaf).causes.size() == 1);
   const auto full = cluster("omnipaxos", "servers = 4\nmembers = ['A', 'B', 'C']\n[disk]\nlatency = '1ms'\n",
                             {"disk A full", "disk B full", "disk D full", "+1s"});
   CHECK(explained(*full).causes.at(0).detail.starts_with("A and B cannot write"));

@@ -57,37 +57,47 @@ World after(World world, const std::vector<Action>& actions) {
   return world;
 }
 
-/// Returns the actions that take away what the cause names.
-std::vector<Action> removal_of(const StallCause& cause, const World& world) {
-  std::vector<Action> actions;
-  const Obstacle obstacle = cause.rule->obstacle;
-  if (obstacle == Obstacle::removed_server) {
-    for (const ServerId id : servers_in(cause.servers))
-      actions.push_back({.kind = ActionKind::crash, .a = id});
-  } else if (obstacle == Obstacle::slow_quorum || obstacle == Obstacle::late_leader) {
-    for (const ServerId a : servers_in(cause.others))
-      for (ServerId b = 1; b <= kServers; ++b)
-        if (is_slow_link(world, a, b))
-          actions.push_back({.kind = ActionKind::set_latency, .a = a, .b = b, .amount = 5'000});
-  } else {
-    // Every other cause says that the servers which it names, or else all, do not reach enough running ones.
-    const ServerSet named = cause.servers | cause.others;
-    for (ServerId a = 1; a <= kServers; ++a) {
-      actions.push_back({.kind = ActionKind::restart, .a = a});
-      for (ServerId b = 1; b <= kServers && (named == 0 || contains(named, a)); ++b)
-        actions.push_back({.kind = ActionKind::heal, .a = a, .b = b});
-    }
-  }
-  return actions;
+enum class Fault : uint8_t { slow_link, removed_server, lost_contact };
+
+Fault fault_behind(Obstacle obstacle) {
+  if (obstacle == Obstacle::slow_quorum || obstacle == Obstacle::late_leader) return Fault::slow_link;
+  return obstacle == Obstacle::removed_server ? Fault::removed_server : Fault::lost_contact;
 }
 
-/// Returns whether the verdict is better, or at least no longer has this cause.
-bool changes_outcome(const World& world, const ProgressReport& report, const StallCause& cause) {
-  const ProgressReport without = check_progress(after(world, removal_of(cause, world)));
-  const auto is_same = [&](const StallCause& other) {
-    return other.rule == cause.rule && (other.servers & cause.servers) == cause.servers;
-  };
-  return without.verdict < report.verdict || std::ranges::none_of(without.diagnosis.causes, is_same);
+World without(World world, Fault fault) {
+  if (fault == Fault::removed_server) {
+    // A pending reconfiguration may remove some only later.
+    ProgressTrial trial(std::move(world), {.stops_once_removed = ~ServerSet{0}});
+    uint64_t budget = UINT64_MAX;
+    trial.advance(budget);
+    return trial.world();
+  }
+  std::vector<Action> actions;
+  for (ServerId a = 1; a <= kServers; ++a) {
+    if (fault == Fault::lost_contact) actions.push_back({.kind = ActionKind::restart, .a = a});
+    for (ServerId b = a + 1; b <= kServers; ++b)
+      actions.push_back(fault == Fault::slow_link
+                            ? Action{.kind = ActionKind::set_latency, .a = a, .b = b, .amount = 5'000}
+                            : Action{.kind = ActionKind::heal, .a = a, .b = b});
+  }
+  return after(std::move(world), actions);
+}
+
+/// Returns whether removing this kind of fault improves the verdict: at once, or after the removal of others
+/// that hide its effect.
+bool changes_outcome(const World& world, Fault fault) {
+  for (uint32_t others = 0; others < 8; ++others) {
+    if ((others >> static_cast<uint32_t>(fault) & 1) != 0) continue;
+    // A restart may bring back a removed server, so those are stopped last.
+    const auto verdict_without = [&](uint32_t faults) {
+      World repaired = world;
+      for (const Fault one : {Fault::lost_contact, Fault::slow_link, Fault::removed_server})
+        if ((faults >> static_cast<uint32_t>(one) & 1) != 0) repaired = without(std::move(repaired), one);
+      return std::max(check_progress(repaired).verdict, ProgressVerdict::recovering);
+    };
+    if (verdict_without(others | 1U << static_cast<uint32_t>(fault)) < verdict_without(others)) return true;
+  }
+  return false;
 }
 
 /// Returns a restart or a healed link that is enough, or nothing.
@@ -116,7 +126,8 @@ TEST_CASE("progress: in random scripts, a stall has a true cause, and no simple 
     unexplained += report.diagnosis.causes.empty() ? 1 : 0;
     WARN_FALSE(report.diagnosis.causes.empty());
     for (const StallCause& cause : report.diagnosis.causes)
-      CHECK_MESSAGE(changes_outcome(world, report, cause), std::string(cause.rule->text));
+      CHECK_MESSAGE(changes_outcome(world, fault_behind(cause.rule->obstacle)),
+                    std::string(cause.rule->text));
     if (find_repair(world).actions.empty()) CHECK(simple_repair(world) == "");
   }
   MESSAGE(unexplained, " of ", stalls, " stalls have no known cause");
