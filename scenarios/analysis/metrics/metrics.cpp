@@ -122,7 +122,8 @@ MetricSpread spread_of(const MetricDefinition& metric, std::span<const RunMetric
   std::vector<int64_t> values;
   const bool needs_operation = metric.unit == MetricUnit::latency || metric.unit == MetricUnit::per_operation;
   for (const RunMetrics& run : runs)
-    if (!needs_operation || run.total.completed > 0) values.push_back(metric.read(run));
+    if (!needs_operation || run.total.completed > 0 || metric.read(run) > 0)
+      values.push_back(metric.read(run));
   return spread_of(std::move(values));
 }
 

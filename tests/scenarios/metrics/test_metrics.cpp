@@ -134,14 +134,18 @@ TEST_CASE("metrics: the first election is downtime only if a fault delays it") {
 }
 
 TEST_CASE("metrics: a request that timed out shows, also if it was the first") {
-  const char* toml =
-      "title = 'Read'\nduration = '5s'\n[cluster]\nservers = 3\nfirst_leader = 'A'\n"
-      "[[step]]\nat = '0s'\ndo = 'client add A closed 50ms get 1'\n[[step]]\nat = '3s'\ndo = 'propose A "
-      "x=1'\n";
-  const RunMetrics metrics = measure(*start(toml, {"raft", 1, {"R5.noop"}})).at(0).runs.at(0);
-  CHECK(metrics.timeouts > 0);
-  CHECK(metrics.total.max_us >= 1'000'000);
-  CHECK(metrics.downtime_us > 2'000'000);
+  const std::string toml =
+      "title = 'Read'\nduration = '3s'\n[cluster]\nservers = 3\nfirst_leader = 'A'\nelection_timeout = "
+      "'200ms'\n"
+      "[[step]]\nat = '0s'\ndo = 'client add A closed 50ms get 1'\n";
+  for (const char* later :
+       {"", "[[step]]\nat = '2500ms'\ndo = 'propose A x=1'\n", "[[step]]\nat = '2900ms'\ndo = 'cut B-C'\n"}) {
+    CAPTURE(later);
+    const MetricsSeries series = measure(*start(toml + later, {"raft", 1, {"R5.noop"}})).at(0);
+    CHECK(series.runs.at(0).timeouts > 0);
+    CHECK(spread_of(metric_definitions()[3], series.runs).max >= 1'000'000);
+    CHECK(series.runs.at(0).downtime_us > 2'000'000);
+  }
 }
 
 TEST_CASE("metrics: the hand-over to the setup's first leader is no leader change") {

@@ -39,7 +39,8 @@ bool is_able_to_serve(const World& world) {
 
 void DowntimeMeter::observe(const World& world, bool is_action, bool is_disturbed) {
   wait_until(world.now_us());
-  if (is_disturbed && std::exchange(is_starting_, false)) wait_us_ = 0;
+  if (is_disturbed && std::exchange(is_starting_, false))
+    wait_us_ = serving_wait_us_ > allowed_us_ ? serving_wait_us_ : 0;
   read_history(world);
   const bool changes_faults = is_action || world.event() == 0;
   if (changes_faults) {
