@@ -23,8 +23,8 @@ bool Playback::advance(RunSource* run, double now_s) {
   shown_us_ = std::min(shown_us_ + passed_s * static_cast<double>(speed) * static_cast<double>(kPlayedPerSecondUs), end_us);
   const uint64_t event_before = run->event();
   const bool ran = run->run_until(shown_us());
-  const bool violation = run->violated() && !(violated_ && ran);
   const bool moved = run->event() != event_before, pause = !ran && moved && run->at_pause();
+  const bool violation = !ran && moved && run->violated();
   if (violation || pause) show(run->now_us());
   if (violation || pause || shown_us_ >= end_us) stop();
   return moved;
@@ -46,7 +46,6 @@ bool Playback::advance_paced(RunSource& run, double passed_s) {
 void Playback::play(const RunSource& run) {
   gliding_ = false;
   playing_ = true;
-  violated_ = run.violated();
   shown_us_ = static_cast<double>(std::max(shown_us(), run.now_us()));
 }
 

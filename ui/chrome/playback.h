@@ -37,7 +37,6 @@ class Playback {
   double now_s_ = -1;
   double shown_us_ = 0;
   bool playing_ = false, gliding_ = false;
-  bool violated_ = false;  ///< there was a violation before it began to play: another event does not end it again
   double from_us_ = 0, to_us_ = 0, began_s_ = 0, length_s_ = 0;  ///< of the gliding
 };
 
