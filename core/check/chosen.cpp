@@ -24,8 +24,15 @@ ChosenLog::ChosenLog(const World& world) : servers_(world.hosts().size()) {
 void ChosenLog::look(const World& world) {
   if (world.touched() == 0) return;
   if (servers_.size() < world.hosts().size()) servers_.resize(world.hosts().size());  // A spare server or a twin was added.
-  for (size_t i = 0; i < servers_.size(); ++i)
-    if (world.hosts()[i].id == world.touched()) look_at(world, i);
+  const World::Host* host = world.host(world.touched());
+  if (host == nullptr) return;
+  const auto position = static_cast<size_t>(host - world.hosts().data());
+  Server& server = servers_[position];
+  // Most events neither finish a write nor decide anything. Instant disks have no versions, and marks change what certificates prove.
+  const bool is_unchanged = std::exchange(server.disk_version, host->disk.version()) == host->disk.version() && host->server &&
+                            host->facts.decided <= server.decided() && world.config().disk.max_us != 0 && !world.config().disk.values_first &&
+                            world.traits().has_log && world.marked() == 0;
+  if (!is_unchanged) look_at(world, position);
 }
 
 AcceptedLog ChosenLog::accepted_at(const World& world, size_t position) const {

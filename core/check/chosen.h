@@ -76,6 +76,7 @@ class ChosenLog {
   };
   struct Server {
     AcceptedLog accepted;
+    uint64_t disk_version = 0;      ///< SimDisk::version() at the last look
     MemorySequence<Learnt> learnt;  ///< both ascend
     LogIndex decided() const { return learnt.length() == 0 ? 0 : learnt.at(learnt.length()).decided; }
   };

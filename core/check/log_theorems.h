@@ -41,6 +41,7 @@ class LogTheorems {
     LogIndex length = 0;
     uint64_t identity = 0;
     Epoch leads;
+    uint64_t write = 0;  ///< SimHost::scheduled_write, without which the log does not change.
   };
 
   [[nodiscard]] std::string describe_choice(const World& world, const ChosenLog::Entry& entry,

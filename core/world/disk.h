@@ -45,7 +45,12 @@ class SimDisk {
   const Durable<Command>& content() const { return *content_; }
   /// For what does not go through the queue.
   Durable<Command>& content() { return *content_; }
-  void replace_content(Copied<Durable<Command>> content) { content_ = std::move(content); }
+  void replace_content(Copied<Durable<Command>> content) {
+    content_ = std::move(content);
+    ++version_;
+  }
+  /// Grows whenever a write reaches the disk, or its content is replaced.
+  uint64_t version() const { return version_; }
   DiskState state() const { return state_; }
   /// On their way, oldest first; their due times ascend.
   const std::vector<Write>& queue() const { return queue_; }
@@ -100,7 +105,11 @@ class SimDisk {
     owes_ = false;
   }
   /// An empty disk in its place, which works.
-  void replace(Copied<Durable<Command>> content) { *this = SimDisk(std::move(content)); }
+  void replace(Copied<Durable<Command>> content) {
+    const uint64_t version = version_ + 1;
+    *this = SimDisk(std::move(content));
+    version_ = version;
+  }
 
   void add_to(Hasher& hasher) const {
     hasher.add((static_cast<uint64_t>(state_) << 1) | (owes_ ? 1u : 0u), *content_);
@@ -112,7 +121,7 @@ class SimDisk {
  private:
   void reach(Write& write, bool keep_decided) {
     if (keep_decided) write.content->learn_decided(*content_);
-    content_ = std::move(write.content);
+    replace_content(std::move(write.content));
   }
 
   Copied<Durable<Command>> content_;
@@ -120,6 +129,7 @@ class SimDisk {
   DiskState state_ = DiskState::ok;
   bool owes_ = false;
   TimeUs slow_us_ = 0;
+  uint64_t version_ = 1;
 };
 
 }  // namespace paxoscope
