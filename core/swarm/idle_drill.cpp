@@ -44,8 +44,14 @@ class IdleHistory {
     const ServerId client = drill.ends_in_star ? connect_star() : connect(drill.quorum);
     play_rounds(rng_.between(0, 10), 0);
     uint64_t future = 0;
-    for (const TimeUs end_us = world_.now_us() + patience_us; world_.now_us() < end_us; play_rounds(1, 0)) {
+    size_t backlog = world_.host(client)->facts.waiting;
+    for (TimeUs end_us = world_.now_us() + patience_us; world_.now_us() < end_us; play_rounds(1, 0)) {
       if (simulation_.failed() || is_answered(future)) return std::nullopt;
+      // A server that is still working through its earlier clients' requests is neither idle nor stuck.
+      if (const size_t waiting = world_.host(client)->facts.waiting; waiting < backlog) {
+        backlog = waiting;
+        end_us = world_.now_us() + patience_us;
+      }
       if (!is_open(future))
         future = propose(client);
       else if (runs_without(optimization_id::kNoOp))
