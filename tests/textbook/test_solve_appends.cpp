@@ -15,6 +15,20 @@ using typed_question::solved;
 using typed_question::verdicts;
 constexpr solve::QuestionKind kHistory = solve::QuestionKind::history;
 
+TEST_CASE("solve history: a write that timed out may take effect at any later time, or never") {
+  const auto linearizable = [](const char* reads) -> std::string {
+    const auto solution = solve::solve_question(
+        {solve::QuestionKind::history, concat("P1: write(x,1) 2-?\nP2: ", reads)}, solve::Depth::answers);
+    return solution ? solution->answers.at(0).verdict : solution.error().text;
+  };
+  CHECK(linearizable("read(x)=0 30-40") == "Yes");
+  CHECK(linearizable("read(x)=0 30-40 read(x)=1 50-60") == "Yes");
+  CHECK(linearizable("read(x)=1 30-40 read(x)=0 50-60") == "No");
+  CHECK(linearizable("read(x)=1 0-1") == "No");
+  CHECK(linearizable("read(x)=1 3-?").find("a read that timed out") != std::string::npos);
+  CHECK(linearizable("write(x,2) 3-? read(x)=1 5-6").find("to a new process") != std::string::npos);
+}
+
 TEST_CASE(
     "solve history: a key is missing only before its first write, and only if it has no initial value") {
   for (const char* result : {"KeyNotFound", "not found", "no such key", "ErrNoKey", "missing"}) {

@@ -77,6 +77,30 @@ uint32_t place_edge(std::vector<uint64_t>& edges, uint64_t edge) {
   return at;
 }
 
+/// Lets each write that timed out end after every other operation.
+Result<void> end_timed_out_writes(History& history) {
+  uint64_t last = 0;
+  for (const Operation& operation : history.operations)
+    last = std::max(last, operation.end == kUnknownEnd ? operation.start : operation.end);
+  for (Operation& operation : history.operations) {
+    if (operation.end != kUnknownEnd) continue;
+    if (!operation.phrase.is_write)
+      return refuse_operation(operation,
+                              "a read that timed out has no result and constrains nothing; leave it out");
+    for (const Operation& other : history.operations)
+      if (other.process == operation.process && other.start > operation.start)
+        return refuse_operation(other,
+                                concat(history.processes[other.process],
+                                       " continues after a write that timed out, and that may still take "
+                                       "effect; give its later operations to a new process"));
+    operation.has_timed_out = true;
+    operation.end = (last / kTimeUnit + 1) * kTimeUnit;
+    history.warn(
+        "a write that timed out may take effect at any later time, or never; in an order, never means last");
+  }
+  return {};
+}
+
 /// Checks the times, and sorts the operations.
 Result<void> order_operations(History& history, bool is_table) {
   std::vector<Operation>& operations = history.operations;
@@ -88,6 +112,7 @@ Result<void> order_operations(History& history, bool is_table) {
       return refuse_operation(operation,
                               "only some operations have a start and an end, or they are given in two ways; "
                               "give them for all, as in 0-2 or |--Wx1--|, or for none");
+  if (Result<void> ended = end_timed_out_writes(history); !ended) return ended;
   if (history.timing == Timing::none) assign_columns(operations, is_table);
   sort_processes(history);
   sort_items(operations, [](const Operation& a, const Operation& b) {
@@ -194,7 +219,9 @@ std::vector<std::string> plain_lines(const History& history) {
                                              variable.empty() ? "" : ",", value, ")")
                                     : concat(" read(", variable, ")=", value);
     if (operation.timing != Timing::none)
-      lines.back() += concat(" ", time_text(operation.start), "-", time_text(operation.end));
+      lines.back() +=
+          concat(" ", time_text(operation.start), "-",
+                 operation.has_timed_out || operation.end == kUnknownEnd ? "?" : time_text(operation.end));
   }
   return lines;
 }
@@ -228,6 +255,9 @@ Diagram draw_history(const History& history) {
   diagram.axis_title = "time";
   for (const uint64_t edge : edges)
     diagram.axis.push_back(history.timing == Timing::numbers && edge % 2 == 0 ? time_text(edge / 2) : "");
+  if (std::any_of(history.operations.begin(), history.operations.end(),
+                  [](const Operation& one) { return one.has_timed_out; }))
+    diagram.axis.back() = "?";
   return diagram;
 }
 

@@ -21,7 +21,7 @@ Result<void> parse_operation(notation::Cursor& cursor, Operation& operation) {
   if (cursor.peek().kind != notation::TokenKind::number) return {};
   const std::optional<uint64_t> start = parse_time(cursor.take_word("-"));
   if (!cursor.take("-")) return cursor.expected("a start and an end");
-  const std::optional<uint64_t> end = parse_time(cursor.take_word());
+  const std::optional<uint64_t> end = cursor.take("?") ? kUnknownEnd : parse_time(cursor.take_word());
   if (!start || !end || *end < *start) return cursor.expected("a start and an end");
   operation.timing = Timing::numbers;
   operation.start = *start;

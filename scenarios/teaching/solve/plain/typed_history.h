@@ -40,6 +40,9 @@ struct OperationPhrase {
 /// Times are counted in millionths.
 inline constexpr uint64_t kTimeUnit = 1'000'000;
 
+/// The end of a write that timed out, which is typed "?".
+inline constexpr uint64_t kUnknownEnd = UINT64_MAX;
+
 enum class Timing : uint8_t { none, numbers, drawn };
 
 struct Operation {
@@ -52,6 +55,8 @@ struct Operation {
   uint64_t end = 0;
   uint32_t line = 0;
   bool has_initial_value = false;  ///< It reads or writes the value at which its variable starts.
+  /// It may take effect at any time after its start, or never. That is the same as ending after all others.
+  bool has_timed_out = false;
 
   /// Equal times are ranked so that an operation that ends at 2 precedes one that starts at 2.
   [[nodiscard]] uint64_t invoked() const { return start * 3 + (start == end ? 1 : 2); }

@@ -245,8 +245,11 @@ std::optional<TimePhrase> take_time(Cursor& cursor, bool accepts_bare_pair) {
   if (!is_linked) range.take(", ; | and");
   if (range.take("end ends finish returns returned")) is_linked = true;
   for (int i = 0; i < 3 && (is_linked || needs_end || has_bracket); ++i) range.take("at time t = :");
-  if ((is_linked || has_bracket || needs_end || (accepts_bare_pair && is_numeric && !is_announced)) &&
-      is_number(range.peek()) == is_numeric && take_instant(range, time.end, time.unit))
+  if ((is_linked || has_bracket) && range.take("?")) {
+    time.end = kUnknownEnd;
+    next = range;
+  } else if ((is_linked || has_bracket || needs_end || (accepts_bare_pair && is_numeric && !is_announced)) &&
+             is_number(range.peek()) == is_numeric && take_instant(range, time.end, time.unit))
     next = range;
   else if (is_announced && !needs_end)
     time.end = time.start;
