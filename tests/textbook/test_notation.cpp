@@ -14,6 +14,13 @@ using typed_question::understood;
 using typed_question::verdicts;
 using Cases = std::initializer_list<std::pair<std::string, std::string>>;
 
+/// Checks that the text has this reading, and a warning with this part.
+void check_warns(QuestionKind kind, const std::string& text, const std::string& reading, const char* part) {
+  CAPTURE(text);
+  CHECK(understood(kind, text).starts_with(reading));
+  CHECK(solved({kind, text}).value().warning.find(part) != std::string::npos);
+}
+
 /// An expected error need only be the beginning of the real one.
 void check_each(QuestionKind kind, Cases cases) {
   for (const auto& each : cases) {
@@ -39,7 +46,7 @@ TEST_CASE("notation: several servers may share a line") {
               {"A: 1 voted B, C: 1\nB:", "A: 1 voted B | C: 1 | B: empty"},
               {"n1 = [] n2 = [1]", "n1: empty | n2: 1"},
               {"A, B 1 1", "line 1: A could be empty, or share the next log"},
-              {"leader A: 1 1", "line 1: leader could be empty"},
+              {"leader A: 1 1", "A: 1 1"},
               {"S1 (L): 1 1", "line 1: S1 could be empty"}});
   check_each(QuestionKind::paxos,
              {{"A, B: (3, x)\nC: empty", "A: accepted 3 value x | B: accepted 3 value x | C: empty"}});
@@ -183,44 +190,49 @@ TEST_CASE("notation: different commands for one index and term violate Log Match
         "Yes");
 }
 
-TEST_CASE("notation: what differs in shape from its neighbours is refused with both readings") {
+TEST_CASE("notation: what differs in shape from its neighbours keeps a plausible reading, with a warning") {
   const std::string rest = "\nS1: 1 1 2\nS2: 1 1\nS3: 1";
-  for (const char* label : {"Marks: 5", "Expected: 1 1 2", "Q3: 2", "T = 3", "Errors: none", "Leader: 2"})
-    CHECK_MESSAGE(understood(QuestionKind::logs, label + rest).find("could be a server or a label") !=
-                      std::string::npos,
-                  label);
+  for (const std::string label : {"New: 1", "Marks: 5", "Expected: 1 1 2", "Q3: 2", "Leader: 2"})
+    check_warns(QuestionKind::logs, label + rest, label, "could be a server or a label");
   for (const char* log :
        {"[1, 1, 2] 3", "1 1 2 (3)", "1 1 2 | 3", "1 1 2, 3", "1 1 2   3", "1 1 2 voted A 3"})
-    check_each(QuestionKind::logs,
-               {{concat("A: ", log),
-                 "line 1: the 3 stands apart, so it could be an entry or A's current term; "
-                 "write 'A: 1 1 2 3' or 'A: 1 1 2 term 3'"}});
+    check_warns(QuestionKind::logs, concat("A: ", log), "A: 1 1 2 3",
+                "write 'A: 1 1 2 3' or 'A: 1 1 2 term 3' (the first is assumed)");
+  check_warns(QuestionKind::logs, "A: 3 [1, 1]", "A: 3 1 1", "the 3 stands apart");
+  check_warns(QuestionKind::logs, "A: term 2 2 2", "A: 2 2 term 2",
+              "could label the next number or all entries");
+  check_warns(QuestionKind::logs, "A: 1 1 2\nB: 1 1\nC: 1\nld: 1 1 1", "A: 1 1 2 | B: 1 1 | C: 1 | ld: 1 1 1",
+              "'ld' could be");
+  check_warns(QuestionKind::clocks, "P1: a, note, b", "P1: a b", "'note' is read as a remark");
+  check_warns(QuestionKind::clocks, "P1: a b\nP2: e f\na -> e\n(a) b -> f",
+              "P1: a b | P2: e f | a -> e | b -> f", "line 4 is read as a message");
+  for (const char* between : {"a -> d", "Is a before e?", "compare a e"})
+    check_warns(QuestionKind::clocks, concat("P1: a b\nP2: c d\n", between, "\nP1: e f"), "P1: a b e f",
+                "P1 appears again on line 4");
+  check_warns(QuestionKind::paxos, "2. Q -> K: prepare(1)\n1. R -> K: prepare(2)", "acceptors: K | Q -> K",
+              "in the order of the lines");
+}
+
+TEST_CASE("notation: what has no plausible reading is refused with its cause") {
+  for (const char* setting : {"T = 3", "f = 1", "N: 3"})
+    CHECK(understood(QuestionKind::logs, concat("S1: 1 1\nS2: 1\n", setting)).starts_with("line 3: "));
   check_each(
       QuestionKind::logs,
-      {{"Server Marks: 5\nA: 1\nB: 1", "Marks: 1.5 | A: 1.1 | B: 1.1"},
-       {"A: 3 [1, 1]", "line 1: the 3 stands apart"},
+      {{"Server Marks: 5\nA: 1\nB: 1", "Marks: 5 | A: 1 | B: 1"},
+       {"Leader: 1 1\nFollower A: 1", "Leader: 1 1 | A: 1"},
+       {"A: 1\nB: 1\nLeader: B", "line 3: this line names the leader"},
        {"A: [1][1][2]\nB: 1 1 | 2 2", "A: 1 1 2 | B: 1 1 2 2"},
-       {"A: term 2 2 2", "line 1: 'term' could label the next number or all entries"},
        {"A - 1 2\nB - 1",
         "line 1: the hyphen after A could be an empty slot or punctuation; write 'A: - 1 2' or 'A: 1 2'"},
        {"Leader: 1 1\nFollower 1: 1\nFollower 2:", "Leader: 1 1 | Follower1: 1 | Follower2: empty"},
        {"A: 1\nA is unavailable.", "line 2: 'unavailable.' is not understood; write 'A is down'"}});
-  check_each(
-      QuestionKind::clocks,
-      {{"P1: a, note, b", "line 1: 'note' could be an event of P1 or a remark"},
-       {"P1: a\nP2: e f\nP3: g\na -> e; g < f", "line 4: cannot read"},
-       {"P1: a b\nP2: e f\na -> e\n(a) b -> f", "line 4: this could be a message or a question"},
-       {"P1: a b\nP2: e f\na -> e\nHappened-before:\na -> f", "line 5: this could be a message or a part"},
-       {"P1: ad be cf", "line 1: 'be' could be an event"},
-       {"(a)\nP1: a\n(b)\nP1: e", "line 4: P1 appears again"},
-       {"P1: a b\nP2: c d\na -> d\nP1: e f", "line 4: P1 appears again"},
-       {"P1: a b\nP2: c d\nb -> c\nIs a before e?\nP1: e f", "line 5: P1 appears again"},
-       {"P1: a b\nP2: c d\ncompare a e\nP1: e f", "line 4: P1 appears again"},
-       {"P1: a b\nP2: c\nP1: d e", "P1: a b d e | P2: c"}});
+  check_each(QuestionKind::clocks, {{"P1: a\nP2: e f\nP3: g\na -> e; g < f", "line 4: cannot read"},
+                                    {"P1: a b\nP2: e f\na -> e\nHappened-before:\na -> f",
+                                     "line 5: this could be a message or a part"},
+                                    {"(a)\nP1: a\n(b)\nP1: e", "line 4: P1 appears again"},
+                                    {"P1: a b\nP2: c\nP1: d e", "P1: a b d e | P2: c"}});
   check_each(QuestionKind::paxos,
-             {{"2. Q -> K: prepare(1)\n1. R -> K: prepare(2)",
-               "line 2: the numbers and the lines give different orders"},
-              {"P -> A1-A5: prepare(3)", "line 1: '-A5: prepare(3)' is not understood; write a message as"}});
+             {{"P -> A1-A5: prepare(3)", "line 1: '-A5: prepare(3)' is not understood; write a message as"}});
 }
 
 TEST_CASE("notation: a label or a step cannot change the cluster unnoticed") {
@@ -237,18 +249,16 @@ TEST_CASE("notation: a table's unknown heading or last row does not become serve
   for (const char* heading : {"server,e1,e2,e3", "Server,A,B,C", "e1 e2 e3", "Node\tL1\tL2\tL3"})
     check_each(QuestionKind::logs,
                {{heading + rows, "line 1: this line could be a heading or servers with empty logs"}});
-  check_each(QuestionKind::logs,
-             {{"server,e1\nS1,1\nS2,1", "line 1: 'e1' could be a server or a label"},
-              {"A: 1 1 2\nB: 1 1\nC: 1\nld: 1 1 1", "line 4: 'ld' could be a server or a label"},
-              {"A: 1\nB: 1\nServer ld: 1 1", "A: 1.1 | B: 1.1 | ld: 1.1 2.1"},
-              {"A; B\nC: 1", "A: empty | B: empty | C: 1"}});
+  check_each(QuestionKind::logs, {{"server,e1\nS1,1\nS2,1", "line 1: 'e1' could be a server or a label"},
+                                  {"A: 1\nB: 1\nServer ld: 1 1", "A: 1 | B: 1 | ld: 1 1"},
+                                  {"A; B\nC: 1", "A: empty | B: empty | C: 1"}});
 }
 
 TEST_CASE("notation: a gap counts among entries with commands as it does among terms") {
   for (const std::string logs :
        {"A    1:a   1:b   2:c\nB    1:a         2:c", "A    (1,a) (1,b) (2,c)\nB    (1,a)       (2,c)"}) {
-    CHECK(understood(QuestionKind::logs, logs)
-              .starts_with("line 2: the gap at index 2 could be an empty slot"));
+    check_warns(QuestionKind::logs, logs, "A: 1:a 1:b 2:c | B: 1:a 2:c",
+                "the gap at index 2 could be an empty slot");
     CHECK(solved({.text = "     1     2     3\n" + logs, .protocol = "multipaxos"}).value().plain.at(1) ==
           "B: 1:a - 2:c");
   }
@@ -304,7 +314,7 @@ TEST_CASE("notation: the forms of 0.4.0 that resemble newer ones keep their mean
            {"F1: 1 1\nF2: 1\nLd: 1 1", "F1: 1 1"},
            {"F1 empty, F2 empty\nLeader: 1 1 2", "F1: empty"},
            {"F1 [] F2 []\nLeader [1,1,2]", "F1: empty"},
-           {"Server\tAlice:\t1\t1\nServer\tB:\t1\nServer\tC:\t1", "Alice: 1.1 2.1"},
+           {"Server\tAlice:\t1\t1\nServer\tB:\t1\nServer\tC:\t1", "Alice: 1 1"},
            {"Leader: 1\nF1: 1 1\nF2: 1", "Leader: 1"},
            {"Ldr: 1 1 3\nS2: 1 1\nS3: 1", "Ldr: 1 1 3"}})
     CHECK(solved({.text = text, .protocol = "omnipaxos"}).value().plain.at(0) == plain);
@@ -326,7 +336,7 @@ TEST_CASE("notation: a weaker sign of a second reading gets a warning") {
            {{logs, "A: 1 1\nB: 1\nX: 1"}, "'X' was read as a server"},
            {{logs, "S1: 1 1\nS2: 1\nLeaderId: 2"}, "'LeaderId' was read as a server"},
            {{logs, "S1: 1 1\nS2: 1\nExpected: 1 1 term 3"}, "'Expected' was read as a server"},
-           {{logs, "A: 1 1 2\nB: 1 1   2"}, "the gap in B's log was ignored"},
+           {{logs, "A: 1 1 2\nB: 1 1   2"}, "the 2 stands apart"},
            {{logs, "A: [1, x] acceptedRnd 2", "omnipaxos"}, "a log's numbers are its entries' ballots"},
            {{logs, "A: 3 1 1\nB: 2 1 1"}, "each log's first number was read as an entry"},
            {{logs, "A: 1 2\nB:   2", "multipaxos"}, "the spaces before B's log were ignored"},

@@ -74,6 +74,17 @@ Fit fit_of(const LogDraft& log, std::span<const LogDraft> logs) {
                                                                                             : Fit::fits;
 }
 
+/// Returns false for a setting such as "f = 1", a variable in another server's line, and a heading's cell.
+bool may_be_server(const LogDraft& log, std::span<const LogDraft> logs) {
+  const bool is_bare = is_one_number(log) && !log.bare_terms.empty() && log.bare_terms[0].bracket == 0 &&
+                       whole_number(log.bare_terms[0].text);
+  const bool has_rare_equals = log.has_equals && !std::all_of(logs.begin(), logs.end(),
+                                                              [](const auto& one) { return one.has_equals; });
+  if (is_bare && (log.name == "f" || is_listed(log.name, has_rare_equals ? "n f q t" : "n"))) return false;
+  if (log.follows_short_name && log.name.find('_') != std::string::npos) return false;
+  return !log.entries.empty() || !log.state.empty() || log.has_colon;
+}
+
 /// Returns whether the first line has several names and nothing else, and none is in a later server's series.
 bool may_begin_with_heading(std::span<const LogDraft> logs) {
   const auto later = std::find_if(logs.begin(), logs.end(), [&](const LogDraft& log) {
@@ -99,13 +110,13 @@ char separator_between(const Word& previous, const Word& term, uint32_t spaces) 
 }
 
 /// Returns the position of a term that brackets, a word or a different separator set apart from the others.
-std::optional<size_t> term_set_apart(const LogDraft& log, bool counts_gaps) {
+std::optional<size_t> term_set_apart(const LogDraft& log) {
   const std::vector<Word>& terms = log.bare_terms;
   if (std::all_of(terms.begin(), terms.end(),
                   [](const Word& term) { return term.bracket != 0 && term.closes; }))
     return std::nullopt;
   uint32_t spaces = UINT32_MAX - 1;
-  for (size_t i = 1; counts_gaps && i < terms.size(); ++i) spaces = std::min(spaces, terms[i].spaces);
+  for (size_t i = 1; i < terms.size(); ++i) spaces = std::min(spaces, terms[i].spaces);
   std::string marks;
   for (size_t i = 1; i < terms.size(); ++i)
     if (const char mark = separator_between(terms[i - 1], terms[i], spaces)) marks += mark;
@@ -161,19 +172,18 @@ std::string compare_shapes(std::span<const LogDraft> logs, std::vector<Finding>&
                                             logs[0].name, ":' for an empty log")});
   std::string warning;
   size_t falling = 0;
-  bool all_begin_with_dash = true;
-  bool has_gap_in_each = true;  // A column of current terms would leave one.
-  for (const LogDraft& log : logs) {
-    all_begin_with_dash &= log.begins_with_dash || log.entries.empty();
-    has_gap_in_each &= log.bare_terms.size() < 3 || term_set_apart(log, true).has_value();
-  }
+  const bool all_begin_with_dash = std::all_of(logs.begin(), logs.end(), [](const LogDraft& log) {
+    return log.begins_with_dash || log.entries.empty();
+  });
   for (const LogDraft& log : logs) {
     const std::span<const DraftEntry> entries = log.entries;
     const std::string line = concat(log.name, ":", plain_entries(entries));
-    const auto doubt = [&](const auto&... parts) { doubts.push_back({log.place, concat(parts...)}); };
+    const auto doubt = [&](bool is_plausible, const auto&... parts) {
+      doubts.push_back({log.place, concat(parts...), is_plausible});
+    };
     const Fit fit = fit_of(log, logs);
     if (fit == Fit::doubtful)
-      doubt(quote(log.name), " could be a server or a label; write ",
+      doubt(may_be_server(log, logs), quote(log.name), " could be a server or a label; write ",
             quote(concat("Server ", line, log.state)), " for a server, or put '# ' before a label");
     if (fit == Fit::unusual)
       append_item(warning, "; ", quote(log.name), " was read as a server, although it is unlike the others");
@@ -182,15 +192,11 @@ std::string compare_shapes(std::span<const LogDraft> logs, std::vector<Finding>&
                   "'s log were ignored; write '-' for an empty slot");
     falling += entries.size() > 2 && entries[0].term > entries[1].term && entries[1].term != 0 ? 1 : 0;
     if (all_begin_with_dash && !entries.empty())
-      doubt("the hyphen after ", log.name, " could be an empty slot or punctuation; write ", quote(line),
-            " or ", quote(concat(log.name, ":", plain_entries(entries.subspan(1)))));
-    const std::optional<size_t> apart = term_set_apart(log, has_gap_in_each);
-    if (!apart && term_set_apart(log, true))
-      append_item(warning, "; ", "the gap in ", log.name,
-                  "'s log was ignored; write 'term' before a current term");
-    if (apart)
+      doubt(false, "the hyphen after ", log.name, " could be an empty slot or punctuation; write ",
+            quote(line), " or ", quote(concat(log.name, ":", plain_entries(entries.subspan(1)))));
+    if (const std::optional<size_t> apart = term_set_apart(log))
       doubt(
-          "the ", entries[*apart].term, " stands apart, so it could be an entry or ", log.name,
+          true, "the ", entries[*apart].term, " stands apart, so it could be an entry or ", log.name,
           "'s current term; write ", quote(line), " or ",
           quote(concat(log.name, ":", plain_entries(entries.subspan(*apart == 0 ? 1 : 0, entries.size() - 1)),
                        " term ", entries[*apart].term)));

@@ -10,6 +10,7 @@ namespace paxoscope::log_syntax {
 struct Finding {
   Place place = {};
   std::string text = {};
+  bool is_plausible = false;  ///< The first reading is, so a warning is enough.
 };
 
 struct DraftEntry {

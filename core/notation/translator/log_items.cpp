@@ -128,7 +128,8 @@ Result<void> ItemTranslator::translate_keyword(Keyword keyword) {
           peek().index == 0 && (peek().cell == number.cell || number.cell != word.cell) && !is_table_row_ &&
           whole_number(number.text) > 0U && whole_number(peek().text) >= whole_number(number.text))
         doubt(concat(quote(word.text),
-                     " could label the next number or all entries; write 'A: 2 2 term 2' or 'A: 2 2 2'"));
+                     " could label the next number or all entries; write 'A: 2 2 term 2' or 'A: 2 2 2'"),
+              true);
       return {};
     }
     case Keyword::vote:

@@ -39,7 +39,9 @@ class ItemTranslator {
   /// Returns whether the row has a decidedIdx, and so is in OmniPaxos's terms.
   [[nodiscard]] bool has_decided_index() const;
   [[nodiscard]] size_t tuple_here() const;
-  void doubt(const std::string& text) { result_.doubts.push_back({words_->previous().place, text}); }
+  void doubt(const std::string& text, bool is_plausible = false) {
+    result_.doubts.push_back({words_->previous().place, text, is_plausible});
+  }
   void skip_remark_word();
   Result<void> translate_keyword(Keyword keyword);
   Result<void> translate_entry();

@@ -102,6 +102,8 @@ Reading read_state(std::span<const std::string_view> texts, StateSubject subject
       report(parsed, {translation.places[parsed.error_line], parsed.error});
     for (size_t& line : parsed.lines) line = translation.places[line].text;
     if (!translation.warning.empty()) append_item(parsed.warning, "; ", translation.warning);
+    for (size_t i = 0; i < translation.doubts.size() && i < kMaxServers; ++i)
+      append_item(parsed.warning, "; ", translation.doubts[i].text, " (the first is assumed)");
     return Reading{std::move(parsed), std::move(translation.doubts)};
   };
   Reading first = read(texts);
@@ -125,18 +127,17 @@ ParsedLogs read_typed_state(std::string_view text, StateSubject subject, LogRead
   std::vector<std::string_view> lines;
   while (!text.empty()) lines.push_back(take_until(text, '\n'));
   auto [parsed, doubts] = log_syntax::read_state(lines, subject, log_syntax::apply_typed_spellings, reading);
-  if (!doubts.empty() && (parsed.error.empty() || doubts[0].place.text <= parsed.error_line))
-    log_syntax::report(parsed, doubts[0]);
+  const auto misread =
+      std::find_if(doubts.begin(), doubts.end(), [](const auto& one) { return !one.is_plausible; });
+  if (misread != doubts.end() && (parsed.error.empty() || misread->place.text <= parsed.error_line))
+    log_syntax::report(parsed, *misread);
   return parsed;
 }
 
 ParsedLogs read_stored_state(std::span<const std::string_view> texts, StateSubject subject,
                              LogReading& reading) {
-  auto [parsed, doubts] = log_syntax::read_state(
-      texts, subject, [](log_syntax::Layout&) {}, reading);
-  for (const log_syntax::Finding& doubt :
-       std::span(doubts).first(std::min<size_t>(doubts.size(), kMaxServers)))
-    append_item(parsed.warning, "; ", doubt.text, " (the first is assumed)");
+  const auto unchanged = [](log_syntax::Layout&) {};
+  ParsedLogs parsed = log_syntax::read_state(texts, subject, unchanged, reading).parsed;
   refuse_decided_indexes(parsed, reading);
   return parsed;
 }

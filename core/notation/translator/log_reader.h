@@ -13,7 +13,7 @@ inline StateSubject state_subject_of(const ProtocolInfo& protocol) {
   return protocol.supports.initial_acceptors ? StateSubject::acceptors : StateSubject::logs;
 }
 
-/// Reads what a user types into Solve or Setup. A line with two readings is an error.
+/// Reads what a user types into Solve or Setup. Of two readings, it keeps a plausible one, and warns.
 ParsedLogs read_typed_state(std::string_view text, StateSubject subject, LogReading& reading);
 /// Reads the texts of a scenario or an assignment. These must go on working, so a line with two readings
 /// keeps the one that it has always had, and gets a warning.

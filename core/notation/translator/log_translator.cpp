@@ -75,7 +75,7 @@ class LogTranslator {
     place_ = row.place;
     is_table_row_ = row.is_table_row;
     if (!row.error.empty()) return fail(row.error);
-    if (!row.doubt.empty()) result_.doubts.push_back({place_, row.doubt});
+    if (!row.doubt.empty()) result_.doubts.push_back({place_, row.doubt, true});
     if (subject_ == StateSubject::acceptors && layout_.first_index > 1)
       return fail("an acceptor has no indexes; remove the heading");
     items_.begin_row(row, words_);
@@ -167,9 +167,10 @@ class LogTranslator {
            (name && previous && name->prefix == previous->prefix && !is_item_in_series());
   }
 
-  /// Matches "Follower 1:", but not the entry with a command in "Leader 1:x".
+  /// Matches "Follower 1:" and "Follower A:", but not the entry with a command in "Leader 1:x".
   [[nodiscard]] bool begins_numbered_role() const {
-    return is_role(peek().text) && !peek().has_colon && whole_number(peek(1).text) && peek(1).has_colon &&
+    return is_role(peek().text) && !peek().has_colon &&
+           (whole_number(peek(1).text) || peek(1).text.size() == 1) && peek(1).has_colon &&
            !is_plain_word(peek(2));
   }
 
@@ -253,6 +254,9 @@ class LogTranslator {
         has_verb || (is_plain_word(word) && !is_acceptor_step(word.text)))
       return fail(concat(quote(word.text), " is not understood; write '", log.name,
                          " is down' for a crash, and anything else in ", log.name, "'s own line"));
+    if (!words_.previous().has_colon && words_.at == 2 && is_role(logs_.back().name))
+      return fail(concat("this line names the ", ascii_lowercase(logs_.back().name),
+                         ", which is not an input; put '# ' before it"));
     return fail(
         concat("server ", words_.previous().text, " has two logs; remove one, or join the two lines"));
   }

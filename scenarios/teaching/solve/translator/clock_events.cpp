@@ -1,6 +1,5 @@
 // Reads the statements that say which events a process has: "P1: a send(m1) b", "P1 sends m1 to P2".
 #include <algorithm>
-#include <set>
 
 #include "base/ascii.h"
 #include "base/text.h"
@@ -245,9 +244,9 @@ Result<void> EventReader::read_list() {
   if (!is(0, kWord) || !is(at_, kEnd))
     if (Result<void> selected = execution_.add_process(process_, statement.line); !selected) return selected;
   if (!statement.dropped_name.empty() && !statement.has(kVerb | kEventNoun))
-    return refuse(statement.line,
-                  concat(quote(statement.dropped_name), " could be an event of ", process_,
-                         " or a remark; put an event's name in quotation marks, and # before a remark"));
+    execution_.warn(Reading::dropped_name,
+                    concat(quote(statement.dropped_name),
+                           " is read as a remark; put it in quotation marks if it is an event"));
   const bool continues = at_ == 0;
   is_open_ = statement.ends_with(kSeparator | kColon | kArrow) || is(at_, kEnd) || (is_open_ && continues);
   for (uint32_t count = 0; !is(at_, kEnd);) {
@@ -295,28 +294,21 @@ Result<void> EventReader::read() {
   std::vector<std::pair<const Statement*, std::string>> headings;  // Each is a process if events follow.
   std::vector<uint32_t> sections, parts;  // Those in which each process first appears.
   uint32_t interruptions = 0;
-  std::set<std::string> mentioned;  // The names in the messages so far.
   for (Statement& statement : statements_) {
     statement_ = &statement;
     if (!read_opening()) {
       process_.clear();
       ++interruptions;
-      if (statement.is_question || statement.begins_with_order || statement.has(kCompare | kCut | kStart))
-        continue;
-      for (const Word& word : statement.words)
-        if ((word.kind & kAnyName) != 0) mentioned.insert(word.text);
       continue;
     }
-    // A list that goes on after a heading or a message may belong to another execution, unless a message has
-    // already named its next event.
-    const bool is_awaited = at_ < statement.size() && mentioned.contains(statement.words[at_].text);
+    // A list that goes on after a heading or a message may belong to another execution. After "(b)", it does.
     const uint32_t row = execution_.find_process(process_), section = statement.part + interruptions;
-    if (row < sections.size() && sections[row] != section &&
-        ((execution_.processes[row].is_listed && !is_awaited) || statement.part > parts[row]))
+    if (row < sections.size() && statement.part > parts[row])
       return refuse(statement.line,
-                    concat(process_,
-                           " appears again, so this could continue it or begin a second execution; list all "
-                           "its events on one line, or type one execution at a time"));
+                    concat(process_, " appears again in another part; type one execution at a time"));
+    if (row < sections.size() && sections[row] != section && execution_.processes[row].is_listed)
+      execution_.warn(Reading::continued, concat(process_, " appears again on line ", statement.line,
+                                                 ", which is read as more of its events"));
     if (Result<void> done = read_list(); !done) return done;
     if (execution_.find_process(process_) == kNone) {
       headings.emplace_back(&statement, process_);

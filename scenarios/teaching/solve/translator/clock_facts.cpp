@@ -165,7 +165,8 @@ Result<void> FactReader::read_messages() {
     add_skipped(execution_.skipped, statement.line, "order");
   }
   if (statement.has_enumerator && has_bare_messages_)
-    return refused("this could be a message or a question; remove its label, or end a question with ?");
+    execution_.warn(Reading::labelled_arrow,
+                    concat("line ", statement.line, " is read as a message; end a question with ?"));
   for (size_t at = 0; at < statement.size(); ++at)
     if (statement.matches({kEvent, kOpen | kClose, kEvent}, at)) return unreadable(fix);  // As in "a < b".
   has_messages_ = true;

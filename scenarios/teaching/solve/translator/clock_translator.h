@@ -26,6 +26,9 @@ enum class Reading : uint8_t {
   receives_and_sends,
   claim,
   start_clocks,
+  continued,
+  dropped_name,
+  labelled_arrow,
 };
 
 /// An execution for plain_lines() to write. Its events are in the order of the text until arrange_events().

@@ -143,8 +143,9 @@ class MessageTranslator {
       result_.numbers.push_back(step.line);
     }
     if (listing_line_ == 0)
-      result_.warning =
-          "only the receivers count as acceptors; if there are more, list all, as in 'acceptors: K, L, M'";
+      append_item(
+          result_.warning, "; ",
+          "only the receivers count as acceptors; if there are more, list all, as in 'acceptors: K, L, M'");
     if (has_replies_)
       append_item(result_.warning, "; ", "typed replies are skipped, because Solve works them out");
     for (const std::string& name : acceptors_)
@@ -195,9 +196,7 @@ class MessageTranslator {
     }
     if (const auto number = log_syntax::whole_number(line[0].text);
         number && line[1].is(". )") && *number < std::exchange(last_number_, *number))
-      return line.refuse(
-          "the numbers and the lines give different orders; list the messages in the order in which they "
-          "arrive");
+      result_.warning = "messages arrive in the order of the lines, not of their numbers";
     for (Cursor cursor{&line}; !cursor.done(); cursor.take("; .")) {
       const size_t first = cursor.at;
       MessagePhrase phrase;
