@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "base/ascii.h"
@@ -37,6 +38,10 @@ constexpr size_t kMaxListColumns = 2'000;
 constexpr std::string_view kLabelWords =
     "total totals sum average mean count number of participants students class course group section list "
     "roster end";
+/// With a letter or a number, one of these heads a part of a class.
+constexpr std::string_view kGroupWords =
+    "group section class tutorial lab seminar exercise session team cohort room grupp gruppe groupe grupo "
+    "monday tuesday wednesday thursday friday";
 
 struct Row {
   size_t line = 0;
@@ -193,15 +198,39 @@ bool has_label_words(const ListedStudent& student) {
                      [&](const std::string& word) { return is_label_word(word) || is_ascii_digit(word[0]); });
 }
 
-/// Returns a student whose row looks like a heading or a total, and unlike most others; or null. Below
-/// headings, only its words and signs count.
+bool is_group_word(const std::string& word) {
+  return notation::is_listed(word, kGroupWords);
+}
+
+/// Returns whether the name is one such as "Tutorial A", "Lab 2 Monday" or "Friday".
+bool names_group(const ListedStudent& student) {
+  return std::any_of(student.name_words.begin(), student.name_words.end(), is_group_word) &&
+         std::all_of(student.name_words.begin(), student.name_words.end(), [&](const std::string& word) {
+           return is_group_word(word) || word.size() == 1 ||
+                  std::any_of(word.begin(), word.end(), is_ascii_digit);
+         });
+}
+
+/// Returns whether the name is one such as "Total: 2", "25 enrolled" or "CS101 Fall", but not "Anna Li 2".
+bool has_label_signs(const ListedStudent& student, bool has_headings) {
+  return student.name.find_first_of(":=") != std::string::npos ||
+         (!has_headings && (is_ascii_digit(student.name[0]) ||
+                            std::count_if(student.name.begin(), student.name.end(), is_ascii_digit) > 2));
+}
+
+/// Returns a student whose row is a heading or a total, because it looks like one and unlike most others; or
+/// null.
 const ListedStudent* find_label(std::span<const ListedStudent> students, bool has_headings) {
-  const auto has_signs = [&](const ListedStudent& one) {
-    return one.name.find_first_of(has_headings ? ":=" : "0123456789:=") != std::string::npos;
+  const auto has_signs = [&](const ListedStudent& one) { return has_label_signs(one, has_headings); };
+  const auto has_digit = [&](const ListedStudent& one) {
+    return !has_headings && std::any_of(one.name.begin(), one.name.end(), is_ascii_digit);
   };
-  const auto is_one_word = [](const ListedStudent& one) { return one.name_words.size() == 1; };
   const bool are_signs_rare =
-      2 * std::count_if(students.begin(), students.end(), has_signs) < std::ssize(students);
+      2 * std::count_if(students.begin(), students.end(),
+                        [&](const ListedStudent& one) { return has_signs(one) || has_digit(one); }) <
+      std::ssize(students);
+  const bool are_groups_rare =
+      2 * std::count_if(students.begin(), students.end(), names_group) <= std::ssize(students);
   // Most rows of a list of groups have the same label. It is their last word, because numbers sort first.
   std::map<std::string_view, size_t> labels;
   for (const ListedStudent& student : students)
@@ -213,21 +242,110 @@ const ListedStudent* find_label(std::span<const ListedStudent> students, bool ha
     // A title or a total may have a number in the column of the IDs, but then its place or its words show it.
     const bool is_outer = &student == &students.back() || (&student == &students.front() && !has_headings);
     const bool says_total = std::count(student.name_words.begin(), student.name_words.end(), "total") != 0;
-    if (!student.number.empty() && !is_outer && !says_total && !is_one_word(student)) continue;
-    if (has_rare_label(student) || (are_signs_rare && has_signs(student))) return &student;
+    if (!student.number.empty() && !is_outer && !says_total && student.name_words.size() > 1) continue;
+    if (has_rare_label(student) || (are_signs_rare && has_signs(student)) ||
+        (are_groups_rare && names_group(student) && student.number.empty() && student.name_words.size() > 1))
+      return &student;
   }
-  const size_t size = students.size();
-  if (has_headings || size < 3) return nullptr;
-  // A blank line sets the first or the last line apart.
-  if (students[size - 2].line - students[1].line == size - 3 &&
-      (size > 3 || students[2].line - students[0].line == 3)) {
-    if (students[1].line > students[0].line + 1) return &students.front();
-    if (students.back().line > students[size - 2].line + 1) return &students.back();
+  return nullptr;
+}
+
+/// Marks the students whose lines stand out, by a blank line or by their shape, although they may well be
+/// names.
+void mark_possible_titles(std::span<ListedStudent> students, bool has_headings) {
+  const auto is_one_word = [](const ListedStudent& one) { return one.name_words.size() == 1; };
+  const auto has_digit = [](const ListedStudent& one) {
+    return std::any_of(one.name.begin(), one.name.end(), is_ascii_digit);
+  };
+  const auto has_number = [](const ListedStudent& one) { return !one.number.empty(); };
+  const auto is_rare = [&](const auto& holds) {
+    return 2 * std::count_if(students.begin(), students.end(), holds) < std::ssize(students);
+  };
+  const bool are_single_words_rare = is_rare(is_one_word), are_digits_rare = is_rare(has_digit),
+             are_numbers_rare = is_rare(has_number);
+  const auto has_group_word = [](const ListedStudent& one) {
+    return std::any_of(one.name_words.begin(), one.name_words.end(), is_group_word);
+  };
+  const bool are_group_words_rare = is_rare(has_group_word);
+  const auto follows_gap = [&](size_t i) {
+    return i > 0 && i < students.size() && students[i].line > students[i - 1].line + 1;
+  };
+  size_t gaps = 0;
+  for (size_t i = 0; i < students.size(); ++i) gaps += follows_gap(i) ? 1 : 0;
+  const bool has_blocks = gaps > 0 && gaps + 1 < students.size();
+  for (size_t i = 0; i < students.size(); ++i) {
+    ListedStudent& student = students[i];
+    const bool begins_block = i == 0 || follows_gap(i);
+    const bool stands_out = !are_numbers_rare || (are_digits_rare && has_digit(student)) ||
+                            (has_blocks && begins_block) ||
+                            (are_single_words_rare && is_one_word(student) && begins_block);
+    student.may_be_title = !has_number(student) && ((stands_out && !has_headings) ||
+                                                    (are_group_words_rare && has_group_word(student)));
   }
-  return is_one_word(students[0]) && students[0].number.empty() &&
-                 std::none_of(students.begin() + 1, students.end(), is_one_word)
-             ? &students.front()
-             : nullptr;
+}
+
+/// Returns whether `word` can be a student's number or login, unlike the 2 of "Anna Li 2" or "Group12".
+bool looks_like_id(std::string_view word) {
+  const auto digits = std::count_if(word.begin(), word.end(), is_ascii_digit);
+  return digits >= 3 || (digits == 2 && word.size() <= 4);
+}
+
+struct NameAndId {
+  std::string name = {};
+  std::string id = {};
+};
+
+/// Splits a name such as "Anna Li (ID: 1002)" or "1002 Anna Li", and drops an e-mail address.
+NameAndId split_name(std::string_view text, bool takes_ids, bool takes_bare_ids) {
+  NameAndId parts;
+  while (!text.empty()) {
+    const bool is_in_brackets = text.find_first_of("([<") == 0;
+    const size_t end = is_in_brackets ? text.find_first_of(")]>") : text.find_first_of(" ([<");
+    const std::string_view part = text.substr(
+        0, end == std::string_view::npos ? end : std::max<size_t>(end + (is_in_brackets ? 1 : 0), 1));
+    text.remove_prefix(part.size());
+    std::string_view word = part.substr(0, part.find_last_not_of(")]>,;:") + 1);
+    word.remove_prefix(word.find_last_of(" ([<:#") + 1);
+    if (part.find('@') != std::string_view::npos) continue;
+    if (takes_ids && parts.id.empty() && (is_in_brackets || takes_bare_ids) && looks_like_id(word))
+      parts.id = word;
+    else
+      parts.name += part;
+  }
+  const size_t first = parts.name.find_first_not_of(" -,;:"), last = parts.name.find_last_not_of(" -,;:");
+  parts.name = first == std::string::npos ? "" : clean_name(parts.name.substr(first, last + 1 - first));
+  return parts;
+}
+
+/// Returns whether the names, split in this way, have IDs that tell the students apart. A year or a course's
+/// code does not, and "Team 101" and "Team 102" are whole names. A bare number counts only if most lines have
+/// one.
+bool has_ids_in_names(const std::vector<ListedStudent>& students, bool takes_bare_ids) {
+  std::set<std::string> ids, names;
+  for (const ListedStudent& student : students) {
+    const NameAndId parts = split_name(student.name, true, takes_bare_ids);
+    if (!parts.id.empty() && (!student.number.empty() || !ids.insert(comparable_id(parts.id)).second))
+      return false;
+    if (comparable_words(parts.name).size() > (students.size() == 1 ? 1 : 0)) names.insert(parts.name);
+  }
+  return !takes_bare_ids || 2 * std::min(ids.size(), names.size()) > students.size();
+}
+
+/// Takes IDs and e-mail addresses out of the names.
+void separate_ids(std::vector<ListedStudent>& students) {
+  const bool takes_bare_ids = has_ids_in_names(students, true),
+             takes_ids = takes_bare_ids || has_ids_in_names(students, false);
+  for (ListedStudent& student : students) {
+    const NameAndId parts = split_name(student.name, takes_ids, takes_bare_ids);
+    if ((parts.id.empty() && student.name.find('@') == std::string::npos) ||
+        comparable_words(parts.name).empty())
+      continue;
+    student.name = parts.name;
+    student.name_words = comparable_words(student.name);
+    if (parts.id.empty()) continue;
+    student.number = parts.id;
+    student.ids.push_back(comparable_id(parts.id));
+  }
 }
 
 /// Without headings, a cell is a name or a part of one, an ID, or an e-mail address.
@@ -237,11 +355,19 @@ Result<std::vector<Field>> fields_in(const Row& row) {
   for (const std::string& cell : row.cells) {
     const bool is_id =
         cell.find(' ') == std::string::npos && std::any_of(cell.begin(), cell.end(), is_ascii_digit);
-    fields.push_back(!has_content(cell) || cell.find('@') != std::string::npos ? Field::other
-                     : is_id                                                   ? Field::id
-                                                                               : Field::name);
+    const bool is_address =
+        cell.find('@') != std::string::npos && cell.find_first_of(" <(", 1) == std::string::npos;
+    fields.push_back(!has_content(cell) || is_address ? Field::other : is_id ? Field::id : Field::name);
     names += fields.back() == Field::name ? 1 : 0;
   }
+  // Beside a cell with the name alone, "Anna Li <al@example.org>" is just an address.
+  const auto has_address = [&](size_t column) { return row.cells[column].find('@') != std::string::npos; };
+  for (size_t column = 0; column < fields.size() && names > 1; ++column)
+    if (fields[column] == Field::name && has_address(column) &&
+        comparable_words(row.cells[column].substr(0, row.cells[column].rfind(' '))).size() > 1) {
+      fields[column] = Field::other;
+      --names;
+    }
   if (names > 2 || std::count(fields.begin(), fields.end(), Field::id) > 1)
     return refuse_row(row.line,
                       "It is unclear which cells are the name and the number. Begin the list with headings "
@@ -376,6 +502,7 @@ Result<std::vector<ListedStudent>> read_class_list(std::string_view text) {
                    [](const ListedStudent& one) { return one.number.empty(); }))
     return refuse_row(students[0].line,
                       "This could be a heading or a student without a number. Use the headings Name and ID.");
+  separate_ids(students);
   // Numbering below headings is how a teacher says that "Group 1" or "Sum" is a student.
   if (const ListedStudent* label = find_label(students, !headings.empty());
       label != nullptr && (headings.empty() || !*is_numbered))
@@ -388,7 +515,18 @@ Result<std::vector<ListedStudent>> read_class_list(std::string_view text) {
                                        : ", or begin the list with the headings Name and ID."));
   if (const Result<void> distinct = check_distinct(students); !distinct)
     return tl::unexpected<Error>(distinct.error());
+  if (!*is_numbered) mark_possible_titles(students, !headings.empty());
   return students;
+}
+
+std::vector<std::string> class_list_warnings(const std::vector<ListedStudent>& students) {
+  constexpr size_t kMaxWarnings = 10;
+  std::vector<std::string> warnings;
+  for (const ListedStudent& student : students)
+    if (student.may_be_title && warnings.size() < kMaxWarnings)
+      warnings.push_back(concat("Line ", student.line, ": ", quote(student.name),
+                                " was read as a student. If it is a title, begin the line with '# '."));
+  return warnings;
 }
 
 }  // namespace paxoscope::grading

@@ -55,13 +55,42 @@ TEST_CASE("class list: names and tables are read as spreadsheets and LMSs save t
   CHECK(students_in("Name\nLi, Anna\n\"Ek, \"\"Bo\"\"\"") == "Li, Anna=; Ek, \"Bo\"=");
 }
 
+TEST_CASE("class list: an ID or an address on a student's line is no part of the name") {
+  for (const std::string text :
+       {"Anna Li (s117)\nBo Ek [s118]", "s117 Anna Li\ns118 Bo Ek", "Name\nAnna Li - s117\nBo Ek - s118",
+        "Anna Li <al@example.org>;s117\nBo Ek be@example.org;s118"})
+    CHECK_MESSAGE(students_in(text) == "Anna Li=s117; Bo Ek=s118", text);
+  CHECK(students_in("Anna Li <al@example.org>\nBo Ek <be@example.org>") == "Anna Li=; Bo Ek=");
+  CHECK(students_in("Anna Li(ID: 1001)\nBo Ek<be@example.org>") == "Anna Li=1001; Bo Ek=");
+  CHECK(students_in("1001 Anna Li\n1002 Lestari") == "Anna Li=1001; Lestari=1002");
+  CHECK(students_in("Anna Li (2024)\nBo Ek (2024)") == "Anna Li (2024)=; Bo Ek (2024)=");
+  CHECK(students_in("Anna Li\nBo Ek (1002)") == "Anna Li=; Bo Ek=1002");
+  CHECK(students_in("Student 101\nStudent 102") == "Student 101=; Student 102=");
+}
+
+TEST_CASE("class list: a line that may be a name is a student, with a warning if it stands out") {
+  const auto doubted = [](const char* text) {
+    std::string lines;
+    for (const std::string& warning : grading::class_list_warnings(required(grading::read_class_list(text))))
+      append_item(lines, "; ", warning.substr(0, warning.find(" was read")));
+    return lines;
+  };
+  CHECK(doubted("Lestari\nAnna Li\nBo Ek") == "Line 1: 'Lestari'");
+  CHECK(doubted("Anna Li\nAnna Li 2\nBo Ek") == "Line 2: 'Anna Li 2'");
+  CHECK(doubted("Distributed Systems\n\nAnna Li\nBo Ek").starts_with("Line 1: 'Distributed Systems'"));
+  CHECK(doubted("Name\nMorning Group\nAnna Li\nBo Ek") == "Line 2: 'Morning Group'");
+  CHECK(doubted("Anna Li\n\nBo Ek\n\nCy Do").empty());
+  CHECK(doubted("Name\nLestari\nAnna Li\nBo Ek").empty());
+}
+
 TEST_CASE("class list: text that could mean two things is refused with its line") {
   for (const auto& bad : std::initializer_list<std::pair<const char*, const char*>>{
            {"", "The class list has no students"},
            {"Nombre,Clave\nAnna Li,17", "Line 1: This could be a heading"},
            {"Anna Li\nName\nBo Ek", "Line 1: This could be a title"},
-           {"Deltagare\nAnna Li\nBo Ek", "Line 1: 'Deltagare' could be a title"},
-           {"Distributed Systems\n\nAnna Li\nBo Ek", "Line 1: 'Distributed Systems' could be"},
+           {"Tutorial A\nAnna Li\nCy Do\n\nTutorial B\nBo Ek", "Line 1: 'Tutorial A' could be a title"},
+           {"Name\nAnna Li\nLab 2 Monday\nBo Ek", "Line 3: 'Lab 2 Monday' could be a title"},
+           {"Distributed Systems 2026\nAnna Li\nBo Ek", "Line 1: 'Distributed Systems 2026' could be"},
            {"Anna Li\nBo Ek\nAntal: 2", "Line 3: 'Antal: 2' could be"},
            {"Name\nAnna Li\nBo Ek\nTotal: 2 enrolled", "Line 4: 'Total: 2 enrolled' could be"},
            {"Total students,2\nAnna Li,17\nBo Ek,18", "Line 1: 'Total students' could be"},
