@@ -14,6 +14,7 @@
 #include "ui/cli/mark.h"
 #include "ui/cli/serve/live_commands.h"
 #include "ui/cli/open.h"
+#include "ui/cli/option_readers.h"
 #include "ui/cli/serve/serve_options.h"
 #include "ui/cli/solve.h"
 #include "ui/cli/test_command.h"
@@ -319,6 +320,7 @@ int dispatch(int argc, char** argv) {
   add(app, code, "check-history", "Check whether a recorded client history is linearizable", check_history, describe_check_history);
   add(app, code, "check-trace", "Check the invariants that a recorded trace can prove or refute", check_trace, describe_check_trace);
   add_server_subcommands(app, code);
+  use_shared_readers(app);
   app.footer("Run 'paxoscope SUBCOMMAND --help' for a subcommand's options.");
   try {
     app.parse(argc, argv);

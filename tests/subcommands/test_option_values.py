@@ -1,0 +1,19 @@
+"""How the subcommands read their options' values. Runs $PAXOSCOPE_PROGRAM, or build/native/paxoscope."""
+
+import json
+import unittest
+
+from test_solve import paxoscope
+
+
+class OptionValues(unittest.TestCase):
+    def test_a_leading_zero_does_not_make_a_number_octal(self):
+        self.assertEqual(len(paxoscope("exam", "--count", "010", "--json").stdout.splitlines()), 10)
+        self.assertEqual(len(paxoscope("exam", "--count=09", "--json").stdout.splitlines()), 9)
+        for seed, read in (("010", 10), ("0", 0), ("00", 0)):
+            report = json.loads(paxoscope("run", "leader-crash", "--seed", seed, "--until", "1ms", "--json").stdout)
+            self.assertEqual(int(report["seed"]), read)
+
+    def test_a_protocol_may_be_written_in_any_case(self):
+        report = json.loads(paxoscope("run", "leader-crash", "--protocol", "OmniPaxos", "--until", "1ms", "--json").stdout)
+        self.assertEqual(report["protocol"], "omnipaxos")
