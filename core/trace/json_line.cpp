@@ -72,11 +72,13 @@ Result<const JsonValue*> JsonLineParser::parse(std::string_view line) {
   line_ = line;
   position_ = 0;
   values_.clear();
+  is_too_deep_ = false;
   skip_space();
   if (!line_.substr(position_).starts_with('{')) return fail("expected one JSON object per line");
   if (parse_value({}, 0) && position_ == line_.size()) return values_.data();
   if (values_.size() == kMaxJsonValues)
     return fail(concat("a line may have at most ", kMaxJsonValues, " values"));
+  if (is_too_deep_) return fail(concat("values may be nested at most ", kMaxJsonDepth, " levels deep"));
   if (position_ >= line_.size()) return fail("the line ends before its JSON object does");
   if (line_[position_ - 1] == '\r') return fail("lines must end with LF or CRLF, not with CR alone");
   return fail(concat("invalid JSON at column ", position_ + 1, ": ", quote(line_.substr(position_, 16))));
@@ -84,7 +86,8 @@ Result<const JsonValue*> JsonLineParser::parse(std::string_view line) {
 
 bool JsonLineParser::parse_value(std::string_view key, int depth) {
   skip_space();
-  if (position_ == line_.size() || depth > kMaxJsonDepth || values_.size() == kMaxJsonValues) return false;
+  is_too_deep_ = depth > kMaxJsonDepth;
+  if (position_ == line_.size() || is_too_deep_ || values_.size() == kMaxJsonValues) return false;
   const size_t index = values_.size(), start = position_;
   values_.emplace_back();
   JsonValue value;

@@ -61,6 +61,7 @@ class JsonLineParser {
 
   std::string_view line_;
   size_t position_ = 0;
+  bool is_too_deep_ = false;
   std::vector<JsonValue> values_;
 };
 

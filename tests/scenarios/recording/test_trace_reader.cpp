@@ -150,7 +150,7 @@ TEST_SUITE("trace reader") {
               .starts_with("a.jsonl:2: 'length' must be a whole number"));
     CHECK(error_of(header + jsonl({"{'s':1,'k':'start','t':1e300}"})).starts_with("a.jsonl:2: 't' must be"));
     CHECK(error_of(header + "{\"x\":" + std::string(100'000, '[') + "\n")
-              .starts_with("a.jsonl:2: invalid JSON"));
+              .starts_with("a.jsonl:2: values may be nested at most 32 levels deep"));
     CHECK(error_of(header + std::string((size_t{64} << 20U) + 1, 'x')) ==
           "a.jsonl:2: the line is longer than the limit of 64 MiB");
     std::string many = header;
