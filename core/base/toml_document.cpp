@@ -97,6 +97,7 @@ class TomlParser {
       const size_t bytes = decode_utf8(std::string_view(text_).substr(at_), code);
       if (bytes == 0) return fail(place_, "invalid UTF-8; save the file with UTF-8 encoding");
       const bool line_end = code == '\n' || (code == '\r' && text_[at_ + 1] == '\n');
+      if (code == '\r' && !line_end && text_.find('\n') == std::string::npos) return fail(place_, "the lines end with CR alone; save the file with LF or CRLF line endings");
       if ((code < 0x20 && code != '\t' && !line_end) || code == 0x7f)
         return fail(place_, concat("control character ", code, " is not allowed; use an escape in a quoted string"));
       for (size_t i = 0; i < bytes; ++i) next();

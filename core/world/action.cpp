@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/address.h"
+#include "base/ascii.h"
 #include "base/text.h"
 #include "base/words.h"
 #include "replica/command.h"
@@ -515,6 +516,52 @@ Result<void> parse_amount(Shape shape, std::string_view& rest, Action& action) {
   }
 }
 
+/// `rest` must not be empty.
+Result<Action> parse_arguments(const Verb& verb, std::string_view rest) {
+  Action action;
+  action.kind = verb.kind;
+  if (auto done = parse_subject(verb.shape, rest, action); !done) return tl::unexpected<Error>(done.error());
+  if (auto done = parse_amount(verb.shape, rest, action); !done) return tl::unexpected<Error>(done.error());
+  if (!rest.empty()) return fail(concat("unexpected ", quote(rest), " at the end of the action; expected something like: ", verb.example));
+  return action;
+}
+
+/// Returns the verbs that accept these arguments.
+std::vector<std::string_view> verbs_taking(std::string_view arguments) {
+  std::vector<std::string_view> verbs;
+  for (const Verb& verb : kVerbs) {
+    // A proposal takes any text, so it fits only what looks like a write.
+    if (arguments.empty() || (verb.shape == Shape::server_text && arguments.find('=') == std::string_view::npos)) continue;
+    if (parse_arguments(verb, arguments)) verbs.emplace_back(verb.name);
+  }
+  return verbs;
+}
+
+/// Adds the verb's form to an error in its arguments, and the few other verbs that would accept them.
+std::string with_advice(std::string error, const Verb& verb, std::string_view arguments) {
+  constexpr size_t kMaxSuggestions = 3;
+  if (error.find(concat(": ", verb.name, " ")) == std::string::npos) error += concat("; the form is: ", verb.example);
+  const std::vector<std::string_view> others = verbs_taking(arguments);
+  for (size_t i = 0; i < others.size() && others.size() <= kMaxSuggestions; ++i)
+    error += concat(i == 0 ? "; did you mean " : " or ", quote(concat(others[i], " ", arguments)), i + 1 == others.size() ? "?" : "");
+  return error;
+}
+
+/// Suggests the verb with the nearest spelling, or else those that accept the arguments.
+std::string unknown_verb_message(std::string_view word, std::string_view arguments) {
+  std::vector<std::string_view> all;
+  for (const Verb& verb : kVerbs) all.emplace_back(verb.name);
+  const std::vector<std::string_view> fitting = verbs_taking(arguments), &candidates = fitting.empty() ? all : fitting;
+  const std::string error = "unknown action " + quote(word);
+  if (word.find("\u00a0") != std::string_view::npos) return error + "; replace its no-break spaces with ordinary ones";
+  if (const Verb* verb = find_verb(candidates.size() == 1 ? candidates[0] : nearest(ascii_lowercase(word), candidates)))
+    return concat(error, "; did you mean '", verb->name, "', as in: ", verb->example);
+  std::string names;
+  for (const std::string_view name : candidates) append_item(names, ", ", name);
+  return concat(error, fitting.empty() ? "; the actions are " : concat("; the actions that take ", quote(arguments), " are "), names,
+                ", as in: ", fitting.empty() ? kVerbs[0].example : concat(fitting[0], " ", arguments));
+}
+
 std::string link_text(const Action& action) {
   if (action.a == 0) return "all";
   std::string text = letter(action.a) + (action.directed ? ">" : "-") + letter(action.b);
@@ -608,15 +655,12 @@ Result<Action> parse_action(std::string_view text) {
     hold_us = *duration;
     word = take_word(rest);
   }
-  const Verb* verb = find_verb(word);
-  if (verb == nullptr) return fail("unknown action " + quote(word));
+  const Verb* verb = find_verb(ascii_lowercase(word));
+  if (verb == nullptr) return fail(unknown_verb_message(word, rest));
   if (rest.empty()) return fail(concat("'", word, "' needs arguments, as in: ", verb->example));
-  Action action;
-  action.kind = verb->kind;
-  action.hold_us = hold_us;
-  if (auto done = parse_subject(verb->shape, rest, action); !done) return tl::unexpected<Error>(done.error());
-  if (auto done = parse_amount(verb->shape, rest, action); !done) return tl::unexpected<Error>(done.error());
-  if (!rest.empty()) return fail(concat("unexpected ", quote(rest), " at the end of the action; expected something like: ", verb->example));
+  Result<Action> action = parse_arguments(*verb, rest);
+  if (!action) return fail(with_advice(action.error().text, *verb, rest));
+  action->hold_us = hold_us;
   return action;
 }
 

@@ -8,6 +8,39 @@
 #include "world/initial_logs.h"
 
 namespace paxoscope {
+namespace {
+
+/// Returns the letter of the one server that `word` names in any case, or the empty string.
+std::string letter_ignoring_case(const std::string& word, const std::vector<std::string>& names) {
+  const auto matches = [&](const std::string& name) {
+    return ascii_lowercase(name) == ascii_lowercase(word);
+  };
+  const auto exact = std::find(names.begin(), names.end(), word);
+  const auto name = exact != names.end() ? exact : std::find_if(names.begin(), names.end(), matches);
+  if (name == names.end()) return word.size() == 1 && parse_server(capital(word)) ? capital(word) : "";
+  if (name != exact && std::count_if(names.begin(), names.end(), matches) > 1) return "";
+  return server_label(static_cast<ServerId>(name - names.begin() + 1));
+}
+
+/// Corrects the case of the servers, and perhaps of the other words. It works from the left and stops as soon
+/// as `is_valid` accepts the text, so a command keeps its case.
+std::string with_usual_case(std::string_view text, const std::vector<std::string>& names,
+                            bool changes_keywords, bool (*is_valid)(std::string_view)) {
+  std::string corrected(text);
+  for (size_t at = 0; at < corrected.size(); ++at) {
+    size_t end = at;
+    while (end < corrected.size() && is_ascii_alphanumeric(corrected[end])) ++end;
+    const std::string word = corrected.substr(at, end - at);
+    std::string usual = letter_ignoring_case(word, names);
+    if (usual.empty()) usual = changes_keywords ? ascii_lowercase(word) : word;
+    corrected.replace(at, word.size(), usual);
+    at += usual.size();
+    if (usual != word && is_valid(corrected)) break;
+  }
+  return corrected;
+}
+
+}  // namespace
 
 std::vector<std::string> names_in_logs(const WorldConfig& config) {
   const std::vector<InitialLog>& logs = config.initial_logs;
@@ -37,7 +70,7 @@ std::string action_sentence(const Action& action, const std::vector<std::string>
 std::string with_server_letters(std::string_view text, const std::vector<std::string>& names,
                                 bool (*is_valid)(std::string_view)) {
   std::string lettered(text);
-  if (names.empty() || is_valid(text)) return lettered;
+  if (is_valid(text)) return lettered;
   for (size_t at = 0; at < lettered.size(); ++at) {
     size_t end = at;
     while (end < lettered.size() && is_ascii_alphanumeric(lettered[end])) ++end;
@@ -48,9 +81,13 @@ std::string with_server_letters(std::string_view text, const std::vector<std::st
       continue;
     }
     lettered.replace(at, end - at, server_label(static_cast<ServerId>(name - names.begin() + 1)));
-    if (is_valid(lettered)) break;
+    if (is_valid(lettered)) return lettered;
   }
-  return lettered;
+  // If nothing helps, the error is about the text with its servers corrected.
+  const std::string with_servers = with_usual_case(text, names, false, is_valid);
+  if (is_valid(with_servers)) return with_servers;
+  const std::string with_keywords = with_usual_case(text, names, true, is_valid);
+  return is_valid(with_keywords) ? with_keywords : with_servers;
 }
 
 Result<ServerId> parse_server(std::string_view text, const std::vector<std::string>& names) {

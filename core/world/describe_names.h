@@ -35,7 +35,8 @@ std::string describe_action(const Action& action, const std::vector<std::string>
 std::string action_sentence(const Action& action, const std::vector<std::string>& names);
 
 /// Replaces the names in an action, a condition or a claim with letters, from the left, and only until
-/// `is_valid` accepts the text. So the value in "propose S1 S2" stays S2.
+/// `is_valid` accepts the text. So the value in "propose S1 S2" stays S2. If that is not enough, it corrects
+/// the case of the servers and keywords in the same way.
 std::string with_server_letters(std::string_view text, const std::vector<std::string>& names,
                                 bool (*is_valid)(std::string_view));
 /// Reads a server's letter, number or name.

@@ -13,9 +13,12 @@ using namespace paxoscope;
 
 namespace {
 
+/// Leaves out the advice that follows the cause, which test_typed_steps.cpp covers.
 std::string parse_error_of(const std::string& text) {
   const auto action = parse_action(text);
-  return action ? "" : action.error().text;
+  if (action) return "";
+  const std::string& error = action.error().text;
+  return error.substr(0, std::min({error.find("; the form is"), error.find("; did you mean"), error.find("; the actions")}));
 }
 
 std::string rewritten(const std::string& text) {

@@ -1,6 +1,7 @@
 // Scenario files: TOML to Scenario, with bounds on everything. web/docs/scenarios.md is the reference for people.
 #include <algorithm>
 
+#include "base/ascii.h"
 #include "base/text.h"
 #include "base/words.h"
 #include "protocols.h"
@@ -23,6 +24,10 @@ constexpr TimeUs kSecondUs = 1'000'000;
 class Loader : private StepReader {
  public:
   Scenario load(const TomlNode& root) {
+    if (const TomlNode* servers = root.get("servers")) {
+      reader_.report(*servers, "'servers' belongs below [cluster]");
+      return std::move(scenario_);
+    }
     reader_.check_keys(root, "in the scenario",
                        {"title", "topic", "summary", "protocols", "duration", "without", "cluster", "network", "disk", "options",
                         "client", "step", "expect", "lesson", "task", "concept", "right", "region", "server", "optimizations",
@@ -63,11 +68,12 @@ class Loader : private StepReader {
     read_narration(root, "summary", scenario_.summary, kMaxTextBytes, true);
     reader_.duration(root, "duration", scenario_.duration_us, 1000, kMaxScenarioDurationUs);
     for (const TomlString& id : reader_.strings(root, "protocols", 16)) {
-      if (find_protocol(id.text) == nullptr)
+      const std::string protocol = ascii_lowercase(id.text);
+      if (find_protocol(protocol) == nullptr)
         reader_.report(*id.node, concat("unknown protocol ", quote(id.text), "; known: ", protocol_list()));
-      else if (std::count(scenario_.protocols.begin(), scenario_.protocols.end(), id.text) != 0)
+      else if (std::count(scenario_.protocols.begin(), scenario_.protocols.end(), protocol) != 0)
         reader_.report(*id.node, concat("protocol ", quote(id.text), " is named twice"));
-      scenario_.protocols.emplace_back(id.text);
+      scenario_.protocols.push_back(protocol);
     }
     if (const TomlNode* node = root.get("protocols"); node != nullptr && scenario_.protocols.empty())
       reader_.report(*node, "'protocols' must name at least one protocol");
@@ -93,7 +99,7 @@ class Loader : private StepReader {
     right.seed = read_seed(table);
     const auto id = reader_.string(table, "protocol");
     if (!id) return;
-    right.protocol = id->text;
+    right.protocol = ascii_lowercase(id->text);
     if (std::count(scenario_.protocols.begin(), scenario_.protocols.end(), right.protocol) == 0)
       reader_.report(*id->node, concat("protocol ", quote(id->text), " must also be listed in 'protocols'"));
   }
@@ -165,6 +171,10 @@ class Loader : private StepReader {
       for (ServerId id = 1; id <= static_cast<ServerId>(*count); ++id) world().servers.push_back(id);
       return;
     }
+    for (const TomlString& name : reader_.server_names(table, "servers", kMaxServers))
+      if (!parse_server(name.text, {}))
+        return reader_.report(*name.node, concat(quote(name.text), " is not a server (A to P); to name the servers, write their number, as in "
+                                                                   "servers = 3, and add names = [\"S1\", \"S2\", \"S3\"]"));
     read_names(table, "servers", world().servers);
   }
 

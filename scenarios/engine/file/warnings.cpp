@@ -40,7 +40,12 @@ std::string unintended_effect(std::string_view command) {
   }
   if (operation.key.find_first_of(" (") != std::string_view::npos || operation.key.ends_with(':'))
     return concat("uses the key ", quote(operation.key));
-  return operation.value.starts_with(' ') || operation.value.starts_with('=')
+  // In "x=1, y=2" and "x=1; get x", a second command has become a part of the value.
+  const size_t end = operation.value.find_first_of(",; ");
+  const bool has_second = end != std::string_view::npos && operation.kind != OperationKind::cas &&
+                          (operation.value.find('=', end) != std::string_view::npos ||
+                           operation.value.find(" get ", end) != std::string_view::npos);
+  return operation.value.starts_with(' ') || operation.value.starts_with('=') || has_second
              ? concat("writes the value ", quote(operation.value))
              : "";
 }
