@@ -38,14 +38,14 @@ TEST_SUITE("check-history") {
       CHECK(lines(outcome.out) == 1);
       const Json json = Json::parse(outcome.out);
       CHECK(keys(json) == std::vector<std::string>{"cannot_be_ordered", "failing_prefix", "file", "keys",
-                                                   "linearizable", "model", "operations"});
+                                                   "linearizable", "model", "operations", "orders"});
       CHECK(json["file"] == path);
       CHECK(json["model"] == model);
       CHECK(json["linearizable"] == false);
       CHECK(json["operations"] == 4);
       CHECK(json["keys"] == 1);
       CHECK(json["failing_prefix"] == Json{{"event", 6}, {"line", 6}, {"shortest", true}});
-      REQUIRE(json["cannot_be_ordered"].size() == 1);
+      REQUIRE(json["cannot_be_ordered"].size() == 3);
       CHECK(json["cannot_be_ordered"][0] ==
             Json{{"process", 1}, {"f", "read"}, {"value", 1}, {"invoked_line", 5}, {"returned_line", 6}});
     }

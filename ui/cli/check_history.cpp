@@ -49,6 +49,7 @@ std::vector<std::string> hints_for(const RecordedHistory& history, const Lineari
                                    const CheckHistoryArguments& arguments) {
   if (result.verdict != Linearizable::no) return {};
   std::vector<std::string> hints;
+  if (std::string hint = histories::failed_write_hint(history, result); !hint.empty()) hints.push_back(std::move(hint));
   const auto initial = arguments.initial ? std::nullopt : histories::suggest_initial_value(history, result, budget_for(history, arguments));
   if (initial) {
     const bool plain = initial->find_first_of("\"[{#\\") == std::string::npos;
@@ -59,6 +60,17 @@ std::vector<std::string> hints_for(const RecordedHistory& history, const Lineari
   if (histories::fails_at_null_read(history, result))
     hints.emplace_back("a read of null counts as \"the key is absent\". If it means \"result unknown\", as in Knossos, pass --null-reads any.");
   return hints;
+}
+
+/// Narrowing a conflict checks the key's operations up to 32 times, so after very many it has only the failing one.
+histories::Conflict reported_conflict(const RecordedHistory& history, const LinearizabilityResult& result, const LinearizabilityBudget& budget) {
+  constexpr size_t kMaxNarrowedOperations = 2'000;
+  if (result.verdict != Linearizable::no) return {};
+  const uint64_t key = history.operations[result.failing_operation].key;
+  const auto earlier = static_cast<size_t>(std::count_if(history.operations.begin(), history.operations.end(), [&](const HistoryOperation& operation) {
+    return operation.key == key && operation.returned < result.failing_event;
+  }));
+  return earlier <= kMaxNarrowedOperations ? histories::find_conflict(history, result, budget) : histories::Conflict{{result.failing_operation}, false, earlier};
 }
 
 int print_verdict(const HistoryReport& report, const LinearizabilityBudget& budget, const CheckHistoryArguments& arguments) {
@@ -95,12 +107,14 @@ int check_file(const std::string& path, const CheckHistoryArguments& arguments, 
   const LinearizabilityBudget budget = budget_for(*history, arguments);
   const LinearizabilityResult result = history->check(history->initial, budget);
   const std::vector<std::string> hints = hints_for(*history, result, arguments);
+  for (const std::string& warning : history->warnings) print_safe_line(stderr, concat("paxoscope: warning: ", path, ": ", warning));
   const bool sequential = arguments.consistency == "sequential";
-  int code = sequential ? kHeld : print_verdict({path, *history, result, hints}, budget, arguments);
+  const histories::Conflict conflict = reported_conflict(*history, result, budget);
+  int code = sequential ? kHeld : print_verdict({path, *history, result, hints, conflict}, budget, arguments);
   if (!sequential && arguments.html.empty()) return code;
   const histories::CheckedHistory checked(path == "-" ? "Standard input" : path, std::move(*history), result, budget,
                                           sequential ? histories::Consistency::sequential : histories::Consistency::linearizable);
-  if (checked.sequential) code = print_sequential_verdict({path, checked.history, result, hints}, *checked.sequential, budget, arguments.json);
+  if (checked.sequential) code = print_sequential_verdict({path, checked.history, result, hints, conflict}, *checked.sequential, budget, arguments.json);
   if (arguments.html.empty()) return code;
   std::ofstream file(arguments.html, std::ios::binary | std::ios::trunc);
   if (!(file << histories::history_html(checked)).flush()) return bad_input(concat("cannot write ", arguments.html, ": ", std::strerror(errno)));

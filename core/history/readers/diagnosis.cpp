@@ -129,6 +129,26 @@ bool fails_at_null_read(const RecordedHistory& history, const LinearizabilityRes
          history.records[result.failing_operation].value == "null";
 }
 
+std::string failed_write_hint(const RecordedHistory& history, const LinearizabilityResult& result) {
+  const HistoryOperation& failing = history.operations[result.failing_operation];
+  if (failing.kind != HistoryKind::read && failing.applied != Applied::yes) return {};
+  const HistoryValue& seen = failing.kind == HistoryKind::cas ? failing.expected : failing.value;
+  const auto has_written_it = [&](const HistoryOperation& other) {
+    return other.key == failing.key && other.kind != HistoryKind::read && other.applied != Applied::no &&
+           other.value == seen && other.invoked < failing.returned;
+  };
+  const auto failed =
+      std::find_if(history.failed_writes.begin(), history.failed_writes.end(), [&](const FailedWrite& write) {
+        return write.key == failing.key && write.value == seen && write.invoked < failing.returned;
+      });
+  if (failed == history.failed_writes.end() || seen.digest == history.initial ||
+      std::any_of(history.operations.begin(), history.operations.end(), has_written_it))
+    return {};
+  return concat(
+      "The value that was read comes only from a write that line ", failed->line,
+      " records as failed. If that write may have taken effect, as after a timeout, record it as info.");
+}
+
 std::string recorded_name(const std::string& json) {
   if (!json.starts_with('"')) return json;
   const nlohmann::json value = nlohmann::json::parse(json, nullptr, /*allow_exceptions=*/false);
@@ -144,6 +164,7 @@ std::string operation_text(const RecordedHistory& history, uint32_t index) {
   if (operation.applied != Applied::unknown)
     text += operation.applied == Applied::yes ? ", applied" : ", not applied";
   if (operation.pending()) return concat(text, ", outcome unknown, invoked on line ", record.invoked_line);
+  if (record.is_whole_line) return concat(text, ", line ", record.invoked_line);
   if (shares_line(record)) return concat(text, ", events ", operation.invoked, " to ", operation.returned);
   return concat(text, ", lines ", record.invoked_line, " to ", record.returned_line);
 }

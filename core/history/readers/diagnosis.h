@@ -36,12 +36,15 @@ std::optional<std::string> suggest_initial_value(const RecordedHistory& history,
                                                  const LinearizabilityBudget& budget);
 /// Returns whether the violation in `result` is a read of null, which may mean that its result is unknown.
 bool fails_at_null_read(const RecordedHistory& history, const LinearizabilityResult& result);
+/// If the failing operation in `result` saw a value that only failed operations wrote, returns a sentence
+/// that says so. Otherwise returns the empty string.
+std::string failed_write_hint(const RecordedHistory& history, const LinearizabilityResult& result);
 
 /// Returns a recorded key or process, without quotes if it is a string.
 std::string recorded_name(const std::string& json);
 /// Returns whether line numbers fail to locate the operation, because its file has several events on a line.
 inline bool shares_line(const RecordedOperation& record) {
-  return record.invoked_line == record.returned_line;
+  return record.invoked_line == record.returned_line && !record.is_whole_line;
 }
 /// Returns, for example, "process 3: read 4, lines 90 to 93".
 std::string operation_text(const RecordedHistory& history, uint32_t index);

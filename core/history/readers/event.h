@@ -45,6 +45,8 @@ void change_scalars(Value& value, const Change& change) {
 struct Event {
   Value fields;       ///< An object with Jepsen's field names: process, type, f, value.
   uint32_t line = 0;  ///< The line on which the event starts.
+  uint32_t lane = 0;  ///< Keeps apart the operations of one client that overlap, which only records may do.
+  bool is_whole_line = false;  ///< It comes from a record that has its line to itself.
 
   /// The field with this name, or nullptr.
   const Value* find(const char* name) const {

@@ -91,9 +91,13 @@ Result<void> HistoryBuilder::add(const Event& event) {
 /// `type` is null unless the event is an invocation.
 Result<void> HistoryBuilder::dispatch(const Event& event, const OperationType* type) {
   const Value* name = event.find("process");
+  if (name == nullptr && event.find("type") == nullptr)
+    return fail(
+        "an event needs \"process\" and \"type\", and a record of a whole operation needs \"call\" and "
+        "\"return\"");
   if (name == nullptr || !(name->is_number_integer() || has_text(*name)))
     return fail("\"process\" must be a whole number or a name");
-  const uint32_t process = process_index(*name);
+  const uint32_t process = process_index(*name, event.lane);
   if (type != nullptr) return invoke(event, process, *type);
   const std::string_view outcome = event.word("type");
   if (outcome.empty()) return fail("\"type\" must be invoke, ok, fail or info");
@@ -135,6 +139,9 @@ Result<void> HistoryBuilder::invoke(const Event& event, uint32_t process, const 
   record.f = type.f;
   record.process = process;
   record.invoked_line = event.line;
+  record.is_whole_line = event.is_whole_line;
+  has_lanes_ = has_lanes_ || event.lane != 0;
+  times_.add_invocation(event, process);
   if (auto read = read_argument(argument, operation, record); !read) return read;
   only_reads_and_writes_ = only_reads_and_writes_ && type.in_register;
   has_appends_ = has_appends_ || type.kind == HistoryKind::append;
@@ -181,11 +188,14 @@ Result<void> HistoryBuilder::complete(const Event& event, size_t index, std::str
   if (key != nullptr && !key->is_null() && !workload_.independent && key_index(key) != operation.key)
     return fail(concat("\"key\" differs from the invocation on line ", record.invoked_line));
 
+  times_.add_completion(event, record.process);
   const bool cas = operation.kind == HistoryKind::cas;
   const bool mismatch = outcome == "fail" && cas && options_.failed_cas_is_mismatch;
   if (outcome != "ok" && !mismatch) {
     failed_[index] = outcome == "fail";
     record.abandoned = events_;
+    if (failed_[index] && operation.kind != HistoryKind::read)
+      history_.failed_writes.push_back({operation.key, operation.value, operation.invoked, event.line});
     return {};
   }
   operation.returned = events_;
@@ -236,9 +246,9 @@ void HistoryBuilder::note_observed(const Value& value) {
   if (workload_.model == HistoryModel::kv) observed_.add(kv_text(value));
 }
 
-uint32_t HistoryBuilder::process_index(const Value& process) {
-  const auto [entry, added] =
-      process_indexes_.try_emplace(identity_of(process), static_cast<uint32_t>(open_.size()));
+uint32_t HistoryBuilder::process_index(const Value& process, uint32_t lane) {
+  const auto [entry, added] = process_indexes_.try_emplace(concat(lane, " ", identity_of(process)),
+                                                           static_cast<uint32_t>(open_.size()));
   if (added) {
     open_.push_back(kIdle);
     history_.processes.push_back(to_json_text(process));
@@ -272,6 +282,11 @@ RecordedHistory HistoryBuilder::finish() && {
   if (!unknown_is_a_value_)
     for (const size_t index : unknown_reads_) history_.operations[index].value_seen = false;
   drop_failed();
+  if (std::optional<std::string> warning = times_.warning()) history_.warnings.push_back(std::move(*warning));
+  if (has_lanes_)
+    history_.warnings.emplace_back(
+        "Some operations of one client overlap or have equal times, so they count as concurrent, also for "
+        "sequential consistency.");
   history_.nemesis = std::move(nemesis_).finish();
   if (has_appends_) history_.observed = std::move(observed_);
   if (!options_.model && history_.model == HistoryModel::cas_register && only_reads_and_writes_)

@@ -5,6 +5,7 @@
 
 #include "history/readers/event.h"
 #include "history/readers/nemesis_tracker.h"
+#include "history/readers/time_order.h"
 #include "history/readers/workload.h"
 
 namespace paxoscope::histories {
@@ -29,7 +30,7 @@ class HistoryBuilder {
   Result<void> read_result(const Event& event, size_t index);
   Result<HistoryValue> to_value(const Value& value) const;
   void note_observed(const Value& value);
-  uint32_t process_index(const Value& process);
+  uint32_t process_index(const Value& process, uint32_t lane);
   uint64_t key_index(const Value* key);
   void drop_failed();
 
@@ -45,8 +46,10 @@ class HistoryBuilder {
   bool unknown_is_a_value_ = false;    ///< The string "unknown" is written somewhere in the history.
   bool only_reads_and_writes_ = true;
   bool has_appends_ = false;
+  bool has_lanes_ = false;
   ObservedPrefixes observed_;
   NemesisTracker nemesis_;
+  TimeOrder times_;
 };
 
 }  // namespace paxoscope::histories

@@ -1,6 +1,7 @@
 #include "history/readers/history_reader.h"
 
 #include "history/readers/history_builder.h"
+#include "history/readers/operation_records.h"
 
 namespace paxoscope::histories {
 
@@ -64,14 +65,25 @@ Result<RecordedHistory> read_input(TextInput& input, const ReadOptions& options)
   const Format format = detect_format(input);
   const std::string start(input.lookahead(64));
   DetectingBuilder builder(input, format, options);
-  const Result<void> read =
-      read_events(input, format, [&](Event event) { return builder.add(std::move(event)); });
+  const EventSink add_event = [&](Event event) { return builder.add(std::move(event)); };
+  OperationRecords records;
+  std::optional<bool> has_records;  // The first event decides.
+  Result<void> read = read_events(input, format, [&](Event event) {
+    if (!has_records) has_records = is_operation_record(event);
+    return *has_records ? records.add(event) : add_event(std::move(event));
+  });
+  if (read) read = records.replay(add_event);
   // To a parser, input that failed looks truncated, so the real cause takes precedence.
   if (!input.error().empty()) return fail_at(input.line(), input.error());
   // Events that were held back precede a syntax error in the file.
   if (const auto flushed = builder.flush(); !flushed) return tl::unexpected<Error>(flushed.error());
   if (!read) return tl::unexpected<Error>(read.error());
-  if (std::optional<RecordedHistory> history = builder.finish()) return std::move(*history);
+  if (std::optional<RecordedHistory> history = builder.finish()) {
+    if (records.has_numbered_operations())
+      history->warnings.emplace_back(
+          "The operations 0, 1 and 2 were read as get, put and append, as in Porcupine's key-value model.");
+    return std::move(*history);
+  }
   if (start.empty()) return fail_at(1, "no operations found; the file is empty");
   return fail_at(
       1, concat("no operations found; the file starts with ", quote(start.substr(0, start.find('\n'))),

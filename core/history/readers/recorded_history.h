@@ -44,6 +44,15 @@ struct RecordedOperation {
   uint32_t invoked_line = 0;
   uint32_t returned_line = 0;   ///< 0 if the operation never returned.
   uint64_t abandoned = kNever;  ///< The order number of its `info` completion, if it has one.
+  bool is_whole_line = false;   ///< One line records all of it, and nothing else.
+};
+
+/// A write, an append or a cas that completed with `fail`.
+struct FailedWrite {
+  uint64_t key = 0;
+  HistoryValue value;
+  uint64_t invoked = 0;
+  uint32_t line = 0;  ///< The line of its completion.
 };
 
 /// A time during which a fault of Jepsen's nemesis was in effect, in order numbers.
@@ -64,6 +73,8 @@ struct RecordedHistory {
   std::vector<std::string> keys;  ///< JSON, indexed by `HistoryOperation::key`. Empty for the unnamed key.
   std::optional<ObservedPrefixes> observed;  ///< Set for the kv model if the history has appends.
   std::vector<NemesisInterval> nemesis;
+  std::vector<FailedWrite> failed_writes;
+  std::vector<std::string> warnings;  ///< Sentences on how the file was read. They quote nothing from it.
 
   /// Checks the history, with every key starting at `state`.
   LinearizabilityResult check(HistoryDigest state, const LinearizabilityBudget& budget) const {

@@ -111,6 +111,15 @@ std::string CheckedHistory::summary() const {
 }
 
 std::string CheckedHistory::explanation() const {
+  std::string text = verdict_explanation();
+  if (const std::string hint = result.verdict == Linearizable::no ? failed_write_hint(history, result) : "";
+      !hint.empty())
+    append_item(text, " ", hint);
+  for (const std::string& warning : history.warnings) append_item(text, " ", warning);
+  return text;
+}
+
+std::string CheckedHistory::verdict_explanation() const {
   if (history.operations.empty())
     return "No client operation in this file can have taken effect, so there is nothing to order.";
   if (sequential) return explain_sequential(*this, *sequential);

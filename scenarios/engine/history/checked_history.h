@@ -46,6 +46,9 @@ struct CheckedHistory {
   std::optional<SequentialResult> sequential;  ///< Set for Consistency::sequential.
   /// Each operation's position in the sequential order, from 1, or 0 if it has none. Empty without an order.
   std::vector<uint32_t> positions;
+
+ private:
+  [[nodiscard]] std::string verdict_explanation() const;
 };
 
 /// Returns text from a file as one line of at most `max_characters` characters, with "…" in place of its

@@ -34,6 +34,30 @@ Json operation_json(const histories::RecordedHistory& history, uint32_t index) {
   return json;
 }
 
+/// Returns the failing operation, and then the others that the conflict needs.
+std::vector<uint32_t> accused_operations(const HistoryReport& report) {
+  std::vector<uint32_t> operations = {report.result.failing_operation};
+  for (const uint32_t index : report.conflict.operations)
+    if (index != operations.front()) operations.push_back(index);
+  return operations;
+}
+
+/// Returns the JSON text of each key's order. It is built as text, because it can have millions of
+/// operations.
+std::string orders_text(const histories::RecordedHistory& history, const LinearizabilityResult& result) {
+  std::string orders;
+  for (const KeyOrder& key : result.keys) {
+    const Json head{{"key", history.keys[key.key].empty() ? Json() : parse_recorded(history.keys[key.key])},
+                    {"complete", result.verdict == Linearizable::yes}};
+    std::string text = json_line(head), operations;
+    text.pop_back();
+    for (const uint32_t index : key.order)
+      append_item(operations, ",", json_line(operation_json(history, index)));
+    append_item(orders, ",", text, ",\"operations\":[", operations, "]}");
+  }
+  return concat("[", orders, "]");
+}
+
 void add_sequential_json(const histories::RecordedHistory& history, const SequentialResult& sequential,
                          Json& json) {
   json["sequentially_consistent"] = nullptr;
@@ -55,21 +79,25 @@ void add_sequential_json(const histories::RecordedHistory& history, const Sequen
 }  // namespace
 
 void print_history_text(const HistoryReport& report) {
-  const auto& [file, history, result, hints] = report;
+  const auto& [file, history, result, hints, conflict] = report;
   const bool linearizable = result.verdict == Linearizable::yes;
   say(file, linearizable ? ": " : ": NOT ", "linearizable (", histories::model_name(history.model), ", ",
       quantity(history.operations.size(), "operation"), ", ", quantity(result.keys.size(), "key"), ")");
   if (linearizable) return;
   const histories::RecordedOperation& failing = history.records[result.failing_operation];
-  say("  No valid linearization exists from ",
-      shares_line(failing) ? concat("event ", result.failing_event) : concat("line ", failing.returned_line),
-      " on", result.prefix_is_shortest ? "" : " (possibly earlier)", ". These operations cannot be ordered:");
-  for (const uint32_t index : result.cannot_be_ordered) say("    ", operation_text(history, index));
+  say("  No valid linearization ",
+      failing.is_whole_line  ? concat("explains line ", failing.returned_line)
+      : shares_line(failing) ? concat("exists from event ", result.failing_event, " on")
+                             : concat("exists from line ", failing.returned_line, " on"),
+      result.prefix_is_shortest ? "" : " (possibly earlier)", ". These operations cannot be ordered:");
+  for (const uint32_t index : accused_operations(report)) say("    ", operation_text(history, index));
+  if (conflict.earlier_operations > 0)
+    say("  That takes the key's ", quantity(conflict.earlier_operations, "earlier operation"), " as given.");
   for (const std::string& hint : hints) say("  Hint: ", hint);
 }
 
 void print_sequential_text(const HistoryReport& report, const SequentialResult& sequential) {
-  const auto& [file, history, result, hints] = report;
+  const auto& [file, history, result, hints, conflict] = report;
   const bool consistent = sequential.verdict == ConsistencyVerdict::yes;
   say(file, consistent ? ": " : ": NOT ", "sequentially consistent",
       !consistent                           ? ", and so not linearizable"
@@ -96,7 +124,7 @@ void print_sequential_text(const HistoryReport& report, const SequentialResult& 
 }
 
 void print_history_json(const HistoryReport& report, const SequentialResult* sequential) {
-  const auto& [file, history, result, hints] = report;
+  const auto& [file, history, result, hints, conflict] = report;
   Json json{{"file", file}, {"model", histories::model_name(history.model)}, {"linearizable", nullptr}};
   if (result.verdict != Linearizable::undecided) json["linearizable"] = result.verdict == Linearizable::yes;
   json["operations"] = history.operations.size();
@@ -106,12 +134,15 @@ void print_history_json(const HistoryReport& report, const SequentialResult* seq
                                   {"line", history.records[result.failing_operation].returned_line},
                                   {"shortest", result.prefix_is_shortest}};
     json["cannot_be_ordered"] = Json::array();
-    for (const uint32_t index : result.cannot_be_ordered)
+    for (const uint32_t index : accused_operations(report))
       json["cannot_be_ordered"].push_back(operation_json(history, index));
   }
   if (sequential != nullptr) add_sequential_json(history, *sequential, json);
   if (!hints.empty()) json["hints"] = hints;
-  say(json_line(json));
+  if (!history.warnings.empty()) json["warnings"] = history.warnings;
+  std::string text = json_line(json);
+  text.pop_back();
+  say(text, ",\"orders\":", orders_text(history, result), "}");
 }
 
 }  // namespace paxoscope::command

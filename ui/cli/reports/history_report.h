@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "history/linearizability.h"
-#include "history/readers/recorded_history.h"
+#include "history/readers/diagnosis.h"
 #include "history/sequential_consistency.h"
 
 namespace paxoscope::command {
@@ -14,7 +14,8 @@ struct HistoryReport {
   const std::string& file;
   const histories::RecordedHistory& history;
   const LinearizabilityResult& result;
-  std::vector<std::string> hints;  ///< Flags that may explain a negative verdict, one sentence each.
+  std::vector<std::string> hints;       ///< Flags that may explain a negative verdict, one sentence each.
+  const histories::Conflict& conflict;  ///< Why it is not linearizable, if that is printed.
 };
 
 /// Prints the verdict, which must not be `undecided`, and for a violation the operations involved.
