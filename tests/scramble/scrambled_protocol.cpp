@@ -95,6 +95,7 @@ class ScrambledDurable final : public Durable<Command> {
   Snapshot snapshot() const override { return original_->snapshot(); }
   AcceptedLog accepted() const override { return original_->accepted(); }
   Epoch accepted_in(LogIndex index) const override { return original_->accepted_in(index); }
+  Epoch created_in(LogIndex index) const override { return original_->created_in(index); }
   void configurations(std::vector<Configuration>& out) const override { original_->configurations(out); }
   void registers(std::vector<HeldValue>& held) const override { original_->registers(held); }
   void add_to(Hasher& hasher) const override { original_->add_to(hasher); }
