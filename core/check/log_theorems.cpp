@@ -42,8 +42,8 @@ void LogTheorems::check_log(const World& world, const World::Host& host, std::ve
   const LogIndex length = host.facts.length;
   const uint64_t at_old_end = log.identity(end.length);
   const bool keeps_end = length >= end.length && (at_old_end == end.identity || at_old_end == 0);
-  const LogEnd before = std::exchange(
-      end, {length, length == end.length ? at_old_end : log.identity(length), host.facts.leads, host.scheduled_write});
+  const LogEnd before = std::exchange(end, {length, length == end.length ? at_old_end : log.identity(length),
+                                            host.facts.leads, host.scheduled_write});
   if (before.leads && before.leads == end.leads && !keeps_end)
     failures.push_back(
         {CheckId::leader_append_only,

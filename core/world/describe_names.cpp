@@ -84,10 +84,11 @@ std::string with_server_letters(std::string_view text, const std::vector<std::st
     if (is_valid(lettered)) return lettered;
   }
   // If nothing helps, the error is about the text with its servers corrected.
-  const std::string with_servers = with_usual_case(text, names, false, is_valid);
+  std::string with_servers = with_usual_case(text, names, false, is_valid);
   if (is_valid(with_servers)) return with_servers;
-  const std::string with_keywords = with_usual_case(text, names, true, is_valid);
-  return is_valid(with_keywords) ? with_keywords : with_servers;
+  if (std::string with_keywords = with_usual_case(text, names, true, is_valid); is_valid(with_keywords))
+    return with_keywords;
+  return with_servers;
 }
 
 Result<ServerId> parse_server(std::string_view text, const std::vector<std::string>& names) {

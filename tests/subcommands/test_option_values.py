@@ -15,5 +15,5 @@ class OptionValues(unittest.TestCase):
             self.assertEqual(int(report["seed"]), read)
 
     def test_a_protocol_may_be_written_in_any_case(self):
-        report = json.loads(paxoscope("run", "leader-crash", "--protocol", "OmniPaxos", "--until", "1ms", "--json").stdout)
-        self.assertEqual(report["protocol"], "omnipaxos")
+        result = paxoscope("run", "leader-crash", "--protocol", "OmniPaxos", "--until", "1ms", "--json")
+        self.assertEqual(json.loads(result.stdout)["protocol"], "omnipaxos")

@@ -144,7 +144,7 @@ void mark_changed_values(Observation& seen, const Observation& before) {
 const Describer::ReplayedEvent& Describer::current_event() const {
   const uint64_t event = simulation_.event();
   if (replayed_ && replayed_->event == event) return *replayed_;
-  if (event == 0) return replayed_.emplace();
+  if (event == 0) return replayed_.emplace(ReplayedEvent{});
   RunState state = simulation_.previous_state();
   return replayed_.emplace(replay(state));
 }
