@@ -56,7 +56,7 @@ constexpr MetricDefinition kMetricDefinitions[] = {
      MetricUnit::latency, [](const RunMetrics& run) -> int64_t { return run.total.max_us; }},
     {"downtime_us", "Downtime", kDowntimeDefinition, MetricUnit::duration,
      [](const RunMetrics& run) -> int64_t { return run.downtime_us; }, true},
-    {"timeouts", "Timeouts", "How often a client's timeout expired before its request was answered.",
+    {"timeouts", "Client timeouts", "How often a client's timeout expired before its request was answered.",
      MetricUnit::count, [](const RunMetrics& run) { return static_cast<int64_t>(run.timeouts); }},
     {"leader_changes", "Leader changes", "How often leadership moved to a different server.",
      MetricUnit::count, [](const RunMetrics& run) -> int64_t { return run.leader_changes; }},

@@ -61,6 +61,18 @@ TEST_CASE("metrics panel: it shows the whole run, follows the user's actions, an
   CHECK(shown.value("Operations, OmniPaxos") != operations);
 }
 
+TEST_CASE("metrics panel: it shows the timeouts of a run in which nothing completes") {
+  Shown shown(
+      "title = 'Alone'\nduration = '1s'\n[[client]]\nserver = 'A'\ntimeout = '300ms'\n[[step]]\nat = "
+      "'0s'\ndo = 'isolate A'\n"
+      "[[step]]\nat = '0s'\ndo = 'isolate B'\n");
+  shown.open_tool("Metrics");
+  wait_for(shown, "Whole run");
+  CHECK(shown.value("Operations, OmniPaxos") == "0");
+  CHECK(shown.value("Client timeouts, OmniPaxos") == "3");
+  CHECK(layout_faults_of(shown) == "");
+}
+
 TEST_CASE("metrics panel: a comparison has two columns, and the CSV has both") {
   for (const int width : {1440, 1280, 390}) {
     CAPTURE(width);

@@ -75,9 +75,11 @@ void draw_one_plot(Context& context, const Rect& area, std::span<const MetricsSe
 }
 
 bool has_operations(const Experiment& experiment) {
-  const auto completes = [](const MetricsSeries& side) { return side.runs.front().total.completed > 0; };
+  const auto has_figures = [](const MetricsSeries& side) {
+    return side.runs.front().total.completed > 0 || side.runs.front().timeouts > 0;
+  };
   return experiment.finished_seeds() > 0 &&
-         std::any_of(experiment.series().begin(), experiment.series().end(), completes);
+         std::any_of(experiment.series().begin(), experiment.series().end(), has_figures);
 }
 
 /// Advances the experiment and returns it. If it has no results, draws the reason and returns null.
