@@ -324,7 +324,8 @@ class ProgressWriter {
           return in_trial(servers +
                           " could not win, because each needed a voter whose log was more up-to-date");
         return in_trial(concat(
-            servers, " could not win, because too many of its voters had more up-to-date logs: ", others));
+            servers,
+            " could not win, because it needed a vote from a server with a more up-to-date log: ", others));
       case Obstacle::futile_leader:
         return in_trial(servers + " kept following a server without a quorum, instead of taking over");
       case Obstacle::loyal_voters:
@@ -408,8 +409,8 @@ ProgressPart describe_repair(const Repair& repair, const std::vector<std::string
   ServerSet removed = 0;
   for (const Action& action : repair.later_actions) removed |= server_bit(action.a);
   if (removed != 0)
-    add_sentence(part.detail, concat("That lets the reconfiguration finish. Then stop ",
-                                     listed_names(names, removed), ", which it removes"));
+    add_sentence(part.detail, concat("That lets the reconfiguration finish and remove ",
+                                     listed_names(names, removed), ", which you must then stop"));
   add_sentence(part.detail,
                concat(repair.samples > 1 ? concat("With this repair, all ", repair.samples,
                                                   " trial runs with different seeds were")

@@ -47,7 +47,7 @@ class VerdictWriter {
                                      : "The run has only just begun.";
     const std::string elections =
         !world_.kind().elects_leaders      ? ""
-        : progress.recent_elections() == 0 ? "there has been no election, and "
+        : progress.recent_elections() == 0 ? "nobody has been elected, and "
         : progress.recent_elections() == 1
             ? concat(name(progress.leader()), " has been elected, and ")
             : concat("there have been ", progress.recent_elections(), " elections, and ");

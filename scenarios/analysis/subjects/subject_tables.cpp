@@ -209,7 +209,7 @@ FutureCard future_card(const Observation& seen, const FutureLife& life) {
        SpanTone::faint}};
   if (shadow.ballot) title.push_back(epoch_span(seen, shadow.ballot));
   return {std::move(title), life_stages(life, attempt),
-          &attempt == &life.attempts.back() ? life.why : capital(violation->text) + "."};
+          &attempt == &life.attempts.back() ? life.why : concat("That was wrong: ", violation->text, ".")};
 }
 
 void add_futures(const SubjectMoment& moment, SubjectPicture& picture) {

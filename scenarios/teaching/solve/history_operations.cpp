@@ -96,7 +96,8 @@ Result<void> end_timed_out_writes(History& history) {
     operation.has_timed_out = true;
     operation.end = (last / kTimeUnit + 1) * kTimeUnit;
     history.warn(
-        "a write that timed out may take effect at any later time, or never; in an order, never means last");
+        "a write that timed out may take effect at any later time, or never; placing it last is the same as "
+        "never");
   }
   return {};
 }

@@ -45,7 +45,7 @@ TEST_CASE(
     "progress: a repair that lets a removal finish has a second stage, which stops the removed server") {
   const auto run = cluster("raft", "servers = 4\n", {"crash B", "crash D", "reconfigure A,B", "+1s"});
   CHECK(repair_of(*run).starts_with(
-      "Restart B. That lets the reconfiguration finish. Then stop C, which it removes."));
+      "Restart B. That lets the reconfiguration finish and remove C, which you must then stop."));
 }
 
 TEST_CASE("progress: a leader that restarts in the middle of its own removal is named, and stopped") {

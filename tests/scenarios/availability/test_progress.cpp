@@ -108,7 +108,8 @@ TEST_CASE("progress: each protocol names its own rule for the network with one h
       explained(*after("raft-both", {"cut A-E", "propose A y=2", "+50ms", "crash A", "only E"}));
   CHECK(text.causes.at(0).rule == "R2");
   CHECK(text.causes.at(0).detail ==
-        "In the trial run, E could not win, because too many of its voters had more up-to-date logs: B, C "
+        "In the trial run, E could not win, because it needed a vote from a server with a more up-to-date "
+        "log: B, C "
         "and D.");
 }
 

@@ -26,7 +26,7 @@ TEST_CASE("progress: a stuck cluster says so beside Safe, explains itself, and o
   lab.press(kVerdict);
   CHECK(lab.value("What the network allows").starts_with("Only E reaches a quorum."));
   CHECK(lab.value("What the servers believe").starts_with("E follows "));
-  CHECK(lab.value("So far").ends_with("there has been no election, and nobody has sent a request."));
+  CHECK(lab.value("So far").ends_with("nobody has been elected, and nobody has sent a request."));
   CHECK(lab.value("Next").starts_with("If nobody acts, no new leader is elected"));
   CHECK(lab.find("Rule M5") != nullptr);
   CHECK_FALSE(lab.app.frame(lab.now += 0.02));

@@ -277,7 +277,7 @@ tl::unexpected<Error> refuse_phrase(const Line& line, size_t at) {
   return line.refuse(concat(typed,
                             " is not understood; type operations like P1: W(x)1 R(x)1 or P1: write(x,1) "
                             "0.5-2, with plain numbers as times. A write "
-                            "that timed out ends with ?, as in 0-?. Put # before a remark"));
+                            "that timed out needs times, such as 2-?. Put # before a remark"));
 }
 
 Result<void> resolve_values(const std::vector<Remark>& remarks, History& history) {
