@@ -70,6 +70,14 @@ uint64_t ink_of(const ImFontGlyph& glyph) {
 
 }  // namespace
 
+TEST_CASE("every icon is visible") {
+  const Screen screen(1, Screen::Atlas::fresh);
+  sized_font(Font::icon, 13);
+  build_fonts();
+  for (const ImFontGlyph& glyph : sized_font(Font::icon, 13).face->Glyphs)
+    if (glyph.Codepoint > ' ') CHECK_MESSAGE(static_cast<bool>(glyph.Visible), static_cast<unsigned>(glyph.Codepoint));
+}
+
 TEST_SUITE("fonts") {
   TEST_CASE("every glyph has ink, blanks and the soft hyphen aside") {
     for (const float scale : {1.0f, 2.0f}) {

@@ -174,7 +174,7 @@ def main(theme_header, folder, *fonts):
     for entry in fonts:
         name, path = entry.split("=", 1)
         icons = name == "font_awesome"
-        points = icons_of(theme_header) if icons else TEXT
+        points = [ord(" "), *icons_of(theme_header)] if icons else TEXT
         known = TTFont(path).getBestCmap()
         absent = [p for p in points if p not in known]
         if icons and absent:

@@ -58,7 +58,8 @@ const FontData& data_of(Font face) {
 // What every font has from the start, as pairs of first and last code point. Glyphs that a face lacks are skipped.
 constexpr ImWchar kTextRanges[] = {0x20,   0x7E,   0xA0,   0xA0,   0xB7,   0xB7,   0xD7,   0xD7,   0x2013, 0x2026,
                                    0x2190, 0x2194, 0x2212, 0x2212, 0x2260, 0x2265, 0x2713, 0x2713, 0};
-constexpr ImWchar kIconRanges[] = {0xF000, 0xF2E0, 0};
+// ImGui makes the space invisible, and takes the last glyph for it if the font has none.
+constexpr ImWchar kIconRanges[] = {0x20, 0x20, 0xF000, 0xF2E0, 0};
 
 float built_scale = 0;
 bool due = false;
