@@ -1,9 +1,10 @@
-// Questions made from real runs. Kind and number give the same question everywhere; what is right is found by playing on, and a run that
-// anybody can play shows it.
+// Questions made from real runs. Kind and number give the same question everywhere; what is right is found by
+// playing on, and a run that anybody can play shows it.
 #pragma once
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -14,7 +15,7 @@ namespace paxoscope::exam {
 
 /// A moment of a run, as what leads there.
 struct Moment {
-  std::string source;                  ///< the scenario's text
+  std::string source;  ///< the scenario's text
   uint64_t seed = 1;
   std::vector<JournalEntry> journal = {};
   uint64_t event = 0;
@@ -24,19 +25,21 @@ std::unique_ptr<Run> open(const Moment& moment);
 
 /// A run that shows what comes of one answer. It goes on from the question's moment.
 struct Proof {
-  std::string words;      ///< "E leads"
+  std::string words;  ///< "E leads"
   Moment until;
-  ServerSet votes = 0;    ///< The servers that the election restriction allows to vote for the candidate; 0 if there is no candidate.
-  uint64_t from = 0;      ///< event from which it is another run, where that is before the question's moment
+  ServerSet votes = 0;  ///< The servers that the election restriction allows to vote for the candidate; 0 if
+                        ///< there is no candidate.
+  uint64_t from = 0;    ///< event from which it is another run, where that is before the question's moment
 };
 
 struct Option {
-  std::string words;      ///< "B", "Not yet"
+  std::string words;  ///< "B", "Not yet"
   bool right = false;
-  ServerId server = 0;    ///< it is a server; 0: something else
-  size_t proof = 0;       ///< position of the run that shows whether it is right
+  ServerId server = 0;       ///< it is a server; 0: something else
+  size_t proof = 0;          ///< position of the run that shows whether it is right
   std::string because = {};  ///< why it is wrong, where that is not the same for all
-  bool also_accepted = false;  ///< The simulator does something else, but the paper allows this answer, so it is correct too.
+  bool also_accepted =
+      false;  ///< The simulator does something else, but the paper allows this answer, so it is correct too.
 };
 
 /// Harder questions have more servers, longer pasts, or wrong options that are less plainly so.
@@ -48,22 +51,24 @@ const char* level_id(Level level);
 struct Question {
   uint32_t kind = 0;
   uint64_t seed = 0;
-  std::string text;       ///< "Who can win the next election?"
-  std::string detail;     ///< what else must be known
-  bool several = false;   ///< any number of options may be right; else exactly one is
+  std::string text;      ///< "Who can win the next election?"
+  std::string detail;    ///< what else must be known
+  bool several = false;  ///< any number of options may be right; else exactly one is
   std::vector<Option> options;
-  ServerId hidden = 0;    ///< its log is not shown before the answer; 0: all are
-  std::string answer;     ///< what is right, in a sentence…
-  std::string rule;       ///< …and why
-  std::string order;      ///< the letters of a history's operations in an order that explains them, "bac"; empty: there is none
+  ServerId hidden = 0;  ///< its log is not shown before the answer; 0: all are
+  std::string answer;   ///< what is right, in a sentence…
+  std::string rule;     ///< …and why
+  std::string order;  ///< the letters of a history's operations in an order that explains them, "bac"; empty:
+                      ///< there is none
   Moment at;
+  std::optional<Moment> sent;  ///< An earlier moment, whose messages the question's picture shows too.
   std::vector<Proof> proofs;
   uint32_t draws = 1;     ///< so many runs were drawn for it, the others thrown away
   bool textbook = false;  ///< As Plan::textbook. It is set before the draw.
 };
 
-/// Marks an answer, in which bit i of `ticked` stands for option i. It is correct if it names exactly the right options, or
-/// one that is also accepted.
+/// Marks an answer, in which bit i of `ticked` stands for option i. It is correct if it names exactly the
+/// right options, or one that is also accepted.
 bool is_correct(const Question& question, uint32_t ticked);
 
 /// What Question::hidden means for a picture.
@@ -75,16 +80,19 @@ inline void hide_log(Observation& seen, ServerId hidden) {
 }
 
 /// "a" for the operation of a history that began first: numbers are its values, capitals its servers.
-inline std::string operation_letter(size_t position) { return std::string(1, static_cast<char>('a' + position)); }
-/// Where an event stands in the picture of these operations, which have all ended: 0 at the first request, 1000 at the last answer.
-/// Requests and answers stand at equal distances, since by the clock they often follow too closely to see which came first.
+inline std::string operation_letter(size_t position) {
+  return std::string(1, static_cast<char>('a' + position));
+}
+/// Where an event stands in the picture of these operations, which have all ended: 0 at the first request,
+/// 1000 at the last answer. Requests and answers stand at equal distances, since by the clock they often
+/// follow too closely to see which came first.
 int place_permille(uint64_t event, const std::vector<OperationView>& whole);
 
 struct Kind {
-  uint32_t number;        ///< that links name it by
-  const char* name;       ///< "Elections"
-  const char* asks;       ///< "Who can win?"
-  const char* protocol;   ///< "Raft"
+  uint32_t number;       ///< that links name it by
+  const char* name;      ///< "Elections"
+  const char* asks;      ///< "Who can win?"
+  const char* protocol;  ///< "Raft"
   /// One draw; nothing: the run makes no good question.
   bool (*draw)(Rng& rng, Level level, Question& question);
   const char* topic = "";   ///< The heading under which it is listed with related kinds: "Leader changes".
@@ -106,19 +114,21 @@ Question make_question(uint32_t kind, uint64_t seed, Level level = Level::medium
 struct Plan {
   std::vector<uint32_t> kinds = {};
   uint64_t seed = 1;
-  uint32_t count = 10;     ///< 1 to kMostQuestions
-  bool practice = false;   ///< each is explained at once, else all at the end
+  uint32_t count = 10;    ///< 1 to kMostQuestions
+  bool practice = false;  ///< each is explained at once, else all at the end
   Level level = Level::medium;
-  /// The runs are in textbook mode, and no answer depends on an optimization. Every new exam sets it; released IDs lack it.
+  /// The runs are in textbook mode, and no answer depends on an optimization. Every new exam sets it;
+  /// released IDs lack it.
   bool textbook = false;
-  /// Clock questions count a receipt and its reply as one event, as in a textbook ID that has kind "17" rather than "17b".
-  /// Without `textbook`, they always do.
+  /// Clock questions count a receipt and its reply as one event, as in a textbook ID that has kind "17"
+  /// rather than "17b". Without `textbook`, they always do.
   bool joined_clock_events = false;
 
   bool operator==(const Plan&) const = default;
 };
 inline constexpr uint32_t kMostQuestions = 50;
-/// "exam-1.9-7-10", "practice-textbook-hard-4-1-10": the mode, the level unless it is medium, kinds, first number, count. Part of an address.
+/// "exam-1.9-7-10", "practice-textbook-hard-4-1-10": the mode, the level unless it is medium, kinds, first
+/// number, count. Part of an address.
 std::string plan_id(const Plan& plan);
 /// Fails with a sentence for anything else.
 Result<Plan> read_plan(std::string_view id);

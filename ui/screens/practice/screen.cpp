@@ -7,12 +7,12 @@
 #include "scenarios/teaching/exam/consistency_models.h"
 #include "scenarios/teaching/exam/new_views.h"
 #include "scenarios/teaching/exam/result_code.h"
-#include "ui/kit/draw.h"
-#include "ui/screens/practice/assignment_forms.h"
+#include "ui/chrome/lms_package.h"
 #include "ui/chrome/marks.h"
 #include "ui/chrome/navigation.h"
+#include "ui/kit/draw.h"
 #include "ui/kit/widgets.h"
-#include "ui/chrome/lms_package.h"
+#include "ui/screens/practice/assignment_forms.h"
 #include "ui/screens/practice/lesson_link.h"
 #include "ui/screens/practice/timeline_picture.h"
 #include "ui/screens/practice/view_change_table.h"
@@ -34,8 +34,11 @@ bool is_about_sets(const exam::Question& question) {
   return (question.kind >= 9 && question.kind <= 11) || question.kind == 21 || question.kind == 22 ||
          question.kind == kJointConsensus;
 }
-/// The questions about PBFT are about votes and certificates, so they need no table of logs while they are open.
-bool is_about_certificates(const exam::Question& question) { return question.kind >= 14 && question.kind <= 16; }
+/// The questions about PBFT are about votes and certificates, so they need no table of logs while they are
+/// open.
+bool is_about_certificates(const exam::Question& question) {
+  return question.kind >= 14 && question.kind <= 16;
+}
 
 /// "Leader election", "Byzantine faults", "Mixed topics, hard"
 std::string subject_of(const exam::Plan& plan) {
@@ -55,10 +58,13 @@ bool ExamScreen::Given::right() const {
 }
 
 size_t ExamScreen::right_answers() const {
-  return static_cast<size_t>(std::count_if(all_.begin(), all_.end(), [](const Given& one) { return one.answered && one.right(); }));
+  return static_cast<size_t>(
+      std::count_if(all_.begin(), all_.end(), [](const Given& one) { return one.answered && one.right(); }));
 }
 
-bool ExamScreen::withholds_answers() const { return (in_lms_package() || assignment_.pass_mark) && !plan_.practice; }
+bool ExamScreen::withholds_answers() const {
+  return (in_lms_package() || assignment_.pass_mark) && !plan_.practice;
+}
 
 // --- from question to question
 
@@ -84,7 +90,8 @@ void ExamScreen::use_student_plan() {
 std::vector<uint32_t> ExamScreen::missed_kinds() const {
   std::vector<uint32_t> kinds;
   for (size_t i = 0; i < plan_.count; ++i)
-    if (i >= all_.size() || !all_[i].answered || !all_[i].right()) kinds.push_back(plan_.kinds[i % plan_.kinds.size()]);
+    if (i >= all_.size() || !all_[i].answered || !all_[i].right())
+      kinds.push_back(plan_.kinds[i % plan_.kinds.size()]);
   return kinds;
 }
 
@@ -117,6 +124,14 @@ void ExamScreen::show(size_t question, Place place) {
   seen_ = run_->observe(kWindow);
   // The log is removed at the source, so that no part of the screen, such as the legend, can give it away.
   if (place != Place::explained) exam::hide_log(seen_, now().question.hidden);
+  if (const std::optional<exam::Moment>& sent = now().question.sent) {
+    for (MessageView& message : exam::open(*sent)->observe(kWindow).messages) {
+      if (message.family == MessageFamily::heartbeat) continue;
+      message.sent_us = seen_.time_us - 3;  // It has almost arrived.
+      message.deliver_us = seen_.time_us + 1;
+      seen_.messages.push_back(std::move(message));
+    }
+  }
   asked_of_ = seen_;
   shown_us_ = run_->now_us();
   proof_ = SIZE_MAX;
@@ -126,7 +141,8 @@ void ExamScreen::show(size_t question, Place place) {
   say_question();
 }
 
-/// What a new leader sends at once is no part of these questions, and would cover the picture in which they rest.
+/// What a new leader sends at once is no part of these questions, and would cover the picture in which they
+/// rest.
 void ExamScreen::calm_picture() {
   const uint32_t kind = now().question.kind;
   if (movement_.length_s <= 0 &&
@@ -136,17 +152,19 @@ void ExamScreen::calm_picture() {
 
 void ExamScreen::say_question() {
   const exam::Question& question = now().question;
-  news_ = asks_name_ ? "Enter your name to start the exam."
+  news_ = asks_name_                ? "Enter your name to start the exam."
           : place_ == Place::result ? concat(right_answers(), " of ", plan_.count, " correct.")
-          : place_ == Place::asked
-              ? concat("Question ", at_ + 1, " of ", plan_.count, ": ", spoken(question.text), " ", spoken(question.detail))
-              : concat(now().right() ? "Correct. " : "Not quite. ", spoken(question.answer), " ", spoken(reason()));
+          : place_ == Place::asked  ? concat("Question ", at_ + 1, " of ", plan_.count, ": ",
+                                             spoken(question.text), " ", spoken(question.detail))
+                                    : concat(now().right() ? "Correct. " : "Not quite. ",
+                                            spoken(question.answer), " ", spoken(reason()));
 }
 
 std::string ExamScreen::reason() const {
   const exam::Question& question = now().question;
   for (size_t i = 0; i < question.options.size(); ++i)
-    if (now().ticked[i] && !question.options[i].because.empty()) return question.options[i].because + " " + question.rule;
+    if (now().ticked[i] && !question.options[i].because.empty())
+      return question.options[i].because + " " + question.rule;
   return question.rule;
 }
 
@@ -171,7 +189,8 @@ void ExamScreen::end_early() {
 
 grading::Submission ExamScreen::submission() const {
   if (asks_name_) return {assignment_, "", {}};  // A reload must not start the exam under a half-typed name.
-  grading::Submission result{assignment_, grading::clean_name(student_), {}, grading::clean_name(student_number_)};
+  grading::Submission result{
+      assignment_, grading::clean_name(student_), {}, grading::clean_name(student_number_)};
   for (const Given& one : all_) {
     if (!one.answered) break;
     uint32_t& answer = result.answers.emplace_back();
@@ -182,7 +201,8 @@ grading::Submission ExamScreen::submission() const {
 
 std::string ExamScreen::memo() const {
   // Format 1 has no place for a name, a pass mark or an early end.
-  if (assignment_.pass_mark || ended_early_) return concat(ended() ? "" : kUnfinishedMemo, grading::submission_code(submission()));
+  if (assignment_.pass_mark || ended_early_)
+    return concat(ended() ? "" : kUnfinishedMemo, grading::submission_code(submission()));
   exam::Ticks ticks;
   for (const Given& one : all_)
     if (one.answered) ticks.push_back(one.ticked);
@@ -196,7 +216,8 @@ void ExamScreen::recall(std::string_view memo) {
   }
   const bool unfinished = memo.starts_with(kUnfinishedMemo);
   auto saved = grading::read_submission(memo.substr(unfinished ? kUnfinishedMemo.size() : 0));
-  if (const auto answers = exam::read_result_code(memo)) saved = grading::Submission{{answers->plan}, "", answers->ticked};
+  if (const auto answers = exam::read_result_code(memo))
+    saved = grading::Submission{{answers->plan}, "", answers->ticked};
   if (!saved || saved->assignment != assignment_) return;
   student_ = saved->name;
   asks_name_ = asks_name_ && student_.empty();
@@ -207,7 +228,8 @@ void ExamScreen::recall(std::string_view memo) {
     now().answered = true;
     ask_next_or_end();
   }
-  if ((memo.starts_with(grading::kCodeMark) || memo.starts_with(grading::kNumberedCodeMark)) && !ended()) end_early();
+  if ((memo.starts_with(grading::kCodeMark) || memo.starts_with(grading::kNumberedCodeMark)) && !ended())
+    end_early();
 }
 
 void ExamScreen::go_on() {
@@ -223,7 +245,8 @@ void ExamScreen::go_on() {
     const exam::Question& question = now().question;
     size_t proof = 0;
     for (size_t i = question.options.size(); i-- > 0;)
-      if (question.options[i].right || now().ticked[i] != question.options[i].right) proof = question.options[i].proof;
+      if (question.options[i].right || now().ticked[i] != question.options[i].right)
+        proof = question.options[i].proof;
     for (size_t i = question.options.size(); i-- > 0;)
       if (now().ticked[i] != question.options[i].right) proof = question.options[i].proof;
     return play_proof(proof);
@@ -241,7 +264,9 @@ void ExamScreen::play_proof(size_t proof) {
   const uint64_t from = question.proofs[proof_].from;
   run_->seek(from != 0 ? from : until.event == question.at.event ? 0 : question.at.event);
   const TimeUs length_us = end_us - run_->now_us();
-  movement_ = {run_->now_us(), end_us, -1, std::clamp(static_cast<double>(length_us) / kReplayUsPerSecond, kMinReplaySeconds, kMaxReplaySeconds)};
+  movement_ = {
+      run_->now_us(), end_us, -1,
+      std::clamp(static_cast<double>(length_us) / kReplayUsPerSecond, kMinReplaySeconds, kMaxReplaySeconds)};
 }
 
 exam::Moment ExamScreen::moment() const {
@@ -259,7 +284,8 @@ bool ExamScreen::advance(double now_s, bool still) {
     shown_us_ = run_->now_us();
     movement_ = {};
   } else {
-    shown_us_ = movement_.from_us + static_cast<TimeUs>(static_cast<double>(movement_.to_us - movement_.from_us) * share);
+    shown_us_ = movement_.from_us +
+                static_cast<TimeUs>(static_cast<double>(movement_.to_us - movement_.from_us) * share);
     run_->seek_time(shown_us_);
   }
   seen_ = run_->observe(kWindow);
@@ -268,7 +294,8 @@ bool ExamScreen::advance(double now_s, bool still) {
 }
 
 void ExamScreen::take_keys() {
-  if (key_pressed(ImGuiKey_Enter) || key_pressed(ImGuiKey_PageDown) || key_pressed(ImGuiKey_RightArrow)) go_on();
+  if (key_pressed(ImGuiKey_Enter) || key_pressed(ImGuiKey_PageDown) || key_pressed(ImGuiKey_RightArrow))
+    go_on();
 }
 
 bool ExamScreen::take_character(unsigned character) {
@@ -281,43 +308,61 @@ bool ExamScreen::take_character(unsigned character) {
 
 FootWords ExamScreen::foot() const {
   const std::string count = concat("Question ", at_ + 1, " of ", plan_.count);
-  const std::string score = concat(right_answers(), " of ", ended() ? plan_.count : submission().answers.size(), " correct");
+  const std::string score =
+      concat(right_answers(), " of ", ended() ? plan_.count : submission().answers.size(), " correct");
   const bool ticked = std::find(now().ticked.begin(), now().ticked.end(), true) != now().ticked.end();
-  if (place_ == Place::asked) return {count, "Generated from a simulated run", plan_.practice ? "Check" : ended() || at_ + 1 == plan_.count ? "Finish" : "Submit", "", ticked};
+  if (place_ == Place::asked)
+    return {count, "Generated from a simulated run",
+            plan_.practice                      ? "Check"
+            : ended() || at_ + 1 == plan_.count ? "Finish"
+                                                : "Submit",
+            "", ticked};
   if (place_ == Place::result) {
-    return {score, withholds_answers() ? "" : "Select a question to see its explanation", concat(plan_.count, " more"), "Close"};
+    return {score, withholds_answers() ? "" : "Select a question to see its explanation",
+            concat(plan_.count, " more"), "Close"};
   }
   const std::string next = ended() ? "Show results" : "Next question";
   return played_ ? FootWords{score, "Simulated with the real protocol code", next, "Replay"}
                  : FootWords{score, "Simulated with the real protocol code", "See it happen", next};
 }
 
-ExamScreen::Wish ExamScreen::draw(Context& context, const Rect& view, TopBarView& bar, const std::vector<uint32_t>& due) {
+ExamScreen::Wish ExamScreen::draw(Context& context, const Rect& view, TopBarView& bar,
+                                  const std::vector<uint32_t>& due) {
   const LessonForm form = form_of(view.width() / scale(), view.height() / scale(), false);
   const bool phone = form == LessonForm::phone;
   const Rect top{view.min, {view.max.x, view.min.y + px(phone ? 56 : 48)}};
-  if (asks_name_ || (assignment_.pass_mark && place_ == Place::result)) return draw_assignment_form(context, view, top, bar);
+  if (asks_name_ || (assignment_.pass_mark && place_ == Place::result))
+    return draw_assignment_form(context, view, top, bar);
   const Rect foot_area{{view.min.x, view.max.y - px(phone ? 84 : 72)}, view.max};
   std::vector<ExamMark> marks(plan_.count, ExamMark::to_come);
   for (size_t i = 0; i < all_.size(); ++i) {
     const bool told = all_[i].answered && (plan_.practice || ended()) && !withholds_answers();
-    marks[i] = told ? all_[i].right() ? ExamMark::right : ExamMark::wrong : i == at_ ? ExamMark::here : ExamMark::given;
+    marks[i] = told       ? all_[i].right() ? ExamMark::right : ExamMark::wrong
+               : i == at_ ? ExamMark::here
+                          : ExamMark::given;
   }
-  if (place_ == Place::result) draw_result(context, {{view.min.x, top.max.y}, {view.max.x, foot_area.min.y}}, due);
-  else draw_question(context, view, form, foot_area);
+  if (place_ == Place::result)
+    draw_result(context, {{view.min.x, top.max.y}, {view.max.x, foot_area.min.y}}, due);
+  else
+    draw_question(context, view, form, foot_area);
   // Presses change what this frame is drawn from: they come last.
   Wish wish = draw_bar(context, top, bar);
   const int pressed = draw_exam_foot(context, foot_area, form, marks, foot());
   if (pressed == 1) go_on();
   if (bar.menu == TopMenu::more) wish = draw_end_menu(context, view, bar);
-  if (bar.menu == TopMenu::share && !in_lms_package()) draw_exam_share(context, view, {view.max.x - px(400), top.max.y - px(4)}, bar);
-  if (pressed == 2 && place_ == Place::result) wish = Wish::end;
-  else if (pressed == 2 && played_) play_proof(proof_);
-  else if (pressed == 2) played_ = true, go_on();
+  if (bar.menu == TopMenu::share && !in_lms_package())
+    draw_exam_share(context, view, {view.max.x - px(400), top.max.y - px(4)}, bar);
+  if (pressed == 2 && place_ == Place::result)
+    wish = Wish::end;
+  else if (pressed == 2 && played_)
+    play_proof(proof_);
+  else if (pressed == 2)
+    played_ = true, go_on();
   return wish;
 }
 
-ExamScreen::Wish ExamScreen::draw_assignment_form(Context& context, const Rect& view, const Rect& top, TopBarView& bar) {
+ExamScreen::Wish ExamScreen::draw_assignment_form(Context& context, const Rect& view, const Rect& top,
+                                                  TopBarView& bar) {
   const Rect area{{view.min.x, top.max.y}, view.max};
   if (!asks_name_) {
     draw_receipt(context, area, submission(), missed_kinds());
@@ -334,7 +379,8 @@ ExamScreen::Wish ExamScreen::draw_end_menu(Context& context, const Rect& view, T
   std::vector<MenuEntry> entries = {{.label = "End now and show my score"}, {.label = "Continue the exam"}};
   if (!assignment_.pass_mark) entries.push_back({.label = "Leave without a score"});
   const ImVec2 corner{view.max.x - px(420), navigation_area(view).max.y};
-  const int chosen = popup_menu(context, "end exam", corner, view, "Unanswered questions count as wrong", entries);
+  const int chosen =
+      popup_menu(context, "end exam", corner, view, "Unanswered questions count as wrong", entries);
   if (chosen != kMenuOpen) bar.menu = TopMenu::none;
   if (chosen == 0) end_early();
   return chosen == 2 ? Wish::end : Wish::none;
@@ -346,46 +392,65 @@ float ExamScreen::draw_head(Context& context, const Rect& head, LessonForm form)
   const bool open = place_ == Place::asked, phone = form == LessonForm::phone;
   const Align align = phone ? Align::left : Align::centre;
   float y = head.min.y - px(open ? 0 : 8);
-  const auto say = [&](const char* key, SemanticRole role, const SentenceStyle& style, const std::string& words) {
+  const auto say = [&](const char* key, SemanticRole role, const SentenceStyle& style,
+                       const std::string& words) {
     const float top = y;
     y += sentence(&canvas(), {head.min.x, y}, head.width(), style, words);
     context.semantics.add(key, role, spoken(words), "", {head.min.x, top}, {head.max.x, y});
   };
   const float asked = phone ? 13 : 16, title = phone ? (open ? 22 : 18) : form == LessonForm::wide ? 34 : 24;
-  if (!open) say("exam question", SemanticRole::text, {asked, asked * 1.35f, ink.text2, false, 0, align}, spoken(question.text));
+  if (!open)
+    say("exam question", SemanticRole::text, {asked, asked * 1.35f, ink.text2, false, 0, align},
+        spoken(question.text));
   const std::string& heading = open ? question.text : question.answer;
   const SentenceStyle large{title, title * 1.25f, ink.text, true, ink.accent, align};
-  say("exam title", SemanticRole::heading, fitted(large, head.width(), px(large.css_line) * (phone ? 2.5f : 1.5f), heading), heading);
+  say("exam title", SemanticRole::heading,
+      fitted(large, head.width(), px(large.css_line) * (phone ? 2.5f : 1.5f), heading), heading);
   y += px(4);
-  say("exam text", SemanticRole::text, {sizes_of(form).text, sizes_of(form).text_line, ink.text2, false, 0, align}, open ? exam::detail_beside_picture(question) : reason());
-  if (!open && !now().right()) y += draw_lesson_link(context, {head.min.x, y}, head.width(), *exam::find_kind(question.kind));
+  say("exam text", SemanticRole::text,
+      {sizes_of(form).text, sizes_of(form).text_line, ink.text2, false, 0, align},
+      open ? exam::detail_beside_picture(question) : reason());
+  if (!open && !now().right())
+    y += draw_lesson_link(context, {head.min.x, y}, head.width(), *exam::find_kind(question.kind));
   return y;
 }
 
 void ExamScreen::draw_question(Context& context, const Rect& view, LessonForm form, const Rect& foot) {
   const exam::Question& question = now().question;
-  const bool open = place_ == Place::asked, wide = form == LessonForm::wide || form == LessonForm::low, phone = form == LessonForm::phone;
+  const bool open = place_ == Place::asked, wide = form == LessonForm::wide || form == LessonForm::low,
+             phone = form == LessonForm::phone;
   const LessonSizes& sizes = sizes_of(wide ? LessonForm::wide : form);
-  LessonLook look{seen_, run_->timeline(), shown_us_, movement_.length_s <= 0, wide ? LessonForm::low : form, sizes, {}};
-  look.links = true;
+  LessonLook look{seen_,
+                  run_->timeline(),
+                  shown_us_,
+                  movement_.length_s <= 0 && !question.sent,
+                  wide ? LessonForm::low : form,
+                  sizes,
+                  {}};
+  look.links = !question.sent;  // Among crashed servers, a partition may leave no working link to draw.
   look.rests = movement_.length_s <= 0;
   look.hides = open;
   look.clients = !open && (!seen_.has_log || question.kind == kReads);
   const float y = draw_head(context, head_of(form, view), wide ? LessonForm::wide : form);
 
   // Left what happens, right what servers hold and what can be answered; on a narrow screen below each other.
-  const bool about_sets = is_about_sets(question), history = question.kind == kHistories || question.kind == exam::kConsistencyModelsKind, rows = question.several;
+  const bool about_sets = is_about_sets(question),
+             history = question.kind == kHistories || question.kind == exam::kConsistencyModelsKind,
+             rows = question.several;
   if (is_about_certificates(question) && !open && question.kind != kNewViews) look.entry.index = 1;
   const bool stated = is_about_certificates(question) && question.kind != kNewViews;
-  const bool table = !history && !about_sets && !stated && !exam::has_timeline_picture(question), legend = wide || (table && open);
-  const float margin = px(phone ? 12 : 40), bottom = foot.min.y - px(legend ? 40 : 8), split = std::round(view.min.x + view.width() * 0.45f);
+  const bool table = !history && !about_sets && !stated && !exam::has_timeline_picture(question),
+             legend = wide || (table && open);
+  const float margin = px(phone ? 12 : 40), bottom = foot.min.y - px(legend ? 40 : 8),
+              split = std::round(view.min.x + view.width() * 0.45f);
   const float proofs = open || question.proofs.size() < 2 ? 0 : px(44);
   Rect picture{{view.min.x + (history ? margin : 0), y + px(12)}, {split, bottom - proofs}};
   Rect side{{split + px(24), y + px(16)}, {view.max.x - margin, bottom}};
   if (!wide) {
     const float share = rows ? (open ? 0.0f : 0.42f) : !table ? 0.45f : open ? 0.0f : 0.4f;
     const float middle = y + px(8) + (bottom - proofs - y) * share;
-    picture = {{view.min.x + (history ? margin : 0), y + px(8)}, {view.max.x - (history ? margin : 0), middle}};
+    picture = {{view.min.x + (history ? margin : 0), y + px(8)},
+               {view.max.x - (history ? margin : 0), middle}};
     side = {{view.min.x + margin, middle + proofs + px(8)}, {view.max.x - margin, bottom}};
   }
   const Sheet sheet{question, now().ticked, open};
@@ -396,7 +461,9 @@ void ExamScreen::draw_question(Context& context, const Rect& view, LessonForm fo
   } else if (picture.height() > px(90)) {
     draw_lesson_stage(context, picture, look);
   }
-  if (proofs > 0) draw_proofs(context, {{picture.min.x + px(16), picture.max.y}, {picture.max.x - px(16), picture.max.y + proofs}});
+  if (proofs > 0)
+    draw_proofs(context,
+                {{picture.min.x + px(16), picture.max.y}, {picture.max.x - px(16), picture.max.y + proofs}});
   std::optional<size_t> pressed;
   if (table) {
     // Votes are about the logs as they were; other runs change them.
@@ -404,15 +471,21 @@ void ExamScreen::draw_question(Context& context, const Rect& view, LessonForm fo
     LessonLook held{shown, run_->timeline(), shown_us_, true, look.form, sizes, {}};
     held.hides = open;
     Rect area = side;
-    if (rows && wide) area.min.y += std::max(0.0f, (area.height() - px(36) - px(92) * static_cast<float>(seen_.servers.size())) / 2);
+    if (rows && wide)
+      area.min.y +=
+          std::max(0.0f, (area.height() - px(36) - px(92) * static_cast<float>(seen_.servers.size())) / 2);
     if (!rows) area.max.y = side.min.y + side.height() * (wide || !open ? 0.56f : 0.5f);
-    if (question.kind == kNewViews && proof_ == SIZE_MAX) draw_view_change_table(context, area, *run_);
-    else if (one_value(seen_)) draw_acceptors(context, area, held);
-    else pressed = draw_exam_logs(context, area, held, sheet);
+    if (question.kind == kNewViews && proof_ == SIZE_MAX)
+      draw_view_change_table(context, area, *run_);
+    else if (one_value(seen_))
+      draw_acceptors(context, area, held);
+    else
+      pressed = draw_exam_logs(context, area, held, sheet);
     side.min.y = area.max.y + px(12);
     look.drawn.bits |= held.drawn.bits;
   }
-  if (legend) draw_lesson_legend(context, {{view.min.x, foot.min.y - px(40)}, {view.max.x, foot.min.y}}, look);
+  if (legend)
+    draw_lesson_legend(context, {{view.min.x, foot.min.y - px(40)}, {view.max.x, foot.min.y}}, look);
   if (!rows) {
     Asked asked;
     asked.open = open;
@@ -422,7 +495,13 @@ void ExamScreen::draw_question(Context& context, const Rect& view, LessonForm fo
       if (!open && question.options[i].right) asked.right = i;
     }
     if (!open && now().right()) asked.right = asked.given;  // It may be the other of two correct answers.
-    LessonLook choices{seen_, run_->timeline(), shown_us_, true, phone ? LessonForm::phone : LessonForm::small, sizes_of(LessonForm::small), {}};
+    LessonLook choices{seen_,
+                       run_->timeline(),
+                       shown_us_,
+                       true,
+                       phone ? LessonForm::phone : LessonForm::small,
+                       sizes_of(LessonForm::small),
+                       {}};
     const float wanted = px(choices.sizes.option_pitch) * 1.15f * static_cast<float>(asked.options.size());
     if (wide && !table) side.min.y += std::max(0.0f, (side.height() - wanted) / 2);
     side.max.y = std::min(side.max.y, side.min.y + wanted);
@@ -437,7 +516,8 @@ void ExamScreen::draw_proofs(Context& context, const Rect& row) {
   const exam::Question& question = now().question;
   const float gap = px(8), middle = (row.min.y + row.max.y) / 2, half = px(phone() ? 20 : 16);
   float total = -gap;
-  for (const exam::Proof& proof : question.proofs) total += text_width(Font::semibold, 13, proof.words) + px(24) + gap;
+  for (const exam::Proof& proof : question.proofs)
+    total += text_width(Font::semibold, 13, proof.words) + px(24) + gap;
   const bool tight = total > row.width();  // then all share the row, candidates by their letters
   const float share = (row.width() + gap) / static_cast<float>(question.proofs.size()) - gap;
   float x = std::max(row.min.x, (row.min.x + row.max.x - total) / 2);
@@ -446,8 +526,8 @@ void ExamScreen::draw_proofs(Context& context, const Rect& row) {
     const std::string& words = question.proofs[i].words;
     const float width = tight ? share : text_width(Font::semibold, 13, words) + px(24);
     const std::string shown = tight && question.several ? question.options[i].words : words;
-    if (button(context, concat("proof ", i), {{x, middle - half}, {x + width, middle + half}}, ButtonStyle::outline, "Show the run: " + words, shown,
-               nullptr, true, proof_ == i))
+    if (button(context, concat("proof ", i), {{x, middle - half}, {x + width, middle + half}},
+               ButtonStyle::outline, "Show the run: " + words, shown, nullptr, true, proof_ == i))
       pressed = i;
     x += width + gap;
   }
@@ -456,32 +536,42 @@ void ExamScreen::draw_proofs(Context& context, const Rect& row) {
 
 void ExamScreen::draw_result(Context& context, const Rect& area, const std::vector<uint32_t>& due) {
   const bool small = phone();
-  const float width = std::min(area.width() - px(32), px(860)), left = std::round((area.min.x + area.max.x - width) / 2);
+  const float width = std::min(area.width() - px(32), px(860)),
+              left = std::round((area.min.x + area.max.x - width) / 2);
   const std::string title = concat(right_answers(), " of ", plan_.count, " correct");
-  text(canvas(), {(area.min.x + area.max.x) / 2, area.min.y + px(small ? 36 : 56)}, Align::centre, Font::semibold, small ? 24 : 36, ink.text, title);
-  context.semantics.add("exam title", SemanticRole::heading, title, "", {left, area.min.y + px(20)}, {left + width, area.min.y + px(80)});
+  text(canvas(), {(area.min.x + area.max.x) / 2, area.min.y + px(small ? 36 : 56)}, Align::centre,
+       Font::semibold, small ? 24 : 36, ink.text, title);
+  context.semantics.add("exam title", SemanticRole::heading, title, "", {left, area.min.y + px(20)},
+                        {left + width, area.min.y + px(80)});
   const float code_row = px(small ? 60 : 44);
   float top = area.min.y + px(small ? 68 : 104);
   if (withholds_answers()) {
     const char* note = "The answers are not shown, because a retake of this exam has the same questions.";
     const float height = sentence(&canvas(), {left, top}, width, {16, 24, ink.text2}, note);
-    context.semantics.add("exam text", SemanticRole::text, note, "", {left, top}, {left + width, top + height});
+    context.semantics.add("exam text", SemanticRole::text, note, "", {left, top},
+                          {left + width, top + height});
     return;
   }
   if (!due.empty()) top += draw_due(context, {left, top}, width, area, due) + px(12);
-  const float pitch = std::min(px(52), (area.max.y - px(12) - code_row - top) / static_cast<float>(all_.size()));
+  const float pitch =
+      std::min(px(52), (area.max.y - px(12) - code_row - top) / static_cast<float>(all_.size()));
   std::optional<size_t> pressed;
   for (size_t i = 0; i < all_.size() && all_[i].answered; ++i) {
     const Given& one = all_[i];
-    const Rect row{{left, top + pitch * static_cast<float>(i)}, {left + width, top + pitch * static_cast<float>(i + 1) - px(4)}};
+    const Rect row{{left, top + pitch * static_cast<float>(i)},
+                   {left + width, top + pitch * static_cast<float>(i + 1) - px(4)}};
     const float middle = (row.min.y + row.max.y) / 2;
     rounded_rect(canvas(), row.min, row.max, px(8), hovered(row) ? ink.bg2 : ink.bg1, ink.line, px(1));
     quorum_mark(canvas(), {row.min.x + px(24), middle}, 9, one.right());
     const std::string kind = exam::find_kind(one.question.kind)->name;
     const float name = small ? 0 : text_width(Font::regular, 13, kind) + px(16);
-    text(canvas(), {row.min.x + px(48), middle}, Align::left, Font::semibold, 14, ink.text, spoken(one.question.text), width - px(64) - name);
-    if (!small) text(canvas(), {row.max.x - px(16), middle}, Align::right, Font::regular, 13, ink.text2, kind);
-    if (hot_area(context, concat("result ", i + 1), row, concat(i + 1, ": ", spoken(one.question.text)), one.right() ? "correct" : "incorrect")) pressed = i;
+    text(canvas(), {row.min.x + px(48), middle}, Align::left, Font::semibold, 14, ink.text,
+         spoken(one.question.text), width - px(64) - name);
+    if (!small)
+      text(canvas(), {row.max.x - px(16), middle}, Align::right, Font::regular, 13, ink.text2, kind);
+    if (hot_area(context, concat("result ", i + 1), row, concat(i + 1, ": ", spoken(one.question.text)),
+                 one.right() ? "correct" : "incorrect"))
+      pressed = i;
   }
   draw_code(context, {{left, area.max.y - code_row}, {left + width, area.max.y - px(8)}});
   if (pressed) show(*pressed, Place::explained);
@@ -496,12 +586,17 @@ void ExamScreen::draw_code(Context& context, const Rect& row) {
   auto& copied = context.memory.of<std::string>("copied result code");
   const bool shown = copied == code;
   if (shown) {
-    text(canvas(), {row.min.x, middle - px(9)}, Align::left, Font::mono, 13, ink.text, code, row.width() - width - px(16));
-    context.semantics.add("result code", SemanticRole::text, "Result code", code, row.min, {copy.min.x, middle});
+    text(canvas(), {row.min.x, middle - px(9)}, Align::left, Font::mono, 13, ink.text, code,
+         row.width() - width - px(16));
+    context.semantics.add("result code", SemanticRole::text, "Result code", code, row.min,
+                          {copy.min.x, middle});
   }
   text(canvas(), {row.min.x, middle + px(shown ? 9 : 0)}, Align::left, Font::regular, 12, ink.text2,
-       phone() ? "Result code for your teacher" : "Your teacher can import a result code on the “For teachers” page. It is not tamper-proof.", row.width() - width - px(16));
-  if (button(context, "exam code", copy, ButtonStyle::outline, "Copy the result code", "Copy code", nullptr)) {
+       phone() ? "Result code for your teacher"
+               : "Your teacher can import a result code on the “For teachers” page. It is not tamper-proof.",
+       row.width() - width - px(16));
+  if (button(context, "exam code", copy, ButtonStyle::outline, "Copy the result code", "Copy code",
+             nullptr)) {
     ImGui::SetClipboardText(code.c_str());
     news_ = "Copied.";
     copied = code;
@@ -528,26 +623,43 @@ ExamScreen::Wish ExamScreen::draw_bar(Context& context, const Rect& area, TopBar
   };
   Wish wish = Wish::none;
   if (!small) {
-    if (button(context, "help", place(px(32)), ButtonStyle::outline, "Help and shortcuts", "", icon::question, true, view.help_open)) view.help_open = !view.help_open;
-    if (button(context, "theme", place(px(32)), ButtonStyle::outline, next_theme_label(ink.name), "", next_theme_icon(ink.name)))
+    if (button(context, "help", place(px(32)), ButtonStyle::outline, "Help and shortcuts", "", icon::question,
+               true, view.help_open))
+      view.help_open = !view.help_open;
+    if (button(context, "theme", place(px(32)), ButtonStyle::outline, next_theme_label(ink.name), "",
+               next_theme_icon(ink.name)))
       ask(context, cmd::ToggleTheme{});
-    if (plan_.practice && search_button(context, place(px(32)), ButtonStyle::outline)) ask(context, cmd::OpenSearch{});
-    if (!in_lms_package() && !assignment_.pass_mark && button(context, "share", place(px(88)), ButtonStyle::outline, "Share", "Share", icon::share, true, view.menu == TopMenu::share))
+    if (plan_.practice && search_button(context, place(px(32)), ButtonStyle::outline))
+      ask(context, cmd::OpenSearch{});
+    if (!in_lms_package() && !assignment_.pass_mark &&
+        button(context, "share", place(px(88)), ButtonStyle::outline, "Share", "Share", icon::share, true,
+               view.menu == TopMenu::share))
       view.toggle(TopMenu::share);
   }
-  const BigButton lab{"exam lab", small ? "Lab" : "Open the lab", icon::flask, 13, false, true, {}, "Open the lab"};
+  const BigButton lab{"exam lab",    small ? "Lab" : "Open the lab", icon::flask, 13, false, true, {},
+                      "Open the lab"};
   if (place_ == Place::explained && big_button(context, place(width_of(lab, 14)), lab)) wish = Wish::lab;
   const bool running = !plan_.practice && !asks_name_ && !ended();
-  const BigButton end{"exam end", assignment_.pass_mark && !running ? "Close" : small ? "End" : plan_.practice ? "End practice" : "End exam", nullptr, 13};
+  const BigButton end{"exam end",
+                      assignment_.pass_mark && !running ? "Close"
+                      : small                           ? "End"
+                      : plan_.practice                  ? "End practice"
+                                                        : "End exam",
+                      nullptr, 13};
   if (big_button(context, place(width_of(end, 16)), end)) {
-    if (running) view.toggle(TopMenu::more);
-    else wish = Wish::end;
+    if (running)
+      view.toggle(TopMenu::more);
+    else
+      wish = Wish::end;
   }
   const std::string name = plan_.practice ? "Practice" : "Exam";
-  const float used = plan_.practice && !small ? 0 : text({left, middle - px(small ? 9 : 0)}, Font::semibold, 16, ink.text, name);
+  const float used = plan_.practice && !small
+                         ? 0
+                         : text({left, middle - px(small ? 9 : 0)}, Font::semibold, 16, ink.text, name);
   const ImVec2 subject = small ? ImVec2{left, middle + px(11)} : ImVec2{left + used + px(12), middle};
   const std::string topic = subject_of(plan_);
-  if (text_width(Font::regular, small ? 12 : 14, topic) <= right - subject.x) text(subject, Font::regular, small ? 12 : 14, ink.text2, topic);
+  if (text_width(Font::regular, small ? 12 : 14, topic) <= right - subject.x)
+    text(subject, Font::regular, small ? 12 : 14, ink.text2, topic);
   return wish;
 }
 
