@@ -4,8 +4,8 @@
 
 #include "base/text.h"
 #include "scenarios/engine/file/lesson_text.h"
-#include "scenarios/teaching/lesson/play.h"
 #include "scenarios/engine/run/analysis/logical_clocks.h"
+#include "scenarios/teaching/lesson/play.h"
 
 namespace paxoscope {
 
@@ -24,15 +24,19 @@ std::vector<const Run*> sides_of(const Run& run) {
 std::string picture_of(const Observation& seen, StepView view) {
   std::string picture;
   for (const ServerView& server : seen.servers) {
-    picture += concat(server_label(server.id), static_cast<int>(server.status), ".", static_cast<int>(server.role_id), ".", server.epoch.number, ":");
-    for (const LogCell& cell : server.cells) picture += concat(cell.label, cell.epoch.number, static_cast<int>(cell.state), ",");
+    picture += concat(server_label(server.id), static_cast<int>(server.status), ".",
+                      static_cast<int>(server.role_id), ".", server.epoch.number, ":");
+    for (const LogCell& cell : server.cells)
+      picture += concat(cell.label, cell.epoch.number, static_cast<int>(cell.state), ",");
   }
   if (shows_history(view))
     for (const OperationView& operation : seen.operations)
       picture += concat(operation.id, ".", static_cast<int>(operation.end));
   for (const LinkView& link : seen.links) picture += link.up ? '+' : '-';
   for (const MessageView& message : seen.messages)
-    if (message.family != MessageFamily::heartbeat || view == StepView::election || view == StepView::suspicions) picture += concat(" ", message.id);
+    if (message.family != MessageFamily::heartbeat || view == StepView::election ||
+        view == StepView::suspicions)
+      picture += concat(" ", message.id);
   return picture;
 }
 
@@ -40,17 +44,20 @@ std::string picture_of(const Observation& seen, StepView view) {
 void add_visible_names(const Observation& seen, std::set<std::string>& names) {
   const auto add_epoch = [&](const Epoch& epoch) {
     names.insert(std::to_string(epoch.number));
-    if (epoch.owner != 0 && !epoch.is_term) names.insert(concat(epoch.number, "\xc2\xb7", server_label(epoch.owner)));
+    if (epoch.owner != 0 && !epoch.is_term)
+      names.insert(concat(epoch.number, "\xc2\xb7", server_label(epoch.owner)));
   };
   for (const ServerView& server : seen.servers) {
     names.insert(server_label(server.id));
     add_epoch(server.epoch);
-    for (LogIndex index = 1; index <= std::min(server.log_length, kMostEntries); ++index) names.insert(std::to_string(index));
+    for (LogIndex index = 1; index <= std::min(server.log_length, kMostEntries); ++index)
+      names.insert(std::to_string(index));
     for (const LogCell& cell : server.cells) {
       names.insert(cell.label);
       add_epoch(cell.epoch);
     }
-    for (const PendingEntry& pending : server.shadow_log.pending) names.insert(std::to_string(pending.entry.counter));
+    for (const PendingEntry& pending : server.shadow_log.pending)
+      names.insert(std::to_string(pending.entry.counter));
   }
 }
 
@@ -74,7 +81,10 @@ std::vector<std::set<std::string>> names_on_screen(const Scenario& scenario) {
 class LessonChecker {
  public:
   LessonChecker(const Scenario& scenario, uint64_t seeds)
-      : scenario_(scenario), seeds_(seeds), told_(told_steps(scenario)), faults_(check_wording(scenario, names_on_screen(scenario))) {}
+      : scenario_(scenario),
+        seeds_(seeds),
+        told_(told_steps(scenario)),
+        faults_(check_wording(scenario, names_on_screen(scenario))) {}
 
   std::vector<std::string> check() {
     for (seed_ = 1; seed_ <= seeds_; ++seed_) {
@@ -92,7 +102,8 @@ class LessonChecker {
       check_hook(**play);
       if (scenario_.lesson->task && scenario_.lesson->task->from <= steps) check_task(**play);
       if (!(*play)->rule_switch().empty() && steps == told_.size() && !(*play)->without_rule())
-        say("", concat("with ", (*play)->rule_switch(), " disabled, the script does not lead to ", quote(scenario_.lesson->ends.text)));
+        say("", concat("with ", (*play)->rule_switch(), " disabled, the script does not lead to ",
+                       quote(scenario_.lesson->ends.text)));
     }
     return std::move(faults_);
   }
@@ -108,7 +119,8 @@ class LessonChecker {
   /// A step that is told of some seeds alone, and all after it, are left out with others.
   size_t steps_for_seed() const {
     size_t steps = 0;
-    while (steps < told_.size() && (scenario_.steps[told_[steps]].seeds == 0 || scenario_.steps[told_[steps]].seeds >= seed_))
+    while (steps < told_.size() &&
+           (scenario_.steps[told_[steps]].seeds == 0 || scenario_.steps[told_[steps]].seeds >= seed_))
       ++steps;
     return steps;
   }
@@ -126,7 +138,8 @@ class LessonChecker {
         return false;
       }
       run.seek(lesson[i].event);
-      if (run.now_us() == before_us) say(where, "it happens at the same time as the previous step; separate them with 'after' or 'then'");
+      if (run.now_us() == before_us)
+        say(where, "it happens at the same time as the previous step; separate them with 'after' or 'then'");
       if (const Run* right = run.beside(); right != nullptr && !stands_at(*right, i, run.now_us())) {
         say(where, "the right side does not reach this step at the same time as the left");
         return false;
@@ -135,9 +148,11 @@ class LessonChecker {
       std::string picture;
       view = scenario_.steps[told_[i]].view.value_or(view);
       for (const Run* side : sides_of(run)) picture += picture_of(side->observe({1, kMostEntries}), view);
-      if (shows_events(view)) picture += concat(" ", static_cast<int>(view), event_label(lesson[i].focus.event));
+      if (shows_events(view))
+        picture += concat(" ", static_cast<int>(view), event_label(lesson[i].focus.event));
       check_selected_event(run, where, lesson[i].focus.event);
-      if (picture == before && lesson[i - 1].question == nullptr) say(where, "nothing on screen has changed since the previous step");
+      if (picture == before && lesson[i - 1].question == nullptr)
+        say(where, "nothing on screen has changed since the previous step");
       if (lesson[i].question != nullptr) check_question(run, i);
       check_length(run, where);
       before = picture;
@@ -157,7 +172,8 @@ class LessonChecker {
       std::string logs;
       for (const Run* side : sides_of(run))
         for (ServerId id : servers_in(claim.state.kind == StateKind::log ? claim.state.servers : 0))
-            logs += concat(logs.empty() ? "; the actual logs are " : ", ", server_label(id), " ", log_text(side->world(), id));
+          logs += concat(logs.empty() ? "; the actual logs are " : ", ", server_label(id), " ",
+                         log_text(side->world(), id));
       say(where, concat("'", claim.text, "' does not hold at this step", logs));
     }
   }
@@ -180,22 +196,26 @@ class LessonChecker {
   void check_length(const Run& run, const std::string& where) {
     for (const Run* side : sides_of(run))
       for (const ServerView& server : side->observe({1, 1}).servers)
-        if (server.log_length > kMostEntries) say(where, concat(server_label(server.id), "'s log has ", server.log_length,
-                                                                 " entries; the limit in a lesson is ", kMostEntries));
+        if (server.log_length > kMostEntries)
+          say(where, concat(server_label(server.id), "'s log has ", server.log_length,
+                            " entries; the limit in a lesson is ", kMostEntries));
   }
 
   /// A lesson may show an invariant being violated, provided that `expect` names that invariant.
   bool is_expected(const Violation& violation) const {
-    return std::any_of(scenario_.expectations.begin(), scenario_.expectations.end(), [&](const Expectation& expected) {
-      return expected.kind == Expectation::Kind::violated && (expected.name == violation.check || is_early_warning(violation.check));
-    });
+    return std::any_of(scenario_.expectations.begin(), scenario_.expectations.end(),
+                       [&](const Expectation& expected) {
+                         return expected.kind == Expectation::Kind::violated &&
+                                (expected.name == violation.check || is_early_warning(violation.check));
+                       });
   }
 
   void check_end(const Run& run) {
     for (const Violation& violation : run.violations())
       if (!is_expected(violation)) say("", concat("an invariant is violated: ", violation.text));
     for (const ExpectationResult& result : run.expectations())
-      if (result.known && !result.held) say("", concat("the expectation ", quote(result.text), " does not hold"));
+      if (result.known && !result.held)
+        say("", concat("the expectation ", quote(result.text), " does not hold"));
   }
 
   /// What the screen itself says, up to each question.
@@ -210,19 +230,25 @@ class LessonChecker {
           const Observation seen = side->observe({1, kMostEntries});
           labels += concat(seen.event.title, "\n");
           if (event == lesson[i].event)
-            for (const ServerView& server : seen.servers) labels += concat(server.role_text, "\n", server.activity, "\n");
+            for (const ServerView& server : seen.servers)
+              labels += concat(server.role_text, "\n", server.activity, "\n");
         }
         const std::string phrase = phrase_in(labels, lesson[i].question->tells);
         if (!phrase.empty())
-          say("the question of " + step_name(scenario_, i), concat("the screen gives away the answer by showing ", quote(phrase), " at event ", event));
+          say("the question of " + step_name(scenario_, i),
+              concat("the screen gives away the answer by showing ", quote(phrase), " at event ", event));
       }
     }
   }
 
-  void check_hook(const LessonPlay& play) {
+  void check_hook(LessonPlay& play) {
     if (!scenario_.lesson->hook) return;
-    if (play.place() != LessonPlace::hook || !play.run().lesson().back().reached) return say("the hook", "the run never reaches its last step");
-    check_claims(play.run(), "the hook", scenario_.lesson->hook->steps.back().shows);
+    for (size_t screen = 0;; ++screen, play.next()) {
+      if (play.place() != LessonPlace::hook || !play.run().lesson()[screen].reached)
+        return say("the hook", "the run never reaches its last step");
+      check_claims(play.run(), "the hook", play.hook_step().shows);
+      if (play.ends_hook()) return;
+    }
   }
 
   // --- the task
@@ -234,8 +260,10 @@ class LessonChecker {
       return play.judged() == LessonPlay::Judged::reached;
     };
     if (reaches({})) say("the task", "the goal is reached without any action");
-    if (!reaches(task.solution)) say("the task", "'solution' does not reach the goal within the budget and the time limit");
-    else if (seed_ == 1) check_shorter(task, reaches);
+    if (!reaches(task.solution))
+      say("the task", "'solution' does not reach the goal within the budget and the time limit");
+    else if (seed_ == 1)
+      check_shorter(task, reaches);
     play.leave_task();
   }
 
@@ -246,16 +274,21 @@ class LessonChecker {
       if (!task.solution[i].action || !tool_of(*task.solution[i].action)) continue;
       std::vector<TaskMove> fewer = task.solution;
       fewer[i].action.reset();
-      if (reaches(fewer)) say("the task", concat("'solution' also works without ", quote(format_action(*task.solution[i].action))));
+      if (reaches(fewer))
+        say("the task",
+            concat("'solution' also works without ", quote(format_action(*task.solution[i].action))));
     }
     if (task.budget == 1) return;
     for (const Action& action : first_actions(task))
-      if (reaches({TaskMove{0, action}})) say("the task", concat(quote(format_action(action)), " alone reaches the goal; make the goal harder or set 'budget' to 1"));
+      if (reaches({TaskMove{0, action}}))
+        say("the task", concat(quote(format_action(action)),
+                               " alone reaches the goal; make the goal harder or set 'budget' to 1"));
   }
 
   std::vector<Action> first_actions(const LessonTask& task) const {
     std::vector<Action> actions;
-    const ServerId servers = task.servers != 0 ? task.servers : static_cast<ServerId>(scenario_.world.servers.size());
+    const ServerId servers =
+        task.servers != 0 ? task.servers : static_cast<ServerId>(scenario_.world.servers.size());
     const auto add = [&](ActionKind kind, ServerId a, ServerId b = 0) {
       Action& action = actions.emplace_back();
       action.kind = kind;
@@ -283,7 +316,9 @@ class LessonChecker {
 
 }  // namespace
 
-std::vector<std::string> check_lesson(const Scenario& scenario, uint64_t seeds) { return LessonChecker(scenario, seeds).check(); }
+std::vector<std::string> check_lesson(const Scenario& scenario, uint64_t seeds) {
+  return LessonChecker(scenario, seeds).check();
+}
 
 std::string check_new_tools(const Scenario& scenario, std::set<ToolKind>& known) {
   std::string fresh;
@@ -292,7 +327,9 @@ std::string check_new_tools(const Scenario& scenario, std::set<ToolKind>& known)
     for (const TaskTool& tool : scenario.lesson->task->tools)
       if (known.insert(tool.kind).second)
         fresh.append(count++ == 0 ? "" : " and ").append(kToolNames[static_cast<size_t>(tool.kind)]);
-  return count > 1 ? concat("the task introduces the tools ", fresh, "; introduce at most one new tool per lesson") : "";
+  return count > 1
+             ? concat("the task introduces the tools ", fresh, "; introduce at most one new tool per lesson")
+             : "";
 }
 
 }  // namespace paxoscope

@@ -13,15 +13,16 @@ namespace paxoscope {
 
 namespace {
 
-constexpr TimeUs kAroundUs = 3'000;   ///< shown before and after each thing that happens
-constexpr TimeUs kSilenceUs = 20'000; ///< shown of a time in which nothing does
+constexpr TimeUs kAroundUs = 3'000;    ///< shown before and after each thing that happens
+constexpr TimeUs kSilenceUs = 20'000;  ///< shown of a time in which nothing does
 
 }  // namespace
 
 bool play_past(Run& run, TimeUs until_us, const std::string& check) {
   const auto found = [&] {
     const std::vector<Violation> violations = run.violations();
-    return std::any_of(violations.begin(), violations.end(), [&](const Violation& one) { return one.check == check; });
+    return std::any_of(violations.begin(), violations.end(),
+                       [&](const Violation& one) { return one.check == check; });
   };
   // Of two sides only the right one may still have something to do.
   const auto moment = [&] { return std::pair(run.event(), run.now_us()); };
@@ -48,16 +49,25 @@ LessonPlay::LessonPlay(const Scenario& scenario, const RunOptions& options, std:
     : scenario_(scenario), named_(run->named_scenario()), options_(options), lesson_(std::move(run)) {
   for (size_t i = 0; i < scenario_.steps.size(); ++i)
     if (!scenario_.steps[i].title.empty()) told_.push_back(i);
+  for (size_t i = 0; lesson().hook && i < lesson().hook->steps.size(); ++i) {
+    const ScenarioStep& step = lesson().hook->steps[i];
+    if (i + 1 == lesson().hook->steps.size() || (!step.title.empty() && !step.text.empty()))
+      hook_screens_.push_back(i);
+  }
   given_.resize(told_.size() + 1);
 }
 
 Result<std::unique_ptr<LessonPlay>> LessonPlay::create(const Scenario& scenario, const RunOptions& options) {
-  if (!scenario.lesson) return fail(concat(quote(scenario.title), " is not a lesson: it has no [lesson] table"));
+  if (!scenario.lesson)
+    return fail(concat(quote(scenario.title), " is not a lesson: it has no [lesson] table"));
   auto run = Run::create(scenario, options);
   if (!run) return tl::unexpected<Error>(run.error());
   std::unique_ptr<LessonPlay> play(new LessonPlay(scenario, options, std::move(*run)));
-  if (play->told_.empty()) return fail(concat(quote(scenario.title), " has no narrated step; give at least one [[step]] a title with 'say'"));
-  if (!play->begin_hook(LessonPlace::hook) && !play->go_to(0)) return fail(concat(quote(scenario.title), " never reaches its first step"));
+  if (play->told_.empty())
+    return fail(concat(quote(scenario.title),
+                       " has no narrated step; give at least one [[step]] a title with 'say'"));
+  if (!play->begin_hook(LessonPlace::hook, 0) && !play->go_to(0))
+    return fail(concat(quote(scenario.title), " never reaches its first step"));
   return play;
 }
 
@@ -69,8 +79,9 @@ RunOptions LessonPlay::alone(Side side) const {
   return options;
 }
 
-/// The same links and, unless the hook says otherwise, the same servers, but nobody leads, and a script of its own that is told where it ends.
-bool LessonPlay::begin_hook(LessonPlace place) {
+/// The same links and, unless the hook says otherwise, the same servers, but nobody leads, and a script of
+/// its own that is told where it ends.
+bool LessonPlay::begin_hook(LessonPlace place, size_t screen) {
   if (!lesson().hook) return false;
   Scenario scenario = scenario_;
   scenario.world.first_leader = 0;
@@ -79,16 +90,25 @@ bool LessonPlay::begin_hook(LessonPlace place) {
   scenario.steps = lesson().hook->steps;
   scenario.lesson->task.reset();  // It names one of the replaced steps, so the scenario could not be saved.
   for (ScenarioStep& step : scenario.steps) step.title.clear();
-  scenario.steps.back().title = scenario.title;
+  for (const size_t position : hook_screens_) scenario.steps[position].title = scenario.title;
   RunOptions options = alone(Side::left);
   if (lesson().hook->servers != 0) options.servers = lesson().hook->servers;
   auto run = Run::create(scenario, options);
   if (!run) return false;
   side_ = std::move(*run);
-  play_to_step(*side_, 0);
+  hook_screen_ = std::min(screen, hook_screens_.size() - 1);
+  TimeUs from_us = 0;
+  for (size_t shown = 0; shown <= hook_screen_; ++shown) {
+    if (place == LessonPlace::hook) from_us = side_->now_us();
+    play_to_step(*side_, shown);
+  }
   if (place == LessonPlace::hook) step_ = 0;
-  stand(place, 0);
+  stand(place, from_us);
   return true;
+}
+
+const ScenarioStep& LessonPlay::hook_step() const {
+  return lesson().hook->steps[hook_screens_[hook_screen_]];
 }
 
 // --- places
@@ -116,14 +136,21 @@ LessonPlace LessonPlay::place() const {
 std::string LessonPlay::title() const {
   switch (place_) {
     case LessonPlace::step:
-    case LessonPlace::question: return told(step_).title;
-    case LessonPlace::task: return "Your turn";
-    case LessonPlace::rule_off: return "With the rule disabled";
-    case LessonPlace::last_question: return lesson().concept_question->words;
+    case LessonPlace::question:
+      return told(step_).title;
+    case LessonPlace::task:
+      return "Your turn";
+    case LessonPlace::rule_off:
+      return "With the rule disabled";
+    case LessonPlace::last_question:
+      return lesson().concept_question->words;
     case LessonPlace::recall:
-    case LessonPlace::end: return lesson().learnt;
-    case LessonPlace::hook: return scenario_.title;
-    case LessonPlace::hook_again: return "Back to the opening example";
+    case LessonPlace::end:
+      return lesson().learnt;
+    case LessonPlace::hook:
+      return hook_screen_ == 0 || hook_step().title.empty() ? scenario_.title : hook_step().title;
+    case LessonPlace::hook_again:
+      return "Back to the opening example";
   }
   return {};
 }
@@ -131,17 +158,25 @@ std::string LessonPlay::title() const {
 std::string LessonPlay::text() const {
   switch (place_) {
     case LessonPlace::step:
-    case LessonPlace::question: return told(step_).text;
-    case LessonPlace::task: return lesson().task->words;
+    case LessonPlace::question:
+      return told(step_).text;
+    case LessonPlace::task:
+      return lesson().task->words;
     case LessonPlace::rule_off: {
       const std::vector<Violation> violations = side_->violations();
-      return !lesson().consequence.empty() || violations.empty() ? lesson().consequence : violations.back().text;
+      return !lesson().consequence.empty() || violations.empty() ? lesson().consequence
+                                                                 : violations.back().text;
     }
-    case LessonPlace::last_question: return {};
-    case LessonPlace::recall: return "Answer in your own words before you continue.";
-    case LessonPlace::end: return lesson().answer;
-    case LessonPlace::hook: return lesson().hook->text;
-    case LessonPlace::hook_again: return lesson().hook->answer;
+    case LessonPlace::last_question:
+      return {};
+    case LessonPlace::recall:
+      return "Answer in your own words before you continue.";
+    case LessonPlace::end:
+      return lesson().answer;
+    case LessonPlace::hook:
+      return ends_hook() ? lesson().hook->text : hook_step().text;
+    case LessonPlace::hook_again:
+      return lesson().hook->answer;
   }
   return {};
 }
@@ -149,14 +184,21 @@ std::string LessonPlay::text() const {
 Topics LessonPlay::draws() const {
   switch (place_) {
     case LessonPlace::step:
-    case LessonPlace::question: return told(step_).picture.draws;
-    case LessonPlace::task: return lesson().task->draws;
-    case LessonPlace::rule_off: return lesson().consequence_draws;
+    case LessonPlace::question:
+      return told(step_).picture.draws;
+    case LessonPlace::task:
+      return lesson().task->draws;
+    case LessonPlace::rule_off:
+      return lesson().consequence_draws;
     case LessonPlace::last_question:
-    case LessonPlace::recall: return {};
-    case LessonPlace::end: return lesson().answer_draws;
-    case LessonPlace::hook: return lesson().hook->draws;
-    case LessonPlace::hook_again: return lesson().hook->answer_draws;
+    case LessonPlace::recall:
+      return {};
+    case LessonPlace::end:
+      return lesson().answer_draws;
+    case LessonPlace::hook:
+      return lesson().hook->draws;
+    case LessonPlace::hook_again:
+      return lesson().hook->answer_draws;
   }
   return {};
 }
@@ -164,7 +206,9 @@ Topics LessonPlay::draws() const {
 const Emphasis* LessonPlay::emphasis() const {
   static const Emphasis kNothing;
   if (!states_emphasis(scenario_)) return nullptr;
-  return place_ == LessonPlace::step || place_ == LessonPlace::question ? &told(step_).picture.emphasis : &kNothing;
+  if (place_ == LessonPlace::hook) return &hook_step().picture.emphasis;
+  return place_ == LessonPlace::step || place_ == LessonPlace::question ? &told(step_).picture.emphasis
+                                                                        : &kNothing;
 }
 
 bool LessonPlay::has_introduced(std::string_view protocol, size_t step) const {
@@ -221,7 +265,8 @@ bool LessonPlay::next() {
     let_run(next_choice_us());
     return true;
   }
-  if (place_ == LessonPlace::hook) return go_to(0);
+  if (place_ == LessonPlace::hook)
+    return ends_hook() ? go_to(0) : begin_hook(LessonPlace::hook, hook_screen_ + 1);
   const bool was_off = place_ == LessonPlace::rule_off;
   if (was_off) leave_side();
   if (place_ == LessonPlace::end) return was_off;
@@ -233,33 +278,42 @@ bool LessonPlay::next() {
     return true;
   }
   // Where something is to be broken, the task is what the lesson is about.
-  const bool breaks = has_task() && !lesson().task->goal.empty() && lesson().task->goal.back().kind == Expectation::Kind::violated;
+  const bool breaks = has_task() && !lesson().task->goal.empty() &&
+                      lesson().task->goal.back().kind == Expectation::Kind::violated;
   if (place_ == LessonPlace::step && breaks && !std::exchange(led_to_task_, true)) return begin_task();
-  if (place_ == LessonPlace::step && lesson().concept_question) return stand_at_end(LessonPlace::last_question);
+  if (place_ == LessonPlace::step && lesson().concept_question)
+    return stand_at_end(LessonPlace::last_question);
   if (place_ == LessonPlace::recall) return stand_at_end(LessonPlace::end);
-  return (place_ != LessonPlace::hook_again && begin_hook(LessonPlace::hook_again)) || stand_at_end(has_closing_question() ? LessonPlace::recall : LessonPlace::end);
+  return (place_ != LessonPlace::hook_again && begin_hook(LessonPlace::hook_again)) ||
+         stand_at_end(has_closing_question() ? LessonPlace::recall : LessonPlace::end);
 }
 
 bool LessonPlay::has_closing_question() const {
   if (!is_from_editor(scenario_)) return true;
   // The editor repeats the title where it has no question to end with.
   const auto asks = [](const ScenarioStep& step) { return !step.question.words.empty(); };
-  return lesson().learnt != scenario_.title && std::any_of(scenario_.steps.begin(), scenario_.steps.end(), asks);
+  return lesson().learnt != scenario_.title &&
+         std::any_of(scenario_.steps.begin(), scenario_.steps.end(), asks);
 }
 
 bool LessonPlay::back() {
   switch (place_) {
     case LessonPlace::task:
-    case LessonPlace::rule_off: leave_side(); return true;
+    case LessonPlace::rule_off:
+      leave_side();
+      return true;
     case LessonPlace::end:
       if (has_closing_question()) return stand_at_end(LessonPlace::recall);
       [[fallthrough]];
     case LessonPlace::recall:
       if (begin_hook(LessonPlace::hook_again)) return true;
       [[fallthrough]];
-    case LessonPlace::hook_again: return lesson().concept_question ? stand_at_end(LessonPlace::last_question) : go_to(step_);
-    case LessonPlace::last_question: return go_to(step_);
-    case LessonPlace::hook: return false;
+    case LessonPlace::hook_again:
+      return lesson().concept_question ? stand_at_end(LessonPlace::last_question) : go_to(step_);
+    case LessonPlace::last_question:
+      return go_to(step_);
+    case LessonPlace::hook:
+      return hook_screen_ > 0 && begin_hook(LessonPlace::hook, hook_screen_ - 1);
     default:
       if (step_ == 0) return begin_hook(LessonPlace::hook);
       if (Given& before = given_[step_ - 1]; !before.picked) before = {};
@@ -293,8 +347,10 @@ std::vector<LessonPlay::Stretch> LessonPlay::stretches() const {
   sort_items(busy, [](const Stretch& a, const Stretch& b) { return a.from_us < b.from_us; });
   std::vector<Stretch> joined;
   for (const Stretch& one : busy) {
-    if (joined.empty() || joined.back().to_us < one.from_us) joined.push_back(one);
-    else joined.back().to_us = std::max(joined.back().to_us, one.to_us);
+    if (joined.empty() || joined.back().to_us < one.from_us)
+      joined.push_back(one);
+    else
+      joined.back().to_us = std::max(joined.back().to_us, one.to_us);
   }
   return joined;
 }
@@ -332,9 +388,15 @@ const Question* LessonPlay::question() const {
   return slot == SIZE_MAX || given_[slot].done ? nullptr : question_of(slot);
 }
 
-const Question* LessonPlay::asked() const { return question_of(asked_slot()); }
-std::optional<size_t> LessonPlay::given() const { return asked() == nullptr ? std::nullopt : given_[asked_slot()].picked; }
-std::optional<size_t> LessonPlay::right() const { return asked() == nullptr ? std::nullopt : given_[asked_slot()].right; }
+const Question* LessonPlay::asked() const {
+  return question_of(asked_slot());
+}
+std::optional<size_t> LessonPlay::given() const {
+  return asked() == nullptr ? std::nullopt : given_[asked_slot()].picked;
+}
+std::optional<size_t> LessonPlay::right() const {
+  return asked() == nullptr ? std::nullopt : given_[asked_slot()].right;
+}
 
 /// What became of a question: the run says what is right, or the lesson where no run can.
 void LessonPlay::settle(size_t slot, std::optional<size_t> picked) {
@@ -363,26 +425,33 @@ LessonPlay::Score LessonPlay::score() const {
 std::string LessonPlay::memo() const {
   std::string memo = concat(step_, " ", static_cast<int>(left_ ? left_->place : place_));
   for (size_t slot = 0; slot < given_.size(); ++slot)
-    if (given_[slot].done) memo += concat(" ", slot, "=", given_[slot].picked ? std::to_string(*given_[slot].picked) : "-");
+    if (given_[slot].done)
+      memo += concat(" ", slot, "=", given_[slot].picked ? std::to_string(*given_[slot].picked) : "-");
   return memo;
 }
 
 void LessonPlay::recall(std::string_view memo) {
   const std::vector<std::string_view> words = split_words(memo);
   const auto step = words.size() < 2 ? std::nullopt : read_number(words[0], told_.size() - 1);
-  const auto place = words.size() < 2 ? std::nullopt : read_number(words[1], static_cast<uint64_t>(LessonPlace::recall));
+  const auto place =
+      words.size() < 2 ? std::nullopt : read_number(words[1], static_cast<uint64_t>(LessonPlace::recall));
   if (!step || !place || !go_to(*step)) return;
   for (size_t i = 2; i < words.size(); ++i) {
     const size_t sign = std::min(words[i].find('='), words[i].size());
     const auto slot = read_number(words[i].substr(0, sign), told_.size());
     const Question* asked = slot ? question_of(*slot) : nullptr;
     if (asked == nullptr || (*slot > step_ && *slot != told_.size())) continue;
-    const auto picked = sign == words[i].size() ? std::nullopt : read_number(words[i].substr(sign + 1), asked->answers.size() - 1);
+    const auto picked = sign == words[i].size()
+                            ? std::nullopt
+                            : read_number(words[i].substr(sign + 1), asked->answers.size() - 1);
     settle(*slot, picked ? std::optional<size_t>(*picked) : std::nullopt);
   }
   const auto there = static_cast<LessonPlace>(*place);
-  if (there == LessonPlace::hook || there == LessonPlace::hook_again) begin_hook(there);
-  if (there == LessonPlace::end || there == LessonPlace::recall || (there == LessonPlace::last_question && lesson().concept_question)) place_ = there;
+  if (there == LessonPlace::hook) begin_hook(there, 0);
+  if (there == LessonPlace::hook_again) begin_hook(there);
+  if (there == LessonPlace::end || there == LessonPlace::recall ||
+      (there == LessonPlace::last_question && lesson().concept_question))
+    place_ = there;
 }
 
 void LessonPlay::answer(size_t choice) {
@@ -394,7 +463,8 @@ void LessonPlay::answer(size_t choice) {
 bool has_narrated_protocols(const Run& run) {
   const Scenario& scenario = run.scenario();
   const std::string& left = run.options().protocol;
-  if (std::find(scenario.protocols.begin(), scenario.protocols.end(), left) == scenario.protocols.end()) return false;
+  if (std::find(scenario.protocols.begin(), scenario.protocols.end(), left) == scenario.protocols.end())
+    return false;
   if (!scenario.right) return true;
   // The right side's protocol is listed too, but is not narrated on the left unless it comes first.
   const std::string& right = scenario.right->protocol;

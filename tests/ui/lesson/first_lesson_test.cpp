@@ -92,8 +92,13 @@ TEST_CASE("every lesson with an opening example says that its story restarts") {
   for (const BuiltinScenario& builtin : all_builtins()) {
     if (std::string_view(builtin.toml, builtin.size).find("[lesson.hook]") == std::string_view::npos)
       continue;
-    CHECK_MESSAGE(Reader(1280, 720, builtin.id).beginning("Rewind and ") != "nothing",
-                  std::string(builtin.id));
+    Reader reader(1280, 720, builtin.id);
+    const bool has_several_screens = std::string_view(builtin.id) == "cloudflare-outage";
+    for (int screen = 0; has_several_screens && screen < 3; ++screen) reader.press("Next");
+    CHECK_MESSAGE(reader.beginning("Rewind and ") != "nothing", std::string(builtin.id));
+    reader.press(reader.beginning("Rewind and "));
+    for (int screen = 0; screen < (has_several_screens ? 4 : 1); ++screen) reader.press("Back");
+    CHECK(reader.value("Back") == "unavailable");
   }
 }
 

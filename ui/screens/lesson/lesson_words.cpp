@@ -82,8 +82,7 @@ FootLook lesson_foot(const ShownLesson& lesson, const std::string& next_title, b
                              lesson.is_at(LessonPlace::hook_again) || lesson.is_at(LessonPlace::recall) ||
                              lesson.is_at(LessonPlace::end);
   foot.step = lesson.is_at(LessonPlace::hook) ? -1 : is_past_steps ? steps : step;
-  foot.can_back = !lesson.is_at(LessonPlace::hook) &&
-                  (!lesson.is_at(LessonPlace::step) || step > 0 || lesson.play.lesson().hook.has_value());
+  foot.can_back = !lesson.play.is_at_start();
   foot.can_again = step > 0 && lesson.is_at_step();
   foot.minutes_left = std::max(1, static_cast<int>(lesson.play.lesson().minutes) *
                                       (steps - std::max(foot.step, 0)) / std::max(steps, 1));
@@ -130,8 +129,9 @@ FootLook lesson_foot(const ShownLesson& lesson, const std::string& next_title, b
       foot.minutes_left = -1;
       break;
     case LessonPlace::hook:
-      foot.next =
-          lesson.play.lesson().hook->switches_off.empty() ? "Rewind and find out" : "Rewind and do it right";
+      if (lesson.play.ends_hook())
+        foot.next = lesson.play.lesson().hook->switches_off.empty() ? "Rewind and find out"
+                                                                    : "Rewind and do it right";
       if (!lesson.lecture)
         foot.note = concat("Opening example, then ", quantity(lesson.play.steps(), "step"));
       break;

@@ -1,5 +1,5 @@
-// The lesson on the screen: plays it from step to step, draws it, and takes keys and presses. The App owns one; the lab shows
-// the same run when it is opened from here.
+// The lesson on the screen: plays it from step to step, draws it, and takes keys and presses. The App owns
+// one; the lab shows the same run when it is opened from here.
 #pragma once
 
 #include <array>
@@ -35,7 +35,7 @@ class LessonScreen {
   void return_to_lesson();
   /// Whether the keys of Next and Back lead anywhere.
   bool leads_on() const { return play_->place() != LessonPlace::end; }
-  bool leads_back() const { return play_->place() != LessonPlace::hook && (play_->step() > 0 || play_->lesson().hook || play_->place() > LessonPlace::question); }
+  bool leads_back() const { return !play_->is_at_start(); }
   /// As LessonPlay has them.
   std::string memo() const { return play_->memo(); }
   void recall(std::string_view memo) { play_->recall(memo), arrive(); }
@@ -73,7 +73,9 @@ class LessonScreen {
   /// Returns the current step as a figure for `figure_svg`. It is valid until the lesson moves on.
   Figure figure() const { return lesson_figure(state()); }
   /// Returns what the picture shows now, for drawing it in another layout.
-  LessonLook look_in(LessonForm form) const { return lesson_look(state(), form, sizes_of(form, seen().servers.size())); }
+  LessonLook look_in(LessonForm form) const {
+    return lesson_look(state(), form, sizes_of(form, seen().servers.size()));
+  }
   /// The same for the right side of a comparison, if there is one.
   std::optional<LessonLook> right_look_in(LessonForm form) const {
     if (playhead_.beside() == nullptr) return std::nullopt;
@@ -97,7 +99,9 @@ class LessonScreen {
   std::string take_news() { return std::exchange(news_, {}); }
 
  private:
-  ShownLesson state() const { return {*play_, told_, playhead_, question_, task_, lecture_, exports_packages_}; }
+  ShownLesson state() const {
+    return {*play_, told_, playhead_, question_, task_, lecture_, exports_packages_};
+  }
   void begin_what_if();
   void end_what_if();
   void go_on();
@@ -116,7 +120,8 @@ class LessonScreen {
   /// Draws the picture and the tray of a task in which the student plays a traitor.
   void draw_traitor_task(Context& context, const Rect& body, LessonLook& look);
   /// Draws a lecture's or a phone's comparison, which gives the whole screen to the two clusters.
-  Wish draw_bare_comparison(Context& context, const Rect& view, TopBarView& bar, const std::string& next_title);
+  Wish draw_bare_comparison(Context& context, const Rect& view, TopBarView& bar,
+                            const std::string& next_title);
 
   std::unique_ptr<LessonPlay> play_;
   std::unique_ptr<WhatIfScreen> what_if_;  ///< Null except in a lecture.
