@@ -265,8 +265,9 @@ void HistoryView::draw_lettered(size_t number, const Rect& bar, const HistoryAxi
   const bool violates = style_.shows_violations && operation.cannot_be_ordered;
   draw_operation_bar(bar, operation.end, violates, false,
                      is_read(operation) ? ink.neutral.fill : mix(ink.bg0, ink.accent, 0.35f));
-  text(canvas(), {bar.min.x + px(11), bar.middle().y}, Align::centre, Font::semibold, size, ink.text,
-       exam::operation_letter(number));
+  if (!style_.hides_letters)
+    text(canvas(), {bar.min.x + px(11), bar.middle().y}, Align::centre, Font::semibold, size, ink.text,
+         exam::operation_letter(number));
   // Captions alternate between above and below, so that short neighbours have room for theirs.
   const auto same_lane = [&](const Slot& slot) { return slot.lane == slots_[number].lane; };
   const bool above = std::count_if(slots_.data(), &slots_[number], same_lane) % 2 == 0;
@@ -277,8 +278,8 @@ void HistoryView::draw_lettered(size_t number, const Rect& bar, const HistoryAxi
        Font::semibold, size, violates ? ink.danger : ink.text, effect);
   context_.semantics.add(
       concat("operation ", number + 1), SemanticRole::text,
-      concat(exam::operation_letter(number), ": ", server_name(context_.frame.observation, operation.server),
-             " ", effect),
+      concat(style_.hides_letters ? "" : exam::operation_letter(number) + ": ",
+             server_name(context_.frame.observation, operation.server), " ", effect),
       concat("invoked at ", time_label(operation.invoked_us),
              operation.returned_us < 0 ? ", pending" : ", returned at " + time_label(operation.returned_us)),
       bar);

@@ -25,8 +25,9 @@ struct HistoryStyle {
   bool names_keys = false;       ///< Lettered captions say "write x=1" rather than "writes 1".
   /// If set, selectable bars show this verdict's order or conflict instead of linearizability.
   const SequentialVerdict* sequential = nullptr;
-  size_t lettered_rows = 1;  ///< The most rows that a server's overlapping operations may take.
-  bool captions = false;     ///< A selectable bar that is too short for its label has it below or above.
+  size_t lettered_rows = 1;    ///< The most rows that a server's overlapping operations may take.
+  bool hides_letters = false;  ///< Lettered bars have no letter, where no text refers to one.
+  bool captions = false;       ///< A selectable bar that is too short for its label has it below or above.
 };
 
 /// The horizontal layout, in device pixels.

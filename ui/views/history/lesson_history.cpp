@@ -18,9 +18,27 @@ constexpr size_t kMaxLessonOperations = 12;
 constexpr size_t kMinLessonHistoryEvents = 8;
 constexpr float kLessonLanePitch = 58, kLessonHistoryWidth = 620;
 
-HistoryStyle lesson_history_style(StepView view, float zoom) {
-  return {kLessonLanePitch * zoom,      22 * zoom, 12 * zoom, true,
-          view == StepView::stale_read, true,      nullptr,   2};
+/// Only the orders of the consistency view need names for the operations. Elsewhere, a letter could be taken
+/// for a server's.
+HistoryStyle lesson_history_style(const Scenario& scenario, StepView view, float zoom) {
+  bool has_letters = view == StepView::consistency;
+  for (size_t step = 0; step < scenario.steps.size(); ++step)
+    has_letters |= step_focus(scenario.steps, step).view == StepView::consistency;
+  return {kLessonLanePitch * zoom,
+          22 * zoom,
+          12 * zoom,
+          true,
+          view == StepView::stale_read,
+          true,
+          nullptr,
+          2,
+          !has_letters};
+}
+
+/// Returns "read x=1 at B".
+std::string operation_at_server(const Observation& seen, uint32_t position) {
+  return concat(exam::keyed_caption(seen.operations[position]), " at ",
+                server_name(seen, seen.operations[position].server));
 }
 
 /// A history as a view shows it, with its order and the line that states it.
@@ -71,9 +89,7 @@ OrderedHistory ordered_history(const Observation& seen, StepView view) {
     line.push_back({"If the last read had found no value:", PictureSpan::Tone::faint});
   history.order = find_history_order(operations);
   if (history.order.order.empty() && history.order.unexplained.empty()) return {seen, {}, {}};
-  const auto name = [&](uint32_t position) {
-    return concat(exam::operation_letter(position), " (", exam::keyed_caption(operations[position]), ")");
-  };
+  const auto name = [&](uint32_t position) { return operation_at_server(history.seen, position); };
   for (const uint32_t position : history.order.order) {
     const bool is_first = position == history.order.order.front();
     line.push_back({is_first ? "Linearization order:" : "→",
@@ -107,7 +123,7 @@ void draw_linearization(Context& context, const HistoryView& view, const History
     text(canvas(), point, Align::centre, Font::semibold, 11 * zoom, ink.bg0, concat(i + 1));
     context.semantics.add(
         concat("linearization point ", i), SemanticRole::text, concat("Linearization point ", i + 1),
-        concat("in operation ", exam::operation_letter(order[i])), around(point, radius, radius));
+        operation_at_server(context.frame.observation, order[i]), around(point, radius, radius));
   }
 }
 
@@ -119,8 +135,8 @@ bool has_lesson_history(const Observation& seen) {
 
 float lesson_history_height(Context context, float width, StepView view, float zoom) {
   const Observation& seen = context.frame.observation;
-  return HistoryView(context, lesson_history_style(view, zoom)).height() +
-         subject_picture_height(seen, std::min(width, px(kLessonHistoryWidth * zoom)) - px(16),
+  return HistoryView(context, lesson_history_style(context.frame.scenario, view, zoom)).height() +
+         subject_picture_height(std::min(width, px(kLessonHistoryWidth * zoom)) - px(16),
                                 ordered_history(seen, view).verdict, std::round(13 * zoom));
 }
 
@@ -144,7 +160,7 @@ void draw_lesson_history(Context& context, const Rect& area, StepView view, floa
   const OrderedHistory history = ordered_history(context.frame.observation, view);
   const Frame frame = context.frame.with(history.seen, context.frame.timeline);
   Context shown = context.with(frame);
-  HistoryView lanes(shown, lesson_history_style(view, zoom));
+  HistoryView lanes(shown, lesson_history_style(context.frame.scenario, view, zoom));
   const HistoryAxis axis{heads, left, right, x_of};
   const float bottom = area.min.y + lanes.height();
   lanes.draw(axis, area.min.y, nullptr);
