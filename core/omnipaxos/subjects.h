@@ -70,6 +70,12 @@ inline constexpr StageText kFutureStages[] = {
     {Stage::future_cancelled, "{e} is cancelled", "{s} cancels its future for {e}.", "{reasons}"},
     {Stage::future_retried, "{s} retries {e}",
      "{s} cancels its attempt to get {e} decided, and proposes it again.", "{reasons}"},
+    {Stage::mark_replicated, "{e} carries mark {n}", "{e} carries {o}'s low-water mark, {n}, to a quorum.",
+     "The mark says that {o} has settled every future with a lower counter. It takes effect at each server "
+     "that decides {e}."},
+    {Stage::shadow_cleaned, "Clean-up", "{set} {has|have} cleaned up {o}'s shadow entries below {n}.",
+     "Every running member has decided {e}, which carries that low-water mark. No future waits for those "
+     "shadow entries, and their commands stay in the log."},
 };
 
 inline constexpr StageText kReconfigurationStages[] = {

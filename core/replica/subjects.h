@@ -56,6 +56,8 @@ enum class Stage : uint8_t {
   future_cancelled,    ///< {s} cancels its attempt to get {e} decided.
   future_retried,      ///< {s} cancels that attempt, and proposes {e} again.
   future_lost,         ///< {s} has crashed or given up, so nobody learns what becomes of {e}.
+  mark_replicated,     ///< {e} is chosen, and carries {n} as the low-water mark of its proposer {o}.
+  shadow_cleaned,  ///< The servers {set} have decided {e}, so {o}'s shadow entries below {n} are released.
 
   learners_added,           ///< {s} appends a configuration in which {set} are learners.
   change_appended,          ///< {s} appends the entry, at index {i}, that leads to the members {set}.

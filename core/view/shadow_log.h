@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "base/epoch.h"
+#include "base/released_members.h"
 #include "base/types.h"
 
 namespace paxoscope {
@@ -78,6 +79,10 @@ struct LifeStage {
   LogIndex index = 0;  ///< For accepted, overwritten and resolved.
   std::string title;   ///< "Accepted at 7"
   std::string detail;  ///< "on A and D only: no majority"
+  Epoch ballot = {};   ///< For overwritten and cancelled: the ballot that caused it, or none if a seal did.
+  std::string rule = {};  ///< For cancelled: the rule that proves it, such as "F5".
+
+  PAXO_RELEASED_MEMBERS(kind, event, time_us, index, title, detail);
 };
 
 /// One shadow entry of a future, with its stages in order. There is always at least one stage.
@@ -109,3 +114,5 @@ struct FutureLife {
 };
 
 }  // namespace paxoscope
+
+PAXO_RELEASED_MEMBER_COUNT(paxoscope::LifeStage, 6);

@@ -37,8 +37,8 @@ class AttemptText {
     LifeAttempt view{attempt_.entry, {}};
     for (const StageRecord& stage : attempt_.stages) {
       const bool first = view.stages.empty();
-      view.stages.push_back(
-          {stage.kind, stage.event, stage.time_us, stage.index, title(stage, first), detail(stage, first)});
+      view.stages.push_back({stage.kind, stage.event, stage.time_us, stage.index, title(stage, first),
+                             detail(stage, first), stage.ballot, stage.rule});
     }
     return view;
   }

@@ -242,7 +242,7 @@ bool draw_subject_controls(Context& context, const Rect& area, RunMenu& menu, bo
                            const NextButton& next) {
   canvas().AddRectFilled(area.min, area.max, ink.bg1);
   hairline(canvas(), area.min, {area.max.x, area.min.y}, ink.line);
-  const bool playing = context.frame.playing;
+  const bool playing = context.frame.playing || next.is_automatic;
   Controls steps = {
       command_control(context, "previous step", {.word = "Back", .icon = icon::angle_left},
                       cmd::StepStory{true}),

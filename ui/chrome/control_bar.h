@@ -13,6 +13,7 @@ struct NextButton {
   std::string_view short_word = "Next";  ///< For a narrow row.
   std::string_view detail = {};          ///< For screen readers.
   bool is_at_rest = false;               ///< Next has nowhere to go, so it does not stand out.
+  bool is_automatic = false;             ///< Play is telling the story.
 };
 
 /// Draws the row of controls. In a narrow row, the playback buttons lose their words before the actions do.

@@ -211,7 +211,8 @@ Layout lay_out(float width, float height, LayoutMode mode, bool with_subject_tab
   const bool is_single = mode == LayoutMode::one_run || mode == LayoutMode::with_side_tools;
   // In a low window, the tabs would take the room of a script's caption.
   constexpr float kMinHeightWithTabs = 660;
-  if (with_subject_tabs && is_single && !layout.phone && height >= px(kMinHeightWithTabs)) layout.subject_tabs = body.top(kTabsHeight);
+  if (with_subject_tabs && is_single && !layout.phone && height >= px(kMinHeightWithTabs))
+    layout.subject_tabs = body.top(kTabsHeight);
   layout.fits_side_tools =
       is_single && width >= px(kNarrowBelow + kSideToolsWidth) && height >= px(kFoldedBelow);
   if (layout.fits_side_tools && mode == LayoutMode::with_side_tools)
@@ -247,13 +248,13 @@ Layout lay_out_subject(float width, float height, bool with_actions, bool is_lec
   layout.controls = body.bottom(layout.phone && !is_low ? kPhoneControls : kControlsHeight);
   const Rect above_controls = body.rest();
   if (!is_low) layout.scrubber = body.bottom(layout.phone ? kPhoneScrubber : kStripHeight);
-  if (!layout.phone) layout.zoom = std::clamp(std::floor(std::min(width / px(160), height / px(90))) / 8, 1.0f, 2.0f);
+  if (!layout.phone)
+    layout.zoom = std::clamp(std::floor(std::min(width / px(160), height / px(90))) / 8, 1.0f, 2.0f);
   if (body.width() >= kMinSideBySideWidth && body.width() > body.height()) {
     if (!is_low)
       layout.run.step =
           body.top((layout.is_lecture ? kLectureHeadlineHeight : kHeadlineHeight) * layout.zoom);
     layout.run.cluster = body.left(std::round(body.width() * 0.38f));
-    if (is_low) layout.run.step = body.top(64);
   } else {
     layout.run.step = body.top(layout.phone ? kPhoneStep : kHeadlineHeight);
     layout.run.cluster = body.top(std::round(body.height() * 0.52f));
@@ -279,17 +280,20 @@ Layout maximize(const Layout& usual, LabPart part, float picker_height, bool wit
   const bool upright = body.width() < body.height();
   layout.controls = body.bottom(usual.controls.height() / scale());
   if (picker_height > 0) layout.picker = body.bottom(picker_height / scale());
-  if (with_actions) layout.actions = upright ? body.bottom(kSheetHeight) : body.right(std::round(body.width() / 2));
+  if (with_actions)
+    layout.actions = upright ? body.bottom(kSheetHeight) : body.right(std::round(body.width() / 2));
   layout.stage = body.rest();
   // The Timeline tool needs less room for its header, and can show two runs.
-  const bool needs_tool = comparison || usual.phone || body.width() < kMinTimelineWidth || body.height() <= kMinTimelineHeight;
+  const bool needs_tool =
+      comparison || usual.phone || body.width() < kMinTimelineWidth || body.height() <= kMinTimelineHeight;
   layout.maximized = part == LabPart::timeline && needs_tool ? LabPart::tool : part;
   if (layout.maximized == LabPart::tool) {
     place_tool(layout, layout.stage);
   } else if (part == LabPart::timeline) {
     layout.timeline = layout.stage;
   } else if (comparison) {
-    const Rect first = upright ? body.top(std::round(body.height() / 2)) : body.left(std::round(body.width() / 2));
+    const Rect first =
+        upright ? body.top(std::round(body.height() / 2)) : body.left(std::round(body.width() / 2));
     layout.run = maximized_run(first, part, !layout.phone);
     layout.right_run = maximized_run(body.rest(), part, !layout.phone);
   } else {
@@ -299,7 +303,8 @@ Layout maximize(const Layout& usual, LabPart part, float picker_height, bool wit
 }
 
 void extend_phone_sheet(Layout& layout) {
-  if (layout.phone && layout.tool.min.x == 0) place_tool(layout, {{0, layout.top_bar.max.y}, layout.tool.max});
+  if (layout.phone && layout.tool.min.x == 0)
+    place_tool(layout, {{0, layout.top_bar.max.y}, layout.tool.max});
 }
 
 void lower_phone_sheet(Layout& layout) {

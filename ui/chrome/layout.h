@@ -25,7 +25,7 @@ struct Layout {
   RunLayout run;
   RunLayout right_run;  ///< The second run of a comparison.
   Rect tabs;
-  Rect tool;  ///< On a phone, a sheet that is drawn over the logs while it is open.
+  Rect tool;        ///< On a phone, a sheet that is drawn over the logs while it is open.
   Rect side_tools;  ///< A second column for Algorithm and Futures, if the user has opened it.
   Rect controls;
   Rect timeline;  ///< The timeline with its header. Without width, it is folded into `scrubber`.
@@ -45,7 +45,9 @@ struct Layout {
   /// Returns the tool together with its tabs.
   [[nodiscard]] Rect tool_column() const { return {tabs.min, tool.max}; }
   /// Returns the area at whose foot the notice stands. It keeps clear of the controls.
-  [[nodiscard]] Rect notice_area() const { return tool.width() > 0 ? tool : stage.width() > 0 ? stage : run.step; }
+  [[nodiscard]] Rect notice_area() const {
+    return tool.width() > 0 ? tool : stage.width() > 0 ? stage : run.step;
+  }
 };
 
 enum class LayoutMode : uint8_t {
@@ -60,7 +62,8 @@ enum class LayoutMode : uint8_t {
 /// room for the tabs of the step-by-step views.
 Layout lay_out(float width, float height, LayoutMode mode = LayoutMode::one_run,
                bool with_subject_tabs = false);
-/// Lays out a step-by-step view. Its headline is `run.step`, and its strip of stages is `scrubber`.
+/// Lays out a step-by-step view. Its headline is `run.step`, and its strip of stages is `scrubber`. A low
+/// view has neither.
 Layout lay_out_subject(float width, float height, bool with_actions, bool is_lecture);
 /// Lets an upright phone's sheet cover everything between the top bar and the controls.
 void extend_phone_sheet(Layout& layout);

@@ -110,8 +110,9 @@ void draw_story_strip(Context& context, const Rect& row, const StoryStrip& strip
     const bool is_latest = i + 1 == strip.passed.size();
     const float x = row.min.x + margin + pitch * static_cast<float>(i);
     const Rect spot{{x, row.min.y}, {x + pitch - gap, row.max.y}};
-    canvas().AddRectFilled({x, top}, {spot.max.x, top + px(4)},
-                           is_latest ? ink.accent : mix(ink.bg0, ink.accent, 0.55f));
+    canvas().AddRectFilled({x, top}, {spot.max.x, top + px(4)}, mix(ink.bg0, ink.accent, 0.55f));
+    if (is_latest)
+      canvas().AddRectFilled({x, top}, {x + spot.width() * strip.read_share, top + px(4)}, ink.accent);
     const Font face = is_latest ? Font::semibold : Font::regular;
     const float room = phone() ? row.width() - 2 * margin - ahead_width - gap : spot.width() - px(4);
     if (!phone())

@@ -29,6 +29,7 @@ struct StoryStrip {
 
   std::vector<Item> passed;
   size_t steps_ahead = 0;
+  float read_share = 1;  ///< While the story plays, how much of the time for its latest step has passed.
 };
 
 /// Draws a tab for each subject and one for Everything. If they do not fit, a menu takes their place.

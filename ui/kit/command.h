@@ -123,7 +123,6 @@ struct ToStart {};
 struct ToEnd {};
 struct SeekEvent {
   uint64_t event = 0;
-  bool glides = false;  ///< The messages move to their new places, as they do in a step.
 };
 struct SeekTime {
   TimeUs time_us = 0;

@@ -3,6 +3,7 @@
 #include "protocols.h"
 #include "scenarios/analysis/facts/recorded_facts.h"
 #include "scenarios/analysis/facts/simulated_replay.h"
+#include "world/describe_lives.h"
 
 namespace paxoscope {
 
@@ -30,6 +31,14 @@ std::unique_ptr<ClusterFacts> ObservedRun::facts_at(uint64_t number) const {
   if (simulation_ == nullptr) return std::make_unique<RecordedFacts>(recording_->store(), number);
   if (number == event()) return std::make_unique<SimulatedFacts>(simulation_->state().world);
   return std::make_unique<SimulatedFacts>(std::make_unique<RunState>(simulation_->state_at(number)));
+}
+
+Observation ObservedRun::observe_at(uint64_t number, const LogWindow& window) const {
+  const std::unique_ptr<ClusterFacts> facts = facts_at(number);
+  Observation seen = facts->observe(window);
+  if (facts->world() != nullptr) seen.lives = describe_lives(*facts->world(), seen);
+  seen.event.number = number;
+  return seen;
 }
 
 std::unique_ptr<RunReplay> ObservedRun::replay() const {

@@ -39,6 +39,8 @@ class ObservedRun {
 
   /// The result for the current event is valid only until the run moves.
   [[nodiscard]] std::unique_ptr<ClusterFacts> facts_at(uint64_t event) const;
+  /// Returns the servers and the futures at an event that has been computed.
+  [[nodiscard]] Observation observe_at(uint64_t event, const LogWindow& window) const;
   [[nodiscard]] std::unique_ptr<RunReplay> replay() const;
 
  private:

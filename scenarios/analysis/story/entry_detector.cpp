@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "scenarios/analysis/story/story_step.h"
+#include "view/lookup.h"
 #include "world/connectivity.h"
 #include "world/world.h"
 
@@ -74,7 +76,7 @@ void EntryDetector::conclude(const ClusterChange& change, const Epoch& leader, M
       observe_obstacle(change, entry, found);
     // An entry that is decided everywhere implies that the earlier ones are.
     if (entry.is_decided)
-      std::erase_if(open, [](const FollowedEntry& earlier) { return earlier.is_decided; });
+      std::erase_if(open, [](const FollowedEntry& earlier) { return earlier.is_decided && !earlier.mark; });
     open.push_back(std::move(entry));
   }
   followed_ = std::move(open);
@@ -208,8 +210,10 @@ bool EntryDetector::observe_fate(const ClusterChange& change, FollowedEntry& ent
   }
   // A reconfiguration has stages of its own.
   if (entry.name.kind == EntryKind::change) return false;
-  if (!std::exchange(entry.is_chosen, true) && !entry.is_routine && chosen->by != 0)
+  if (!std::exchange(entry.is_chosen, true) && !entry.is_routine && chosen->by != 0) {
     found.push_back(milestone_of(Stage::chosen, entry, 0, chosen->by));
+    observe_mark(change, first_of(chosen->by), entry, found);
+  }
 
   const ServerSet deciders = change.running_where([&](const ServerFacts& server) {
     const uint64_t identity = facts.identity(server.id, entry.index);
@@ -226,7 +230,37 @@ bool EntryDetector::observe_fate(const ClusterChange& change, FollowedEntry& ent
   if (entry.is_routine) return false;
   if (members == 0 || (members & ~deciders) != 0) return true;
   found.push_back(milestone_of(Stage::decided_everywhere, entry, 0, members));
+  if (entry.mark) {
+    found.push_back(*entry.mark);
+    found.back().stage = Stage::shadow_cleaned;
+    found.back().servers = members;
+  }
   return false;
+}
+
+void EntryDetector::observe_mark(const ClusterChange& change, ServerId holder, FollowedEntry& entry,
+                                 Milestones& found) {
+  constexpr uint32_t kMaxSearched = 64;
+  if (find_stage(change.catalogue, Stage::mark_replicated) == nullptr) return;
+  const auto count = static_cast<uint32_t>(std::min<LogIndex>(entry.index, kMaxSearched));
+  const Observation seen = change.facts().observe({entry.index + 1 - count, count});
+  const std::vector<LogCell>& cells = server_of(seen, holder)->cells;
+  if (cells.empty() || cells.back().index != entry.index || !cells.back().shadow) return;
+  const LowWaterMark mark{cells.back().shadow.proposer, cells.back().shadow.incarnation,
+                          cells.back().low_water_mark};
+  LowWaterMark& told = marks_[mark.proposer];
+  if (told.incarnation != mark.incarnation) told = {};
+  const auto is_released = [&](const LogCell& cell) {
+    return !cell.cleaned_up && cell.shadow.proposer == mark.proposer &&
+           cell.shadow.incarnation == mark.incarnation && cell.shadow.counter >= told.counter &&
+           cell.shadow.counter < mark.counter;
+  };
+  if (std::none_of(cells.begin(), cells.end(), is_released)) return;
+  told = mark;
+  entry.mark = milestone_of(Stage::mark_replicated, entry, 0, 0);
+  entry.mark->other = mark.proposer;
+  entry.mark->count = mark.counter;
+  found.push_back(*entry.mark);
 }
 
 void EntryDetector::observe_obstacle(const ClusterChange& change, FollowedEntry& entry, Milestones& found) {

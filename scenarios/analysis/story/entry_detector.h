@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -38,7 +39,8 @@ class EntryDetector {
     bool is_left_out = false;  ///< The latest leader did not have it when it took over.
     bool is_chosen = false;
     bool is_decided = false;
-    ServerSet losers = 0;  ///< These have had it, and lost it.
+    ServerSet losers = 0;                ///< These have had it, and lost it.
+    std::optional<Milestone> mark = {};  ///< Set if its low-water mark releases shadow entries.
   };
 
   struct Proposal {
@@ -53,6 +55,7 @@ class EntryDetector {
   void observe_additions(const ClusterChange& change, const ServerFacts& server, Milestones& found);
   /// Returns false if there is nothing more to tell of the entry.
   bool observe_fate(const ClusterChange& change, FollowedEntry& entry, Milestones& found);
+  void observe_mark(const ClusterChange& change, ServerId holder, FollowedEntry& entry, Milestones& found);
   void observe_obstacle(const ClusterChange& change, FollowedEntry& entry, Milestones& found);
   [[nodiscard]] static Milestone milestone_of(Stage stage, const FollowedEntry& entry, ServerId server,
                                               ServerSet servers);
@@ -61,6 +64,7 @@ class EntryDetector {
   std::map<ServerId, OpenLog> logs_;
   std::vector<FollowedEntry> followed_;
   std::map<uint64_t, Proposal> proposals_;  ///< The open ones, by identity.
+  std::map<ServerId, LowWaterMark> marks_;  ///< The highest that has been told, by proposer.
   bool awaits_client_ = true;  ///< No background client's entry has been followed since the latest action.
   // For a recording:
   std::vector<std::string> admitted_;  ///< The labels of the latest entries that are followed.

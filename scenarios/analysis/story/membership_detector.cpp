@@ -65,10 +65,24 @@ void MembershipDetector::observe(const ServerChange& change, Milestones& found) 
     add(Stage::joined, server.facts.runs, joined_ & change.cluster.running_where([&](const ServerFacts& one) {
       return one.facts.runs == server.facts.runs;
     }));
+    observe_join(change, found.back());
   }
 }
 
+void MembershipDetector::observe_join(const ServerChange& change, Milestone& joined) {
+  // A server forgets its pieces in the very event that brings the last of them.
+  const std::optional<MessageFacts>& last = change.cluster.step.delivered;
+  for (CatchUpPiece& piece : pieces_[joined.server])
+    if (!std::exchange(piece.done, true) && last) piece.donor = last->from;
+  for (const ServerId id : servers_in(joined.servers))
+    if (!pieces_[id].empty()) joined.migrations.push_back({id, pieces_[id]});
+}
+
 void MembershipDetector::conclude(const ClusterChange& change, Milestones& found) {
+  for (const ServerId id : servers_in(change.step.touched))
+    if (const ServerFacts* server = change.running(id);
+        server != nullptr && server->facts.standing == Standing::joining)
+      pieces_[id] = change.facts().describe(id).catch_up;
   if (const auto chosen = change_index_ != 0 ? change.replay.chosen_at(change_index_) : std::nullopt) {
     if (chosen->identity == change_identity_ && chosen->by != 0)
       found.push_back({.stage = Stage::change_chosen, .servers = chosen->by, .index = change_index_});

@@ -2,6 +2,8 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
+#include <vector>
 
 #include "scenarios/analysis/story/cluster_change.h"
 
@@ -14,6 +16,7 @@ class MembershipDetector {
   void conclude(const ClusterChange& change, Milestones& found);
 
  private:
+  void observe_join(const ServerChange& change, Milestone& joined);
   void observe_request(const ClusterChange& change, Milestones& found);
   void observe_spread(const ClusterChange& change, Milestones& found);
 
@@ -21,7 +24,8 @@ class MembershipDetector {
   LogIndex change_index_ = 0;  ///< Where the latest change was appended, until that index is chosen.
   uint64_t change_identity_ = 0;
   bool awaits_commit_ = false;
-  ServerSet joined_ = 0;     ///< These have fetched the log for `newest_`.
+  ServerSet joined_ = 0;                                  ///< These have fetched the log for `newest_`.
+  std::map<ServerId, std::vector<CatchUpPiece>> pieces_;  ///< As each joining server last had them.
   ServerSet concerned_ = 0;  ///< The members before and after the latest change, until it has spread.
   /// A change that no future stands for exists only in the memory of this leader, until it is in a log.
   ServerId requested_at_ = 0;

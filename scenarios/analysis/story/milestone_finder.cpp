@@ -20,6 +20,22 @@ auto log_facts(const ServerFacts& server) {
                   server.accepted);
 }
 
+std::vector<ServerSet> group_alike(const std::vector<ServerFacts>& servers) {
+  std::vector<ServerSet> groups;
+  ServerSet grouped = 0;
+  for (const ServerFacts& first : servers) {
+    if (contains(grouped, first.id)) continue;
+    ServerSet& group = groups.emplace_back();
+    for (const ServerFacts& other : servers)
+      if (other.is_running == first.is_running && other.facts.promised == first.facts.promised &&
+          other.facts.leads == first.facts.leads && other.facts.standing == first.facts.standing &&
+          log_facts(other) == log_facts(first))
+        group |= server_bit(other.id);
+    grouped |= group;
+  }
+  return groups;
+}
+
 }  // namespace
 
 MilestoneFinder::MilestoneFinder(const ObservedRun& run, const SubjectCatalogue& catalogue)
@@ -106,6 +122,7 @@ bool MilestoneFinder::advance(Milestones& found) {
     const RunMoment& at = milestone.stage == Stage::leader_missed ? previous_instant_ : moment;
     milestone.event = at.event;
     milestone.time_us = at.time_us;
+    milestone.alike = group_alike(servers_);
     if (milestone.election == 0) milestone.election = election;
     if (!milestone.is_routine || milestone.stage == Stage::client_served) milestone_us_ = moment.time_us;
   }

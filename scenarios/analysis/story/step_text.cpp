@@ -54,11 +54,17 @@ struct StageFiller {
 
   [[nodiscard]] std::string adoption() const {
     if (logs.empty()) return "adopts a log";
-    if (logs.front().server == milestone.server) return "keeps its own log";
-    const auto own = std::find_if(logs.begin(), logs.end(),
-                                  [&](const ComparedLog& log) { return log.server == milestone.server; });
-    return concat("adopts ", phrases.name(logs.front().server), "'s log",
-                  own->length > logs.front().length ? ", although its own is longer" : "");
+    const bool is_own = logs.front().server == milestone.server;
+    const std::string choice =
+        is_own ? "keeps its own log" : concat("adopts ", phrases.name(logs.front().server), "'s log");
+    const ComparedLog* longer = nullptr;
+    for (const ComparedLog& log : logs)
+      if (log.length > logs.front().length && (longer == nullptr || log.server == milestone.server))
+        longer = &log;
+    if (longer == nullptr) return choice;
+    return concat(choice, ", although ",
+                  longer->server == milestone.server ? "its own" : phrases.name(longer->server) + "'s",
+                  " is longer");
   }
 
   [[nodiscard]] std::string value(std::string_view key, bool begins_sentence) const {
@@ -67,6 +73,7 @@ struct StageFiller {
     if (key == "set") return phrases.list(milestone.servers);
     if (key == "b") return ballot_name(phrases.names, milestone.epoch);
     if (key == "i") return concat(milestone.index);
+    if (key == "n") return concat(milestone.count);
     if (key == "c") return concat(milestone.configuration);
     if (key == "lost") return milestone.is_replaced ? "overwritten" : "deleted";
     if (key == "e")

@@ -56,6 +56,18 @@ size_t StoryCursor::count_ahead(std::optional<Subject> subject) const {
                                            [&](const StoryStep& step) { return stops_at(step, subject); }));
 }
 
+std::vector<ServerSet> StoryCursor::alike_servers() const {
+  std::vector<ServerSet> groups = {~ServerSet{0}};
+  for (const StoryStep& step : story_.steps()) {
+    const std::vector<ServerSet>& alike = step.milestones.front().alike;
+    if (alike.empty() || !stops_at(step, std::nullopt)) continue;
+    for (const ServerSet group : std::exchange(groups, {}))
+      for (const ServerSet other : alike)
+        if ((group & other) != 0) groups.push_back(group & other);
+  }
+  return groups;
+}
+
 std::optional<StoryCursor::Place> StoryCursor::next(std::optional<Subject> subject) const {
   const ObservedRun& run = story_.run();
   const Place here{{run.event(), run.now_us()}, true};

@@ -34,6 +34,9 @@ class StoryCursor {
   /// Returns the steps up to the current event, and after it. With a `subject`, only those that concern it.
   [[nodiscard]] std::vector<const StoryStep*> passed(std::optional<Subject> subject) const;
   [[nodiscard]] size_t count_ahead(std::optional<Subject> subject) const;
+  /// Returns the groups of servers that have the same role and log at every step. A server that is missing
+  /// from one of the steps is in no group.
+  [[nodiscard]] std::vector<ServerSet> alike_servers() const;
 
   /// Returns nothing while the story has not been worked out far enough.
   [[nodiscard]] std::optional<Place> next(std::optional<Subject> subject) const;

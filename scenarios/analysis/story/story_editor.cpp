@@ -270,7 +270,8 @@ class StoryEditor {
           milestone.event != last_proposal_event_)
         brief.push_back(milestone.entry.identity);
       has_decided = has_decided || milestone.stage == Stage::decided;
-      if (is_one_of(milestone.stage, {Stage::appended, Stage::chosen, Stage::decided_everywhere}) &&
+      if (is_one_of(milestone.stage, {Stage::appended, Stage::chosen, Stage::decided_everywhere,
+                                      Stage::mark_replicated, Stage::shadow_cleaned}) &&
           milestone.event != scripted_event &&
           std::find(brief.rbegin(), brief.rend(), milestone.entry.identity) != brief.rend())
         drop(milestone);

@@ -27,7 +27,7 @@ std::string state_headline(const Observation& seen) {
 
 SubjectPicture describe_subject(const SubjectRequest& request) {
   const ObservedRun& run = request.run;
-  const std::unique_ptr<ClusterFacts> facts = run.facts_at(run.event());
+  const std::unique_ptr<ClusterFacts> facts = run.facts_at(request.seen.event.number);
   const SubjectMoment now{request.catalogue, run, *facts, request.seen, request.milestone};
   SubjectPicture picture;
   if (request.milestone != nullptr) picture.actor = request.milestone->server;
@@ -37,14 +37,22 @@ SubjectPicture describe_subject(const SubjectRequest& request) {
   if (request.subject == Subject::election ||
       (request.subject == Subject::leader_change && request.seen.has_ballot_election && is_electing)) {
     add_election(now, picture);
+    add_quorum(now, picture);
     return picture;
   }
-  if (request.subject == Subject::futures) add_futures(now, picture);
+  if (request.subject == Subject::futures) {
+    add_futures(now, picture);
+    return picture;
+  }
   if (request.subject == Subject::reconfiguration) add_configurations(now, picture);
-  add_logs(now, request.merges_equal_logs || request.subject >= Subject::futures, picture);
-  if (request.subject != Subject::leader_change || !now.is_at(Stage::leader_established)) return picture;
+  // The pieces of a migration say more than the logs do.
+  if (!picture.migrations.empty()) return picture;
+  add_logs(now, request.mergeable, picture);
+  if (request.subject != Subject::reconfiguration) add_quorum(now, picture);
+  if (request.subject != Subject::leader_change || !now.is_at(Stage::leader_established) || !now.is_reached())
+    return picture;
   const std::vector<ComparedLog> compared = compared_logs(
-      run.timeline(), request.catalogue, *run.facts_at(run.event() - 1), *facts, *now.milestone);
+      run.timeline(), request.catalogue, *run.facts_at(facts->event() - 1), *facts, *now.milestone);
   if (!compared.empty()) add_comparison(now, compared, picture);
   return picture;
 }

@@ -1,6 +1,8 @@
 // Turns the current moment of a run into the picture of one subject.
 #pragma once
 
+#include <span>
+
 #include "scenarios/analysis/facts/observed_run.h"
 #include "scenarios/analysis/subjects/milestone.h"
 #include "scenarios/analysis/subjects/subject_picture.h"
@@ -10,10 +12,10 @@ namespace paxoscope {
 struct SubjectRequest {
   ObservedRun run;
   const SubjectCatalogue& catalogue;
-  const Observation& seen;  ///< The run's current event.
+  const Observation& seen;  ///< The run's current event, or an earlier one.
   Subject subject;
-  const Milestone* milestone = nullptr;  ///< What the headline is about, if it is about a milestone.
-  bool merges_equal_logs = false;        ///< Servers in the same state share a row.
+  const Milestone* milestone = nullptr;       ///< What the headline is about, if it is about a milestone.
+  std::span<const ServerSet> mergeable = {};  ///< Within each group, servers in the same state share a row.
 };
 
 /// Says who leads and what is decided, for a moment at which only heartbeats are being exchanged.

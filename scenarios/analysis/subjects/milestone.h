@@ -8,6 +8,7 @@
 #include "base/epoch.h"
 #include "replica/subjects.h"
 #include "scenarios/analysis/facts/cluster_facts.h"
+#include "scenarios/analysis/subjects/subject_picture.h"
 
 namespace paxoscope {
 
@@ -29,14 +30,16 @@ struct Milestone {
   LogIndex index = 0;                 ///< {i}
   EntryName entry = {};               ///< {e}
   ConfigurationId configuration = 0;  ///< {c}
-  uint64_t count = 0;                 ///< How many entries {s} has lost or missed.
+  uint64_t count = 0;                 ///< {n}: a low-water mark, or how many entries {s} has lost or missed.
   ServerSet opponents = 0;            ///< With Stage::campaign_failed: the servers that have refused.
   bool is_poll = false;               ///< That campaign was only a poll.
   bool is_replaced = false;           ///< {s} has another entry in place of the lost one.
   bool has_successor = false;  ///< The entry changes the members, and so does the one that has its index now.
   bool is_routine = false;     ///< It is about a background client's entry.
   bool is_scripted = false;    ///< The action is not the user's.
-  std::optional<Action> action = {};  ///< A recording's actions have none.
+  std::optional<Action> action = {};          ///< A recording's actions have none.
+  std::vector<LogMigration> migrations = {};  ///< With Stage::joined: where the servers {set} got the log.
+  std::vector<ServerSet> alike = {};          ///< All servers, in groups that have the same role and log.
   Rest rest = Rest::settled;
   /// Counts the elections. A new leader's first steps have its election's number, and all others the number
   /// of the election that is open or comes next.

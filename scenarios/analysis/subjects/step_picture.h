@@ -12,9 +12,4 @@ namespace paxoscope {
 SubjectPicture step_picture(const Simulation& simulation, const Observation& seen, StepView view,
                             const Emphasis* emphasis, bool hides_counts);
 
-/// Returns what stands under a shadow log: the card of `life`, which may be null, and its proposer's
-/// low-water mark if `shows_marks`: the one that has been decided, or else its own.
-SubjectPicture future_picture(const Observation& seen, const FutureLife* life, bool explains,
-                              bool shows_marks);
-
 }  // namespace paxoscope

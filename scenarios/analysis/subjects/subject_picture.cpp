@@ -7,7 +7,8 @@ namespace paxoscope {
 
 std::string plain_text(const PictureLine& line) {
   std::string text;
-  for (const PictureSpan& span : line) append_item(text, " ", span.text);
+  for (const PictureSpan& span : line)
+    if (!span.text.empty()) append_item(text, " ", span.text);
   return text;
 }
 

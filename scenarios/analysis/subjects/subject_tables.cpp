@@ -7,6 +7,7 @@
 #include "base/address.h"
 #include "base/text.h"
 #include "scenarios/analysis/subjects/ballot_table.h"
+#include "scenarios/analysis/subjects/shadow_picture.h"
 #include "scenarios/engine/run/analysis/log_ballots.h"
 #include "view/lookup.h"
 #include "view/named_text.h"
@@ -21,7 +22,8 @@ void highlight_named_servers(const Milestone* milestone, PictureTable& table) {
   if (milestone == nullptr) return;
   for (PictureTable::Row& row : table.rows)
     row.is_highlighted =
-        milestone->servers != 0 ? contains(milestone->servers, row.server) : milestone->server == row.server;
+        (row.cells.front().front().servers &
+         (milestone->servers != 0 ? milestone->servers : server_bit(milestone->server))) != 0;
 }
 
 /// Returns whether the server is a spare, is joining or has been removed.
@@ -34,27 +36,11 @@ bool shows_same_log(const SubjectMoment& moment, const ServerView& one, const Se
   const auto is_same_cell = [](const LogCell& a, const LogCell& b) {
     return a.attempt_id == b.attempt_id && a.epoch == b.epoch;
   };
-  return one.status == other.status &&
-         (one.role_id == other.role_id || (!is_outside(one) && !is_outside(other))) &&
-         one.epoch == other.epoch && one.decided_index == other.decided_index &&
-         one.log_length == other.log_length &&
+  return one.status == other.status && one.role_id == other.role_id && one.epoch == other.epoch &&
+         one.decided_index == other.decided_index && one.log_length == other.log_length &&
          rank_of(moment.facts.server(one.id), order).epoch ==
              rank_of(moment.facts.server(other.id), order).epoch &&
          std::equal(one.cells.begin(), one.cells.end(), other.cells.begin(), other.cells.end(), is_same_cell);
-}
-
-PictureLine life_stages(const FutureLife& life, const LifeAttempt& attempt) {
-  PictureLine line;
-  for (const LifeStage& stage : attempt.stages) {
-    if (!line.empty()) line.push_back({"→", SpanTone::faint});
-    line.push_back({stage.title, stage.kind == LifeStageKind::resolved    ? SpanTone::good
-                                 : stage.kind == LifeStageKind::cancelled ? SpanTone::bad
-                                                                          : SpanTone::normal});
-  }
-  if (const std::string& detail = attempt.stages.back().detail;
-      &attempt == &life.attempts.back() && life.waiting() && !detail.empty())
-    line.push_back({concat("(", detail, ")"), SpanTone::faint});
-  return line;
 }
 
 /// Returns the servers whose logs have the entry that `teller` has at `index`.
@@ -70,6 +56,26 @@ ServerSet holders_of(const ClusterFacts& facts, ServerId teller, LogIndex index)
   return holders;
 }
 
+void add_migrations(const SubjectMoment& moment, SubjectPicture& picture) {
+  const Observation& seen = moment.seen;
+  if (moment.is_reached()) picture.migrations = moment.milestone->migrations;
+  const ServerView* joining = nullptr;
+  for (const ServerView& server : seen.servers) {
+    if (server.catch_up.empty()) continue;
+    picture.migrations.push_back({server.id, server.catch_up});
+    joining = &server;
+  }
+  if (joining == nullptr) return;
+  ServerSet ready = 0;
+  for (const ServerView& server : seen.servers)
+    if (server.configuration == joining->joining && server.status == ServerStatus::up)
+      ready |= server_bit(server.id);
+  if (ready != 0 && moment.facts.quorum_among(first_of(ready), QuorumUse::electing, ready) != 0)
+    picture.conclusion = {{concat(listed_names(seen.names, ready), count_of(ready) == 1 ? " is" : " are",
+                                  " a quorum of configuration ", joining->joining,
+                                  ", so it need not wait for ", server_name(seen, joining->id), ".")}};
+}
+
 }  // namespace
 
 void add_election(const SubjectMoment& moment, SubjectPicture& picture) {
@@ -78,6 +84,12 @@ void add_election(const SubjectMoment& moment, SubjectPicture& picture) {
     const bool is_told = moment.is_at(Stage::leader_disconnected);
     picture.servers = ballot_table(
         seen, {.shows_open_round = is_told || moment.is_at(Stage::leader_missed), .shows_replies = is_told});
+    for (PictureTable::Row& row : picture.servers.rows)
+      if (const auto& election = server_of(seen, row.server)->election; election && election->round > 0)
+        row.cells[3].insert(row.cells[3].begin(),
+                            {.tone = row.cells[3].front().tone,
+                             .tally = {static_cast<uint32_t>(election->last_round.size()) + 1,
+                                       election->quorum, count_of(election->peers) + 1}});
     const Simulation* simulation = moment.run.simulation();
     // While a round is open, it is not known yet who is quorum-connected at its end.
     if (!is_told && !moment.is_at(Stage::leader_missed))
@@ -100,7 +112,7 @@ void add_election(const SubjectMoment& moment, SubjectPicture& picture) {
   highlight_named_servers(moment.milestone, picture.servers);
 }
 
-void add_logs(const SubjectMoment& moment, bool merges_equal_logs, SubjectPicture& picture) {
+void add_logs(const SubjectMoment& moment, std::span<const ServerSet> mergeable, SubjectPicture& picture) {
   const SubjectCatalogue& catalogue = moment.catalogue;
   const Observation& seen = moment.seen;
   PictureTable& table = picture.servers;
@@ -118,7 +130,10 @@ void add_logs(const SubjectMoment& moment, bool merges_equal_logs, SubjectPictur
   for (const ServerView& server : seen.servers) {
     if (is_twin(server.id)) continue;
     const auto equal = std::find_if(shown.begin(), shown.end(), [&](const ServerView& other) {
-      return merges_equal_logs && shows_same_log(moment, server, other);
+      const ServerSet both = server_bit(server.id) | server_bit(other.id);
+      return std::any_of(mergeable.begin(), mergeable.end(),
+                         [&](ServerSet group) { return (group & both) == both; }) &&
+             shows_same_log(moment, server, other);
     });
     if (equal != shown.end()) {
       PictureSpan& badges = table.rows[static_cast<size_t>(equal - shown.begin())].cells.front().front();
@@ -131,11 +146,11 @@ void add_logs(const SubjectMoment& moment, bool merges_equal_logs, SubjectPictur
     if (has_log_epoch)
       row.cells.push_back(
           {epoch_span(seen, rank_of(moment.facts.server(server.id), catalogue.log_order).epoch)});
-    const bool names_role = server.status == ServerStatus::down || is_outside(server) ||
-                            (!merges_equal_logs && server.role != Role::follower);
+    const bool names_role =
+        server.status == ServerStatus::down || is_outside(server) || server.role != Role::follower;
     row.cells.insert(row.cells.end(), {{}, {{names_role ? server.role_text : "", SpanTone::faint}}});
   }
-  if (!merges_equal_logs) highlight_named_servers(moment.milestone, table);
+  highlight_named_servers(moment.milestone, table);
   if (catalogue.log_order != LogOrder::accepted_epoch || accepts_whole_logs(seen)) return;
   // Such a log has one epoch, although its servers do not report it in a way that the log view knows.
   for (ServerView& server : shown)
@@ -150,10 +165,11 @@ void add_comparison(const SubjectMoment& moment, std::span<const ComparedLog> co
   const bool adopts = catalogue.log_order == LogOrder::accepted_epoch;
   const bool is_by_votes = catalogue.log_order == LogOrder::last_entry;
   for (PictureTable::Row& row : picture.servers.rows) {
-    const auto log = std::find_if(compared.begin(), compared.end(),
-                                  [&](const ComparedLog& one) { return one.server == row.server; });
+    const auto log = std::find_if(compared.begin(), compared.end(), [&](const ComparedLog& one) {
+      return contains(row.cells.front().front().servers, one.server);
+    });
     const bool was_down = std::exchange(row.is_dimmed, log == compared.end());
-    row.is_highlighted = row.server == best.server;
+    row.is_highlighted = log == compared.begin();
     if (row.is_dimmed)
       row.cells.back() = {{was_down ? "Down" : is_by_votes ? "No vote" : "Not heard"}};
     else if (row.is_highlighted)
@@ -189,47 +205,68 @@ PictureLine comparison_line(const Observation& seen, std::span<const ComparedLog
   return line;
 }
 
-/// Returns the attempt that a violation is about, which is the one that was accepted at its index. Without a
-/// violation, it returns the latest.
-const LifeAttempt& shown_attempt(const FutureLife& life, const CheckView* violation) {
-  if (violation == nullptr || violation->attempt_id != life.attempt_id) return life.attempts.back();
-  for (const LifeAttempt& attempt : life.attempts)
-    for (const LifeStage& stage : attempt.stages)
-      if (stage.kind == LifeStageKind::accepted && stage.index == violation->index) return attempt;
-  return life.attempts.front();
-}
-
-FutureCard future_card(const Observation& seen, const FutureLife& life) {
-  const CheckView* violation = violation_in_log(seen);
-  const LifeAttempt& attempt = shown_attempt(life, violation);
-  const ShadowEntry& shadow = attempt.entry;
-  PictureLine title = {
-      {concat(life.command, " at ", server_name(seen, life.server)), SpanTone::strong},
-      {concat("shadow entry ", shadow_entry_name(seen.names, shadow), shadow.ballot ? ", sent in" : ""),
-       SpanTone::faint}};
-  if (shadow.ballot) title.push_back(epoch_span(seen, shadow.ballot));
-  return {std::move(title), life_stages(life, attempt),
-          &attempt == &life.attempts.back() ? life.why : concat("That was wrong: ", violation->text, ".")};
+void add_quorum(const SubjectMoment& moment, SubjectPicture& picture) {
+  if (moment.milestone == nullptr) return;
+  const Milestone& milestone = *moment.milestone;
+  const Stage stage = milestone.stage;
+  const ClusterFacts& facts = moment.facts;
+  const bool is_about_entry = stage == Stage::appended || stage == Stage::entry_stuck ||
+                              stage == Stage::chosen || stage == Stage::decided ||
+                              stage == Stage::first_decision;
+  const bool is_about_support = stage == Stage::majority_joined || stage == Stage::campaign_failed;
+  if (!is_about_entry && !is_about_support && stage != Stage::followers_synchronized) return;
+  if (is_about_entry) {
+    picture.servers.highlighted_index = milestone.index;
+    for (PictureTable::Row& row : picture.servers.rows) row.is_highlighted = false;
+  }
+  const ServerId teller = milestone.server != 0 ? milestone.server : first_of(milestone.servers);
+  const Configuration known = facts.newest_configuration(teller);
+  // A joint configuration has two quorums, which the table of configurations counts.
+  if (!moment.is_reached() || known.members == 0 || known.outgoing != 0 ||
+      (is_about_entry && milestone.index <= known.begins))
+    return;
+  const QuorumSizes sizes = facts.quorums(teller, known.id, known.members);
+  const ServerSet counted =
+      known.members & (is_about_entry ? holders_of(facts, teller, milestone.index) : milestone.servers);
+  const QuorumTally tally{count_of(counted), is_about_support ? sizes.read : sizes.write,
+                          count_of(known.members)};
+  // A server with a full disk has an entry, but cannot accept it. A wiped one has accepted what it no longer
+  // has.
+  const bool is_short = stage == Stage::entry_stuck || stage == Stage::campaign_failed;
+  if (stage != Stage::appended && is_short != (tally.count < tally.needed)) return;
+  const bool is_one = tally.count == 1;
+  picture.quorum = {
+      {.tone = tally.count >= tally.needed ? SpanTone::good : SpanTone::normal, .tally = tally},
+      {concat(tally.count, " of ", tally.members,
+              is_about_support ? concat(is_one ? " supports " : " support ",
+                                        ballot_name(moment.seen.names, milestone.epoch)
+                                            .insert(0, concat(moment.seen.words.epoch, " ")))
+                               : concat(is_one ? " has " : " have ", is_about_entry ? "it" : "this log"),
+              "."),
+       SpanTone::strong},
+      {concat("A quorum is ", tally.needed, "."), SpanTone::faint}};
 }
 
 void add_futures(const SubjectMoment& moment, SubjectPicture& picture) {
-  constexpr size_t kMaxCards = 2;
   const Observation& seen = moment.seen;
-  const CheckView* violation = violation_in_log(seen);
-  const auto is_named = [&](const FutureLife& life) {
-    if (violation != nullptr && violation->attempt_id != 0) return life.attempt_id == violation->attempt_id;
-    return moment.milestone != nullptr && life.server == moment.milestone->server &&
-           life.attempt_id == moment.milestone->entry.identity;
-  };
-  bool lacks_named = std::any_of(seen.lives.begin(), seen.lives.end(), is_named);
-  for (auto life = seen.lives.rbegin(); life != seen.lives.rend() && picture.futures.size() < kMaxCards;
-       ++life) {
-    if (lacks_named && !is_named(*life) && picture.futures.size() + 1 == kMaxCards) continue;
-    lacks_named = lacks_named && !is_named(*life);
-    picture.futures.insert(picture.futures.begin(), future_card(seen, *life))->is_highlighted =
-        is_named(*life);
-  }
-  if (picture.futures.empty())
+  const Milestone* milestone = moment.milestone;
+  ShadowRequest request;
+  for (const FutureLife& life : seen.lives)
+    if (milestone != nullptr && violation_in_log(seen) == nullptr &&
+        life.attempt_id == milestone->entry.identity)
+      request.life = &life;
+  // Before a proposal, the picture has the proposer's log already.
+  for (auto life = seen.lives.rbegin(); life != seen.lives.rend() && request.life == nullptr; ++life)
+    if (moment.is_at(Stage::proposed) ? life->server == milestone->server
+                                      : life->waiting() && violation_in_log(seen) == nullptr)
+      request.life = &*life;
+  request.is_about_mark = moment.is_at(Stage::mark_replicated) || moment.is_at(Stage::shadow_cleaned);
+  if (request.is_about_mark && moment.is_reached()) request.sent_mark = milestone->count;
+  if (moment.is_at(Stage::shadow_cleaned)) request.other_logs = ShadowRequest::OtherLogs::merged;
+  SubjectPicture drawn = shadow_picture(seen, request);
+  picture.shadow = std::move(drawn.shadow);
+  picture.conclusion = std::move(drawn.conclusion);
+  if (picture.shadow.proposer == 0)
     picture.conclusion = {{moment.run.simulation() != nullptr
                                ? "There is no future yet. Choose Propose, and then a server."
                                : "No server has reported a future yet."}};
@@ -255,23 +292,27 @@ void add_configurations(const SubjectMoment& moment, SubjectPicture& picture) {
 
   PictureTable& table = picture.summary;
   table.columns = {
-      {concat("In ", server_name(seen, teller), "'s log")}, {"Members"}, {"Quorum"}, {"State", 1}};
+      {concat("In ", server_name(seen, teller), "'s log")}, {"Members"}, {"Quorum"}, {"", 2}, {"State", 1}};
   const auto add_row = [&](std::string title, ServerSet members, ServerSet holders, PictureLine quorum,
-                           std::string state) {
+                           PictureLine count, std::string state) {
     table.rows.push_back({.cells = {{{std::move(title)}},
                                     {servers_span(seen, members, members & ~holders)},
                                     std::move(quorum),
+                                    std::move(count),
                                     {{std::move(state)}}}});
   };
   const auto add_counted = [&](std::string title, ConfigurationId id, ServerSet members, LogIndex index,
                                const std::string& held, std::string state) {
     const ServerSet holders = holders_of(facts, teller, index) & members;
     const uint32_t count = count_of(holders), needed = facts.quorums(teller, id, members).write;
+    const SpanTone tone = count >= needed ? SpanTone::good : SpanTone::normal;
+    if (index == 0)
+      return add_row(std::move(title), members, holders, {{concat("Any ", needed)}}, {}, std::move(state));
     add_row(std::move(title), members, holders,
-            index == 0
-                ? PictureLine{{concat("Any ", needed)}}
-                : PictureLine{{concat(count, count == 1 ? " has " : " have ", held, ", needs ", needed),
-                               count >= needed ? SpanTone::good : SpanTone::normal}},
+            {{.text = holders != 0 ? listed_names(seen.names, holders) : "nobody",
+              .tone = tone,
+              .tally = {count, needed, count_of(members)}}},
+            {{concat(count, count == 1 ? " has " : " have ", held, ", needs ", needed), tone}},
             std::move(state));
   };
   const auto title_of = [](ConfigurationId id) { return concat("Configuration ", id); };
@@ -282,14 +323,14 @@ void add_configurations(const SubjectMoment& moment, SubjectPicture& picture) {
     add_counted("New voters", newest.id, newest.members, newest.begins, concat("c", newest.id), "Joint");
   } else if (disk.next != 0) {
     add_counted(title_of(newest.id), newest.id, newest.members, disk.length, "the stop-sign", "Closing");
-    add_row(title_of(newest.id + 1), disk.next, 0, {}, "Not started");
+    add_row(title_of(newest.id + 1), disk.next, 0, {}, {}, "Not started");
   } else {
     if (known.size() > 1) {
       const Configuration& previous = known[known.size() - 2];
       const ServerSet members = previous.members | previous.outgoing;
       // Until the newest is committed, a server that lacks it still uses the one before.
       add_row(previous.outgoing != 0 ? concat("Joint configuration ", previous.id) : title_of(previous.id),
-              members, 0, {},
+              members, 0, {}, {},
               newest.committed ? concat("Ended at index ", newest.begins) : "Others may still use it");
       table.rows.back().is_dimmed = newest.committed;
     }
@@ -301,19 +342,17 @@ void add_configurations(const SubjectMoment& moment, SubjectPicture& picture) {
                 !newest.committed                                              ? "Not committed"
                 : std::any_of(seen.servers.begin(), seen.servers.end(), leads) ? "Running"
                                                                                : "No leader yet");
+    table.rows.back().is_highlighted = table.rows.size() > 1;
   }
   if (newest.learners != 0)
-    add_row("Learners", newest.learners, newest.learners, {{"No vote", SpanTone::faint}}, "");
+    add_row("Learners", newest.learners, newest.learners, {{"No vote", SpanTone::faint}}, {}, "");
   for (const ServerId id : servers_in(facts.servers())) {
     const ServerFacts server = facts.server(id);
     const ServerSet wanted = server.facts.leads ? server.aims.wants : 0;
     if (wanted != 0 && wanted != newest.members && disk.next == 0 && newest.learners == 0)
-      add_row(concat("Requested at ", server_name(seen, id)), wanted, 0, {}, "Held back");
+      add_row(concat("Requested at ", server_name(seen, id)), wanted, 0, {}, {}, "Held back");
   }
-  for (const ServerView& server : seen.servers)
-    if (!server.catch_up.empty() && (picture.joining == 0 || (moment.is_at(Stage::fetch_started) &&
-                                                              moment.milestone->server == server.id)))
-      picture.joining = server.id;
+  add_migrations(moment, picture);
 }
 
 }  // namespace paxoscope

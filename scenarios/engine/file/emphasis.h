@@ -11,7 +11,7 @@
 
 namespace paxoscope {
 
-/// The delivery time of a lost message that a step draws. Only a lesson's observations have such messages.
+/// The delivery time of a lost message that a step draws. Only a lesson or a story adds such messages.
 inline constexpr TimeUs kNeverDelivered = INT64_MAX;
 
 inline bool is_lost(const MessageView& message) {

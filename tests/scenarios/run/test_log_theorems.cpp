@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "scenarios/analysis/subjects/shadow_picture.h"
 #include "scenarios/analysis/subjects/subject_tables.h"
 #include "scenarios/engine/debug/counterexample_script.h"
 #include "tests/required.h"
@@ -85,9 +86,7 @@ TEST_CASE("theorems: a violation about a future is explained by its cancellation
   const Observation seen = run->observe({1, 16});
   CHECK(seen.event.reasons.starts_with(
       concat("The evidence is event ", violation.events.front(), ": ", cancellation)));
-  for (const FutureLife& life : seen.lives)
-    if (life.attempt_id == violation_in_log(seen)->attempt_id)
-      CHECK(future_card(seen, life).stages.back().tone == PictureSpan::Tone::bad);
+  CHECK(shadow_picture(seen, {}).conclusion.front().tone == PictureSpan::Tone::bad);
 }
 
 }  // namespace paxoscope::test_log_theorems

@@ -129,6 +129,19 @@ inline bool is_borne_out(const Milestone& milestone, const Observation& seen, co
       return has_future(FutureState::cancelled);
     case Stage::future_lost:
       return has_future(FutureState::unknown);
+    case Stage::mark_replicated:
+      return std::any_of(seen.servers.begin(), seen.servers.end(), [&](const ServerView& one) {
+        const LogCell* cell = cell_at(one, milestone.index);
+        return cell != nullptr && cell->shadow.proposer == milestone.other &&
+               cell->low_water_mark == milestone.count;
+      });
+    case Stage::shadow_cleaned:
+      return all_named([&](const ServerView& one) {
+        return std::any_of(one.shadow_log.marks.begin(), one.shadow_log.marks.end(),
+                           [&](const LowWaterMark& mark) {
+                             return mark.proposer == milestone.other && mark.counter >= milestone.count;
+                           });
+      });
     case Stage::change_appended:
       return cell_at(*server, milestone.index)->state == CellState::stop_sign;
     case Stage::learners_added:
@@ -191,7 +204,9 @@ inline void check_step(const Run& run, const Story& story, const StoryStep& step
   check_rows(picture.servers, seen);
   ServerSet shown = 0;
   for (const PictureTable::Row& row : picture.servers.rows) shown |= row.cells.front().front().servers;
-  CHECK((leading.servers & ~shown) == 0);
+  for (const LogMigration& migration : picture.migrations) shown |= server_bit(migration.server);
+  // The shadow log's picture is about one proposer, and the cluster beside it shows the others.
+  if (picture.shadow.proposer == 0) CHECK((leading.servers & ~shown) == 0);
 }
 
 }  // namespace paxoscope::story_test

@@ -67,7 +67,7 @@ TEST_CASE("violation: Logs and Futures show the entry and the future that it is 
   shown.app.set_size(1440, 900, 1);
   shown.app.show_lab_view(Subject::futures);
   shown.settle();
-  CHECK(shown.app.semantics().text().find("x=7 at B") != std::string::npos);
+  CHECK(shown.value("Comparison").find("was wrong: x=7 at index 2 is decided") != std::string::npos);
   shown.press("View: Everything");
   shown.open_tool("Futures");
   CHECK(shown.value("Selected future").find("x=7") != std::string::npos);

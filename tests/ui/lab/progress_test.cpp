@@ -98,7 +98,8 @@ TEST_CASE("progress: a waiting future names the replies that are lost") {
             .ends_with("In fact, A cannot reach a quorum: messages from B, C and D do not reach it."));
   lab.press("Maximize the tool");
   CHECK(lab.find("Why not yet?")->height > 0);
-  CHECK(lab.find("x=1: Resolved. Why is this certain?") != nullptr);
+  CHECK(lab.value("A's log and shadow log")
+            .starts_with("index 1: x=1, decided, shadow entry A#1 · 1·A, future: Resolved"));
 }
 
 TEST_CASE("leaders: a row names the fault and replays it, and Why? leads from the election to the crash") {

@@ -8,58 +8,10 @@
 #include "base/text.h"
 #include "scenarios/builtin.h"
 #include "tests/ui/input.h"
-#include "tests/ui/layout/layout_check.h"
-#include "tests/ui/shown.h"
+#include "tests/ui/lab/lab_user.h"
 #include "ui/screens/lab/demonstrations.h"
 
 namespace paxoscope::ui::subjects_test {
-
-/// Opens the lab as a newcomer does.
-struct Lab : Shown {
-  explicit Lab(int width = 1280, int height = 720) : Shown("lab", 0, width) {
-    start(width, height);
-    app.load(nullptr);
-    app.navigate_to(Section::lab);
-    settle();
-  }
-
-  std::string headline() {
-    for (const SemanticItem& item : app.semantics().items())
-      if (static_cast<SemanticRole>(item.role) == SemanticRole::heading)
-        return label_of(app.semantics(), item);
-    return "";
-  }
-  /// Presses the clicker's forward key until the story is at rest, and returns the headlines.
-  std::vector<std::string> click_through() {
-    std::vector<std::string> headlines = {headline()};
-    while (check_layout(), find_ending("more step") || find_ending("more steps")) {
-      press_key(*this, ImGuiKey_PageDown);
-      headlines.push_back(headline());
-      REQUIRE(headlines.size() < 40);
-    }
-    return headlines;
-  }
-  bool find_ending(std::string_view end) {
-    return std::any_of(
-        app.semantics().items().begin(), app.semantics().items().end(),
-        [&](const SemanticItem& item) { return label_of(app.semantics(), item).ends_with(end); });
-  }
-  bool says(const char* words) { return app.semantics().text().find(words) != std::string::npos; }
-  void act_on(const char* button, const char* server) {
-    press(button);
-    press(beginning(concat("Server ", server)));
-  }
-  void change(const Command& command) {
-    app.lab_screen().apply(command);
-    settle();
-  }
-  void check_layout() {
-    const LayoutRecorder recorder;
-    app.frame(now += 0.02);
-    INFO(headline());
-    CHECK(layout_faults(recorder.boxes, app.semantics(), {}) == "");
-  }
-};
 
 TEST_CASE("subjects: the lab starts settled, and a leader change ends with the adopted entry") {
   Lab lab;
@@ -123,13 +75,49 @@ TEST_CASE("subjects: every protocol and size of cluster has a card for each of i
         REQUIRE((lab.find(demonstration.title) != nullptr) == has_subject);
         if (!has_subject) continue;
         lab.press(demonstration.title);
+        INFO(std::string(demonstration.title));
         CHECK(lab.app.run()->scenario().world.servers.size() == servers);
-        CHECK(lab.click_through().size() >= 4);
+        // With three servers, VR's view change has a quorum as soon as it begins.
+        CHECK(lab.click_through().size() >= (demonstration.story_begins_us > kDemonstrationStartUs ? 3 : 4));
         CHECK_FALSE(lab.says("waits"));
         lab.change(cmd::Undo{});
       }
     }
   }
+}
+
+TEST_CASE("subjects: Futures shows an entry outside the log, in it, pushed out and cancelled") {
+  Lab lab;
+  lab.press("Lecture mode");
+  lab.press("Cut off the leader while it has a write");
+  CHECK(lab.value("A's log and shadow log").ends_with("z=3, shadow entry A#3 · 1·A, future: Pending"));
+  for (int press = 0; press < 2; ++press) lab.press("Next");
+  CHECK(lab.value("Not in D's log") == "w=4, shadow entry D#1 · 2·E, future: Pending");
+  CHECK(lab.find("Other futures: A z=3 Pending") != nullptr);
+  for (int press = 0; press < 3; ++press) lab.press("Next");
+  CHECK(lab.value("Not in A's log") == "z=3, pushed out of index 3, shadow entry A#3 · 1·A, future: Pending");
+  lab.press("Next");
+  CHECK(lab.value("Not in A's log").ends_with("future: Cancelled"));
+  CHECK(lab.value("Comparison").starts_with("A#3 was sent in 1·A < 2·E"));
+}
+
+TEST_CASE("subjects: the low-water mark and the clean-up are steps") {
+  Lab lab;
+  for (const char* label : {"Clean up the shadow log", "Next"}) lab.press(label);
+  CHECK(lab.value("Low-water mark 3, not decided") == "before index 3");
+  CHECK(lab.says("y=2, decided, shadow entry A#2"));
+  for (int press = 0; press < 2; ++press) lab.press("Next");
+  CHECK(lab.headline() == "A, B, C, D and E have cleaned up A's shadow entries below 3.");
+  CHECK_FALSE(lab.says("shadow entry A#2"));
+}
+
+TEST_CASE("subjects: a higher accepted ballot beats a longer log, and a new server's donors are named") {
+  Lab lab;
+  lab.press("A longer log loses");
+  CHECK(lab.click_through().at(4) == "C takes over, and keeps its own log, although A's is longer.");
+  lab.change(cmd::Undo{});
+  for (const char* label : {"Replace a server", "Next", "Next", "Next", "Next"}) lab.press(label);
+  CHECK(lab.value("F's copy of the log").starts_with("Entry 1: From A: received"));
 }
 
 TEST_CASE("subjects: Raft's demonstration says what becomes of z=3") {

@@ -120,8 +120,8 @@ TEST_CASE("a proposal in the minority reads pending, accepted, overwritten and c
   CHECK(shown.value("Cancelled shadow entry B#1 · 1·A") == "y=2, will never be decided");
 
   const std::string figure = exported(shown, "Export the shadow log");
-  CHECK(includes(figure, ">Overwritten<"));
-  CHECK(includes(figure, ">B#1 · 1·A<"));
+  CHECK(includes(figure, ">pushed out<"));
+  CHECK(includes(figure, ">B#1 1·A<"));
 
   shown.press("B#1 stage 2: Accepted at index 2");
   CHECK(shown.count("B#1 stage ") == 2);
@@ -253,11 +253,10 @@ TEST_CASE("a lesson's steps choose their views, and an open question hides the v
     shown.settle();
     CHECK(includes(shown.value("Election at B"), "Its replies carry ballot 1·B"));
     shown.press("Next");
-    CHECK(includes(shown.value("Future"), "Accepted at 1"));
-    const std::string why = shown.app.run()->observe({}).lives.front().why;
-    CHECK_FALSE(includes(shown.value("Future"), why));
+    CHECK(includes(shown.value("B's log and shadow log"), "shadow entry B#1 · 1·A, future: Pending"));
+    CHECK(shown.find("Comparison") == nullptr);
     shown.press("Answer: No");
-    CHECK(includes(shown.value("Future"), shown.app.run()->observe({}).lives.front().why));
+    if (width > 600) CHECK(shown.find("Comparison") != nullptr);  // A phone needs the room for the cluster.
     shown.press("Next");
     CHECK(shown.value("Row Configuration 1") == "Members: A, B and C; State: Ended at index 2");
     CHECK(includes(shown.value("D's copy of the log"), "Entry 1: From "));

@@ -166,10 +166,8 @@ void RunPlayer::act(const Action& action, Shell& shell) {
 void RunPlayer::show_move(const PlayerCommand& command, bool reduced_motion) {
   playback_.stop();
   stale_ = true;
-  const auto* to_event = std::get_if<cmd::SeekEvent>(&command);
-  const bool stepped = std::holds_alternative<cmd::Step>(command) ||
-                       std::holds_alternative<cmd::StepBack>(command) ||
-                       (to_event != nullptr && to_event->glides);
+  const bool stepped =
+      std::holds_alternative<cmd::Step>(command) || std::holds_alternative<cmd::StepBack>(command);
   const bool two_sides = simulator() != nullptr && simulator()->beside() != nullptr;
   if (stepped && !reduced_motion && !two_sides && playback_.glide_to(source_->now_us())) {
     before_glide_ = std::exchange(observation_, source_->observe(window_));

@@ -48,6 +48,8 @@ constexpr HomeTopic kHomeTopics[] = {
     {"PBFT", "How can servers agree when one of them lies?", "byzantine-equivocation", draw_traitor_picture},
     {"OmniPaxos", "Who takes over when the leader crashes or is cut off?", "omni-silence",
      draw_leader_change_picture},
+    {"Futures", "How does a server learn whether its proposal was decided?", "omni-shadow-log",
+     draw_futures_picture},
     {"Reconfiguration", "How do you replace a server while the cluster keeps running?", "members-replace",
      draw_reconfiguration_picture},
 };

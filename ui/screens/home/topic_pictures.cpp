@@ -123,6 +123,24 @@ void draw_traitor_picture(ImVec2 centre, float progress) {
   }
 }
 
+void draw_futures_picture(ImVec2 centre, float progress) {
+  const Sketch sketch(centre);
+  const bool is_settled = progress > 0.7f;
+  const float pushed = 72 * eased(std::clamp(2 * progress - 0.4f, 0.0f, 1.0f));
+  const auto draw_column = [&](float x, const char* command, const char* shadow, int ballot,
+                               const char* future, ImU32 colour) {
+    sketch.cell(x, -38, 60, command, ballot, false);
+    sketch.cell(x, -12, 60, shadow, ballot);
+    if (future == nullptr) return;
+    canvas().AddLine(sketch.at(x, -1), sketch.at(x, 26), colour, line_width(1.5f));
+    text(canvas(), sketch.at(x, 38), Align::centre, Font::semibold, 12, colour, future);
+  };
+  draw_column(-70, "x=1", "A#1", kBlue, "Resolved", ink.ok);
+  if (progress > 0.6f) draw_column(-2, "w=4", "D#1", kOrange, nullptr, 0);
+  draw_column(pushed - 2, "z=3", "A#2", kBlue, is_settled ? "Cancelled" : "Pending",
+              is_settled ? ink.danger : ink.text2);
+}
+
 void draw_reconfiguration_picture(ImVec2 centre, float progress) {
   const Sketch sketch(centre);
   const bool switched = progress > 0.6f;

@@ -57,13 +57,39 @@ DemonstrationScript crash_leader(uint32_t servers) {
       script_step("3s", {"propose C w=4"})};
 }
 
+/// Returns the action that separates the first `minority` servers from the others.
+std::string partition_off(uint32_t minority, uint32_t servers) {
+  return concat("partition ", name_list({}, server_range(1, minority), ","), "|",
+                name_list({}, server_range(minority + 1, servers), ","));
+}
+
+DemonstrationScript lose_longer_log(uint32_t servers) {
+  if (servers < 3) return crash_leader(servers);
+  const uint32_t minority = (servers - 1) / 2, quorum = servers / 2 + 1;
+  std::string steps =
+      script_step("700ms", {partition_off(minority, servers), "propose A z=3", "propose A u=4"}) +
+      script_step("2500ms", {concat("propose ", server_label(minority + 1), " w=5")});
+  for (const ServerId id : servers_in(server_range(minority + 1, servers)))
+    steps += script_step("3003ms",
+                         {"crash " + server_label(id), id <= quorum ? "restart " + server_label(id) : ""});
+  return {steps + script_step("3003ms", {"heal all"}),
+          concat("While A was cut off, it appended z=3 and u=4. The majority elected another leader and "
+                 "decided w=5. Then they all crashed, and only ",
+                 listed_names({}, server_range(minority + 1, quorum)), " came back. Whose log will win?"),
+          script_step("6s", {concat("propose ", server_label(minority + 1), " v=6")})};
+}
+
+DemonstrationScript clean_up(uint32_t /*servers*/) {
+  return {script_step("1003ms", {"propose A z=3"}),
+          "A has resolved its future for y=2, but every server still keeps that shadow entry. The new "
+          "proposal will tell them that it can go."};
+}
+
 DemonstrationScript cut_off_write(uint32_t servers) {
   if (servers < 3) return replicate_write(servers);
   const uint32_t minority = (servers - 1) / 2;
-  const std::string partition = concat("partition ", name_list({}, server_range(1, minority), ","), "|",
-                                       name_list({}, server_range(minority + 1, servers), ","));
   return {
-      script_step("1003ms", {partition, "propose A z=3"}) +
+      script_step("1003ms", {partition_off(minority, servers), "propose A z=3"}) +
           script_step("2500ms", {concat("propose ", server_label(minority + 2), " w=4")}) +
           script_step("2700ms", {"heal all"}),
       concat(listed_names({}, server_range(1, minority)), minority == 1 ? " is" : " are",
@@ -92,10 +118,13 @@ constexpr Demonstration kDemonstrations[] = {
      isolate_leader},
     {"Crash the leader", "See who takes over, and whose log survives.", Subject::leader_change, 1'018'000,
      crash_leader},
+    {"A longer log loses", "See a newer leader's log beat a longer one.", Subject::leader_change, 3'003'000,
+     lose_longer_log, 3'003'000},
     {"Cut off the leader while it has a write", "See one future cancelled and another resolved.",
      Subject::futures, 1'003'000, cut_off_write},
-    {"Replace a server", "See the members change, and the new server get the log.", Subject::reconfiguration,
-     1'003'000, replace_server},
+    {"Clean up the shadow log", "See what a low-water mark releases.", Subject::futures, 1'003'000, clean_up},
+    {"Replace a server", "See a new member get the log.", Subject::reconfiguration, 1'003'000,
+     replace_server},
 };
 
 Scenario scenario_with_steps(std::string_view title, uint32_t servers, const std::string& steps) {
@@ -147,14 +176,14 @@ const Demonstration* find_demonstration(const Scenario& scenario) {
 }
 
 Scenario demonstration_scenario(const Demonstration& demonstration, const RunOptions& options) {
-  constexpr TimeUs kFollowUpUs = 3'000'000;
+  constexpr TimeUs kSettlingUs = 2'000'000;
   const uint32_t servers = options.servers != 0 ? options.servers : 5;
   const DemonstrationScript script = demonstration.script(servers);
   Scenario scenario = scenario_with_steps(demonstration.title, servers, script.steps);
   if (script.follow_up.empty()) return scenario;
   const auto trial = Run::create(scenario, {options.protocol, options.seed, options.switches_off});
   if (!trial) return scenario;
-  (*trial)->run_until(kFollowUpUs);
+  (*trial)->run_until(demonstration.opens_us + kSettlingUs);
   const bool is_open = !ClusterStanding(SimulatedFacts((*trial)->world())).waiting.empty();
   return is_open ? scenario_with_steps(demonstration.title, servers, script.steps + script.follow_up)
                  : scenario;

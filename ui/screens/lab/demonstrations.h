@@ -27,6 +27,7 @@ struct Demonstration {
   Subject subject;  ///< The view that shows it.
   TimeUs opens_us;  ///< The lab opens it at this time.
   Script (*script)(uint32_t servers);
+  TimeUs story_begins_us = kDemonstrationStartUs;  ///< Earlier steps only set the stage.
 };
 
 /// Returns the start, followed by the things to try.

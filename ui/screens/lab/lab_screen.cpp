@@ -227,6 +227,7 @@ void LabScreen::select_server(ServerId id) {
 void LabScreen::on_hidden() {
   if (Run* run = player_.simulator()) run->pause_at_tray(false);  // It may be a lesson's run.
   player_.play(false);
+  subjects_.stop_telling();
   run_menu_.page = RunMenu::Page::closed;
   selection_.menu = {};
   selection_.legend = 0;
@@ -284,8 +285,8 @@ bool LabScreen::wants_zoom(ImVec2 pointer) const {
 
 bool LabScreen::wants_wheel(ImVec2 pointer) const {
   const Layout layout = make_layout();
-  const Rect scrolling[] = {layout.timeline, layout.run.logs, layout.right_run.logs, layout.tool,
-                            layout.side_tools};
+  const Rect scrolling[] = {layout.timeline, layout.run.logs,   layout.right_run.logs,
+                            layout.tool,     layout.side_tools, view() ? layout.stage : Rect{}};
   return selection_.legend != 0 || (selection_.zoom.factor > 1 && layout.run.cluster.contains(pointer)) ||
          std::any_of(std::begin(scrolling), std::end(scrolling),
                      [&](const Rect& part) { return part.contains(pointer); });
@@ -297,12 +298,13 @@ bool LabScreen::draw() {
   bool animating = player_.advance(shell_.now_s);
   animating |= debugger_.update(animating);
   animating |= subjects_.work(player_.playback().playing());
+  if (presses_ == 0 && subjects_.wants_next(shell_.now_s, player_.playback().speed)) presses_ = 1;
   animating |= follow_presses();
   const Layout layout = make_layout();
   use_phone(layout.phone);
   refresh();
   animating |= analyse(layout);
-  subjects_.refresh(player_, analysis_.report());
+  subjects_.refresh(player_, analysis_.report(), layout, shell_);
   announce_event();
   announce_end();
   update_menus();
@@ -542,6 +544,12 @@ void LabScreen::apply(const Command& command) {
 void LabScreen::apply_to_player(const PlayerCommand& command) {
   Run* run = player_.simulator();
   presses_ = 0;
+  // The user's actions become part of the story that is being told. Space asks for Play also while it is.
+  const bool was_telling = subjects_.is_telling();
+  if (!std::holds_alternative<cmd::Perform>(command) && !std::holds_alternative<cmd::SetSpeed>(command))
+    subjects_.stop_telling();
+  if (std::holds_alternative<cmd::Play>(command) && (was_telling || subjects_.start_telling()))
+    return shell_.notice.dismiss_notice();
   if (std::holds_alternative<cmd::Undo>(command) && run != nullptr && runs_.previous().undo_restores(*run))
     return apply_to_simulation(cmd::RestoreRun{}, *run);
   if (std::holds_alternative<cmd::Play>(command) && at_open_end(player_) &&
@@ -567,6 +575,7 @@ void LabScreen::apply_to_player(const PlayerCommand& command) {
       run->journal().back().after_event + 1 == run->event()) {
     subjects_.set_follows(true);
     subjects_.follow_to(run->event());
+    subjects_.arrive(run->event() - 1, run->event());
   }
   if (std::holds_alternative<cmd::Undo>(command) && run != nullptr) subjects_.follow_to(run->event());
   // A run pauses at its first violation, but a counterexample continues until the damage shows.
@@ -684,8 +693,9 @@ void LabScreen::step_story(bool backwards) {
   if (!view()) return;
   shell_.notice.dismiss();
   player_.play(false);
+  subjects_.stop_telling();
   if (!backwards) {
-    ++presses_;
+    if (!subjects_.finish_motion()) ++presses_;
     return;
   }
   // A clicker alone leads through all demonstrations, and back.
@@ -693,7 +703,7 @@ void LabScreen::step_story(bool backwards) {
                                       runs_.previous().top()->scenario().topic == kDemonstrationTopic &&
                                       runs_.previous().top()->scenario().title != run->scenario().title)
     return apply_to_simulation(cmd::RestoreRun{}, *run);
-  apply(cmd::SeekEvent{subjects_.go_back(), true});
+  apply(cmd::SeekEvent{subjects_.go_back()});
 }
 
 bool LabScreen::follow_presses() {
@@ -701,6 +711,7 @@ bool LabScreen::follow_presses() {
   if (!view()) presses_ = 0;
   if (presses_ == 0) return false;
   const uint32_t later_presses = presses_ - 1;
+  const bool is_telling = subjects_.is_telling();
   if (const size_t due = subjects_.due_demonstration(selection_); due != 0) {
     demonstrate(due);
   } else {
@@ -721,8 +732,9 @@ bool LabScreen::follow_presses() {
       }
     }
     subjects_.go_forward(*place);
-    apply(cmd::SeekEvent{place->moment.event, true});
+    apply(cmd::SeekEvent{place->moment.event});
   }
+  if (is_telling) subjects_.resume_telling();
   presses_ = later_presses;
   return true;
 }

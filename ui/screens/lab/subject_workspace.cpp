@@ -2,67 +2,19 @@
 
 #include <algorithm>
 #include <cfloat>
-#include <cmath>
 #include <utility>
 
 #include "base/text.h"
 #include "scenarios/engine/run/experiment_file.h"
 #include "ui/chrome/control_bar.h"
-#include "ui/chrome/wrapped_text.h"
 #include "ui/kit/magnified.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lab/step_bar.h"
-#include "ui/views/cluster/stage.h"
+#include "ui/screens/lab/story_column.h"
 #include "ui/views/following/server_following.h"
-#include "ui/views/subjects/choice_cards.h"
-#include "ui/views/subjects/subject_view.h"
 
 namespace paxoscope::ui {
 namespace {
-
-/// Returns `style`, with the largest size up to its own at which `content` fits.
-TextStyle fitted_style(TextStyle style, float width, float height, const std::string& content) {
-  constexpr float kMinSize = 11, kLinePitch = 1.25f;
-  for (;; --style.size) {
-    style.line_height = std::round(style.size * kLinePitch);
-    if (style.size <= kMinSize || wrapped_text(nullptr, {}, width, style, content) <= height) return style;
-  }
-}
-
-/// Draws `content` as large as fits into `area`, from `style`'s size down. Returns its height.
-float draw_fitted_text(const Rect& area, const TextStyle& style, const std::string& content) {
-  return wrapped_text(&canvas(), area.min, area.width(),
-                      fitted_style(style, area.width(), area.height(), content), content);
-}
-
-/// Draws what the script says at the foot of `area`, and returns where it begins.
-float draw_remark(Context& context, const Rect& area, const std::string& remark) {
-  const float padding = px(phone() ? 4 : 8), indent = px(phone() ? 10 : 16),
-              width = area.width() - indent - padding;
-  const TextStyle style = fitted_style({.size = phone() ? 13.0f : 17.0f, .colour = ink.body}, width,
-                                       area.height() * 0.3f, remark);
-  const Rect card{{area.min.x, area.max.y - wrapped_text(nullptr, {}, width, style, remark) - 2 * padding},
-                  area.max};
-  rounded_rect(canvas(), card, px(4), ink.bg2, 0, 0);
-  canvas().AddRectFilled(card.min, {card.min.x + px(3), card.max.y}, ink.accent);
-  wrapped_text(&canvas(), {card.min.x + indent, card.min.y + padding}, width, style, remark);
-  context.semantics.add("remark", SemanticRole::text, "The script says", remark, card);
-  return card.min.y;
-}
-
-/// Draws the suggestions at the foot of `area`, and returns where they begin.
-float draw_suggestions(Context& context, const Rect& area, const std::vector<Suggestion>& suggestions) {
-  const bool is_low = phone() || area.height() < px(300);
-  const Rect row{{area.min.x, area.max.y - px(is_low ? 44 : 68)}, area.max};
-  if (!is_low) text({row.min.x, row.min.y - px(14)}, Font::regular, 15, ink.text2, "What next?");
-  std::vector<ChoiceCard> cards;
-  cards.reserve(suggestions.size());
-  for (const Suggestion& one : suggestions) cards.push_back({one.title, one.question});
-  if (const std::optional<size_t> chosen =
-          draw_choice_cards(context, "suggestion", row, cards, kMaxSuggestions))
-    for (const Action& action : suggestions[*chosen].actions) perform(context, action);
-  return row.min.y - px(is_low ? 0 : 24);
-}
 
 /// Says in the last column of a table of logs who answers clients, and who is cut off from that server.
 void add_standing_notes(const Phrases& phrases, const ClusterStanding& standing, PictureTable& table) {
@@ -95,6 +47,9 @@ void SubjectWorkspace::open(std::optional<Subject> subject) {
   subject_ = has_subjects() ? subject : std::nullopt;
   sheet_ = PhoneSheet::none;
   followed_event_.reset();
+  arrival_.reset();
+  scene_.finish_motion();
+  pace_.stop();
   if (cursor_) cursor_->forget_moves();
   if (subject_ && !has(*subject_)) subject_ = catalogue_->subjects.front().subject;
 }
@@ -127,7 +82,10 @@ void SubjectWorkspace::attach(const RunSource* source) {
 StoryCursor& SubjectWorkspace::cursor() {
   const bool has_set_up = run_ != nullptr && run_->scenario().topic == kDemonstrationTopic;
   return cursor_ ? *cursor_
-                 : cursor_.emplace(observed(), *catalogue_, has_set_up ? kDemonstrationStartUs : 0);
+                 : cursor_.emplace(observed(), *catalogue_,
+                                   demonstration_ != nullptr ? demonstration_->story_begins_us
+                                   : has_set_up              ? kDemonstrationStartUs
+                                                             : 0);
 }
 
 bool SubjectWorkspace::work(bool is_playing) {
@@ -166,9 +124,32 @@ void SubjectWorkspace::follow_to(uint64_t event) {
 void SubjectWorkspace::go_forward(const StoryCursor::Place& place) {
   cursor().go_forward(place, *subject_);
   follow_to(place.moment.event);
+  arrival_ = Arrival{observed().event(), place.moment.event, true};
+  described_.reset();
+}
+
+bool SubjectWorkspace::finish_motion() {
+  const bool was_moving = scene_.is_moving() && arrival_ && arrival_->is_by_next;
+  scene_.finish_motion();
+  return was_moving;
+}
+
+bool SubjectWorkspace::start_telling() {
+  if (!subject_ || stage_ == Stage::rest) return false;
+  const std::optional<StoryCursor::Place> place = next_place();
+  if (place && place->moment.event == observed().event() && !invites() && strip_.steps_ahead == 0)
+    return false;
+  pace_.start();
+  return true;
+}
+
+bool SubjectWorkspace::wants_next(double now_s, float speed) {
+  if (stage_ == Stage::rest) pace_.stop();
+  return pace_.is_on() && pace_.advance(now_s, speed) && !scene_.is_moving();
 }
 
 uint64_t SubjectWorkspace::go_back() {
+  arrival_.reset();
   resting_pointer_ = ImGui::GetIO().MousePos;
   const StoryCursor::Place place = cursor().go_back(only_subject());
   followed_event_.reset();
@@ -179,7 +160,8 @@ uint64_t SubjectWorkspace::go_back() {
   return place.moment.event;
 }
 
-void SubjectWorkspace::refresh(RunPlayer& player, const ProgressReport* progress) {
+void SubjectWorkspace::refresh(RunPlayer& player, const ProgressReport* progress, const Layout& layout,
+                               const Shell& shell) {
   if (!subject_) return;
   const ObservedRun run = observed();
   cursor().advance(0);
@@ -193,6 +175,10 @@ void SubjectWorkspace::refresh(RunPlayer& player, const ProgressReport* progress
     const bool stays = kind_of(*step) == StepKind::action && belongs_to(*catalogue_, leading, *subject_);
     if (follows_ && shown && !stays) subject_ = shown;
   }
+  if (arrival_ && (arrival_->to != run.event() || player.playback().playing())) arrival_.reset();
+  const size_t max_rows = layout.run.step.width() > 0
+                              ? rows_that_fit(layout.stage.height() / scale() / layout.zoom, *subject_)
+                              : SIZE_MAX;
   const Moment moment{run.revision(),
                       cursor().story().revision(),
                       run.event(),
@@ -201,14 +187,23 @@ void SubjectWorkspace::refresh(RunPlayer& player, const ProgressReport* progress
                       follows_,
                       player.window().first,
                       player.window().count,
-                      player.playback().playing()};
-  if (std::exchange(described_, moment) == moment && !(told_.wants_progress && progress != nullptr)) return;
-
-  is_at_opening_ = demonstration_ != nullptr && run_->journal().empty() &&
-                   run_->now_us() <= demonstration_->opens_us &&
-                   run_->simulation().situation().world.next_event_us() > demonstration_->opens_us;
-  tell(player, step, progress);
-  list_steps();
+                      player.playback().playing(),
+                      max_rows};
+  if (std::exchange(described_, moment) != moment || (told_.wants_progress && progress != nullptr)) {
+    is_at_opening_ = demonstration_ != nullptr && run_->journal().empty() &&
+                     run_->now_us() <= demonstration_->opens_us &&
+                     run_->simulation().situation().world.next_event_us() > demonstration_->opens_us;
+    const std::string headline = told_.headline;
+    tell(player, step, progress);
+    describe_scene(player, step, max_rows);
+    list_steps();
+    if (headline != told_.headline || (arrival_ && !arrival_->has_begun))
+      pace_.begin_reading(told_.headline.size() + told_.reason.size() + told_.remark.size());
+  }
+  if (!arrival_ || shell.reduced_motion) scene_.finish_motion();
+  if (arrival_ && !std::exchange(arrival_->has_begun, true) && !shell.reduced_motion) scene_.start_motion();
+  scene_.advance(shell.now_s, player.observation());
+  strip_.read_share = pace_.is_on() && !shell.reduced_motion ? pace_.share() : 1;
 }
 
 void SubjectWorkspace::tell(RunPlayer& player, const StoryStep* step, const ProgressReport* progress) {
@@ -237,14 +232,35 @@ void SubjectWorkspace::tell(RunPlayer& player, const StoryStep* step, const Prog
             demonstration_->script(static_cast<uint32_t>(run_->scenario().world.servers.size())).introduction;
         !introduction.empty())
       told_.reason = std::move(introduction);
+}
 
+std::optional<uint64_t> SubjectWorkspace::previous_event(const StoryStep* step) {
+  if (arrival_) return arrival_->from;
+  if (step == nullptr || step->event == 0) return std::nullopt;
+  const std::vector<const StoryStep*> passed = cursor().passed(only_subject());
+  const auto earlier =
+      std::find_if(passed.rbegin(), passed.rend(), [&](const StoryStep* other) { return other != step; });
+  return earlier != passed.rend() && kind_of(*step) != StepKind::action ? (*earlier)->event : step->event - 1;
+}
+
+void SubjectWorkspace::describe_scene(const RunPlayer& player, const StoryStep* step, size_t max_rows) {
+  const ObservedRun run = observed();
+  const Observation& seen = player.observation();
   const bool is_rest = stage_ == Stage::rest;
-  picture_ = describe_subject({run, *catalogue_, seen, *subject_, is_rest ? nullptr : leading, invites()});
+  std::vector<ServerSet> mergeable;
+  if (invites())
+    mergeable = {~ServerSet{0}};
+  else if (seen.servers.size() > max_rows)
+    mergeable = cursor().alike_servers();
+  const bool is_told = step != nullptr && !is_rest && !player.playback().playing();
+  scene_.describe({run, *catalogue_, seen, *subject_,
+                   is_told ? &leading_milestone(*catalogue_, *step, subject_) : nullptr, mergeable},
+                  player.window(), player.playback().playing() ? std::nullopt : previous_event(step));
   suggestions_.clear();
   if (!is_rest || run_ == nullptr) return;
   const std::unique_ptr<ClusterFacts> facts = run.facts_at(run.event());
   const ClusterStanding standing(*facts);
-  add_standing_notes(phrases_of(run), standing, picture_.servers);
+  add_standing_notes(phrases_of(run), standing, scene_.picture().servers);
   suggestions_ = suggest_actions(phrases_of(run), *facts, standing, next_write(seen));
 }
 
@@ -293,38 +309,39 @@ void SubjectWorkspace::draw(Context& context, const Layout& layout, const Observ
   if (!layout.phone) sheet_ = PhoneSheet::none;
   {
     const Magnified magnified(layout.zoom);
-    draw_headline(context, layout);
+    const Rect& head = layout.run.step;
+    const float margin = px(phone() ? 12 : 22);
+    if (head.width() > 0)
+      draw_step_headline(
+          context,
+          {{head.min.x + margin, head.min.y + px(phone() ? 4 : 10)}, {head.max.x - margin, head.max.y}},
+          told_, layout.is_lecture);
     draw_network(context, layout.run.cluster, cluster);
-    if (sheet_ == PhoneSheet::none) draw_picture(context, layout.stage);
+    std::vector<size_t> offered;
+    for (size_t i = 1; i < demonstrations().size() && invites(); ++i)
+      if (has(demonstrations()[i].subject)) offered.push_back(i);
+    if (sheet_ == PhoneSheet::none)
+      draw_story_column(context, layout.stage,
+                        {told_, scene_.picture(), scene_.change(), suggestions_, offered,
+                         head.width() > 0 ? nullptr : &strip_});
   }
   if (sheet_ == PhoneSheet::actions)
     draw_subject_act_sheet(context, layout.actions);
-  else
+  else if (layout.scrubber.width() > 0)
     draw_story_strip(context, layout.scrubber, strip_);
   NextButton next{.is_at_rest = stage_ == Stage::rest};
   if (const size_t due = due_demonstration(context.selection); due != 0)
     next = invites() ? NextButton{"First demonstration", "First demo", demonstrations()[due].title}
                      : NextButton{"Next demonstration", "Next demo", demonstrations()[due].title};
+  next.is_automatic = pace_.is_on();
   const bool toggles_sheet =
       draw_subject_controls(context, layout.controls, menu, sheet_ == PhoneSheet::actions, next);
   if (toggles_sheet) sheet_ = sheet_ == PhoneSheet::none ? PhoneSheet::actions : PhoneSheet::none;
-  context.animating |= toggles_sheet;
+  context.animating |= toggles_sheet || scene_.is_moving() || pace_.is_on();
 }
 
 void SubjectWorkspace::draw_network(Context& context, const Rect& area, const Observation& cluster) {
-  constexpr std::ptrdiff_t kMaxMessages = 8;
-  const auto is_drawn = [](const MessageView& message) { return message.family != MessageFamily::heartbeat; };
-  std::optional<Observation> thinned;
-  if (picture_.actor != 0 && !context.frame.playing &&
-      std::count_if(cluster.messages.begin(), cluster.messages.end(), is_drawn) > kMaxMessages)
-    std::erase_if(thinned.emplace(cluster).messages, [&](const MessageView& message) {
-      return message.from != picture_.actor && message.to != picture_.actor;
-    });
-  // The headline counts the servers that have joined, but a candidate's label only the replies that have
-  // arrived.
-  if (stage_ == Stage::majority_joined)
-    for (ServerView& server : (thinned ? *thinned : thinned.emplace(cluster)).servers) server.support.clear();
-  const Frame frame = context.frame.with(thinned ? *thinned : cluster, context.frame.timeline);
+  const Frame frame = context.frame.with(cluster, context.frame.timeline);
   Context lagging = context.with(frame);
 
   // A selection that the user has not made would be taken for a part of the picture, and a pointer that
@@ -336,58 +353,13 @@ void SubjectWorkspace::draw_network(Context& context, const Rect& area, const Ob
   if (resting_pointer_ && (distance(*resting_pointer_, pointer) > 0 || ImGui::IsAnyMouseDown()))
     resting_pointer_.reset();
   if (resting_pointer_) io.MousePos = {-FLT_MAX, -FLT_MAX};
-  const bool is_thinned = thinned && thinned->messages.size() < cluster.messages.size();
-  const std::string note =
-      is_thinned ? concat("Only ", server_name(cluster, picture_.actor), "'s messages are drawn") : "";
-  draw_stage(lagging, area,
-             {.name = note,
-              .is_step_by_step = true,
-              .shows_election = subject_ == Subject::election,
-              .tells_heartbeat = tells_heartbeat_});
+  scene_.draw_cluster(lagging, area,
+                      {.shows_election = subject_ == Subject::election, .tells_heartbeat = tells_heartbeat_});
   io.MousePos = pointer;
   // These views have no panel that shows a chosen message, so a click offers what can be done to it.
   if (context.selection.chosen.kind == Item::Kind::message)
     open_menu(context, std::exchange(context.selection.chosen, {}), pointer);
   if (context.selection.server == 0) context.selection.server = selected;
-}
-
-void SubjectWorkspace::draw_headline(Context& context, const Layout& layout) const {
-  const Rect& area = layout.run.step;
-  const float margin = px(phone() ? 12 : 22);
-  const Rect box{{area.min.x + margin, area.min.y + px(phone() ? 4 : 10)}, {area.max.x - margin, area.max.y}};
-  const float height = draw_fitted_text({box.min, {box.max.x, box.min.y + box.height() * 0.45f}},
-                                        {.face = Font::semibold,
-                                         .size = phone()             ? 17.0f
-                                                 : layout.is_lecture ? 30.0f
-                                                                     : 26.0f,
-                                         .colour = ink.text},
-                                        told_.headline);
-  draw_fitted_text({{box.min.x, box.min.y + height + px(2)}, box.max},
-                   {.size = phone()             ? 14.0f
-                            : layout.is_lecture ? 25.0f
-                                                : 18.0f,
-                    .colour = ink.body},
-                   told_.reason);
-  context.semantics.add("stage title", SemanticRole::heading, told_.headline, told_.reason, box);
-}
-
-void SubjectWorkspace::draw_picture(Context& context, Rect area) const {
-  const float gap = px(phone() ? 4 : 10);
-  if (!suggestions_.empty() && !context.frame.read_only)
-    area.max.y = draw_suggestions(context, area, suggestions_) - gap;
-  if (!told_.remark.empty()) area.max.y = draw_remark(context, area, told_.remark) - gap;
-  area.min.y += draw_subject_view(context, area, picture_) + gap;
-  if (!invites()) return;
-  std::vector<ChoiceCard> cards;
-  std::vector<size_t> positions;
-  for (size_t i = 1; i < demonstrations().size(); ++i) {
-    if (!has(demonstrations()[i].subject)) continue;
-    cards.push_back({demonstrations()[i].title, demonstrations()[i].invitation});
-    positions.push_back(i);
-  }
-  const size_t columns = area.height() >= px(phone() ? 44 : 48) * static_cast<float>(cards.size()) ? 1 : 2;
-  if (const std::optional<size_t> chosen = draw_choice_cards(context, "demonstration", area, cards, columns))
-    ask(context, cmd::Demonstrate{positions[*chosen]});
 }
 
 }  // namespace paxoscope::ui

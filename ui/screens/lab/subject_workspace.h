@@ -16,6 +16,8 @@
 #include "ui/chrome/subject_bars.h"
 #include "ui/screens/common/run_player.h"
 #include "ui/screens/lab/demonstrations.h"
+#include "ui/screens/lab/reading_pace.h"
+#include "ui/screens/lab/step_scene.h"
 #include "ui/views/menus/run_menu.h"
 
 namespace paxoscope::ui {
@@ -45,9 +47,22 @@ class SubjectWorkspace {
   void attach(const RunSource* source);
   /// Works on the story for one frame. Returns whether there is more to do.
   bool work(bool is_playing);
-  /// Describes the player's moment, if that has changed. `progress` is the verdict, or null while there is
-  /// none.
-  void refresh(RunPlayer& player, const ProgressReport* progress);
+  /// Describes the player's moment, if that has changed, and moves on to the frame at `shell.now_s`.
+  /// `progress` is the verdict, or null while there is none.
+  void refresh(RunPlayer& player, const ProgressReport* progress, const Layout& layout, const Shell& shell);
+  /// Shows with motion how the run has come from event `from` to event `to`, once it is there.
+  void arrive(uint64_t from, uint64_t to) { arrival_ = Arrival{from, to}; }
+  /// Ends the motion that Next has begun. Returns false if there is none.
+  bool finish_motion();
+
+  /// Lets Play press Next whenever a step has been read. Returns false if the story has nothing more to tell.
+  bool start_telling();
+  /// Goes on telling after a press, which has stopped it like any other move.
+  void resume_telling() { pace_.start(); }
+  void stop_telling() { pace_.stop(); }
+  [[nodiscard]] bool is_telling() const { return pace_.is_on(); }
+  /// Returns whether it is time for that press.
+  bool wants_next(double now_s, float speed);
 
   // These require an open subject.
   /// Returns where Next leads, or nothing while that is not known yet.
@@ -70,9 +85,15 @@ class SubjectWorkspace {
 
  private:
   /// All that the description depends on: the revisions of the run and its story, the event, the step, the
-  /// subject and whether it is followed, the log window, and whether the run plays.
-  using Moment =
-      std::tuple<uint64_t, uint64_t, uint64_t, const StoryStep*, Subject, bool, LogIndex, uint32_t, bool>;
+  /// subject and whether it is followed, the log window, whether the run plays, and the room for rows.
+  using Moment = std::tuple<uint64_t, uint64_t, uint64_t, const StoryStep*, Subject, bool, LogIndex, uint32_t,
+                            bool, size_t>;
+  struct Arrival {
+    uint64_t from = 0;
+    uint64_t to = 0;
+    bool is_by_next = false;
+    bool has_begun = false;
+  };
 
   [[nodiscard]] ObservedRun observed() const {
     return recording_ != nullptr ? ObservedRun(*recording_) : ObservedRun(run_->simulation());
@@ -83,10 +104,11 @@ class SubjectWorkspace {
   /// Returns whether the run is the untouched start, which offers the demonstrations.
   [[nodiscard]] bool invites() const;
   void tell(RunPlayer& player, const StoryStep* step, const ProgressReport* progress);
+  void describe_scene(const RunPlayer& player, const StoryStep* step, size_t max_rows);
+  /// Returns the event with which the current one is compared, if any.
+  std::optional<uint64_t> previous_event(const StoryStep* step);
   void list_steps();
-  void draw_headline(Context& context, const Layout& layout) const;
   void draw_network(Context& context, const Rect& area, const Observation& cluster);
-  void draw_picture(Context& context, Rect area) const;
 
   const Run* run_ = nullptr;  ///< Null for a recording.
   const Recording* recording_ = nullptr;
@@ -101,7 +123,9 @@ class SubjectWorkspace {
   ToldStep told_;
   std::optional<Stage> stage_;  ///< What the headline is about; empty if it is a single event's.
   bool tells_heartbeat_ = false;
-  SubjectPicture picture_;
+  StepScene scene_;
+  std::optional<Arrival> arrival_;
+  ReadingPace pace_;
   std::vector<Suggestion> suggestions_;
   StoryStrip strip_;
   bool is_at_opening_ = false;

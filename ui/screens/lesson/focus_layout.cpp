@@ -56,7 +56,7 @@ bool fit_zoom(const Context& context, const Rect& room, float smallest, float la
 std::vector<FocusStyle> reduced_styles(FocusStyle style) {
   std::vector<FocusStyle> styles = {style};
   if (style.focus.view != StepView::shadow_log) return styles;
-  style.legend = false;
+  style.merges_logs = true;
   styles.push_back(style);
   style.verdict = false;
   styles.push_back(style);

@@ -2,10 +2,12 @@
 #pragma once
 
 #include <cstdint>
+#include <span>
 
 #include "base/types.h"
 #include "ui/kit/action_picker.h"
 #include "ui/kit/geometry.h"
+#include "view/timeline.h"
 
 namespace paxoscope::ui {
 
@@ -13,13 +15,14 @@ namespace paxoscope::ui {
 struct ClusterStyle {
   /// What stands beside each server.
   enum class Labels : uint8_t {
-    status,        ///< Its role and term, on a regular ring. Configurations are outlined too.
+    status,        ///< Its role and term, on a regular ring.
     one_entry,     ///< Its role unless it is a follower, and its copy of the entry at `entry_index`.
     last_entries,  ///< Its role and the last `cell_count` entries of its log.
   };
   /// Which links stand out.
   enum class Links : uint8_t {
     busy,          ///< Those that carry a message.
+    faint,         ///< The same, and idle links can hardly be seen.
     leader,        ///< Those of the leader too. The others are faint.
     only_working,  ///< All that work. Cut links are left out.
     bold,          ///< All of them, thick enough to be seen from the back of a room.
@@ -57,6 +60,9 @@ struct ClusterStyle {
   bool messages = true;
   bool heartbeats = true;
   bool labels_heartbeats = false;  ///< Labels the current event's heartbeats, as Labels::status does anyway.
+  std::span<const ArrowRecord> lost =
+      {};  ///< Each ends in a cross, as do those that the current event has lost.
+  bool outlines_configurations = true;  ///< With Labels::status.
   bool decisions = true;
   /// Draws messages for a lesson: a label names the commands that it carries instead of their indexes.
   bool explains_messages = false;

@@ -243,7 +243,7 @@ class ClusterPainter {
   }
 
   void place_status_parts() {
-    configurations_ = place_configurations(seen_, layout_);
+    if (style_.outlines_configurations) configurations_ = place_configurations(seen_, layout_);
     for (const ShownConfiguration& one : configurations_) obstacles_.push_back(one.key);
     // Certificates are collected all-to-all, and those messages need the whole inside of the ring.
     if (!has_certificates(seen_))

@@ -37,7 +37,7 @@ Paint paint_of(const ServerView& server, const EpochColours& colours) {
       paint.fill = ink.bg2, paint.stroke = ink.line2;
       break;
     case Role::retired:
-      paint.dashed = true;
+      paint.fill = ink.bg0, paint.stroke = ink.text3, paint.dashed = true;
       break;
     default:
       break;
@@ -55,7 +55,8 @@ const TimerView* shown_timer(const ServerView& server) {
   return best;
 }
 
-void draw_timer(const Context& context, const ServerView& server, ImVec2 centre, float ring, float thick, ClusterStyle::Timers shown) {
+void draw_timer(const Context& context, const ServerView& server, ImVec2 centre, float ring, float thick,
+                ClusterStyle::Timers shown) {
   Canvas& list = canvas();
   const TimerView* timer = shown_timer(server);
   if (shown == ClusterStyle::Timers::none) return;
@@ -68,15 +69,16 @@ void draw_timer(const Context& context, const ServerView& server, ImVec2 centre,
   if (round == nullptr && (timer == nullptr || server.status != ServerStatus::up)) return;
   list.AddCircle(centre, ring, ink.line, 0, shown == ClusterStyle::Timers::all ? line_width(1) : thick);
   if (round != nullptr) {
-    arc(list, centre, ring, round_share(*round), colours_of(round->stamp, context.frame.timeline).stroke, thick);
+    arc(list, centre, ring, round_share(*round), colours_of(round->stamp, context.frame.timeline).stroke,
+        thick);
     return;
   }
   const TimeUs passed = std::max<TimeUs>(context.frame.shown_us - context.frame.observation.time_us, 0);
   const double left =
       static_cast<double>(std::clamp<TimeUs>(timer->remaining_us - passed, 0, timer->period_us));
   const auto share = static_cast<float>(left / static_cast<double>(timer->period_us));
-  ImU32 colour =
-      timer->kind == TimerKind::heartbeat ? colours_of(server.epoch, context.frame.timeline).stroke : ink.text2;
+  ImU32 colour = timer->kind == TimerKind::heartbeat ? colours_of(server.epoch, context.frame.timeline).stroke
+                                                     : ink.text2;
   // The last tenth lights up.
   if (share < 0.1f && context.frame.playing && !context.frame.reduced_motion) colour = ink.text;
   arc(list, centre, ring, share, colour, thick);
@@ -88,7 +90,8 @@ const Field* changed_epoch(const ServerView& server) {
   return nullptr;
 }
 
-/// While an action waits for a click, the servers that it suits are targets, and those already picked are filled.
+/// While an action waits for a click, the servers that it suits are targets, and those already picked are
+/// filled.
 void draw_target(const Context& context, const StageLayout& layout, const NodePlace& place) {
   const Selection& selection = context.selection;
   const ServerView* server = server_of(context.frame.observation, place.id);
@@ -134,14 +137,16 @@ std::string server_tooltip(const ServerView& server, const Frame& frame) {
     words += concat(". Its label shows the ballot that it has promised. Its own ballot in the election is ",
                     epoch_name(seen, server.election->ballot));
   if (server.clock_offset_us != 0)
-    words += concat(", clock ", std::abs(server.clock_offset_us) / 1000, server.clock_offset_us > 0 ? " ms ahead" : " ms behind");
+    words += concat(", clock ", std::abs(server.clock_offset_us) / 1000,
+                    server.clock_offset_us > 0 ? " ms ahead" : " ms behind");
   return words;
 }
 
 }  // namespace
 
 void draw_node(const Context& context, const StageLayout& layout, const NodePlace& place,
-               const ServerView& server, float ring_share, const ClusterStyle& style, const RequestColours& colours) {
+               const ServerView& server, float ring_share, const ClusterStyle& style,
+               const RequestColours& colours) {
   Canvas& list = canvas();
   const float r = layout.radius, s = r / 28;  // rings grow with the disc
   const ImVec2 c = place.centre;
@@ -154,11 +159,13 @@ void draw_node(const Context& context, const StageLayout& layout, const NodePlac
   }
   const bool status = style.labels == ClusterStyle::Labels::status;
   register_server(c, r);
-  list.AddCircleFilled(c, r * (status ? 1.21f : std::min(1.3f, layout.ring * 0.9f)), ink.bg0);  // links and capsules end at the ring
+  list.AddCircleFilled(c, r * (status ? 1.21f : std::min(1.3f, layout.ring * 0.9f)),
+                       ink.bg0);  // links and capsules end at the ring
   if (context.frame.emphasis != nullptr && context.frame.emphasis->has_server(server.id))
     list.AddCircleFilled(c, r * std::min(1.3f, layout.ring), mix(ink.bg0, ink.accent, 0.38f));
   if (style.input == ClusterStyle::Input::all) draw_highlight(context, layout, place);
-  draw_timer(context, server, c, r * (status ? 1.21f : std::min(1.25f, layout.ring * 0.9f + 0.06f)), line_width(3) * std::min(s / scale(), 1.15f), style.timers);
+  draw_timer(context, server, c, r * (status ? 1.21f : std::min(1.25f, layout.ring * 0.9f + 0.06f)),
+             line_width(3) * std::min(s / scale(), 1.15f), style.timers);
   if (byzantine) draw_horns(c, r);
   list.AddCircleFilled(c, r - scale() * 0.5f, paint.fill);
   const float ring = line_width(paint.ring) * std::max(s / scale(), 0.5f);
@@ -167,7 +174,10 @@ void draw_node(const Context& context, const StageLayout& layout, const NodePlac
     dashed_circle(list, c, r - s, paint.stroke, ring, 4 * scale(), 4 * scale());
   else
     list.AddCircle(c, at, with_alpha(paint.stroke, paint.alpha), 0, ring);
-  const float size = r > 32 * scale() ? std::round(r / scale() * 0.786f) : r >= 20 * scale() ? 22 : r >= 14 * scale() ? 16 : 12;
+  const float size = r > 32 * scale()    ? std::round(r / scale() * 0.786f)
+                     : r >= 20 * scale() ? 22
+                     : r >= 14 * scale() ? 16
+                                         : 12;
   server_name_in_disc(list, c, r, size, paint.letter, server_name(context.frame.observation, server.id));
   if (status && server.clock_offset_us != 0) {
     const ImVec2 badge{c.x + r * 0.9f, c.y - r * 0.9f};
@@ -192,11 +202,13 @@ void draw_crowns(const Context& context, const StageLayout& layout, const Reques
 }
 
 bool wears_crown(const ServerView& server) {
-  return (server.role == Role::leader || server.role == Role::old_leader) && server.status != ServerStatus::down;
+  return (server.role == Role::leader || server.role == Role::old_leader) &&
+         server.status != ServerStatus::down;
 }
 
 void draw_crown(const ServerView& server, ImVec2 centre, float width, const RequestColours& colours) {
-  crown(canvas(), centre, width, colours.of(0, server.leads ? server.leads : server.epoch).stroke, server.role == Role::leader);
+  crown(canvas(), centre, width, colours.of(0, server.leads ? server.leads : server.epoch).stroke,
+        server.role == Role::leader);
 }
 
 void draw_chosen_rings(const Context& context, const StageLayout& layout) {
@@ -214,7 +226,8 @@ void draw_difference_marks(const Context& context, const StageLayout& layout) {
   for (const NodePlace& place : layout.nodes) {
     const ServerView* then = server_of(frame.marked->seen, place.id);
     const ServerView* now = server_of(*frame.compared, place.id);
-    bool differs = std::any_of(all.begin(), all.end(), [&](const Difference& one) { return one.server == place.id; });
+    bool differs =
+        std::any_of(all.begin(), all.end(), [&](const Difference& one) { return one.server == place.id; });
     if (then != nullptr && now != nullptr) differs = differs || log_difference(*then, *now).first != 0;
     if (!differs) continue;
     // Not equal: two bars and a stroke, at the lower left of the disc.
@@ -223,7 +236,8 @@ void draw_difference_marks(const Context& context, const StageLayout& layout) {
     canvas().AddCircleFilled(at, px(9), ink.bg0, 20);
     canvas().AddCircle(at, px(9), ink.accent, 20, px(1));
     for (float side : {-2.0f, 2.0f})
-      canvas().AddLine({at.x - px(4), at.y + side * scale()}, {at.x + px(4), at.y + side * scale()}, ink.accent, 1.5f * scale());
+      canvas().AddLine({at.x - px(4), at.y + side * scale()}, {at.x + px(4), at.y + side * scale()},
+                       ink.accent, 1.5f * scale());
     canvas().AddLine({at.x - px(2), at.y + px(5)}, {at.x + px(2), at.y - px(5)}, ink.accent, 1.5f * scale());
   }
 }
@@ -254,9 +268,10 @@ std::string server_state(const ServerView& server, const Observation& seen, cons
   if (is_byzantine(seen, server.id)) state += concat(", ", byzantine_label(seen, server.id));
   if (server.epoch) state += concat(", ", seen.words.epoch, " ", epoch_name(seen, server.epoch));
   if (server.learns)
-    state += !seen.has_log              ? ", " + server.activity
-             : server.decided_index == 0 ? concat(", knows of nothing ", seen.words.final)
-                                         : concat(", ", seen.words.final, " up to index ", server.decided_index);
+    state += !seen.has_log ? ", " + server.activity
+             : server.decided_index == 0
+                 ? concat(", knows of nothing ", seen.words.final)
+                 : concat(", ", seen.words.final, " up to index ", server.decided_index);
   if (server.election && server.epoch && server.election->ballot.number > server.epoch.number)
     state += ", own election ballot " + epoch_name(seen, server.election->ballot);
   state += quorum_fact + quorum_belief_text(server);
@@ -278,9 +293,10 @@ bool react_to_nodes(Context& context, const StageLayout& layout) {
     if (place == nullptr) continue;
     const Rect area = around(place->centre, layout.radius, layout.radius);
     const std::string key = concat("server ", server.id);
-    bool selected = context.semantics.add(key, SemanticRole::button, "Server " + server_name(context.frame.observation, server.id),
-                                          server_state(server, context.frame.observation, quorum_fact_text(context.frame, server)), area,
-                                          context.selection.server == server.id);
+    bool selected = context.semantics.add(
+        key, SemanticRole::button, "Server " + server_name(context.frame.observation, server.id),
+        server_state(server, context.frame.observation, quorum_fact_text(context.frame, server)), area,
+        context.selection.server == server.id);
     if (context.semantics.focused(key)) focus_ring(area, 28);
     const bool over = hovered(grown(area, px(8))) && distance(pointer, place->centre) < layout.radius * 1.35f;
     if (over || (place->facts.width() > 0 && hovered(place->facts))) {

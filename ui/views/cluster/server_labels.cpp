@@ -24,6 +24,9 @@ std::string notable_role(const ServerView& server, const Observation& seen) {
   if (server.status == ServerStatus::down) return "down";
   if (server.status == ServerStatus::paused) return "paused";
   if (server.role_id == RoleId::learner && !seen.decides_one_value) return "learner";
+  if (server.role_id == RoleId::joining) return "joining";
+  if (server.role_id == RoleId::spare) return "spare";
+  if (server.role == Role::retired) return server.role_id == RoleId::removed ? "removed" : "retired";
   if (!seen.decides_one_value)
     return server.role == Role::old_leader ? concat("old ", seen.words.leader) : role_word(server);
   const auto has_all_roles = [](const ServerView& one) { return one.accepts && one.learns; };

@@ -22,7 +22,9 @@ namespace {
 std::vector<InstanceSet> partition_groups(const Observation& seen) {
   std::vector<InstanceSet> groups;
   for (const ServerView& server : seen.servers) {
-    if (std::any_of(groups.begin(), groups.end(), [&](const InstanceSet& group) { return group.has(server.id); })) continue;
+    if (std::any_of(groups.begin(), groups.end(),
+                    [&](const InstanceSet& group) { return group.has(server.id); }))
+      continue;
     InstanceSet& group = groups.emplace_back();
     group.add(server.id);
     // A twin has no link to its own server, and is reached through a third one in the second pass.
@@ -32,7 +34,8 @@ std::vector<InstanceSet> partition_groups(const Observation& seen) {
   }
   for (const LinkView& link : seen.links)
     for (const InstanceSet& group : groups)
-      if (joins_servers(link) && (group.has(link.from) || group.has(link.to)) && link.up != (group.has(link.from) && group.has(link.to)))
+      if (joins_servers(link) && (group.has(link.from) || group.has(link.to)) &&
+          link.up != (group.has(link.from) && group.has(link.to)))
         return {};
   return groups;
 }
@@ -61,9 +64,10 @@ float draw_stage_buttons(Context& context, const Rect& row, float right, bool wi
   Selection& selection = context.selection;
   if (selection.eyes != 0) {
     if (press("all eyes", {.word = "Global view"})) selection.eyes = 0, context.animating = true;
-  } else if (with_legend &&
-             press("show legend",
-                   {.word = "Legend", .label = "Full legend", .style = ButtonStyle::plain, .opens_menu = true})) {
+  } else if (with_legend && press("show legend", {.word = "Legend",
+                                                  .label = "Full legend",
+                                                  .style = ButtonStyle::plain,
+                                                  .opens_menu = true})) {
     selection.legend = 1;
     context.animating = true;
   }
@@ -72,7 +76,8 @@ float draw_stage_buttons(Context& context, const Rect& row, float right, bool wi
   if (selection.zoom.factor > 1) {
     const std::string percent = concat(std::lround(selection.zoom.factor * 100), "%");
     const std::string label = "Reset the zoom, currently " + percent;
-    if (press("whole stage", {.word = phone() ? std::string_view() : percent, .icon = icon::minus, .label = label}))
+    if (press("whole stage",
+              {.word = phone() ? std::string_view() : percent, .icon = icon::minus, .label = label}))
       selection.zoom = {}, context.animating = true;
   }
   return right;
@@ -84,7 +89,8 @@ void draw_prompt(Context& context, const Rect& row, const std::string& prompt) {
   rounded_rect(canvas(), card, px(6), mix(ink.bg0, ink.accent, 0.16f), ink.accent, px(1));
   const float width = card.width() - px(16), size = text_width(Font::regular, 14, prompt) <= width ? 14 : 12;
   const float height = paragraph(nullptr, {}, width, size, 15, 0, prompt);
-  paragraph(&canvas(), {card.min.x + px(8), std::round(card.middle().y - height / 2)}, width, size, 15, ink.text, prompt);
+  paragraph(&canvas(), {card.min.x + px(8), std::round(card.middle().y - height / 2)}, width, size, 15,
+            ink.text, prompt);
   context.semantics.add("armed prompt", SemanticRole::text, prompt, "", card);
 }
 
@@ -92,16 +98,16 @@ void draw_stage_heading(Context& context, const Rect& row, const StageStyle& sty
   const bool shares_row = style.heading_right > 0;
   if (const std::string prompt = context.selection.picker.prompt(context.frame.observation); !prompt.empty())
     return draw_prompt(context, {row.min, {shares_row ? style.heading_right : row.max.x, row.max.y}}, prompt);
-  const float right =
-      draw_stage_buttons(context, row, shares_row ? style.heading_right - px(4) : row.max.x - px(6), !phone());
+  const float right = draw_stage_buttons(
+      context, row, shares_row ? style.heading_right - px(4) : row.max.x - px(6), !phone());
   const Rect box{{row.min.x + px(16), row.min.y}, {std::max(right - px(4), row.min.x + px(16)), row.max.y}};
   const ImVec2 at{box.min.x, box.middle().y};
   const ServerId eyes = context.selection.eyes;
   // One server cannot see which links are cut.
   const std::string viewer = server_name(context.frame.observation, eyes);
-  const std::vector<std::string> wordings =
-      eyes != 0 ? std::vector{viewer + "'s point of view", viewer + "'s view"}
-                : network_headings(context.frame);
+  const std::vector<std::string> wordings = eyes != 0
+                                                ? std::vector{viewer + "'s point of view", viewer + "'s view"}
+                                                : network_headings(context.frame);
   if (!style.name.empty()) {
     elided_text(at, Font::semibold, fitting_size(Font::semibold, 14, 11, style.name, box.width()), ink.text,
                 style.name, box.width());
@@ -120,7 +126,8 @@ void draw_stage_heading(Context& context, const Rect& row, const StageStyle& sty
 std::vector<std::string> network_headings(const Frame& frame) {
   const Observation& seen = frame.observation;
   // Only a test reports every cut link.
-  if (frame.recording != nullptr && tested_run(frame) == nullptr) return {frame.live != nullptr ? "Live cluster" : "Recorded cluster"};
+  if (frame.recording != nullptr && tested_run(frame) == nullptr)
+    return {frame.live != nullptr ? "Live cluster" : "Recorded cluster"};
   size_t cut = 0, one_way = 0;
   for (const LinkView& link : seen.links) {
     if (link.up || !joins_servers(link)) continue;
@@ -133,7 +140,8 @@ std::vector<std::string> network_headings(const Frame& frame) {
   if (cut == 0) {
     std::vector<LinkPair> pairs;
     merge_links(seen.links, pairs);
-    if (const size_t flapping = std::erase_if(pairs, [](const LinkPair& pair) { return pair.flap_us > 0; }); flapping > 0)
+    if (const size_t flapping = std::erase_if(pairs, [](const LinkPair& pair) { return pair.flap_us > 0; });
+        flapping > 0)
       return {quantity(flapping, "link flaps", "links flap")};
     const std::vector<CutSpan>& cuts = frame.timeline.cuts;
     const bool healed = !cuts.empty() && cuts.front().to_us >= 0 && cuts.front().to_us <= seen.time_us &&
@@ -143,10 +151,12 @@ std::vector<std::string> network_headings(const Frame& frame) {
     return {frame.recording != nullptr ? "No link is reported as cut" : "All links are up"};
   }
   if (const std::vector<InstanceSet> groups = partition_groups(seen); groups.size() > 1)
-    return {partition_text(seen, groups), concat("Partitioned into ", groups.size(), " groups"), "Partitioned"};
+    return {partition_text(seen, groups), concat("Partitioned into ", groups.size(), " groups"),
+            "Partitioned"};
   const std::string count = quantity(cut, "link is cut", "links are cut");
   if (one_way == 0) return {count};
-  return {cut == one_way ? count + " in one direction" : concat(count, ", ", one_way, " in one direction"), count};
+  return {cut == one_way ? count + " in one direction" : concat(count, ", ", one_way, " in one direction"),
+          count};
 }
 
 void draw_stage(Context& context, const Rect& area, const StageStyle& style) {
@@ -157,10 +167,13 @@ void draw_stage(Context& context, const Rect& area, const StageStyle& style) {
     cluster.timers = style.shows_election ? ClusterStyle::Timers::election : ClusterStyle::Timers::none;
     cluster.heartbeats = style.shows_election || style.tells_heartbeat;
     cluster.labels_heartbeats = style.tells_heartbeat;
+    cluster.lost = style.lost;
+    cluster.outlines_configurations = false;
+    const Observation& seen = context.frame.observation;
+    if (seen.servers.size() > 5) cluster.links = ClusterStyle::Links::faint;
     // The picture beside the cluster has the ballots, so a label needs only the role. Larger clusters and
     // regions need the lab's ring.
-    if (context.frame.scenario.world.regions.empty() && context.frame.observation.servers.size() <= 5 &&
-        !phone())
+    if (context.frame.scenario.world.regions.empty() && seen.servers.size() <= 7)
       cluster.labels = ClusterStyle::Labels::one_entry;
     if (!phone()) cluster.label_size = 16, cluster.message_size = 14;
   }

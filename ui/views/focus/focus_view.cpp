@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "protocols.h"
+#include "scenarios/analysis/subjects/shadow_picture.h"
 #include "scenarios/analysis/subjects/step_picture.h"
 #include "scenarios/engine/run/run.h"
 #include "ui/kit/widgets.h"
@@ -13,17 +14,13 @@
 #include "ui/views/election/election_view.h"
 #include "ui/views/election/suspicion_view.h"
 #include "ui/views/history/lesson_history.h"
-#include "ui/views/shadow/shadow_rows.h"
 #include "ui/views/subjects/subject_view.h"
+#include "view/lookup.h"
 
 namespace paxoscope::ui {
 namespace {
 
 constexpr float kFocusMargin = 12;
-
-ShadowStyle shadow_style_of(const FocusStyle& style) {
-  return {.zoom = style.zoom, .shows_overwritten = !style.hides, .legend = style.legend};
-}
 
 ElectionStyle election_style_of(const FocusStyle& style) {
   return {.zoom = style.zoom, .explanation = false};
@@ -42,9 +39,21 @@ bool needs_simulator(StepView view) {
   return view == StepView::configurations || view == StepView::leader_change;
 }
 
-SubjectPicture picture_under_shadow_log(const Frame& frame, const FocusStyle& style) {
-  return future_picture(frame.observation, focused_life(frame.observation, style.focus), style.verdict,
-                        style.shows_marks);
+SubjectPicture focused_shadow_log(const Observation& seen, const FocusStyle& style) {
+  const FutureLife* life = focused_life(seen, style.focus);
+  if (life == nullptr) life = latest_future(seen);
+  if (life == nullptr) {
+    SubjectPicture empty;
+    empty.conclusion = {{"There is no future yet."}};
+    return empty;
+  }
+  return shadow_picture(
+      seen,
+      {.life = life,
+       .explains = style.verdict,
+       .is_about_mark = style.shows_marks,
+       .sent_mark = style.shows_marks ? server_of(seen, life->server)->shadow_log.own_mark : 0,
+       .other_logs = style.merges_logs ? ShadowRequest::OtherLogs::merged : ShadowRequest::OtherLogs::each});
 }
 
 }  // namespace
@@ -110,9 +119,8 @@ float focus_view_height(const Context& context, float width, const FocusStyle& s
     return lesson_history_height(context, width, history_view_of(style), style.zoom);
   const float inner = width - 2 * px(kFocusMargin), size = picture_text_size(style);
   if (needs_simulator(style.focus.view))
-    return style.picture ? subject_picture_height(seen, inner, *style.picture, size) : 0;
-  return shadow_rows_height(seen, shadow_style_of(style)) +
-         subject_picture_height(seen, inner, picture_under_shadow_log(context.frame, style), size);
+    return style.picture ? subject_picture_height(inner, *style.picture, size) : 0;
+  return subject_picture_height(inner, focused_shadow_log(seen, style), size);
 }
 
 SymbolSet draw_focus_view(Context& context, const Rect& area, const FocusStyle& style) {
@@ -140,20 +148,13 @@ SymbolSet draw_focus_view(Context& context, const Rect& area, const FocusStyle& 
     draw_lesson_history(context, area, history_view_of(style), style.zoom);
     return {};
   }
-  if (needs_simulator(style.focus.view)) {
-    if (style.picture) draw_subject_picture(context, inner, *style.picture, picture_text_size(style));
-    SymbolSet symbols;
-    symbols.add_logs(seen, false);
-    symbols.remove(Symbol::decided_line);
-    return symbols;
-  }
-  const float split = area.min.y + shadow_rows_height(seen, shadow_style_of(style));
-  draw_shadow_rows(context, {area.min, {area.max.x, split}}, shadow_style_of(style),
-                   focused_life(seen, style.focus));
-  draw_subject_picture(context, {{inner.min.x, split}, inner.max},
-                       picture_under_shadow_log(context.frame, style), picture_text_size(style));
+  if (!needs_simulator(style.focus.view))
+    draw_subject_picture(context, inner, focused_shadow_log(seen, style), picture_text_size(style));
+  else if (style.picture)
+    draw_subject_picture(context, inner, *style.picture, picture_text_size(style));
   SymbolSet symbols;
-  symbols.add_logs(seen, !style.hides);
+  symbols.add_logs(seen, false);
+  symbols.remove(Symbol::decided_line);
   return symbols;
 }
 

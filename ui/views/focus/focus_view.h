@@ -17,8 +17,8 @@ struct FocusStyle {
   StepFocus focus;
   float zoom = 1;            ///< Multiplies every size.
   bool hides = false;        ///< Leaves out what only an outside view knows, as while a question is open.
-  bool verdict = true;       ///< A future's card says why its outcome is certain, or is not.
-  bool legend = true;        ///< The shadow log explains its symbols.
+  bool verdict = true;       ///< The shadow log shows the comparison that decides its future.
+  bool merges_logs = false;  ///< Under the shadow log, other servers with equal logs share a row.
   bool shows_marks = false;  ///< The shadow log shows the low-water mark of the focused future's proposer.
   std::shared_ptr<const SubjectPicture> picture = nullptr;  ///< See with_picture().
 };

@@ -4,12 +4,15 @@
 #include <cmath>
 
 #include "base/text.h"
+#include "ui/kit/transition.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/log_view/byzantine_marks.h"
 #include "ui/views/log_view/chosen.h"
 #include "ui/views/log_view/entry_claims.h"
 #include "ui/views/log_view/proposals.h"
 #include "view/describe_text.h"
+#include "view/difference.h"
+#include "view/lookup.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -171,7 +174,8 @@ class LogPainter {
     }
 
     const std::string key = concat("log ", server.id);
-    const std::string name = server_name(seen_, server.id) + "'s log";
+    const std::string name =
+        (style_.owners ? style_.owners(server) : server_name(seen_, server.id)) + "'s log";
     std::string remarks = exemption_words(seen_, server.id);
     if (grid_.ballots.count > 0 && server.id != style_.hidden_server)
       if (const std::string ballots = describe_log_ballots(seen_, server); !ballots.empty())
@@ -261,10 +265,35 @@ class LogPainter {
     for (LogIndex index = grid_.first; index <= grid_.last(); ++index) {
       while (next != server.cells.end() && next->index < index) ++next;
       const LogCell* cell = next != server.cells.end() && next->index == index ? &*next : nullptr;
-      if (index >= first_own && cell != nullptr) draw_entry(grid_.cell(row, index), server, *cell);
-      if (index >= first_own && cell == nullptr) draw_missing_cell(grid_.cell(row, index));
+      if (index >= first_own) draw_index(grid_.cell(row, index), server, index, cell);
       if (style_.draw_band) style_.draw_band(server, index, cell, grid_.band(row, index));
     }
+  }
+
+  /// A new entry slides in from the right, and pushes the one before it out downwards.
+  void draw_index(const Rect& rect, const ServerView& server, LogIndex index, const LogCell* cell) {
+    const ServerView* earlier = style_.before != nullptr ? server_of(*style_.before, server.id) : nullptr;
+    const LogCell* old = earlier != nullptr ? cell_at(*earlier, index) : cell;
+    const bool is_same = old == cell || (old != nullptr && cell != nullptr &&
+                                         old->attempt_id == cell->attempt_id && old->label == cell->label);
+    const float share = style_.change_share;
+    if (cell == nullptr || (!is_same && share < 1)) draw_missing_cell(rect);
+    if (!is_same) {
+      draw_replacement(
+          share, share < 0.5f ? ImVec2{0, rect.height()} : ImVec2{-rect.width(), 0},
+          [&] {
+            if (old != nullptr) draw_entry(rect, *earlier, *old);
+          },
+          [&] {
+            if (cell != nullptr) draw_entry(rect, server, *cell);
+          });
+      return draw_change_mark(rect, share);
+    }
+    if (cell == nullptr) return;
+    if (earlier == nullptr || is_decided(*earlier, *old) == is_decided(server, *cell))
+      return draw_entry(rect, server, *cell);
+    share > 0 ? draw_entry(rect, server, *cell, share) : draw_entry(rect, *earlier, *old);
+    draw_change_mark(rect, share);
   }
 
   /// A click on an entry with a future opens that instead, and its page leads on to the journey.
@@ -280,7 +309,7 @@ class LogPainter {
       ask(context_, cmd::ShowPanel{PanelId::journey});
   }
 
-  void draw_entry(Rect rect, const ServerView& server, const LogCell& cell) {
+  void draw_entry(Rect rect, const ServerView& server, const LogCell& cell, float decided_share = 1) {
     const Item self{Item::Kind::entry, 0, 0, cell.attempt_id};
     const bool selectable = style_.inspectable && cell.attempt_id != 0;
     if (selectable && hovered(rect)) context_.selection.hovering = self;
@@ -291,7 +320,7 @@ class LogPainter {
                          : selectable && context_.selection.lit(self);
     cell_style.colours = &colours_;
     cell_style.outlined = server.inferred;
-    cell_style.fill = cell.changed ? fill_ : 1;
+    cell_style.fill = std::min(decided_share, cell.changed ? fill_ : 1);
     const Rect whole = rect;
     if (style_.adjust_cell) style_.adjust_cell(server, cell, rect, cell_style);
     if (style_.inspectable && context_.frame.causes != nullptr) offer_journey(whole, server, cell);

@@ -47,6 +47,13 @@ struct LogStyle {
   /// Lets the caller change the place and style of one entry before it is drawn.
   std::function<void(const ServerView&, const LogCell&, Rect&, CellStyle&)> adjust_cell;
 
+  /// The logs at the previous step, or null. What differs from them is marked, and has changed by
+  /// `change_share`.
+  const Observation* before = nullptr;
+  float change_share = 1;
+
+  /// Returns whose log a row shows, if it may stand for several servers.
+  std::function<std::string(const ServerView&)> owners;
   /// Returns what a screen reader says about a server's log. If empty, it reads the lab's full description.
   std::function<std::string(const ServerView&)> describe;
 };

@@ -3,21 +3,21 @@
 #include <algorithm>
 #include <cmath>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "base/text.h"
+#include "scenarios/analysis/subjects/shadow_picture.h"
 #include "ui/kit/bar_button.h"
 #include "ui/kit/names.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/algorithm/algorithm_panel.h"
 #include "ui/views/causes/journey_view.h"
-#include "ui/views/log_view/log_cells.h"
 #include "ui/views/log_view/proposals.h"
 #include "ui/views/progress/progress_watch.h"
 #include "ui/views/shadow/future_selection.h"
 #include "ui/views/shadow/shadow_entries.h"
+#include "ui/views/subjects/subject_view.h"
 #include "ui/views/watch/watch_bar.h"
 #include "view/describe_text.h"
 #include "view/lookup.h"
@@ -28,16 +28,6 @@ namespace {
 
 // CSS pixels.
 constexpr float kPageMargin = 16;
-constexpr float kStageTextAt = 58;
-constexpr float kTwoColumnPageWidth = 760;
-constexpr size_t kMaxOtherVerdicts = 8;
-
-struct FuturePageState {
-  Scroll scroll;
-  Scroll verdicts;  ///< The second column of a wide page.
-  std::pair<uint64_t, uint64_t>
-      revealed;  ///< The future and the event of the stage that was last scrolled to.
-};
 
 /// Returns the stages to show. "Pending again" is left out unless it outlasts its step.
 std::vector<const LifeStage*> lasting_stages(const LifeAttempt& attempt) {
@@ -103,35 +93,38 @@ bool offers_retry(const Frame& frame, const FutureLife& life) {
 }
 
 /// Draws the scrolling part of the page from the top down.
-class FutureStages {
+class FutureColumn {
  public:
-  FutureStages(Context& context, const Scroll& scroll)
+  FutureColumn(Context& context, const Scroll& scroll)
       : context_(context),
         scroll_(scroll),
         left_(scroll.area().min.x + px(kPageMargin)),
         right_(scroll.area().max.x - px(kPageMargin)),
         y_(scroll.top()) {}
 
-  /// Draws every attempt. Those before the last get one line for each stage.
+  void draw_picture(const FutureLife& life) {
+    const SubjectPicture picture =
+        shadow_picture(context_.frame.observation, {.life = &life, .explains = false});
+    const float size = right_ - left_ >= px(640) ? 15 : 13, top = y_ + px(4);
+    y_ = top + subject_picture_height(right_ - left_, picture, size) + px(4);
+    draw_subject_picture(context_, {{left_, top}, {right_, y_}}, picture, size);
+  }
+
+  /// Draws a line for each stage of each attempt. A click goes back to it.
   void draw_attempts(const std::vector<const FutureLife*>& chain) {
     size_t number = 0;
     for (const FutureLife* life : chain) {
       for (const LifeAttempt& attempt : life->attempts) {
         if (number > 0) draw_retry_heading(number, *life, attempt);
-        const bool last = life == chain.back() && &attempt == &life->attempts.back();
         const std::vector<const LifeStage*> stages = lasting_stages(attempt);
-        for (size_t i = 0; i < stages.size(); ++i)
-          draw_stage(*life, attempt, {*stages[i], i + 1, i + 1 == stages.size(), last});
+        for (size_t i = 0; i < stages.size(); ++i) draw_stage(*life, attempt, *stages[i], i + 1);
         ++number;
       }
     }
   }
 
-  /// The verdict of another future than the selected one says whose it is.
-  void draw_verdict(const FutureLife& life, bool is_selected = true) {
-    const std::string question =
-        is_selected ? verdict_question(life)
-                    : concat(life.command, ": ", life.last_stage().title, ". ", verdict_question(life));
+  void draw_verdict(const FutureLife& life) {
+    const char* question = verdict_question(life);
     std::string why = life.why + network_obstacle(context_.frame, life);
     if (life.certain && life.last_stage().kind == LifeStageKind::cancelled)
       why +=
@@ -145,24 +138,14 @@ class FutureStages {
     elided_text({x, top + px(20)}, Font::semibold, 14, ink.text, question, width);
     paragraph(&canvas(), {x, why_top}, width, 14, 20, ink.body, why);
     if (earlier > 0) paragraph(&canvas(), {x, earlier_top}, width, 12, 17, ink.text2, life.earlier);
-    context_.semantics.add(is_selected ? "life verdict" : concat("verdict of ", life.attempt_id),
-                           SemanticRole::text, question,
+    context_.semantics.add("life verdict", SemanticRole::text, question,
                            concat(why, life.earlier.empty() ? "" : " ", life.earlier), scroll_.clipped(card));
     y_ = card.max.y + px(4);
   }
 
   [[nodiscard]] float height() const { return y_ - scroll_.top(); }
-  /// Returns the row of the stage that the future is in.
-  [[nodiscard]] const Rect& current_row() const { return current_row_; }
 
  private:
-  struct StageRow {
-    const LifeStage& stage;
-    size_t number;
-    bool last;
-    bool detailed;
-  };
-
   void draw_retry_heading(size_t number, const FutureLife& life, const LifeAttempt& attempt) {
     hairline(canvas(), {left_, y_ + px(4)}, {right_, y_ + px(4)}, ink.line);
     const float middle = y_ + px(24);
@@ -177,40 +160,25 @@ class FutureStages {
     y_ += px(42);
   }
 
-  void draw_stage(const FutureLife& life, const LifeAttempt& attempt, const StageRow& row) {
-    const LifeStage& stage = row.stage;
-    const bool current = row.detailed && &stage == &life.last_stage();
+  void draw_stage(const FutureLife& life, const LifeAttempt& attempt, const LifeStage& stage, size_t number) {
     const std::string title =
         stage.kind == LifeStageKind::accepted ? concat("Accepted at index ", stage.index) : stage.title;
-    const bool final = current && life.certain && stage.kind == LifeStageKind::cancelled;
-    const std::string detail = final ? "It can never be decided" : capital(stage.detail);
-    const float x = left_ + px(kStageTextAt - kPageMargin), middle = y_ + px(row.detailed ? 17 : 13);
-    const float detail_top = middle + px(12);
-    const float bottom = row.detailed
-                             ? detail_top + paragraph(nullptr, {}, right_ - x, 14, 20, 0, detail) + px(7)
-                             : y_ + px(26);
-    const Rect rect{{left_ - px(8), y_}, {right_ + px(8), bottom}};
-    const Rect target = scroll_.clipped(rect);
-    if (current) current_row_ = rect;
-    if (current || hovered(target))
-      canvas().AddRectFilled(rect.min, rect.max, mix(ink.bg1, ink.accent, current ? 0.1f : 0.05f), px(6));
-
-    const ImVec2 symbol{left_ + px(14), middle};
-    draw_symbol(stage, attempt, symbol, row.detailed ? 1 : 0.8f);
+    const std::string detail = capital(stage.detail);
+    const Rect rect{{left_ - px(8), y_}, {right_ + px(8), y_ + px(phone() ? 44 : 26)}},
+        target = scroll_.clipped(rect);
+    const float middle = rect.middle().y;
+    if (hovered(target)) canvas().AddRectFilled(rect.min, rect.max, mix(ink.bg1, ink.accent, 0.05f), px(6));
     const ImU32 colour = stage.kind == LifeStageKind::cancelled  ? ink.danger
                          : stage.kind == LifeStageKind::resolved ? ink.ok
                                                                  : ink.text;
-    text({x, middle}, Font::semibold, row.detailed ? 16 : 14, colour, title);
-    text(canvas(), {right_, middle}, Align::right, Font::mono, 13, ink.text2, time_label(stage.time_us));
-    y_ = bottom + px(row.detailed && !row.last ? 2 : 0);
-    if (row.detailed) paragraph(&canvas(), {x, detail_top}, right_ - x, 14, 20, ink.body, detail);
-    if (row.detailed && !row.last) {
-      canvas().AddLine({symbol.x, middle + px(16)}, {symbol.x, y_ - px(6)}, ink.text2, line_width(1.5f));
-      arrow_head(canvas(), {symbol.x, y_}, {0, 1}, px(9), ink.text2);
-    }
+    const float x = left_ + text({left_, middle}, Font::semibold, 14, colour, title) + px(10);
+    const float time =
+        text(canvas(), {right_, middle}, Align::right, Font::mono, 13, ink.text2, time_label(stage.time_us));
+    elided_text({x, middle}, Font::regular, 13, ink.text2, stage.detail, right_ - time - px(10) - x);
+    y_ = rect.max.y;
 
     const std::string name = concat(shadow_entry_name(context_.frame.observation.names, attempt.entry),
-                                    " stage ", row.number, ": ", title);
+                                    " stage ", number, ": ", title);
     if (!hot_area(context_, "life " + name, target, name, concat(detail, ", at ", time_label(stage.time_us))))
       return;
     // The selection is pinned, because another future may be the latest to change at that earlier moment.
@@ -218,52 +186,12 @@ class FutureStages {
     ask(context_, cmd::SeekEvent{stage.event});
   }
 
-  void draw_symbol(const LifeStage& stage, const LifeAttempt& attempt, ImVec2 centre, float size) const {
-    const float radius = px(11 * size);
-    switch (stage.kind) {
-      case LifeStageKind::accepted:
-      case LifeStageKind::overwritten: {
-        LogCell cell;
-        cell.epoch = attempt.entry.ballot;
-        cell.will_be_overwritten = stage.kind == LifeStageKind::overwritten;
-        return draw_log_cell(context_, around(centre, px(13 * size), px(9 * size)), cell, false,
-                             {.shows_epoch = false});
-      }
-      case LifeStageKind::resolved:
-        canvas().AddCircleFilled(centre, radius, ink.ok);
-        return tick(canvas(), centre, ink.bg0, px(5 * size), line_width(2));
-      case LifeStageKind::cancelled:
-        canvas().AddCircleFilled(centre, radius, ink.danger);
-        return cross(canvas(), centre, px(4 * size), ink.bg0, line_width(2));
-      case LifeStageKind::pending:
-        return draw_future_mark(centre, radius, FutureState::pending, ink.bg1, 0);
-      case LifeStageKind::lost:
-        return draw_future_mark(centre, radius, FutureState::unknown, ink.bg1, 0);
-    }
-  }
-
   Context& context_;
   const Scroll& scroll_;
   float left_;
   float right_;
   float y_;
-  Rect current_row_;
 };
-
-/// Explains the selected future, and under it the latest others.
-void draw_verdicts(Context& context, Scroll& scroll, const Rect& area, const FutureLife& selected) {
-  const std::vector<FutureLife>& lives = context.frame.observation.lives;
-  scroll.begin(context, area);
-  FutureStages column(context, scroll);
-  column.draw_verdict(selected);
-  size_t count = 0;
-  for (auto life = lives.rbegin(); life != lives.rend() && count < kMaxOtherVerdicts; ++life) {
-    if (&*life == &selected) continue;
-    column.draw_verdict(*life, false);
-    ++count;
-  }
-  scroll.end(column.height());
-}
 
 void draw_future_buttons(Context& context, const Rect& row, const FutureLife& life) {
   constexpr char kShowRule[] = "Show the rule";
@@ -318,26 +246,15 @@ void draw_future_page(Context& context, const Rect& area, const FutureLife& life
   const std::vector<const FutureLife*> chain = retry_chain(context.frame, life);
   const FutureLife& newest = *chain.back();
   const Rect buttons{{area.min.x, area.max.y - px(48)}, area.max};
-  auto& state = context.memory.of<FuturePageState>("future page");
+  auto& scroll = context.memory.of<Scroll>("future page");
   Rect body{area.min, {area.max.x, buttons.min.y}};
   body.max.y -= draw_journey_link(context, body, life.attempt_id);
-  const bool is_wide = area.width() >= px(kTwoColumnPageWidth);
-  if (is_wide) {
-    body.max.x = std::round(area.middle().x);
-    draw_verdicts(context, state.verdicts, {{body.max.x, body.min.y}, {area.max.x, body.max.y}}, newest);
-  }
-  state.scroll.begin(context, body);
-  FutureStages stages(context, state.scroll);
-  stages.draw_attempts(chain);
-  if (!is_wide) stages.draw_verdict(newest);
-  state.scroll.end(stages.height());
-  if (const std::pair now(newest.attempt_id, newest.last_stage().event);
-      std::exchange(state.revealed, now) != now) {
-    // The verdict follows the current stage, which wins if both do not fit.
-    const Rect& row = stages.current_row();
-    const float end = state.scroll.top() + stages.height();
-    state.scroll.reveal(context, row.min.y, std::min(end, row.min.y + state.scroll.area().height()));
-  }
+  scroll.begin(context, body);
+  FutureColumn column(context, scroll);
+  column.draw_picture(newest);
+  column.draw_verdict(newest);
+  column.draw_attempts(chain);
+  scroll.end(column.height());
   draw_future_buttons(context, buttons, newest);
 }
 

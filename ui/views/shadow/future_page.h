@@ -1,4 +1,5 @@
-// The Futures tool's page about one future: its stages, why its outcome is certain or not yet, and Retry.
+// The Futures tool's page about one future: its shadow log, why its outcome is certain or not yet, its
+// stages, and Retry.
 #pragma once
 
 #include "ui/kit/view.h"

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
+#include "scenarios/analysis/subjects/shadow_picture.h"
 #include "ui/kit/panel_id.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/log_view/proposals.h"
-#include "view/lookup.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -27,17 +27,10 @@ bool was_cancelled_before(const FutureLife& earlier, const FutureLife& later) {
 }  // namespace
 
 const FutureLife* selected_life(const Observation& seen, const Selection& selection) {
-  const CheckView* violation = violation_in_log(seen);
-  const FutureLife *latest = nullptr, *violated = nullptr;
-  for (const FutureLife& life : seen.lives) {
+  for (const FutureLife& life : seen.lives)
     if (selection.chosen.kind == Item::Kind::entry && selection.chosen.number == life.attempt_id)
       return &life;
-    if (violation != nullptr && violation->attempt_id == life.attempt_id) violated = &life;
-    if (latest == nullptr ||
-        life.attempts.back().stages.back().event >= latest->attempts.back().stages.back().event)
-      latest = &life;
-  }
-  return entry_is_selected(seen, selection) ? nullptr : violated != nullptr ? violated : latest;
+  return entry_is_selected(seen, selection) ? nullptr : latest_future(seen);
 }
 
 std::vector<const FutureLife*> retry_chain(const Frame& frame, const FutureLife& life) {

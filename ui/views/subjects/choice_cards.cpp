@@ -42,21 +42,25 @@ void draw_card_text(const Rect& card, const ChoiceCard& choice, bool has_detail)
 
 }  // namespace
 
-std::optional<size_t> draw_choice_cards(Context& context, std::string_view key, const Rect& area,
-                                        std::span<const ChoiceCard> cards, size_t columns) {
+Rect choice_card_rect(const Rect& area, size_t count, size_t columns, size_t position) {
   const float gap = px(phone() ? 4 : 8);
-  const size_t rows = (cards.size() + columns - 1) / columns;
+  const size_t rows = (count + columns - 1) / columns, row = position / columns;
   const float width = std::floor((area.width() + gap) / static_cast<float>(columns)) - gap;
   const float height = std::min(px(76), std::floor((area.height() + gap) / static_cast<float>(rows)) - gap);
+  const ImVec2 corner{area.min.x + (width + gap) * static_cast<float>(position % columns),
+                      area.min.y + (height + gap) * static_cast<float>(row)};
+  return {corner, {corner.x + width, corner.y + height}};
+}
+
+std::optional<size_t> draw_choice_cards(Context& context, std::string_view key, const Rect& area,
+                                        std::span<const ChoiceCard> cards, size_t columns) {
+  const float width = choice_card_rect(area, cards.size(), columns, 0).width();
   const bool has_details = std::all_of(cards.begin(), cards.end(), [&](const ChoiceCard& card) {
     return text_width(Font::regular, kMinDetailSize, card.detail) <= card_text_room(width);
   });
   std::optional<size_t> pressed;
   for (size_t i = 0; i < cards.size(); ++i) {
-    const size_t row = i / columns;
-    const ImVec2 corner{area.min.x + (width + gap) * static_cast<float>(i % columns),
-                        area.min.y + (height + gap) * static_cast<float>(row)};
-    const Rect card{corner, {corner.x + width, corner.y + height}};
+    const Rect card = choice_card_rect(area, cards.size(), columns, i);
     rounded_rect(canvas(), card, px(8), hovered(card) ? ink.bg3 : ink.bg2, ink.line2, px(1));
     draw_card_text(card, cards[i], has_details);
     if (hot_area(context, concat(key, " ", i), card, cards[i].title, cards[i].detail)) pressed = i;

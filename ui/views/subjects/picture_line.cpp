@@ -38,22 +38,45 @@ float badge_pitch(float size) {
   return px(size * 1.95f);
 }
 
+float meter_pitch(const QuorumTally& tally, float size) {
+  return px(size * std::min(1.0f, 5.4f / static_cast<float>(tally.members)));
+}
+
 float span_width(const PictureSpan& span, float size) {
+  if (span.tally.members != 0)
+    return meter_pitch(span.tally, size) * static_cast<float>(span.tally.members) + span_gap(size);
   if (span.servers != 0) return badge_pitch(size) * static_cast<float>(count_of(span.servers));
   return std::ceil(text_width(span_face(span), size, span.text)) + (span.epoch ? px(size) : 0);
 }
 
-void draw_span_badges(const Frame& frame, ImVec2 at, const PictureSpan& span, float size) {
+/// Draws a box for each member, filled if it counts, and a line after as many as a quorum needs.
+void draw_meter(ImVec2 at, const PictureSpan& span, float size) {
+  const float pitch = meter_pitch(span.tally, size), gap = std::max(px(3), std::round(pitch * 0.28f)),
+              half = px(size * 0.34f);
+  const ImU32 colour = span.tone == PictureSpan::Tone::normal ? ink.accent : span_colour(span);
+  for (uint32_t i = 0; i < span.tally.members; ++i) {
+    const float x = at.x + pitch * static_cast<float>(i);
+    const bool counts = i < span.tally.count;
+    rounded_rect(canvas(), {{x, at.y - half}, {x + pitch - gap, at.y + half}}, px(2), counts ? colour : 0,
+                 counts ? colour : ink.text3, px(1));
+  }
+  const float threshold = std::round(at.x + pitch * static_cast<float>(span.tally.needed) - gap / 2);
+  canvas().AddRectFilled({threshold - px(1), at.y - 2 * half}, {threshold + px(1), at.y + 2 * half},
+                         ink.text);
+}
+
+void draw_span_badges(const Frame& frame, ImVec2 at, const PictureSpan& span, float size, bool is_dimmed) {
   const float radius = px(size * 0.88f);
   for (const ServerId id : servers_in(span.servers)) {
     const ServerView* server = server_of(frame.observation, id);
     const ImVec2 centre{at.x + radius, at.y};
     const bool is_down = server == nullptr || server->status == ServerStatus::down;
-    const bool is_faint = is_down || contains(span.faint_servers, id);
+    const bool is_faint =
+        is_down || is_dimmed || contains(span.faint_servers, id) || server->configuration == 0;
     if (is_down) {
       dashed_circle(canvas(), centre, radius, ink.text2, line_width(1.5f), px(4), px(3));
     } else if (is_faint) {
-      canvas().AddCircle(centre, radius, ink.line2, 0, line_width(1.5f));
+      canvas().AddCircle(centre, radius, ink.text3, 0, line_width(1.5f));
     } else {
       const EpochColours colours = colours_of(server->epoch, frame.timeline);
       canvas().AddCircleFilled(centre, radius, colours.fill);
@@ -74,18 +97,23 @@ float picture_line_width(const PictureLine& line, float size) {
   return std::max(width - span_gap(size), 0.0f);
 }
 
-void draw_picture_line(const Frame& frame, ImVec2 at, const PictureLine& line, float size) {
+void draw_picture_line(const Frame& frame, ImVec2 at, const PictureLine& line, float size, bool is_dimmed) {
   for (const PictureSpan& span : line) {
     const float width = span_width(span, size);
-    if (span.servers != 0) {
-      draw_span_badges(frame, at, span, size);
+    if (span.tally.members != 0) {
+      draw_meter(at, span, size);
+    } else if (span.servers != 0) {
+      draw_span_badges(frame, at, span, size, is_dimmed);
     } else if (span.epoch) {
       const EpochColours colours = colours_of(span.epoch, frame.timeline);
       const Rect chip = around({at.x + width / 2, at.y}, width / 2, px(size * 0.82f));
-      rounded_rect(canvas(), chip, px(4), colours.fill, colours.stroke, line_width(1.5f));
-      text(canvas(), chip.middle(), Align::centre, Font::mono, size, ink.text, span.text);
+      rounded_rect(canvas(), chip, px(4), is_dimmed ? 0 : colours.fill,
+                   is_dimmed ? ink.line2 : colours.stroke, line_width(1.5f));
+      text(canvas(), chip.middle(), Align::centre, Font::mono, size, is_dimmed ? ink.text2 : ink.text,
+           span.text);
     } else {
-      text(canvas(), at, Align::left, span_face(span), size, span_colour(span), span.text);
+      text(canvas(), at, Align::left, span_face(span), size, is_dimmed ? ink.text2 : span_colour(span),
+           span.text);
     }
     at.x += width + span_gap(size);
   }
@@ -100,7 +128,7 @@ std::vector<PictureLine> wrap_picture_line(const PictureLine& line, float size, 
     lines.push_back({span});
   };
   for (const PictureSpan& span : line) {
-    if (span.epoch || span.servers != 0 || span_width(span, size) <= width / 2) {
+    if (span.epoch || span.servers != 0 || span.tally.members != 0 || span_width(span, size) <= width / 4) {
       add(span);
       continue;
     }

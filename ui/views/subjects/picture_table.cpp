@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "base/text.h"
+#include "ui/kit/transition.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/log_view/log_view.h"
 #include "ui/views/subjects/picture_line.h"
@@ -65,8 +66,19 @@ std::vector<float> fit_table_columns(const PictureTable& table, float room, floa
   return widths;
 }
 
-void draw_table_logs(Context& context, const Rect& area, const Observation& logs, float size,
-                     float row_height) {
+/// Returns what the same server's or configuration's row had in `column` at the previous step, or null if
+/// that was the same.
+const PictureLine* earlier_cell(const TableChange& change, const PictureTable::Row& row, size_t column) {
+  if (change.table == nullptr || column == 0) return nullptr;
+  for (const PictureTable::Row& old : change.table->rows)
+    if ((row.server != 0 ? old.server == row.server : old.cells.front() == row.cells.front()) &&
+        old.cells.size() == row.cells.size())
+      return old.cells[column] != row.cells[column] ? &old.cells[column] : nullptr;
+  return nullptr;
+}
+
+void draw_table_logs(Context& context, const Rect& area, const PictureTable& table, const Observation& logs,
+                     float size, float row_height, const TableChange& change) {
   const Frame frame = context.frame.with(logs, context.frame.timeline);
   Context shown = context.with(frame);
   LogStyle style = teaching_log_style(logs, size);
@@ -79,7 +91,18 @@ void draw_table_logs(Context& context, const Rect& area, const Observation& logs
       static_cast<uint32_t>(area.width() /
                             px(size * (accepts_whole_logs(logs) ? kMinTableLogPitch : kTableLogPitch))),
       1U, static_cast<uint32_t>(std::max<LogIndex>(longest_log(logs), 1)));
-  style.head_width = 2;
+  const auto row_of = [&](const ServerView& server) {
+    return std::find_if(table.rows.begin(), table.rows.end(),
+                        [&](const PictureTable::Row& row) { return row.server == server.id; });
+  };
+  style.owners = [&](const ServerView& server) { return plain_text(row_of(server)->cells.front()); };
+  style.adjust_cell = [&](const ServerView& server, const LogCell&, Rect&, CellStyle& cell) {
+    cell.outlined |= row_of(server)->is_dimmed;
+  };
+  style.highlighted_index = table.highlighted_index;
+  style.before = change.logs;
+  style.change_share = change.share;
+  style.head_width = 6;
   style.right_margin = style.footer = 0;
   style.centred = style.badges = style.decided_line = style.ballots = false;
   draw_log_view(shown, lay_out_logs(shown, area, style), style);
@@ -106,7 +129,7 @@ Rect picture_table_row(const Rect& area, size_t row, float size) {
 }
 
 void draw_picture_table(Context& context, const Rect& area, const PictureTable& table,
-                        const Observation& logs, float size) {
+                        const Observation& logs, float size, const TableChange& change) {
   if (table.rows.empty()) return;
   const auto row_rect = [&area, size](size_t row) { return picture_table_row(area, row, size); };
   const float top = row_rect(0).min.y, row_height = row_rect(0).height();
@@ -121,33 +144,45 @@ void draw_picture_table(Context& context, const Rect& area, const PictureTable& 
   for (size_t i = 0; i < widths.size(); x += widths[i++]) {
     if (widths[i] <= 0) continue;
     if (table.columns[i].is_log) {
-      draw_table_logs(context, {{x, area.min.y}, {x + widths[i], row_rect(table.rows.size()).min.y}}, logs,
-                      size, row_height);
+      draw_table_logs(context, {{x, area.min.y}, {x + widths[i], row_rect(table.rows.size()).min.y}}, table,
+                      logs, size, row_height, change);
       continue;
     }
     text({x, (area.min.y + top) / 2}, Font::regular, table_heading_size(size), ink.text2,
          table.columns[i].heading);
-    for (size_t row = 0; row < table.rows.size(); ++row)
-      draw_picture_line(context.frame, {x, row_rect(row).middle().y}, table.rows[row].cells[i], size);
+    for (size_t position = 0; position < table.rows.size(); ++position) {
+      const PictureTable::Row& row = table.rows[position];
+      const ImVec2 at{x, row_rect(position).middle().y};
+      const PictureLine* old = earlier_cell(change, row, i);
+      draw_replacement(
+          old != nullptr ? change.share : 1, {0, -row_height / 3},
+          [&] { draw_picture_line(context.frame, at, *old, size, row.is_dimmed); },
+          [&] { draw_picture_line(context.frame, at, row.cells[i], size, row.is_dimmed); });
+      if (old != nullptr && !table.columns[i].heading.empty())
+        draw_change_mark(around(at, 0, px(size * 0.82f)), change.share);
+    }
   }
-
-  for (size_t row = 0; row < table.rows.size(); ++row)
-    if (table.rows[row].is_dimmed)
-      canvas().AddRectFilled(row_rect(row).min, row_rect(row).max, with_alpha(ink.bg0, 0.45f));
 }
 
 void describe_picture_table(Context& context, std::string_view key, const Rect& area,
-                            const PictureTable& table, float size) {
+                            const PictureTable& table, float size, const TableChange& change) {
+  std::string changes;
   for (size_t row = 0; row < table.rows.size(); ++row) {
     const std::vector<PictureLine>& cells = table.rows[row].cells;
+    const std::string name = plain_text(cells.front());
     std::string values;
     for (size_t i = 1; i < cells.size(); ++i) {
       const std::string &heading = table.columns[i].heading, value = plain_text(cells[i]);
       if (!value.empty()) append_item(values, "; ", heading, heading.empty() ? "" : ": ", value);
+      if (const PictureLine* old = earlier_cell(change, table.rows[row], i);
+          old != nullptr && !heading.empty())
+        append_item(changes, "; ", name, ", ", heading, ": was ", old->empty() ? "empty" : plain_text(*old));
     }
-    context.semantics.add(concat(key, " ", row), SemanticRole::text, "Row " + plain_text(cells.front()),
-                          values, picture_table_row(area, row, size));
+    context.semantics.add(concat(key, " ", row), SemanticRole::text, "Row " + name, values,
+                          picture_table_row(area, row, size));
   }
+  if (!changes.empty())
+    context.semantics.add(concat(key, " changes"), SemanticRole::text, "Changed in this step", changes, area);
 }
 
 }  // namespace paxoscope::ui

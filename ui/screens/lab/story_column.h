@@ -1,0 +1,31 @@
+// The texts and cards of a step-by-step view, and the column in which they stand with its picture.
+#pragma once
+
+#include <span>
+
+#include "scenarios/analysis/story/step_text.h"
+#include "scenarios/analysis/story/suggestions.h"
+#include "ui/chrome/subject_bars.h"
+#include "ui/views/subjects/subject_view.h"
+
+namespace paxoscope::ui {
+
+/// Draws the headline and the reason into `box`, as large as they fit.
+void draw_step_headline(Context& context, const Rect& box, const ToldStep& told, bool is_lecture);
+
+struct StoryColumn {
+  const ToldStep& told;
+  const SubjectPicture& picture;
+  PictureChange change;
+  std::span<const Suggestion> suggestions = {};
+  std::span<const size_t> demonstrations = {};  ///< The positions of those that get a card.
+  const StoryStrip* strip =
+      nullptr;  ///< Set if the screen is too low for a headline and a strip of their own.
+};
+
+/// Draws the picture, with the script's remark and the cards under it. What does not fit into `area` scrolls.
+void draw_story_column(Context& context, const Rect& area, const StoryColumn& column);
+/// Returns how many rows of servers fit into a column of this height, in CSS pixels.
+size_t rows_that_fit(float height, Subject subject);
+
+}  // namespace paxoscope::ui
