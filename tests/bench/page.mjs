@@ -138,6 +138,25 @@ async function playing(page, {button}) {
   return spread(costs);
 }
 
+/** The same while the steps of a demonstration move. */
+async function movingSteps(page, {button, press, settled}) {
+  const cpuTime = await mainThreadClock(await page.context().newCDPSession(page));
+  await press('Crash the leader');
+  const costs = [];
+  for (const label of Array(4).fill(['Next', 'Next', 'Next', 'Next', 'Next', 'Back', 'Back', 'Back', 'Back', 'Back']).flat()) {
+    const before = await cpuTime();
+    const drawn = await button(label).evaluate(async (pressed) => {
+      const first = window.paxoscope.frames();
+      pressed.click();
+      for (let frame = 0; frame < 10; ++frame) await new Promise(requestAnimationFrame);
+      return window.paxoscope.frames() - first;
+    });
+    if (label === 'Next' && drawn >= 8) costs.push((await cpuTime() - before) / drawn);
+    await settled();
+  }
+  return costs.length >= 10 ? spread(costs) : 'no motion';
+}
+
 async function framesWhileIdle(page, {frames}) {
   const before = await frames();
   await page.waitForTimeout(2000);
@@ -288,6 +307,7 @@ async function testOnAllProtocols(page, {button, press}) {
 async function benchmarkFrames(sites) {
   for (const [name, settings, measure] of [
     ['main thread per frame while playing', {hash: kLab, pixels: true, reducedMotion: 'no-preference'}, playing],
+    ['main thread per frame while a step moves', {hash: '#lab', pixels: true, reducedMotion: 'no-preference'}, movingSteps],
     ['2 s idle in the lab', {hash: kLab, reducedMotion: 'no-preference'}, framesWhileIdle],
     ['frame: 5 servers', {hash: '#v1/quorum-loss/omnipaxos?seed=1&at=936'}, frameCost],
     ['verdict after a cut, 5 servers', {hash: '#v1/lab/multipaxos'}, verdictAfterCut],
