@@ -80,7 +80,7 @@ inline constexpr StageText kFutureStages[] = {
 
 inline constexpr StageText kReconfigurationStages[] = {
     {Stage::change_appended, "Stop-sign appended", "{s} appends a stop-sign that names {set}.",
-     "A stop-sign ends a configuration and names the next members. Nothing can be appended after it."},
+     "A stop-sign ends a configuration and names the next members. Only they can append after it."},
     {Stage::change_chosen, "Stop-sign chosen", "{set} {has|have} accepted the stop-sign.",
      "They are a quorum of the old configuration, so it is chosen like any other entry."},
     {Stage::configuration_begun, "Stop-sign decided",

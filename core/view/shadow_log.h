@@ -89,6 +89,12 @@ struct LifeStage {
 struct LifeAttempt {
   ShadowEntry entry;
   std::vector<LifeStage> stages;
+
+  /// Returns the stage that says how the attempt stands. An entry that was cancelled while it was still in
+  /// its proposer's log is overwritten afterwards, which changes nothing about that.
+  const LifeStage& last_stage() const {
+    return stages[stages.size() - (stages.back().kind == LifeStageKind::overwritten ? 2 : 1)];
+  }
 };
 
 /// A future from its proposal until now.
@@ -103,12 +109,8 @@ struct FutureLife {
   std::string why;                    ///< Why the outcome is certain, or why it is not.
   std::string earlier;                ///< If certain: what the proposer could not rule out one step before.
 
-  /// Returns the stage that says how the future stands. An entry that was cancelled while it was still in its
-  /// proposer's log is overwritten afterwards, which changes nothing about that.
-  const LifeStage& last_stage() const {
-    const std::vector<LifeStage>& stages = attempts.back().stages;
-    return stages[stages.size() - (stages.back().kind == LifeStageKind::overwritten ? 2 : 1)];
-  }
+  /// Returns the stage that says how the future stands.
+  const LifeStage& last_stage() const { return attempts.back().last_stage(); }
   /// Whether the proposer still waits for the outcome.
   bool waiting() const { return last_stage().kind <= LifeStageKind::overwritten; }
 };

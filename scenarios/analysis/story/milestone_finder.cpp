@@ -122,7 +122,7 @@ bool MilestoneFinder::advance(Milestones& found) {
     const RunMoment& at = milestone.stage == Stage::leader_missed ? previous_instant_ : moment;
     milestone.event = at.event;
     milestone.time_us = at.time_us;
-    milestone.alike = group_alike(servers_);
+    milestone.alike = &milestone == &found[first] ? group_alike(servers_) : found[first].alike;
     if (milestone.election == 0) milestone.election = election;
     if (!milestone.is_routine || milestone.stage == Stage::client_served) milestone_us_ = moment.time_us;
   }

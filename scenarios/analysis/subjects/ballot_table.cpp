@@ -52,7 +52,7 @@ PictureTable ballot_table(const Observation& seen, const BallotTableOptions& opt
   table.columns = {{},
                    {"Own ballot"},
                    {is_open ? "Heard so far" : "Heard last round"},
-                   {is_open ? "QC last round" : "Quorum-connected", 1},
+                   {is_open ? "Quorum last round" : "Quorum-connected", 1},
                    {"Elects"}};
   if (options.shows_hand_over) table.columns.push_back({"Sequence Paxos", 2});
   for (const ServerView& server : seen.servers) {

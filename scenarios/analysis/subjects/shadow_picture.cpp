@@ -14,13 +14,8 @@ namespace {
 
 using FutureOutcome = ShadowColumn::Future;
 
-/// Returns the stage that says how the attempt stands. See FutureLife::last_stage().
-const LifeStage& standing_stage(const LifeAttempt& attempt) {
-  return *(attempt.stages.end() - (attempt.stages.back().kind == LifeStageKind::overwritten ? 2 : 1));
-}
-
 FutureOutcome outcome_of(const FutureLife& life, const LifeAttempt& attempt) {
-  const LifeStageKind kind = standing_stage(attempt).kind;
+  const LifeStageKind kind = attempt.last_stage().kind;
   if (kind == LifeStageKind::resolved) return FutureOutcome::resolved;
   if (kind == LifeStageKind::lost) return FutureOutcome::unknown;
   if (kind != LifeStageKind::cancelled) return FutureOutcome::pending;
@@ -124,7 +119,7 @@ class ShadowDescriber {
 
   /// Ties the attempt's future to its entry in the log, or else puts the entry beside the log.
   void place_attempt(const FutureLife& life, const LifeAttempt& attempt) {
-    const LifeStage& stage = standing_stage(attempt);
+    const LifeStage& stage = attempt.last_stage();
     const FutureOutcome outcome = outcome_of(life, attempt);
     const bool is_focused = &attempt == &attempt_;
     for (ShadowColumn& column : shadow_.log) {
@@ -179,7 +174,7 @@ class ShadowDescriber {
     // The other servers' logs already show what has become of their settled futures.
     const size_t recent = shadow_.other_logs.empty() ? 2 : 0;
     for (const FutureLife& life : seen_.lives) {
-      const bool is_recent = &life + recent >= seen_.lives.data() + seen_.lives.size();
+      const bool is_recent = static_cast<size_t>(&life - seen_.lives.data()) + recent >= seen_.lives.size();
       if (!life.waiting() && &life != &life_ && (!is_recent || life.server == proposer_.id)) continue;
       const FutureOutcome outcome = outcome_of(life, life.attempts.back());
       const PictureSpan state =
@@ -193,19 +188,20 @@ class ShadowDescriber {
   }
 
   [[nodiscard]] PictureLine mark_comparison() const {
-    if (shadow_.mark == 1)
-      return {{"No counter"}, {"<", Tone::strong}, {"mark 1, so nothing can be cleaned up."}};
+    if (shadow_.mark == 1) return {{"No counter is below mark 1, so nothing can be cleaned up."}};
     ShadowEntry last = life_.attempts.back().entry;
     last.counter = shadow_.mark - 1;
     return {{concat(shadow_entry_name(seen_.names, last), " has counter ", last.counter)},
             {"<", Tone::strong},
-            {concat("mark ", shadow_.mark, ", so ", name_, " has settled it and all before it.")}};
+            {concat("mark ", shadow_.mark, ", so ",
+                    shadow_.is_mark_decided ? "it is cleaned up, like all before it."
+                                            : "it is cleaned up wherever that mark is decided.")}};
   }
 
   [[nodiscard]] PictureLine comparison() const {
     const std::string entry = shadow_entry_name(seen_.names, attempt_.entry);
     const Epoch& ballot = attempt_.entry.ballot;
-    const LifeStage& stage = standing_stage(attempt_);
+    const LifeStage& stage = attempt_.last_stage();
     const auto compare_ballots = [&](const Epoch& other, std::string consequence) -> PictureLine {
       return {{entry + " was sent in"},
               epoch_span(seen_, ballot),
@@ -232,24 +228,27 @@ class ShadowDescriber {
         if (violation != nullptr && violation->attempt_id == life_.attempt_id)
           return {{concat("Cancelling ", entry, " was wrong:"), Tone::bad}, {violation->text + "."}};
         if (stage.rule == "F5" || stage.rule == "F9")
-          return compare_ballots(stage.ballot, "whose log lacks it. No later leader can append or adopt it.");
+          return compare_ballots(stage.ballot,
+                                 "and that ballot's log lacks it. No later leader can append or adopt it.");
         if (stage.rule == "F4")
           return compare_ballots(
               stage.ballot, concat("in which a later proposal of ", name_, "'s was decided without it."));
         break;
       case LifeStageKind::lost:
-        break;
+        return {{concat("Nobody learns what becomes of ", entry, ": ", stage.detail, ".")}};
       case LifeStageKind::pending:
       case LifeStageKind::overwritten:
         if (!ballot) return {{entry + " has no ballot yet. It gets one when it is sent to a leader."}};
         if (proposer_.epoch <= ballot)
-          return compare_ballots(proposer_.epoch,
-                                 concat("which ", name_, " has promised, so it may still be appended."));
+          return {{entry + " was sent in"},
+                  epoch_span(seen_, ballot),
+                  {concat("and ", name_, " has promised no higher ballot, so it may still be appended.")}};
         return compare_ballots(
             proposer_.epoch,
             proposer_.shadow_log.synchronized
-                ? concat("whose log lacks it. But ", name_, " does not know that a quorum has that log.")
-                : concat("whose log ", name_, " has not seen. It may contain ", entry, "."));
+                ? concat("and that ballot's log lacks it. But ", name_,
+                         " does not know that a quorum has that log.")
+                : concat("and ", name_, " has not seen that ballot's log. It may contain ", entry, "."));
     }
     return {{concat(entry, ": ", stage.title, ", ", stage.detail, ".")}};
   }

@@ -260,7 +260,8 @@ void add_futures(const SubjectMoment& moment, SubjectPicture& picture) {
     if (moment.is_at(Stage::proposed) ? life->server == milestone->server
                                       : life->waiting() && violation_in_log(seen) == nullptr)
       request.life = &*life;
-  request.is_about_mark = moment.is_at(Stage::mark_replicated) || moment.is_at(Stage::shadow_cleaned);
+  request.is_about_mark = (moment.is_at(Stage::mark_replicated) || moment.is_at(Stage::shadow_cleaned)) &&
+                          request.life != nullptr && request.life->attempt_id == milestone->entry.identity;
   if (request.is_about_mark && moment.is_reached()) request.sent_mark = milestone->count;
   if (moment.is_at(Stage::shadow_cleaned)) request.other_logs = ShadowRequest::OtherLogs::merged;
   SubjectPicture drawn = shadow_picture(seen, request);
@@ -309,7 +310,7 @@ void add_configurations(const SubjectMoment& moment, SubjectPicture& picture) {
     if (index == 0)
       return add_row(std::move(title), members, holders, {{concat("Any ", needed)}}, {}, std::move(state));
     add_row(std::move(title), members, holders,
-            {{.text = holders != 0 ? listed_names(seen.names, holders) : "nobody",
+            {{.text = "held by " + (holders != 0 ? listed_names(seen.names, holders) : "nobody"),
               .tone = tone,
               .tally = {count, needed, count_of(members)}}},
             {{concat(count, count == 1 ? " has " : " have ", held, ", needs ", needed), tone}},

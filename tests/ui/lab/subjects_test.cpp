@@ -16,6 +16,7 @@ namespace paxoscope::ui::subjects_test {
 TEST_CASE("subjects: the lab starts settled, and a leader change ends with the adopted entry") {
   Lab lab;
   CHECK(lab.headline() == "A is the leader, and all running servers have decided 2 entries.");
+  lab.press("Back");
   lab.press("Crash the leader");
   const std::vector<std::string> expected = {"Server A crashes.",
                                              "E elects itself with ballot 2·E, and sends Prepare.",
@@ -104,7 +105,7 @@ TEST_CASE("subjects: Futures shows an entry outside the log, in it, pushed out a
 TEST_CASE("subjects: the low-water mark and the clean-up are steps") {
   Lab lab;
   for (const char* label : {"Clean up the shadow log", "Next"}) lab.press(label);
-  CHECK(lab.value("Low-water mark 3, not decided") == "before index 3");
+  CHECK(lab.value("Low-water mark 3, not decided here") == "before index 3");
   CHECK(lab.says("y=2, decided, shadow entry A#2"));
   for (int press = 0; press < 2; ++press) lab.press("Next");
   CHECK(lab.headline() == "A, B, C, D and E have cleaned up A's shadow entries below 3.");
@@ -117,7 +118,7 @@ TEST_CASE("subjects: a higher accepted ballot beats a longer log, and a new serv
   CHECK(lab.click_through().at(4) == "C takes over, and keeps its own log, although A's is longer.");
   lab.change(cmd::Undo{});
   for (const char* label : {"Replace a server", "Next", "Next", "Next", "Next"}) lab.press(label);
-  CHECK(lab.value("F's copy of the log").starts_with("Entry 1: From A: received"));
+  CHECK(lab.value("F's copy of the log").starts_with("Entry 1. From A: received"));
 }
 
 TEST_CASE("subjects: Raft's demonstration says what becomes of z=3") {

@@ -179,6 +179,13 @@ TEST_CASE("a shadow entry fades once a later decided entry carries the mark past
   CHECK(shown.value("Low-water marks") == "B#2");
 }
 
+TEST_CASE("the clean-up lesson ends with the mark that has released the shadow entries") {
+  Shown shown("omni-cleanup", 0, 1440);
+  REQUIRE(shown.app.lesson_screen().go_to(5));
+  shown.settle();
+  CHECK(shown.value("Low-water mark 3") == "before index 3");
+}
+
 TEST_CASE("the election view says what each server heard and elected") {
   Shown shown(kEmptyOmniPaxos);
   propose_on_both_sides(shown, false);
@@ -259,7 +266,7 @@ TEST_CASE("a lesson's steps choose their views, and an open question hides the v
     if (width > 600) CHECK(shown.find("Comparison") != nullptr);  // A phone needs the room for the cluster.
     shown.press("Next");
     CHECK(shown.value("Row Configuration 1") == "Members: A, B and C; State: Ended at index 2");
-    CHECK(includes(shown.value("D's copy of the log"), "Entry 1: From "));
+    CHECK(includes(shown.value("D's copy of the log"), "Entry 1. From "));
     if (width < 600) continue;
     shown.press("Open the lab");
     CHECK(shown.app.lab_view() == Subject::reconfiguration);

@@ -8,11 +8,15 @@ void PageScroll::scroll_by(Context& context, float distance) {
   reveal(context, area().min.y + distance, area().max.y + distance);
 }
 
+void PageScroll::handle_arrow_keys(Context& context) {
+  if (key_pressed(ImGuiKey_DownArrow, true)) scroll_by(context, px(40));
+  if (key_pressed(ImGuiKey_UpArrow, true)) scroll_by(context, -px(40));
+}
+
 void PageScroll::handle_keys(Context& context) {
   constexpr float kPastTheEnd = 1e6f;  // Scroll::begin() clamps the offset.
   take_page_keys(context);
-  if (key_pressed(ImGuiKey_DownArrow, true)) scroll_by(context, px(40));
-  if (key_pressed(ImGuiKey_UpArrow, true)) scroll_by(context, -px(40));
+  handle_arrow_keys(context);
   if (key_pressed(ImGuiKey_Home)) scroll_by(context, -kPastTheEnd);
   if (key_pressed(ImGuiKey_End)) scroll_by(context, kPastTheEnd);
 }

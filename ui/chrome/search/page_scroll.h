@@ -13,6 +13,7 @@ class PageScroll : public Scroll {
  public:
   /// Handles the arrow keys, Page Up, Page Down, Home and End. Call it after end().
   void handle_keys(Context& context);
+  void handle_arrow_keys(Context& context);
   /// Scrolls `rect` into view in the frame in which the item `key` receives the keyboard focus.
   void follow_focus(Context& context, std::string_view key, const Rect& rect);
   /// Moves the content by `distance` pixels in the next frame. A positive distance scrolls down.

@@ -703,7 +703,7 @@ void LabScreen::step_story(bool backwards) {
                                       runs_.previous().top()->scenario().topic == kDemonstrationTopic &&
                                       runs_.previous().top()->scenario().title != run->scenario().title)
     return apply_to_simulation(cmd::RestoreRun{}, *run);
-  apply(cmd::SeekEvent{subjects_.go_back()});
+  if (!subjects_.invites()) apply(cmd::SeekEvent{subjects_.go_back()});
 }
 
 bool LabScreen::follow_presses() {
@@ -720,6 +720,7 @@ bool LabScreen::follow_presses() {
     if (Run* run = player_.simulator()) {
       if (place->moment.time_us > run->end_us()) {
         presses_ = extend_run() ? later_presses + 1 : 0;
+        if (presses_ == 0) subjects_.stop_telling();
         return true;
       }
       // A distant step is computed over several frames, while the view stays where it is.

@@ -99,8 +99,7 @@ class ColumnPainter {
     if (suggestions > 0) draw_suggestions(band(foot + remark + gap_, height - strip));
     if (is_whole_view) draw_story_strip(context_, band(height - strip, height), *column_.strip);
     scroll.end(height);
-    if (key_pressed(ImGuiKey_DownArrow, true)) scroll.scroll_by(context_, px(40));
-    if (key_pressed(ImGuiKey_UpArrow, true)) scroll.scroll_by(context_, -px(40));
+    scroll.handle_arrow_keys(context_);
   }
 
  private:

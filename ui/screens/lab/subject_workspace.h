@@ -71,6 +71,8 @@ class SubjectWorkspace {
   void go_forward(const StoryCursor::Place& place);
   /// Returns the event to which Back leads.
   uint64_t go_back();
+  /// Returns whether the run is the untouched start, which offers the demonstrations.
+  [[nodiscard]] bool invites() const;
   /// Returns the position of the demonstration that Next opens now, or 0 if it opens none.
   [[nodiscard]] size_t due_demonstration(const Selection& selection) const;
   /// Returns whether the run is a demonstration in which the user has not acted, at the moment that it opens.
@@ -101,8 +103,6 @@ class SubjectWorkspace {
   StoryCursor& cursor();
   /// Returns the subject that Next keeps to, if it does not follow the story.
   [[nodiscard]] std::optional<Subject> only_subject() const { return follows_ ? std::nullopt : subject_; }
-  /// Returns whether the run is the untouched start, which offers the demonstrations.
-  [[nodiscard]] bool invites() const;
   void tell(RunPlayer& player, const StoryStep* step, const ProgressReport* progress);
   void describe_scene(const RunPlayer& player, const StoryStep* step, size_t max_rows);
   /// Returns the event with which the current one is compared, if any.

@@ -136,17 +136,17 @@ StepFocus shown_focus(const LessonPlay& play) {
 
 FocusStyle focus_style_of(const LessonPlay& play, const LessonLook& look) {
   // Low-water marks appear from the first step that points to one.
-  bool shows_marks = false;
+  FocusStyle style{.focus = shown_focus(play), .hides = look.hides, .verdict = !play.hides()};
   size_t told = 0;
   for (const ScenarioStep& step : play.scenario().steps) {
     if (step.title.empty() || told++ > play.step()) continue;
+    style.shows_own_mark = false;
     for (const StepSubject& subject : step.picture.emphasis.subjects)
-      shows_marks |=
+      style.shows_own_mark |=
           std::find(subject.fields.begin(), subject.fields.end(), "own_mark") != subject.fields.end();
+    style.shows_marks |= style.shows_own_mark;
   }
-  return with_picture(
-      {.focus = shown_focus(play), .hides = look.hides, .verdict = !play.hides(), .shows_marks = shows_marks},
-      play.run(), look.seen, look.emphasis);
+  return with_picture(std::move(style), play.run(), look.seen, look.emphasis);
 }
 
 Rect draw_focused_picture(Context& context, const Rect& body, float side_height, FocusStyle style,

@@ -79,7 +79,9 @@ class StatusLabelPainter {
     const float size = roomy ? 12 : 11;
     const float chip = std::min(chip_width(words, size), box_.width());
     const bool connected = has_belief ? *quorum.belief : quorum.fact.value_or(false);
-    const std::string name = concat(has_belief ? "thinks " : "", connected ? "QC" : "no QC");
+    // A phone has no legend that could explain the abbreviation.
+    const std::string name =
+        concat(has_belief ? "thinks " : "", connected ? "" : "no ", phone() ? "quorum" : "QC");
     const Font name_face = has_belief ? Font::regular : Font::semibold;
     const float name_width = text_width(name_face, 11, name) + px(4);
     const bool named = mark > 0 && chip + mark + name_width <= box_.width();

@@ -52,7 +52,7 @@ SubjectPicture focused_shadow_log(const Observation& seen, const FocusStyle& sty
       {.life = life,
        .explains = style.verdict,
        .is_about_mark = style.shows_marks,
-       .sent_mark = style.shows_marks ? server_of(seen, life->server)->shadow_log.own_mark : 0,
+       .sent_mark = style.shows_own_mark ? server_of(seen, life->server)->shadow_log.own_mark : 0,
        .other_logs = style.merges_logs ? ShadowRequest::OtherLogs::merged : ShadowRequest::OtherLogs::each});
 }
 

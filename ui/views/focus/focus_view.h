@@ -15,11 +15,12 @@ namespace paxoscope::ui {
 
 struct FocusStyle {
   StepFocus focus;
-  float zoom = 1;            ///< Multiplies every size.
-  bool hides = false;        ///< Leaves out what only an outside view knows, as while a question is open.
-  bool verdict = true;       ///< The shadow log shows the comparison that decides its future.
-  bool merges_logs = false;  ///< Under the shadow log, other servers with equal logs share a row.
-  bool shows_marks = false;  ///< The shadow log shows the low-water mark of the focused future's proposer.
+  float zoom = 1;               ///< Multiplies every size.
+  bool hides = false;           ///< Leaves out what only an outside view knows, as while a question is open.
+  bool verdict = true;          ///< The shadow log shows the comparison that decides its future.
+  bool merges_logs = false;     ///< Under the shadow log, other servers with equal logs share a row.
+  bool shows_marks = false;     ///< The shadow log shows the low-water mark of the focused future's proposer.
+  bool shows_own_mark = false;  ///< That mark is the one for its next proposal, and not the decided one.
   std::shared_ptr<const SubjectPicture> picture = nullptr;  ///< See with_picture().
 };
 

@@ -67,7 +67,7 @@ void draw_migration(Context& context, const Rect& area, const LogMigration& migr
         text_width(Font::regular, small, piece_state(seen, {1, 1, shown.donor}, false)) > box.width();
     elided_text({x, box.max.y + line / 2}, Font::regular, small, ink.body, piece_state(seen, shown, is_brief),
                 box.width());
-    append_item(words, "; ", entries, ": ", piece_state(seen, piece, false));
+    append_item(words, "; ", entries, ". ", piece_state(seen, piece, false));
   }
   context.semantics.add(concat("migration ", migration.server), SemanticRole::text, title, words, area);
 }

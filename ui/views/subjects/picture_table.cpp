@@ -73,7 +73,7 @@ const PictureLine* earlier_cell(const TableChange& change, const PictureTable::R
   for (const PictureTable::Row& old : change.table->rows)
     if ((row.server != 0 ? old.server == row.server : old.cells.front() == row.cells.front()) &&
         old.cells.size() == row.cells.size())
-      return old.cells[column] != row.cells[column] ? &old.cells[column] : nullptr;
+      return plain_text(old.cells[column]) != plain_text(row.cells[column]) ? &old.cells[column] : nullptr;
   return nullptr;
 }
 

@@ -178,7 +178,7 @@ class ShadowLogPainter {
   }
 
   [[nodiscard]] static std::string mark_words(const ShadowPicture& picture) {
-    return concat("Low-water mark ", picture.mark, picture.is_mark_decided ? "" : ", not decided");
+    return concat("Low-water mark ", picture.mark, picture.is_mark_decided ? "" : ", not decided here");
   }
 
   /// Draws the mark as a line between the shadow entries below it and the others. It is dashed until it is
