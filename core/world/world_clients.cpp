@@ -31,7 +31,12 @@ void World::ask_next(uint32_t position, Recorder* recorder) {
   const Client& client = clients_[position];
   begin(EventKind::client, signing_clients_ ? client_address(position + 1) : client.at, recorder);
   if (!clients_.take_turn(position, queue_)) return;
-  const ShortText text = clients_.draw_operation(position, kind_->clients, rng_);
+  // The world's generator is used in either case, so that the option changes no message's latency.
+  ShortText text = clients_.draw_operation(position, kind_->clients, rng_);
+  if (config_.same_commands) {
+    Rng own(uint64_t{position} << 32 | client.number);
+    text = clients_.draw_operation(position, kind_->clients, own);
+  }
   if (signing_clients_) {
     const bool follows_primary = client.number > 0 && !client.config.stay;
     return signing_clients_->request(*this, position, text, follows_primary ? 0 : client.config.server, recorder);

@@ -1,4 +1,5 @@
-// Scenario files: TOML to Scenario, with bounds on everything. web/docs/scenarios.md is the reference for people.
+// Scenario files: TOML to Scenario, with bounds on everything. web/docs/scenarios.md is the reference for
+// people.
 #include <algorithm>
 
 #include "base/ascii.h"
@@ -28,10 +29,12 @@ class Loader : private StepReader {
       reader_.report(*servers, "'servers' belongs below [cluster]");
       return std::move(scenario_);
     }
-    reader_.check_keys(root, "in the scenario",
-                       {"title", "topic", "summary", "protocols", "duration", "without", "cluster", "network", "disk", "options",
-                        "client", "step", "expect", "lesson", "task", "concept", "right", "region", "server", "optimizations",
-                        "byzantine", "separate_events", "marks_servers", "seed"});
+    reader_.check_keys(
+        root, "in the scenario",
+        {"title",   "topic",         "summary",   "protocols",       "duration",      "without",
+         "cluster", "network",       "disk",      "options",         "client",        "step",
+         "expect",  "lesson",        "task",      "concept",         "right",         "region",
+         "server",  "optimizations", "byzantine", "separate_events", "marks_servers", "seed"});
     for (const char* key : {"title", "duration"}) reader_.require(root, "in the scenario", key);
     read_head(root);
     read_cluster(root);
@@ -45,7 +48,8 @@ class Loader : private StepReader {
     for (const TomlNode* table : reader_.tables(root, "client", kMaxClients)) read_client(*table);
     if (const TomlNode* table = reader_.table(root, "right")) read_right(*table);
     if (const TomlNode* table = reader_.table(root, "lesson")) read_lesson(*this, *table);
-    for (const TomlNode* table : reader_.tables(root, "step", kMaxScenarioSteps)) scenario_.steps.push_back(read_step(*table));
+    for (const TomlNode* table : reader_.tables(root, "step", kMaxScenarioSteps))
+      scenario_.steps.push_back(read_step(*table));
     read_lesson_end(*this, root);
     if (!scenario_.states_topics) infer_topics_from_narration(scenario_);
     scenario_.expectations = read_expectations(root, "expect");
@@ -111,9 +115,10 @@ class Loader : private StepReader {
     const TomlNode* table = reader_.table(root, "cluster");
     if (table == nullptr) return;
     reader_.check_keys(*table, "in [cluster]",
-                       {"servers", "members", "proposers", "acceptors", "learners", "first_leader", "election_timeout", "resend", "priorities",
-                        "read_quorum", "write_quorum", "calm_takeover", "delta_after", "batch", "batch_wait", "message_entries",
-                        "empty_probes", "heartbeat", "logs", "names"});
+                       {"servers",         "members",          "proposers",   "acceptors",  "learners",
+                        "first_leader",    "election_timeout", "resend",      "priorities", "read_quorum",
+                        "write_quorum",    "calm_takeover",    "delta_after", "batch",      "batch_wait",
+                        "message_entries", "empty_probes",     "heartbeat",   "logs",       "names"});
     const bool had_error = error().has_value();
     read_servers(*table);
     read_server_names(*table);
@@ -127,15 +132,19 @@ class Loader : private StepReader {
       world().roles.learners = 0;
     else
       read_role(*table, "learners", world().roles.learners);
-    const Roles& roles = world().roles;  // A proposer learns the outcome of its own ballots, so no learner is needed.
-    if (!Roles{roles.proposers, roles.acceptors, roles.learners | roles.proposers}.fit(set_of(world().servers)))
-      reader_.report(*table, "every server must be in at least one of 'proposers', 'acceptors' and 'learners'");
+    const Roles& roles =
+        world().roles;  // A proposer learns the outcome of its own ballots, so no learner is needed.
+    if (!Roles{roles.proposers, roles.acceptors, roles.learners | roles.proposers}.fit(
+            set_of(world().servers)))
+      reader_.report(*table,
+                     "every server must be in at least one of 'proposers', 'acceptors' and 'learners'");
     if (auto server = read_server(*table, "first_leader")) {
       world().first_leader = *server;
       if (exists(*server) && !is_member(*server))
         reader_.report(*table->get("first_leader"), "the first leader must be one of 'members'");
     }
-    reader_.duration(*table, "election_timeout", world().election_timeout_us, kMinElectionTimeoutUs, kMaxDelayUs);
+    reader_.duration(*table, "election_timeout", world().election_timeout_us, kMinElectionTimeoutUs,
+                     kMaxDelayUs);
     reader_.duration(*table, "resend", world().resend_us, 5000, 60 * kSecondUs);
     reader_.boolean(*table, "calm_takeover", world().calm_takeover);
     read_priorities(*table);
@@ -152,12 +161,15 @@ class Loader : private StepReader {
   void check_quorums(const TomlNode& table) {
     const uint32_t members = voters();
     const uint32_t majority = members / 2 + 1;
-    const uint32_t read = world().read_quorum, write = world().write_quorum != 0 ? world().write_quorum : majority;
+    const uint32_t read = world().read_quorum,
+                   write = world().write_quorum != 0 ? world().write_quorum : majority;
     const auto& off = scenario_.switches_off;
-    const auto about_quorums = [](const std::string& rule) { return rule.find(".intersect") != std::string::npos; };
+    const auto about_quorums = [](const std::string& rule) {
+      return rule.find(".intersect") != std::string::npos;
+    };
     if (read == 0 || read + write > members || std::any_of(off.begin(), off.end(), about_quorums)) return;
     reader_.report(table, concat("read quorum ", read, " and write quorum ", write, " of ", members,
-                                  " servers do not intersect; their sum must exceed the number of servers"));
+                                 " servers do not intersect; their sum must exceed the number of servers"));
   }
 
   void read_servers(const TomlNode& table) {
@@ -173,8 +185,10 @@ class Loader : private StepReader {
     }
     for (const TomlString& name : reader_.server_names(table, "servers", kMaxServers))
       if (!parse_server(name.text, {}))
-        return reader_.report(*name.node, concat(quote(name.text), " is not a server (A to P); to name the servers, write their number, as in "
-                                                                   "servers = 3, and add names = [\"S1\", \"S2\", \"S3\"]"));
+        return reader_.report(
+            *name.node, concat(quote(name.text),
+                               " is not a server (A to P); to name the servers, write their number, as in "
+                               "servers = 3, and add names = [\"S1\", \"S2\", \"S3\"]"));
     read_names(table, "servers", world().servers);
   }
 
@@ -183,8 +197,10 @@ class Loader : private StepReader {
     const TomlNode* node = table.get("names");
     if (node == nullptr) return;
     std::string typed;
-    for (const TomlString& name : reader_.strings(table, "names", kMaxServers)) append_item(typed, " ", name.text);
-    if (auto names = reader_.take(parse_server_names(typed, world().servers.back()), *node)) world().names = std::move(*names);
+    for (const TomlString& name : reader_.strings(table, "names", kMaxServers))
+      append_item(typed, " ", name.text);
+    if (auto names = reader_.take(parse_server_names(typed, world().servers.back()), *node))
+      world().names = std::move(*names);
   }
 
   void read_members(const TomlNode& table) {
@@ -210,10 +226,12 @@ class Loader : private StepReader {
       const auto id = reader_.take(parse_server(name.text, world().names), *name.node);
       if (!id) return;
       if (!ids.empty() && *id <= ids.back())
-        return reader_.report(*name.node, concat("'", key, "' must list servers in ascending order, without duplicates"));
+        return reader_.report(*name.node,
+                              concat("'", key, "' must list servers in ascending order, without duplicates"));
       ids.push_back(*id);
     }
-    if (ids.empty()) return reader_.report(*table.get(key), concat("'", key, "' must name at least one server"));
+    if (ids.empty())
+      return reader_.report(*table.get(key), concat("'", key, "' must name at least one server"));
     target = std::move(ids);
   }
 
@@ -241,7 +259,8 @@ class Loader : private StepReader {
   void read_network(const TomlNode& root) {
     const TomlNode* table = reader_.table(root, "network");
     if (table == nullptr) return;
-    reader_.check_keys(*table, "in [network]", {"latency", "loss", "duplication", "datagram", "jitter", "topology"});
+    reader_.check_keys(*table, "in [network]",
+                       {"latency", "loss", "duplication", "datagram", "jitter", "topology"});
     world().latency = read_latency(reader_, *table, "latency", kMinLinkLatencyUs).value_or(world().latency);
     reader_.permille(*table, "loss", world().loss_permille);
     reader_.permille(*table, "duplication", world().duplication_permille);
@@ -261,14 +280,19 @@ class Loader : private StepReader {
     reader_.boolean(*table, "torn", disk.torn);
     reader_.boolean(*table, "values_first", disk.values_first);
     if ((disk.torn || disk.values_first) && disk.max_us == 0)
-      reader_.report(*table, "'torn' and 'values_first' need a disk 'latency'; without one, writes are durable immediately");
+      reader_.report(
+          *table,
+          "'torn' and 'values_first' need a disk 'latency'; without one, writes are durable immediately");
   }
 
   void read_options(const TomlNode& root) {
     const TomlNode* table = reader_.table(root, "options");
     if (table == nullptr) return;
-    reader_.check_keys(*table, "in [options]", {"resubmit", "relay", "reads", "clock_drift", "sessions", "buffer", "textbook"});
+    reader_.check_keys(
+        *table, "in [options]",
+        {"resubmit", "relay", "reads", "clock_drift", "sessions", "buffer", "textbook", "same_commands"});
     reader_.boolean(*table, "textbook", world().textbook);
+    reader_.boolean(*table, "same_commands", world().same_commands);
     reader_.boolean(*table, "resubmit", world().resubmit);
     reader_.boolean(*table, "relay", world().relay);
     reader_.boolean(*table, "sessions", world().sessions);
@@ -290,13 +314,15 @@ class Loader : private StepReader {
     options.window = 2 * options.checkpoint_interval;
     reader_.integer(*table, "window", options.window, 1, kMaxWatermarkWindow);
     if (options.window < options.checkpoint_interval)
-      reader_.report(*table->get("window"), concat("'window' must be at least the checkpoint interval (", options.checkpoint_interval,
-                                                   "), or no checkpoint could ever be reached"));
+      reader_.report(*table->get("window"),
+                     concat("'window' must be at least the checkpoint interval (",
+                            options.checkpoint_interval, "), or no checkpoint could ever be reached"));
   }
 
   void read_client(const TomlNode& table) {
-    reader_.check_keys(table, "in [[client]]", {"server", "start", "think", "timeout", "stay", "operations", "loop",
-                                                "every", "outstanding", "tries", "mix", "keys"});
+    reader_.check_keys(table, "in [[client]]",
+                       {"server", "start", "think", "timeout", "stay", "operations", "loop", "every",
+                        "outstanding", "tries", "mix", "keys"});
     reader_.require(table, "in [[client]]", "server");
     ClientConfig client;
     if (auto server = read_server(table, "server")) client.server = *server;
@@ -322,10 +348,12 @@ class Loader : private StepReader {
     const auto loop = reader_.string(table, "loop");
     const bool open = loop && loop->text == "open";
     if (loop && !open && loop->text != "closed")
-      reader_.report(*loop->node, "'loop' must be \"closed\" (each operation waits for the previous one) or \"open\"");
+      reader_.report(*loop->node,
+                     "'loop' must be \"closed\" (each operation waits for the previous one) or \"open\"");
     if (open && !table.contains("every")) reader_.report(*loop->node, "an open loop needs 'every'");
     if (open && table.contains("think"))
-      reader_.report(*table.get("think"), "'think' does not apply to an open-loop client; set its interval with 'every'");
+      reader_.report(*table.get("think"),
+                     "'think' does not apply to an open-loop client; set its interval with 'every'");
     for (const char* key : {"every", "outstanding"})
       if (!open && table.contains(key))
         reader_.report(*table.get(key), concat("'", key, "' needs loop = \"open\""));

@@ -69,7 +69,7 @@ ScenarioStep faults_of(const ScenarioStep& step, const WorldConfig& world) {
   for (Action action : step.actions)
     if (restrict_action(action, servers)) kept.actions.push_back(std::move(action));
   if (!kept.actions.empty() && kept.actions == step.actions) kept.title = step.title;
-  if (kept.actions.empty()) kept.side = Side::both;
+  if (kept.actions.empty() && kept.side < Side::only_left) kept.side = Side::both;
   return kept;
 }
 

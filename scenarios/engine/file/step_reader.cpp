@@ -1,6 +1,3 @@
-#include "base/words.h"
-#include "scenarios/engine/file/answer_claim.h"
-#include "scenarios/engine/file/compound_condition.h"
 #include "scenarios/engine/file/step_reader.h"
 
 #include <algorithm>
@@ -9,8 +6,11 @@
 
 #include "base/address.h"
 #include "base/text.h"
+#include "base/words.h"
 #include "kinds/kinds.h"
+#include "scenarios/engine/file/answer_claim.h"
 #include "scenarios/engine/file/byzantine_claim.h"
+#include "scenarios/engine/file/compound_condition.h"
 #include "scenarios/engine/file/omnipaxos_claim.h"
 #include "scenarios/engine/file/server_marks.h"
 #include "scenarios/engine/file/timeline_claim.h"
@@ -22,7 +22,8 @@ constexpr size_t kMaxQuestionBytes = 240;
 constexpr size_t kMaxTopics = 32;
 
 static std::string claim_with_letters(std::string_view text, const WorldConfig& world) {
-  return with_server_letters(text, world.names, [](std::string_view claim) { return parse_expectation(claim, 1).has_value(); });
+  return with_server_letters(text, world.names,
+                             [](std::string_view claim) { return parse_expectation(claim, 1).has_value(); });
 }
 
 // --- servers and switches
@@ -35,12 +36,15 @@ void StepReader::check_server(ServerId id, const TomlNode& node) {
   if (id == 0 || exists(id)) return;
   std::string names;
   for (ServerId server : scenario_.world.servers) append_item(names, ", ", name(server));
-  reader_.report(node, concat("there is no server ", name(id), " in this scenario (its servers are ", names, ")"));
+  reader_.report(node,
+                 concat("there is no server ", name(id), " in this scenario (its servers are ", names, ")"));
 }
 
 void StepReader::check_client(ServerId address, const TomlNode& node) {
   if (!signs_messages())
-    return reader_.report(node, concat("client ", server_label(address), " sends no messages of its own in this scenario's protocols; only PBFT's clients do"));
+    return reader_.report(
+        node, concat("client ", server_label(address),
+                     " sends no messages of its own in this scenario's protocols; only PBFT's clients do"));
   Claim claim;
   claim.client = client_number(address);
   check_claim(claim, node);
@@ -62,7 +66,8 @@ std::vector<std::string> StepReader::read_switches(const TomlNode& table, std::s
   std::vector<std::string> switches;
   for (const TomlString& id : reader_.strings(table, key, 64)) {
     if (!any_protocol([&](const ProtocolInfo& protocol) { return protocol.has_switch(id.text); }))
-      reader_.report(*id.node, concat("unknown switch ", quote(id.text), "; run `paxoscope rules` for a list"));
+      reader_.report(*id.node,
+                     concat("unknown switch ", quote(id.text), "; run `paxoscope rules` for a list"));
     switches.emplace_back(id.text);
   }
   return switches;
@@ -81,8 +86,9 @@ void StepReader::check_registers(const TomlNode& node, const char* what) {
 
 ScenarioStep StepReader::read_step(const TomlNode& table) {
   reader_.check_keys(table, "in [[step]]",
-                     {"at", "after", "when", "then", "do", "side", "say", "text", "shows", "seeds", "ask", "answers", "judged",
-                      "tells", "view", "future", "draws", "introduces", "about", "entry", "event", "emphasize", "offscreen"});
+                     {"at",    "after",      "when",  "then",    "do",     "side",      "say",      "text",
+                      "shows", "seeds",      "ask",   "answers", "judged", "tells",     "view",     "future",
+                      "draws", "introduces", "about", "entry",   "event",  "emphasize", "offscreen"});
   ScenarioStep step;
   reader_.duration(table, "at", step.at_us, 0, kMaxScenarioDurationUs);
   reader_.duration(table, "after", step.after_us, 0, kMaxScenarioDurationUs);
@@ -102,15 +108,19 @@ ScenarioStep StepReader::read_step(const TomlNode& table) {
     reader_.report(table, "a step needs 'at', 'after' or 'when'");
   if (table.contains("do") && !table.contains("say") && actions.empty())
     reader_.report(*table.get("do"), "'do' is empty; list at least one action");
-  if (!table.contains("say") && table.contains("text")) reader_.report(*table.get("text"), "'text' requires 'say'");
-  for (const auto& [key, other] : {std::pair{"then", "when"}, std::pair{"side", "do"}, std::pair{"shows", "say"}, std::pair{"ask", "say"},
-                                   std::pair{"ask", "answers"}, std::pair{"answers", "ask"}, std::pair{"judged", "ask"},
-                                   std::pair{"tells", "ask"}, std::pair{"view", "say"}, std::pair{"future", "say"},
-                                   std::pair{"draws", "say"}, std::pair{"introduces", "say"}, std::pair{"about", "ask"},
-                                   std::pair{"entry", "ask"}, std::pair{"event", "view"}, std::pair{"emphasize", "say"},
-                                   std::pair{"offscreen", "say"}})
+  if (!table.contains("say") && table.contains("text"))
+    reader_.report(*table.get("text"), "'text' requires 'say'");
+  for (const auto& [key, other] :
+       {std::pair{"then", "when"}, std::pair{"shows", "say"}, std::pair{"ask", "say"},
+        std::pair{"ask", "answers"}, std::pair{"answers", "ask"}, std::pair{"judged", "ask"},
+        std::pair{"tells", "ask"}, std::pair{"view", "say"}, std::pair{"future", "say"},
+        std::pair{"draws", "say"}, std::pair{"introduces", "say"}, std::pair{"about", "ask"},
+        std::pair{"entry", "ask"}, std::pair{"event", "view"}, std::pair{"emphasize", "say"},
+        std::pair{"offscreen", "say"}})
     if (table.contains(key) && !table.contains(other))
       reader_.report(*table.get(key), concat("'", key, "' requires '", other, "'"));
+  if (table.contains("side") && step.side < Side::only_left && !table.contains("do"))
+    reader_.report(*table.get("side"), "'side' requires 'do'");
   read_focus(table, step);
   step.picture = read_picture(table);
   step.shows = read_expectations(table, "shows");
@@ -121,7 +131,8 @@ ScenarioStep StepReader::read_step(const TomlNode& table) {
     claims += answer.when ? 1 : 0;
   }
   if (marks > 1 || (marks == 1 && claims > 0))
-    reader_.report(*table.get("answers"), "either mark exactly one answer as 'right', or give conditions and mark none");
+    reader_.report(*table.get("answers"),
+                   "either mark exactly one answer as 'right', or give conditions and mark none");
   return step;
 }
 
@@ -130,19 +141,25 @@ void StepReader::read_focus(const TomlNode& table, ScenarioStep& step) {
   if (const auto name = reader_.string(table, "view")) {
     const auto* known = std::find(std::begin(kStepViewNames), std::end(kStepViewNames), name->text);
     if (known == std::end(kStepViewNames))
-      return reader_.report(*name->node, "'view' must be \"logs\", \"shadow log\", \"election\", \"configurations\", \"certificates\", "
-                                         "\"events\", \"lamport clocks\", \"vector clocks\", \"suspicions\" or \"history\"");
+      return reader_.report(
+          *name->node,
+          "'view' must be \"logs\", \"shadow log\", \"election\", \"configurations\", \"certificates\", "
+          "\"events\", \"lamport clocks\", \"vector clocks\", \"suspicions\" or \"history\"");
     step.view = static_cast<StepView>(known - std::begin(kStepViewNames));
-    if ((step.view == StepView::shadow_log || step.view == StepView::election || step.view == StepView::suspicions) && !has_shadow_log)
+    if ((step.view == StepView::shadow_log || step.view == StepView::election ||
+         step.view == StepView::suspicions) &&
+        !has_shadow_log)
       reader_.report(*name->node, concat("the view ", quote(name->text), " applies only to OmniPaxos"));
-    if (step.view == StepView::certificates && !any_protocol([](const ProtocolInfo& p) { return uses_certificates(kind_of(p)); }))
+    if (step.view == StepView::certificates &&
+        !any_protocol([](const ProtocolInfo& p) { return uses_certificates(kind_of(p)); }))
       reader_.report(*name->node, concat("the view ", quote(name->text), " applies only to PBFT"));
   }
   if (const auto name = reader_.string(table, "event")) {
     step.event = reader_.take(parse_event_name(name->text), *name->node).value_or(EventName{});
     check_server(step.event.server, *name->node);
     if (step.view && !shows_events(*step.view))
-      reader_.report(*name->node, "'event' requires the view \"events\", \"lamport clocks\" or \"vector clocks\"");
+      reader_.report(*name->node,
+                     "'event' requires the view \"events\", \"lamport clocks\" or \"vector clocks\"");
   }
   if (const auto id = reader_.string(table, "future")) {
     const auto future = reader_.take(parse_future_id(id->text), *id->node);
@@ -157,7 +174,8 @@ Topics StepReader::read_topics(const TomlNode& table, std::string_view key, Topi
   Topics topics;
   if (table.contains(key)) scenario_.states_topics = true;
   for (const TomlString& name : reader_.strings(table, key, kMaxTopics))
-    if (const auto added = add_topic(topics, list, name.text); !added) reader_.report(*name.node, added.error().text);
+    if (const auto added = add_topic(topics, list, name.text); !added)
+      reader_.report(*name.node, added.error().text);
   return topics;
 }
 
@@ -172,7 +190,8 @@ StepPicture StepReader::read_picture(const TomlNode& table) {
   }
   const auto is_subject = [](std::string_view words) { return parse_step_subject(words).has_value(); };
   for (const TomlString& text : reader_.strings(table, "emphasize", kMaxTopics)) {
-    const auto subject = parse_step_subject(with_server_letters(text.text, scenario_.world.names, is_subject));
+    const auto subject =
+        parse_step_subject(with_server_letters(text.text, scenario_.world.names, is_subject));
     if (!subject) {
       reader_.report(*text.node, subject.error().text);
       break;
@@ -181,7 +200,8 @@ StepPicture StepReader::read_picture(const TomlNode& table) {
     for (const ServerId end : {subject->from, subject->to}) check_server(end, *text.node);
     picture.emphasis.subjects.push_back(*subject);
   }
-  for (const TomlString& name : reader_.strings(table, "offscreen", kMaxTopics)) picture.offscreen.emplace_back(name.text);
+  for (const TomlString& name : reader_.strings(table, "offscreen", kMaxTopics))
+    picture.offscreen.emplace_back(name.text);
   return picture;
 }
 
@@ -197,18 +217,24 @@ StepFocus step_focus(const std::vector<ScenarioStep>& steps, size_t position) {
 std::optional<Side> StepReader::read_side(const TomlNode& table) {
   const auto side = reader_.string(table, "side");
   if (!side) return std::nullopt;
-  if (side->text != "left" && side->text != "right") reader_.report(*side->node, "'side' must be \"left\" or \"right\"");
+  const auto* name = std::find(std::begin(kSideNames) + 1, std::end(kSideNames), side->text);
+  if (name == std::end(kSideNames))
+    reader_.report(*side->node,
+                   "'side' must be \"left\" or \"right\", or in a step \"only left\" or \"only right\"");
   check_side(*side->node);
-  return side->text == "left" ? Side::left : Side::right;
+  return name == std::end(kSideNames) ? Side::right : static_cast<Side>(name - std::begin(kSideNames));
 }
 
 void StepReader::check_side(const TomlNode& node) {
-  if (!scenario_.right) reader_.report(node, "this scenario has only one side; add a [right] table to compare two runs");
+  if (!scenario_.right)
+    reader_.report(node, "this scenario has only one side; add a [right] table to compare two runs");
 }
 
-void StepReader::read_narration(const TomlNode& table, std::string_view key, std::string& place, size_t max_bytes, bool lines) {
+void StepReader::read_narration(const TomlNode& table, std::string_view key, std::string& place,
+                                size_t max_bytes, bool lines) {
   const auto written = reader_.string(table, key);
-  if (written) reader_.text(table, key, place, unmarked_size(written->text) <= max_bytes ? SIZE_MAX : max_bytes, lines);
+  if (written)
+    reader_.text(table, key, place, unmarked_size(written->text) <= max_bytes ? SIZE_MAX : max_bytes, lines);
 }
 
 Question StepReader::read_question(const TomlNode& table) {
@@ -227,7 +253,8 @@ Question StepReader::read_question(const TomlNode& table) {
   }
   if (table.contains("answers") && question.answers.size() < 2)
     reader_.report(*table.get("answers"), concat("'answers' must list 2 to ", kMaxAnswers, " answers"));
-  for (const TomlString& phrase : reader_.strings(table, "tells", 16)) question.tells.emplace_back(phrase.text);
+  for (const TomlString& phrase : reader_.strings(table, "tells", 16))
+    question.tells.emplace_back(phrase.text);
   return question;
 }
 
@@ -235,46 +262,57 @@ std::optional<Answer> StepReader::read_answer(const TomlString& text) {
   std::string written(text.text);
   if (const size_t bar = written.find('|'); bar != std::string::npos) {
     const size_t length = written.find('|', bar + 1) - bar - 1;
-    written.replace(bar + 1, length, claim_with_letters(trim_spaces(text.text.substr(bar + 1, length)), scenario_.world));
+    written.replace(bar + 1, length,
+                    claim_with_letters(trim_spaces(text.text.substr(bar + 1, length)), scenario_.world));
   }
-  auto answer = reader_.take(parse_answer(scenario_.world.names.empty() ? text.text : written, scenario_.world.election_timeout_us), *text.node);
+  auto answer = reader_.take(
+      parse_answer(scenario_.world.names.empty() ? text.text : written, scenario_.world.election_timeout_us),
+      *text.node);
   if (answer && answer->when) check_expectation(*answer->when, *text.node);
   return answer;
 }
 
 void StepReader::read_condition(const TomlString& text, Condition& target) {
   const auto is_condition = [](std::string_view words) { return parse_condition(words).has_value(); };
-  const auto condition = reader_.take(parse_condition(with_server_letters(text.text, scenario_.world.names, is_condition)), *text.node);
+  const auto condition = reader_.take(
+      parse_condition(with_server_letters(text.text, scenario_.world.names, is_condition)), *text.node);
   if (!condition) return;
   for (const Condition* simple : simple_conditions(*condition)) {
-    for (const ServerId id : {simple->server, simple->other, simple->comparison.left.server, simple->comparison.right.server})
+    for (const ServerId id :
+         {simple->server, simple->other, simple->comparison.left.server, simple->comparison.right.server})
       check_server(id, *text.node);
     check_claim(simple->claim, *text.node);
     check_state(simple->state, *text.node);
     if (is_timeline_claim(simple->state.kind))
-      reader_.report(*text.node, concat("'when' cannot wait for ", quote(text.text), "; use 'at' or 'after', and put the claim in 'shows'"));
+      reader_.report(*text.node, concat("'when' cannot wait for ", quote(text.text),
+                                        "; use 'at' or 'after', and put the claim in 'shows'"));
     const bool is_rule = simple->kind == ConditionKind::event_rule;
     if (is_rule && !any_protocol([&](const ProtocolInfo& p) { return p.has_rule(simple->text); }))
-      reader_.report(*text.node, concat("unknown rule ", quote(simple->text), "; run `paxoscope rules` for a list"));
+      reader_.report(*text.node,
+                     concat("unknown rule ", quote(simple->text), "; run `paxoscope rules` for a list"));
   }
   target = *condition;
 }
 
 void StepReader::read_action(const TomlString& text, std::vector<Action>& actions) {
   const auto is_action = [](std::string_view words) { return parse_action(words).has_value(); };
-  const auto action = reader_.take(parse_action(with_server_letters(text.text, scenario_.world.names, is_action)), *text.node);
+  const auto action = reader_.take(
+      parse_action(with_server_letters(text.text, scenario_.world.names, is_action)), *text.node);
   if (!action) return;
   if (action->kind == ActionKind::add_spare) added_spares_.push_back(action->a);
   check_server(action->a, *text.node);
   check_server(action->b, *text.node);
   for (ServerSet group : action->groups) check_servers(group, *text.node);
   for (ServerSet group : action->twin_groups) check_servers(group, *text.node);
-  for (const LinkEnds& link : action->more) check_servers(server_bit(link.a) | server_bit(link.b), *text.node);
+  for (const LinkEnds& link : action->more)
+    check_servers(server_bit(link.a) | server_bit(link.b), *text.node);
   check_server(action->lie.in_name_of, *text.node);
-  if (action->kind == ActionKind::propose && signs_messages()) ++added_clients_;  // It starts one if none is idle.
+  if (action->kind == ActionKind::propose && signs_messages())
+    ++added_clients_;  // It starts one if none is idle.
   if (action->kind == ActionKind::add_client) {
     ++added_clients_;
-    if (asks_for_more(action->mix)) check_registers(*text.node, "this client's mix includes other operations");
+    if (asks_for_more(action->mix))
+      check_registers(*text.node, "this client's mix includes other operations");
   }
   const OperationKind asked = parse_operation(action->text).kind;
   if (action->kind == ActionKind::propose && asked != OperationKind::put && asked != OperationKind::get)
@@ -288,30 +326,39 @@ void StepReader::read_action(const TomlString& text, std::vector<Action>& action
 void StepReader::check_claim(const Claim& claim, const TomlNode& node) {
   const size_t clients = scenario_.world.clients.size() + added_clients_;
   if (claim.client > clients)
-    reader_.report(node, concat("there is no client k", claim.client, " in this scenario, which has ", clients));
+    reader_.report(node,
+                   concat("there is no client k", claim.client, " in this scenario, which has ", clients));
 }
 
 void StepReader::check_state(const StateClaim& claim, const TomlNode& node) {
   check_servers(named_servers(claim), node);
   for (const ServerId address : {claim.from, claim.to})
     if (is_client(address)) check_client(address, node);
-  if (needs_signatures(claim.kind) && !signs_messages()) reader_.report(node, quote(claim.written) + " applies only to PBFT");
-  if ((is_omnipaxos_claim(claim.kind) || is_detector_claim(claim.kind)) && !any_protocol([](const ProtocolInfo& p) { return p.traits.has_shadow_log; }))
+  if (needs_signatures(claim.kind) && !signs_messages())
+    reader_.report(node, quote(claim.written) + " applies only to PBFT");
+  if ((is_omnipaxos_claim(claim.kind) || is_detector_claim(claim.kind)) &&
+      !any_protocol([](const ProtocolInfo& p) { return p.traits.has_shadow_log; }))
     reader_.report(node, quote(claim.written) + " applies only to OmniPaxos");
   if (claim.kind == StateKind::answer) {
     const AnswerClaim answer = *parse_answer_claim(claim.written);
-    if (const auto known = check_claimed_servers(answer, scenario_.world); !known) reader_.report(node, known.error().text);
+    if (const auto known = check_claimed_servers(answer, scenario_.world); !known)
+      reader_.report(node, known.error().text);
     if (!any_protocol([&](const ProtocolInfo& p) { return applies_to(answer, p); }))
       reader_.report(node, quote(claim.written) + " applies to none of this scenario's protocols");
   }
   const bool leads = claim.kind == StateKind::can_lead, chooses = claim.kind == StateKind::can_choose;
   if (!leads && !chooses) return;
-  const auto has = [&](const ProtocolInfo& p) { return leads ? p.traits.leader_per_number : p.traits.decides_one_value; };
+  const auto has = [&](const ProtocolInfo& p) {
+    return leads ? p.traits.leader_per_number : p.traits.decides_one_value;
+  };
   const std::string name = quote(leads ? "can lead" : "can choose");
   if (!any_protocol(has))
     reader_.report(node, name + (leads ? " applies only to Raft" : " applies only to single-decree Paxos"));
-  if (scenario_.world.disk.max_us > 0) reader_.report(node, name + " requires instant disk writes; remove 'latency' from [disk]");
-  const auto slows_disk = [](const ScenarioStep& step) { return std::any_of(step.actions.begin(), step.actions.end(), std::mem_fn(&Action::slows_disk)); };
+  if (scenario_.world.disk.max_us > 0)
+    reader_.report(node, name + " requires instant disk writes; remove 'latency' from [disk]");
+  const auto slows_disk = [](const ScenarioStep& step) {
+    return std::any_of(step.actions.begin(), step.actions.end(), std::mem_fn(&Action::slows_disk));
+  };
   if (std::any_of(scenario_.steps.begin(), scenario_.steps.end(), slows_disk))
     reader_.report(node, name + " requires instant disk writes, so it cannot follow a slow disk");
 }
@@ -319,7 +366,9 @@ void StepReader::check_state(const StateClaim& claim, const TomlNode& node) {
 std::vector<Expectation> StepReader::read_expectations(const TomlNode& table, std::string_view key) {
   std::vector<Expectation> expectations;
   for (const TomlString& text : reader_.strings(table, key, kMaxExpectations)) {
-    const auto expectation = reader_.take(parse_expectation(claim_with_letters(text.text, scenario_.world), scenario_.world.election_timeout_us), *text.node);
+    const auto expectation = reader_.take(parse_expectation(claim_with_letters(text.text, scenario_.world),
+                                                            scenario_.world.election_timeout_us),
+                                          *text.node);
     if (!expectation) break;
     check_expectation(*expectation, *text.node);
     expectations.push_back(*expectation);

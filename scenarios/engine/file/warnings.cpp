@@ -86,9 +86,10 @@ class SupportCheck {
     check_disabled_rules(scenario_.switches_off);
     if (side == Side::right && scenario_.right) check_disabled_rules(scenario_.right->switches_off);
     for (const ScenarioStep& step : scenario_.steps) {
+      if (step.side >= Side::only_left && step.side != only_on(side)) continue;
       for (const Condition* simple : simple_conditions(step.when))
         check_condition(*simple, simple == &step.when);
-      if (step.side != Side::both && step.side != side) continue;
+      if (step.side != Side::both && step.side != side && step.side != only_on(side)) continue;
       for (const Action& action : step.actions) check_action(action);
     }
     check_marked_servers();

@@ -4,9 +4,9 @@
 
 #include "base/text.h"
 #include "base/toml_writer.h"
+#include "base/words.h"
 #include "scenarios/engine/file/setup_reader.h"
 #include "scenarios/engine/file/timeline_claim.h"
-#include "base/words.h"
 #include "swarm/trapped_case.h"
 #include "view/describe_text.h"
 #include "view/observation.h"
@@ -82,7 +82,8 @@ class Writer : TomlWriter {
     list("without", scenario_.switches_off);
     claims("expect", scenario_.expectations);
     const bool by_default = !uses_clock_events(scenario_);
-    if (scenario_.separate_events != by_default) key("separate_events", scenario_.separate_events ? "true" : "false");
+    if (scenario_.separate_events != by_default)
+      key("separate_events", scenario_.separate_events ? "true" : "false");
     if (scenario_.marks_servers) key("marks_servers", "true");
   }
 
@@ -94,7 +95,8 @@ class Writer : TomlWriter {
 
   void role(const char* name, ServerSet role) {
     std::vector<ServerId> servers = scenario_.world.servers;
-    if (std::erase_if(servers, [&](ServerId id) { return !contains(role, id); }) != 0) key(name, names(servers));
+    if (std::erase_if(servers, [&](ServerId id) { return !contains(role, id); }) != 0)
+      key(name, names(servers));
   }
 
   void cluster() {
@@ -103,7 +105,8 @@ class Writer : TomlWriter {
     bool counted = true;
     for (size_t i = 0; i < world.servers.size(); ++i) counted = counted && world.servers[i] == i + 1;
     key("servers", counted ? std::to_string(world.servers.size()) : names(world.servers));
-    if (const auto given = resize_server_names(world.names, world.servers.back()); !given.empty() && given != names_in_logs(world))
+    if (const auto given = resize_server_names(world.names, world.servers.back());
+        !given.empty() && given != names_in_logs(world))
       text("names", format_server_names(given));
     if (!world.members.empty()) key("members", names(world.members));
     role("proposers", world.roles.proposers);
@@ -114,7 +117,8 @@ class Writer : TomlWriter {
     if (world.heartbeat_us != 0) duration("heartbeat", world.heartbeat_us);
     duration("resend", world.resend_us);
     std::vector<std::string> logs;
-    for (const InitialLog& log : world.initial_logs) logs.push_back(format_initial_log(log, world.initial_logs));
+    for (const InitialLog& log : world.initial_logs)
+      logs.push_back(format_initial_log(log, world.initial_logs));
     list("logs", logs);
     if (!world.priorities.empty()) {
       std::string numbers;
@@ -138,7 +142,8 @@ class Writer : TomlWriter {
     line("\n[network]");
     range("latency", world.latency.min_us, world.latency.max_us);
     if (world.jitter_permille != 0) permille("jitter", world.jitter_permille);
-    if (world.topology != Topology::mesh) text("topology", std::string(kTopologyNames[static_cast<size_t>(world.topology)]));
+    if (world.topology != Topology::mesh)
+      text("topology", std::string(kTopologyNames[static_cast<size_t>(world.topology)]));
     if (world.loss_permille != 0) permille("loss", world.loss_permille);
     if (world.duplication_permille != 0) permille("duplication", world.duplication_permille);
     if (world.datagram) key("datagram", "true");
@@ -153,9 +158,12 @@ class Writer : TomlWriter {
     const WorldConfig& world = scenario_.world;
     const WorldConfig usual;
     const bool drifts = world.clock_drift_permille != usual.clock_drift_permille;
-    if (world.resubmit && world.relay && world.sessions && world.reads == usual.reads && !drifts && !world.buffer && !world.textbook) return;
+    if (world.resubmit && world.relay && world.sessions && world.reads == usual.reads && !drifts &&
+        !world.buffer && !world.textbook && !world.same_commands)
+      return;
     line("\n[options]");
     if (world.textbook) key("textbook", "true");
+    if (world.same_commands) key("same_commands", "true");
     if (!world.resubmit) key("resubmit", "false");
     if (!world.relay) key("relay", "false");
     if (!world.sessions) key("sessions", "false");
@@ -166,7 +174,8 @@ class Writer : TomlWriter {
 
   void optimizations() {
     if (!scenario_.world.optimizations.empty()) line("\n[optimizations]");
-    for (const OptimizationChoice& choice : scenario_.world.optimizations) key(choice.id.c_str(), choice.enabled ? "true" : "false");
+    for (const OptimizationChoice& choice : scenario_.world.optimizations)
+      key(choice.id.c_str(), choice.enabled ? "true" : "false");
   }
 
   void byzantine() {
@@ -175,7 +184,8 @@ class Writer : TomlWriter {
     if (options == usual) return;
     line("\n[byzantine]");
     if (options.tolerated != 0) key("tolerated", std::to_string(options.tolerated));
-    if (options.checkpoint_interval != usual.checkpoint_interval) key("checkpoint_interval", std::to_string(options.checkpoint_interval));
+    if (options.checkpoint_interval != usual.checkpoint_interval)
+      key("checkpoint_interval", std::to_string(options.checkpoint_interval));
     if (options.window != 2 * options.checkpoint_interval) key("window", std::to_string(options.window));
     if (options.replies != 0) key("replies", std::to_string(options.replies));
   }
@@ -186,15 +196,19 @@ class Writer : TomlWriter {
     key("servers", region.servers == 0 ? "[]" : names(servers_of(region.servers)));
     std::string latencies;
     for (size_t i = 0; i < region.latency_us.size(); ++i)
-      latencies += concat(i == 0 ? "" : ", ", in_quotes(scenario_.world.regions[i].name), " = ", in_quotes(duration_text(region.latency_us[i])));
+      latencies += concat(i == 0 ? "" : ", ", in_quotes(scenario_.world.regions[i].name), " = ",
+                          in_quotes(duration_text(region.latency_us[i])));
     if (!latencies.empty()) key("latency", "{ " + latencies + " }");
   }
 
   void write_server(const ServerSettings& settings) {
-    if (!settings.disk_latency && settings.election_timeout_us == 0 && !settings.pre_vote && !settings.learner) return;
+    if (!settings.disk_latency && settings.election_timeout_us == 0 && !settings.pre_vote &&
+        !settings.learner)
+      return;
     line("\n[[server]]");
     text("name", server_label(settings.id));
-    if (settings.disk_latency) range("disk_latency", settings.disk_latency->min_us, settings.disk_latency->max_us);
+    if (settings.disk_latency)
+      range("disk_latency", settings.disk_latency->min_us, settings.disk_latency->max_us);
     if (settings.election_timeout_us != 0) duration("election_timeout", settings.election_timeout_us);
     if (settings.pre_vote) key("pre_vote", *settings.pre_vote ? "true" : "false");
     if (settings.learner) key("learner", "true");
@@ -230,12 +244,13 @@ class Writer : TomlWriter {
     list("without", right.switches_off);
     if (right.seed) seed(*right.seed);
   }
-  void side(Side which) { text("side", which == Side::left ? "left" : "right"); }
+  void side(Side which) { text("side", std::string(kSideNames[static_cast<size_t>(which)])); }
 
   void write_lesson(const Lesson& lesson) {
     line("\n[lesson]");
     text("track", lesson.track);
     key("minutes", std::to_string(lesson.minutes));
+    if (lesson.tells_story) key("story", "true");
     list("needs", lesson.needs);
     text("learnt", lesson.learnt);
     text("answer", lesson.answer);
@@ -317,7 +332,8 @@ class Writer : TomlWriter {
     if (scenario_.states_topics && !question.entry.empty()) text("entry", question.entry);
     list_answers("answers", question.answers);
     const bool of_run = scenario_.lesson && question.judged == 1;  // what a lesson says by itself
-    if ((question.judged != 0 && !of_run) || question.judged_here) key("judged", std::to_string(question.judged));
+    if ((question.judged != 0 && !of_run) || question.judged_here)
+      key("judged", std::to_string(question.judged));
     list("tells", question.tells);
   }
 
@@ -358,10 +374,11 @@ std::string summary_of(const SwarmCase& played, const SwarmFailure& failure) {
 
 Result<std::string> write_scenario(const Scenario& scenario) {
   if (scenario.steps.size() > kMaxScenarioSteps)
-    return fail("the scenario has " + std::to_string(scenario.steps.size()) + " steps, but a scenario file can hold at most " +
-                std::to_string(kMaxScenarioSteps));
+    return fail("the scenario has " + std::to_string(scenario.steps.size()) +
+                " steps, but a scenario file can hold at most " + std::to_string(kMaxScenarioSteps));
   std::string text = Writer(scenario).write();
-  if (text.size() > kMaxScenarioBytes) return fail(concat("the scenario exceeds the file size limit of ", kMaxScenarioBytes / 1024, " KB"));
+  if (text.size() > kMaxScenarioBytes)
+    return fail(concat("the scenario exceeds the file size limit of ", kMaxScenarioBytes / 1024, " KB"));
   return text;
 }
 
@@ -371,7 +388,8 @@ Result<std::string> write_loadable_scenario(const Scenario& scenario) {
   const Result<Scenario> loaded = load_scenario(*text, "");
   if (loaded) return text;
   const std::string& error = loaded.error().text;
-  return fail(error.substr(error.find(' ') + 1));  // The user has not seen the text, so its line number is no help.
+  return fail(
+      error.substr(error.find(' ') + 1));  // The user has not seen the text, so its line number is no help.
 }
 
 Scenario scenario_of(const SwarmCase& played, const SwarmResult& result, const std::string& protocol,
@@ -398,7 +416,8 @@ Scenario scenario_of(const SwarmCase& played, const SwarmResult& result, const s
   } else {
     expect(scenario, "no violation");
     if (failure.check == kStallDecide && result.calm_us >= 0)
-      expect(scenario, "decides after " + duration_text(result.calm_us + played.world.election_timeout_us * 4));
+      expect(scenario,
+             "decides after " + duration_text(result.calm_us + played.world.election_timeout_us * 4));
     else
       expect(scenario, failure.check == kStallClients ? "all operations end" : "all caught up");
   }

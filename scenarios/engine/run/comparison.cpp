@@ -102,6 +102,12 @@ bool Comparison::seek_time(TimeUs time_us) {
   return left_.event() != left_from || right_->event() != right_from;
 }
 
+void Comparison::seek(const ComparedMoment& moment) {
+  const auto& [left, right] = moment.events;
+  left ? left_.seek(*left) : left_stepper_.catch_up(moment.time_us);
+  right ? void(right_->seek(*right)) : right_stepper_.catch_up(moment.time_us);
+}
+
 void Comparison::sync_breakpoints() {
   right_stepper_.set_breakpoints(left_stepper_.breakpoints());
 }

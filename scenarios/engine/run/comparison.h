@@ -1,7 +1,9 @@
 // Two runs side by side, with one clock and the same user actions.
 #pragma once
 
+#include <array>
 #include <memory>
+#include <optional>
 #include <vector>
 
 #include "scenarios/engine/run/stepper.h"
@@ -11,6 +13,12 @@ namespace paxoscope {
 /// Returns the user's actions in a form that applies to another run, whose events and messages have other
 /// numbers. It computes `simulation` up to its last action.
 std::vector<ScheduledAction> portable_actions(Simulation& simulation);
+
+/// One moment of a comparison. A side without an event stands at its last one up to that time.
+struct ComparedMoment {
+  TimeUs time_us = 0;
+  std::array<std::optional<uint64_t>, 2> events = {};  ///< The left side's, and the right side's.
+};
 
 /// Owns the right side of a comparison and keeps it synchronized with the left. Nothing else moves the right
 /// side.
@@ -31,6 +39,8 @@ class Comparison {
   bool step_back(const Stop& to);
   bool run_until(TimeUs until_us);
   bool seek_time(TimeUs time_us);
+  /// Moves both sides without pausing.
+  void seek(const ComparedMoment& moment);
 
   /// Gives the right side the left side's breakpoints.
   void sync_breakpoints();

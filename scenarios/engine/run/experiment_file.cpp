@@ -129,19 +129,13 @@ Result<std::string> experiment_file(const Run& run) {
   if (!scenario) return fail(scenario.error().text);
   // The steps that the run has not reached yet follow, because the file may replace the only copy of them.
   Scenario whole = *scenario;
-  const RunState& last = run.simulation().last_state();
-  const auto event = run.beside() == nullptr ? std::optional(last.world.event()) : std::nullopt;
-  std::vector<ScenarioStep> remaining =
-      last.director.remaining_steps(last.world.now_us(), event, last.progress);
-  if (!event && !remaining.empty()) {
-    // Events can share a time, so the left side also waits for its last event. The right passes this step.
-    Condition& when = whole.steps.emplace_back().when;
-    when.kind = ConditionKind::event;
-    when.value = last.world.event() - last.director.moments();
-  }
-  for (ScenarioStep& step : remaining) {
-    if (run.scenario().lesson && !whole.lesson) step = without_narration(step);
-    whole.steps.push_back(std::move(step));
+  for (const Run* side : {&run, run.beside()}) {
+    if (side == nullptr) continue;
+    const RunState& last = side->simulation().last_state();
+    const bool is_told = side == &run && (whole.lesson || !run.scenario().lesson);
+    for (const ScenarioStep& step : last.director.remaining_steps(last.world.now_us(), last.world.event(),
+                                                                  last.progress, run.beside() != nullptr))
+      whole.steps.push_back(is_told ? step : without_narration(step));
   }
   if (Result<std::string> text = write_loadable_scenario(whole)) return text;
   return write_scenario(*scenario);

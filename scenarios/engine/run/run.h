@@ -1,5 +1,5 @@
-// One run of a scenario, with any protocol. The command line, the bindings and the screens all drive this class.
-// The scenario, the options and the journal determine every state.
+// One run of a scenario, with any protocol. The command line, the bindings and the screens all drive this
+// class. The scenario, the options and the journal determine every state.
 #pragma once
 
 #include <algorithm>
@@ -21,8 +21,9 @@
 
 namespace paxoscope {
 
-/// Connects a simulation to its stepper, its branches and, in a comparison, a second run on the right. Moving or acting
-/// applies to both sides. Event numbers, branches and observations are those of this run, the left side.
+/// Connects a simulation to its stepper, its branches and, in a comparison, a second run on the right. Moving
+/// or acting applies to both sides. Event numbers, branches and observations are those of this run, the left
+/// side.
 class Run {
  public:
   /// Starts at event 0. Fails for an unknown protocol or rule.
@@ -50,10 +51,14 @@ class Run {
   // --- moving. Stepper documents the results.
   bool step(const Stop& to) { return comparison_ ? comparison_->step(to) : stepper_.step(to); }
   bool step_back(const Stop& to) { return comparison_ ? comparison_->step_back(to) : stepper_.step_back(to); }
-  bool run_until(TimeUs until_us) { return comparison_ ? comparison_->run_until(until_us) : stepper_.run_until(until_us); }
+  bool run_until(TimeUs until_us) {
+    return comparison_ ? comparison_->run_until(until_us) : stepper_.run_until(until_us);
+  }
   std::optional<uint64_t> find(const Stop& stop, bool backwards) { return stepper_.find(stop, backwards); }
   bool run_to_end() { return run_until(end_us()); }
-  bool seek_time(TimeUs time_us) { return comparison_ ? comparison_->seek_time(time_us) : stepper_.seek_time(time_us); }
+  bool seek_time(TimeUs time_us) {
+    return comparison_ ? comparison_->seek_time(time_us) : stepper_.seek_time(time_us);
+  }
   /// Moves to `event`, computing it if necessary, without pausing. Returns whether it moved.
   bool seek(uint64_t event);
   /// Sets the breakpoints, at which playing pauses as it does at a violation.
@@ -64,7 +69,9 @@ class Run {
 
   // --- the current event
   uint64_t event() const { return simulation_.event(); }
-  TimeUs now_us() const { return std::max(simulation_.now_us(), comparison_ ? beside()->simulation_.now_us() : 0); }
+  TimeUs now_us() const {
+    return std::max(simulation_.now_us(), comparison_ ? beside()->simulation_.now_us() : 0);
+  }
   TimeUs end_us() const { return scenario().duration_us; }
   const World& world() const { return simulation_.state().world; }
   uint64_t state_hash() const { return world().state_hash(); }
@@ -72,32 +79,39 @@ class Run {
   const std::vector<std::string>& names() const { return world().config().names; }
   Observation observe(const LogWindow& window) const { return observe(window, names()); }
   /// Describes the current event with other names for the servers. Without any, they have their letters.
-  Observation observe(const LogWindow& window, const std::vector<std::string>& names) const { return describer_.observe(window, names); }
+  Observation observe(const LogWindow& window, const std::vector<std::string>& names) const {
+    return describer_.observe(window, names);
+  }
   /// Returns the event of that observation, without the cost of describing every message in flight.
   EventView describe_event(const std::vector<std::string>& names) const { return describer_.event(names); }
   const Timeline& timeline() const { return simulation_.timeline(); }
   /// Returns the violations found so far on both sides, the left side's first.
   std::vector<Violation> violations() const { return violations(names()); }
   std::vector<Violation> violations(const std::vector<std::string>& names) const;
-  bool violated() const { return simulation_.state().checker.violated() || (comparison_ && beside()->violated()); }
+  bool violated() const {
+    return simulation_.state().checker.violated() || (comparison_ && beside()->violated());
+  }
   std::vector<LessonStep> lesson() const { return narrated_steps(*this); }
   std::vector<ExpectationResult> expectations() const { return expectation_results(*this); }
 
   // --- acting
-  /// Lets time pass until `at_us`, but not beyond the next event, and performs `action`. An earlier time means now.
-  /// In the past, this starts a branch.
+  /// Lets time pass until `at_us`, but not beyond the next event, and performs `action`. An earlier time
+  /// means now. In the past, this starts a branch.
   Result<void> perform(const Action& action, TimeUs at_us = -1);
   bool can_undo() const { return branches_.can_undo(); }
   bool undo() { return branches_.undo(); }
   /// Replaces all branches with `journal`, and restarts at event 0. An error changes nothing.
-  Result<void> load_journal(std::vector<JournalEntry> journal, JournalMismatch mismatch = JournalMismatch::fail);
-  /// Repeats the actions of `source`'s current branch in this run, which must be fresh, each at the same simulated time,
-  /// and then moves to `source`'s present time. The runs may differ in protocol and size. Returns the actions that
-  /// could not be applied here. `source` is computed up to its last action but stays where it is.
+  Result<void> load_journal(std::vector<JournalEntry> journal,
+                            JournalMismatch mismatch = JournalMismatch::fail);
+  /// Repeats the actions of `source`'s current branch in this run, which must be fresh, each at the same
+  /// simulated time, and then moves to `source`'s present time. The runs may differ in protocol and size.
+  /// Returns the actions that could not be applied here. `source` is computed up to its last action but stays
+  /// where it is.
   std::vector<SkippedAction> replay_actions_of(Run& source);
   /// Replays the run up to the present time on a new branch called `name`, with `switches_off` in place of
   /// options().switches_off. Returns the actions that could not be repeated. An error changes nothing.
-  Result<std::vector<SkippedAction>> branch_with_rules(std::vector<std::string> switches_off, std::string_view name);
+  Result<std::vector<SkippedAction>> branch_with_rules(std::vector<std::string> switches_off,
+                                                       std::string_view name);
 
   /// Doubles the scenario's duration on both sides, up to the limit, and stays at the current event.
   Result<void> extend();
@@ -105,6 +119,8 @@ class Run {
   // --- comparing
   /// Puts another run of the scenario on the right, at the same time and with the same actions.
   Result<void> stand_beside(const RightSide& right);
+  /// Requires a right side.
+  void seek_sides(const ComparedMoment& moment) { comparison_->seek(moment); }
   void stand_alone() { comparison_.reset(); }
 
  private:
