@@ -17,6 +17,7 @@ set(first_scenarios what-is-consensus replicated-state-machines majorities-and-q
     two-phase-commit three-phase-commit
     fault-model byzantine-raft byzantine-quorums byzantine-equivocation byzantine-commit byzantine-replies byzantine-view-change
     byzantine-checkpoints byzantine-traitor
+    compare-quorum-loss compare-constrained-election compare-chained compare-calm-takeover compare-three-to-five
     steady-replication leader-crash quorum-loss constrained-election chained snapshot three-regions
     replace-one named-leader remove-leader replace-majority replace-all grow-shrink donor-crash joiner-crash old-majority-down
     append-resolve lost-accept lost-decide cancelled resubmit acceptsync-five acceptsync-three own-future travelling-index

@@ -5,11 +5,11 @@
 #include "base/quantity.h"
 #include "base/text.h"
 #include "scenarios/engine/file/bare_letters.h"
-#include "ui/cli/command.h"
 #include "scenarios/engine/file/lesson_text.h"
 #include "scenarios/teaching/lesson/check.h"
 #include "scenarios/teaching/lesson/highlighted_entry.h"
 #include "scenarios/teaching/lesson/picture_check.h"
+#include "ui/cli/command.h"
 
 namespace paxoscope::command {
 
@@ -20,7 +20,8 @@ class KnownTools {
  public:
   std::string look_at(const Scenario& scenario) {
     const std::vector<std::string>& needs = scenario.lesson->needs;
-    const bool all = std::all_of(needs.begin(), needs.end(), [&](const std::string& id) { return seen_.count(id) != 0; });
+    const bool all =
+        std::all_of(needs.begin(), needs.end(), [&](const std::string& id) { return seen_.count(id) != 0; });
     const std::string fault = check_new_tools(scenario, tools_);
     if (all) seen_.insert(scenario.id);
     return all ? fault : "";
@@ -46,9 +47,11 @@ int lesson(const LessonArguments& arguments) {
     if (const std::string fault = tools.look_at(*scenario); !fault.empty()) faults.push_back(fault);
     // A lesson without `emphasize` only gets warnings, so that files from earlier releases still pass.
     std::vector<std::string> warnings;
-    for (const std::string& problem : check_pictures(*scenario))
+    const bool is_story = scenario->lesson->tells_story;
+    for (const std::string& problem : is_story ? std::vector<std::string>() : check_pictures(*scenario))
       (arguments.strict || states_emphasis(*scenario) ? faults : warnings).push_back(problem);
-    say(scenario->id, ": ", scenario->title, ", ", told_steps(*scenario).size(), " steps, seeds 1 to ", arguments.seeds, ": ",
+    say(scenario->id, ": ", scenario->title, ", ", told_steps(*scenario).size(), " steps, ",
+        is_story ? concat("seed ", scenario->seed) : concat("seeds 1 to ", arguments.seeds), ": ",
         faults.empty() ? "passed" : quantity(faults.size(), "problem"));
     for (const std::string& fault : faults) say("  ", fault);
     for (const std::string& warning : warnings) say("  warning: ", warning);

@@ -43,10 +43,16 @@ const StoryStep* StoryCursor::current() const {
   return step.event == story_.run().event() || is_at_rest() ? &step : nullptr;
 }
 
-std::vector<const StoryStep*> StoryCursor::passed(std::optional<Subject> subject) const {
+std::vector<const StoryStep*> StoryCursor::stops(std::optional<Subject> subject) const {
   std::vector<const StoryStep*> steps;
-  for (const StoryStep& step : story_.steps().first(position()))
+  for (const StoryStep& step : story_.steps())
     if (stops_at(step, subject)) steps.push_back(&step);
+  return steps;
+}
+
+std::vector<const StoryStep*> StoryCursor::passed(std::optional<Subject> subject) const {
+  std::vector<const StoryStep*> steps = stops(subject);
+  steps.resize(steps.size() - count_ahead(subject));
   return steps;
 }
 

@@ -31,6 +31,8 @@ class StoryCursor {
   [[nodiscard]] const Story& story() const { return story_; }
   /// Returns the step that is told at the run's current event, or null.
   [[nodiscard]] const StoryStep* current() const;
+  /// Returns every step at which Next stops.
+  [[nodiscard]] std::vector<const StoryStep*> stops(std::optional<Subject> subject) const;
   /// Returns the steps up to the current event, and after it. With a `subject`, only those that concern it.
   [[nodiscard]] std::vector<const StoryStep*> passed(std::optional<Subject> subject) const;
   [[nodiscard]] size_t count_ahead(std::optional<Subject> subject) const;

@@ -6,6 +6,18 @@
 
 namespace paxoscope {
 
+ToldStep tell_step_of(const Run& run, const Story& story, const StoryStep& step,
+                      std::optional<Subject> view) {
+  const Observation seen = run.observe({1, 0});
+  // The script's remarks are about the left side of a comparison.
+  const std::vector<LessonStep> narration =
+      run.options().plays == Side::right ? std::vector<LessonStep>() : run.lesson();
+  ToldStep told = tell_step(story, step, {seen, narration, view});
+  if (!told.wants_progress) return told;
+  const ProgressReport report = check_progress(run.world());
+  return tell_step(story, step, {seen, narration, view, &report});
+}
+
 Result<ToldStory> tell_story(const Run& original, TimeUs until_us, uint64_t until_event) {
   const ProtocolInfo& protocol = original.simulation().protocol().info();
   const SubjectCatalogue* catalogue = subjects_of(protocol);
@@ -31,16 +43,9 @@ Result<ToldStory> tell_story(const Run& original, TimeUs until_us, uint64_t unti
   for (const StoryStep& step : story.steps()) {
     if (step.event > last_event) break;
     run.seek(step.event);
-    const Observation seen = run.observe({1, 0});
-    const std::vector<LessonStep> narration = run.lesson();
-    ToldStep text = tell_step(story, step, {seen, narration});
-    if (text.wants_progress) {
-      const ProgressReport report = check_progress(run.world());
-      text = tell_step(story, step, {seen, narration, {}, &report});
-    }
     const Milestone* rest = step.find(Stage::rest);
     const bool is_at_rest = rest != nullptr && rest->rest != Rest::run_ends;
-    told.steps.push_back({std::move(text), step.event, step.time_us, kind_of(step), is_at_rest,
+    told.steps.push_back({tell_step_of(run, story, step), step.event, step.time_us, kind_of(step), is_at_rest,
                           is_at_rest && rest->rest != Rest::settled});
   }
   return told;

@@ -21,6 +21,10 @@ struct ToldStory {
   std::vector<Step> steps;
 };
 
+/// Tells the step at the run's current event, with a verdict on progress if it needs one.
+ToldStep tell_step_of(const Run& run, const Story& story, const StoryStep& step,
+                      std::optional<Subject> view = {});
+
 /// Tells the steps of `run`'s current branch up to `until_us`, `until_event` or the scenario's end.
 /// Of a comparison, it tells the left side. It plays a copy, and fails if the protocol has no subjects.
 Result<ToldStory> tell_story(const Run& run, TimeUs until_us, uint64_t until_event = UINT64_MAX);

@@ -19,9 +19,8 @@ PictureLine heard_servers(const Observation& seen, const ServerView& server, boo
     (reply.quorum_connected ? counted : disconnected) |= server_bit(reply.from);
   PictureLine line{{name_list(seen.names, counted)}};
   if (disconnected != 0)
-    line.push_back({concat("(", name_list(seen.names, disconnected),
-                           count_of(disconnected) == 1 ? " was" : " were", " not QC)"),
-                    PictureSpan::Tone::faint});
+    line.push_back(
+        {concat("(", name_list(seen.names, disconnected), " had no quorum)"), PictureSpan::Tone::faint});
   return line;
 }
 
@@ -36,7 +35,7 @@ PictureLine heard_ballots(const Observation& seen, const ElectionView& election,
   PictureLine line;
   for (const HeartbeatReplyView& reply : of_open_round ? election.open_round : election.last_round) {
     line.push_back(epoch_span(seen, reply.ballot));
-    if (!reply.quorum_connected) line.push_back({"(not QC)", PictureSpan::Tone::bad});
+    if (!reply.quorum_connected) line.push_back({"(no quorum)", PictureSpan::Tone::bad});
   }
   if (line.empty()) line.push_back({of_open_round ? "No reply yet" : "No reply", PictureSpan::Tone::faint});
   return line;
@@ -51,9 +50,11 @@ PictureTable ballot_table(const Observation& seen, const BallotTableOptions& opt
   PictureTable table;
   table.columns = {{},
                    {"Own ballot"},
-                   {is_open ? "Heard so far" : "Heard last round"},
-                   {is_open ? "Quorum last round" : "Quorum-connected", 1},
-                   {"Elects"}};
+                   {is_open ? "Heard so far" : "Heard last round",
+                    static_cast<uint8_t>(is_open || options.shows_replies ? 0 : 2)},
+                   {is_open ? "Quorum last round" : "Quorum-connected",
+                    static_cast<uint8_t>(is_open || options.shows_replies ? 2 : 0)},
+                   {"Elects", static_cast<uint8_t>(options.shows_replies ? 0 : 1)}};
   if (options.shows_hand_over) table.columns.push_back({"Sequence Paxos", 2});
   for (const ServerView& server : seen.servers) {
     if (is_twin(server.id)) continue;

@@ -25,10 +25,12 @@ std::string state_headline(const Observation& seen) {
                 quantity(most, "entry", "entries"), ".");
 }
 
-SubjectPicture describe_subject(const SubjectRequest& request) {
+namespace {
+
+SubjectPicture describe_whole_subject(const SubjectRequest& request) {
   const ObservedRun& run = request.run;
   const std::unique_ptr<ClusterFacts> facts = run.facts_at(request.seen.event.number);
-  const SubjectMoment now{request.catalogue, run, *facts, request.seen, request.milestone};
+  const SubjectMoment now{request.catalogue, run, *facts, request.seen, request.milestone, request.is_narrow};
   SubjectPicture picture;
   if (request.milestone != nullptr) picture.actor = request.milestone->server;
 
@@ -54,6 +56,21 @@ SubjectPicture describe_subject(const SubjectRequest& request) {
   const std::vector<ComparedLog> compared = compared_logs(
       run.timeline(), request.catalogue, *run.facts_at(facts->event() - 1), *facts, *now.milestone);
   if (!compared.empty()) add_comparison(now, compared, picture);
+  return picture;
+}
+
+}  // namespace
+
+SubjectPicture describe_subject(const SubjectRequest& request) {
+  SubjectPicture picture = describe_whole_subject(request);
+  if (!request.is_narrow) return picture;
+  picture.summary = {};
+  picture.quorum.clear();
+  picture.conclusion.clear();
+  picture.servers.is_narrow = true;
+  for (PictureTable::Row& row : picture.servers.rows)
+    for (PictureLine& cell : row.cells)
+      std::erase_if(cell, [](const PictureSpan& span) { return span.tally.members != 0; });
   return picture;
 }
 

@@ -16,6 +16,7 @@ struct SubjectRequest {
   Subject subject;
   const Milestone* milestone = nullptr;       ///< What the headline is about, if it is about a milestone.
   std::span<const ServerSet> mergeable = {};  ///< Within each group, servers in the same state share a row.
+  bool is_narrow = false;  ///< The picture is one side of a comparison, and has only the table that decides.
 };
 
 /// Says who leads and what is decided, for a moment at which only heartbeats are being exchanged.

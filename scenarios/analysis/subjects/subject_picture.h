@@ -51,6 +51,7 @@ struct PictureTable {
   std::vector<Column> columns;
   std::vector<Row> rows;
   LogIndex highlighted_index = 0;
+  bool is_narrow = false;  ///< It leaves out columns and entries rather than use smaller text.
 };
 
 /// A log entry with its shadow entry and its future.

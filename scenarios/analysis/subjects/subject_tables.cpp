@@ -81,7 +81,7 @@ void add_migrations(const SubjectMoment& moment, SubjectPicture& picture) {
 void add_election(const SubjectMoment& moment, SubjectPicture& picture) {
   const Observation& seen = moment.seen;
   if (seen.has_ballot_election) {
-    const bool is_told = moment.is_at(Stage::leader_disconnected);
+    const bool is_told = moment.is_at(Stage::leader_disconnected) && !moment.is_narrow;
     picture.servers = ballot_table(
         seen, {.shows_open_round = is_told || moment.is_at(Stage::leader_missed), .shows_replies = is_told});
     for (PictureTable::Row& row : picture.servers.rows)
@@ -98,7 +98,7 @@ void add_election(const SubjectMoment& moment, SubjectPicture& picture) {
     return highlight_named_servers(moment.milestone, picture.servers);
   }
   picture.servers.columns = {
-      {}, {"Role"}, {moment.catalogue.epoch_heading}, {"Supports"}, {"Has received", 1}};
+      {}, {"Role"}, {moment.catalogue.epoch_heading}, {"Supports", 1}, {"Has received", 2}};
   for (const ServerView& server : seen.servers) {
     if (is_twin(server.id)) continue;
     std::vector<PictureLine>& cells = add_server_row(seen, server, picture.servers).cells;

@@ -15,6 +15,7 @@ struct SubjectMoment {
   const ClusterFacts& facts;
   const Observation& seen;
   const Milestone* milestone;  ///< Null between milestones.
+  bool is_narrow = false;      ///< See SubjectRequest.
 
   /// Returns false for the picture from which a step's motion begins.
   [[nodiscard]] bool is_reached() const { return milestone != nullptr && milestone->event == facts.event(); }

@@ -84,9 +84,11 @@ class LessonChecker {
       : scenario_(scenario),
         seeds_(seeds),
         told_(told_steps(scenario)),
-        faults_(check_wording(scenario, names_on_screen(scenario))) {}
+        tells_story_(scenario.lesson->tells_story) {}
 
   std::vector<std::string> check() {
+    if (tells_story_ && !told_.empty()) return check_story();
+    faults_ = check_wording(scenario_, names_on_screen(scenario_));
     for (seed_ = 1; seed_ <= seeds_; ++seed_) {
       RunOptions options;
       options.seed = seed_;
@@ -109,6 +111,17 @@ class LessonChecker {
   }
 
  private:
+  /// A story is of one run, and as long as that makes it. So only what it claims of that run is checked.
+  std::vector<std::string> check_story() {
+    RunOptions options;
+    options.seed = seed_ = scenario_.seed;
+    const auto run = Run::create(scenario_, options);
+    if (!run) return {run.error().text};
+    play_to_step(**run, told_.size() - 1);
+    check_steps(**run, told_.size());
+    return std::move(faults_);
+  }
+
   /// Each sentence once, with the first seed.
   void say(const std::string& where, const std::string& text) {
     const std::string sentence = where.empty() ? text : where + ": " + text;
@@ -138,13 +151,15 @@ class LessonChecker {
         return false;
       }
       run.seek(lesson[i].event);
-      if (run.now_us() == before_us)
+      if (run.now_us() == before_us && !tells_story_)
         say(where, "it happens at the same time as the previous step; separate them with 'after' or 'then'");
       if (const Run* right = run.beside(); right != nullptr && !stands_at(*right, i, run.now_us())) {
         say(where, "the right side does not reach this step at the same time as the left");
         return false;
       }
       check_claims(run, where, scenario_.steps[told_[i]].shows);
+      if (lesson[i].question != nullptr) check_question(run, i);
+      if (tells_story_) continue;
       std::string picture;
       view = scenario_.steps[told_[i]].view.value_or(view);
       for (const Run* side : sides_of(run)) picture += picture_of(side->observe({1, kMostEntries}), view);
@@ -153,7 +168,6 @@ class LessonChecker {
       check_selected_event(run, where, lesson[i].focus.event);
       if (picture == before && lesson[i - 1].question == nullptr)
         say(where, "nothing on screen has changed since the previous step");
-      if (lesson[i].question != nullptr) check_question(run, i);
       check_length(run, where);
       before = picture;
       before_us = run.now_us();
@@ -312,6 +326,7 @@ class LessonChecker {
   std::vector<std::string> faults_;
   std::set<std::string> said_;
   uint64_t seed_ = 1;
+  bool tells_story_;
 };
 
 }  // namespace

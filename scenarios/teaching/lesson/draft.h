@@ -1,5 +1,5 @@
-// A lesson in the making: moments of a run that a person captured, and what is said and asked at each. The run is theirs, acted
-// upon by hand; the lesson that comes of it plays all that was done.
+// A lesson in the making: moments of a run that a person captured, and what is said and asked at each. The
+// run is theirs, acted upon by hand; the lesson that comes of it plays all that was done.
 #pragma once
 
 #include <string>
@@ -30,11 +30,12 @@ struct DraftCard {
   uint64_t event = 0;
   std::vector<JournalEntry> past;  ///< what had been done by hand when it was captured
   Observation seen;
-  std::vector<std::string> logs;   ///< what can be claimed of them: "log A 11|1"
-  std::string title, text;         ///< as they were typed
-  std::string question;            ///< empty: nothing is asked
+  std::vector<std::string> logs;  ///< what can be claimed of them: "log A 11|1"
+  std::string title, text;        ///< as they were typed
+  std::string question;           ///< empty: nothing is asked
   std::vector<DraftAnswer> answers;
-  bool marks_answer = false;       ///< The author marks the correct answer, instead of the run checking their meanings.
+  bool marks_answer =
+      false;  ///< The author marks the correct answer, instead of the run checking their meanings.
 };
 
 /// Something that the author must add before students get the lesson.
@@ -46,15 +47,17 @@ struct DraftGap {
 class Draft {
  public:
   std::string title;
-  std::vector<DraftCard> cards;  ///< by event
+  std::vector<DraftCard> cards;           ///< by event
   std::vector<std::string> summary = {};  ///< Of the lesson that the draft was opened from; saved unchanged.
-  std::optional<LessonTask> task = {};    ///< That lesson's task. It is saved only while the step it starts from is still a card.
-  uint64_t task_event = 0;                ///< The event of that step. Unused if the task starts a new run.
+  std::optional<LessonTask> task =
+      {};  ///< That lesson's task. It is saved only while the step it starts from is still a card.
+  uint64_t task_event = 0;  ///< The event of that step. Unused if the task starts a new run.
 
   /// Each narrated step that the run reaches, now or later, becomes a card. It is left where it stands.
   static Draft of(Run& run);
 
-  /// Completes a draft that was stored as text: takes the cards' pictures and the task from `run`, which is left where it stands.
+  /// Completes a draft that was stored as text: takes the cards' pictures and the task from `run`, which is
+  /// left where it stands.
   void reattach(Run& run);
 
   /// The present moment; one that was captured before stays as it is. Returns its position.
@@ -62,7 +65,8 @@ class Draft {
   /// False: the run has been changed since, before this moment.
   static bool comes(const DraftCard& card, const Run& run);
 
-  /// What answers to the question of this card may mean: about servers and entries that are in sight there or at the next card.
+  /// What answers to the question of this card may mean: about servers and entries that are in sight there or
+  /// at the next card.
   std::vector<Meaning> meanings(size_t card) const;
   /// The answers that the run finds right, at the next card. One must be.
   std::vector<size_t> right(size_t card, const Run& run) const;
@@ -70,7 +74,8 @@ class Draft {
   /// Returns the first gap, if there is one.
   std::optional<DraftGap> first_gap(const Run& run) const;
 
-  /// As a student gets it. Cards without a title, and those whose moment no longer comes, are left out; fails if none is left.
+  /// As a student gets it. Cards without a title, and those whose moment no longer comes, are left out; fails
+  /// if none is left.
   Result<Scenario> lesson(const Run& run) const;
 
  private:
@@ -78,7 +83,14 @@ class Draft {
   Result<Scenario> script(const Run& run) const;
 };
 
-/// Returns whether the editor has written this scenario. Its link is meant for students, so only the editor exports its answer key.
+/// Returns the [lesson] table of a lesson from the editor.
+Lesson custom_lesson(const std::string& title, size_t steps);
+/// Returns whether the scenario is a lesson that was made from a story.
+inline bool tells_story(const Scenario& scenario) {
+  return scenario.lesson && scenario.lesson->tells_story;
+}
+/// Returns whether the editor has written this scenario. Its link is meant for students, so only the editor
+/// exports its answer key.
 bool is_from_editor(const Scenario& scenario);
 
 /// Words as they are counted for the limits above.
