@@ -58,7 +58,7 @@ for size in 1024x768 1920x1080 2560x1440; do at "main-$size" "$size" quorum-loss
 
 # Two runs side by side, and a lesson in the making.
 for theme in dark light; do
-  at "beside-$theme" 1440x900 quorum-loss 4 --theme "$theme" --press "Compare side by side" --press "Raft + PreVote"
+  at "beside-$theme" 1440x900 quorum-loss 4 --theme "$theme" --press "Compare side by side" --press "Raft + PreVote" --press "View: Everything"
   picture "author-$theme" 1440x900 quorum-loss --theme "$theme" --press Menu --press "Create a lesson from this run"
 done
 

@@ -27,6 +27,7 @@ TEST_CASE("one side goes on where the other one is stuck, and the numbers say so
   Shown shown("quorum-loss", 0, 1440);
   shown.press("Compare side by side");
   shown.press("Raft + PreVote");
+  shown.press("View: Everything");
   shown.to(shown.app.run()->end_us());
   const std::string left = shown.value("Downtime, OmniPaxos"), right = shown.value("Downtime, Raft + PreVote");
   CAPTURE(left);
@@ -53,6 +54,7 @@ TEST_CASE("what is done on the right is done on both sides") {
   Shown shown("quorum-loss", 0, 1440);
   shown.press("Compare side by side");
   shown.press("Raft");
+  shown.press("View: Everything");
   shown.to(200'000);
   shown.press("Right: Server B");
   CHECK(shown.count("Right: Crash") == 0);

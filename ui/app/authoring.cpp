@@ -3,6 +3,7 @@
 #include <string>
 #include <utility>
 
+#include "base/text.h"
 #include "scenarios/engine/file/setup_edit.h"
 #include "scenarios/engine/file/writer.h"
 #include "scenarios/teaching/work/saved_run.h"
@@ -34,6 +35,13 @@ void Authoring::edit(std::unique_ptr<Run> run, std::optional<Draft> draft) {
 }
 
 Result<void> Authoring::edit_lab_run() {
+  if (runs_.lab().view()) {
+    const Result<Scenario> lesson = runs_.lab().make_story_lesson();
+    if (!lesson)
+      return fail(concat("This story cannot be made into a lesson: ", lesson.error().text,
+                         ". In Everything, you can choose the steps yourself."));
+    return edit_scenario(*lesson, {.protocol = {}, .seed = lesson->seed, .switches_off = {}});
+  }
   auto copy = runs_.lab().copy_for_author();
   if (!copy) return fail(copy.error().text);
   edit(std::move(*copy));
@@ -64,7 +72,7 @@ Result<void> Authoring::edit_shown_lesson() {
     return {};
   }
   RunOptions options = runs_.lesson().options();
-  options.right = RightSide{kNobody};
+  if (!tells_story(scenario)) options.right = RightSide{kNobody};
   return edit_scenario(scenario, options);
 }
 

@@ -61,7 +61,9 @@ void RunOwner::start_editing(std::unique_ptr<Run> run, std::optional<Draft> draf
 
 void RunOwner::move_editor_run_to_lab() {
   PAXO_ASSERT(is_editing());
-  lab_.show_copy(editor_.finish());
+  // A story's lesson is a run of its own, so the lab keeps the experiment.
+  std::unique_ptr<Run> run = editor_.finish();
+  if (!tells_story(run->scenario()) || lab_.player().empty()) lab_.show_copy(std::move(run));
   end_draft_preview();
 }
 

@@ -210,8 +210,8 @@ Layout lay_out(float width, float height, LayoutMode mode, bool with_subject_tab
   layout.top_bar = body.top(layout.phone && !sideways ? kPhoneTopBar : kTopBarHeight);
   const bool is_single = mode == LayoutMode::one_run || mode == LayoutMode::with_side_tools;
   // In a low window, the tabs would take the room of a script's caption.
-  constexpr float kMinHeightWithTabs = 660;
-  if (with_subject_tabs && is_single && !layout.phone && height >= px(kMinHeightWithTabs))
+  const float min_height_with_tabs = comparison ? 860 : 660;
+  if (with_subject_tabs && (is_single || comparison) && !layout.phone && height >= px(min_height_with_tabs))
     layout.subject_tabs = body.top(kTabsHeight);
   layout.fits_side_tools =
       is_single && width >= px(kNarrowBelow + kSideToolsWidth) && height >= px(kFoldedBelow);
@@ -232,7 +232,7 @@ Layout lay_out(float width, float height, LayoutMode mode, bool with_subject_tab
   return layout;
 }
 
-Layout lay_out_subject(float width, float height, bool with_actions, bool is_lecture) {
+Layout lay_out_subject(float width, float height, const SubjectLayoutOptions& options) {
   constexpr float kStripHeight = 52, kHeadlineHeight = 92, kLectureHeadlineHeight = 114,
                   kMinSideBySideWidth = 560;
   const Layout usual = lay_out(width, height);
@@ -241,15 +241,24 @@ Layout lay_out_subject(float width, float height, bool with_actions, bool is_lec
   layout.top_bar = usual.top_bar;
   layout.phone = usual.phone;
   layout.narrow = usual.narrow;
-  layout.is_lecture = is_lecture && !layout.phone;
+  layout.is_lecture = options.is_lecture && !layout.phone;
   Slicer body({{0, layout.top_bar.max.y}, layout.view.max});
-  layout.subject_tabs = body.top(kTabsHeight);
+  if (!layout.is_lecture || !options.is_comparison) layout.subject_tabs = body.top(kTabsHeight);
   const bool is_low = body.height() < 400;
   layout.controls = body.bottom(layout.phone && !is_low ? kPhoneControls : kControlsHeight);
   const Rect above_controls = body.rest();
-  if (!is_low) layout.scrubber = body.bottom(layout.phone ? kPhoneScrubber : kStripHeight);
   if (!layout.phone)
     layout.zoom = std::clamp(std::floor(std::min(width / px(160), height / px(90))) / 8, 1.0f, 2.0f);
+  if (!is_low)
+    layout.scrubber = body.bottom(options.strip_height > 0 ? options.strip_height * layout.zoom
+                                  : layout.phone           ? kPhoneScrubber
+                                                           : kStripHeight);
+  if (options.is_comparison) {
+    if (options.with_actions)
+      layout.actions = {body.bottom(std::round(body.height() * 0.48f)).min, above_controls.max};
+    layout.stage = body.rest();
+    return layout;
+  }
   if (body.width() >= kMinSideBySideWidth && body.width() > body.height()) {
     if (!is_low)
       layout.run.step =
@@ -259,7 +268,7 @@ Layout lay_out_subject(float width, float height, bool with_actions, bool is_lec
     layout.run.step = body.top(layout.phone ? kPhoneStep : kHeadlineHeight);
     layout.run.cluster = body.top(std::round(body.height() * 0.52f));
   }
-  if (with_actions) layout.actions = {body.rest().min, above_controls.max};
+  if (options.with_actions) layout.actions = {body.rest().min, above_controls.max};
   body.left(layout.phone ? 6 : 8);
   body.right(layout.phone ? 6 : 22);
   body.top(layout.phone ? 0 : 6);

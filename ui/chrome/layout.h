@@ -62,9 +62,15 @@ enum class LayoutMode : uint8_t {
 /// room for the tabs of the step-by-step views.
 Layout lay_out(float width, float height, LayoutMode mode = LayoutMode::one_run,
                bool with_subject_tabs = false);
+struct SubjectLayoutOptions {
+  bool with_actions = false;  ///< A phone's sheet of actions is open.
+  bool is_lecture = false;
+  bool is_comparison = false;  ///< `stage` then has all the room for both sides.
+  float strip_height = 0;      ///< In CSS pixels; 0 for the usual one.
+};
 /// Lays out a step-by-step view. Its headline is `run.step`, and its strip of stages is `scrubber`. A low
 /// view has neither.
-Layout lay_out_subject(float width, float height, bool with_actions, bool is_lecture);
+Layout lay_out_subject(float width, float height, const SubjectLayoutOptions& options);
 /// Lets an upright phone's sheet cover everything between the top bar and the controls.
 void extend_phone_sheet(Layout& layout);
 /// Lowers an upright phone's sheet to three rows of buttons and puts the logs above it, if they then fit.

@@ -309,7 +309,7 @@ void draw_top_bar(Context& context, const Rect& area, TopBarView& view) {
 }
 
 void draw_presenter_bar(Context& context, const Rect& area, bool* panel_open, bool offers_subjects,
-                        bool script_shown) {
+                        bool script_shown, bool offers_vote) {
   canvas().AddRectFilled(area.min, area.max, ink.bg1);
   hairline(canvas(), {area.min.x, area.max.y - px(1)}, {area.max.x, area.max.y - px(1)}, ink.line);
   const float middle = std::round(area.middle().y);
@@ -329,6 +329,9 @@ void draw_presenter_bar(Context& context, const Rect& area, bool* panel_open, bo
     *panel_open = !*panel_open;
   if (offers_subjects && press("presenter views", {.word = "Views", .label = "Step-by-step views"}))
     ask(context, cmd::ShowSubject{Subject::logs});
+  if (offers_vote &&
+      press("presenter vote", {.word = "Ask the class (K)", .icon = icon::hand, .label = "Ask the class"}))
+    ask(context, cmd::AskClass{});
   const Frame& frame = context.frame;
   const std::string off = disabled_rule_name(frame.run);
   const std::string note = panel_open == nullptr ? ""

@@ -170,6 +170,7 @@ struct OpenMessageFilter {
 struct ShowSubject {
   std::optional<Subject> subject;
 };
+struct AskClass {};  ///< Begins a vote on what happens next, or ends the one that is shown.
 /// Moves to the next or the previous step of the run's story.
 struct StepStory {
   bool backwards = false;
@@ -289,7 +290,7 @@ using ViewCommand =
     std::variant<cmd::SelectServer, cmd::OpenMenu, cmd::ToggleChosen, cmd::ShowStage, cmd::ShowPanel,
                  cmd::OpenMessageFilter, cmd::TogglePresenter, cmd::MarkMoment, cmd::Unmark, cmd::SetPauses,
                  cmd::ShowKnownBug, cmd::ReturnToTest, cmd::ShowSubject, cmd::StepStory, cmd::ShowStoryStep,
-                 cmd::FollowStory>;
+                 cmd::FollowStory, cmd::AskClass>;
 using SimulationCommand =
     std::variant<cmd::Answer, cmd::MarkBranch, cmd::CompareWith, cmd::RestoreRun, cmd::StartOver,
                  cmd::ApplySetup, cmd::ExtendRun, cmd::SetProtocol, cmd::SetServers, cmd::Demonstrate>;

@@ -63,7 +63,8 @@ TEST_CASE("motion: another press finishes it, and neither Back nor reduced motio
 
 TEST_CASE("motion: a lost message stays at its cut") {
   Lab lab;
-  lab.change(cmd::Perform{required(parse_action("isolate A"))});
+  lab.act_on("Partition", "A");
+  lab.press("Apply the partition");
   lab.act_on("Propose", "A");
   CHECK(lab.value("Lost messages").starts_with("Accept from A to E; Accept from A to D"));
 }

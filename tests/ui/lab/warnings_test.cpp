@@ -25,7 +25,7 @@ TEST_CASE("a key that the chosen protocol ignores is named until the user moves 
   }
   shown.press("Raft");
   CHECK(shown.value("Notice").find("raft ignores 'write_quorum'") != std::string::npos);
-  shown.press("Step forward");
+  shown.press(shown.app.lab_view() ? "Next" : "Step forward");
   CHECK(shown.find("Notice") == nullptr);
 }
 

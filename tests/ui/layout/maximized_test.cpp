@@ -119,6 +119,7 @@ TEST_CASE("layout: every panel of a comparison, maximized") {
     Lab lab(width, height);
     lab.load("steady-replication", 0);
     lab.app.lab_screen().apply(cmd::CompareWith{{"raft"}});
+    lab.app.lab_screen().apply(cmd::ShowSubject{});
     lab.to(500'000);
     lab.check_parts();
     CHECK(lab.checked.size() >= 18);

@@ -160,6 +160,7 @@ TEST_CASE("layout: the lab's comparison, which shows both sides' logs") {
     shown.settle();
     shown.press("Compare side by side");
     shown.press("Raft + PreVote");
+    shown.press("View: Everything");
     if (shown.find("Dismiss the notice") != nullptr) shown.press("Dismiss the notice");
     shown.start(view.width, view.height);
     shown.to(1'250'000);

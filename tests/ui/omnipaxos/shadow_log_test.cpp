@@ -181,6 +181,7 @@ TEST_CASE("a shadow entry fades once a later decided entry carries the mark past
 
 TEST_CASE("the clean-up lesson ends with the mark that has released the shadow entries") {
   Shown shown("omni-cleanup", 0, 1440);
+  shown.app.open(required(Run::create(shown.app.run()->scenario(), {})));
   REQUIRE(shown.app.lesson_screen().go_to(5));
   shown.settle();
   CHECK(shown.value("Low-water mark 3") == "before index 3");

@@ -22,7 +22,7 @@ test('OmniPaxos and Raft are compared over three regions with a partition, and t
   await withPage({}, async (page, {press, pressAll, scrollTo}) => {
     await pressAll('Scenario', 'Lessons and experiments…');
     await scrollTo('Three regions, one partition', {x: 500, y: 500});
-    await pressAll('Three regions, one partition', 'Compare side by side', 'Raft');
+    await pressAll('Three regions, one partition', 'Compare side by side', 'Raft', 'View: Everything');
     const shown = await page.locator('#mirror').textContent() ?? '';
     assert.match(shown, /Faults: Partition, 10–20 s/);
 

@@ -13,11 +13,13 @@ constexpr float kCard = 186, kMomentGap = 14;
 constexpr TimeUs kAfterLast = 5'000;  ///< room behind the last event
 
 struct Kept {
-  TimeUs fitted_us = -1;         ///< the run's length when all of it was last shown
-  std::optional<size_t> held;    ///< The card whose diamond the button went down on.
-  std::optional<size_t> dragged; ///< The same, once the pointer has moved farther than it does in a click.
+  TimeUs fitted_us = -1;          ///< the run's length when all of it was last shown
+  std::optional<size_t> held;     ///< The card whose diamond the button went down on.
+  std::optional<size_t> dragged;  ///< The same, once the pointer has moved farther than it does in a click.
 };
-Kept& kept(const Context& context) { return context.memory.of<Kept>("author moments"); }
+Kept& kept(const Context& context) {
+  return context.memory.of<Kept>("author moments");
+}
 
 /// The card's words go to the present moment, unless another card tells it.
 void move_card(Draft& draft, size_t card, const Run& run) {
@@ -51,9 +53,12 @@ void draw_diamond(ImVec2 at, ImU32 colour) {
 }  // namespace
 
 CardRow::CardRow(const Rect& where, size_t count, std::optional<size_t> present) : row(where) {
-  const auto fit = static_cast<size_t>(std::max(2.0f, (row.width() + px(kMomentGap)) / px(kCard + kMomentGap)));
+  const auto fit =
+      static_cast<size_t>(std::max(2.0f, (row.width() + px(kMomentGap)) / px(kCard + kMomentGap)));
   first = count + 1 > fit ? count + 1 - fit : 0;
-  if (present) first = std::min(first, *present);
+  if (present)
+    first =
+        std::min(first, *present - std::min(*present, (fit - 1) / 2));  // Its neighbours can be chosen too.
   last = std::min(count, first + fit - 1);
 }
 
@@ -75,9 +80,12 @@ void show_whole_run(Context& context, const Draft& draft, const Run& run) {
   context.memory.of<Folds>(kFolds) = quiet_stretches(timeline, moments);
 }
 
-std::optional<size_t> dragged_card(const Context& context) { return kept(context).dragged; }
+std::optional<size_t> dragged_card(const Context& context) {
+  return kept(context).dragged;
+}
 
-void draw_moments(Context& context, const CardRow& cards, const Rect& timeline, Draft& draft, std::optional<size_t> present, const Run& run) {
+void draw_moments(Context& context, const CardRow& cards, const Rect& timeline, Draft& draft,
+                  std::optional<size_t> present, const Run& run) {
   const ImGuiIO& io = ImGui::GetIO();
   std::optional<size_t>& dragged = kept(context).dragged;
   const Lanes lanes(context.frame, timeline, context.timeline_view, context.memory.of<Folds>(kFolds));
@@ -100,14 +108,18 @@ void draw_moments(Context& context, const CardRow& cards, const Rect& timeline, 
     const Rect spot{{x - px(9), top + px(4)}, {x + px(9), y + px(8)}};
     if (hovered(spot)) tooltip("Drag to move this step to another moment");
     if (pressed(spot)) kept(context).held = i;
-    if (hot_area(context, concat("moment ", card.event), spot, concat("Position of step ", i + 1), time_label(times[card.event])))
+    if (hot_area(context, concat("moment ", card.event), spot, concat("Position of step ", i + 1),
+                 time_label(times[card.event])))
       ask(context, cmd::SeekEvent{card.event});
   }
-  if (!io.MouseDown[0]) kept(context).held.reset();
-  else if (io.MouseDragMaxDistanceSqr[0] > px(8) * px(8)) dragged = kept(context).held;
+  if (!io.MouseDown[0])
+    kept(context).held.reset();
+  else if (io.MouseDragMaxDistanceSqr[0] > px(8) * px(8))
+    dragged = kept(context).held;
   if (!dragged) return;
   if (io.MouseDown[0]) {
-    if (io.MouseDelta.x != 0) ask_time(context, std::clamp<TimeUs>(snapped_time(lanes, times, pointer), 0, run.end_us()));
+    if (io.MouseDelta.x != 0)
+      ask_time(context, std::clamp<TimeUs>(snapped_time(lanes, times, pointer), 0, run.end_us()));
     return;
   }
   if (run.event() != draft.cards[*dragged].event) move_card(draft, *dragged, run);

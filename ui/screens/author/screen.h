@@ -1,11 +1,12 @@
-// Where a person makes a lesson of a run: acts in it, captures moments, says and asks something at each. The run is the App's; what
-// is pressed here becomes commands for it.
+// Where a person makes a lesson of a run: acts in it, captures moments, says and asks something at each. The
+// run is the App's; what is pressed here becomes commands for it.
 #pragma once
 
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "scenarios/analysis/story/prediction.h"
 #include "scenarios/teaching/lesson/draft.h"
 #include "ui/chrome/topbar.h"
 #include "ui/kit/view.h"
@@ -53,6 +54,8 @@ class AuthorScreen {
   bool draw_cards(Context& context, const Rect& row, const Run& run);
   void draw_card(Context& context, const Rect& place, size_t number, const Run& run);
   void judge(const Run& run);
+  /// Offers a question that is made from what happens next in the run, if there is one.
+  void draw_prediction(Context& context, const Rect& row, const Run& run);
 
   enum class CardField : uint8_t { none, title, text, question, answer };
   void focus(CardField field, size_t answer = 0);
@@ -61,17 +64,24 @@ class AuthorScreen {
   CardField field_to_focus_ = CardField::none;
   CardField focused_now_ = CardField::none;  ///< The field that takes the keyboard in this frame.
   size_t answer_to_focus_ = 0;
-  bool edits_ending_ = false;               ///< The side panel shows draw_ending() instead of the question.
-  std::vector<std::string> summary_lines_;  ///< As typed. The draft receives only the lines that are not blank.
+  bool edits_ending_ = false;  ///< The side panel shows draw_ending() instead of the question.
+  std::vector<std::string>
+      summary_lines_;              ///< As typed. The draft receives only the lines that are not blank.
   std::optional<size_t> present_;  ///< the card of the present moment
   Observation seen_;
   uint64_t seen_hash_ = 0;
   ActionPicker picker_;
   std::string refusal_;  ///< Why the picker has refused the last target, or empty.
-  struct Menu { size_t answer; ImVec2 at; };
-  std::optional<Menu> menu_;       ///< of what an answer may mean
-  std::vector<size_t> right_;      ///< answers of the present card
-  std::string judged_;             ///< what they were judged for
+  struct Menu {
+    size_t answer;
+    ImVec2 at;
+  };
+  std::optional<Menu> menu_;   ///< of what an answer may mean
+  std::vector<size_t> right_;  ///< answers of the present card
+  std::optional<Prediction> prediction_;
+  std::optional<std::pair<uint64_t, uint64_t>>
+      predicted_;       ///< The event and the state's hash that it is for.
+  std::string judged_;  ///< what they were judged for
 };
 
 }  // namespace paxoscope::ui

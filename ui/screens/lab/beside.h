@@ -15,7 +15,8 @@
 
 namespace paxoscope::ui {
 
-/// "Raft + PreVote", and what makes it differ from one of the same protocol: "Raft, without Election restriction".
+/// "Raft + PreVote", and what makes it differ from one of the same protocol: "Raft, without Election
+/// restriction".
 std::string name_of_side(const Run& side, const Run& other);
 
 class BesideLab {
@@ -25,6 +26,7 @@ class BesideLab {
   void refresh(const Run& run, const Observation& left, bool moved);
   /// Returns the right side's analysis, which the caller keeps up to date.
   SideAnalysis& analysis() { return analysis_; }
+  const std::array<std::string, 2>& names() const { return names_; }
 
   // For these, the frame's run must have another one beside it, and must have been read.
 
@@ -32,12 +34,12 @@ class BesideLab {
   /// which the user last opened a tool. Returns the magnification.
   float draw_runs(Context& context, const Layout& layout, StageStyle style, const MaximizeButtons& buttons);
   void draw_tool(Context& context, const Rect& area, const Panel& panel);
+  /// Calls `draw` with the context of one side.
+  void on_side(Context& context, size_t side, const std::function<void(Context&)>& draw);
   /// Draws the right side's context menu, if it is open.
   void draw_right_menus(Context& context);
 
  private:
-  /// Calls `draw` with the context of one side.
-  void on_side(Context& context, size_t side, const std::function<void(Context&)>& draw);
   /// Translates the right side's commands into those of the left run.
   void hand_on(Context& context, std::vector<Command> commands);
   void draw_side_tool(Context& context, const Rect& area, const Panel& panel, size_t side);

@@ -157,6 +157,24 @@ std::span<const Demonstration> demonstrations() {
   return kDemonstrations;
 }
 
+std::span<const ReadyMadeComparison> ready_made_comparisons() {
+  static constexpr ReadyMadeComparison kComparisons[] = {
+      {"compare-quorum-loss", "Quorum loss", "Compares OmniPaxos with Raft."},
+      {"compare-constrained-election", "Constrained election", "Compares OmniPaxos with Raft."},
+      {"compare-chained", "Chained servers", "Compares OmniPaxos with Multi-Paxos."},
+      {"compare-calm-takeover", "Flapping link", "Compares OmniPaxos with and without calm takeover."},
+      {"compare-three-to-five", "From 3 to 5 servers", "Compares OmniPaxos with Raft."}};
+  return kComparisons;
+}
+
+bool is_ready_made_comparison(const Run& run) {
+  const std::span<const ReadyMadeComparison> all = ready_made_comparisons();
+  const Scenario& scenario = run.scenario();
+  return run.beside() != nullptr && run.journal().empty() && !scenario.steps.empty() &&
+         std::any_of(all.begin(), all.end(),
+                     [&](const ReadyMadeComparison& one) { return scenario.id == one.id; });
+}
+
 const Demonstration* find_demonstration(const Scenario& scenario) {
   if (scenario.topic != kDemonstrationTopic) return nullptr;
   const auto servers = static_cast<uint32_t>(scenario.world.servers.size());

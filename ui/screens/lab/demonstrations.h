@@ -37,6 +37,19 @@ const Demonstration* find_demonstration(const Scenario& scenario);
 /// Returns the scenario for a run with `options`. It has `options.servers` servers, or five if that is 0, and
 /// so needs no resizing.
 Scenario demonstration_scenario(const Demonstration& demonstration, const RunOptions& options);
+/// The story of a scenario with this topic begins at its first step.
+inline constexpr char kComparisonTopic[] = "Two protocols, step by step";
+
+/// A built-in scenario with two sides, which the start offers too.
+struct ReadyMadeComparison {
+  const char* id;
+  const char* title;
+  const char* invitation;
+};
+std::span<const ReadyMadeComparison> ready_made_comparisons();
+/// Returns whether `run` is one of them, in which the user has not acted.
+bool is_ready_made_comparison(const Run& run);
+
 /// Creates the run at the moment at which it opens.
 std::unique_ptr<Run> start_demonstration(const Demonstration& demonstration, RunOptions options);
 

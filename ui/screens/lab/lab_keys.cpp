@@ -84,6 +84,8 @@ void handle_lab_key(Context& context, unsigned character, float speed, RunMenu& 
       return ask(context, cmd::ReturnToLesson{});
     case 'q':
       return ask(context, cmd::TogglePresenter{});
+    case 'k':
+      return ask(context, cmd::AskClass{});
     case 'n':
       return change_narration_step(context, +1);
     case 'p':
@@ -138,6 +140,7 @@ HelpWords lab_help(const Frame& frame) {
   add({{"+  -  0", "zoom the timeline in, out or to fit"},
        {"Z", "maximize a panel, or restore it"},
        {"Q", "lecture mode"},
+       {"K", "ask the class, in a lecture"},
        {"/", "search"},
        {"Esc", "close or deselect"}});
   if (frame.read_only)

@@ -9,6 +9,7 @@
 #include "scenarios/engine/file/ignored_settings.h"
 #include "scenarios/engine/file/setup_edit.h"
 #include "scenarios/engine/file/warnings.h"
+#include "scenarios/engine/run/comparable_scenario.h"
 #include "ui/kit/view.h"
 #include "ui/screens/common/simulated_source.h"
 #include "ui/screens/lab/demonstrations.h"
@@ -43,14 +44,6 @@ std::string replay_actions(Run& fresh, Run& previous) {
                     : concat("Replayed ", total - skipped.size(), " of your ", total, " actions. Skipped: "),
                 describe_action(first.action, fresh.scenario().world.names), " (", first.reason, ")",
                 skipped.size() > 1 ? concat(", and ", skipped.size() - 1, " more") : "", ". ");
-}
-
-bool is_written_for(const Scenario& scenario, const Run* side) {
-  if (side == nullptr) return true;
-  const std::string& protocol = side->options().protocol;
-  return (scenario.right && scenario.right->protocol == protocol) ||
-         std::find(scenario.protocols.begin(), scenario.protocols.end(), protocol) !=
-             scenario.protocols.end();
 }
 
 /// Returns `run` at the same event and with all its branches, in a scenario that differs only in its names.
@@ -188,6 +181,23 @@ Result<std::string> LabRuns::apply_setup(const std::string& source) {
   return notice;
 }
 
+Result<std::string> LabRuns::compare_with(const RightSide& right, bool expects_clients) {
+  const auto scenario = comparable_scenario(*own_, right.protocol, expects_clients);
+  if (!scenario) return tl::unexpected<Error>(scenario.error());
+  if (!*scenario) return own_->stand_beside(right).map([] { return std::string(); });
+  RunOptions options = own_->options();
+  options.servers = 0;  // The scenario has that size already.
+  options.right = right;
+  auto fresh = Run::create(**scenario, options);
+  if (!fresh) return tl::unexpected<Error>(fresh.error());
+  const size_t actions = own_->journal().size();
+  std::string notice = replay_actions(**fresh, *own_);
+  if ((*fresh)->journal().size() == actions) notice.clear();
+  previous_.push(std::move(own_), (*fresh)->journal());
+  set(std::move(*fresh));
+  return notice;
+}
+
 bool LabRuns::restore_previous() {
   if (previous_.top() == nullptr) return false;
   ++openings_;
@@ -215,7 +225,8 @@ std::string run_warnings(const Run& run) {
   const Run* right = run.beside();
   // A scenario for several protocols deliberately sets keys that only some of them use. A link to an edited
   // built-in scenario inherits such keys, but not the ID.
-  if (is_written_for(scenario, &run) && is_written_for(scenario, right)) {
+  if (is_written_for(scenario, run.options().protocol) &&
+      (right == nullptr || is_written_for(scenario, right->options().protocol))) {
     const BuiltinScenario* builtin = find_builtin(scenario.id);
     if (builtin != nullptr && builtin->title == scenario.title) return {};
     for (const Run* side : {&run, right})

@@ -54,6 +54,10 @@ class LabRuns {
   /// be told. A source from renamed_source() only renames the servers of the current run, and
   /// kTwoProposersLab starts without the user's actions.
   Result<std::string> apply_setup(const std::string& source);
+  /// Puts `right` beside the current run, which must be the lab's own. If the scenario has to change so that
+  /// both sides get the same faults and commands, that replaces the run, and Undo returns to it. Returns what
+  /// the user should be told.
+  Result<std::string> compare_with(const RightSide& right, bool expects_clients);
   /// Returns to the most recently replaced run. Returns false if there is none.
   bool restore_previous();
 

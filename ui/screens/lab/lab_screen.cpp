@@ -6,13 +6,16 @@
 #include "base/assert.h"
 #include "base/overloaded.h"
 #include "base/text.h"
+#include "scenarios/analysis/story/story_slides.h"
 #include "scenarios/engine/file/setup_edit.h"
 #include "scenarios/engine/link/link.h"
 #include "scenarios/engine/recording/recording.h"
 #include "scenarios/engine/run/experiment_file.h"
+#include "scenarios/teaching/lesson/story_lesson.h"
 #include "trace/text_pool.h"
 #include "ui/chrome/control_bar.h"
 #include "ui/chrome/lab_menu.h"
+#include "ui/chrome/lms_package.h"
 #include "ui/chrome/members_menu.h"
 #include "ui/chrome/topbar.h"
 #include "ui/chrome/verdict_bar.h"
@@ -91,6 +94,12 @@ void LabScreen::show(std::unique_ptr<Run> run, bool keeps_previous) {
   subjects_.open(std::nullopt);
   start(runs_.source());
   tested_.reset();
+  // A ready-made comparison opens at its first step.
+  if (const Run* shown = runs_.current();
+      shown != nullptr && shown->event() == 0 && is_ready_made_comparison(*shown)) {
+    subjects_.open(Subject::logs);
+    presses_ = 1;
+  }
 }
 
 void LabScreen::show_linked_view(Subject view) {
@@ -192,6 +201,14 @@ Result<std::unique_ptr<Run>> LabScreen::copy_for_author() const {
   return runs_.copy(options);
 }
 
+Result<Scenario> LabScreen::make_story_lesson() const {
+  if (runs_.current() == nullptr) return fail("Only a simulated run can be made into a lesson.");
+  return runs_.copy(current_options(*runs_.current())).and_then([&](const std::unique_ptr<Run>& copy) {
+    return story_slides(*copy, subjects_.choice(), comparison_.names())
+        .and_then([&](std::vector<ToldMoment> slides) { return story_lesson(*copy, std::move(slides)); });
+  });
+}
+
 void LabScreen::start(std::unique_ptr<RunSource> source) {
   if (source) source->pause_at(run_menu_.pauses);
   const Recording* shown = player_.source() != nullptr && !live_ ? player_.source()->recording() : nullptr;
@@ -273,7 +290,7 @@ Layout LabScreen::make_layout() const {
 
 float LabScreen::presentation_scale() const {
   if (!workspace_.presenting) return 0;
-  return scale_to_fill(shell_.view, compares() ? kComparedPresenterSize : kPresenterSize);
+  return scale_to_fill(shell_.view, compares() && !view() ? kComparedPresenterSize : kPresenterSize);
 }
 
 bool LabScreen::wants_zoom(ImVec2 pointer) const {
@@ -304,7 +321,7 @@ bool LabScreen::draw() {
   use_phone(layout.phone);
   refresh();
   animating |= analyse(layout);
-  subjects_.refresh(player_, analysis_.report(), layout, shell_);
+  subjects_.refresh(player_, analysis_.report(), comparison_, layout, shell_);
   announce_event();
   announce_end();
   update_menus();
@@ -337,8 +354,10 @@ bool LabScreen::draw() {
 }
 
 void LabScreen::draw_workspace(Context& context, const Layout& layout) {
-  if (layout.subject_tabs.width() > 0) subjects_.draw_tabs(context, layout.subject_tabs);
-  if (subjects_.subject()) return subjects_.draw(context, layout, player_.cluster_observation(), run_menu_);
+  if (layout.subject_tabs.width() > 0)
+    subjects_.draw_tabs(context, layout.subject_tabs, !workspace_.presenting && !in_lms_package());
+  if (subjects_.subject())
+    return subjects_.draw(context, layout, player_.cluster_observation(), comparison_, run_menu_);
   // A tall tool makes room for the notice, so that the card hides none of its buttons.
   const float notice = shell_.notice.foot_height(layout.notice_area());
   const bool has_room = notice > 0 && layout.tool.height() - notice >= px(240);
@@ -354,9 +373,10 @@ void LabScreen::draw_bar(Context& context, const Layout& layout) {
   if (workspace_.presenting) {
     const bool showed_tool = workspace_.shows_tool(layout);
     bool shows_tool = showed_tool;
-    draw_presenter_bar(context, layout.top_bar, compares() ? nullptr : &shows_tool,
-                       shell_.bar.offers_subjects,
-                       showed_tool && workspace_.open_panel(context.frame, layout).id == PanelId::script);
+    draw_presenter_bar(
+        context, layout.top_bar, compares() ? nullptr : &shows_tool, shell_.bar.offers_subjects && !view(),
+        view() || (showed_tool && workspace_.open_panel(context.frame, layout).id == PanelId::script),
+        subjects_.offers_vote());
     if (shows_tool == showed_tool) return;
     subjects_.open(std::nullopt);
     workspace_.presenter_panel = shows_tool;
@@ -390,8 +410,8 @@ bool LabScreen::analyse(const Layout& layout) {
   if (const Recording* recording = player_.source() != nullptr ? player_.source()->recording() : nullptr)
     analysis_.update(*recording);
   if (run == nullptr) return false;
-  const bool shows_verdict =
-      !(borrows() && runs_.borrowed()->hides_future()) && !has_open_question(make_frame());
+  const bool shows_verdict = !(borrows() && runs_.borrowed()->hides_future()) &&
+                             !has_open_question(make_frame()) && !subjects_.vote().is_open();
   const bool playing = player_.playback().playing();
   const bool wants_repair = workspace_.shows_tool(layout) && workspace_.shows_panel(PanelId::progress);
   const bool is_busy = analysis_.update(run->simulation(), playing, shows_verdict, wants_repair);
@@ -468,6 +488,7 @@ void LabScreen::handle_keys(Context& context) {
   if (compares() || (has_time_axis && workspace_.maximized != LabPart::timeline))
     timeline_view_.event_order = false;
   for (const unsigned character : typed_shortcuts()) {
+    if (subjects_.vote().take_key(character)) continue;
     if (character == 'z' || character == 'Z')
       workspace_.toggle_maximized(make_layout());
     else if (!handle_common_key(character))
@@ -500,6 +521,7 @@ void LabScreen::handle_escape() {
       std::exchange(shell_.bar.help_open, false) || dismiss_cards())
     return;
   if (selection_.picker.cancel()) return;
+  if (subjects_.vote().is_shown()) return subjects_.vote().end();
   if (workspace_.restore_one_level()) return;
   if (workspace_.presenting) {
     send(cmd::TogglePresenter{});
@@ -520,6 +542,11 @@ void LabScreen::handle_escape() {
 void LabScreen::apply(const Command& command) {
   debugger_.observe(command);
   if (live_ && live_->apply(command, player_)) return;
+  // A comparison's first client must send the same commands on both sides too.
+  if (const auto* perform = command_if<cmd::Perform>(command);
+      perform != nullptr && perform->action.kind == ActionKind::add_client && compares() && !borrows() &&
+      player_.simulator()->world().clients().empty() && !player_.simulator()->scenario().world.same_commands)
+    compare_with(current_options(*player_.simulator()).right.value_or(RightSide()), true);
   Run* run = player_.simulator();
   std::visit(Overloaded{
                  [&](const PlayerCommand& one) { apply_to_player(one); },
@@ -620,6 +647,12 @@ void LabScreen::apply_to_view(const ViewCommand& command) {
                    subjects_.set_follows(follow.follows);
                    if (source != nullptr) subjects_.follow_to(source->event());
                  },
+                 [&](const cmd::AskClass&) {
+                   if (!workspace_.presenting || !view()) return;
+                   if (!subjects_.offers_vote() && !subjects_.vote().is_shown())
+                     add_brief_notice("There is no question with one right answer at this step.");
+                   subjects_.toggle_vote();
+                 },
                  [&](const cmd::OpenMessageFilter& open) { run_menu_.open(RunMenu::Page::shown, open.at); },
                  [&](const cmd::TogglePresenter&) { toggle_lecture(); },
                  [&](const cmd::Unmark&) { unmark(); },
@@ -698,6 +731,11 @@ void LabScreen::step_story(bool backwards) {
     if (!subjects_.finish_motion()) ++presses_;
     return;
   }
+  if (ComparisonView* comparison = subjects_.comparison()) {
+    presses_ = 0;
+    comparison->go_back(subjects_.choice());
+    return player_.follow_run();
+  }
   // A clicker alone leads through all demonstrations, and back.
   if (Run* run = player_.simulator(); subjects_.is_at_opening() && runs_.previous().undo_restores(*run) &&
                                       runs_.previous().top()->scenario().topic == kDemonstrationTopic &&
@@ -707,36 +745,54 @@ void LabScreen::step_story(bool backwards) {
 }
 
 bool LabScreen::follow_presses() {
-  constexpr uint64_t kEventsPerFrame = 1000;
   if (!view()) presses_ = 0;
   if (presses_ == 0) return false;
   const uint32_t later_presses = presses_ - 1;
   const bool is_telling = subjects_.is_telling();
-  if (const size_t due = subjects_.due_demonstration(selection_); due != 0) {
+  ComparisonView* comparison = subjects_.comparison();
+  if (const size_t due = subjects_.due_demonstration(selection_); due != 0)
     demonstrate(due);
-  } else {
-    const std::optional<StoryCursor::Place> place = subjects_.next_place();
-    if (!place) return true;
-    if (Run* run = player_.simulator()) {
-      if (place->moment.time_us > run->end_us()) {
-        presses_ = extend_run() ? later_presses + 1 : 0;
-        if (presses_ == 0) subjects_.stop_telling();
-        return true;
-      }
-      // A distant step is computed over several frames, while the view stays where it is.
-      if (const uint64_t known = run->simulation().last_event();
-          place->moment.event > known + kEventsPerFrame) {
-        const uint64_t position = run->event();
-        run->seek(known + kEventsPerFrame);
-        run->seek(position);
-        if (run->simulation().last_event() > known) return true;
-      }
-    }
-    subjects_.go_forward(*place);
-    apply(cmd::SeekEvent{place->moment.event});
-  }
+  else if (!(comparison != nullptr ? reach_next_stop(*comparison) : reach_next_step()))
+    return true;
   if (is_telling) subjects_.resume_telling();
   presses_ = later_presses;
+  return true;
+}
+
+bool LabScreen::lasts_until(TimeUs time_us) {
+  if (time_us <= player_.simulator()->end_us()) return true;
+  const uint32_t presses = presses_;
+  presses_ = extend_run() ? presses : 0;
+  if (presses_ == 0) subjects_.stop_telling();
+  return false;
+}
+
+bool LabScreen::reach_next_step() {
+  constexpr uint64_t kEventsPerFrame = 1000;
+  const std::optional<StoryCursor::Place> place = subjects_.next_place();
+  if (!place) return false;
+  if (Run* run = player_.simulator()) {
+    if (!lasts_until(place->moment.time_us)) return false;
+    // A distant step is computed over several frames, while the view stays where it is.
+    if (const uint64_t known = run->simulation().last_event();
+        place->moment.event > known + kEventsPerFrame) {
+      const uint64_t position = run->event();
+      run->seek(known + kEventsPerFrame);
+      run->seek(position);
+      if (run->simulation().last_event() > known) return false;
+    }
+  }
+  subjects_.go_forward(*place);
+  apply(cmd::SeekEvent{place->moment.event});
+  return true;
+}
+
+bool LabScreen::reach_next_stop(ComparisonView& comparison) {
+  const std::optional<ComparisonStory::Stop> stop = comparison.next_stop(subjects_.choice());
+  if (!stop || !lasts_until(stop->moment.time_us)) return false;
+  comparison.go_forward(*stop);
+  player_.follow_run();
+  subjects_.follow_to(player_.simulator()->event());
   return true;
 }
 
@@ -808,20 +864,25 @@ void LabScreen::start_over(const RunOptions& options, bool replay) {
   if (replay) show_warnings();
 }
 
-void LabScreen::compare_with(const RightSide& right) {
+void LabScreen::compare_with(const RightSide& right, bool expects_clients) {
   if (!own_run()) return;
-  Run& run = *player_.simulator();
   shell_.notice.dismiss();
+  const Run* before = runs_.current();
+  const bool is_new = !compares();
+  if (right.protocol == kNobody) runs_.current()->stand_alone();
+  const Result<std::string> notice =
+      right.protocol == kNobody ? std::string() : runs_.compare_with(right, expects_clients);
+  if (runs_.current() != before) restart_in_place();
   comparison_ = {};
-  if (right.protocol == kNobody)
-    run.stand_alone();
-  else if (const auto added = run.stand_beside(right); !added)
-    shell_.notice.show_error(added.error().text);
-  else
-    show_warnings();
   unmark();
   subjects_.attach(player_.source());
   player_.follow_run();
+  if (!notice) return shell_.notice.show_error(notice.error().text);
+  if (!compares()) return;
+  add_brief_notice(*notice);
+  show_warnings();
+  // Somebody who is looking at the plots wants the other protocol in them.
+  if (is_new && !view() && !workspace_.shows_panel(PanelId::metrics)) subjects_.open(Subject::logs);
 }
 
 void LabScreen::share(const cmd::Share& command) {

@@ -49,6 +49,8 @@ class LabScreen final : public AppScreen {
 
   /// Returns a copy of the simulation's current branch without a second side.
   [[nodiscard]] Result<std::unique_ptr<Run>> copy_for_author() const;
+  /// Returns a lesson of the story that the open view tells.
+  [[nodiscard]] Result<Scenario> make_story_lesson() const;
   /// Shows a notice about what the run's protocols ignore in its scenario, if there is anything.
   void show_warnings();
   /// Shows a server in the State tool, which then stops following the one that acts.
@@ -103,6 +105,11 @@ class LabScreen final : public AppScreen {
   void step_story(bool backwards);
   /// Carries out a press of Next, or one frame's share of it. Returns whether presses are left.
   bool follow_presses();
+  /// These two move to the next step, if it can be reached in this frame. They return whether they have.
+  bool reach_next_step();
+  bool reach_next_stop(ComparisonView& comparison);
+  /// Makes the run last until `time_us`, over several frames if need be. Returns whether it does already.
+  bool lasts_until(TimeUs time_us);
   /// Doubles the simulation's duration. Returns false, after saying why, if that is not possible.
   bool extend_run();
   /// Replaces a lesson's run, which must stay as it is, by a copy. Returns false, after saying why, if that
@@ -114,7 +121,7 @@ class LabScreen final : public AppScreen {
   void show_marked_moment();
   void unmark();
   void start_over(const RunOptions& options, bool replay);
-  void compare_with(const RightSide& right);
+  void compare_with(const RightSide& right, bool expects_clients = false);
   void share(const cmd::Share& command);
   void add_notice(const std::string& message);
   /// Shows a confirmation, which need not be dismissed.

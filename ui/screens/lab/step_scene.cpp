@@ -1,9 +1,12 @@
 #include "ui/screens/lab/step_scene.h"
 
 #include <algorithm>
+#include <cfloat>
+#include <utility>
 
 #include "base/text.h"
 #include "scenarios/engine/file/emphasis.h"
+#include "ui/views/following/server_following.h"
 
 namespace paxoscope::ui {
 
@@ -14,8 +17,8 @@ void StepScene::describe(const SubjectRequest& request, const LogWindow& window,
   before_.reset();
   if (since_event && *since_event < request.run.event()) {
     Observation seen = request.run.observe_at(*since_event, window);
-    SubjectPicture picture = describe_subject(
-        {request.run, request.catalogue, seen, request.subject, request.milestone, request.mergeable});
+    SubjectPicture picture = describe_subject({request.run, request.catalogue, seen, request.subject,
+                                               request.milestone, request.mergeable, request.is_narrow});
     before_ = EarlierStep{std::move(seen), std::move(picture)};
     colours_ = colours_only(timeline);
   }
@@ -54,7 +57,8 @@ void StepScene::advance(double now_s, const Observation& seen) {
   before_ ? motion_.advance(now_s, before_->seen, seen) : motion_.finish();
 }
 
-void StepScene::draw_cluster(Context& context, const Rect& area, StageStyle style) const {
+void StepScene::draw_cluster(Context& context, const Rect& area, StageStyle style,
+                             bool ignores_pointer) const {
   const StepMotion::Flight* flight = motion_.flight();
   Frame frame = flight != nullptr ? context.frame.with(flight->seen, colours_)
                                   : context.frame.with(cluster_ ? *cluster_ : context.frame.observation,
@@ -70,10 +74,20 @@ void StepScene::draw_cluster(Context& context, const Rect& area, StageStyle styl
     frame.shown_us = flight->shown_us;
   }
   Context shown = context.with(frame);
+  // A selection that the user has not made would be taken for a part of the picture.
+  const ServerId selected = context.selection.server;
+  if (follows_servers(context.memory)) context.selection.server = 0;
+  ImVec2& pointer = ImGui::GetIO().MousePos;
+  const ImVec2 position = pointer;
+  if (ignores_pointer) pointer = {-FLT_MAX, -FLT_MAX};
   draw_stage(shown, area, style);
-  // A travelling message has arrived long since, so nothing can be done to it.
-  if (flight != nullptr && context.selection.chosen.kind == Item::Kind::message)
-    context.selection.chosen = {};
+  pointer = position;
+  if (context.selection.server == 0) context.selection.server = selected;
+  // These views have no panel that shows a chosen message, so a click offers what can be done to it. A
+  // travelling one has arrived long since.
+  if (context.selection.chosen.kind == Item::Kind::message)
+    if (const Item message = std::exchange(context.selection.chosen, {}); flight == nullptr)
+      open_menu(context, message, pointer);
 
   std::string words;
   for (const ArrowRecord& message : style.lost)

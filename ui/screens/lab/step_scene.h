@@ -28,8 +28,9 @@ class StepScene {
     return {before_ ? &before_->picture : nullptr, motion_.change_share()};
   }
 
-  /// Draws the cluster of `context`'s frame.
-  void draw_cluster(Context& context, const Rect& area, StageStyle style) const;
+  /// Draws the cluster of `context`'s frame. A pointer that rests on it during a talk would cover it with
+  /// tooltips, so that can be ignored.
+  void draw_cluster(Context& context, const Rect& area, StageStyle style, bool ignores_pointer) const;
 
  private:
   struct EarlierStep {

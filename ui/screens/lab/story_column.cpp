@@ -6,17 +6,14 @@
 
 #include "base/text.h"
 #include "ui/chrome/search/page_scroll.h"
-#include "ui/chrome/wrapped_text.h"
 #include "ui/kit/widgets.h"
-#include "ui/screens/lab/demonstrations.h"
-#include "ui/views/subjects/choice_cards.h"
 
 namespace paxoscope::ui {
 namespace {
 
 /// Returns the room, in CSS pixels, that a picture's rows leave for a comparison or the suggestions.
-float reserve_under_rows() {
-  return phone() ? 48 : 104;
+float reserve_under_rows(float height) {
+  return phone() || height < 320 ? 48 : 104;
 }
 
 /// Returns `style`, with the largest size up to its own at which `content` fits.
@@ -49,6 +46,13 @@ float write_headline(Canvas* target, const Rect& box, const ToldStep& told, bool
                      told.reason);
 }
 
+float remark_padding() {
+  return px(phone() ? 4 : 8);
+}
+float remark_text_width(float width) {
+  return width - 3 * remark_padding() - px(2);
+}
+
 struct ColumnScroll {
   PageScroll scroll;
   uint64_t event = 0;  ///< Each step begins at the top.
@@ -63,8 +67,9 @@ class ColumnPainter {
         memory_(context.memory.of<ColumnScroll>("story column")),
         gap_(px(phone() ? 4 : 10)),
         is_low_(phone() || area.height() < px(300)),
-        remark_style_(fitted_style({.size = phone() ? 13.0f : 17.0f, .colour = ink.body}, remark_width(),
-                                   std::max(area.height() * 0.3f, px(80)), column.told.remark)) {}
+        remark_style_(fitted_style({.size = phone() ? 13.0f : 17.0f, .colour = ink.body},
+                                   remark_text_width(area.width()), std::max(area.height() * 0.3f, px(80)),
+                                   column.told.remark)) {}
 
   void draw() {
     constexpr float kAnyHeight = 10'000;
@@ -76,8 +81,9 @@ class ColumnPainter {
                 suggestions = suggestions_height(), cards = min_cards_height();
     const Rect room{
         {}, {area_.width(), is_whole_view ? kAnyHeight : area_.height() - remark - suggestions - cards}};
-    const float size = fitting_picture_size(
-        column_.picture, room, is_whole_view ? kAnyHeight : area_.height(), px(reserve_under_rows()));
+    const float size =
+        fitting_picture_size(column_.picture, room, is_whole_view ? kAnyHeight : area_.height(),
+                             px(reserve_under_rows(area_.height() / scale())));
     const float picture = subject_picture_height(area_.width(), column_.picture, size);
     const float height = std::max(area_.height(), head + picture + cards + remark + suggestions + strip);
 
@@ -94,7 +100,7 @@ class ColumnPainter {
     const float foot = height - strip - suggestions - remark;
     if (is_whole_view) draw_step_headline(context_, band(0, kAnyHeight), column_.told, false);
     draw_subject_picture(context_, band(head, head + picture), column_.picture, size, column_.change);
-    if (cards > 0) draw_demonstrations(band(head + picture + gap_, foot));
+    if (cards > 0) draw_invitations(band(head + picture + gap_, foot));
     if (remark > 0) draw_remark(band(foot + gap_, foot + remark));
     if (suggestions > 0) draw_suggestions(band(foot + remark + gap_, height - strip));
     if (is_whole_view) draw_story_strip(context_, band(height - strip, height), *column_.strip);
@@ -103,28 +109,21 @@ class ColumnPainter {
   }
 
  private:
-  [[nodiscard]] static float remark_padding() { return px(phone() ? 4 : 8); }
-  [[nodiscard]] float remark_width() const { return area_.width() - 3 * remark_padding() - px(2); }
-
   // Each of these heights includes the gap above the part, and is 0 without it.
   [[nodiscard]] float remark_height() const {
     if (column_.told.remark.empty()) return 0;
-    return gap_ + wrapped_text(nullptr, {}, remark_width(), remark_style_, column_.told.remark) +
-           2 * remark_padding();
+    return gap_ + remark_card_height(area_.width(), remark_style_, column_.told.remark);
   }
   [[nodiscard]] float suggestions_height() const {
     return column_.suggestions.empty() || context_.frame.read_only ? 0 : gap_ + px(is_low_ ? 44 : 92);
   }
   [[nodiscard]] float min_cards_height() const {
-    const size_t rows = (column_.demonstrations.size() + 1) / 2;
+    const size_t rows = (column_.invitations.size() + 1) / 2;
     return rows == 0 ? 0 : gap_ + px(48) * static_cast<float>(rows);
   }
 
   void draw_remark(const Rect& card) const {
-    rounded_rect(canvas(), card, px(4), ink.bg2, 0, 0);
-    canvas().AddRectFilled(card.min, {card.min.x + px(3), card.max.y}, ink.accent);
-    wrapped_text(&canvas(), {card.min.x + 2 * remark_padding() + px(2), card.min.y + remark_padding()},
-                 remark_width(), remark_style_, column_.told.remark);
+    draw_remark_card(card, remark_style_, column_.told.remark);
     context_.semantics.add("remark", SemanticRole::text, "The script says", column_.told.remark, card);
   }
 
@@ -147,13 +146,12 @@ class ColumnPainter {
       for (const Action& action : column_.suggestions[*chosen].actions) perform(context_, action);
   }
 
-  void draw_demonstrations(const Rect& area) {
+  void draw_invitations(const Rect& area) {
     std::vector<ChoiceCard> cards;
-    for (const size_t position : column_.demonstrations)
-      cards.push_back({demonstrations()[position].title, demonstrations()[position].invitation});
+    for (const Invitation& invitation : column_.invitations) cards.push_back(invitation.card);
     const size_t columns = area.height() >= px(phone() ? 48 : 60) * static_cast<float>(cards.size()) ? 1 : 2;
     if (const std::optional<size_t> chosen = draw_cards("demonstration", area, cards, columns))
-      ask(context_, cmd::Demonstrate{column_.demonstrations[*chosen]});
+      ask(context_, column_.invitations[*chosen].command);
   }
 
   Context& context_;
@@ -166,6 +164,17 @@ class ColumnPainter {
 };
 
 }  // namespace
+
+float remark_card_height(float width, const TextStyle& style, const std::string& words) {
+  return wrapped_text(nullptr, {}, remark_text_width(width), style, words) + 2 * remark_padding();
+}
+
+void draw_remark_card(const Rect& card, const TextStyle& style, const std::string& words) {
+  rounded_rect(canvas(), card, px(4), ink.bg2, 0, 0);
+  canvas().AddRectFilled(card.min, {card.min.x + px(3), card.max.y}, ink.accent);
+  wrapped_text(&canvas(), {card.min.x + 2 * remark_padding() + px(2), card.min.y + remark_padding()},
+               remark_text_width(card.width()), style, words);
+}
 
 void draw_step_headline(Context& context, const Rect& box, const ToldStep& told, bool is_lecture) {
   const float height = write_headline(&canvas(), box, told, is_lecture);
@@ -180,8 +189,8 @@ void draw_story_column(Context& context, const Rect& area, const StoryColumn& co
 size_t rows_that_fit(float height, Subject subject) {
   constexpr float kRowHeight = 2.5f * kMinPictureText;
   // The headings take almost a row, and the configurations three more.
-  const float rows =
-      (height - reserve_under_rows()) / kRowHeight - (subject == Subject::reconfiguration ? 3.6f : 0.6f);
+  const float rows = (height - reserve_under_rows(height)) / kRowHeight -
+                     (subject == Subject::reconfiguration ? 3.6f : 0.6f);
   return static_cast<size_t>(std::max(rows, 0.0f));
 }
 

@@ -6,6 +6,8 @@
 #include "scenarios/analysis/story/step_text.h"
 #include "scenarios/analysis/story/suggestions.h"
 #include "ui/chrome/subject_bars.h"
+#include "ui/chrome/wrapped_text.h"
+#include "ui/views/subjects/choice_cards.h"
 #include "ui/views/subjects/subject_view.h"
 
 namespace paxoscope::ui {
@@ -13,12 +15,22 @@ namespace paxoscope::ui {
 /// Draws the headline and the reason into `box`, as large as they fit.
 void draw_step_headline(Context& context, const Rect& box, const ToldStep& told, bool is_lecture);
 
+/// Returns the height of a card with a bar at its left and `words`, and draws it.
+float remark_card_height(float width, const TextStyle& style, const std::string& words);
+void draw_remark_card(const Rect& card, const TextStyle& style, const std::string& words);
+
+/// Something that the lab's start offers to open.
+struct Invitation {
+  ChoiceCard card;
+  Command command;
+};
+
 struct StoryColumn {
   const ToldStep& told;
   const SubjectPicture& picture;
   PictureChange change;
   std::span<const Suggestion> suggestions = {};
-  std::span<const size_t> demonstrations = {};  ///< The positions of those that get a card.
+  std::span<const Invitation> invitations = {};
   const StoryStrip* strip =
       nullptr;  ///< Set if the screen is too low for a headline and a strip of their own.
 };

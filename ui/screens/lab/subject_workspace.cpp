@@ -1,17 +1,15 @@
 #include "ui/screens/lab/subject_workspace.h"
 
 #include <algorithm>
-#include <cfloat>
 #include <utility>
 
 #include "base/text.h"
 #include "scenarios/engine/run/experiment_file.h"
 #include "ui/chrome/control_bar.h"
+#include "ui/kit/bar_button.h"
 #include "ui/kit/magnified.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lab/step_bar.h"
-#include "ui/screens/lab/story_column.h"
-#include "ui/views/following/server_following.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -30,6 +28,23 @@ void add_standing_notes(const Phrases& phrases, const ClusterStanding& standing,
   }
 }
 
+/// Returns whether the start can offer the ready-made comparisons where a story has its strip.
+bool has_room_for_comparisons(const Layout& layout) {
+  return layout.scrubber.width() >= px(1000);
+}
+
+void draw_comparison_offers(Context& context, const Rect& row, const std::vector<Invitation>& offers) {
+  const float left = row.min.x + px(22);
+  const float used = text({left, row.middle().y}, Font::regular, 16, ink.text2, "Compare protocols:");
+  std::vector<ChoiceCard> cards;
+  cards.reserve(offers.size());
+  for (const Invitation& offer : offers) cards.push_back(offer.card);
+  const Rect area{{left + used + px(12), row.min.y + px(6)}, {row.max.x - px(22), row.max.y - px(6)}};
+  if (const std::optional<size_t> chosen =
+          draw_choice_cards(context, "comparison", area, cards, cards.size()))
+    ask(context, offers[*chosen].command);
+}
+
 /// A view's texts describe our protocols, so a trace of the user's own Raft has none.
 const SubjectCatalogue* subjects_of(const Recording& recording) {
   const ProtocolInfo* protocol = ObservedRun(recording).protocol();
@@ -39,8 +54,8 @@ const SubjectCatalogue* subjects_of(const Recording& recording) {
 }  // namespace
 
 const SubjectCatalogue* subjects_of(const Run* run) {
-  return run != nullptr && run->beside() == nullptr ? subjects_of(run->simulation().protocol().info())
-                                                    : nullptr;
+  if (run == nullptr || (run->beside() != nullptr && subjects_of(run->beside()) == nullptr)) return nullptr;
+  return subjects_of(run->simulation().protocol().info());
 }
 
 void SubjectWorkspace::open(std::optional<Subject> subject) {
@@ -50,6 +65,7 @@ void SubjectWorkspace::open(std::optional<Subject> subject) {
   arrival_.reset();
   scene_.finish_motion();
   pace_.stop();
+  if (!subject_) vote_.end();
   if (cursor_) cursor_->forget_moves();
   if (subject_ && !has(*subject_)) subject_ = catalogue_->subjects.front().subject;
 }
@@ -73,30 +89,43 @@ void SubjectWorkspace::attach(const RunSource* source) {
   demonstration_ = run_ != nullptr ? find_demonstration(run_->scenario()) : nullptr;
   cursor_.reset();
   described_.reset();
+  comparison_.reset();
+  vote_.end();
+  if (run_ != nullptr && run_->beside() != nullptr && has_subjects())
+    comparison_.emplace(*source->simulator(), choice().first_us);
   open(subject_);
   // A demonstration keeps to its own subject until the user takes part.
-  follows_ =
-      demonstration_ == nullptr || demonstration_ == &demonstrations().front() || !run_->journal().empty();
+  follows_ = demonstration_ == nullptr || demonstration_ == &demonstrations().front() ||
+             !run_->journal().empty() || comparison_;
+}
+
+StepChoice SubjectWorkspace::choice() const {
+  StepChoice choice{.subject = only_subject(),
+                    .is_brief = run_ != nullptr && follows_ && is_ready_made_comparison(*run_)};
+  if (demonstration_ != nullptr)
+    choice.first_us = demonstration_->story_begins_us;
+  else if (run_ != nullptr && run_->scenario().topic == kDemonstrationTopic)
+    choice.first_us = kDemonstrationStartUs;
+  else if (run_ != nullptr && run_->scenario().topic == kComparisonTopic && !run_->scenario().steps.empty())
+    choice.first_us = run_->scenario().steps.front().at_us;
+  return choice;
 }
 
 StoryCursor& SubjectWorkspace::cursor() {
-  const bool has_set_up = run_ != nullptr && run_->scenario().topic == kDemonstrationTopic;
-  return cursor_ ? *cursor_
-                 : cursor_.emplace(observed(), *catalogue_,
-                                   demonstration_ != nullptr ? demonstration_->story_begins_us
-                                   : has_set_up              ? kDemonstrationStartUs
-                                                             : 0);
+  return cursor_ ? *cursor_ : cursor_.emplace(observed(), *catalogue_, choice().first_us);
 }
 
 bool SubjectWorkspace::work(bool is_playing) {
   // The verdict on progress plays as many events in a frame.
   constexpr uint64_t kEventsWhilePaused = 1000, kEventsWhilePlaying = 400;
-  return subject_ && !cursor().advance(is_playing ? kEventsWhilePlaying : kEventsWhilePaused);
+  const uint64_t events = is_playing ? kEventsWhilePlaying : kEventsWhilePaused;
+  return subject_ && (comparison_ ? comparison_->work(events / 2) : !cursor().advance(events));
 }
 
 bool SubjectWorkspace::invites() const {
   const Demonstration& start = demonstrations().front();
-  if (demonstration_ != &start || subject_ != start.subject || !run_->journal().empty()) return false;
+  if (comparison_ || demonstration_ != &start || subject_ != start.subject || !run_->journal().empty())
+    return false;
   const World& world = run_->world();
   if (world.futures().made() < run_->scenario().steps.size()) return false;
   return std::all_of(world.hosts().begin(), world.hosts().end(), [&](const World::Host& host) {
@@ -107,7 +136,7 @@ bool SubjectWorkspace::invites() const {
 size_t SubjectWorkspace::due_demonstration(const Selection& selection) const {
   const std::span<const Demonstration> all = demonstrations();
   // Once the user has acted, or is about to, it is their own experiment.
-  if (demonstration_ == nullptr || !run_->journal().empty() || selection.picker.waits() ||
+  if (comparison_ || demonstration_ == nullptr || !run_->journal().empty() || selection.picker.waits() ||
       (demonstration_ == &all.front() ? !invites() : stage_ != Stage::rest))
     return 0;
   for (auto i = static_cast<size_t>(demonstration_ - all.data()) + 1; i < all.size(); ++i)
@@ -129,14 +158,15 @@ void SubjectWorkspace::go_forward(const StoryCursor::Place& place) {
 }
 
 bool SubjectWorkspace::finish_motion() {
+  if (comparison_) return comparison_->finish_motion();
   const bool was_moving = scene_.is_moving() && arrival_ && arrival_->is_by_next;
   scene_.finish_motion();
   return was_moving;
 }
 
 bool SubjectWorkspace::start_telling() {
-  if (!subject_ || stage_ == Stage::rest) return false;
-  const std::optional<StoryCursor::Place> place = next_place();
+  if (!subject_ || is_at_rest()) return false;
+  const std::optional<StoryCursor::Place> place = comparison_ ? std::nullopt : next_place();
   if (place && place->moment.event == observed().event() && !invites() && strip_.steps_ahead == 0)
     return false;
   pace_.start();
@@ -144,8 +174,21 @@ bool SubjectWorkspace::start_telling() {
 }
 
 bool SubjectWorkspace::wants_next(double now_s, float speed) {
-  if (stage_ == Stage::rest) pace_.stop();
-  return pace_.is_on() && pace_.advance(now_s, speed) && !scene_.is_moving();
+  if (is_at_rest()) pace_.stop();
+  return pace_.is_on() && pace_.advance(now_s, speed) && !is_moving();
+}
+
+ClassVote::Place SubjectWorkspace::vote_place() const {
+  return {observed().event(), comparison_ ? run_->beside()->event() : 0, is_at_rest()};
+}
+
+void SubjectWorkspace::toggle_vote() {
+  const std::optional<Prediction>& offered = prediction();
+  if (!offers_vote() || !offered) return vote_.end();
+  pace_.stop();
+  vote_.begin(*offered, vote_place());
+  vote_revision_ = observed().revision();
+  vote_actions_ = run_ != nullptr ? run_->journal().size() : 0;
 }
 
 uint64_t SubjectWorkspace::go_back() {
@@ -160,9 +203,30 @@ uint64_t SubjectWorkspace::go_back() {
   return place.moment.event;
 }
 
-void SubjectWorkspace::refresh(RunPlayer& player, const ProgressReport* progress, const Layout& layout,
-                               const Shell& shell) {
+void SubjectWorkspace::refresh(RunPlayer& player, const ProgressReport* progress, BesideLab& beside,
+                               const Layout& layout, const Shell& shell) {
   if (!subject_) return;
+  if (!comparison_) {
+    refresh_run(player, progress, layout, shell);
+  } else if (comparison_->refresh({choice(),
+                                   beside.names(),
+                                   {progress, beside.analysis().report()},
+                                   !shell.reduced_motion,
+                                   shell.now_s})) {
+    const ToldStep& told = comparison_->told();
+    if (follows_ && told.subject && has(*told.subject)) subject_ = told.subject;
+    pace_.begin_reading(told.headline.size() + told.reason.size() + told.remark.size());
+    is_at_opening_ = false;
+  }
+  // An action changes the future that the class has voted on.
+  if (!layout.is_lecture || vote_revision_ != observed().revision() ||
+      (run_ != nullptr && vote_actions_ != run_->journal().size()))
+    vote_.end();
+  vote_.follow(vote_place());
+}
+
+void SubjectWorkspace::refresh_run(RunPlayer& player, const ProgressReport* progress, const Layout& layout,
+                                   const Shell& shell) {
   const ObservedRun run = observed();
   cursor().advance(0);
   const StoryStep* step = invites() ? nullptr : cursor().current();
@@ -197,6 +261,9 @@ void SubjectWorkspace::refresh(RunPlayer& player, const ProgressReport* progress
     tell(player, step, progress);
     describe_scene(player, step, max_rows);
     list_steps();
+    prediction_ = is_at_rest() || player.playback().playing()
+                      ? std::nullopt
+                      : predict(cursor().story(), player.observation(), *subject_);
     if (headline != told_.headline || (arrival_ && !arrival_->has_begun))
       pace_.begin_reading(told_.headline.size() + told_.reason.size() + told_.remark.size());
   }
@@ -287,16 +354,30 @@ void SubjectWorkspace::list_steps() {
 }
 
 Layout SubjectWorkspace::layout(const Rect& view, bool is_lecture) const {
-  return lay_out_subject(view.width(), view.height(), sheet_ == PhoneSheet::actions, is_lecture);
+  const float decisions = view.width() < px(600) ? 62 : 80;
+  return lay_out_subject(view.width(), view.height(),
+                         {sheet_ == PhoneSheet::actions, is_lecture, comparison_.has_value(),
+                          vote_.is_shown() ? kClassVoteHeight
+                          : comparison_    ? decisions
+                                           : 0});
 }
 
-void SubjectWorkspace::draw_tabs(Context& context, const Rect& row) const {
+void SubjectWorkspace::draw_tabs(Context& context, const Rect& row, bool offers_lesson) const {
   canvas().AddRectFilled(row.min, row.max, ink.bg0);
   hairline(canvas(), {row.min.x, row.max.y - px(1)}, {row.max.x, row.max.y - px(1)}, ink.line);
   const float half = px(phone() ? 22 : 14);
   const Rect buttons{{row.min.x, row.middle().y - half},
                      {row.max.x - px(phone() ? 4 : 16), row.middle().y + half}};
-  const float right = subject_ ? draw_verdict_buttons(context, buttons) : row.max.x;
+  // The verdicts are those of the left side alone.
+  float right = subject_ && !comparison_ ? draw_verdict_buttons(context, buttons) : buttons.max.x;
+  const BarButton lesson{
+      .word = "Make a lesson", .icon = icon::pencil, .label = "Make a lesson of this story"};
+  if (subject_ && run_ != nullptr && offers_lesson && !invites() && row.width() >= px(1200)) {
+    const Rect rect{{right - bar_button_width(lesson) - px(8), buttons.min.y},
+                    {right - px(8), buttons.max.y}};
+    if (bar_button(context, "story lesson", rect, lesson)) ask(context, cmd::MakeLesson{});
+    right = rect.min.x;
+  }
   draw_subject_tabs(context, {row.min, {right, row.max.y}}, {*catalogue_, subject_, follows_});
 }
 
@@ -304,32 +385,37 @@ void SubjectWorkspace::draw_tab_menu(Context& context, const Rect& view) const {
   draw_subject_menu(context, view, {*catalogue_, subject_, follows_});
 }
 
+std::vector<Invitation> SubjectWorkspace::invitations(bool of_comparisons) const {
+  std::vector<Invitation> offered;
+  if (!invites()) return offered;
+  if (of_comparisons) {
+    for (const ReadyMadeComparison& one : ready_made_comparisons())
+      offered.push_back({{one.title, one.invitation}, cmd::LoadScenario{one.id}});
+    return offered;
+  }
+  for (size_t i = 1; i < demonstrations().size(); ++i)
+    if (const Demonstration& one = demonstrations()[i]; has(one.subject))
+      offered.push_back({{one.title, one.invitation}, cmd::Demonstrate{i}});
+  return offered;
+}
+
 void SubjectWorkspace::draw(Context& context, const Layout& layout, const Observation& cluster,
-                            RunMenu& menu) {
+                            BesideLab& beside, RunMenu& menu) {
   if (!layout.phone) sheet_ = PhoneSheet::none;
-  {
+  if (resting_pointer_ &&
+      (distance(*resting_pointer_, ImGui::GetIO().MousePos) > 0 || ImGui::IsAnyMouseDown()))
+    resting_pointer_.reset();
+  if (comparison_) {
     const Magnified magnified(layout.zoom);
-    const Rect& head = layout.run.step;
-    const float margin = px(phone() ? 12 : 22);
-    if (head.width() > 0)
-      draw_step_headline(
-          context,
-          {{head.min.x + margin, head.min.y + px(phone() ? 4 : 10)}, {head.max.x - margin, head.max.y}},
-          told_, layout.is_lecture);
-    draw_network(context, layout.run.cluster, cluster);
-    std::vector<size_t> offered;
-    for (size_t i = 1; i < demonstrations().size() && invites(); ++i)
-      if (has(demonstrations()[i].subject)) offered.push_back(i);
-    if (sheet_ == PhoneSheet::none)
-      draw_story_column(context, layout.stage,
-                        {told_, scene_.picture(), scene_.change(), suggestions_, offered,
-                         head.width() > 0 ? nullptr : &strip_});
+    comparison_->draw(context, layout.stage, beside, resting_pointer_.has_value());
+  } else {
+    draw_run(context, layout, cluster);
   }
   if (sheet_ == PhoneSheet::actions)
     draw_subject_act_sheet(context, layout.actions);
   else if (layout.scrubber.width() > 0)
-    draw_story_strip(context, layout.scrubber, strip_);
-  NextButton next{.is_at_rest = stage_ == Stage::rest};
+    draw_strip(context, layout);
+  NextButton next{.is_at_rest = is_at_rest()};
   if (const size_t due = due_demonstration(context.selection); due != 0)
     next = invites() ? NextButton{"First demonstration", "First demo", demonstrations()[due].title}
                      : NextButton{"Next demonstration", "Next demo", demonstrations()[due].title};
@@ -337,29 +423,45 @@ void SubjectWorkspace::draw(Context& context, const Layout& layout, const Observ
   const bool toggles_sheet =
       draw_subject_controls(context, layout.controls, menu, sheet_ == PhoneSheet::actions, next);
   if (toggles_sheet) sheet_ = sheet_ == PhoneSheet::none ? PhoneSheet::actions : PhoneSheet::none;
-  context.animating |= toggles_sheet || scene_.is_moving() || pace_.is_on();
+  if (comparison_) beside.draw_right_menus(context);
+  context.animating |= toggles_sheet || is_moving() || pace_.is_on();
 }
 
-void SubjectWorkspace::draw_network(Context& context, const Rect& area, const Observation& cluster) {
+void SubjectWorkspace::draw_run(Context& context, const Layout& layout, const Observation& cluster) {
+  const Magnified magnified(layout.zoom);
+  const Rect& head = layout.run.step;
+  const float margin = px(phone() ? 12 : 22);
+  if (head.width() > 0)
+    draw_step_headline(
+        context,
+        {{head.min.x + margin, head.min.y + px(phone() ? 4 : 10)}, {head.max.x - margin, head.max.y}}, told_,
+        layout.is_lecture);
   const Frame frame = context.frame.with(cluster, context.frame.timeline);
   Context lagging = context.with(frame);
+  scene_.draw_cluster(lagging, layout.run.cluster,
+                      {.shows_election = subject_ == Subject::election, .tells_heartbeat = tells_heartbeat_},
+                      resting_pointer_.has_value());
+  std::vector<Invitation> offered = invitations(false);
+  if (!has_room_for_comparisons(layout))
+    for (Invitation& one : invitations(true)) offered.push_back(std::move(one));
+  if (sheet_ == PhoneSheet::none)
+    draw_story_column(context, layout.stage,
+                      {told_, scene_.picture(), scene_.change(), suggestions_, offered,
+                       head.width() > 0 ? nullptr : &strip_});
+}
 
-  // A selection that the user has not made would be taken for a part of the picture, and a pointer that
-  // rests on it during a talk would cover it with tooltips.
-  const ServerId selected = context.selection.server;
-  if (follows_servers(context.memory)) context.selection.server = 0;
-  ImGuiIO& io = ImGui::GetIO();
-  const ImVec2 pointer = io.MousePos;
-  if (resting_pointer_ && (distance(*resting_pointer_, pointer) > 0 || ImGui::IsAnyMouseDown()))
-    resting_pointer_.reset();
-  if (resting_pointer_) io.MousePos = {-FLT_MAX, -FLT_MAX};
-  scene_.draw_cluster(lagging, area,
-                      {.shows_election = subject_ == Subject::election, .tells_heartbeat = tells_heartbeat_});
-  io.MousePos = pointer;
-  // These views have no panel that shows a chosen message, so a click offers what can be done to it.
-  if (context.selection.chosen.kind == Item::Kind::message)
-    open_menu(context, std::exchange(context.selection.chosen, {}), pointer);
-  if (context.selection.server == 0) context.selection.server = selected;
+void SubjectWorkspace::draw_strip(Context& context, const Layout& layout) {
+  const Rect& row = layout.scrubber;
+  if (invites() && has_room_for_comparisons(layout))
+    return draw_comparison_offers(context, row, invitations(true));
+  if (!vote_.is_shown() && !comparison_) return draw_story_strip(context, row, strip_);
+  const Magnified magnified(layout.zoom);
+  if (vote_.is_shown()) return vote_.draw(context, row);
+  hairline(canvas(), row.min, {row.max.x, row.min.y}, ink.line);
+  const float margin = px(phone() ? 10 : 20);
+  if (comparison_)
+    comparison_->draw_strip(
+        context, {{row.min.x + margin, row.min.y + px(4)}, {row.max.x - margin, row.max.y - px(2)}});
 }
 
 }  // namespace paxoscope::ui

@@ -15,14 +15,18 @@
 #include "ui/chrome/phone.h"
 #include "ui/chrome/subject_bars.h"
 #include "ui/screens/common/run_player.h"
+#include "ui/screens/lab/class_vote.h"
+#include "ui/screens/lab/comparison_view.h"
 #include "ui/screens/lab/demonstrations.h"
 #include "ui/screens/lab/reading_pace.h"
 #include "ui/screens/lab/step_scene.h"
+#include "ui/screens/lab/story_column.h"
 #include "ui/views/menus/run_menu.h"
 
 namespace paxoscope::ui {
 
-/// Returns the subjects that can be shown of `run`, or null. A comparison has none.
+/// Returns the subjects that can be shown of `run`, or null. A comparison has those of its left side, if both
+/// have any.
 const SubjectCatalogue* subjects_of(const Run* run);
 
 class SubjectWorkspace {
@@ -33,7 +37,15 @@ class SubjectWorkspace {
   [[nodiscard]] bool has(Subject subject) const {
     return has_subjects() && find_subject(*catalogue_, subject) != nullptr;
   }
-  [[nodiscard]] const ToldStep& told() const { return told_; }
+  [[nodiscard]] const ToldStep& told() const { return comparison_ ? comparison_->told() : told_; }
+  /// Returns null unless the run has two sides, both with subjects.
+  ComparisonView* comparison() { return comparison_ ? &*comparison_ : nullptr; }
+  /// Returns the steps at which Next stops.
+  [[nodiscard]] StepChoice choice() const;
+  ClassVote& vote() { return vote_; }
+  /// Returns whether toggle_vote() would begin one.
+  [[nodiscard]] bool offers_vote() const { return subject_ && !vote_.is_shown() && prediction(); }
+  void toggle_vote();
 
   /// Opens a subject, or Everything. If the protocol lacks the subject, its first one opens.
   void open(std::optional<Subject> subject);
@@ -49,7 +61,8 @@ class SubjectWorkspace {
   bool work(bool is_playing);
   /// Describes the player's moment, if that has changed, and moves on to the frame at `shell.now_s`.
   /// `progress` is the verdict, or null while there is none.
-  void refresh(RunPlayer& player, const ProgressReport* progress, const Layout& layout, const Shell& shell);
+  void refresh(RunPlayer& player, const ProgressReport* progress, BesideLab& beside, const Layout& layout,
+               const Shell& shell);
   /// Shows with motion how the run has come from event `from` to event `to`, once it is there.
   void arrive(uint64_t from, uint64_t to) { arrival_ = Arrival{from, to}; }
   /// Ends the motion that Next has begun. Returns false if there is none.
@@ -64,7 +77,7 @@ class SubjectWorkspace {
   /// Returns whether it is time for that press.
   bool wants_next(double now_s, float speed);
 
-  // These require an open subject.
+  // These require an open subject, and the first three a single run.
   /// Returns where Next leads, or nothing while that is not known yet.
   [[nodiscard]] std::optional<StoryCursor::Place> next_place() { return cursor().next(only_subject()); }
   /// Notes that the run is about to go there.
@@ -80,9 +93,10 @@ class SubjectWorkspace {
 
   [[nodiscard]] Layout layout(const Rect& view, bool is_lecture) const;
   /// Draws everything below the top bar. `cluster` may lag behind the frame.
-  void draw(Context& context, const Layout& layout, const Observation& cluster, RunMenu& menu);
+  void draw(Context& context, const Layout& layout, const Observation& cluster, BesideLab& beside,
+            RunMenu& menu);
   /// Draws the tabs, also for Everything.
-  void draw_tabs(Context& context, const Rect& row) const;
+  void draw_tabs(Context& context, const Rect& row, bool offers_lesson) const;
   void draw_tab_menu(Context& context, const Rect& view) const;
 
  private:
@@ -108,7 +122,20 @@ class SubjectWorkspace {
   /// Returns the event with which the current one is compared, if any.
   std::optional<uint64_t> previous_event(const StoryStep* step);
   void list_steps();
-  void draw_network(Context& context, const Rect& area, const Observation& cluster);
+  [[nodiscard]] bool is_at_rest() const {
+    return comparison_ ? comparison_->is_at_rest() : stage_ == Stage::rest;
+  }
+  [[nodiscard]] bool is_moving() const { return comparison_ ? comparison_->is_moving() : scene_.is_moving(); }
+  [[nodiscard]] const std::optional<Prediction>& prediction() const {
+    return comparison_ ? comparison_->prediction() : prediction_;
+  }
+  [[nodiscard]] ClassVote::Place vote_place() const;
+  void refresh_run(RunPlayer& player, const ProgressReport* progress, const Layout& layout,
+                   const Shell& shell);
+  /// Returns the demonstrations, or else the ready-made comparisons, if the run is the untouched start.
+  [[nodiscard]] std::vector<Invitation> invitations(bool of_comparisons) const;
+  void draw_run(Context& context, const Layout& layout, const Observation& cluster);
+  void draw_strip(Context& context, const Layout& layout);
 
   const Run* run_ = nullptr;  ///< Null for a recording.
   const Recording* recording_ = nullptr;
@@ -118,6 +145,7 @@ class SubjectWorkspace {
   std::optional<uint64_t> followed_event_;
   const Demonstration* demonstration_ = nullptr;
   std::optional<StoryCursor> cursor_;
+  std::optional<ComparisonView> comparison_;  ///< It takes the place of the cursor and the scene.
 
   std::optional<Moment> described_;
   ToldStep told_;
@@ -128,6 +156,10 @@ class SubjectWorkspace {
   ReadingPace pace_;
   std::vector<Suggestion> suggestions_;
   StoryStrip strip_;
+  std::optional<Prediction> prediction_;
+  ClassVote vote_;
+  uint64_t vote_revision_ = 0;  ///< The run's revision and number of actions when the vote began.
+  size_t vote_actions_ = 0;
   bool is_at_opening_ = false;
   std::optional<ImVec2> resting_pointer_;  ///< Where the pointer has been since the last step.
   PhoneSheet sheet_ = PhoneSheet::none;

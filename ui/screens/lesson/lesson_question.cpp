@@ -24,7 +24,12 @@ void LessonQuestion::read(const LessonPlay& play, bool lecture) {
     question = nullptr;  // It belongs to an earlier step.
   if (question != posed_) posed_ = nullptr;
   waiting_ = has_own_slide && posed_ == nullptr ? std::exchange(question, nullptr) : nullptr;
-  if (question != voted_on_) asked_ = {};
+  if (question != voted_on_) {
+    if (asked_.all_hands() > 0) tallied_ = asked_;
+    const bool is_revealed =
+        question != nullptr && play.question() == nullptr && question->words == tallied_.words;
+    asked_ = is_revealed ? tallied_ : Asked();
+  }
   voted_on_ = question;
   asked_.open = question != nullptr && play.question() != nullptr;
   reveals_here_ = false;
@@ -45,18 +50,7 @@ void LessonQuestion::read(const LessonPlay& play, bool lecture) {
   asked_.right = asked_.open ? std::optional<size_t>() : play.right();
   const std::optional<size_t> told = asked_.given ? asked_.given : asked_.right;
   asked_.because = !asked_.open && told ? question->answers[*told].because : "";
-  if (!asked_.open) stop_typing();
-}
-
-void LessonQuestion::vote(size_t option, bool more) {
-  if (!accepts(option)) return;
-  uint32_t& hands = asked_.options[option].hands;
-  hands = more ? std::min(hands + 1, kMostHands) : std::max(hands, 1U) - 1;
-}
-
-void LessonQuestion::type_digit(unsigned digit) {
-  uint32_t& hands = asked_.options[asked_.typing].hands;
-  if (const uint32_t typed = hands * 10 + digit; typed <= kMostHands) hands = typed;
+  if (!asked_.open) asked_.stop_typing();
 }
 
 }  // namespace paxoscope::ui

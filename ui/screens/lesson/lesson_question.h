@@ -18,7 +18,7 @@ struct JudgedAnswer {
 
 class LessonQuestion {
  public:
-  /// Reads the question at `play`'s place. The votes stay for as long as the question does.
+  /// Reads the question at `play`'s place. Its votes stay until another question gets some.
   ///
   /// A lecture presents each step of a lesson from the editor as it was written. A step's question then waits
   /// for pose(), and is answered before the next step.
@@ -36,19 +36,11 @@ class LessonQuestion {
   [[nodiscard]] bool reveals_here() const { return reveals_here_; }
   [[nodiscard]] bool accepts(size_t option) const { return asked_.open && option < asked_.options.size(); }
 
-  /// Counts one vote more, or one less.
-  void vote(size_t option, bool more);
-  /// Returns whether the lecturer is typing an option's number of votes.
-  [[nodiscard]] bool is_typing() const { return asked_.typing != SIZE_MAX; }
-  /// These two require is_typing().
-  void type_digit(unsigned digit);
-  void erase_digit() { asked_.options[asked_.typing].hands /= 10; }
-  void stop_typing() { asked_.typing = SIZE_MAX; }
-
  private:
   Asked asked_;
   JudgedAnswer judged_;
   const Question* voted_on_ = nullptr;
+  Asked tallied_;  ///< The latest question with votes. Steps without it may lie before its answer.
   const Question* waiting_ = nullptr;
   const Question* posed_ = nullptr;
   bool reveals_here_ = false;

@@ -32,7 +32,7 @@ struct Asked {
   };
   std::vector<Option> options;
   std::optional<size_t> given, right;
-  std::string because;       ///< of the one that was given, else of the right one
+  std::string because;  ///< of the one that was given, else of the right one
   bool open = true;
   Topics about = {};         ///< Question::about
   std::string entry = {};    ///< Question::entry
@@ -49,7 +49,8 @@ struct Asked {
     if (numbered()) return place;
     for (size_t i = 0; i < options.size(); ++i)
       if (options[i].words.size() == 1 && options[i].words[0] == static_cast<char>(digit)) return i;
-    const bool number = place < options.size() && options[place].words.find_first_not_of("0123456789") == std::string::npos;
+    const bool number =
+        place < options.size() && options[place].words.find_first_not_of("0123456789") == std::string::npos;
     return number ? SIZE_MAX : place;
   }
   uint32_t all_hands() const {
@@ -57,31 +58,42 @@ struct Asked {
     for (const Option& option : options) sum += option.hands;
     return sum;
   }
+  /// Counts one vote more, or one less, if the question is open and has the option.
+  void vote(size_t option, bool more);
+  /// Returns whether the lecturer is typing an option's number of votes.
+  bool is_typing() const { return typing != SIZE_MAX; }
+  /// These two require is_typing().
+  void type_digit(unsigned digit);
+  void erase_digit() { options[typing].hands /= 10; }
+  void stop_typing() { typing = SIZE_MAX; }
 };
-inline constexpr uint32_t kMostHands = 999;
+/// Returns the digit whose key gives `character` with Shift, or 0.
+int digit_with_shift(unsigned character);
 /// The question over its options (a lecture has it as its title), and their height.
 float options_height(const LessonLook& look, const Asked& asked, float width);
 /// Returns the option that was pressed. A press on a count of a lecture sets `typing`.
 std::optional<size_t> draw_options(Context& context, const Rect& area, const LessonLook& look, Asked& asked);
 
 /// Draws the options in one row that fills `row`, each as wide as its text needs.
-std::optional<size_t> draw_option_row(Context& context, const Rect& row, const LessonLook& look, Asked& asked);
+std::optional<size_t> draw_option_row(Context& context, const Rect& row, const LessonLook& look,
+                                      Asked& asked);
 
 /// Tools, what they are used on, and what is free.
 struct ToolBox {
   std::vector<LessonPlay::ToolLeft> tools;
   ActionPicker picker;
-  uint32_t budget = 0;           ///< uses of all tools together that are left
+  uint32_t budget = 0;  ///< uses of all tools together that are left
   bool has_down_server = false;
   bool links_cut = false;
-  size_t hints_left = 0;         ///< before the solution is offered
+  size_t hints_left = 0;  ///< before the solution is offered
   std::vector<LessonPlay::Station> stations;
 };
 float tools_height(const LessonLook& look, const ToolBox& box);
 /// Nothing here is used on links or messages.
 bool aim_at_servers(const ToolBox& box);
 /// The way to the goal in one row: what was passed says its words.
-void draw_stations(Context& context, const Rect& row, const LessonLook& look, const ToolBox& box, bool reached);
+void draw_stations(Context& context, const Rect& row, const LessonLook& look, const ToolBox& box,
+                   bool reached);
 enum class FreeAct : uint8_t { none, join_links, restart, wait, hint, show_one_way, leave };
 FreeAct draw_tools(Context& context, const Rect& area, const LessonLook& look, ToolBox& box);
 /// Draws the buttons that cost nothing. `tight` shortens them and leaves out those that are disabled.
@@ -89,21 +101,23 @@ FreeAct draw_free_acts(Context& context, const Rect& row, const ToolBox& box, bo
 
 /// What the foot says and offers.
 struct FootLook {
-  int step = 0;           ///< -1: before the first; `steps`: behind the last
+  int step = 0;  ///< -1: before the first; `steps`: behind the last
   int steps = 0;
   std::string next = "Next";
-  std::string note;       ///< in place of the step count
+  std::string note;  ///< in place of the step count
   std::string back = "Back", again = "Again";
   int minutes_left = -1;
   bool can_back = false, can_again = false;
-  float faded = 0;        ///< How far a lecture's buttons have faded since the pointer last moved.
+  float faded = 0;  ///< How far a lecture's buttons have faded since the pointer last moved.
 };
 enum class FootPress : uint8_t { none, next, back, again, code, exit, what_if };
 FootPress draw_foot(Context& context, const Rect& area, const LessonLook& look, const FootLook& foot);
 /// Draws one bar for each step along the top of `area`.
 void draw_progress(const Rect& area, const LessonLook& look, const FootLook& foot);
-/// Draws a lecture's buttons at both ends of `row`. All but "What if…" fade. `between` receives the space that they leave.
-FootPress draw_lecture_buttons(Context& context, const Rect& row, const FootLook& foot, float css_size, Rect& between);
+/// Draws a lecture's buttons at both ends of `row`. All but "What if…" fade. `between` receives the space
+/// that they leave.
+FootPress draw_lecture_buttons(Context& context, const Rect& row, const FootLook& foot, float css_size,
+                               Rect& between);
 
 /// What a person may do beside going on, each with a sentence.
 struct Offer {
@@ -114,10 +128,12 @@ struct Offer {
 };
 float offers_height(const LessonLook& look, size_t count);
 /// Returns the position of the one that was pressed.
-std::optional<size_t> draw_offers(Context& context, const Rect& area, const LessonLook& look, const std::vector<Offer>& offers);
+std::optional<size_t> draw_offers(Context& context, const Rect& area, const LessonLook& look,
+                                  const std::vector<Offer>& offers);
 
 /// Draws a lesson's summary as a card in the middle of `area`, in smaller type if necessary.
-void draw_lesson_summary(Context& context, const Rect& area, const LessonLook& look, const std::vector<std::string>& lines);
+void draw_lesson_summary(Context& context, const Rect& area, const LessonLook& look,
+                         const std::vector<std::string>& lines);
 
 /// Name and track of the lesson; what leads to the lecture and to the lab; theme and help.
 enum class BarPress : uint8_t { none, lecture, lab };

@@ -19,16 +19,6 @@ namespace {
 
 constexpr double kFootStays = 3;  ///< seconds after the pointer moved, in a lecture
 
-/// What a keyboard gives for Shift and a digit differs by country.
-int digit_with_shift(unsigned character) {
-  constexpr std::string_view kSigns[] = {"!", "@\"", "#", "$", "%", "^&"};
-  if (character == 0xa7 || character == 0xa3) return 3;
-  for (size_t i = 0; i < std::size(kSigns); ++i)
-    if (character < 128 && kSigns[i].find(static_cast<char>(character)) != std::string_view::npos)
-      return static_cast<int>(i) + 1;
-  return 0;
-}
-
 }  // namespace
 
 LessonScreen::LessonScreen() = default;
@@ -76,13 +66,16 @@ void LessonScreen::begin_what_if() {
   PausedLesson paused;
   paused.progress = foot("");
   paused.at_step = lesson.is_at_step();
-  paused.sentence = spoken(asks || told_.text.empty() || told_.place == LessonPlace::recall ? lesson_heading(lesson) : told_.text);
-  if (const size_t end = paused.sentence.find(". "); end != std::string::npos && !asks) paused.sentence.resize(end + 1);
+  paused.sentence = spoken(
+      asks || told_.text.empty() || told_.place == LessonPlace::recall ? lesson_heading(lesson) : told_.text);
+  if (const size_t end = paused.sentence.find(". "); end != std::string::npos && !asks)
+    paused.sentence.resize(end + 1);
   const LessonLook look = look_in(LessonForm::lecture);
   paused.hides = look.hides;
-  paused.focus = uses_tray(task_.tools()) ? StepFocus{.view = StepView::certificates} : focus_style_of(*play_, look).focus;
+  paused.focus = uses_tray(task_.tools()) ? StepFocus{.view = StepView::certificates}
+                                          : focus_style_of(*play_, look).focus;
   if (playhead_.beside() != nullptr) paused.side_names = names_of_sides();
-  question_.stop_typing();
+  question_.asked().stop_typing();
   what_if_ = std::make_unique<WhatIfScreen>(play_->run(), std::move(paused));
 }
 
@@ -97,7 +90,8 @@ void LessonScreen::end_what_if() {
 void LessonScreen::arrive() {
   what_if_.reset();
   playhead_.stand(*play_);
-  told_ = {play_->title(), play_->text(), play_->step(), play_->place(), play_->draws(), lesson_values(*play_, seen(), playhead_.beside())};
+  told_ = {play_->title(), play_->text(),  play_->step(),
+           play_->place(), play_->draws(), lesson_values(*play_, seen(), playhead_.beside())};
   question_.read(*play_, lecture_);
   task_.read(*play_, seen());
   terms_ = lesson_terms(state());
@@ -130,7 +124,8 @@ void LessonScreen::go_on() {
     question_.pose();
     return arrive();
   }
-  if ((play_->place() == LessonPlace::last_question || state().reveals_here()) && play_->question() != nullptr) {
+  if ((play_->place() == LessonPlace::last_question || state().reveals_here()) &&
+      play_->question() != nullptr) {
     play_->skip();  // no run shows what is right
     return arrive();
   }
@@ -154,7 +149,7 @@ void LessonScreen::go_again() {
 
 void LessonScreen::choose(size_t option) {
   if (!question_.accepts(option)) return;
-  if (lecture_) return question_.vote(option, true);
+  if (lecture_) return question_.asked().vote(option, true);
   play_->answer(option);
   // After the last step, there is no other to show the verdict.
   if (play_->place() == LessonPlace::last_question || play_->step() + 1 == play_->steps()) return arrive();
@@ -171,38 +166,48 @@ LessonScreen::Wish LessonScreen::take_keys(TopBarView& bar) {
     io.InputQueueCharacters.resize(0);  // the key that returns does nothing else
     return Wish::none;
   }
-  if (question_.is_typing() && key_pressed(ImGuiKey_Backspace)) question_.erase_digit();
-  if (key_pressed(ImGuiKey_Enter)) question_.stop_typing();
+  if (question_.asked().is_typing() && key_pressed(ImGuiKey_Backspace)) question_.asked().erase_digit();
+  if (key_pressed(ImGuiKey_Enter)) question_.asked().stop_typing();
   if (key_pressed(ImGuiKey_Escape) && bar.menu == TopMenu::none) {
-    if (bar.help_open) bar.help_open = false;
-    else if (what_if_) what_if_->disarm() ? void() : end_what_if();
-    else if (question_.is_typing()) question_.stop_typing();
-    else if (!task_.tools().picker.cancel()) set_lecture(false);
+    if (bar.help_open)
+      bar.help_open = false;
+    else if (what_if_)
+      what_if_->disarm() ? void() : end_what_if();
+    else if (question_.asked().is_typing())
+      question_.asked().stop_typing();
+    else if (!task_.tools().picker.cancel())
+      set_lecture(false);
   }
   if (what_if_) return what_if_->take_keys(), Wish::none;
   if (shortcut_held() && key_pressed(ImGuiKey_Z) && play_->place() == LessonPlace::task) go_back();
   if (key_pressed(ImGuiKey_PageUp) || key_pressed(ImGuiKey_LeftArrow)) go_back();
   const bool on = key_pressed(ImGuiKey_PageDown) || key_pressed(ImGuiKey_RightArrow);
-  if (on && play_->place() != LessonPlace::end) go_on();  // one press too many of a remote begins no other lesson
+  if (on && play_->place() != LessonPlace::end)
+    go_on();  // one press too many of a remote begins no other lesson
   return Wish::none;
 }
 
 bool LessonScreen::take_character(unsigned character, bool shift, bool letters, Wish& wish) {
   if (what_if_ && what_if_->take_character(character, letters)) return true;
   if (character == ' ') {
-    if (shift) go_again();
-    else wish = press_next();
+    if (shift)
+      go_again();
+    else
+      wish = press_next();
     return true;
   }
   if (character == '.' || (lecture_ && (character == 'b' || character == 'B'))) return black_ = true;
-  if (lecture_ && letters && (character == 'w' || character == 'W')) return what_if_ ? end_what_if() : begin_what_if(), true;
+  if (lecture_ && letters && (character == 'w' || character == 'W'))
+    return what_if_ ? end_what_if() : begin_what_if(), true;
   // Votes and answers wait with the lesson.
   if (what_if_ && (character < 'A' || digit_with_shift(character) != 0)) return false;
   if (const int number = digit_with_shift(character); number != 0 && lecture_ && question_.asked().open)
-    return question_.vote(static_cast<size_t>(number - 1), false), true;
+    return question_.asked().vote(static_cast<size_t>(number - 1), false), true;
   if (character >= '0' && character <= '9') {
-    if (question_.is_typing()) question_.type_digit(character - '0');
-    else choose(question_.asked().option_of(character));
+    if (question_.asked().is_typing())
+      question_.asked().type_digit(character - '0');
+    else
+      choose(question_.asked().option_of(character));
     return true;
   }
   if (!letters) return false;
@@ -212,17 +217,22 @@ bool LessonScreen::take_character(unsigned character, bool shift, bool letters, 
       if (play_->place() != LessonPlace::end) go_on();
       return true;
     case 'p':
-    case 'P': return go_back(), true;
+    case 'P':
+      return go_back(), true;
     case 'j':
-    case 'J': wish = Wish::lab; return true;
+    case 'J':
+      wish = Wish::lab;
+      return true;
     case 'q':
-    case 'Q': return set_lecture(!lecture_), true;
+    case 'Q':
+      return set_lecture(!lecture_), true;
     case 'k':
     case 'K':
       if (!lecture_) return false;
       wish = Wish::code;
       return true;
-    default: return false;
+    default:
+      return false;
   }
 }
 
@@ -234,13 +244,24 @@ LessonScreen::Wish LessonScreen::press_next() {
 
 LessonScreen::Wish LessonScreen::take_press(FootPress press) {
   switch (press) {
-    case FootPress::none: break;
-    case FootPress::next: return press_next();
-    case FootPress::back: go_back(); break;
-    case FootPress::again: go_again(); break;
-    case FootPress::code: return Wish::code;
-    case FootPress::exit: set_lecture(false); break;
-    case FootPress::what_if: begin_what_if(); break;
+    case FootPress::none:
+      break;
+    case FootPress::next:
+      return press_next();
+    case FootPress::back:
+      go_back();
+      break;
+    case FootPress::again:
+      go_again();
+      break;
+    case FootPress::code:
+      return Wish::code;
+    case FootPress::exit:
+      set_lecture(false);
+      break;
+    case FootPress::what_if:
+      begin_what_if();
+      break;
   }
   return Wish::none;
 }
@@ -274,7 +295,8 @@ LessonScreen::Wish LessonScreen::draw_side(Context& context, const Rect& area, c
     follow(task_.use(*play_, pressed));
   } else if (told_.place == LessonPlace::end) {
     const std::vector<Offer> offers = lesson_offers(state());
-    if (const std::optional<size_t> pressed = draw_offers(context, area, look, offers)) return take_offer(context, offers[*pressed].kind);
+    if (const std::optional<size_t> pressed = draw_offers(context, area, look, offers))
+      return take_offer(context, offers[*pressed].kind);
   } else if (const std::optional<size_t> option = draw_options(context, area, look, question_.asked())) {
     choose(*option);
   }
@@ -284,8 +306,10 @@ LessonScreen::Wish LessonScreen::draw_side(Context& context, const Rect& area, c
 void LessonScreen::draw_traitor_task(Context& context, const Rect& body, LessonLook& look) {
   const TraitorLayout layout = lay_out_traitor_task(look.form, body);
   const FocusStyle focus{.focus = {.view = StepView::certificates}, .verdict = false};
-  if (has_focus_view(seen(), focus.focus)) draw_focused_picture(context, layout.picture, 0, focus, look);
-  else draw_lesson_stage(context, layout.picture, look);
+  if (has_focus_view(seen(), focus.focus))
+    draw_focused_picture(context, layout.picture, 0, focus, look);
+  else
+    draw_lesson_stage(context, layout.picture, look);
   look.scrolling = body;
   const TraitorMoves moves = draw_traitor_tools(context, layout.tools, look, task_.tools());
   if (!look.rests) return;  // The tray shows a moment that the run is about to leave.
@@ -294,7 +318,8 @@ void LessonScreen::draw_traitor_task(Context& context, const Rect& body, LessonL
   follow(task_.use(*play_, moves.free_act));
 }
 
-LessonScreen::Wish LessonScreen::draw_bare_comparison(Context& context, const Rect& view, TopBarView& bar, const std::string& next_title) {
+LessonScreen::Wish LessonScreen::draw_bare_comparison(Context& context, const Rect& view, TopBarView& bar,
+                                                      const std::string& next_title) {
   const ShownLesson lesson = state();
   const LessonForm form = lecture_ ? LessonForm::lecture : LessonForm::phone;
   LessonLook left = lesson_look(lesson, form, bare_comparison_sizes(form));
@@ -303,21 +328,29 @@ LessonScreen::Wish LessonScreen::draw_bare_comparison(Context& context, const Re
   Asked& asked = question_.asked();
   const JudgedAnswer& answer = question_.judged();
   const bool asks = asked.open && !asked.words.empty();
-  BareComparison shown{asks ? asked.words : lesson_heading(lesson), lesson_sentence(lesson), names_of_sides(), {&left, &right}, foot(next_title)};
+  BareComparison shown{asks ? asked.words : lesson_heading(lesson),
+                       lesson_sentence(lesson),
+                       names_of_sides(),
+                       {&left, &right},
+                       foot(next_title)};
   if (!told_.values.empty()) append_item(shown.caption, " ", told_.values);
   if (lesson_side_height(lesson, left, view) > 0) shown.asked = &asked;
   if (left.rests && !lecture_ && !answer.words.empty()) {
     shown.verdict = [&](ImVec2 at) { draw_judged_answer(context, at, answer, form); };
-    if (!answer.right && !answer.because.empty()) shown.because = concat("**", answer.words, "?** ", answer.because);
+    if (!answer.right && !answer.because.empty())
+      shown.because = concat("**", answer.words, "?** ", answer.because);
   }
   const BarePress press = ui::draw_bare_comparison(context, view, shown, terms_);
   if (press.option) choose(*press.option);
   Wish wish = take_press(press.foot);
-  if (form == LessonForm::phone && draw_lesson_bar(context, press.bar, play_->lesson().track, bar) == BarPress::lab) wish = Wish::lab;
+  if (form == LessonForm::phone &&
+      draw_lesson_bar(context, press.bar, play_->lesson().track, bar) == BarPress::lab)
+    wish = Wish::lab;
   return wish;
 }
 
-LessonScreen::Wish LessonScreen::draw(Context& outer, const Rect& view, TopBarView& bar, const std::string& next_title) {
+LessonScreen::Wish LessonScreen::draw(Context& outer, const Rect& view, TopBarView& bar,
+                                      const std::string& next_title) {
   exports_packages_ = can_share(outer, ShareKind::lms_package);
   Frame timed = outer.frame;
   timed.now_s = now_s_;
@@ -329,14 +362,18 @@ LessonScreen::Wish LessonScreen::draw(Context& outer, const Rect& view, TopBarVi
     return Wish::none;
   }
   if (what_if_) {
-    if (what_if_->draw(context, view)) end_what_if();
-    else scrolling_ = what_if_->scrolling();
+    if (what_if_->draw(context, view))
+      end_what_if();
+    else
+      scrolling_ = what_if_->scrolling();
     return Wish::none;
   }
   const ShownLesson lesson = state();
   const LessonForm form = form_of(view.width() / scale(), view.height() / scale(), lecture_);
-  const bool has_own_layout = lesson.is_at(LessonPlace::last_question) || lesson.is_at(LessonPlace::task) || lesson.is_at(LessonPlace::end);
-  if (playhead_.beside() != nullptr && !has_own_layout && (form == LessonForm::lecture || form == LessonForm::phone))
+  const bool has_own_layout = lesson.is_at(LessonPlace::last_question) || lesson.is_at(LessonPlace::task) ||
+                              lesson.is_at(LessonPlace::end);
+  if (playhead_.beside() != nullptr && !has_own_layout &&
+      (form == LessonForm::lecture || form == LessonForm::phone))
     return draw_bare_comparison(context, view, bar, next_title);
 
   LessonLook look = look_in(form);
@@ -347,7 +384,9 @@ LessonScreen::Wish LessonScreen::draw(Context& outer, const Rect& view, TopBarVi
   scrolling_ = look.scrolling;
   // What is pressed may change the run that this frame is drawn from: presses come after the picture.
   Wish wish = layout.side.width() > 0 ? draw_side(context, layout.side, look) : Wish::none;
-  if (const Wish asked = take_press(draw_foot(context, layout.foot, look, foot(next_title))); asked != Wish::none) wish = asked;
+  if (const Wish asked = take_press(draw_foot(context, layout.foot, look, foot(next_title)));
+      asked != Wish::none)
+    wish = asked;
   draw_terms(context, view, look, terms_);
   if (!lesson.lecture) {
     const BarPress pressed = draw_lesson_bar(context, layout.bar, play_->lesson().track, bar);

@@ -162,7 +162,7 @@ std::vector<std::string> network_headings(const Frame& frame) {
 void draw_stage(Context& context, const Rect& area, const StageStyle& style) {
   ServerId& eyes = context.selection.eyes;
   if (server_of(context.frame.observation, eyes) == nullptr) eyes = 0;
-  ClusterStyle cluster{.top_margin = kStageHeading};
+  ClusterStyle cluster{.top_margin = style.has_heading ? kStageHeading : 0};
   if (style.is_step_by_step) {
     cluster.timers = style.shows_election ? ClusterStyle::Timers::election : ClusterStyle::Timers::none;
     cluster.heartbeats = style.shows_election || style.tells_heartbeat;
@@ -179,7 +179,8 @@ void draw_stage(Context& context, const Rect& area, const StageStyle& style) {
   }
   cluster.quorum_marks = style.quorum_marks;
   cluster.explains_progress = style.explains_progress;
-  draw_stage_heading(context, {area.min, {area.max.x, area.min.y + px(kStageHeading)}}, style);
+  if (style.has_heading)
+    draw_stage_heading(context, {area.min, {area.max.x, area.min.y + px(kStageHeading)}}, style);
   if (eyes == 0) return void(draw_cluster(context, area, cluster));
   const Observation known = as_seen_by(context.frame.observation, context.frame.timeline, eyes);
   const Timeline colours = colours_only(context.frame.timeline);

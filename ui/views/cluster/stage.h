@@ -23,7 +23,8 @@ struct StageStyle {
   std::string_view name = {};  ///< The run's name in a comparison. It replaces the network's description.
   float heading_right = 0;     ///< Where the heading ends if the caller draws the rest of the row; else 0.
   bool quorum_marks = false;   ///< Shows who is quorum-connected even while no link is cut.
-  bool explains_progress = false;          ///< Marks what the Progress tool says.
+  bool explains_progress = false;  ///< Marks what the Progress tool says.
+  bool has_heading = true;
   bool is_step_by_step = false;            ///< Uses larger type, and leaves out timers and heartbeats.
   bool shows_election = false;             ///< Keeps the timers and heartbeats of a step-by-step view.
   bool tells_heartbeat = false;            ///< Keeps its heartbeats, and labels those of the current event.

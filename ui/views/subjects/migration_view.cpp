@@ -59,14 +59,19 @@ void draw_migration(Context& context, const Rect& area, const LogMigration& migr
                    mix(ink.bg0, ink.accent, 0.3f), ink.text2, line_width(1.5f));
     if (piece.done != old.done) draw_change_mark(box, share);
     const std::string entries = capital(entry_range_text(piece.from, piece.to - piece.from));
-    const bool fits = text_width(Font::regular, size, entries) <= box.width() - px(12);
-    elided_text({x + px(8), box.middle().y}, Font::regular, size, ink.text,
-                fits ? entries : entries.substr(entries.find(' ') + 1), box.width() - px(12));
+    const auto draw_fitting = [&](ImVec2 at, float text_size, ImU32 colour, float room,
+                                  std::initializer_list<std::string> wordings) {
+      const auto* fitting = std::find_if(wordings.begin(), wordings.end(), [&](const std::string& one) {
+        return text_width(Font::regular, text_size, one) <= room;
+      });
+      if (fitting != wordings.end()) text(at, Font::regular, text_size, colour, *fitting);
+    };
+    draw_fitting({x + px(8), box.middle().y}, size, ink.text, box.width() - px(12),
+                 {entries, entries.substr(entries.find(' ') + 1)});
     const CatchUpPiece& shown = share < 0.5f ? old : piece;
-    const bool is_brief =
-        text_width(Font::regular, small, piece_state(seen, {1, 1, shown.donor}, false)) > box.width();
-    elided_text({x, box.max.y + line / 2}, Font::regular, small, ink.body, piece_state(seen, shown, is_brief),
-                box.width());
+    draw_fitting({x, box.max.y + line / 2}, small, ink.body, box.width(),
+                 {piece_state(seen, shown, false), piece_state(seen, shown, true),
+                  shown.donor != 0 ? server_name(seen, shown.donor) : ""});
     append_item(words, "; ", entries, ". ", piece_state(seen, piece, false));
   }
   context.semantics.add(concat("migration ", migration.server), SemanticRole::text, title, words, area);

@@ -19,19 +19,20 @@ constexpr float kTableRowPitch = 2.5f, kTableHeadingPitch = 1.5f, kTableLogPitch
                 kMinTableLogPitch = 2.7f, kTableColumnGap = 1;
 constexpr float kMinTableText = 11;
 
-float table_heading_size(float size) {
-  return std::max(kMinTableText, std::round(size * 0.78f));
+float table_heading_size(const PictureTable& table, float size) {
+  return std::max(kMinTableText, std::round(size * (table.is_narrow ? 0.9f : 0.78f)));
 }
 
 /// Returns the least width of each column, with the gap after it. An empty column has none.
 std::vector<float> table_column_widths(const PictureTable& table, float size) {
-  constexpr float kMinLogColumns = 3;
+  const float min_log_columns = table.is_narrow ? 1.6f : 3;
   std::vector<float> widths;
   for (const PictureTable::Column& column : table.columns) {
-    float width = column.is_log ? px(size * kTableLogPitch * kMinLogColumns) : 0;
+    float width = column.is_log ? px(size * kTableLogPitch * min_log_columns) : 0;
     for (const PictureTable::Row& row : table.rows)
       width = std::max(width, picture_line_width(row.cells[widths.size()], size));
-    const float heading = std::ceil(text_width(Font::regular, table_heading_size(size), column.heading));
+    const float heading =
+        std::ceil(text_width(Font::regular, table_heading_size(table, size), column.heading));
     widths.push_back(width > 0 ? std::max(width, heading) + px(size * kTableColumnGap) : 0);
   }
   return widths;
@@ -44,7 +45,7 @@ float total_of(const std::vector<float>& widths) {
 /// Returns widths that fill `room`, and lowers `size` if it must. The log gets the spare room.
 std::vector<float> fit_table_columns(const PictureTable& table, float room, float& size) {
   constexpr uint8_t kMaxOmissionRank = 2;
-  const float min_size_of_all = std::max(kMinTableText, std::round(size * 0.9f));
+  const float min_size_of_all = table.is_narrow ? size : std::max(kMinTableText, std::round(size * 0.9f));
   std::vector<float> widths;
   for (;; --size) {
     widths = table_column_widths(table, size);
@@ -86,7 +87,7 @@ void draw_table_logs(Context& context, const Rect& area, const PictureTable& tab
   style.cell_height = size * 1.8f;
   style.cell.shows_overwritten = false;
   style.header = (area.height() - row_height * static_cast<float>(logs.servers.size())) / scale();
-  style.index_size = table_heading_size(size);
+  style.index_size = table_heading_size(table, size);
   style.columns = std::clamp(
       static_cast<uint32_t>(area.width() /
                             px(size * (accepts_whole_logs(logs) ? kMinTableLogPitch : kTableLogPitch))),
@@ -148,7 +149,7 @@ void draw_picture_table(Context& context, const Rect& area, const PictureTable& 
                       logs, size, row_height, change);
       continue;
     }
-    text({x, (area.min.y + top) / 2}, Font::regular, table_heading_size(size), ink.text2,
+    text({x, (area.min.y + top) / 2}, Font::regular, table_heading_size(table, size), ink.text2,
          table.columns[i].heading);
     for (size_t position = 0; position < table.rows.size(); ++position) {
       const PictureTable::Row& row = table.rows[position];

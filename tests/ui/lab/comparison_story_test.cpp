@@ -1,0 +1,118 @@
+// A comparison's story, a class's vote and a lesson from a story, as a lecturer uses them.
+#include <doctest/doctest.h>
+
+#include <string>
+#include <vector>
+
+#include "tests/ui/lab/lab_user.h"
+#include "ui/screens/lab/demonstrations.h"
+
+namespace paxoscope::ui::subjects_test {
+
+/// Presses the clicker until the closing sentence shows, and returns how often.
+size_t click_to_closing(Lab& lab) {
+  size_t presses = 0;
+  for (; lab.check_layout(), lab.find("How the sides end") == nullptr; ++presses) {
+    REQUIRE(presses < 40);
+    press_key(lab, ImGuiKey_PageDown);
+  }
+  return presses;
+}
+
+TEST_CASE("comparison: each ready-made one is one click from the start, and a few more from its end") {
+  for (const ImVec2 size : {ImVec2{1440, 900}, ImVec2{1280, 720}, ImVec2{390, 844}}) {
+    for (const ReadyMadeComparison& comparison : ready_made_comparisons()) {
+      INFO(std::string(comparison.id), " at ", size.x);
+      Lab lab(static_cast<int>(size.x), static_cast<int>(size.y));
+      if (size.x == 1280) lab.press("Lecture mode");
+      lab.press(comparison.title);
+      const uint64_t opening = lab.app.run()->event();
+      const size_t presses = click_to_closing(lab);
+      CHECK(presses >= 3);
+      CHECK(presses <= 13);
+      for (size_t i = 0; i < presses; ++i) press_key(lab, ImGuiKey_PageUp);
+      CHECK(lab.app.run()->event() == opening);
+    }
+  }
+}
+
+TEST_CASE(
+    "comparison: Compare leads from an experiment to its story, in which an action reaches both sides") {
+  Lab lab;
+  lab.act_on("Crash", "A");
+  lab.change(cmd::CompareWith{{"raft"}});
+  CHECK(lab.find("Left: OmniPaxos: Server A crashes.") != nullptr);
+  click_to_closing(lab);
+  CHECK(lab.value("How the sides end").find("takes over; Raft") != std::string::npos);
+  lab.change(cmd::Perform{required(parse_action("restart A"))});
+  CHECK(lab.app.run()->beside()->world().host(1)->status == ServerStatus::up);
+  CHECK(lab.find("How the sides end") == nullptr);
+  lab.press("View: Everything");
+  lab.choose("Step-by-step views");
+  click_to_closing(lab);
+}
+
+TEST_CASE("comparison: a script for the other protocol causes no warning, and Undo returns to it") {
+  Shown shown("quorum-loss", 0, 1440);
+  shown.app.lab_screen().apply(cmd::CompareWith{{"raft-prevote"}});
+  shown.settle();
+  CHECK(shown.app.lab_view());
+  CHECK(shown.app.semantics().text().find("Warning") == std::string::npos);
+  shown.app.lab_screen().apply(cmd::Undo{});
+  CHECK(shown.app.run()->beside() == nullptr);
+}
+
+TEST_CASE("vote: the tally stays from the question until the step after its answer") {
+  Lab lab;
+  for (const char* label : {"Lecture mode", "Crash the leader"}) lab.press(label);
+  lab.type('k');
+  type_text(lab, "1121!");
+  REQUIRE(lab.find("What will become of the entry z=3?") != nullptr);
+  lab.check_layout();
+  CHECK(lab.value("Votes for It is decided") == "2");
+  CHECK_FALSE(lab.find_ending("more steps"));
+  while (lab.value("Answer: It is decided") != "correct") {
+    REQUIRE(lab.find("Answer: It is decided") != nullptr);
+    lab.press("Next");
+    lab.check_layout();
+  }
+  CHECK(lab.value("Answer: It is decided") == "correct");
+  CHECK(lab.value("Votes for Another entry takes its place") == "1");
+  lab.press("Next");
+  CHECK(lab.find("Answer: It is decided") == nullptr);
+}
+
+TEST_CASE("vote: a comparison asks which side recovers, and an action ends the vote") {
+  Lab lab;
+  for (const char* label : {"Lecture mode", "Quorum loss", "Ask the class"}) lab.press(label);
+  click_to_closing(lab);
+  CHECK(lab.value("Answer: Only OmniPaxos") == "correct");
+  lab.press("Heal");
+  CHECK(lab.find("Answer: Only OmniPaxos") == nullptr);
+}
+
+TEST_CASE("vote: a lesson keeps the tally until an answer that is two steps later") {
+  Shown shown("cloudflare-outage", 0, 1280);
+  shown.app.open(required(Run::create(shown.app.run()->scenario(), {})));
+  shown.settle();
+  shown.type('q');
+  REQUIRE(shown.app.lesson_screen().go_to(2));
+  shown.settle();
+  type_text(shown, "33");
+  for (int press = 0; press < 2; ++press) press_key(shown, ImGuiKey_PageDown);
+  CHECK(shown.value("Answer: Only OmniPaxos") == "correct");
+  CHECK(shown.value("Votes for Only OmniPaxos") == "2");
+}
+
+TEST_CASE("story lesson: one click makes a step of each, and another one adds a vote") {
+  Lab lab(1440, 900);
+  for (const char* label : {"Crash the leader", "Make a lesson of this story"}) lab.press(label);
+  for (const char* label : {"Step 3", "Step 4"}) lab.press(label);
+  CHECK(lab.value("Title of step 4") == "Server A crashes");
+  lab.press("Ask the class");
+  CHECK(lab.value("Question") == "What will become of the entry z=3?");
+  lab.press("Try it");
+  CHECK(lab.says("Step 1 of"));
+}
+
+}  // namespace paxoscope::ui::subjects_test

@@ -1,0 +1,131 @@
+#include "ui/screens/lab/decision_strip.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "base/text.h"
+#include "scenarios/analysis/availability/verdict_text.h"
+#include "scenarios/analysis/causes/leader_history.h"
+#include "ui/kit/widgets.h"
+#include "view/named_text.h"
+
+namespace paxoscope::ui {
+namespace {
+
+class DecisionStripPainter {
+ public:
+  DecisionStripPainter(Context& context, const Rect& area, const DecisionStrip& strip)
+      : context_(context),
+        area_(area),
+        strip_(strip),
+        size_(phone() ? 12 : 16),
+        pitch_(std::floor(area.height() / 3)) {
+    for (const DecisionStrip::Lane& lane : strip.lanes)
+      left_ = std::max(left_, text_width(Font::regular, size_, lane.name) + px(12));
+    left_ = area.min.x + std::min(left_, area.width() * 0.4f);
+  }
+
+  void draw() {
+    for (const size_t side : {0U, 1U}) draw_lane(side);
+    const float bottom = area_.min.y + 2 * pitch_ + px(2), middle = bottom + pitch_ / 2;
+    for (const TimeUs time_us : strip_.actions)
+      canvas().AddRectFilled({x_of(time_us) - px(1), area_.min.y}, {x_of(time_us) + px(1), bottom},
+                             ink.danger);
+    const float now_x = x_of(strip_.now_us);
+    canvas().AddRectFilled({now_x - px(1), area_.min.y}, {now_x + px(1), bottom}, ink.accent);
+    const TimeUs since_us = strip_.actions.empty() ? 0 : strip_.now_us - strip_.actions.back();
+    const std::string now = since_us > 0 ? concat("Now: ", rounded_seconds(since_us), " later") : "Now";
+    // The action's label ends at its line, so that the present can follow closely.
+    const float now_width = text_width(Font::semibold, size_, now);
+    float end = area_.min.x;
+    if (!strip_.actions.empty()) {
+      const float room = area_.width() - now_width - px(16),
+                  width = std::min(text_width(Font::regular, size_, strip_.last_action), room);
+      end = std::clamp(x_of(strip_.actions.back()), area_.min.x + width, area_.min.x + room);
+      elided_text({end - width, middle}, Font::regular, size_, ink.danger, strip_.last_action, width + 1);
+    }
+    text({std::clamp(now_x - now_width / 2, end + px(12), std::max(area_.max.x - now_width, end + px(12))),
+          middle},
+         Font::semibold, size_, ink.accent, now);
+  }
+
+ private:
+  [[nodiscard]] float x_of(TimeUs time_us) const {
+    const auto length = static_cast<float>(std::max<TimeUs>(strip_.to_us - strip_.from_us, 1));
+    return std::round(left_ +
+                      (area_.max.x - left_) *
+                          std::clamp(static_cast<float>(time_us - strip_.from_us) / length, 0.0f, 1.0f));
+  }
+
+  void draw_lane(size_t side) {
+    const DecisionStrip::Lane& lane = strip_.lanes[side];
+    const float top = area_.min.y + pitch_ * static_cast<float>(side);
+    const Rect bar{{left_, top + px(2)}, {area_.max.x, top + pitch_ - px(2)}};
+    elided_text({area_.min.x, bar.middle().y}, Font::regular, size_, ink.text2, lane.name,
+                left_ - area_.min.x - px(8));
+    canvas().AddRectFilled(bar.min, bar.max, ink.bg2, px(3));
+    std::string words;
+    for (const DecisionStrip::Span& span : lane.spans) {
+      if (span.to_us <= strip_.from_us) continue;
+      const Rect part{{x_of(span.from_us), bar.min.y}, {x_of(span.to_us), bar.max.y}};
+      const EpochColours colours = colours_of(span.epoch, *lane.timeline);
+      canvas().AddRectFilled(part.min, part.max,
+                             span.leader != 0 ? colours.fill : mix(ink.bg0, ink.danger, 0.3f));
+      const std::string label = span.leader != 0
+                                    ? server_name(context_.frame.observation, span.leader) + " can decide"
+                                    : "nothing is decided";
+      // The label keeps clear of the actions' lines.
+      Rect free = part;
+      for (const TimeUs time_us : strip_.actions)
+        if (const float x = x_of(time_us); x > free.min.x && x < free.max.x)
+          (x < free.middle().x ? free.min.x : free.max.x) = x;
+      if (text_width(Font::regular, size_, label) + px(8) <= free.width())
+        text(canvas(), free.middle(), Align::centre, Font::regular, size_,
+             span.leader != 0 ? colours.text : ink.text, label);
+      append_item(words, "; ", label, " until ", rounded_seconds(span.to_us));
+    }
+    // The steps are notches, because dots would cover the labels.
+    for (const TimeUs time_us : lane.steps)
+      canvas().AddRectFilled({x_of(time_us) - px(1), bar.max.y - px(4)}, {x_of(time_us) + px(1), bar.max.y},
+                             ink.text);
+    context_.semantics.add(concat("decisions ", side), SemanticRole::text, "Decisions in " + lane.name, words,
+                           bar);
+  }
+
+  Context& context_;
+  Rect area_;
+  const DecisionStrip& strip_;
+  float size_;
+  float pitch_;
+  float left_ = 0;
+};
+
+}  // namespace
+
+std::vector<DecisionStrip::Span> deciding_spans(const Run& side, TimeUs now_us) {
+  LeaderHistory history(side.simulation());
+  std::vector<DecisionStrip::Span> spans = {{}};
+  const auto end_with_gap = [&](TimeUs end_us, TimeUs gap_us) {
+    if (spans.back().leader != 0 && gap_us > 0) {
+      spans.back().to_us = std::max(end_us - gap_us, spans.back().from_us);
+      spans.push_back({spans.back().to_us});
+    }
+    spans.back().to_us = end_us;
+  };
+  const LeaderChange* last = nullptr;
+  for (const LeaderChange& change : history.changes()) {
+    if (change.elected_event > side.event()) break;
+    end_with_gap(change.elected_us, change.gap_us);
+    spans.push_back({change.elected_us, 0, change.leader, change.epoch});
+    last = &change;
+  }
+  end_with_gap(side.simulation().now_us(), last != nullptr ? history.open_gap_us(*last, side.event()) : 0);
+  spans.back().to_us = now_us;
+  return spans;
+}
+
+void draw_decision_strip(Context& context, const Rect& area, const DecisionStrip& strip) {
+  DecisionStripPainter(context, area, strip).draw();
+}
+
+}  // namespace paxoscope::ui
