@@ -62,6 +62,27 @@ by_hand() {
   desktop "$1" "$2" "${presses[@]}"
 }
 
+# animation FILE LABEL…: the motion after each press from the lab's start, with a pause for reading the step.
+animation() {
+  wanted "$1" || return 0
+  local presses=() frames=() stills=0 label frame
+  for label in "Show: Lab" "${@:2}"; do presses+=(--press "$label"); done
+  mkdir "$scratch/film"
+  "$PAXOSCOPE_BUILD/paxoscope-desktop" --size 1280x720 --theme dark "${presses[@]}" --film "$scratch/film"
+  # Without the bars, and smaller, all frames fit into ImageMagick's default limit on memory.
+  mogrify -crop 1280x576+0+92 +repage -resize 75% "$scratch"/film/*.png
+  for frame in "$scratch"/film/*.png; do
+    # The first two stills are the home screen and the lab's start.
+    if [[ $frame == *-still.png ]]; then
+      ((++stills <= 2)) || frames+=(-delay 300 "$frame")
+    elif ((stills > 2)); then
+      frames+=(-delay 8 "$frame")
+    fi
+  done
+  convert "$scratch"/film/*-still.png -append +dither -colors 96 -unique-colors "$scratch/palette.png"
+  convert "${frames[@]}" -strip +dither -remap "$scratch/palette.png" -layers Optimize "ui/pictures/$1"
+}
+
 # browser FILE SCRIPT ARGUMENT…: a screenshot that needs the page itself.
 browser() {
   wanted "$1" || return 0
@@ -71,9 +92,7 @@ browser() {
 
 "$PAXOSCOPE_BUILD/paxoscope" run raft-quorum-loss --trace "$scratch/run.jsonl" --trace-format live >/dev/null
 
-# The journal partitions A and B from the others, and proposes a write on each side.
-journal=ODAgcGFydGl0aW9uIEEsQnxDLEQsRQo4MSBwcm9wb3NlIEEgeD0xCjE1NCBwcm9wb3NlIEQgeT0yCg
-desktop partition.png "#v1/lab/omnipaxos?seed=1&at=173&view=logs&d=$journal" --size 1280x720
+animation story.gif "Cut off the leader while it has a write" Next Next Next Next Next Next
 lab main.png quorum-loss 4 --press State
 lab futures.png cancelled 5 --press "More tools" --press Futures
 lab reconfiguration.png replace-one 4
