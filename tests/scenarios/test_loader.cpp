@@ -244,6 +244,7 @@ TEST_SUITE("loader") {
       size_t told = 0;
       for (const ScenarioStep& step : scenario->steps) told += step.title.empty() ? 0 : 1;
       if (scenario->id == "empty-lab" || scenario->id == "lab") CHECK(scenario->steps.empty());
+      else if (scenario->id.starts_with("compare-")) CHECK((told == 0 && scenario->right));  // Its story tells it.
       else CHECK_MESSAGE((told >= 3 && (told <= 8 || scenario->lesson)), scenario->id);
       CHECK_MESSAGE((!scenario->summary.empty() || scenario->lesson), scenario->id);  // a lesson has its steps
       CHECK(!scenario->expectations.empty());

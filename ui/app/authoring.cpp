@@ -40,7 +40,9 @@ Result<void> Authoring::edit_lab_run() {
     if (!lesson)
       return fail(concat("This story cannot be made into a lesson: ", lesson.error().text,
                          ". In Everything, you can choose the steps yourself."));
-    return edit_scenario(*lesson, {.protocol = {}, .seed = lesson->seed, .switches_off = {}});
+    return edit_scenario(*lesson, {.protocol = {}, .seed = lesson->seed, .switches_off = {}}).map([&] {
+      runs_.keep_lab_run();
+    });
   }
   auto copy = runs_.lab().copy_for_author();
   if (!copy) return fail(copy.error().text);

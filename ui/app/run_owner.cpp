@@ -55,15 +55,15 @@ void RunOwner::start_lesson(std::unique_ptr<LessonPlay> play, bool is_draft) {
 void RunOwner::start_editing(std::unique_ptr<Run> run, std::optional<Draft> draft) {
   lab_.end_borrowing(false);  // A preview of the draft will replace the lesson whose run the lab may have.
   end_draft_preview();
+  keeps_lab_run_ = false;
   editor_.start(std::move(run));
   if (draft) editor_.resume(std::move(*draft));
 }
 
 void RunOwner::move_editor_run_to_lab() {
   PAXO_ASSERT(is_editing());
-  // A story's lesson is a run of its own, so the lab keeps the experiment.
   std::unique_ptr<Run> run = editor_.finish();
-  if (!tells_story(run->scenario()) || lab_.player().empty()) lab_.show_copy(std::move(run));
+  if (!keeps_lab_run_ || lab_.player().empty()) lab_.show_copy(std::move(run));
   end_draft_preview();
 }
 

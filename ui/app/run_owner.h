@@ -56,6 +56,8 @@ class RunOwner {
   void start_lesson(std::unique_ptr<LessonPlay> play, bool is_draft);
   /// Gives the editor `run`, with `draft` or else with the run's own steps.
   void start_editing(std::unique_ptr<Run> run, std::optional<Draft> draft);
+  /// Notes that the editor's lesson was just made from the story of the lab's run, which the lab then keeps.
+  void keep_lab_run() { keeps_lab_run_ = true; }
   /// Closes the editor, and moves its run to the lab.
   void move_editor_run_to_lab();
   /// Closes the editor, and leaves the lab as it is. The draft remains in My work.
@@ -69,6 +71,7 @@ class RunOwner {
   LabScreen lab_;
   AuthorHost editor_;
   ScreenId holder_ = ScreenId::lab;
+  bool keeps_lab_run_ = false;
 };
 
 }  // namespace paxoscope::ui

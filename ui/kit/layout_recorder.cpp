@@ -57,7 +57,8 @@ void register_arrowhead(const Rect& rect) {
 }
 
 void register_server(ImVec2 centre, float radius) {
-  if (is_recording())
+  // One that has partly scrolled out of sight is under whatever follows its view.
+  if (is_recording() && centre.y + radius <= ImGui::GetBackgroundDrawList()->GetClipRectMax().y)
     active_recorder->boxes.push_back({LayoutBox::Kind::server, around(centre, radius, radius), "a server"});
 }
 

@@ -18,7 +18,7 @@ std::string outage_text(TimeUs time_us) {
   return format_metric(MetricDefinition::Unit::duration, time_us);
 }
 
-/// Says what becomes of one side, without its name: "is down for 0.26 s until A takes over".
+/// Says what becomes of one side, without its name: "has no downtime and keeps its leader".
 std::string outcome_clause(const Run& side, const RunMetrics& metrics) {
   if (metrics.outcome == RunOutcome::stuck) return concat("is ", kStillDown);
   LeaderHistory history(side.simulation());
@@ -31,20 +31,26 @@ std::string outcome_clause(const Run& side, const RunMetrics& metrics) {
     is_reconfigured = change.cause == LeaderChange::Cause::reconfiguration;
   }
   const char* at_most = metrics.leader_changes > 1 ? "up to " : "";
-  const std::string outage =
-      metrics.downtime_us > 0 ? concat("is down for ", at_most, outage_text(metrics.downtime_us))
-      : gap_us > 0 && metrics.leader_changes > 0
-          ? concat("keeps no request waiting, but cannot decide for ", at_most, outage_text(gap_us))
-          : "has no downtime";
+  std::string outage = "has no downtime";
+  if (metrics.downtime_us > 0) {
+    // Nothing but the end of the run limits the wait of a single request that is still open at rest.
+    const bool is_open = !metrics.has_clients &&
+                         metrics.downtime_us > side.simulation().state().downtime.downtime_us(side.now_us());
+    outage = concat(metrics.has_clients ? "keeps clients waiting for "
+                    : is_open           ? "leaves a request waiting for the last "
+                                        : "keeps a request waiting for ",
+                    is_open ? "" : at_most, outage_text(metrics.downtime_us), is_open ? " of the run" : "");
+  } else if (gap_us > 0 && metrics.leader_changes > 0) {
+    outage = concat("keeps no request waiting, but cannot decide for ", at_most, outage_text(gap_us));
+  }
   if (metrics.outcome == RunOutcome::unstable) return outage + " and keeps changing its leader";
-  if (metrics.leader_changes == 0)
-    return outage + (is_reconfigured && metrics.downtime_us > 0
-                         ? " while its new configuration holds an election, but keeps its leader"
-                         : " and keeps its leader");
   if (metrics.leader_changes > 1)
     return concat(outage, " and changes its leader ", metrics.leader_changes, " times");
-  return concat(outage, metrics.downtime_us > 0 || gap_us > 0 ? " until " : " although ",
-                server_name(side.names(), leader), " takes over");
+  if (metrics.leader_changes == 1)
+    return concat(outage, ", and ", server_name(side.names(), leader), " takes over");
+  return outage + (is_reconfigured && metrics.has_clients && metrics.downtime_us > 0
+                       ? " while its new configuration holds an election, but keeps its leader"
+                       : " and keeps its leader");
 }
 
 /// Returns the rule that keeps a side from recovering, as the end of a sentence. It may be empty.

@@ -59,8 +59,9 @@ class Predictor {
           return one->stage == Stage::majority_joined && one->epoch == elected->epoch;
         }))
       return std::nullopt;
-    Prediction prediction{
-        Prediction::Topic::leader, concat("Who will be elected ", phrases_.words.leader, " next?"), {}};
+    Prediction prediction{Prediction::Topic::leader,
+                          concat("If nobody acts, who will be elected ", phrases_.words.leader, " next?"),
+                          {}};
     const ServerId winner = elected != nullptr ? elected->server : 0;
     for (const ServerView& server : seen_.servers) {
       const size_t reserved = winner > server.id ? 1 : 0;
@@ -91,11 +92,15 @@ class Predictor {
       // An entry that one server loses may still be decided from another's log, also after a later action.
       const bool is_chosen = first_with(horizon_.past, {Stage::chosen}, command) != nullptr ||
                              first_with(horizon_.ahead, {Stage::chosen}, command) != nullptr;
-      const bool is_clear = decision != nullptr ? loss == nullptr : horizon_.reaches_rest && !is_chosen;
+      const bool is_clear =
+          decision != nullptr
+              ? loss == nullptr
+              : horizon_.reaches_rest && !is_chosen &&
+                    (loss != nullptr || first_with(horizon_.past, {Stage::entry_stuck}, command) == nullptr);
       if (!is_clear) continue;
       const Milestone* answer = decision != nullptr ? decision : loss;
       return Prediction{Prediction::Topic::entry,
-                        concat("What will become of the entry ", command, "?"),
+                        concat("If nobody acts, what becomes of the entry ", command, "?"),
                         {{concat("It is ", phrases_.words.final)},
                          {"Another entry takes its place"},
                          {"Neither: it waits"}},
@@ -121,15 +126,15 @@ class Predictor {
           command);
       if (!is_open || (ending != nullptr ? ending->stage > Stage::future_cancelled : !horizon_.reaches_rest))
         continue;
-      return Prediction{
-          Prediction::Topic::future,
-          concat("What will become of ", phrases_.name(proposal->server), "'s future for ", command, "?"),
-          {{"It resolves"}, {"It is cancelled"}, {"It stays pending"}},
-          ending == nullptr                         ? 2U
-          : ending->stage == Stage::future_resolved ? 0U
-                                                    : 1U,
-          ending != nullptr ? std::optional(ending->event) : std::nullopt,
-          command};
+      return Prediction{Prediction::Topic::future,
+                        concat("If nobody acts, what becomes of ", phrases_.name(proposal->server),
+                               "'s future for ", command, "?"),
+                        {{"It resolves"}, {"It is cancelled"}, {"It stays pending"}},
+                        ending == nullptr                         ? 2U
+                        : ending->stage == Stage::future_resolved ? 0U
+                                                                  : 1U,
+                        ending != nullptr ? std::optional(ending->event) : std::nullopt,
+                        command};
     }
     return std::nullopt;
   }

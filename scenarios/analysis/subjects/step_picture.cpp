@@ -33,13 +33,17 @@ PictureLine adoption_line(const SubjectMoment& moment) {
         (latest == nullptr || span.elected_event > latest->elected_event))
       latest = &span;
   if (latest == nullptr || catalogue.log_order == LogOrder::per_index) return {};
+  // While the next leader is being elected, the line would be taken for that one's.
+  if (std::any_of(seen.servers.begin(), seen.servers.end(),
+                  [&](const ServerView& one) { return one.epoch && supersedes(one.epoch, latest->epoch); }))
+    return {};
   const std::vector<ComparedLog> compared = compared_logs(
       moment.run.timeline(), catalogue, *moment.run.facts_at(latest->elected_event - 1), moment.facts,
       {.stage = Stage::leader_established,
        .server = latest->server,
        .epoch = latest->epoch,
        .event = latest->elected_event});
-  if (compared.empty()) return {};
+  if (compared.empty() || compared.front().length == 0) return {};
   PictureLine line = comparison_line(seen, compared);
   const ServerId best = compared.front().server;
   line.insert(line.begin(),

@@ -36,8 +36,8 @@ std::vector<ScenarioStep> timed_steps(const Run& run) {
       // for.
       if (!step.actions.empty() && step.when.kind != ConditionKind::none) ++timed.at_us;
       timed.at_us = std::clamp(timed.at_us, steps.empty() ? 0 : steps.back().at_us, run.end_us());
-      timed.actions = step.actions;
-      timed.side = step.side;
+      // What was done on an earlier right side gives way to the left side's actions.
+      if (step.side != Side::right && step.side != Side::only_right) timed.actions = step.actions;
       timed.title = step.title;
       timed.text = step.text;
       steps.push_back(std::move(timed));

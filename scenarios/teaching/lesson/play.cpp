@@ -212,6 +212,7 @@ const Emphasis* LessonPlay::emphasis() const {
 }
 
 bool LessonPlay::has_introduced(std::string_view protocol, size_t step) const {
+  if (lesson().tells_story) return true;
   for (size_t i = 0; i <= step && i < told_.size(); ++i) {
     const std::vector<std::string>& ids = told(i).picture.introduces;
     if (std::find(ids.begin(), ids.end(), protocol) != ids.end()) return true;

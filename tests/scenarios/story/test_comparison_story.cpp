@@ -90,11 +90,34 @@ void check_closing_sentence(Run& run) {
     const auto says = [&](const std::string& words) { return clause.find(words) != std::string::npos; };
     CHECK(says(kStillDown) == (metrics.outcome == RunOutcome::stuck));
     if (metrics.outcome == RunOutcome::stuck) continue;
-    CHECK(says("is down for") == (metrics.downtime_us > 0));
+    CHECK(says("waiting for") == (metrics.downtime_us > 0));
     if (metrics.downtime_us > 0)
       CHECK(says(format_metric(MetricDefinition::Unit::duration, metrics.downtime_us)));
     CHECK(says("keeps its leader") ==
           (metrics.leader_changes == 0 && metrics.outcome == RunOutcome::recovers));
+  }
+}
+
+/// Asks at the user's last action, and compares the key with what each side has done by rest.
+void check_prediction(Run& run, const ComparisonStory& story) {
+  if (run.journal().empty()) return;
+  const ComparedMoment rest{0, {run.event(), run.beside()->event()}};
+  run.seek(run.journal().back().after_event + 1);
+  const std::array<uint64_t, 2> asked = {run.event(), run.beside()->event()};
+  ComparisonOutcome outcome(run);
+  outcome.advance();
+  const std::optional<Prediction> prediction = predict(story, outcome, kNames);
+  run.seek_sides(rest);
+  if (!prediction) return;
+  for (const size_t side : {0U, 1U}) {
+    const std::vector<LeaderSpan>& leaders = side_of(run, side).timeline().leaders;
+    const bool holds = prediction->topic == Prediction::Topic::answering_sides
+                           ? outcome.metrics(side).outcome != RunOutcome::stuck
+                           : std::any_of(leaders.begin(), leaders.end(), [&](const LeaderSpan& span) {
+                               return span.has_followers && span.elected_event > asked[side];
+                             });
+    const std::string& key = prediction->options[prediction->right].words;
+    CHECK((key == "Both" || key == "Only " + kNames[side]) == holds);
   }
 }
 
@@ -129,6 +152,7 @@ TEST_CASE(
       }
     }
     check_closing_sentence(*run);
+    check_prediction(*run, story);
   }
 }
 
@@ -143,6 +167,12 @@ TEST_CASE("comparison story: a saved comparison plays both sides exactly, also t
     for (Run* one : {run.get(), saved.get()}) one->run_to_end();
     CHECK(saved->state_hash() == run->state_hash());
     CHECK(saved->beside()->state_hash() == run->beside()->state_hash());
+
+    const std::unique_ptr<Run> third =
+        required(Run::create(required(comparable_scenario(*saved, "vr-diskless")).value(),
+                             {.protocol = {}, .switches_off = {}, .right = RightSide{"vr-diskless"}}));
+    third->run_to_end();
+    CHECK(third->beside()->timeline().downs.at(0).from_us == third->timeline().downs.at(0).from_us);
   }
 }
 
@@ -225,7 +255,7 @@ TEST_CASE(
       for (const ToldStory::Step& step : required(tell_story(*run, run->end_us())).steps) {
         run->seek(step.event);
         expected.push_back(states_of(*run));
-        titles.push_back(step.headline);
+        titles.push_back(step.is_at_rest ? step.reason : step.headline);
       }
     }
     const std::unique_ptr<LessonPlay> play = required(LessonPlay::create(lesson, {"", seed, {}}));

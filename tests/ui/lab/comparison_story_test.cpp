@@ -52,6 +52,15 @@ TEST_CASE(
   click_to_closing(lab);
 }
 
+TEST_CASE("comparison: a request that waits for ever is not blamed on the election") {
+  Lab lab;
+  for (const char* action : {"partition A,B|C,D,E", "propose A z=3"})
+    lab.change(cmd::Perform{required(parse_action(action))});
+  lab.change(cmd::CompareWith{{"raft"}});
+  click_to_closing(lab);
+  CHECK(lab.value("How the sides end").find("leaves a request waiting for the last 59") != std::string::npos);
+}
+
 TEST_CASE("comparison: a script for the other protocol causes no warning, and Undo returns to it") {
   Shown shown("quorum-loss", 0, 1440);
   shown.app.lab_screen().apply(cmd::CompareWith{{"raft-prevote"}});
@@ -67,7 +76,7 @@ TEST_CASE("vote: the tally stays from the question until the step after its answ
   for (const char* label : {"Lecture mode", "Crash the leader"}) lab.press(label);
   lab.type('k');
   type_text(lab, "1121!");
-  REQUIRE(lab.find("What will become of the entry z=3?") != nullptr);
+  REQUIRE(lab.find("If nobody acts, what becomes of the entry z=3?") != nullptr);
   lab.check_layout();
   CHECK(lab.value("Votes for It is decided") == "2");
   CHECK_FALSE(lab.find_ending("more steps"));
@@ -110,9 +119,12 @@ TEST_CASE("story lesson: one click makes a step of each, and another one adds a 
   for (const char* label : {"Step 3", "Step 4"}) lab.press(label);
   CHECK(lab.value("Title of step 4") == "Server A crashes");
   lab.press("Ask the class");
-  CHECK(lab.value("Question") == "What will become of the entry z=3?");
-  lab.press("Try it");
-  CHECK(lab.says("Step 1 of"));
+  CHECK(lab.value("Question") == "If nobody acts, what becomes of the entry z=3?");
+  CHECK(lab.find("Mark as correct: answer 1")->state == 1);
+  for (const char* label : {"Crash", "Server B", "Step 4"}) lab.press(label);
+  CHECK(lab.find("Mark as correct: answer 1")->state == 0);
+  lab.press("Back to the lab");
+  CHECK(lab.headline() == "Server A crashes.");
 }
 
 }  // namespace paxoscope::ui::subjects_test

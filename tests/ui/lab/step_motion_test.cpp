@@ -63,9 +63,8 @@ TEST_CASE("motion: another press finishes it, and neither Back nor reduced motio
 
 TEST_CASE("motion: a lost message stays at its cut") {
   Lab lab;
-  lab.act_on("Partition", "A");
-  lab.press("Apply the partition");
-  lab.act_on("Propose", "A");
+  for (const char* label : {"Partition", "Server A", "Apply the partition", "Propose", "Server A"})
+    lab.press(label);
   CHECK(lab.value("Lost messages").starts_with("Accept from A to E; Accept from A to D"));
 }
 

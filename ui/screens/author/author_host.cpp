@@ -113,6 +113,8 @@ void AuthorHost::apply(const Command& command) {
   const auto* step = command_if<cmd::Step>(command);
   if (step != nullptr && (step->until.unit == StepUnit::decided || step->until.unit == StepUnit::leader))
     return run_to_next(step->until.unit);
+  // The answers of a story's questions were taken from the run as it was.
+  if (command_if<cmd::Perform>(command) != nullptr && tells_story(run_->scenario())) editor_.unmark_answers();
   if (const auto* own = std::get_if<PlayerCommand>(&command)) return player_.apply(*own, shell_);
   if (const auto* share = std::get_if<cmd::Share>(&command);
       share != nullptr && share->kind == ShareKind::scenario_file)

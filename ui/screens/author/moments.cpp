@@ -52,13 +52,11 @@ void draw_diamond(ImVec2 at, ImU32 colour) {
 
 }  // namespace
 
-CardRow::CardRow(const Rect& where, size_t count, std::optional<size_t> present) : row(where) {
+CardRow::CardRow(const Rect& where, size_t count, size_t present) : row(where) {
   const auto fit =
       static_cast<size_t>(std::max(2.0f, (row.width() + px(kMomentGap)) / px(kCard + kMomentGap)));
   first = count + 1 > fit ? count + 1 - fit : 0;
-  if (present)
-    first =
-        std::min(first, *present - std::min(*present, (fit - 1) / 2));  // Its neighbours can be chosen too.
+  first = std::min(first, present - std::min(present, (fit - 1) / 2));  // Its neighbours can be chosen too.
   last = std::min(count, first + fit - 1);
 }
 

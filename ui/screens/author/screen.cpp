@@ -73,16 +73,26 @@ void AuthorScreen::look_at(const Run& run) {
       longest = std::max(longest, server.log_length);
     seen_ = run.observe({longest > kMostEntries ? longest - kMostEntries + 1 : 1, kMostEntries});
     show_registers(seen_);
+    seen_right_ = run.beside() != nullptr ? std::optional(run.beside()->observe({1, 0})) : std::nullopt;
   }
   present_.reset();
-  for (size_t i = 0; i < draft_->cards.size(); ++i)
+  latest_ = 0;
+  for (size_t i = 0; i < draft_->cards.size(); ++i) {
     if (draft_->cards[i].event == run.event() && Draft::comes(draft_->cards[i], run)) present_ = i;
+    if (draft_->cards[i].event <= run.event()) latest_ = i;
+  }
 }
 
 void AuthorScreen::capture(const Run& run) {
   present_ = draft_->capture(run);
   judged_.clear();
   if (draft_->cards[*present_].title.empty()) focus(CardField::title);
+}
+
+void AuthorScreen::unmark_answers() {
+  for (DraftCard& card : draft_->cards)
+    for (DraftAnswer& answer : card.answers) answer.marked = false;
+  predicted_.reset();
 }
 
 void AuthorScreen::focus(CardField field, size_t answer) {
@@ -136,8 +146,8 @@ AuthorScreen::Wish AuthorScreen::draw(Context& context, const Rect& view, const 
   draw_transport(context, parts.transport);
   adds_step |= draw_cards(context, parts.cards, run);
   draw_timeline(context, parts.timeline);
-  draw_moments(context, CardRow(parts.cards, draft_->cards.size(), present_), parts.timeline, *draft_,
-               present_, run);
+  draw_moments(context, CardRow(parts.cards, draft_->cards.size(), present_.value_or(latest_)),
+               parts.timeline, *draft_, present_, run);
   const Wish wish = draw_bar(context, parts.bar, bar, saving);
   draw_meanings(context, view);
   return adds_step ? Wish::add_step : wish;
@@ -241,7 +251,16 @@ void AuthorScreen::draw_picture(Context& context, const Parts& parts) {
   look.clients = true;
   look.aim = picker_.aim();
   draw_lesson_stage(context, parts.stage, look);
-  if (parts.logs.width() > 0 && has_certificates(seen_)) {
+  if (const Run* right = context.frame.run->beside();
+      parts.logs.width() > 0 && right != nullptr && seen_right_) {
+    LessonLook other{*seen_right_, right->timeline(), look.shown_us, look.still, form, look.sizes, {}};
+    context.semantics.name_side("Right");
+    draw_lesson_stage(context, parts.logs, other);
+    context.semantics.name_side({});
+    for (const auto& [area, side] : {std::pair{parts.stage, &seen_}, std::pair{parts.logs, &*seen_right_}})
+      text({area.min.x + px(24), parts.logs.min.y + px(8)}, Font::semibold, 14, ink.accent,
+           short_protocol_name(side->protocol));
+  } else if (parts.logs.width() > 0 && has_certificates(seen_)) {
     const Frame frame = frame_of(context, look);
     Context of_look = context.with(frame);
     draw_certificates(of_look, parts.logs);

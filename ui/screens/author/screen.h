@@ -32,6 +32,8 @@ class AuthorScreen {
   Wish draw(Context& context, const Rect& view, const Run& run, TopBarView& bar, Saving saving);
   /// Makes the run's present moment a step, and gives its title the keyboard.
   void capture(const Run& run);
+  /// Lets the author mark each correct answer again, because the run that follows its question has changed.
+  void unmark_answers();
 
  private:
   struct Parts {
@@ -68,7 +70,9 @@ class AuthorScreen {
   std::vector<std::string>
       summary_lines_;              ///< As typed. The draft receives only the lines that are not blank.
   std::optional<size_t> present_;  ///< the card of the present moment
+  size_t latest_ = 0;  ///< The last card that is not after it. The row of cards keeps it in sight.
   Observation seen_;
+  std::optional<Observation> seen_right_;  ///< In a comparison.
   uint64_t seen_hash_ = 0;
   ActionPicker picker_;
   std::string refusal_;  ///< Why the picker has refused the last target, or empty.

@@ -25,6 +25,8 @@ class ClassVote {
 
   void begin(Prediction prediction, const Place& place);
   void end() { prediction_.reset(); }
+  /// Ends the typing of a count, or else the vote.
+  void cancel() { asked_.is_typing() ? asked_.stop_typing() : end(); }
   /// Closes, reveals or ends the vote, as far as the story has moved.
   void follow(const Place& place);
 

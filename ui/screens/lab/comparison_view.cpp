@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "scenarios/analysis/availability/verdict_text.h"
+#include "scenarios/analysis/story/told_story.h"
 #include "scenarios/engine/file/lesson_text.h"
 #include "ui/chrome/search/page_scroll.h"
 #include "ui/chrome/wrapped_text.h"
@@ -105,10 +106,7 @@ ToldStep ComparisonView::tell(size_t side, const StoryStep& step, const Setting&
   ComparedMoment then = present;
   if (step.find(Stage::rest) == nullptr) then.events[side] = step.event;
   run_.seek_sides(then);
-  const Observation seen = side_of(run_, side).observe({1, 0});
-  const std::vector<LessonStep> narration = side == 0 ? run_.lesson() : std::vector<LessonStep>();
-  ToldStep told =
-      tell_step(story_.story(side), step, {seen, narration, setting.choice.subject, setting.reports[side]});
+  ToldStep told = tell_step_of(side_of(run_, side), story_.story(side), step, setting.choice.subject);
   run_.seek_sides(present);
   return told;
 }
@@ -159,7 +157,11 @@ void ComparisonView::describe_strip(const Stops& stops, size_t passed, const Set
   const StoryStep* action = nullptr;
   for (const ComparisonStory::Stop& stop : std::span(stops).first(passed)) {
     if (stop.steps[0] != nullptr && kind_of(*stop.steps[0]) == StepKind::action) {
-      action = stop.steps[0];
+      // A write is less worth naming than the fault that it has followed at once.
+      const std::optional<Action>& done = stop.steps[0]->milestones.front().action;
+      if (action == nullptr || action->time_us != stop.moment.time_us || !done ||
+          done->kind != ActionKind::propose)
+        action = stop.steps[0];
       strip_.actions.push_back(stop.moment.time_us);
     }
     for (const size_t side : {0U, 1U})

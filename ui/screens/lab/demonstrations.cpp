@@ -170,7 +170,9 @@ std::span<const ReadyMadeComparison> ready_made_comparisons() {
 bool is_ready_made_comparison(const Run& run) {
   const std::span<const ReadyMadeComparison> all = ready_made_comparisons();
   const Scenario& scenario = run.scenario();
-  return run.beside() != nullptr && run.journal().empty() && !scenario.steps.empty() &&
+  return run.beside() != nullptr && run.journal().empty() && !scenario.steps.empty() && scenario.right &&
+         run.options().protocol == scenario.protocols.front() &&
+         run.beside()->options().protocol == scenario.right->protocol &&
          std::any_of(all.begin(), all.end(),
                      [&](const ReadyMadeComparison& one) { return scenario.id == one.id; });
 }

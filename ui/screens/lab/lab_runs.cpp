@@ -36,6 +36,9 @@ std::string drop_foreign_rules(RunOptions& options) {
 std::string replay_actions(Run& fresh, Run& previous) {
   const size_t total = previous.journal().size();
   const std::vector<SkippedAction> skipped = fresh.replay_actions_of(previous);
+  // An action on several numbered messages has no form for another run, so it is not even tried.
+  if (skipped.empty() && fresh.journal().size() < total)
+    return concat("Replayed ", fresh.journal().size(), " of your ", total, " actions. ");
   if (skipped.empty())
     return total == 1 ? "Replayed your action. " : concat("Replayed your ", total, " actions. ");
   const SkippedAction& first = skipped.front();
@@ -193,6 +196,12 @@ Result<std::string> LabRuns::compare_with(const RightSide& right, bool expects_c
   const size_t actions = own_->journal().size();
   std::string notice = replay_actions(**fresh, *own_);
   if ((*fresh)->journal().size() == actions) notice.clear();
+  const auto has_condition = [](const ScenarioStep& step) { return step.when.kind != ConditionKind::none; };
+  if (std::any_of(own_->scenario().steps.begin(), own_->scenario().steps.end(), has_condition) &&
+      std::none_of((*scenario)->steps.begin(), (*scenario)->steps.end(), has_condition))
+    notice += "The script now goes by the left side's times, without its questions and expectations. ";
+  if (own_->branches().size() > 1) notice += "Only the current branch is compared. ";
+  if (!notice.empty()) notice += "Undo restores the previous run.";
   previous_.push(std::move(own_), (*fresh)->journal());
   set(std::move(*fresh));
   return notice;

@@ -521,7 +521,7 @@ void LabScreen::handle_escape() {
       std::exchange(shell_.bar.help_open, false) || dismiss_cards())
     return;
   if (selection_.picker.cancel()) return;
-  if (subjects_.vote().is_shown()) return subjects_.vote().end();
+  if (subjects_.vote().is_shown()) return subjects_.vote().cancel();
   if (workspace_.restore_one_level()) return;
   if (workspace_.presenting) {
     send(cmd::TogglePresenter{});
