@@ -3,6 +3,7 @@
 
 #include <chrono>
 #include <condition_variable>
+#include <coroutine>
 #include <functional>
 #include <memory>
 #include <mutex>
@@ -28,6 +29,8 @@ struct AppendResult {
 
 /// A handle to an outcome. Copies refer to the same outcome, and may outlive the driver.
 class AppendFuture {
+  class Awaiter;
+
  public:
   using Callback = std::function<void(const AppendResult&)>;
 
@@ -57,6 +60,10 @@ class AppendFuture {
     callback(shared_->result);
   }
 
+  /// Lets a coroutine wait for the result. It continues at once if the future has completed, and otherwise on
+  /// the driver's thread, under the rules for callbacks. A driver that stops completes its futures first.
+  Awaiter operator co_await() const { return Awaiter(shared_); }
+
  private:
   template <class, class, class>
   friend class Driver;
@@ -71,6 +78,40 @@ class AppendFuture {
     bool may_return() const {
       return result.state != FutureState::pending || std::this_thread::get_id() == driver;
     }
+  };
+
+  /// It lives in the coroutine's frame, so a coroutine that is destroyed while it waits is not resumed.
+  class Awaiter {
+   public:
+    explicit Awaiter(std::shared_ptr<SharedState> shared) : shared_(std::move(shared)) {}
+    Awaiter(Awaiter&&) = default;
+    Awaiter& operator=(Awaiter&&) = delete;
+    ~Awaiter() {
+      if (!waiting_) return;
+      const std::scoped_lock lock(shared_->mutex);
+      *waiting_ = nullptr;
+    }
+
+    [[nodiscard]] bool await_ready() const { return false; }
+    bool await_suspend(std::coroutine_handle<> coroutine) {
+      // Once the lock is released, the driver may resume the coroutine, which destroys this object.
+      const std::shared_ptr<SharedState> shared = shared_;
+      const std::scoped_lock lock(shared->mutex);
+      if (shared->result.state != FutureState::pending) return false;
+      waiting_ = std::make_shared<std::coroutine_handle<>>(coroutine);
+      shared->callbacks.emplace_back([&mutex = shared->mutex, waiting = waiting_](const AppendResult&) {
+        std::unique_lock held(mutex);
+        const std::coroutine_handle<> resumed = std::exchange(*waiting, nullptr);
+        held.unlock();
+        if (resumed) resumed.resume();
+      });
+      return true;
+    }
+    AppendResult await_resume() const { return shared_->result; }
+
+   private:
+    std::shared_ptr<SharedState> shared_;
+    std::shared_ptr<std::coroutine_handle<>> waiting_;  ///< Guarded by the shared state's mutex.
   };
 
   explicit AppendFuture(std::thread::id driver) : shared_(std::make_shared<SharedState>()) {
