@@ -35,6 +35,7 @@ class ApplicationPlayer final : public sim::Application {
 
     ApplicationRun run{driver_.result(), failed_};
     for (const auto& [index, applied] : ledger_.applied()) run.applied.emplace_back(index, applied.entry);
+    run.coverage.add(ledger_);
     if (failed_.entry && ledger_.at(failed_.index) == nullptr)
       run.applied.emplace_back(failed_.index, *failed_.entry);
     if (trace_) run.trace = driver_.trace(run.result, "your state machine", trace_->replay);

@@ -8,6 +8,7 @@
 
 #include "server_sim/workload/case_player.h"
 #include "testing/simulation/ledger.h"
+#include "testing/simulation/test_coverage.h"
 
 namespace paxoscope::simulation {
 
@@ -28,6 +29,7 @@ struct ApplicationRun {
   FailedEntry failed = {};
   std::vector<std::pair<LogIndex, EntryNumber>> applied = {};  ///< Ascending.
   std::string trace = {};
+  TestCoverage coverage = {};
 };
 
 struct TraceRequest {

@@ -118,7 +118,9 @@ Result<void> CheckedMachine::restore(Parts& parts) {
   applied_ = restored_ = header->applied;
   const std::string moment = concat("after restoring the snapshot of index ", applied_);
   const Result<SavedState> again = instance_.restore(state).and_then([this] { return instance_.save(); });
-  if (!again || !ledger_.is_same_state(*again, state)) {
+  MachineInstance fresh = ledger_.new_instance();
+  if (!again || !ledger_.is_same_state(*again, state) ||
+      (fresh.restore(state) && instance_.equals(fresh) == false)) {
     listener_.found({Check::snapshot, applied_,
                      concat("at server ", server_label(server_), " ", moment, ", ",
                             again ? "the state was not the one that had been saved" : again.error().text),

@@ -66,7 +66,7 @@ std::optional<Finding> Ledger::compare(LogIndex index, const AppliedEntry& first
                  concat(kSnapshotAdvice, " An unordered container may also have another order after it.")};
 }
 
-LogIndex Ledger::replay(LogIndex last) {
+LogIndex Ledger::replay(LogIndex last, const MachineInstance* original) {
   constexpr int kReplays = 4;  // One could agree by chance.
   for (int i = 0; i < kReplays; ++i) {
     MachineInstance instance = new_instance();
@@ -76,6 +76,7 @@ LogIndex Ledger::replay(LogIndex last) {
           !is_same_state(instance.save().value_or(SavedState()), applied.state))
         return index;
     }
+    if (original != nullptr && instance.equals(*original) == false) return last;
   }
   return 0;
 }

@@ -50,8 +50,9 @@ class Ledger {
   std::optional<Finding> acknowledge(EntryNumber entry, const std::string& answer);
   std::optional<Finding> refuse(EntryNumber entry);
   /// Applies the entries up to `last` to new instances. Returns the first index at which one of them differs
-  /// from the ledger, or 0.
-  LogIndex replay(LogIndex last);
+  /// from the ledger, or 0. If there is an `original`, which has applied the same entries, they must also end
+  /// equal to it.
+  LogIndex replay(LogIndex last, const MachineInstance* original = nullptr);
 
   /// Returns null if no entry has been applied at `index`.
   [[nodiscard]] const AppliedEntry* at(LogIndex index) const;

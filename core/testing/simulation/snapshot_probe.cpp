@@ -32,7 +32,8 @@ bool restore_replaces_state(Ledger& ledger, const SavedState& before, const Save
   MachineInstance lagging = ledger.new_instance(), empty = ledger.new_instance();
   // Whether an empty instance restores it is the next index's question.
   if (!empty.restore(after) || !has_state(ledger, empty, after)) return true;
-  return lagging.restore(before) && lagging.restore(after) && has_state(ledger, lagging, after);
+  return lagging.restore(before) && lagging.restore(after) && has_state(ledger, lagging, after) &&
+         lagging.equals(empty) != false;
 }
 
 }  // namespace
@@ -48,7 +49,7 @@ std::optional<Finding> probe_snapshots(Ledger& ledger, LogIndex index, const Sav
                " was restored over the state before that entry, and did not replace it"),
         "A lagging server restores a snapshot over its older state, so restore() must discard that."};
   }
-  const LogIndex unrepeatable = ledger.replay(index);
+  const LogIndex unrepeatable = ledger.replay(index, &original);
   if (unrepeatable != 0 || difference_after_restore(ledger, index, before, original).empty()) {
     const LogIndex first = unrepeatable != 0 ? unrepeatable : index;
     return Finding{

@@ -2,6 +2,7 @@
 
 #include <filesystem>
 #include <fstream>
+#include <iterator>
 
 #include "base/plain_line.h"
 #include "base/quantity.h"
@@ -10,6 +11,7 @@
 #include "protocols.h"
 #include "server_sim/workload/case_shrinker.h"
 #include "testing/simulation/application_case.h"
+#include "testing/simulation/crash_note.h"
 
 namespace paxoscope::simulation {
 namespace {
@@ -30,6 +32,14 @@ Result<const Protocol<Payload>*> protocol_for(const StateMachineTestOptions& opt
       concat("StateMachineTestOptions::protocol is ", quote(id), ", but must be one of: ", choices, "."));
 }
 
+/// Returns whether there is a file at `path` that differs from `text`.
+bool holds_other_text(const std::string& path, const std::string& text) {
+  std::error_code ignored;
+  if (!std::filesystem::is_regular_file(path, ignored)) return false;
+  std::ifstream file(path, std::ios::binary);
+  return std::string(std::istreambuf_iterator<char>(file), {}) != text;
+}
+
 /// One seed's case and entries.
 class SeedTest {
  public:
@@ -43,8 +53,9 @@ class SeedTest {
     }
   }
 
-  /// Adds the number of applied entries to `applied`.
-  TestOutcome run(uint64_t& applied) {
+  TestOutcome run(TestCoverage& coverage) {
+    const CrashNote note(concat("test_state_machine: the program has crashed in seed ", case_.seed,
+                                ". To repeat it, pass the options ", replay(), ".\n"));
     for (const detail::GeneratedEntry& entry : entries_)
       if (!entry.survives_encoding)
         return {
@@ -55,7 +66,7 @@ class SeedTest {
                 "member.\n"),
             case_.seed};
     ApplicationRun run = play(case_);
-    applied += run.applied.size();
+    coverage.add(run.coverage);
     if (!run.result.failure) return {};
 
     const auto try_case = [&](const ServerCase& candidate) { return play(candidate).result; };
@@ -121,10 +132,12 @@ class SeedTest {
   void save(const std::string& trace, TestOutcome& outcome) const {
     std::error_code ignored;  // Writing the file then fails too.
     std::filesystem::create_directories(options_.directory, ignored);
-    const std::string path =
+    const std::string stem =
         (std::filesystem::path(options_.directory) /
-         concat("failure-", outcome.check, "-", case_.protocol->info().id, "-", case_.seed, ".jsonl"))
+         concat("failure-", outcome.check, "-", case_.protocol->info().id, "-", case_.seed))
             .lexically_normal();
+    std::string path = stem + ".jsonl";
+    for (int number = 2; holds_other_text(path, trace); ++number) path = concat(stem, "-", number, ".jsonl");
     if (std::ofstream(path, std::ios::binary) << trace << std::flush) outcome.recording = path;
     outcome.report += outcome.recording.empty()
                           ? concat("Its recording could not be written to ", path, ".\n")
@@ -144,19 +157,20 @@ namespace paxoscope::detail {
 
 TestOutcome test_application(const TestedApplication& application, const StateMachineTestOptions& options) {
   if (options.seeds == 0) return {"usage", "StateMachineTestOptions::seeds must be at least 1."};
-  uint64_t applied = 0;
+  simulation::TestCoverage coverage;
   for (uint64_t count = 0; count < options.seeds; ++count) {
     const uint64_t seed = options.first_seed + count;
     const auto protocol = simulation::protocol_for(options, seed);
     if (!protocol) return {"usage", protocol.error().text};
-    if (TestOutcome outcome = simulation::SeedTest(application, options, **protocol, seed).run(applied);
+    if (TestOutcome outcome = simulation::SeedTest(application, options, **protocol, seed).run(coverage);
         !outcome)
       return outcome;
   }
-  if (applied == 0)
+  if (coverage.applied == 0)
     return {"usage", "No entry was applied, so nothing was tested. Does is_well_formed() refuse them all?"};
-  return {"", concat(quantity(options.seeds, "seed"), " passed, with ", quantity(applied, "entry", "entries"),
-                     " applied.\n")};
+  return {"", concat(quantity(options.seeds, "seed"), " passed, with ",
+                     quantity(coverage.applied, "entry", "entries"), " applied.\n",
+                     simulation::describe_coverage(coverage, application))};
 }
 
 }  // namespace paxoscope::detail

@@ -28,12 +28,14 @@ SimulatedWallClock::~SimulatedWallClock() {
 
 // A program's definitions take precedence over the C library's, also for the C++ library's calls. They must
 // not be weak, or a statically linked sanitizer's would win. They have other names here, because C libraries
-// differ in how they declare them.
+// differ in how they declare them. The C++ library sees them only if they are exported.
 namespace paxoscope::simulation {
 
+#pragma GCC visibility push(default)
 int read_clock(clockid_t clock, timespec* now) __asm__("clock_gettime");
 int read_time_of_day(timeval* now, struct timezone* zone) __asm__("gettimeofday");
 time_t read_seconds(time_t* seconds) __asm__("time");
+#pragma GCC visibility pop
 
 int read_clock(clockid_t clock, timespec* now) {
   if (simulated_unix_us != 0 &&

@@ -1,9 +1,15 @@
 // test_state_machine() on an application with one planted bug at a time.
 #include <doctest/doctest.h>
+#include <fcntl.h>
+#include <sys/resource.h>
+#include <sys/wait.h>
+#include <unistd.h>
 
 #include <chrono>
+#include <csignal>
 #include <ctime>
 #include <map>
+#include <set>
 #include <stdexcept>
 
 #include "base/text.h"
@@ -127,6 +133,43 @@ struct Tally final : StateMachine<Transfer> {
 };
 static_assert(!std::equality_comparable<Bank>);
 
+/// Nothing that the test can see of it ever changes.
+struct BlindTally : StateMachine<Transfer> {
+  std::string apply(LogIndex /*position*/, const Transfer& /*transfer*/) override { return "ok"; }
+  std::unique_ptr<Parts> snapshot() override { return parts_of(Transfer()); }
+  Result<void> restore(Parts& /*parts*/) override { return {}; }
+};
+
+struct AbortingTally final : BlindTally {
+  std::string apply(LogIndex /*position*/, const Transfer& /*transfer*/) override { std::abort(); }
+};
+
+/// It has an index that the snapshot need not save, because restore() derives it.
+struct Accounts final : StateMachine<Transfer> {
+  std::string apply(LogIndex /*position*/, const Transfer& transfer) override {
+    for (std::set<uint32_t>* accounts : {&open, &index}) {
+      accounts->erase(transfer.account);
+      if (transfer.amount != 0) accounts->insert(transfer.account);
+    }
+    if (reads_clock) stamp = std::time(nullptr);
+    return "";
+  }
+  std::unique_ptr<Parts> snapshot() override { return parts_of(std::vector(open.begin(), open.end())); }
+  Result<void> restore(Parts& parts) override {
+    std::vector<uint32_t> all;
+    if (!read_parts(parts, all)) return fail("no accounts");
+    open = {all.begin(), all.end()};
+    if (!keeps_index) index.clear();
+    index.insert(all.begin(), all.end());
+    return {};
+  }
+  bool operator==(const Accounts&) const = default;
+
+  bool keeps_index = false, reads_clock = false;
+  std::set<uint32_t> open, index;
+  time_t stamp = 0;
+};
+
 Transfer random_transfer(Rng& random) {
   const auto account = static_cast<uint32_t>(random.below(4));
   return {account, static_cast<uint32_t>(random.below(9))};
@@ -185,6 +228,54 @@ TEST_SUITE("test_state_machine") {
 
   TEST_CASE("a defaulted operator== finds a member that the snapshot omits") {
     CHECK(test_state_machine<Tally>({random_transfer}, {.seeds = 2, .directory = ""}).check == "snapshot");
+  }
+
+  TEST_CASE("operator== finds what restore() keeps, and tells a clock from a faulty snapshot") {
+    const auto test_accounts = [](bool keeps_index, bool reads_clock) {
+      const auto create = [=] {
+        auto accounts = std::make_unique<Accounts>();
+        accounts->keeps_index = keeps_index;
+        accounts->reads_clock = reads_clock;
+        return accounts;
+      };
+      return test_state_machine<Accounts>({.generate = random_transfer, .create = create},
+                                          {.seeds = 4, .directory = ""});
+    };
+    CHECK(test_accounts(false, false).report.ends_with("the snapshots and operator==.\n"));
+    CHECK(test_accounts(true, false).check == "snapshot");
+    CHECK(test_accounts(false, true).check == "determinism");
+  }
+
+  TEST_CASE("a passing report warns if no state could be compared") {
+    const StateMachineTestOptions options{.seeds = 2, .directory = ""};
+    CHECK(test_state_machine<BlindTally>({random_transfer}, options)
+              .report.find("WARNING: neither a reply nor") != std::string::npos);
+    CHECK(test_bank(Bug::none, options).report.find("WARNING") == std::string::npos);
+  }
+
+  TEST_CASE("two failures of one check and seed get two files") {
+    const test::Scratch scratch;
+    const StateMachineTestOptions options{.directory = scratch.file("failures")};
+    const TestOutcome first = test_bank(Bug::omits_member, options),
+                      second = test_bank(Bug::snapshot_changes, options);
+    REQUIRE(first.seed == second.seed);
+    CHECK(read_file(first.recording) != read_file(second.recording));
+  }
+
+  TEST_CASE("a crash in apply() prints its seed") {
+    const test::Scratch scratch;
+    const pid_t child = fork();
+    if (child == 0) {
+      const rlimit no_core_dump = {};
+      setrlimit(RLIMIT_CORE, &no_core_dump);
+      (void)std::signal(SIGABRT, SIG_DFL);
+      dup2(creat(scratch.file("errors").c_str(), S_IRUSR | S_IWUSR), STDERR_FILENO);
+      _exit(test_state_machine<AbortingTally>({random_transfer}, {.first_seed = 7}) ? 0 : 1);
+    }
+    int status = 0;
+    REQUIRE(waitpid(child, &status, 0) == child);
+    CHECK((WIFSIGNALED(status) && WTERMSIG(status) == SIGABRT));
+    CHECK(read_file(scratch.file("errors")).find("{.seeds = 1, .first_seed = 7}") != std::string::npos);
   }
 
   TEST_CASE("the real clock applies outside the state machine") {

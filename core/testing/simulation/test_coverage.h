@@ -1,0 +1,23 @@
+// What a passing test has been able to compare, for its report.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "testing/simulation/ledger.h"
+
+namespace paxoscope::simulation {
+
+struct TestCoverage {
+  uint64_t applied = 0;
+  bool replies_vary = false;
+  bool snapshots_vary = false;
+
+  void add(const Ledger& ledger);
+  void add(const TestCoverage& other);
+};
+
+/// Returns the lines that say what was compared, with a warning for each thing that could not be.
+std::string describe_coverage(const TestCoverage& coverage, const detail::TestedApplication& application);
+
+}  // namespace paxoscope::simulation
