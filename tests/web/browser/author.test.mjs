@@ -139,3 +139,26 @@ test('pastes and keys that arrive before a field has the focus reach it in order
     assert.equal(await value('Question'), 'Who is next?');
   });
 });
+
+test('a story becomes a lesson with two remarks and a vote, and a new browser presents its link', async () => {
+  let link;
+  await withPage({hash: '#lab', permissions: ['clipboard-read', 'clipboard-write']}, async (page, tools) => {
+    const {write} = author(page, tools);
+    await tools.pressAll('Crash the leader', 'Make a lesson of this story', 'Remove step 1', 'Step 2', 'Remove step 2', 'Step 2');
+    await write('Text of step 2', ' Watch B. ');
+    await tools.pressAll('Ask the class', 'Step 3');
+    await write('Text of step 3', ' Nobody votes. ');
+    await tools.pressAll('Share the lesson', 'Copy a link for students');
+    link = await until(() => page.evaluate(() => navigator.clipboard.readText()), 'the link is copied');
+  });
+
+  await withPage({hash: new URL(link).hash}, async (page, {settled}) => {
+    let shown = '';
+    for (const key of ['q', ...Array(10).fill('PageDown')]) {
+      await page.keyboard.press(key);
+      await settled();
+      shown += await read(page);
+    }
+    for (const words of ['Watch B.', 'Nobody votes.', 'Votes for It is decided', 'How it ends']) assert.ok(shown.includes(words), words);
+  });
+});
