@@ -237,6 +237,12 @@ void describe_stages(const LifeRecord& record, const Observation& seen, bool by_
       .explain(*server_of(seen, record.server), life);
 }
 
+CancellationProof proof_of(const LifeStage& cancellation) {
+  if (cancellation.rule == "F4") return CancellationProof::later_proposal_decided;
+  return cancellation.rule == "F5" || cancellation.rule == "F9" ? CancellationProof::higher_log_accepted
+                                                                : CancellationProof::other;
+}
+
 std::vector<FutureLife> describe_lives(const World& world, const Observation& seen) {
   std::vector<FutureLife> lives;
   const char* disabled = disabled_safety_rule(world);

@@ -55,7 +55,7 @@ struct StageFiller {
   [[nodiscard]] std::string adoption() const {
     if (logs.empty()) return "adopts a log";
     const bool is_own = logs.front().server == milestone.server;
-    const std::string choice =
+    std::string choice =
         is_own ? "keeps its own log" : concat("adopts ", phrases.name(logs.front().server), "'s log");
     const ComparedLog* longer = nullptr;
     for (const ComparedLog& log : logs)

@@ -8,6 +8,7 @@
 #include "view/describe_text.h"
 #include "view/lookup.h"
 #include "view/named_text.h"
+#include "world/describe_lives.h"
 
 namespace paxoscope {
 namespace {
@@ -227,10 +228,10 @@ class ShadowDescriber {
       case LifeStageKind::cancelled:
         if (violation != nullptr && violation->attempt_id == life_.attempt_id)
           return {{concat("Cancelling ", entry, " was wrong:"), Tone::bad}, {violation->text + "."}};
-        if (stage.rule == "F5" || stage.rule == "F9")
+        if (proof_of(stage) == CancellationProof::higher_log_accepted)
           return compare_ballots(stage.ballot,
                                  "and that ballot's log lacks it. No later leader can append or adopt it.");
-        if (stage.rule == "F4")
+        if (proof_of(stage) == CancellationProof::later_proposal_decided)
           return compare_ballots(
               stage.ballot, concat("in which a later proposal of ", name_, "'s was decided without it."));
         break;
