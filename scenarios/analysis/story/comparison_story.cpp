@@ -13,7 +13,7 @@ bool only_confirms(const Milestone& milestone) {
   constexpr Stage kStages[] = {Stage::majority_joined, Stage::leader_announced, Stage::followers_synchronized,
                                Stage::stepped_down,    Stage::caught_up,        Stage::client_served,
                                Stage::change_chosen,   Stage::future_retried,   Stage::leader_missed,
-                               Stage::polled};
+                               Stage::polled,          Stage::rival_campaigns};
   return std::find(std::begin(kStages), std::end(kStages), milestone.stage) != std::end(kStages);
 }
 
