@@ -210,7 +210,7 @@ Layout lay_out(float width, float height, LayoutMode mode, bool with_subject_tab
   layout.top_bar = body.top(layout.phone && !sideways ? kPhoneTopBar : kTopBarHeight);
   const bool is_single = mode == LayoutMode::one_run || mode == LayoutMode::with_side_tools;
   // In a low window, the tabs would take the room of a script's caption.
-  const float min_height_with_tabs = comparison ? 860 : 660;
+  const float min_height_with_tabs = comparison ? 960 : 660;
   if (with_subject_tabs && (is_single || comparison) && !layout.phone && height >= px(min_height_with_tabs))
     layout.subject_tabs = body.top(kTabsHeight);
   layout.fits_side_tools =
