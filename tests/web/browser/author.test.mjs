@@ -159,6 +159,6 @@ test('a story becomes a lesson with two remarks and a vote, and a new browser pr
       await settled();
       shown += await read(page);
     }
-    for (const words of ['Watch B.', 'Nobody votes.', 'Votes for It is decided', 'How it ends']) assert.ok(shown.includes(words), words);
+    for (const words of ['Watch B.', 'Nobody votes.', 'Show of hands', 'How it ends']) assert.ok(shown.includes(words), words);
   });
 });
