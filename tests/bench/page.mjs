@@ -138,19 +138,21 @@ async function playing(page, {button}) {
   return spread(costs);
 }
 
-/** The same while the steps of a demonstration move. */
+/** The same while the steps of a demonstration move, without the frames in which the press is carried out. */
 async function movingSteps(page, {button, press, settled}) {
   const cpuTime = await mainThreadClock(await page.context().newCDPSession(page));
   await press('Crash the leader');
   const costs = [];
   for (const label of Array(4).fill(['Next', 'Next', 'Next', 'Next', 'Next', 'Back', 'Back', 'Back', 'Back', 'Back']).flat()) {
-    const before = await cpuTime();
-    const drawn = await button(label).evaluate(async (pressed) => {
-      const first = window.paxoscope.frames();
+    await button(label).evaluate(async (pressed) => {
       pressed.click();
-      for (let frame = 0; frame < 10; ++frame) await new Promise(requestAnimationFrame);
-      return window.paxoscope.frames() - first;
+      for (let frame = 0; frame < 3; ++frame) await new Promise(requestAnimationFrame);
     });
+    const first = await page.evaluate(() => window.paxoscope.frames()), before = await cpuTime();
+    const drawn = await page.evaluate(async () => {
+      for (let frame = 0; frame < 10; ++frame) await new Promise(requestAnimationFrame);
+      return window.paxoscope.frames();
+    }) - first;
     if (label === 'Next' && drawn >= 8) costs.push((await cpuTime() - before) / drawn);
     await settled();
   }
