@@ -2,24 +2,31 @@
 # <paxoscope/…> headers by find_package as by FetchContent or add_subdirectory. Included from core/CMakeLists.txt.
 include(GNUInstallDirs)
 include(CMakePackageConfigHelpers)
+include(IncludeTree)
 
 target_compile_features(paxoscope_core INTERFACE cxx_std_20)
+
+# Lets other projects include the tree below DIRECTORY. SCOPE is BUILD_INTERFACE or INSTALL_INTERFACE. The directories for bare paths,
+# such as "base/types.h", are system directories, which a compiler searches after the project's own, wherever they are listed.
+function(paxoscope_offer_includes scope directory)
+  target_include_directories(paxoscope_core INTERFACE $<${scope}:${directory}>)
+  target_include_directories(paxoscope_core SYSTEM INTERFACE $<${scope}:${directory}/paxoscope> $<${scope}:${directory}/paxoscope/compat>)
+endfunction()
+
 if(NOT PROJECT_IS_TOP_LEVEL)
-  file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/include)
-  file(CREATE_LINK ${CMAKE_CURRENT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/include/paxoscope SYMBOLIC)
-  # The headers in compat/node/ and compat/omnipaxos/, and compat/raft/raft_*.h, keep their released include paths.
-  file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/include-compat/paxoscope)
-  foreach(directory node omnipaxos)
-    file(CREATE_LINK ${CMAKE_CURRENT_SOURCE_DIR}/compat/${directory} ${PROJECT_BINARY_DIR}/include-compat/paxoscope/${directory} SYMBOLIC)
+  # A parent project can include every header, and each of compat/ also by its path in core/.
+  file(GLOB_RECURSE headers CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.h)
+  set(forwards "")
+  foreach(header ${headers})
+    paxoscope_path_in_tree(path ${header})
+    if(NOT path STREQUAL header)
+      list(APPEND forwards ${header}=${path})
+    endif()
   endforeach()
-  file(GLOB raft_headers RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}/compat compat/raft/raft_*.h)
-  file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/include-compat/paxoscope/raft)
-  foreach(header ${raft_headers})
-    file(CREATE_LINK ${CMAKE_CURRENT_SOURCE_DIR}/compat/${header} ${PROJECT_BINARY_DIR}/include-compat/paxoscope/${header} SYMBOLIC)
-  endforeach()
-  target_include_directories(paxoscope_core INTERFACE $<BUILD_INTERFACE:${PROJECT_BINARY_DIR}/include>
-                                                      $<BUILD_INTERFACE:${PROJECT_BINARY_DIR}/include-compat>
-                                                      $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}/compat>)
+  paxoscope_include_tree(paxoscope_include_tree HEADERS ${headers} FORWARDS ${forwards})
+  add_dependencies(paxoscope_core paxoscope_include_tree)
+  cmake_path(GET PAXOSCOPE_INCLUDE_TREE PARENT_PATH directory)
+  paxoscope_offer_includes(BUILD_INTERFACE ${directory})
 endif()
 
 set(components "")
@@ -36,8 +43,7 @@ if(NOT PAXOSCOPE_INSTALL OR EMSCRIPTEN OR PAXOSCOPE_FUZZ)
 endif()
 
 set(package ${CMAKE_INSTALL_LIBDIR}/cmake/paxoscope)
-target_include_directories(paxoscope_core INTERFACE $<INSTALL_INTERFACE:include> $<INSTALL_INTERFACE:include/paxoscope>
-                                                    $<INSTALL_INTERFACE:include/paxoscope/compat>)
+paxoscope_offer_includes(INSTALL_INTERFACE $<INSTALL_PREFIX>/include)
 install(TARGETS header_expected EXPORT core COMPONENT library)
 foreach(component ${components})
   install(TARGETS paxoscope_${component} EXPORT ${component} COMPONENT library)
@@ -46,10 +52,14 @@ endforeach()
 # A header that a release installs is frozen, so only the listed ones are installed.
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/installed-headers.txt)
 file(STRINGS ${CMAKE_CURRENT_LIST_DIR}/installed-headers.txt headers REGEX "^[^#]")
+if(PROJECT_IS_TOP_LEVEL)
+  paxoscope_include_tree(paxoscope_include_tree HEADERS ${headers})
+  add_dependencies(paxoscope_core paxoscope_include_tree)
+endif()
 foreach(header ${headers})
-  string(REGEX REPLACE "^compat/(node|omnipaxos|raft/raft_)" "\\1" installed ${header})  # where releases installed them
-  get_filename_component(directory ${installed} DIRECTORY)
-  install(FILES ${header} DESTINATION include/paxoscope/${directory} COMPONENT library)
+  paxoscope_path_in_tree(path ${header})
+  get_filename_component(directory ${path} DIRECTORY)
+  install(FILES ${PAXOSCOPE_INCLUDE_TREE}/${path} DESTINATION include/paxoscope/${directory} COMPONENT library)
 endforeach()
 
 configure_file(${CMAKE_CURRENT_LIST_DIR}/paxoscope-config.cmake.in paxoscope-config.cmake @ONLY)

@@ -53,9 +53,11 @@ if(TARGET paxoscope_site AND TARGET header_xxhash AND TARGET header_json AND OPE
                        boost/asio/steady_timer.hpp nlohmann/json.hpp)
   target_link_libraries(paxoscope_node PUBLIC paxoscope_core Threads::Threads OpenSSL::SSL $<BUILD_INTERFACE:header_boost>
                         $<BUILD_INTERFACE:header_xxhash> $<BUILD_INTERFACE:header_json>)
-  # core comes first, because both directories have a raft/marks.h.
-  target_include_directories(paxoscope_node PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/core>
-                             $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/core/compat>)
+  if(PROJECT_IS_TOP_LEVEL)
+    # core comes first, because both directories have a raft/marks.h.
+    target_include_directories(paxoscope_node PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/core>
+                               $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/core/compat>)
+  endif()
 
   # The HTTP register server of release 9676fd3.
   file(GLOB http_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/core/compat/native/http/*.cpp)

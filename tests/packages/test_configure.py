@@ -42,7 +42,8 @@ class SubprojectTest(ScratchTest):
         self.assertEqual(re.findall(r"(\S+): CXX_EXECUTABLE", targets), ["parent"])
         self.assertNotIn("Installing", self.output("cmake", "--install", "build", "--prefix", "prefix"))
 
-        command = self.output("ninja", "-C", "build", "-t", "commands", "CMakeFiles/parent.dir/main.cpp.o").split()
+        main = "CMakeFiles/parent.dir/main.cpp.o"
+        command = self.output("ninja", "-C", "build", "-t", "commands", "-s", main).split()
         self.assertNotIn(f"-I{SOURCE}", command)
         self.assertEqual([word for word in command if word.startswith(("-O", "-W", "-f", "-D"))], [])
         self.output(*command, "-E", cwd=self.directory / "build")

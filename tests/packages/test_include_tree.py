@@ -1,0 +1,157 @@
+"""A project's headers and ours do not shadow each other, even at the same paths. Needs build/native's libraries."""
+
+import json
+import os
+import re
+import shlex
+import shutil
+from pathlib import Path
+
+from test_configure import SOURCE, ScratchTest
+
+CORE = SOURCE / "core"
+LISTED = re.findall(r"(?m)^[^#\n].*", (CORE / "cmake/installed-headers.txt").read_text())
+
+
+def headers_in(directory):
+    return sorted(path.relative_to(directory).as_posix() for path in directory.rglob("*.h"))
+
+
+def released_path(header):
+    return re.sub(r"^compat/(?=node/|omnipaxos/|raft/raft_)", "", header)
+
+
+def bare_paths(headers):
+    return sorted({*headers, *(header.removeprefix("compat/") for header in headers)})
+
+
+class ProjectTest(ScratchTest):
+    def write(self, name, text):
+        (self.directory / name).parent.mkdir(parents=True, exist_ok=True)
+        (self.directory / name).write_text(text)
+
+    def write_includes(self, name, prefixed=(), bare=()):
+        lines = [f"#include <paxoscope/{path}>\n" for path in prefixed] + [f'#include "{path}"\n' for path in bare]
+        self.write(name, "".join(lines))
+
+    def configure(self, body, *options):
+        self.write("CMakeLists.txt", f"cmake_minimum_required(VERSION 3.25)\nproject(user CXX)\n{body}")
+        self.output("cmake", "-G", "Ninja", "-B", "build", "-DCMAKE_EXPORT_COMPILE_COMMANDS=ON", *options)
+
+    def commands(self):
+        entries = json.loads((self.directory / "build/compile_commands.json").read_text())
+        return {Path(entry["file"]): shlex.split(entry["command"]) for entry in entries}
+
+    def files_read(self, command):
+        """Preprocesses what the command would compile, and returns the files that the compiler reads."""
+        options = command[: command.index("-o")]
+        rule = self.output(*options, "-M", command[-1], cwd=self.directory / "build")
+        return [(self.directory / "build" / word).resolve() for word in rule.split()[1:] if word != "\\"]
+
+    def read_by(self, name):
+        return self.files_read(self.commands()[self.directory / name])
+
+    def users(self, files):
+        """Returns the paths of those files that are the user's headers."""
+        own = (self.directory / "src").resolve()
+        return sorted({path.relative_to(own).as_posix() for path in files if path.is_relative_to(own)})
+
+    def check_project(self, get_library, prefixed, bare, *options):
+        """The user has a header at each of the bare paths, in a library that is linked before or after ours."""
+        for path in bare:
+            self.write(f"src/{path}", f"// The user's {path}\n")
+        for order in ("before", "after"):
+            self.write_includes(f"ours_{order}.cpp", prefixed=prefixed)
+            self.write_includes(f"theirs_{order}.cpp", bare=bare)
+        self.write_includes("every_spelling.cpp", prefixed=prefixed, bare=bare)
+        self.configure(
+            f"""{get_library}
+            add_library(own INTERFACE)
+            target_include_directories(own INTERFACE src)
+            add_library(before OBJECT ours_before.cpp theirs_before.cpp)
+            target_link_libraries(before own paxoscope::node)
+            add_library(after OBJECT ours_after.cpp theirs_after.cpp)
+            target_link_libraries(after paxoscope::node own)
+            add_library(plain OBJECT every_spelling.cpp)
+            target_link_libraries(plain paxoscope::node)""",
+            *options,
+        )
+        for order in ("before", "after"):
+            ours = self.read_by(f"ours_{order}.cpp")
+            with self.subTest("our headers include none of the user's", order=order):
+                self.assertEqual(self.users(ours), [])
+            with self.subTest("the user's bare includes find the user's headers", order=order):
+                self.assertEqual(self.users(self.read_by(f"theirs_{order}.cpp")), bare)
+        with self.subTest("a bare path leads to the same file as <paxoscope/…>, so that #pragma once holds"):
+            others = set(self.read_by("every_spelling.cpp")) - set(ours)
+            self.assertEqual([path.name for path in others], ["every_spelling.cpp"])
+
+
+class InstalledTest(ProjectTest):
+    def setUp(self):
+        super().setUp()
+        self.output("cmake", "--install", SOURCE / "build/native", "--component", "library", "--prefix", "prefix")
+        self.tree = self.directory / "prefix/include/paxoscope"
+
+    def test_no_header_is_shadowed(self):
+        paths = sorted(map(released_path, LISTED))
+        self.assertEqual(headers_in(self.tree), paths)
+        # Without this setting, CMake makes all of an imported target's directories system directories.
+        options = ("-DCMAKE_NO_SYSTEM_FROM_IMPORTED=ON", f"-DCMAKE_PREFIX_PATH={self.directory}/prefix")
+        self.check_project("find_package(paxoscope REQUIRED)", paths, bare_paths(paths), *options)
+
+    def test_no_header_is_taken_for_another(self):
+        # GCC's #pragma once takes two files with the same text and modification time for one.
+        paths = headers_in(self.tree)
+        for path in paths:
+            os.utime(self.tree / path, (1, 1))
+        self.write_includes("main.cpp", prefixed=paths)
+        self.configure(
+            """find_package(paxoscope REQUIRED)
+            add_library(user main.cpp)
+            target_link_libraries(user paxoscope::node)""",
+            f"-DCMAKE_PREFIX_PATH={self.directory}/prefix",
+        )
+        self.assertEqual({self.tree / path for path in paths} - set(self.read_by("main.cpp")), set())
+
+
+class SubprojectTest(ProjectTest):
+    def test_no_header_is_shadowed(self):
+        # The tester's headers need files that only the build of the programs generates.
+        headers = [header for header in headers_in(CORE) if not header.startswith("tester/")]
+        paths = sorted({*headers, *map(released_path, headers)})
+        self.check_project(f'add_subdirectory("{SOURCE}" paxoscope)', paths, bare_paths(headers))
+
+    def test_our_sources_ignore_the_parents_include_directories(self):
+        sources = [path.relative_to(SOURCE).as_posix() for path in CORE.rglob("*.cpp")]  # as joined units name them
+        for path in [*bare_paths(headers_in(CORE)), *sources]:
+            self.write(f"src/{path}", "#error The user's file was included.\n")
+        self.configure(f'include_directories(src)\nadd_subdirectory("{SOURCE}" paxoscope)')
+        # The units of a target have the same include directories, so one of each will do.
+        units = {re.search(r"(\w+)\.dir/", command[-3])[1]: command for command in self.commands().values()}
+        self.assertLessEqual({"paxoscope_core", "paxoscope_node", "paxoscope_http"}, units.keys())
+        for target, command in units.items():
+            with self.subTest(target):
+                self.assertEqual([path for path in self.files_read(command) if "public-include" in path.parts], [])
+
+    def test_one_build_follows_an_edited_a_new_and_a_removed_header(self):
+        shutil.copytree(CORE, self.directory / "library/core")
+        for name in ("CMakeLists.txt", "package.json"):
+            shutil.copy(SOURCE / name, self.directory / "library")
+        self.write("library/core/base/edited.h", "#pragma once\n")
+        self.write_includes("main.cpp", prefixed=["base/edited.h"])
+        self.configure("""
+            add_subdirectory(library)
+            add_library(user OBJECT main.cpp)
+            target_link_libraries(user paxoscope::core)""")
+        build = ("ninja", "-C", "build", "CMakeFiles/user.dir/main.cpp.o")
+        self.assertIn("Building", self.output(*build))
+
+        self.write("library/core/base/types.h", "// main.cpp does not include this header.\n")
+        self.assertNotIn("Building", self.output(*build))
+        self.write("library/core/base/edited.h", '#include "base/added.h"\n')
+        self.assertIn("base/added.h", self.output(*build, succeeds=False))
+        self.write("library/core/base/added.h", "#pragma once\n")
+        self.output(*build)
+        (self.directory / "library/core/base/added.h").unlink()
+        self.assertIn("base/added.h", self.output(*build, succeeds=False))
