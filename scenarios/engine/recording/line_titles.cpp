@@ -17,7 +17,8 @@ std::string state_change(const std::string& name, const ServerState& before, con
                          const ProtocolWords& words) {
   if (wins_election(before, after))
     return concat(name, " becomes leader in ", words.epoch, " ", epoch_label(after.leads));
-  if (before.reported_us < 0) return {};
+  // Stopping resets the role, which is not a step of the protocol.
+  if (before.reported_us < 0 || (after.stopped && !before.stopped)) return {};
   if (before.membership != nullptr && after.membership->runs > before.membership->runs)
     return concat(name, " starts configuration ", after.membership->runs);
   const auto in_epoch = [&] {

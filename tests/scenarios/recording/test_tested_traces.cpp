@@ -66,6 +66,14 @@ TEST_CASE("tested traces: sentences use the servers' names, if they are short an
         "n0BCD");
 }
 
+TEST_CASE("tested traces: a leader that exits does not become a follower") {
+  const auto recording =
+      open_traces({jsonl({"{'trace':1,'test':{}}", kFirstLeader, "{'s':1,'k':'stop','why':'exit'}"})});
+  CHECK(recording->title(2) == "Server A exits");
+  recording->seek(2);
+  CHECK(recording->observe({}).event.reasons == "");
+}
+
 TEST_CASE("tested traces: a trace that used the new keys for something else still opens") {
   const auto recording = open_traces(
       {jsonl({"{'trace':1,'test':'nightly','servers':[{'id':1,'name':['a']}]}",
