@@ -179,6 +179,8 @@ TEST_SUITE("runs: stops") {
     CHECK(*parse_stop("settled") == Stop(StepUnit::settled));
     CHECK(*parse_stop("message Prepare") == Stop(StepUnit::message, "Prepare"));
     CHECK(!parse_stop("message "));
+    for (const std::string condition : {"decided A 3", "B decidedIdx > 1"})
+      CHECK(parse_stop(condition) == Stop(StepUnit::condition, condition));
     CHECK(parse_stop("weekly").error().text.find("expected event") != std::string::npos);
   }
 }

@@ -66,7 +66,8 @@ Result<Stop> parse_stop(std::string_view text) {
     if (!read) return fail(read.error().text);
     return stop;
   }
-  return fail(concat("unknown step unit ", quote(text),
+  if (parse_condition(text)) return parse_stop(concat("when ", text));
+  return fail(concat("cannot stop at ", quote(text),
                      "; expected event, delivery, change, decided, leader, narration, settled, violation, "
                      "message NAME, line ID, invariant ID, server SERVER, event NUMBER, when CONDITION or "
                      "watch SERVER VARIABLE"));
