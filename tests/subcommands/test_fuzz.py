@@ -26,6 +26,12 @@ class FuzzTest(unittest.TestCase):
         replay = subprocess.run([PROGRAM, "run", *directory.glob("*.toml")], capture_output=True, text=True)
         self.assertIn("cancelled-never", replay.stdout)
 
+    def test_the_last_line_names_the_saved_file(self):
+        directory = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        command = [PROGRAM, "fuzz", "--protocol", "raft", "--without", "R1.once", "--out", directory]
+        printed = subprocess.run(command, capture_output=True, text=True).stdout
+        self.assertTrue(printed.endswith(f" {next(directory.glob('*.toml'))}\n"), printed)
+
 
 if __name__ == "__main__":
     unittest.main()

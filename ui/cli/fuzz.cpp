@@ -9,17 +9,17 @@
 #include <set>
 
 #include "base/text.h"
-#include "protocols.h"
-#include "ui/cli/command.h"
 #include "fuzzing/ordered_jobs.h"
-#include "tester/json_writer.h"
-#include "ui/cli/reports/status_line.h"
+#include "protocols.h"
 #include "scenarios/engine/file/ignored_settings.h"
 #include "scenarios/engine/file/optimizations_reader.h"
 #include "scenarios/engine/file/writer.h"
 #include "swarm/client_pacing.h"
 #include "swarm/shrink.h"
 #include "swarm/trapped_case.h"
+#include "tester/json_writer.h"
+#include "ui/cli/command.h"
+#include "ui/cli/reports/status_line.h"
 
 namespace paxoscope::command {
 
@@ -28,7 +28,9 @@ namespace {
 using Clock = std::chrono::steady_clock;
 
 volatile std::sig_atomic_t interrupted = 0;
-void on_interrupt(int) { interrupted = 1; }
+void on_interrupt(int) {
+  interrupted = 1;
+}
 
 /// Plays a case of one protocol with some switches off.
 using Player = std::function<SwarmResult(const SwarmCase&)>;
@@ -57,8 +59,10 @@ struct Totals {
 
 std::string progress_text(const Totals& totals, uint64_t seeds) {
   const double real = std::max(totals.real_s(), 1e-3);
-  return concat(totals.seeds, " of ", seeds, " seeds, ", std::llround(static_cast<double>(totals.seeds) / real), " seeds/s, ",
-                std::llround(totals.simulated_s / real), " times real time, ", totals.violations, " violations, ", totals.stalls, " stalls");
+  return concat(totals.seeds, " of ", seeds, " seeds, ",
+                std::llround(static_cast<double>(totals.seeds) / real), " seeds/s, ",
+                std::llround(totals.simulated_s / real), " times real time, ", totals.violations,
+                " violations, ", totals.stalls, " stalls");
 }
 
 class Fuzzer {
@@ -67,7 +71,9 @@ class Fuzzer {
       : arguments_(arguments),
         protocol_(protocol.info()),
         options_(draw_options(protocol.info())),
-        play_([&protocol, switches](const SwarmCase& drawn) { return play_trapped_case(protocol, drawn, switches); }) {
+        play_([&protocol, switches](const SwarmCase& drawn) {
+          return play_trapped_case(protocol, drawn, switches);
+        }) {
     options_.missing_quorums = quorums_may_miss();
   }
 
@@ -81,11 +87,13 @@ class Fuzzer {
     for (const std::string& text : arguments_.optimizations) {
       const auto choice = parse_optimization_choice(text);
       if (!choice) return bad_input("--optimization: " + choice.error().text);
-      std::erase_if(optimizations_, [&](const OptimizationChoice& earlier) { return earlier.id == choice->id; });
+      std::erase_if(optimizations_,
+                    [&](const OptimizationChoice& earlier) { return earlier.id == choice->id; });
       optimizations_.push_back(*choice);
     }
     std::signal(SIGINT, on_interrupt);
-    OrderedJobs<Result<PlayedCase>> runs(arguments_.seeds, arguments_.jobs, [this](uint64_t i) { return play_seed(arguments_.first_seed + i); });
+    OrderedJobs<Result<PlayedCase>> runs(arguments_.seeds, arguments_.jobs,
+                                         [this](uint64_t i) { return play_seed(arguments_.first_seed + i); });
     for (uint64_t i = 0; i < arguments_.seeds && interrupted == 0; ++i) {
       const auto played = runs.next();
       if (!played) return bad_input(played.error().text);
@@ -123,7 +131,8 @@ class Fuzzer {
       world.optimizations.clear();
     }
     for (const OptimizationChoice& choice : optimizations_) {
-      std::erase_if(world.optimizations, [&](const OptimizationChoice& other) { return other.id == choice.id; });
+      std::erase_if(world.optimizations,
+                    [&](const OptimizationChoice& other) { return other.id == choice.id; });
       world.optimizations.push_back(choice);
     }
     pace_clients(world, protocol_);
@@ -136,7 +145,8 @@ class Fuzzer {
                        [](const std::string& rule) { return rule.find(".intersect") != std::string::npos; });
   }
 
-  /// Prints the failure at once. The first one of each check is also saved, and its file is replaced as it shrinks.
+  /// Prints the failure at once. The first one of each check is also saved, and its file is replaced as it
+  /// shrinks.
   bool report(const SwarmCase& drawn, const SwarmResult& result) {
     progress_.clear();
     const bool shrinks = shrunk_.insert(result.failure->check).second;
@@ -145,7 +155,8 @@ class Fuzzer {
     Result<std::string> path = shrinks ? save(drawn, result) : std::string();
     if (shrinks && path) {
       // With --json, standard output has one line for each failure, which names the shrunk scenario.
-      std::fprintf(stderr, "%s  %s; shrinking it, which Ctrl+C cuts short\n", arguments_.json ? (headline(drawn, *result.failure) + "\n").c_str() : "",
+      std::fprintf(stderr, "%s  %s; shrinking it, which Ctrl+C cuts short\n",
+                   arguments_.json ? (headline(drawn, *result.failure) + "\n").c_str() : "",
                    path->empty() ? "it is too long for a scenario file" : ("saved as " + *path).c_str());
       shrunk = with_used_settings(shrink_case(drawn, result, play_, shrink_limits(drawn)));
       progress_.clear();
@@ -157,7 +168,9 @@ class Fuzzer {
     }
     if (arguments_.json) print_json(drawn, *result.failure, *path, shrunk);
     if (!arguments_.json && !path->empty()) {
-      say("  shrunk to ", shrunk.smallest.world.servers.size(), " servers and ", shrunk.result.actions.size(), " actions: ", *path);
+      saved_.push_back(*path);
+      say("  shrunk to ", shrunk.smallest.world.servers.size(), " servers and ", shrunk.result.actions.size(),
+          " actions: ", *path);
       say("  there, at event ", shrunk.result.failure->event, ": ", shrunk.result.failure->text);
     }
     std::fflush(stdout);
@@ -174,11 +187,13 @@ class Fuzzer {
         const Result<SwarmCase> small = draw_seed(first + number, options);
         return small ? std::optional(*small) : std::nullopt;
       };
-    limits.on_progress = [this, runs = uint64_t{0}, saved_at = Clock::now(), is_saved = true](const SwarmCase& best, const SwarmResult& result, bool is_new) mutable {
+    limits.on_progress = [this, runs = uint64_t{0}, saved_at = Clock::now(), is_saved = true](
+                             const SwarmCase& best, const SwarmResult& result, bool is_new) mutable {
       ++runs;
       is_saved &= !is_new;
       if (progress_.is_due())
-        progress_.show(concat("shrinking, run ", runs, ": ", best.world.servers.size(), " servers, ", result.actions.size(), " actions, ", result.failure->event, " events"));
+        progress_.show(concat("shrinking, run ", runs, ": ", best.world.servers.size(), " servers, ",
+                              result.actions.size(), " actions, ", result.failure->event, " events"));
       if (is_saved || Clock::now() - saved_at < std::chrono::seconds(1)) return;
       is_saved = save(best, result).has_value();  // The final save reports an error.
       saved_at = Clock::now();
@@ -206,22 +221,30 @@ class Fuzzer {
   }
 
   static std::string headline(const SwarmCase& drawn, const SwarmFailure& failure) {
-    return concat("seed ", drawn.seed, ": ", failure.check, " at ", time_label(failure.at_us), ", event ", failure.event, ": ", failure.text);
+    return concat("seed ", drawn.seed, ": ", failure.check, " at ", time_label(failure.at_us), ", event ",
+                  failure.event, ": ", failure.text);
   }
 
   static void print_failure(const SwarmCase& drawn, const SwarmFailure& failure) {
     say(headline(drawn, failure));
-    for (const auto& [name, value] : describe_case(drawn)) std::printf("  %-20s %s\n", name.c_str(), value.c_str());
+    for (const auto& [name, value] : describe_case(drawn))
+      std::printf("  %-20s %s\n", name.c_str(), value.c_str());
     std::fflush(stdout);
   }
 
-  void print_json(const SwarmCase& drawn, const SwarmFailure& failure, const std::string& path, const Shrunk& shrunk) const {
-    Json json{{"seed", std::to_string(drawn.seed)}, {"protocol", arguments_.protocol},
-              {"profile", arguments_.profile},      {"kind", failure.stall ? "stall" : "violation"},
-              {"check", failure.check},             {"text", failure.text},
-              {"event", failure.event},             {"time_us", failure.at_us}};
+  void print_json(const SwarmCase& drawn, const SwarmFailure& failure, const std::string& path,
+                  const Shrunk& shrunk) const {
+    Json json{{"seed", std::to_string(drawn.seed)},
+              {"protocol", arguments_.protocol},
+              {"profile", arguments_.profile},
+              {"kind", failure.stall ? "stall" : "violation"},
+              {"check", failure.check},
+              {"text", failure.text},
+              {"event", failure.event},
+              {"time_us", failure.at_us}};
     json["options"] = Json::array();
-    for (const auto& [name, value] : describe_case(drawn)) json["options"].push_back(Json{{"name", name}, {"value", value}});
+    for (const auto& [name, value] : describe_case(drawn))
+      json["options"].push_back(Json{{"name", name}, {"value", value}});
     if (!path.empty()) json["scenario"] = path;
     json["servers"] = uint64_t{shrunk.smallest.world.servers.size()};
     json["actions"] = uint64_t{shrunk.result.actions.size()};
@@ -249,13 +272,15 @@ class Fuzzer {
       return;
     }
     const double real = std::max(totals_.real_s(), 1e-3);
-    std::printf("%llu seeds%s: %llu violations, %llu stalls; %.2f simulated hours in %.1f s (%.0f times real time)\n",
-                static_cast<unsigned long long>(totals_.seeds), interrupted != 0 ? ", interrupted" : "",
-                static_cast<unsigned long long>(totals_.violations), static_cast<unsigned long long>(totals_.stalls),
-                totals_.simulated_s / 3600, real, totals_.simulated_s / real);
+    std::printf(
+        "%llu seeds%s: %llu violations, %llu stalls; %.2f simulated hours in %.1f s (%.0f times real time)\n",
+        static_cast<unsigned long long>(totals_.seeds), interrupted != 0 ? ", interrupted" : "",
+        static_cast<unsigned long long>(totals_.violations), static_cast<unsigned long long>(totals_.stalls),
+        totals_.simulated_s / 3600, real, totals_.simulated_s / real);
     for (size_t i = 0; i < kFaultKindCount; ++i)
       std::printf("  %-20s %llu\n", fault_info(static_cast<FaultKind>(i)).id,
                   static_cast<unsigned long long>(totals_.faults[i]));
+    for (const std::string& path : saved_) say("To step through the failure: paxoscope open ", path);
   }
 
   const FuzzArguments& arguments_;
@@ -266,6 +291,7 @@ class Fuzzer {
   StatusLine progress_;
   Totals totals_;
   std::set<std::string> shrunk_;
+  std::vector<std::string> saved_;  ///< The paths of the shrunk scenarios.
 };
 
 }  // namespace
@@ -275,7 +301,8 @@ Result<void> write_fuzz_file(const std::string& path, const std::string& text) {
   std::filesystem::create_directories(std::filesystem::path(path).parent_path(), ignored);
   // The desktop app may be watching the file, and must not read half of it.
   const std::string draft = path + ".new";
-  const bool is_written = static_cast<bool>((std::ofstream(draft, std::ios::binary | std::ios::trunc) << text).flush());
+  const bool is_written =
+      static_cast<bool>((std::ofstream(draft, std::ios::binary | std::ios::trunc) << text).flush());
   if (!is_written || std::rename(draft.c_str(), path.c_str()) != 0)
     return fail(concat("cannot write ", path, "; choose a writable directory with --out"));
   return {};
@@ -293,7 +320,8 @@ int fuzz(const FuzzArguments& arguments) {
   SwitchSet switches;
   for (const std::string& id : arguments.without)
     if (!protocol->info().turn_off(id, switches))
-      return bad_input(std::string(protocol->info().name) + " has no rule " + quote(id) + " that --without can disable");
+      return bad_input(std::string(protocol->info().name) + " has no rule " + quote(id) +
+                       " that --without can disable");
   return Fuzzer(arguments, *protocol, switches).run();
 }
 
