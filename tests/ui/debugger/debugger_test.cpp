@@ -136,6 +136,13 @@ TEST_CASE("debugger: a rule that the scenario disables can be enabled") {
   CHECK(line_state(shown, "vote.grant") == "not executed");
 }
 
+TEST_CASE("debugger: Script lists the steps of a file that has no narration") {
+  Shown shown(kStaleCandidate);
+  shown.open_tool("Script");
+  CHECK(shown.value("Test") == "Scenario, 2 steps");
+  CHECK(shown.value("Step 2") == "At 0.200 s: heal all; fire C election");
+}
+
 TEST_CASE("debugger: a search can be cancelled, and its result leads to the guilty line") {
   Shown shown(kStaleCandidate);
   bool finish = false;

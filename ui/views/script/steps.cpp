@@ -8,8 +8,8 @@
 #include "scenarios/engine/debug/diagnosis.h"
 #include "scenarios/engine/file/server_marks.h"
 #include "scenarios/engine/file/setup_edit.h"
-#include "scenarios/teaching/lesson/play.h"
 #include "scenarios/engine/run/run.h"
+#include "scenarios/teaching/lesson/play.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
@@ -28,7 +28,9 @@ struct LessonMemory {
   int revealed = -1;
 };
 
-LessonMemory& memory(const Context& context) { return context.memory.of<LessonMemory>("steps"); }
+LessonMemory& memory(const Context& context) {
+  return context.memory.of<LessonMemory>("steps");
+}
 
 void go_to(Context& context, size_t step) {
   const std::vector<LessonStep>& steps = context.frame.lesson;
@@ -59,19 +61,23 @@ std::string off_script(const Frame& frame) {
   if (frame.lesson.empty() || own.empty() || running.empty()) return {};
   if (std::find(own.begin(), own.end(), running) != own.end()) {
     // A side that runs alone gets no note, because a comparison's own task and opening example do that.
-    if (!frame.scenario.lesson || frame.run == nullptr || frame.run->beside() == nullptr || has_narrated_protocols(*frame.run)) return {};
-    return "**Off script.** This lesson was written for another comparison, so its steps may not describe this one.";
+    if (!frame.scenario.lesson || frame.run == nullptr || frame.run->beside() == nullptr ||
+        has_narrated_protocols(*frame.run))
+      return {};
+    return "**Off script.** This lesson was written for another comparison, so its steps may not describe "
+           "this one.";
   }
   std::vector<std::string> names;
   for (const std::string& id : own) names.push_back(protocol_name(id));
-  return concat("**Off script.** This scenario was written for ", list_in_words(names), ". With ", protocol_name(running),
-                ", some steps may never be reached.");
+  return concat("**Off script.** This scenario was written for ", list_in_words(names), ". With ",
+                protocol_name(running), ", some steps may never be reached.");
 }
 
 std::string lesson_caption(const Frame& frame) {
   const int present = present_step(frame.lesson);
   const size_t count = frame.lesson.size();
-  if (present < 0) return concat("Scenario, ", quantity(count, "step"));
+  if (present < 0)
+    return concat("Scenario, ", quantity(count != 0 ? count : frame.scenario.steps.size(), "step"));
   return concat("Step ", present + 1, " of ", count, off_script(frame).empty() ? "" : ", off script");
 }
 
@@ -95,20 +101,27 @@ float draw_steps_head(Context& context, const Rect& area) {
   const float x = area.min.x + px(16);
   if (area.height() < px(320)) {  // A low tool leaves the scenario's title to the top bar.
     const float bottom = area.min.y + px(44), middle = area.min.y + px(22), arrow = phone() ? 44 : 32;
-    const float dashes = x + text({x, middle}, Font::regular, 12, ink.text2, caption) + px(16), right = area.max.x - px(2 * arrow + 16);
-    draw_segments({{dashes, middle - px(2)}, {std::min(right, dashes + px(320)), middle + px(2)}}, context.frame.lesson);
+    const float dashes = x + text({x, middle}, Font::regular, 12, ink.text2, caption) + px(16),
+                right = area.max.x - px(2 * arrow + 16);
+    draw_segments({{dashes, middle - px(2)}, {std::min(right, dashes + px(320)), middle + px(2)}},
+                  context.frame.lesson);
     draw_arrows(context, area.max.x - px(8), middle, {arrow, arrow});
-    context.semantics.add("lesson", SemanticRole::heading, context.frame.scenario.title, caption, {x, area.min.y}, {right, bottom});
+    context.semantics.add("lesson", SemanticRole::heading, context.frame.scenario.title, caption,
+                          {x, area.min.y}, {right, bottom});
     return bottom;
   }
   text({x, area.min.y + px(20)}, Font::regular, 12, ink.text2, caption);
-  draw_arrows(context, area.max.x - px(8), area.min.y + px(phone() ? 22 : 20), phone() ? ImVec2{44, 44} : kArrow);
+  draw_arrows(context, area.max.x - px(8), area.min.y + px(phone() ? 22 : 20),
+              phone() ? ImVec2{44, 44} : kArrow);
   const std::string& title = context.frame.scenario.title;
   const float width = area.width() - px(32), top = area.min.y + px(34);
   float y = top + px(20);
-  if (text_width(Font::semibold, 16, title) <= width) text({x, top + px(10)}, Font::semibold, 16, ink.text, title);
-  else y = top + paragraph(&canvas(), {x, top}, width, 14, 20, ink.text, concat("**", title, "**"));
-  context.semantics.add("lesson", SemanticRole::heading, title, caption, {x, area.min.y + px(8)}, {area.max.x - px(64), y + px(2)});
+  if (text_width(Font::semibold, 16, title) <= width)
+    text({x, top + px(10)}, Font::semibold, 16, ink.text, title);
+  else
+    y = top + paragraph(&canvas(), {x, top}, width, 14, 20, ink.text, concat("**", title, "**"));
+  context.semantics.add("lesson", SemanticRole::heading, title, caption, {x, area.min.y + px(8)},
+                        {area.max.x - px(64), y + px(2)});
   draw_segments({{x, y + px(8)}, {area.max.x - px(16), y + px(12)}}, context.frame.lesson);
   hairline(canvas(), {area.min.x, y + px(26)}, {area.max.x, y + px(26)}, ink.line);
   return y + px(27);
@@ -122,8 +135,8 @@ float draw_current(Context& context, const Rect& area, float top, const LessonSt
   const float height = px(12) + title + (body > 0 ? px(4) + body : 0) + px(12);
   const Rect card{{area.min.x + px(8), top}, {area.max.x - px(8), top + height}};
   canvas().AddRectFilled(card.min, card.max, ink.bg2, px(8));
-  canvas().AddRectFilled({card.min.x, card.min.y + px(8)}, {card.min.x + px(3), card.max.y - px(8)}, ink.accent,
-                         px(1.5f));
+  canvas().AddRectFilled({card.min.x, card.min.y + px(8)}, {card.min.x + px(3), card.max.y - px(8)},
+                         ink.accent, px(1.5f));
   draw_mark({area.min.x + px(28), top + px(22)}, LessonState::current);
   paragraph(&canvas(), {text_left, top + px(12)}, width, 14, 20, ink.text, concat("**", step.title, "**"));
   paragraph(&canvas(), {text_left, top + px(16) + title}, width, 13, 20, ink.body, step.text);
@@ -144,8 +157,7 @@ float draw_step(Context& context, const Rect& area, float top, size_t number, bo
   if (step.state == LessonState::current) {
     const float height = draw_current(context, area, top, step);
     const Rect head{{area.min.x + px(8), top}, {area.max.x - px(8), top + px(phone() ? 44 : 40)}};
-    if (hot_area(context, key, memory(context).scroll.clipped(head), label, state))
-      go_to(context, number);
+    if (hot_area(context, key, memory(context).scroll.clipped(head), label, state)) go_to(context, number);
     return height;
   }
   const float room = area.width() - px(48 + 16);
@@ -158,9 +170,28 @@ float draw_step(Context& context, const Rect& area, float top, size_t number, bo
   if (over) canvas().AddRectFilled(row.min, row.max, ink.bg2, px(6));
   draw_mark({area.min.x + px(28), middle}, step.state);
   const ImU32 colour = over ? ink.text : step.state == LessonState::done ? ink.text2 : ink.text3;
-  if (wraps) paragraph(&canvas(), {area.min.x + px(48), middle - lines / 2}, room, 13, 18, colour, step.title);
-  else text({area.min.x + px(48), middle}, Font::regular, 13, colour, step.title);
+  if (wraps)
+    paragraph(&canvas(), {area.min.x + px(48), middle - lines / 2}, room, 13, 18, colour, step.title);
+  else
+    text({area.min.x + px(48), middle}, Font::regular, 13, colour, step.title);
   if (hot_area(context, key, seen, label, state)) go_to(context, number);
+  return height;
+}
+
+/// Draws a step of a script that has no narration, as its file has it. Returns its height.
+float draw_plain_step(Context& context, const Rect& area, float top, size_t number) {
+  const ScenarioStep& step = context.frame.scenario.steps[number];
+  std::string moment, actions;
+  if (step.at_us >= 0) moment = "at " + time_label(step.at_us);
+  if (step.after_us >= 0) append_item(moment, ", ", "after ", time_label(step.after_us));
+  if (step.when.kind != ConditionKind::none) append_item(moment, ", ", "when ", format_condition(step.when));
+  for (const Action& action : step.actions) append_item(actions, "; ", format_action(action));
+  const std::string line = concat(capital(moment), moment.empty() || actions.empty() ? "" : ": ", actions);
+  const float height = paragraph(&canvas(), {area.min.x + px(16), top + px(4)}, area.width() - px(32), 13, 20,
+                                 ink.text2, line) +
+                       px(8);
+  context.semantics.add(concat("step ", number), SemanticRole::text, concat("Step ", number + 1), line,
+                        memory(context).scroll.clipped({{area.min.x, top}, {area.max.x, top + height}}));
   return height;
 }
 
@@ -181,33 +212,48 @@ size_t expectation_count(const Frame& frame) {
 /// Returns "request 1 succeeds" for "operation op#1 ok".
 std::string claim_in_words(const Claim& claim) {
   const auto is = [&](auto state) { return claim.states == 1U << static_cast<unsigned>(state); };
-  const std::string request = concat(claim.client == 0 ? "" : concat("client k", claim.client, "'s "), "request ", claim.number);
+  const std::string request =
+      concat(claim.client == 0 ? "" : concat("client k", claim.client, "'s "), "request ", claim.number);
   if (claim.of_future)
-    return concat("the future of ", request, is(FutureState::accepted) ? " is accepted" : is(FutureState::resolved) ? " is resolved"
-                  : is(FutureState::cancelled) ? " is cancelled" : is(FutureState::unknown) ? " has an unknown outcome" : " is resolved or cancelled");
-  return concat(request, is(HistoryEventKind::ok) ? " succeeds" : is(HistoryEventKind::failed) ? " fails"
-                : is(HistoryEventKind::asked) ? " is retried" : is(HistoryEventKind::unknown) ? " has an unknown outcome" : " ends");
+    return concat("the future of ", request,
+                  is(FutureState::accepted)    ? " is accepted"
+                  : is(FutureState::resolved)  ? " is resolved"
+                  : is(FutureState::cancelled) ? " is cancelled"
+                  : is(FutureState::unknown)   ? " has an unknown outcome"
+                                               : " is resolved or cancelled");
+  return concat(request, is(HistoryEventKind::ok)        ? " succeeds"
+                         : is(HistoryEventKind::failed)  ? " fails"
+                         : is(HistoryEventKind::asked)   ? " is retried"
+                         : is(HistoryEventKind::unknown) ? " has an unknown outcome"
+                                                         : " ends");
 }
 
 /// "leader changes" counts deciding ballots, so it is shown under the name that says so.
 std::string accurate_text(const Expectation& written) {
   constexpr const char* kSides[] = {"", "left ", "right ", "only left ", "only right "};
-  if (written.kind == Expectation::Kind::claim) return kSides[static_cast<size_t>(written.side)] + claim_in_words(written.claim);
+  if (written.kind == Expectation::Kind::claim)
+    return kSides[static_cast<size_t>(written.side)] + claim_in_words(written.claim);
   const bool at_most = written.kind == Expectation::Kind::leader_changes_at_most;
   if (!at_most && written.kind != Expectation::Kind::leader_changes_at_least) return written.text;
-  return concat(kSides[static_cast<size_t>(written.side)], "deciding ballot changes at ", at_most ? "most " : "least ", written.value);
+  return concat(kSides[static_cast<size_t>(written.side)], "deciding ballot changes at ",
+                at_most ? "most " : "least ", written.value);
 }
 
 Expected expectation(const Frame& frame, size_t i) {
   const std::vector<ExpectationResult>* results = frame.expectations;
   if (i >= frame.scenario.expectations.size()) return {(*results)[i].text, true, false};
   const Expectation& written = frame.scenario.expectations[i];
-  const bool names_invariant = written.kind == Expectation::Kind::violated && !written.name.empty() && written.side == Side::both;
+  const bool names_invariant =
+      written.kind == Expectation::Kind::violated && !written.name.empty() && written.side == Side::both;
   const std::string named = named_claim(accurate_text(written), frame.observation.names);
-  Expected expected{frame.observation.words.say(named), false, false, written.kind == Expectation::Kind::violated};
-  if (results != nullptr && i < results->size()) expected.known = (*results)[i].known, expected.held = (*results)[i].held;
+  Expected expected{frame.observation.words.say(named), false, false,
+                    written.kind == Expectation::Kind::violated};
+  if (results != nullptr && i < results->size())
+    expected.known = (*results)[i].known, expected.held = (*results)[i].held;
   if (names_invariant) {
-    const char* outcome = !expected.known ? " will be violated" : expected.held ? " is violated, as expected" : " was expected to be violated, but holds";
+    const char* outcome = !expected.known ? " will be violated"
+                          : expected.held ? " is violated, as expected"
+                                          : " was expected to be violated, but holds";
     expected.text = invariant_title(written.name, frame.observation.protocol) + outcome;
   }
   return expected;
@@ -215,7 +261,8 @@ Expected expectation(const Frame& frame, size_t i) {
 
 /// A tick would say that all is well, so an expected violation gets a warning sign.
 void draw_violation_mark(ImVec2 centre) {
-  canvas().AddTriangleFilled({centre.x, centre.y - px(8)}, {centre.x + px(8), centre.y + px(7)}, {centre.x - px(8), centre.y + px(7)}, ink.danger);
+  canvas().AddTriangleFilled({centre.x, centre.y - px(8)}, {centre.x + px(8), centre.y + px(7)},
+                             {centre.x - px(8), centre.y + px(7)}, ink.danger);
   text(canvas(), {centre.x, centre.y + px(1)}, Align::centre, Font::semibold, 11, ink.bg0, "!");
 }
 
@@ -257,14 +304,18 @@ void draw_expectations(Context& context, const Rect& card) {
     y += height + px(4);
   }
   const std::string words = known == 0 ? "checked at the end" : concat(held, " of ", known, " met");
-  text(canvas(), {card.max.x - px(12), card.min.y + px(20)}, Align::right, Font::regular, 12, ink.text2, words);
+  text(canvas(), {card.max.x - px(12), card.min.y + px(20)}, Align::right, Font::regular, 12, ink.text2,
+       words);
 }
 
-/// Returns the first step, from the current one on, whose question has not been answered; SIZE_MAX if there is none.
+/// Returns the first step, from the current one on, whose question has not been answered; SIZE_MAX if there
+/// is none.
 size_t first_open_question(const Frame& frame, int present) {
   for (auto step = static_cast<size_t>(std::max(present, 0)); step < frame.lesson.size(); ++step) {
     const auto answers_it = [&](const GivenAnswer& given) { return given.step == step; };
-    if (asks(frame, static_cast<int>(step)) && std::none_of(frame.answers->begin(), frame.answers->end(), answers_it)) return step;
+    if (asks(frame, static_cast<int>(step)) &&
+        std::none_of(frame.answers->begin(), frame.answers->end(), answers_it))
+      return step;
   }
   return SIZE_MAX;
 }
@@ -274,29 +325,34 @@ void draw_all_steps(Context& context, const Rect& area) {
   const int present = present_step(context.frame.lesson);
   // A question comes first; what is expected stands there again with the next step.
   const bool asked = asks(context.frame, present);
-  const float foot = asked ? question_height(context.frame, static_cast<size_t>(present), area.width() - px(16))
-                           : expectations_height(context.frame, area.width());
+  const float foot = asked
+                         ? question_height(context.frame, static_cast<size_t>(present), area.width() - px(16))
+                         : expectations_height(context.frame, area.width());
   // A long card gives way to the steps: it scrolls with them when the panel is low.
   const bool fixed_foot = foot > 0 && foot < area.height() * 0.4f;
   Rect list = area;
-  if (const float end = draw_diagnosis(context, area, area.min.y + px(8), "script"); end > area.min.y + px(8)) list.min.y = end;
+  if (const float end = draw_diagnosis(context, area, area.min.y + px(8), "script"); end > area.min.y + px(8))
+    list.min.y = end;
   if (fixed_foot) list.max.y -= foot + px(16);
   LessonMemory& kept = memory(context);
   Scroll& rows = kept.scroll;
   rows.begin(context, list);
   float y = rows.top() + px(8);
   if (const std::string off = off_script(context.frame); !off.empty()) {
-    const float used = paragraph(&canvas(), {area.min.x + px(16), y + px(4)}, area.width() - px(32), 13, 20, ink.text2, off);
-    context.semantics.add("off script", SemanticRole::text, "Off script", off, {area.min.x, y}, {area.max.x, y + used});
+    const float used =
+        paragraph(&canvas(), {area.min.x + px(16), y + px(4)}, area.width() - px(32), 13, 20, ink.text2, off);
+    context.semantics.add("off script", SemanticRole::text, "Off script", off, {area.min.x, y},
+                          {area.max.x, y + used});
     y += used + px(12);
   }
   // A counterexample opens in the middle, and its summary says where it comes from.
   if (present < 0 || context.frame.scenario.topic == kCounterexampleTopic) {
-    const std::string summary = named_label(context.frame.scenario.summary, narration_names(context.frame.scenario));
+    const std::string summary =
+        named_label(context.frame.scenario.summary, narration_names(context.frame.scenario));
     const float used = paragraph(&canvas(), {area.min.x + px(16), y + px(4)}, area.width() - px(32), 13, 20,
                                  ink.body, summary);
-    context.semantics.add("summary", SemanticRole::text, "Summary", summary,
-                          {area.min.x, y}, {area.max.x, y + used});
+    context.semantics.add("summary", SemanticRole::text, "Summary", summary, {area.min.x, y},
+                          {area.max.x, y + used});
     y += used + px(12);
   }
   const size_t open_question = first_open_question(context.frame, present);
@@ -306,6 +362,8 @@ void draw_all_steps(Context& context, const Rect& area) {
       rows.reveal(context, y - px(40), y + height + px(40));
     y += height;
   }
+  for (size_t i = 0; context.frame.lesson.empty() && i < context.frame.scenario.steps.size(); ++i)
+    y += draw_plain_step(context, area, y, i);
   if (present < 0 && kept.revealed >= 0) rows.to_top();
   kept.revealed = present;
   const float foot_top = fixed_foot ? area.max.y - px(8) - foot : y + px(8);
@@ -350,14 +408,17 @@ void draw_arrows(Context& context, float right, float middle, ImVec2 css_size) {
 bool has_open_question(const Frame& frame) {
   const int present = present_step(frame.lesson);
   const size_t open = first_open_question(frame, present);
-  return frame.run != nullptr && !frame.run->journal().empty() ? present >= 0 && open == static_cast<size_t>(present) : open != SIZE_MAX;
+  return frame.run != nullptr && !frame.run->journal().empty()
+             ? present >= 0 && open == static_cast<size_t>(present)
+             : open != SIZE_MAX;
 }
 
 bool has_script(const Frame& frame) {
   if (frame.recording != nullptr) return false;
   const std::vector<Expectation>& written = frame.scenario.expectations;
   const auto is_specific = [](const Expectation& one) { return one.kind != Expectation::Kind::no_violation; };
-  return !frame.lesson.empty() || !frame.scenario.steps.empty() || expectation_count(frame) > written.size() ||
+  return !frame.lesson.empty() || !frame.scenario.steps.empty() ||
+         expectation_count(frame) > written.size() ||
          std::any_of(written.begin(), written.end(), is_specific);
 }
 
@@ -367,10 +428,14 @@ void draw_script(Context& context, const Rect& area) {
 }
 
 void draw_narration(Context& context, const Rect& area, const LessonStep& step) {
-  const std::string title = concat("**", step.title, "**"), whole = concat("**", step.title, ".** ", step.text);
-  const bool fits = !step.text.empty() && paragraph(nullptr, {}, area.width(), 12, 14, 0, whole) <= area.height();
-  const float size = fits ? 12 : 14, line = fits ? 14 : 18, height = paragraph(nullptr, {}, area.width(), size, line, 0, fits ? whole : title);
-  paragraph(&canvas(), {area.min.x, std::round(area.middle().y - height / 2)}, area.width(), size, line, ink.body, fits ? whole : title);
+  const std::string title = concat("**", step.title, "**"),
+                    whole = concat("**", step.title, ".** ", step.text);
+  const bool fits =
+      !step.text.empty() && paragraph(nullptr, {}, area.width(), 12, 14, 0, whole) <= area.height();
+  const float size = fits ? 12 : 14, line = fits ? 14 : 18,
+              height = paragraph(nullptr, {}, area.width(), size, line, 0, fits ? whole : title);
+  paragraph(&canvas(), {area.min.x, std::round(area.middle().y - height / 2)}, area.width(), size, line,
+            ink.body, fits ? whole : title);
   if (!fits && hovered(area)) tooltip(step.text);
   context.semantics.add("narration", SemanticRole::text, step.title, step.text, area);
 }
