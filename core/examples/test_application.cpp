@@ -56,6 +56,12 @@ class Seats final : public paxoscope::StateMachine<Booking> {
     return std::any_of(names_.begin(), names_.end(), [](const auto& seat) { return seat.second.empty(); });
   }
 
+  [[nodiscard]] paxoscope::StateDescription describe() const {
+    paxoscope::StateDescription rows = names_;
+    rows["tickets"] = std::to_string(tickets_);
+    return rows;
+  }
+
  private:
   bool has_bug_;
   std::map<std::string, std::string> names_;
@@ -75,6 +81,7 @@ paxoscope::TestOutcome test_seats(bool has_bug) {
       .label =
           [](const Booking& b) { return b.name.empty() ? "cancel " + b.seat : b.name + " books " + b.seat; },
       .create = [has_bug] { return std::make_unique<Seats>(has_bug); },
+      .describe = &Seats::describe,
   });
 }
 

@@ -5,12 +5,14 @@
 #include <concepts>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 
+#include "base/released_members.h"
 #include "base/rng.h"
 #include "library/encoding.h"
 #include "node/node.h"
@@ -26,6 +28,9 @@ struct StateMachineTestOptions {
   std::string directory = ".";  ///< A failure's recording is saved here, unless this is empty.
 };
 
+/// A state as named rows of text, such as `{{"tickets", "2"}, {"seat 4", "Ada"}}`.
+using StateDescription = std::map<std::string, std::string>;
+
 namespace detail {
 
 template <class T>
@@ -38,6 +43,8 @@ class TestedMachine : public NodeCore::Machine {
   [[nodiscard]] virtual std::string check_invariant() const = 0;
   /// Returns nothing if the user's type has no operator==. `other` has the same type.
   [[nodiscard]] virtual std::optional<bool> equals(const TestedMachine& other) const = 0;
+  /// Returns no rows if the user gave no description.
+  [[nodiscard]] virtual StateDescription describe() const { return {}; }
 };
 
 struct GeneratedEntry {
@@ -68,6 +75,11 @@ struct StateMachineTest {
   std::function<std::string(const Entry&)> label = {};
   /// Returns an empty state machine. Optional if `Machine` has a default constructor.
   std::function<std::unique_ptr<Machine>()> create = {};
+  /// Optional. Describes the state, leaving out whatever may differ between servers. The test compares the
+  /// rows, the report lists those that differ, and the recording shows them.
+  std::function<StateDescription(const Machine&)> describe = {};
+
+  PAXO_RELEASED_MEMBERS(generate, invariant, label, create);
 };
 
 namespace detail {
@@ -102,6 +114,9 @@ class TypedMachine final : public TestedMachine {
       return *machine_ == *static_cast<const TypedMachine&>(other).machine_;
     else
       return std::nullopt;
+  }
+  [[nodiscard]] StateDescription describe() const override {
+    return test_.describe ? test_.describe(*machine_) : StateDescription();
   }
 
  private:
@@ -151,3 +166,11 @@ template <class Machine>
 }
 
 }  // namespace paxoscope
+
+// PAXO_RELEASED_MEMBER_COUNT, for a template.
+template <class Machine>
+struct std::tuple_size<paxoscope::StateMachineTest<Machine>> : std::integral_constant<size_t, 4> {};
+template <size_t I, class Machine>
+struct std::tuple_element<I, paxoscope::StateMachineTest<Machine>>
+    : std::remove_reference<
+          decltype(std::declval<paxoscope::StateMachineTest<Machine>&>().template get<I>())> {};

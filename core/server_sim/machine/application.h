@@ -19,6 +19,8 @@ class Application {
   /// application's on to `store`. Calling `interrupt` makes Cluster::run_until() return a notice.
   virtual std::unique_ptr<NodeCore::Machine> start(ServerId server, NodeCore::Machine& store,
                                                    std::function<void()> interrupt) = 0;
+  /// Called when that server has started, or has failed to.
+  virtual void finish_start() = 0;
   /// Returns an entry's label for the trace, or an empty string if it is the store's.
   [[nodiscard]] virtual std::string label(std::string_view entry) const = 0;
 };

@@ -248,12 +248,8 @@ void Cluster::trace_response(MachineId machine, uint64_t operation, const traces
       traces::answer_event(concat(operation), response, state_->recorder->texts()));
 }
 
-void Cluster::trace_step(ServerId server, std::string_view title, bool is_evidence) {
-  if (!state_->recorder) return;
-  traces::TraceLine step =
-      traces::plain_event(is_evidence ? traces::LineKind::story : traces::LineKind::event, server);
-  step.title = state_->recorder->texts().intern(title);
-  state_->recorder->add(state_->recorder->cluster(), std::move(step));
+void Cluster::trace_step(const ServerStep& step) {
+  if (state_->recorder) state_->recorder->add_step(step);
 }
 
 std::string Cluster::trace(std::string_view more) const {

@@ -86,6 +86,14 @@ struct Counter {
 /// Returns whether the file is a whole snapshot, which --restore would accept.
 bool is_complete(const Backup& backup);
 
+/// A step of an application, for the trace.
+struct ServerStep {
+  ServerId server = 0;
+  std::string title = {};
+  bool is_evidence = false;                                      ///< It is part of the story of a failure.
+  std::vector<std::pair<std::string, std::string>> fields = {};  ///< As in traces::StateReport.
+};
+
 class Cluster {
  public:
   explicit Cluster(const ClusterOptions& options);
@@ -165,8 +173,7 @@ class Cluster {
   /// Adds a client's operation to the trace, at the server on `machine`. `operation` is any unique number.
   void trace_request(MachineId machine, uint64_t operation, const traces::ClientRequest& request);
   void trace_response(MachineId machine, uint64_t operation, const traces::ClientResponse& response);
-  /// Adds a step of `server` with this title. With `is_evidence`, it is part of the story of a failure.
-  void trace_step(ServerId server, std::string_view title, bool is_evidence);
+  void trace_step(const ServerStep& step);
   /// Returns the run in the trace format, which the lab opens. It shows the cluster that was founded last.
   /// `more` holds further JSON members of the header, each after a comma.
   [[nodiscard]] std::string trace(std::string_view more = {}) const;

@@ -137,9 +137,12 @@ void ServerProcess::serve() {
   NodeCore::Machine& machine = application_ ? *application_ : store_.machine();
   auto started =
       Host::start(std::move(*startup_), {*this, peers_.network(), storage_, machine}, draw_host_limits());
+  if (started) {
+    host_ = std::move(*started);
+    observer_ = std::make_unique<Observer>(*host_, setup_);
+  }
+  if (application_) setup_.application->finish_start();
   if (!started) return fail_to_start(started.error());
-  host_ = std::move(*started);
-  observer_ = std::make_unique<Observer>(*host_, setup_);
   host_->set_observer(*observer_);
   node_ = std::make_unique<Node>(*host_, loop_);
   peers_.listen(host_->address().port, *host_);

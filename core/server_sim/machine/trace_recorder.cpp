@@ -7,6 +7,7 @@
 #include "node/live/request_labels.h"
 #include "node/live/state_reporter.h"
 #include "node/live/trace.h"
+#include "server_sim/machine/cluster.h"
 #include "trace/detail_diff.h"
 #include "trace/events.h"
 #include "trace/trace_writer.h"
@@ -83,6 +84,26 @@ void TraceRecorder::add_action(std::string_view title) {
   traces::TraceLine event = traces::plain_event(traces::LineKind::action);
   event.title = texts_.intern(title);
   add(cluster_, std::move(event));
+}
+
+void TraceRecorder::add_step(const ServerStep& step) {
+  ++steps_;
+  const auto write = [this](traces::TraceLine& line) {
+    line.time_us = simulation_.now();
+    events_ += traces::event_line(line, texts_, 0, steps_);
+  };
+  traces::TraceLine titled =
+      traces::plain_event(step.is_evidence ? traces::LineKind::story : traces::LineKind::event, step.server);
+  titled.title = texts_.intern(step.title);
+  write(titled);
+  if (!step.fields.empty()) {
+    traces::TraceLine state = traces::plain_event(traces::LineKind::state, step.server);
+    state.state = std::make_unique<traces::StateReport>();
+    for (const auto& [name, value] : step.fields)
+      state.state->fields.emplace_back(texts_.intern(name), texts_.intern(value));
+    write(state);
+  }
+  texts_.clear();
 }
 
 void TraceRecorder::add_to_log(MachineId machine, std::string_view text) {

@@ -17,6 +17,8 @@ class Host;
 
 namespace paxoscope::native::sim {
 
+struct ServerStep;
+
 class TraceRecorder {
  public:
   /// `application` may be null.
@@ -37,6 +39,7 @@ class TraceRecorder {
   void add(uint64_t cluster, traces::TraceLine event);
   /// Adds a step of the whole cluster, such as a fault.
   void add_action(std::string_view title);
+  void add_step(const ServerStep& step);
   void add_to_log(MachineId machine, std::string_view text);
 
   [[nodiscard]] std::string trace(std::string_view more) const;
@@ -50,6 +53,7 @@ class TraceRecorder {
   const Application* application_;
   uint64_t cluster_ = 0;
   ServerSet servers_ = 0;
+  uint64_t steps_ = 0;  ///< Counts the calls of add_step().
   traces::TextPool texts_;
   std::string events_;
   std::string log_;

@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "server_sim/workload/case_driver.h"
 #include "testing/simulation/checked_machine.h"
+#include "testing/simulation/state_rows.h"
 #include "trace/events.h"
 
 namespace paxoscope::simulation {
@@ -14,6 +15,7 @@ namespace sim = native::sim;
 using sim::workload::Action;
 using sim::workload::CaseStep;
 using sim::workload::ServerReply;
+using Steps = std::vector<sim::ServerStep>;
 
 class ApplicationPlayer final : public sim::Application {
  public:
@@ -38,7 +40,8 @@ class ApplicationPlayer final : public sim::Application {
     run.coverage.add(ledger_);
     if (failed_.entry && ledger_.at(failed_.index) == nullptr)
       run.applied.emplace_back(failed_.index, *failed_.entry);
-    if (trace_) run.trace = driver_.trace(run.result, "your state machine", trace_->replay);
+    run.difference = difference_;
+    if (trace_) run.trace = driver_.trace(with_difference(run.result), "your state machine", trace_->replay);
     return run;
   }
 
@@ -57,10 +60,22 @@ class ApplicationPlayer final : public sim::Application {
                                        const std::optional<Finding>& finding) {
       if (testbed_.failure()) return;
       if (trace_) trace_application(index, entry, index == trace_->story.index && (is_first || finding));
+      if (trace_ && finding && finding->copy) trace_copy(entry, *finding->copy);
       if (finding) found(*finding);
       if (testbed_.failure() && failed_.index == index) failed_.entry = entry.entry;
     };
-    return std::make_unique<CheckedMachine>(server, store, ledger_, CheckedMachine::Listener{applied, found});
+    const auto replaced = [this, server](const std::optional<Restore>& restore,
+                                         const StateDescription& rows) {
+      if (trace_ && !testbed_.failure()) trace_new_state(server, restore, rows);
+    };
+    starting_steps_.emplace();
+    return std::make_unique<CheckedMachine>(server, store, ledger_,
+                                            CheckedMachine::Listener{applied, replaced, found});
+  }
+
+  void finish_start() override {
+    for (const sim::ServerStep& step : std::exchange(starting_steps_, std::nullopt).value_or(Steps()))
+      testbed_.cluster.trace_step(step);
   }
 
   [[nodiscard]] std::string label(std::string_view proposal) const override {
@@ -71,6 +86,8 @@ class ApplicationPlayer final : public sim::Application {
   void fail(const Finding& finding) {
     if (testbed_.failure()) return;
     failed_.index = finding.index;
+    failed_.restore = finding.restore;
+    difference_ = finding.difference;
     if (const AppliedEntry* applied = ledger_.at(finding.index)) failed_.entry = applied->entry;
     testbed_.fail(
         {.check = finding.check, .text = finding.text, .at_us = testbed_.now(), .advice = finding.advice});
@@ -78,10 +95,37 @@ class ApplicationPlayer final : public sim::Application {
 
   void trace_application(LogIndex index, const AppliedEntry& applied, bool is_evidence) {
     testbed_.cluster.trace_step(
-        applied.server,
-        concat(server_label(applied.server), " applies ", ledger_.entry(applied.entry).label, " at index ",
-               index, ", and answers ", in_quotes(applied.answer)),
-        is_evidence);
+        {applied.server,
+         concat(server_label(applied.server), " applies ", ledger_.entry(applied.entry).label, " at index ",
+                index, ", and answers ", in_quotes(applied.answer)),
+         is_evidence, rows_.update(applied.server, applied.state.rows)});
+  }
+
+  void trace_copy(const AppliedEntry& applied, const StateDescription& copy) {
+    testbed_.cluster.trace_step({applied.server,
+                                 concat("The test restores a snapshot of ", server_label(applied.server),
+                                        " in a copy of the state machine"),
+                                 true, rows_.update(applied.server, applied.state.rows, copy)});
+  }
+
+  void trace_new_state(ServerId server, const std::optional<Restore>& restore, const StateDescription& rows) {
+    sim::ServerStep step{
+        server,
+        concat(server_label(server), restore ? " restores " + ledger_.describe_snapshot(restore->index)
+                                             : " creates an empty state machine"),
+        restore == trace_->story.restore, rows_.update(server, rows)};
+    if (!restore && step.fields.empty()) return;
+    if (starting_steps_)
+      starting_steps_->push_back(std::move(step));
+    else
+      testbed_.cluster.trace_step(step);
+  }
+
+  [[nodiscard]] sim::workload::CaseResult with_difference(sim::workload::CaseResult result) const {
+    std::string advice;
+    for (const std::string& sentence : difference_) advice += sentence + " ";
+    if (result.failure) result.failure->advice.insert(0, advice);
+    return result;
   }
 
   void schedule_requests() {
@@ -95,8 +139,8 @@ class ApplicationPlayer final : public sim::Application {
         sim::workload::select(driver_.inventory.reachable_machines(), request.server);
     if (const ServerId server = trace_ ? testbed_.id_on(machine) : 0; server != 0)
       testbed_.cluster.trace_step(
-          server, concat("A client sends ", ledger_.entry(entry).label, " to ", server_label(server)),
-          trace_->story.entry == entry);
+          {server, concat("A client sends ", ledger_.entry(entry).label, " to ", server_label(server)),
+           trace_->story.entry == entry});
     const sim::ConnectionId connection = testbed_.connections.open(machine, false, sim::FrontEnd::library);
     testbed_.connections.send(connection, {"PROPOSE", encode_proposal(ledger_, entry)},
                               [this, entry, connection](const ServerReply& reply) {
@@ -122,7 +166,11 @@ class ApplicationPlayer final : public sim::Application {
   sim::workload::CaseDriver driver_;
   sim::workload::Testbed& testbed_ = driver_.testbed;
   FailedEntry failed_;
+  std::vector<std::string> difference_;
   std::optional<Finding> postponed_;
+  StateRows rows_;
+  /// Set while a server starts. Its steps wait here until the trace has its start.
+  std::optional<Steps> starting_steps_;
 };
 
 /// The other tasks test the server's own commands, which an application does not have.

@@ -21,6 +21,7 @@ ServerCase draw_application_case(const Protocol<Payload>& protocol, uint64_t see
 struct FailedEntry {
   LogIndex index = 0;  ///< 0 if the failure is not about an entry.
   std::optional<EntryNumber> entry = {};
+  Restore restore = {};  ///< The restore that is to blame, if a server's is.
   bool operator==(const FailedEntry&) const = default;
 };
 
@@ -30,6 +31,7 @@ struct ApplicationRun {
   std::vector<std::pair<LogIndex, EntryNumber>> applied = {};  ///< Ascending.
   std::string trace = {};
   TestCoverage coverage = {};
+  std::vector<std::string> difference = {};  ///< As in Finding.
 };
 
 struct TraceRequest {

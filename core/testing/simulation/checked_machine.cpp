@@ -40,10 +40,11 @@ CheckedMachine::CheckedMachine(ServerId server, NodeCore::Machine& store, Ledger
       ledger_(ledger),
       listener_(std::move(listener)),
       instance_(ledger.new_instance()) {
-  if (Result<SavedState> empty = instance_.save())
+  if (Result<ObservedState> empty = instance_.observe())
     state_ = std::move(*empty);
   else
     listener_.found({Check::snapshot, 0, "before the first entry, " + empty.error().text});
+  listener_.replaced({}, state_.rows);
 }
 
 bool CheckedMachine::is_well_formed(const std::string_view& proposal) const {
@@ -61,8 +62,8 @@ Result<std::string> CheckedMachine::try_apply(LogIndex index, const std::string_
   if (!entry) return store_.try_apply(index, proposal);
   PAXO_ASSERT(proposal == encode_proposal(ledger_, *entry));
   const bool is_first = ledger_.at(index) == nullptr;
-  AppliedEntry applied{server_, *entry, std::exchange(applied_, index), restored_};
-  const SavedState before = state_;
+  AppliedEntry applied{server_, *entry, std::exchange(applied_, index), restored_, "", state_};
+  const ObservedState before = state_;
   std::optional<Finding> finding = apply_checked(index, applied);
   if (!finding && is_first && restored_ == 0) finding = probe_snapshots(ledger_, index, before, instance_);
   listener_.applied(index, applied, is_first, finding);
@@ -80,12 +81,12 @@ std::optional<Finding> CheckedMachine::apply_checked(LogIndex index, AppliedEntr
     return Finding{Check::application, index, concat("for ", moment(), ", ", answer.error().text),
                    "That stops the node. Refuse the entry in is_well_formed(), or answer with an error."};
   applied.answer = std::move(*answer);
-  if (!read_late || !ledger_.is_same_state(*read_late, state_))
+  if (!read_late || !ledger_.is_same_snapshot(*read_late, state_.snapshot))
     return Finding{Check::snapshot, index,
                    concat("a snapshot was taken before ", moment(), " and read after it, and ",
                           read_late ? "it had changed" : read_late.error().text),
                    "The parts that snapshot() returns must not refer to state that apply() changes."};
-  Result<SavedState> after = instance_.save();
+  Result<ObservedState> after = instance_.observe();
   if (!after) return Finding{Check::snapshot, index, concat("after ", moment(), ", ", after.error().text)};
   applied.state = state_ = std::move(*after);
   if (std::optional<Finding> finding = ledger_.add(index, applied)) return finding;
@@ -100,8 +101,8 @@ std::optional<Finding> CheckedMachine::check_invariant(const std::string& moment
 }
 
 std::unique_ptr<Parts> CheckedMachine::snapshot() {
-  SavedState parts = {to_bytes(SnapshotHeader{applied_, state_.size()})};
-  parts.insert(parts.end(), state_.begin(), state_.end());
+  SavedState parts = {to_bytes(SnapshotHeader{applied_, state_.snapshot.size()})};
+  parts.insert(parts.end(), state_.snapshot.begin(), state_.snapshot.end());
   const Result<void> read = read_all(*store_.snapshot(), parts);
   PAXO_ASSERT(read.has_value());
   return parts_from(std::move(parts));
@@ -116,20 +117,34 @@ Result<void> CheckedMachine::restore(Parts& parts) {
   if (!header || parts.broke_off()) return fail("it is incomplete");
 
   applied_ = restored_ = header->applied;
-  const std::string moment = concat("after restoring the snapshot of index ", applied_);
-  const Result<SavedState> again = instance_.restore(state).and_then([this] { return instance_.save(); });
-  MachineInstance fresh = ledger_.new_instance();
-  if (!again || !ledger_.is_same_state(*again, state) ||
-      (fresh.restore(state) && instance_.equals(fresh) == false)) {
-    listener_.found({Check::snapshot, applied_,
-                     concat("at server ", server_label(server_), " ", moment, ", ",
-                            again ? "the state was not the one that had been saved" : again.error().text),
-                     kSnapshotAdvice});
-  } else if (const std::optional<Finding> finding = applied_ != 0 ? check_invariant(moment) : std::nullopt) {
+  std::optional<Finding> finding = restore_checked(state);
+  const Restore restore{server_, restored_};
+  listener_.replaced(restore, state_.rows);
+  if (finding) {
+    finding->restore = restore;
     listener_.found(*finding);
   }
-  state_ = again.value_or(state);
   return {};
+}
+
+std::optional<Finding> CheckedMachine::restore_checked(const SavedState& snapshot) {
+  const std::string moment = "after restoring " + ledger_.describe_snapshot(applied_);
+  const Result<ObservedState> again =
+      instance_.restore(snapshot).and_then([this] { return instance_.observe(); });
+  state_ = again.value_or(ObservedState{snapshot});
+  const AppliedEntry* last = ledger_.at(applied_);
+  const ObservedState saved{snapshot, last != nullptr ? last->state.rows : state_.rows};
+  MachineInstance fresh = ledger_.new_instance();
+  if (again && ledger_.is_same_state(*again, saved) &&
+      (!fresh.restore(snapshot) || instance_.equals(fresh) != false))
+    return applied_ != 0 ? check_invariant(moment) : std::nullopt;
+  const std::string server = "at server " + server_label(server_);
+  Finding finding{Check::snapshot, applied_,
+                  concat(server, " ", moment, ", ",
+                         again ? "the state was not the one that had been saved" : again.error().text),
+                  kSnapshotAdvice};
+  if (again) finding.difference = state_difference({"in the original", saved.rows}, {server, state_.rows});
+  return finding;
 }
 
 }  // namespace paxoscope::simulation

@@ -20,6 +20,8 @@ class CheckedMachine final : public NodeCore::Machine {
   struct Listener {
     /// Called after each of the user's entries, with what its checks have found.
     std::function<void(LogIndex, const AppliedEntry&, bool is_first, const std::optional<Finding>&)> applied;
+    /// Called when the machine has been created, and after each restore. `restore` is then set.
+    std::function<void(const std::optional<Restore>& restore, const StateDescription&)> replaced;
     /// Called for a finding that comes without an applied entry.
     std::function<void(const Finding&)> found;
   };
@@ -37,6 +39,8 @@ class CheckedMachine final : public NodeCore::Machine {
 
  private:
   std::optional<Finding> apply_checked(LogIndex index, AppliedEntry& applied);
+  /// Restores `snapshot`, which was taken after `applied_`, and compares the result with what was saved.
+  std::optional<Finding> restore_checked(const SavedState& snapshot);
   [[nodiscard]] std::optional<Finding> check_invariant(const std::string& moment) const;
 
   ServerId server_;
@@ -44,7 +48,7 @@ class CheckedMachine final : public NodeCore::Machine {
   Ledger& ledger_;
   Listener listener_;
   MachineInstance instance_;
-  SavedState state_;       ///< The instance's snapshot after `applied_`.
+  ObservedState state_;    ///< The instance's state after `applied_`.
   LogIndex applied_ = 0;   ///< The index of the user's last entry.
   LogIndex restored_ = 0;  ///< As in AppliedEntry.
 };

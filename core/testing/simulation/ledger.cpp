@@ -1,18 +1,13 @@
 #include "testing/simulation/ledger.h"
 
 #include <algorithm>
+#include <span>
 #include <utility>
 
 #include "base/text.h"
-#include "trace/text_pool.h"
 #include "view/observation.h"
 
 namespace paxoscope::simulation {
-
-std::string in_quotes(std::string_view text) {
-  traces::TextPool texts;
-  return concat("“", texts.shown(texts.intern(text)), "”");
-}
 
 const AppliedEntry* Ledger::at(LogIndex index) const {
   const auto found = applied_.find(index);
@@ -21,6 +16,11 @@ const AppliedEntry* Ledger::at(LogIndex index) const {
 
 std::string Ledger::describe(LogIndex index) const {
   return concat(in_quotes(entry(applied_.at(index).entry).label), " at index ", index);
+}
+
+std::string Ledger::describe_snapshot(LogIndex index) const {
+  return at(index) != nullptr ? "a snapshot of the state after " + describe(index)
+                              : "a snapshot of the state before the first entry";
 }
 
 std::optional<Finding> Ledger::add(LogIndex index, AppliedEntry applied) {
@@ -55,30 +55,43 @@ std::optional<Finding> Ledger::compare(LogIndex index, const AppliedEntry& first
                                ? concat(one, " and ", other, " have different states after ", describe(index))
                                : concat(one, " answered ", in_quotes(first.answer), " to ", describe(index),
                                         ", but ", other, " answered ", in_quotes(later.answer));
+  Finding finding{Check::agreement, index, text, kDeterminismAdvice,
+                  state_difference({"at " + one, first.state.rows}, {"at " + other, later.state.rows})};
   const AppliedEntry& restored = later.restored != 0 ? later : first;
-  // A replay restores nothing, so it agrees with a server that has restored nothing unless apply() is at
-  // fault.
-  if (restored.restored == 0 || (first.restored == 0 && replay(index) != 0))
-    return Finding{Check::agreement, index, text, kDeterminismAdvice};
-  return Finding{Check::snapshot, index,
-                 concat(text, ". Server ", server_label(restored.server),
-                        " had restored the snapshot of index ", restored.restored),
-                 concat(kSnapshotAdvice, " An unordered container may also have another order after it.")};
+  if (restored.restored == 0 || check_determinism(index)) return finding;
+  finding.check = Check::snapshot;
+  finding.text += concat(". Server ", server_label(restored.server), " had restored ",
+                         describe_snapshot(restored.restored));
+  finding.advice = concat(kSnapshotAdvice, " An unordered container may also have another order after it.");
+  finding.restore = {restored.server, restored.restored};
+  return finding;
 }
 
-LogIndex Ledger::replay(LogIndex last, const MachineInstance* original) {
-  constexpr int kReplays = 4;  // One could agree by chance.
-  for (int i = 0; i < kReplays; ++i) {
-    MachineInstance instance = new_instance();
-    for (const auto& [index, applied] : applied_) {
-      if (index > last) break;
-      if (instance.apply(index, entry(applied.entry).bytes).value_or("") != applied.answer ||
-          !is_same_state(instance.save().value_or(SavedState()), applied.state))
-        return index;
+std::optional<Finding> Ledger::check_determinism(LogIndex last) {
+  constexpr size_t kInstances = 5;  // Two could agree by chance.
+  std::vector<MachineInstance> instances;
+  while (instances.size() < kInstances) instances.push_back(new_instance());
+  for (const auto& [index, applied] : applied_) {
+    if (index > last) break;
+    const auto apply = [&, at = index, number = applied.entry](MachineInstance& instance) {
+      AppliedEntry result{.answer = instance.apply(at, entry(number).bytes).value_or("")};
+      result.state = instance.observe().value_or(ObservedState());
+      return result;
+    };
+    const AppliedEntry first = apply(instances.front());
+    for (MachineInstance& instance : std::span(instances).subspan(1)) {
+      const AppliedEntry second = apply(instance);
+      if (second.answer == first.answer && is_same_state(first.state, second.state) &&
+          instance.equals(instances.front()) != false)
+        continue;
+      return Finding{
+          Check::determinism, index,
+          concat("a second state machine got the same entries, and differed at ", describe(index)),
+          kDeterminismAdvice,
+          state_difference({"in the first", first.state.rows}, {"in the second", second.state.rows})};
     }
-    if (original != nullptr && instance.equals(*original) == false) return last;
   }
-  return 0;
+  return {};
 }
 
 std::optional<Finding> Ledger::acknowledge(EntryNumber number, const std::string& answer) {

@@ -10,6 +10,7 @@
 
 #include "server_sim/workload/failure.h"
 #include "testing/simulation/machine_instance.h"
+#include "testing/simulation/state_difference.h"
 
 namespace paxoscope::simulation {
 
@@ -23,9 +24,17 @@ struct AppliedEntry {
   ServerId server = 0;
   EntryNumber entry = 0;
   LogIndex previous = 0;  ///< The index of the application's entry before it; 0 if there is none.
-  LogIndex restored = 0;  ///< The index of the last snapshot that the instance has restored; 0 if none.
+  /// The index of the last entry in the last snapshot that the instance has restored; 0 if none.
+  LogIndex restored = 0;
   std::string answer = {};
-  SavedState state = {};  ///< After the entry.
+  ObservedState state = {};  ///< After the entry.
+};
+
+/// A server's restore of the snapshot whose last entry is at `index`.
+struct Restore {
+  ServerId server = 0;
+  LogIndex index = 0;
+  bool operator==(const Restore&) const = default;
 };
 
 struct Finding {
@@ -33,6 +42,10 @@ struct Finding {
   LogIndex index = 0;
   std::string text = {};  ///< It begins in lower case, and has no full stop.
   std::string advice = {};
+  std::vector<std::string> difference = {};  ///< From state_difference().
+  Restore restore = {};                      ///< The restore that is to blame, if a server's is.
+  /// Set if the test's own restored copy is: the rows in which it differs from the original.
+  std::optional<StateDescription> copy = {};
 };
 
 /// Each check returns the violation that it finds.
@@ -49,10 +62,9 @@ class Ledger {
   std::optional<Finding> add(LogIndex index, AppliedEntry applied);
   std::optional<Finding> acknowledge(EntryNumber entry, const std::string& answer);
   std::optional<Finding> refuse(EntryNumber entry);
-  /// Applies the entries up to `last` to new instances. Returns the first index at which one of them differs
-  /// from the ledger, or 0. If there is an `original`, which has applied the same entries, they must also end
-  /// equal to it.
-  LogIndex replay(LogIndex last, const MachineInstance* original = nullptr);
+  /// Applies the entries up to `last` to several new instances, and reports the first entry after which they
+  /// differ. They restore nothing, so a faulty snapshot cannot be the cause.
+  std::optional<Finding> check_determinism(LogIndex last);
 
   /// Returns null if no entry has been applied at `index`.
   [[nodiscard]] const AppliedEntry* at(LogIndex index) const;
@@ -60,8 +72,14 @@ class Ledger {
   [[nodiscard]] const detail::GeneratedEntry& entry(EntryNumber number) const { return entries_[number]; }
   /// Returns the entry at `index`, which must have been applied, as in "“deposit 5” at index 7".
   [[nodiscard]] std::string describe(LogIndex index) const;
-  [[nodiscard]] bool is_same_state(const SavedState& one, const SavedState& other) const {
-    return simulation::is_same_state(application_, one, other);
+  /// Names the snapshot whose last entry is at `index`. A server's log may give it a higher index, because
+  /// no-ops and the operator's entries do not reach the state machine.
+  [[nodiscard]] std::string describe_snapshot(LogIndex index) const;
+  [[nodiscard]] bool is_same_snapshot(const SavedState& one, const SavedState& other) const {
+    return simulation::is_same_snapshot(application_, one, other);
+  }
+  [[nodiscard]] bool is_same_state(const ObservedState& one, const ObservedState& other) const {
+    return one.rows == other.rows && is_same_snapshot(one.snapshot, other.snapshot);
   }
 
  private:
@@ -75,9 +93,6 @@ class Ledger {
   std::set<EntryNumber> refused_;
   uint64_t instances_ = 0;
 };
-
-/// Returns a user's text in quotation marks, shortened to one printable line.
-std::string in_quotes(std::string_view text);
 
 inline constexpr char kDeterminismAdvice[] =
     "apply() must depend only on the state and its arguments. Look for a clock, a random number, an address, "

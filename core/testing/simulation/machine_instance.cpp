@@ -108,14 +108,26 @@ Result<void> MachineInstance::restore(const SavedState& state) {
   return call_user("restore()", clock_.start_us, [&] { return machine_->restore(*parts_from(state)); });
 }
 
+Result<StateDescription> MachineInstance::describe() const {
+  return call_user("describe()", kPresentUs, [&] { return Result<StateDescription>(machine_->describe()); });
+}
+
+Result<ObservedState> MachineInstance::observe() {
+  return save().and_then([this](SavedState snapshot) {
+    return describe().map([&](StateDescription rows) {
+      return ObservedState{std::move(snapshot), std::move(rows)};
+    });
+  });
+}
+
 std::string MachineInstance::check_invariant() const {
   const Result<std::string> found = call_user(
       "the invariant", clock_.start_us, [&] { return Result<std::string>(machine_->check_invariant()); });
   return found ? *found : found.error().text;
 }
 
-bool is_same_state(const detail::TestedApplication& application, const SavedState& one,
-                   const SavedState& other) {
+bool is_same_snapshot(const detail::TestedApplication& application, const SavedState& one,
+                      const SavedState& other) {
   if (one == other) return true;
   MachineInstance first(application, 0), second(application, 0);
   if (!first.equals(second).has_value()) return count_bytes(one) == count_bytes(other);

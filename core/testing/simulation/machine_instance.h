@@ -19,6 +19,12 @@ Result<void> read_all(Parts& parts, SavedState& state);
 /// Returns parts that give `state`.
 std::unique_ptr<Parts> parts_from(SavedState state);
 
+/// What the test can see of a state, apart from operator==.
+struct ObservedState {
+  SavedState snapshot = {};
+  StateDescription rows = {};
+};
+
 struct InstanceClock {
   int64_t start_us = 0;
   int64_t per_index_us = 0;  ///< How far the clock advances with each index of the log.
@@ -39,6 +45,9 @@ class MachineInstance {
   /// before.
   Result<SavedState> save_around(bool reads_first_part, const std::function<void()>& meanwhile);
   Result<void> restore(const SavedState& state);
+  [[nodiscard]] Result<StateDescription> describe() const;
+  /// Takes a snapshot, and describes the state.
+  Result<ObservedState> observe();
   /// Returns what the user's invariant finds wrong, or an empty string.
   [[nodiscard]] std::string check_invariant() const;
   /// Returns nothing if the user's type has no operator==.
@@ -54,7 +63,7 @@ class MachineInstance {
 /// Returns whether two snapshots stand for the same state. If their bytes differ, it restores both and uses
 /// the user's operator==. Without that, they must have the same bytes in any order, as they do if only the
 /// order of their records differs.
-bool is_same_state(const detail::TestedApplication& application, const SavedState& one,
-                   const SavedState& other);
+bool is_same_snapshot(const detail::TestedApplication& application, const SavedState& one,
+                      const SavedState& other);
 
 }  // namespace paxoscope::simulation

@@ -5,62 +5,82 @@
 namespace paxoscope::simulation {
 namespace {
 
-bool has_state(const Ledger& ledger, MachineInstance& instance, const SavedState& expected) {
-  const Result<SavedState> state = instance.save();
+bool has_state(const Ledger& ledger, MachineInstance& instance, const ObservedState& expected) {
+  const Result<ObservedState> state = instance.observe();
   return state && ledger.is_same_state(*state, expected);
 }
 
-/// Returns how a restored instance differs from the original, or an empty string.
-std::string difference_after_restore(Ledger& ledger, LogIndex index, const SavedState& before,
-                                     const MachineInstance& original) {
+Finding about_copy(LogIndex index, const std::string& text, const char* advice, const ObservedState& original,
+                   const MachineInstance& copy) {
+  Finding finding{Check::snapshot, index, text, advice};
+  StateDescription rows = copy.describe().value_or(StateDescription());
+  finding.difference = state_difference({"in the original", original.rows}, {"in the restored copy", rows});
+  for (const auto& [name, value] : original.rows)
+    if (const auto [row, is_missing] = rows.emplace(name, "(missing)"); !is_missing && row->second == value)
+      rows.erase(row);
+  finding.copy = std::move(rows);
+  return finding;
+}
+
+/// Returns how a restored instance differs from the original, if it does.
+std::optional<Finding> compare_after_restore(Ledger& ledger, LogIndex index, const ObservedState& before,
+                                             const MachineInstance& original) {
   const AppliedEntry& applied = *ledger.at(index);
   MachineInstance copy = ledger.new_instance();
-  if (const Result<void> restored = copy.restore(before); !restored) return restored.error().text;
-  if (!has_state(ledger, copy, before)) return "its own snapshot was different";
+  const auto differs = [&](const ObservedState& expected, const std::string& how) {
+    return about_copy(index,
+                      concat("a state machine was restored from the snapshot before ", ledger.describe(index),
+                             ", and ", how),
+                      kSnapshotAdvice, expected, copy);
+  };
+  if (const Result<void> restored = copy.restore(before.snapshot); !restored)
+    return differs(before, restored.error().text);
+  const Result<ObservedState> restored = copy.observe();
+  if (!restored) return differs(before, restored.error().text);
+  if (!ledger.is_same_snapshot(restored->snapshot, before.snapshot))
+    return differs(before, "its own snapshot was different");
+  if (restored->rows != before.rows) return differs(before, "its state was different");
   if (const std::string broken = applied.previous != 0 ? copy.check_invariant() : ""; !broken.empty())
-    return "it violated the invariant: " + broken;
+    return differs(before, "it violated the invariant: " + broken);
   const Result<std::string> answer = copy.apply(index, ledger.entry(applied.entry).bytes);
-  if (!answer) return answer.error().text;
+  if (!answer) return differs(before, answer.error().text);
   if (*answer != applied.answer)
-    return concat("it answered ", in_quotes(*answer), " instead of ", in_quotes(applied.answer));
+    return differs(applied.state,
+                   concat("it answered ", in_quotes(*answer), " instead of ", in_quotes(applied.answer)));
   if (copy.equals(original) == false || !has_state(ledger, copy, applied.state))
-    return "that entry left it in a different state";
+    return differs(applied.state, "that entry left it in a different state");
   return {};
 }
 
-bool restore_replaces_state(Ledger& ledger, const SavedState& before, const SavedState& after) {
+std::optional<Finding> check_restore_replaces_state(Ledger& ledger, LogIndex index,
+                                                    const ObservedState& before) {
+  const ObservedState& after = ledger.at(index)->state;
   MachineInstance lagging = ledger.new_instance(), empty = ledger.new_instance();
   // Whether an empty instance restores it is the next index's question.
-  if (!empty.restore(after) || !has_state(ledger, empty, after)) return true;
-  return lagging.restore(before) && lagging.restore(after) && has_state(ledger, lagging, after) &&
-         lagging.equals(empty) != false;
+  if (!empty.restore(after.snapshot) || !has_state(ledger, empty, after)) return {};
+  if (lagging.restore(before.snapshot) && lagging.restore(after.snapshot) &&
+      has_state(ledger, lagging, after) && lagging.equals(empty) != false)
+    return {};
+  return about_copy(
+      index,
+      concat("the snapshot after ", ledger.describe(index),
+             " was restored over the state before that entry, and did not replace it"),
+      "A lagging server restores a snapshot over its older state, so restore() must discard that.", after,
+      lagging);
 }
 
 }  // namespace
 
-std::optional<Finding> probe_snapshots(Ledger& ledger, LogIndex index, const SavedState& before,
+std::optional<Finding> probe_snapshots(Ledger& ledger, LogIndex index, const ObservedState& before,
                                        const MachineInstance& original) {
-  const std::string difference = difference_after_restore(ledger, index, before, original);
-  if (difference.empty()) {
-    if (restore_replaces_state(ledger, before, ledger.at(index)->state)) return {};
-    return Finding{
-        Check::snapshot, index,
-        concat("the snapshot after ", ledger.describe(index),
-               " was restored over the state before that entry, and did not replace it"),
-        "A lagging server restores a snapshot over its older state, so restore() must discard that."};
-  }
-  const LogIndex unrepeatable = ledger.replay(index, &original);
-  if (unrepeatable != 0 || difference_after_restore(ledger, index, before, original).empty()) {
-    const LogIndex first = unrepeatable != 0 ? unrepeatable : index;
-    return Finding{
-        Check::determinism, first,
-        concat("a second state machine got the same entries, and differed at ", ledger.describe(first)),
-        kDeterminismAdvice};
-  }
-  return Finding{Check::snapshot, index,
-                 concat("a state machine was restored from the snapshot before ", ledger.describe(index),
-                        ", and ", difference),
-                 kSnapshotAdvice};
+  std::optional<Finding> finding = compare_after_restore(ledger, index, before, original);
+  if (!finding) return check_restore_replaces_state(ledger, index, before);
+  if (std::optional<Finding> unrepeatable = ledger.check_determinism(index)) return unrepeatable;
+  if (compare_after_restore(ledger, index, before, original)) return finding;
+  return Finding{
+      Check::determinism, index,
+      concat("two state machines restored the same snapshot, and differed at ", ledger.describe(index)),
+      kDeterminismAdvice, finding->difference};
 }
 
 }  // namespace paxoscope::simulation

@@ -13,7 +13,7 @@ namespace paxoscope::simulation {
 /// just applied the entry, and has never restored a snapshot.
 ///
 /// Returns Check::determinism if the instance differs only because apply() is not deterministic.
-std::optional<Finding> probe_snapshots(Ledger& ledger, LogIndex index, const SavedState& before,
+std::optional<Finding> probe_snapshots(Ledger& ledger, LogIndex index, const ObservedState& before,
                                        const MachineInstance& original);
 
 }  // namespace paxoscope::simulation

@@ -111,12 +111,15 @@ class SeedTest {
     const workload::CheckInfo& check = workload::info_of(failure.check);
     TestOutcome outcome{check.id, "", case_.seed, run.failed.index};
     std::string& report = outcome.report;
-    report = concat(
-        "Seed ", case_.seed, " (", case_.protocol->info().name, ") failed the check '", check.id,
-        "': ", plain_line(failure.text), ".\n", failure.advice, failure.advice.empty() ? "" : "\n",
-        repeats ? "The smallest run that failed again has " : "The run has ",
-        quantity(case_.servers.size(), "server"), ", ", quantity(case_.requests.size(), "request"), ", ",
-        quantity(case_.faults.size(), "fault"), " and ", quantity(case_.tasks.size(), "operator task"), ".");
+    std::string difference;
+    for (const std::string& sentence : run.difference) difference += concat("  ", sentence, "\n");
+    report = concat("Seed ", case_.seed, " (", case_.protocol->info().name, ") failed the check '", check.id,
+                    "': ", plain_line(failure.text), ".\n", difference, failure.advice,
+                    failure.advice.empty() ? "" : "\n",
+                    repeats ? "The smallest run that failed again has " : "The run has ",
+                    quantity(case_.servers.size(), "server"), ", ",
+                    quantity(case_.requests.size(), "request"), ", ", quantity(case_.faults.size(), "fault"),
+                    " and ", quantity(case_.tasks.size(), "operator task"), ".");
     if (!run.applied.empty()) report += run.applied.size() > kMaxListed ? " It ends with:" : " It applies:";
     for (size_t i = run.applied.size() - std::min(run.applied.size(), kMaxListed); i < run.applied.size();
          ++i)

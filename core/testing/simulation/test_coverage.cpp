@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "testing/simulation/wall_clock.h"
+#include "view/spoken.h"
 
 namespace paxoscope::simulation {
 namespace {
@@ -19,7 +20,8 @@ bool is_clock_simulated() {
 void TestCoverage::add(const Ledger& ledger) {
   for (const auto& [index, entry] : ledger.applied()) {
     const AppliedEntry& first = ledger.applied().begin()->second;
-    add({1, entry.answer != first.answer, entry.state != first.state});
+    add({1, entry.answer != first.answer, entry.state.snapshot != first.state.snapshot,
+         entry.state.rows != first.state.rows});
   }
 }
 
@@ -27,23 +29,26 @@ void TestCoverage::add(const TestCoverage& other) {
   applied += other.applied;
   replies_vary |= other.replies_vary;
   snapshots_vary |= other.snapshots_vary;
+  descriptions_vary |= other.descriptions_vary;
 }
 
 std::string describe_coverage(const TestCoverage& coverage, const detail::TestedApplication& application) {
   const MachineInstance instance(application, 0);
   const bool has_equality = instance.equals(instance).has_value();
-  std::string text = concat("Compared: the replies", coverage.replies_vary ? "" : " (always the same)",
-                            has_equality ? ", the snapshots" : " and the snapshots",
-                            coverage.snapshots_vary ? "" : " (always the same)",
-                            has_equality ? " and operator==" : "", ".\n");
-  if (!has_equality && !coverage.snapshots_vary)
+  std::vector<std::string> compared = {
+      concat("the replies", coverage.replies_vary ? "" : " (always the same)"),
+      concat("the snapshots", coverage.snapshots_vary ? "" : " (always the same)")};
+  if (coverage.descriptions_vary) compared.emplace_back("the descriptions");
+  if (has_equality) compared.emplace_back("operator==");
+  std::string text = concat("Compared: ", list_in_words(compared), ".\n");
+  if (!has_equality && !coverage.snapshots_vary && !coverage.descriptions_vary)
     text += concat("WARNING: ", coverage.replies_vary ? "no snapshot" : "neither a reply nor a snapshot",
                    " ever changed, so the state was NOT tested. Check that snapshot() saves it, and define "
                    "operator==.\n");
   else if (!has_equality)
     text +=
-        "Without operator==, a member that snapshot() omits is found only if a reply or the invariant "
-        "depends on it.\n";
+        "Without operator==, a member that snapshot() omits is found only if a reply, the invariant or "
+        "the description depends on it.\n";
   if (!is_clock_simulated())
     text +=
         "WARNING: the simulated clock is not in effect, so a state machine that reads the time can pass. "

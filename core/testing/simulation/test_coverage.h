@@ -12,6 +12,7 @@ struct TestCoverage {
   uint64_t applied = 0;
   bool replies_vary = false;
   bool snapshots_vary = false;
+  bool descriptions_vary = false;
 
   void add(const Ledger& ledger);
   void add(const TestCoverage& other);

@@ -6,14 +6,21 @@
 #include <unistd.h>
 
 #include <chrono>
+#include <condition_variable>
 #include <csignal>
 #include <ctime>
+#include <future>
 #include <map>
+#include <mutex>
+#include <semaphore>
 #include <set>
+#include <shared_mutex>
 #include <stdexcept>
+#include <thread>
 
 #include "base/text.h"
 #include "testing/simulation/application_case.h"
+#include "testing/simulation/wall_clock.h"
 #include "testing/state_machine_test.h"
 #include "tests/files.h"
 
@@ -144,6 +151,34 @@ struct AbortingTally final : BlindTally {
   std::string apply(LogIndex /*position*/, const Transfer& /*transfer*/) override { std::abort(); }
 };
 
+/// Its snapshot omits the total, which only a description shows.
+struct HiddenTally final : BlindTally {
+  std::string apply(LogIndex /*position*/, const Transfer& transfer) override {
+    total += reads_clock ? static_cast<uint64_t>(std::time(nullptr)) : transfer.amount;
+    return "ok";
+  }
+  uint64_t total = 0;
+  bool reads_clock = false;
+};
+
+/// Its second answer after a restore is wrong, so only a server's own restore shows the bug.
+struct Echo final : StateMachine<Transfer> {
+  std::string apply(LogIndex /*position*/, const Transfer& transfer) override {
+    amounts.push_back(transfer.amount);
+    ++since_restore;
+    return concat(since_restore == 2 && was_restored ? 0 : amounts.size());
+  }
+  std::unique_ptr<Parts> snapshot() override { return parts_of(amounts); }
+  Result<void> restore(Parts& parts) override {
+    was_restored = true;
+    since_restore = 0;
+    return read_parts(parts, amounts) ? Result<void>() : fail("no amounts");
+  }
+  std::vector<uint32_t> amounts;
+  uint32_t since_restore = 0;
+  bool was_restored = false;
+};
+
 /// It has an index that the snapshot need not save, because restore() derives it.
 struct Accounts final : StateMachine<Transfer> {
   std::string apply(LogIndex /*position*/, const Transfer& transfer) override {
@@ -251,6 +286,102 @@ TEST_SUITE("test_state_machine") {
     CHECK(test_state_machine<BlindTally>({random_transfer}, options)
               .report.find("WARNING: neither a reply nor") != std::string::npos);
     CHECK(test_bank(Bug::none, options).report.find("WARNING") == std::string::npos);
+  }
+
+  TEST_CASE("a description shows the difference, and tells a clock from a faulty snapshot") {
+    const test::Scratch scratch;
+    const auto test_tally = [&](bool reads_clock) {
+      const auto create = [=] {
+        auto tally = std::make_unique<HiddenTally>();
+        tally->reads_clock = reads_clock;
+        return tally;
+      };
+      const auto describe = [](const HiddenTally& tally) {
+        return StateDescription{{"total", concat(tally.total)}, {"same", "1"}};
+      };
+      return test_state_machine<HiddenTally>({.generate =
+                                                  [](Rng&) {
+                                                    return Transfer{0, 5};
+                                                  },
+                                              .create = create,
+                                              .describe = describe},
+                                             {.directory = scratch.file("failures")});
+    };
+    const TestOutcome omitted = test_tally(false);
+    INFO(omitted.report);
+    CHECK(omitted.check == "snapshot");
+    CHECK(omitted.report.find(
+              "\n  “total” is “5” in the original, but “0” in the restored copy.\nsnapshot()") !=
+          std::string::npos);
+    const std::string recording = read_file(omitted.recording);
+    CHECK(recording.find(R"("fields":{"App: total":"10"})") != std::string::npos);
+    CHECK(recording.find(R"("fields":{"Copy: total":"0"})") != std::string::npos);
+#ifdef __linux__
+    const TestOutcome clocked = test_tally(true);
+    INFO(clocked.report);
+    CHECK(clocked.check == "agreement");
+    CHECK(clocked.report.find("” at server ") != std::string::npos);
+    CHECK(clocked.report.find("Look for a clock") != std::string::npos);
+#endif
+  }
+
+  TEST_CASE("a difference names missing rows, the place in a long value and the number of further rows") {
+    StateDescription one = {{"a", std::string(200, 'x') + "1"}}, other = {{"a", std::string(200, 'x') + "2"}};
+    for (const char* name : {"b", "c", "d", "e", "f", "g", "h"}) one[name] = "";
+    const std::vector<std::string> lines = simulation::state_difference({"here", one}, {"there", other});
+    REQUIRE(lines.size() == 7);
+    CHECK(lines[0].ends_with("xx2” there."));
+    CHECK(lines[1] == "“b” is “” here, but missing there.");
+    CHECK(lines[6] == "2 more rows differ.");
+  }
+
+  TEST_CASE("the restore that is to blame is a step of the failure's story, named as in the report") {
+    const test::Scratch scratch;
+    const TestOutcome outcome =
+        test_state_machine<Echo>({random_transfer}, {.directory = scratch.file("failures")});
+    INFO(outcome.report);
+    REQUIRE(outcome.check == "snapshot");
+    const size_t begin = outcome.report.find("a snapshot of the state after");
+    REQUIRE(begin != std::string::npos);
+    const std::string snapshot = outcome.report.substr(begin, outcome.report.find('.', begin) - begin);
+    const std::string recording = read_file(outcome.recording);
+    const size_t step = recording.rfind(" restores " + snapshot);
+    REQUIRE(step != std::string::npos);
+    CHECK(recording.rfind(R"("k":"story")", step) > recording.rfind('\n', step));
+  }
+
+  TEST_CASE("every kind of timed wait returns under the simulated clock") {
+    using std::chrono::steady_clock, std::chrono::system_clock;
+    constexpr std::chrono::milliseconds kWait(1);
+    std::mutex mutex;
+    std::condition_variable never_notified;
+    std::timed_mutex held;
+    std::shared_timed_mutex shared;
+    std::counting_semaphore<> empty(0);
+    std::promise<void> locked, finished;
+    std::future<void> holder = std::async(std::launch::async, [&] {
+      const std::scoped_lock both(held, shared);
+      locked.set_value();
+      finished.get_future().wait();
+    });
+    locked.get_future().wait();
+    constexpr int64_t kYear2100Us = 4'102'444'800'000'000;
+    const simulation::SimulatedWallClock clock(kYear2100Us);
+    std::unique_lock lock(mutex);
+    CHECK_FALSE(never_notified.wait_for(lock, kWait, [] { return false; }));
+    CHECK_FALSE(never_notified.wait_until(lock, system_clock::now() + kWait, [] { return false; }));
+    CHECK_FALSE(held.try_lock_for(kWait));
+    CHECK_FALSE(held.try_lock_until(system_clock::now() + kWait));
+    CHECK_FALSE(shared.try_lock_for(kWait));
+    CHECK_FALSE(shared.try_lock_shared_until(system_clock::now() + kWait));
+    CHECK_FALSE(empty.try_acquire_for(kWait));
+    CHECK(holder.wait_for(kWait) == std::future_status::timeout);
+    std::this_thread::sleep_until(system_clock::now() + kWait);
+    finished.set_value();
+    CHECK(holder.wait_for(std::chrono::hours(1)) == std::future_status::ready);
+
+    const simulation::SimulatedWallClock stopped(kYear2100Us);
+    for (const auto end = steady_clock::now() + kWait; steady_clock::now() < end;) std::this_thread::yield();
   }
 
   TEST_CASE("two failures of one check and seed get two files") {
