@@ -74,6 +74,13 @@ with_node_headers() {
     printf '%s\n' core/examples/{omnipaxos_*,own_sequence}.cpp |
     xargs -P "${PAXOSCOPE_JOBS:-2}" -n 1 "${compile[@]}" -fsyntax-only -include "$folder/both.h"
 }
+# The type is both written and read, and the compiler must still report it only once.
+one_error_for_unsupported_type() {
+  printf '#include <paxoscope/library/encoding.h>\nauto x = paxoscope::from_bytes<double>(paxoscope::to_bytes(0.5));\n' |
+    LC_ALL=C "${CXX:-c++}" -std=c++20 -I "$folder/prefix/include" -I "$folder/prefix/include/paxoscope" -fsyntax-only -x c++ - 2>&1 |
+    grep 'error:' >"$folder/errors"
+  [ "$(wc -l <"$folder/errors")" -eq 1 ] && grep -q 'cannot encode this type' "$folder/errors"
+}
 # configure SOURCE BUILD: paths in the temporary directory count as relative, so that ccache serves a later run.
 configure() {
   local launcher='' linker=''
@@ -112,6 +119,7 @@ check "the tutorial's traces pass the checks" "$build/paxoscope" check-trace "${
 check "they have a cancelled future" grep -q '"state":"cancelled"' "${traces[@]}"
 check "they have the second configuration" grep -qF '{"id":2,"members":[1,2]' "${traces[@]}"
 check "the OmniPaxos examples also compile with Node's headers" with_node_headers
+check "a type that cannot be encoded causes one error" one_error_for_unsupported_type
 check "a program of 9676fd3 finds the library" configure tests/compat/9676fd3 first
 check "a program of 9676fd3 is built" cmake --build "$folder/first"
 check "it prints what it printed with 9676fd3" prints "$folder/first/program" tests/compat/9676fd3/program.txt

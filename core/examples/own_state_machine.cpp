@@ -23,15 +23,10 @@ class Seats final : public paxoscope::StateMachine<Booking> {
     return is_free ? booking.seat + " is yours" : booking.seat + " belongs to " + place->second;
   }
   std::unique_ptr<paxoscope::Parts> snapshot() override {
-    std::vector<Booking> all;
-    for (const auto& [seat, name] : names_) all.push_back({seat, name});
-    return paxoscope::parts_of(all);
+    return paxoscope::parts_of(names_);
   }
   paxoscope::Result<void> restore(paxoscope::Parts& parts) override {
-    std::vector<Booking> all;
-    if (!paxoscope::read_parts(parts, all)) return paxoscope::fail("the snapshot does not contain seat bookings");
-    names_.clear();
-    for (const Booking& booking : all) names_.emplace(booking.seat, booking.name);
+    if (!paxoscope::read_parts(parts, names_)) return paxoscope::fail("the snapshot does not contain seat bookings");
     return {};
   }
 

@@ -24,15 +24,10 @@ class Store final : public paxoscope::StateMachine<Write> {
     return "written";
   }
   std::unique_ptr<paxoscope::Parts> snapshot() override {
-    std::vector<Write> all;
-    for (const auto& [key, value] : values) all.push_back({key, value});
-    return paxoscope::parts_of(all);
+    return paxoscope::parts_of(values);
   }
   paxoscope::Result<void> restore(paxoscope::Parts& parts) override {
-    std::vector<Write> all;
-    if (!paxoscope::read_parts(parts, all)) return paxoscope::fail("the snapshot does not contain a key-value store");
-    values.clear();
-    for (const Write& write : all) values[write.key] = write.value;
+    if (!paxoscope::read_parts(parts, values)) return paxoscope::fail("the snapshot does not contain a key-value store");
     return {};
   }
 

@@ -14,7 +14,8 @@ namespace detail {
 template <class V>
 inline constexpr bool kCompared = kSequence<V> || kShared<V>;
 template <class V>
-inline constexpr bool kWhole = kNumber<V> || kList<V> || kVariant<V> || std::is_convertible_v<V, std::string_view>;
+inline constexpr bool kWhole = kNumber<V> || kList<V> || kVariant<V> || std::is_convertible_v<V, std::string_view> ||
+                               ((kOptional<V> || Keyed<V>) && !requires(ByteWriter& writer, V& v) { fields(writer, v); });
 }  // namespace detail
 
 /// Where the compared parts of a value are, in the order of its fields.

@@ -4,11 +4,14 @@
 // same way. Integers are little-endian, without padding; a count is held against the bytes that are left before memory is taken.
 #pragma once
 
+#include <algorithm>
 #include <cstring>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <type_traits>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -52,6 +55,8 @@ class Archive {
   Own& own() { return static_cast<Own&>(*this); }
 };
 
+class ByteWriter;
+
 namespace detail {
 template <class V> inline constexpr bool kList = false;
 template <class V> inline constexpr bool kList<std::vector<V>> = true;
@@ -63,6 +68,28 @@ template <class V> inline constexpr bool kShared<std::shared_ptr<V>> = true;
 template <class V> inline constexpr bool kVariant = false;
 template <class... V> inline constexpr bool kVariant<std::variant<V...>> = true;
 template <class V> inline constexpr bool kNumber = std::is_integral_v<V> || std::is_enum_v<V>;
+template <class V> inline constexpr bool kOptional = false;
+template <class V> inline constexpr bool kOptional<std::optional<V>> = true;
+/// A map or set with unique keys. Pointers cannot be keys, because their order and equality depend on addresses.
+template <class V>
+concept Keyed = requires(V& v, typename V::value_type element) {
+  requires !kShared<typename V::key_type>;
+  v.insert(std::move(element)).second;
+  v.clear();
+};
+template <class V>
+concept Map = Keyed<V> && requires { typename V::mapped_type; };
+template <class V>
+concept HasOwnHash = requires(Hasher& hasher, const V& v) { add_to_hash(hasher, v); };
+
+/// The codec's one error message. It is a class so that the compiler reports each type once.
+template <class V>
+struct CannotEncode {
+  static_assert(sizeof(V) == 0,
+                "Paxoscope cannot encode this type. Use integers, enums, bool, std::string, or vectors, maps, sets, optionals, "
+                "variants and shared pointers of these. For a struct, define in its namespace: "
+                "template <class A> void fields(A& a, MyStruct& m) { a(m.first, m.second); }");
+};
 }  // namespace detail
 
 /// Goes through values field by field. `Own` has number(uint64_t, size_t bytes) and text(std::string_view).
@@ -90,15 +117,50 @@ class Writing : public Archive<Own> {
     } else if constexpr (detail::kVariant<V>) {
       own().number(v.index(), 1);
       std::visit([&](const auto& one) { value(one); }, v);
-    } else if constexpr (requires { own().hasher(); } && !requires { fields(own(), const_cast<V&>(v)); }) {
-      own().hasher().add(v);  // a value that is only ever hashed needs no `fields`
-    } else {
+    } else if constexpr (requires { fields(own(), const_cast<V&>(v)); }) {
       fields(own(), const_cast<V&>(v));  // which changes nothing where kReads is false
+    } else if constexpr (requires { own().hasher(); } && (!(detail::kOptional<V> || detail::Keyed<V>) || detail::HasOwnHash<V>)) {
+      own().hasher().add(v);  // a value that is only ever hashed needs no `fields`
+    } else if constexpr (detail::kOptional<V>) {
+      own().number(v.has_value(), 1);
+      if (v) value(*v);
+    } else if constexpr (detail::Keyed<V>) {
+      own().number(v.size(), 4);
+      if constexpr (requires { typename V::key_compare; })
+        for (const auto& one : v) element<V>(one);
+      else
+        sorted_elements(v);
+    } else {
+      static_cast<void>(sizeof(detail::CannotEncode<V>));
     }
   }
 
  private:
   Own& own() { return static_cast<Own&>(*this); }
+
+  template <class V>
+  void element(const typename V::value_type& one) {
+    if constexpr (detail::Map<V>)
+      (*this)(one.first, one.second);
+    else
+      value(one);
+  }
+  /// A hash table's order depends on its history and on the platform, so it is written in the order of its keys' bytes.
+  template <class V, class KeyWriter = ByteWriter>
+  void sorted_elements(const V& v) {
+    std::vector<std::pair<std::string, const typename V::value_type*>> sorted;
+    sorted.reserve(v.size());
+    for (const auto& one : v) {
+      KeyWriter key;
+      if constexpr (detail::Map<V>)
+        key.value(one.first);
+      else
+        key.value(one);
+      sorted.emplace_back(key.take(), &one);
+    }
+    std::sort(sorted.begin(), sorted.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
+    for (const auto& one : sorted) element<V>(*one.second);
+  }
 };
 
 /// Keeps the bytes.
@@ -167,6 +229,9 @@ class Reader final : public Archive<Reader> {
       const size_t size = list_size();
       v = left_.substr(0, size);
       left_.remove_prefix(size);
+    } else if constexpr (std::is_same_v<V, std::vector<bool>>) {
+      v.clear();
+      for (size_t left = list_size(); left > 0; --left) v.push_back(number(1) != 0);
     } else if constexpr (detail::kList<V>) {
       std::vector<std::decay_t<decltype(v[0])>> all;
       for (size_t left = list_size(); good_ && left > 0; --left) value(all.emplace_back());
@@ -188,12 +253,35 @@ class Reader final : public Archive<Reader> {
       v = std::move(own);
     } else if constexpr (detail::kVariant<V>) {
       take_variant<0>(number(1), v);
-    } else {
+    } else if constexpr (requires { fields(*this, v); }) {
       fields(*this, v);
+    } else if constexpr (detail::kOptional<V>) {
+      const uint64_t present = number(1);
+      v.reset();
+      if (present > 1) refuse();
+      if (present == 1) value(v.emplace(typename V::value_type()));
+    } else if constexpr (detail::Keyed<V>) {
+      v.clear();
+      for (size_t left = list_size(); good_ && left > 0; --left) take_element(v);
+    } else {
+      static_cast<void>(sizeof(detail::CannotEncode<V>));
     }
   }
 
  private:
+  /// Accepts keys in any order, but each only once.
+  template <class V>
+  void take_element(V& v) {
+    auto key = typename V::key_type();
+    value(key);
+    if (!good_) return;
+    if constexpr (detail::Map<V>) {
+      const auto [place, is_new] = v.try_emplace(std::move(key));
+      is_new ? value(place->second) : refuse();
+    } else if (!v.insert(std::move(key)).second) {
+      refuse();
+    }
+  }
   uint64_t number(size_t size) {
     if (left_.size() < size) good_ = false;
     uint64_t value = 0;

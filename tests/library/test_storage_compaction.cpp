@@ -23,7 +23,7 @@ struct Counted {
 
 template <>
 struct paxoscope::StateOf<test_library::compaction::Counted> {
-  using Type = std::map<int, int>;
+  using Type = std::map<int, double>;
 };
 
 namespace test_library::compaction {

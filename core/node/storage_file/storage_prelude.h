@@ -20,12 +20,18 @@ constexpr bool is_encodable() {
     return is_encodable<std::remove_cvref_t<decltype(*std::declval<V>().begin())>>();
   else if constexpr (paxoscope::detail::kShared<V>)
     return is_encodable<std::remove_const_t<typename V::element_type>>();
+  else if constexpr (requires(ByteWriter & writer, V & value) { fields(writer, value); })
+    return true;
+  else if constexpr (paxoscope::detail::Map<V>)
+    return is_encodable<typename V::key_type>() && is_encodable<typename V::mapped_type>();
+  else if constexpr (paxoscope::detail::Keyed<V> || paxoscope::detail::kOptional<V>)
+    return is_encodable<typename V::value_type>();
+  else if constexpr (paxoscope::detail::kVariant<V>)
+    return []<class... Alternatives>(std::variant<Alternatives...>*) {
+      return (is_encodable<Alternatives>() && ...);
+    }(static_cast<V*>(nullptr));
   else
-    return paxoscope::detail::kNumber<V> || paxoscope::detail::kVariant<V> ||
-           paxoscope::detail::kSequence<V> || std::is_same_v<V, std::string> ||
-           requires(ByteWriter & writer, V & value) {
-      fields(writer, value);
-    };
+    return paxoscope::detail::kNumber<V> || paxoscope::detail::kSequence<V> || std::is_same_v<V, std::string>;
 }
 
 /// Encodes and decodes the payloads of format 3.
