@@ -79,7 +79,11 @@ class Driver {
 
   Driver(const Driver&) = delete;
   Driver& operator=(const Driver&) = delete;
-  ~Driver() { (void)stop(); }
+  ~Driver() {
+    const bool outside_own_callbacks_and_coroutines = std::this_thread::get_id() != thread_id_;
+    PAXO_ASSERT(outside_own_callbacks_and_coroutines);
+    (void)stop();
+  }
 
   /// Proposes an entry. Entries that one thread appends are proposed in that order.
   AppendFuture append(T entry) {

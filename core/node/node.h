@@ -20,6 +20,7 @@
 #include <vector>
 
 #include "base/result.h"
+#include "library/awaitable.h"
 #include "node/address.h"
 #include "node/node_metrics.h"
 #include "node/storage.h"
@@ -246,9 +247,9 @@ class NodeCore {
   /// From any thread: runs `start` on the thread of run(). The future resolves when `start` calls its argument, when run() returns,
   /// or when the node is destroyed.
   virtual std::future<Ending> submit(std::function<void(Done)> start) {
-    const auto open = std::make_shared<OpenPromise>();
-    std::future<Ending> future = open->promise.get_future();
-    post([open, start = std::move(start)] { start([open](Ending ending) { open->resolve(std::move(ending)); }); });
+    const auto promise = std::make_shared<std::promise<Ending>>();
+    std::future<Ending> future = promise->get_future();
+    submit_then(std::move(start), [promise](Ending ending) { promise->set_value(std::move(ending)); });
     return future;
   }
   virtual NodeMetrics metrics() const { return {}; }
@@ -270,16 +271,21 @@ class NodeCore {
   virtual void cancel_join(ServerId, Done done) { done({Ending::Kind::refused, kUnsupported}); }
   /// Sets the function that labels encoded entries in the trace and in the live view.
   virtual void label_entries(const std::function<std::string(std::string_view)>& /*label*/) {}
+  /// Like submit(), but calls `done` where that resolves its future.
+  virtual void submit_then(std::function<void(Done)> start, Done done) {
+    const auto open = std::make_shared<OpenRequest>();
+    open->done = std::move(done);
+    post([open, start = std::move(start)] { start([open](Ending ending) { open->resolve(std::move(ending)); }); });
+  }
 
  private:
-  /// A promise that is resolved even if its request is dropped.
-  struct OpenPromise {
-    ~OpenPromise() { resolve({Ending::Kind::unknown, "the server has stopped"}); }
+  /// A callback that is called even if its request is dropped.
+  struct OpenRequest {
+    ~OpenRequest() { resolve({Ending::Kind::unknown, "the server has stopped"}); }
     void resolve(Ending ending) {
-      if (!std::exchange(resolved, true)) promise.set_value(std::move(ending));
+      if (const Done once = std::exchange(done, nullptr)) once(std::move(ending));
     }
-    std::promise<Ending> promise;
-    bool resolved = false;
+    Done done;
   };
 
   static constexpr const char* kUnsupported = "this node does not support the request";
@@ -299,6 +305,7 @@ class Node {
     auto core = NodeCore::open(protocols, options, node->machine_, std::move(storage));
     if (!core) return tl::unexpected<NodeFailure>(core.error());
     node->core_ = std::move(*core);
+    node->requested_ = node->core_.get();
     return node;
   }
 
@@ -316,11 +323,7 @@ class Node {
   /// `done` is called once, within NodeOptions::patience_ms, and never before this returns. What ended without effect is
   /// proposed again until that time is up. The proposals of one node that take effect do so in the order of the calls. An entry
   /// whose encoding exceeds NodeCore::kMaxEntryBytes is refused.
-  void propose(const T& entry, Done done) {
-    ByteWriter bytes;
-    bytes.value(entry);
-    core_->propose(bytes.bytes(), std::move(done));
-  }
+  void propose(const T& entry, Done done) { core_->propose(encode(entry), std::move(done)); }
   /// Linearizable: when `done` is told so, the state holds all that was acknowledged before this call. As for propose().
   void read(Done done) { core_->read(std::move(done)); }
   /// From now on these replicate together: those of status(), and servers that have joined or have left. Done: so it is.
@@ -355,16 +358,10 @@ class Node {
   // --- From any thread. Never wait for one of these futures on the thread of run(), which has to resolve it.
 
   /// Replicates a command. Done: it was applied, and the text is the state machine's reply.
-  std::future<Ending> propose_command(T command) {
-    return core_->submit([this, command = std::move(command)](Done done) { propose(command, std::move(done)); });
-  }
+  std::future<Ending> propose_command(T command) { return core_->submit(proposal(*core_, command)); }
   /// Replicates a command that takes effect at most once: a retry with the same `id`, at any server, gets the first reply. Refused:
   /// the session has expired or has applied a later command, so this attempt had no effect. Ending::cause says which.
-  std::future<Ending> propose_command(CommandId id, const T& command) {
-    ByteWriter bytes;
-    bytes.value(command);
-    return core_->submit([this, id, entry = bytes.take()](Done done) { core_->propose_once(id, entry, std::move(done)); });
-  }
+  std::future<Ending> propose_command(CommandId id, const T& command) { return core_->submit(proposal(*core_, id, command)); }
   /// Starts a session. Done: the text is its id, in decimal. Beyond 10,000 sessions or 16 MiB of remembered replies, the least recently
   /// used session expires.
   std::future<Ending> open_session() {
@@ -375,16 +372,75 @@ class Node {
     return core_->submit([this](Done done) { save_state(std::move(done)); });
   }
   /// A linearizable read. `query` runs on the thread of run() once the state is up to date. Done: the text is its result.
-  std::future<Ending> query(std::function<std::string()> query) {
-    return core_->submit([this, query = std::move(query)](Done done) {
-      read([query, done = std::move(done)](Ending ending) {
+  std::future<Ending> query(std::function<std::string()> query) { return core_->submit(reading(*core_, std::move(query))); }
+
+  /// The requests above, for coroutines: `co_await node.async().propose_command(entry)` gives the Ending. Any thread may call them,
+  /// and each one starts at once. It completes on the thread of run(), before run() returns; in the destructor of a node that never
+  /// ran; or at once, as `refused`, if the node has stopped.
+  class AsyncRequests {
+   public:
+    using Request = Awaitable<Ending>;
+
+    Request propose_command(const T& command) const { return submit(proposal(*core_, command)); }
+    Request propose_command(CommandId id, const T& command) const { return submit(proposal(*core_, id, command)); }
+    Request open_session() const { return call(&NodeCore::open_session); }
+    Request query(std::function<std::string()> query) const { return submit(reading(*core_, std::move(query))); }
+    /// Only for a coroutine that is already on the thread of run(): any other one may continue on its own thread, and needs query().
+    Request read() const { return call(&NodeCore::read); }
+    Request perform_snapshot() const { return call(&NodeCore::save_state); }
+    Request bring_state(std::shared_ptr<Parts> parts) const { return call(&NodeCore::bring_state, std::move(parts)); }
+    Request change_members(const std::vector<ServerId>& members) const { return call(&NodeCore::change_members, members); }
+    Request force_change_members(const std::vector<ServerId>& members) const { return call(&NodeCore::force_change_members, members); }
+    Request promote_learner(ServerId id) const { return call(&NodeCore::promote_learner, id); }
+    Request force_promote_learner(ServerId id) const { return call(&NodeCore::force_promote_learner, id); }
+    Request remove_learner(ServerId id) const { return call(&NodeCore::remove_learner, id); }
+    Request cancel_join(ServerId id) const { return call(&NodeCore::cancel_join, id); }
+    Request hand_over(ServerId to) const { return call(&NodeCore::hand_over, to); }
+    Request resign() const { return call(&NodeCore::resign); }
+
+   private:
+    friend Node;
+    explicit AsyncRequests(NodeCore* core) : core_(core) {}
+
+    template <class Method, class... Arguments>
+    Request call(Method method, Arguments... arguments) const {
+      return submit([core = core_, method, arguments...](Done done) { (core->*method)(arguments..., std::move(done)); });
+    }
+    Request submit(std::function<void(Done)> start) const { return Node::submit(*core_, std::move(start)); }
+
+    NodeCore* core_;
+  };
+  AsyncRequests async() { return AsyncRequests(requested_); }
+
+ private:
+  /// Starts a request on the thread of run().
+  using Start = std::function<void(Done)>;
+
+  static Start proposal(NodeCore& core, const T& command) {
+    return [&core, entry = encode(command)](Done done) { core.propose(entry, std::move(done)); };
+  }
+  static Start proposal(NodeCore& core, CommandId id, const T& command) {
+    return [&core, id, entry = encode(command)](Done done) { core.propose_once(id, entry, std::move(done)); };
+  }
+  static Start reading(NodeCore& core, std::function<std::string()> query) {
+    return [&core, query = std::move(query)](Done done) {
+      core.read([query, done = std::move(done)](Ending ending) {
         if (ending.kind == Ending::Kind::done) ending.text = query();
         done(std::move(ending));
       });
-    });
+    };
+  }
+  static std::string encode(const T& entry) {
+    ByteWriter bytes;
+    bytes.value(entry);
+    return bytes.take();
+  }
+  static Awaitable<Ending> submit(NodeCore& core, Start start) {
+    Awaitable<Ending> request;
+    core.submit_then(std::move(start), [request](Ending ending) { request.complete(std::move(ending)); });
+    return request;
   }
 
- private:
   /// Reads the entries out of their bytes.
   class Machine final : public NodeCore::Machine {
    public:
@@ -415,6 +471,8 @@ class Node {
   explicit Node(StateMachine<T>& machine) : machine_(machine) {}
 
   Machine machine_;
+  /// Unlike `core_`, it stays valid while the core is destroyed, when a resumed coroutine may call async().
+  NodeCore* requested_ = nullptr;
   std::unique_ptr<NodeCore> core_;
 };
 

@@ -6,6 +6,7 @@
 #include <future>
 
 #include "library/driver.h"
+#include "tests/library/awaiting.h"
 #include "tests/library/key_value.h"
 #include "tests/server/process/processes.h"
 
@@ -16,35 +17,7 @@ using omnipaxos::AppendFuture;
 using omnipaxos::AppendResult;
 using omnipaxos::FutureState;
 using Log = omnipaxos::Driver<KeyValue>;
-
-/// Starts at once, and frees itself at its end.
-struct Task {
-  struct promise_type {
-    Task get_return_object() { return {std::coroutine_handle<promise_type>::from_promise(*this)}; }
-    std::suspend_never initial_suspend() { return {}; }
-    std::suspend_never final_suspend() noexcept { return {}; }
-    void return_void() {}
-    void unhandled_exception() { std::terminate(); }
-  };
-  std::coroutine_handle<> handle;
-};
-
-struct Resumed {
-  AppendResult result;
-  std::thread::id thread;
-};
-
-Task await_one(AppendFuture future, std::promise<Resumed> resumed) {
-  const AppendResult result = co_await future;
-  resumed.set_value({result, std::this_thread::get_id()});
-}
-
-std::future<Resumed> awaited(const AppendFuture& future) {
-  std::promise<Resumed> resumed;
-  std::future<Resumed> result = resumed.get_future();
-  await_one(future, std::move(resumed));
-  return result;
-}
+using Resumed = test_library::Resumed<AppendResult>;
 
 Task append_many(Log* log, LogIndex count, std::promise<LogIndex> last) {
   LogIndex index = 0;
@@ -102,6 +75,61 @@ TEST_SUITE("library") {
     (void)log->stop();
     CHECK(other.get().result.state != FutureState::pending);
     CHECK_THROWS_AS(destroyed.get(), std::future_error);
+  }
+
+  TEST_CASE("a coroutine awaits a reconfiguration") {
+    const auto log = start({});
+    const AppendResult result = awaited(log->reconfigure({1})).get().result;
+    CHECK(result.state == FutureState::resolved);
+    CHECK(result.index == 1);
+  }
+
+  TEST_CASE("a resumed coroutine may destroy another one that waits for the same future") {
+    const auto log = start({2, 3});
+    const AppendFuture future = log->append({"a", 1});
+    std::coroutine_handle<> second;
+    [](AppendFuture first, std::coroutine_handle<>* other) -> Task {
+      co_await first;
+      other->destroy();
+    }(future, &second);
+    std::promise<Resumed> resumed;
+    std::future<Resumed> destroyed = resumed.get_future();
+    second = await_one(future, std::move(resumed)).handle;
+    (void)log->stop();
+    CHECK_THROWS_AS(destroyed.get(), std::future_error);
+  }
+
+  TEST_CASE("a coroutine is either detached or resumed, however that races with the result") {
+    const auto log = start({});
+    log->append({"elected", 0}).wait();
+    for (int round = 0; round < 2'000; ++round) {
+      const AppendFuture future = log->append({"a", 1});
+      std::promise<Resumed> resumed;
+      std::future<Resumed> outcome = resumed.get_future();
+      const Task task = await_one(future, std::move(resumed));
+      for (int pause = 0; pause < round % 50; ++pause) std::this_thread::yield();
+      if (future.detach_coroutines()) {
+        task.handle.destroy();
+        CHECK_THROWS_AS(outcome.get(), std::future_error);
+      } else {
+        CHECK(outcome.get().result.state == FutureState::resolved);
+      }
+      CHECK(future.wait().state == FutureState::resolved);
+    }
+  }
+
+  TEST_CASE("a detached coroutine stays suspended, and a completed future detaches none") {
+    const auto log = start({2, 3});
+    const AppendFuture future = log->append({"a", 1});
+    CHECK(!future.detach_coroutines());
+    std::promise<Resumed> resumed;
+    const std::future<Resumed> outcome = resumed.get_future();
+    const Task task = await_one(future, std::move(resumed));
+    CHECK(future.detach_coroutines());
+    (void)log->stop();
+    REQUIRE(outcome.wait_for(0s) == std::future_status::timeout);
+    CHECK(!future.detach_coroutines());
+    task.handle.destroy();
   }
 }
 

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <future>
 #include <map>
+#include <memory>
 #include <mutex>
 #include <utility>
 
@@ -19,32 +20,43 @@ class OpenFutures {
 
   /// Returns a future and the callback that resolves it. After close(), the future is resolved at once.
   std::pair<std::future<Ending>, NodeCore::Done> add() {
-    const std::lock_guard lock(mutex_);
-    std::promise<Ending> promise;
-    std::future<Ending> future = promise.get_future();
-    if (closed_)
-      promise.set_value({Ending::Kind::refused, "the server has stopped", Ending::Cause::stopped});
-    else
-      promises_.emplace(next_id_, std::move(promise));
-    return {std::move(future), [this, id = next_id_++](Ending ending) { resolve(id, std::move(ending)); }};
+    const auto promise = std::make_shared<std::promise<Ending>>();
+    std::future<Ending> future = promise->get_future();
+    return {std::move(future), track([promise](Ending ending) { promise->set_value(std::move(ending)); })};
+  }
+
+  /// Calls `done` once: from the returned callback or from close(), or at once if close() has been called.
+  NodeCore::Done track(NodeCore::Done done) {
+    std::unique_lock lock(mutex_);
+    const uint64_t id = next_id_++;
+    if (closed_) {
+      lock.unlock();
+      done({Ending::Kind::refused, "the server has stopped", Ending::Cause::stopped});
+    } else {
+      open_.emplace(id, std::move(done));
+    }
+    return [this, id](Ending ending) { resolve(id, std::move(ending)); };
   }
 
   /// Resolves every open future with this outcome.
   void close(Ending::Kind outcome = Ending::Kind::unknown) {
-    const std::lock_guard lock(mutex_);
+    std::unique_lock lock(mutex_);
     closed_ = true;
-    for (auto& [id, promise] : promises_) promise.set_value({outcome, "the server has stopped"});
-    promises_.clear();
+    const std::map<uint64_t, NodeCore::Done> open = std::exchange(open_, {});
+    lock.unlock();
+    for (const auto& [id, done] : open) done({outcome, "the server has stopped"});
   }
 
  private:
   void resolve(uint64_t id, Ending ending) {
-    const std::lock_guard lock(mutex_);
-    if (auto open = promises_.extract(id)) open.mapped().set_value(std::move(ending));
+    std::unique_lock lock(mutex_);
+    const auto open = open_.extract(id);
+    lock.unlock();
+    if (open) open.mapped()(std::move(ending));
   }
 
-  std::mutex mutex_;
-  std::map<uint64_t, std::promise<Ending>> promises_;
+  std::mutex mutex_;  ///< Never held during a callback, which may resume a coroutine that adds a request.
+  std::map<uint64_t, NodeCore::Done> open_;
   uint64_t next_id_ = 0;
   bool closed_ = false;
 };

@@ -173,7 +173,10 @@ class Loop::Shell {
 Loop::Loop(const NodeOptions& options, Machine& machine, std::unique_ptr<Storage> storage)
     : shell_(std::make_unique<Shell>(options, machine, std::move(storage))) {}
 
-Loop::~Loop() = default;
+Loop::~Loop() {
+  // The shell must still be whole, because a resumed coroutine may make another request.
+  shell_->futures.close(Ending::Kind::never);
+}
 
 void Loop::set_calendar_clock(std::function<uint64_t()> clock) {
   shell_->calendar_clock = std::move(clock);
@@ -213,6 +216,10 @@ std::future<Ending> Loop::submit(std::function<void(Done)> start) {
   auto open = shell_->futures.add();
   post([start = std::move(start), done = std::move(open.second)] { start(done); });
   return std::move(open.first);
+}
+
+void Loop::submit_then(std::function<void(Done)> start, Done done) {
+  post([start = std::move(start), done = shell_->futures.track(std::move(done))] { start(done); });
 }
 
 NodeMetrics Loop::metrics() const {

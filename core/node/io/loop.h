@@ -35,6 +35,7 @@ class Loop final : public HostedNode {
   void stop() override;
   void post(std::function<void()> job) override;
   std::future<Ending> submit(std::function<void(Done)> start) override;
+  void submit_then(std::function<void(Done)> start, Done done) override;
   Reporter* reporter() override;
   void label_entries(const std::function<std::string(std::string_view)>& label) override;
   [[nodiscard]] NodeMetrics metrics() const override;
