@@ -16,6 +16,7 @@
 #include "library/encoding.h"
 #include "omnipaxos/storage_changes.h"
 #include "raft/storage.h"
+#include "testing/compared_value.h"
 #include "testing/test_outcome.h"
 
 namespace paxoscope {
@@ -39,17 +40,30 @@ struct DriverStorage {
 
 namespace detail {
 
+/// Has no StateOf, so its snapshots hold only the protocol's members.
+struct NoEntry {};
+
 /// What each protocol stores besides its entries and its snapshot.
 struct PaxosMetadata {
+  using SnapshotRef = omnipaxos::SnapshotRef<NoEntry>;
+
   PaxosValues values;
   omnipaxos::AttemptLog shadow_log;
 };
 struct RaftMetadata {
+  using SnapshotRef = raft::SnapshotRef<NoEntry>;
+
   raft::RaftValues values;
   raft::MarkLog marks;
 };
 
-/// An open storage of the user's, whose entries and snapshots are encoded.
+template <class Metadata>
+struct TestedSnapshot {
+  typename Metadata::SnapshotRef members = {};  ///< Null if there is no snapshot.
+  ComparedValue state = {};
+};
+
+/// An open storage of the user's, without the types of its entries and its snapshots.
 template <class Metadata>
 class TestedStorage {
  public:
@@ -57,10 +71,10 @@ class TestedStorage {
 
   [[nodiscard]] virtual LogIndex length() const = 0;
   [[nodiscard]] virtual LogIndex trimmed_to() const = 0;
-  [[nodiscard]] virtual std::string at(LogIndex index) const = 0;
-  [[nodiscard]] virtual std::vector<std::string> slice(LogIndex from, LogIndex to) const = 0;
+  [[nodiscard]] virtual ComparedValue at(LogIndex index) const = 0;
+  [[nodiscard]] virtual std::vector<ComparedValue> slice(LogIndex from, LogIndex to) const = 0;
   /// Appends `count` new entries, and returns them. `random` also chooses among the overloads.
-  virtual std::vector<std::string> append(uint32_t count, Rng& random) = 0;
+  virtual std::vector<ComparedValue> append(uint32_t count, Rng& random) = 0;
   virtual void truncate(LogIndex length) = 0;
   virtual void trim(LogIndex index) = 0;
   virtual void reset_to(LogIndex index) = 0;
@@ -68,7 +82,7 @@ class TestedStorage {
   [[nodiscard]] virtual Metadata metadata() const = 0;
   virtual void set_metadata(const Metadata& metadata) = 0;
   [[nodiscard]] virtual bool keeps_snapshots() const = 0;
-  [[nodiscard]] virtual std::string snapshot() const = 0;
+  [[nodiscard]] virtual TestedSnapshot<Metadata> snapshot() const = 0;
   /// Makes up a snapshot that fits the metadata and the trimmed log.
   virtual void take_snapshot(Rng& random) = 0;
 
@@ -78,12 +92,20 @@ class TestedStorage {
   [[nodiscard]] virtual uint64_t durable() const = 0;
 };
 
+struct StoredTypes {
+  bool entry_has_equality = false;
+  bool has_state = false;
+  bool state_has_equality = false;
+};
+
 /// A StorageTest without its types.
 template <class Metadata>
 struct ErasedStorageTest {
   std::function<void()> erase;
   std::function<std::unique_ptr<TestedStorage<Metadata>>()> open;
   std::function<void()> sync;
+  std::vector<std::string> files;
+  StoredTypes types;
 };
 
 TestOutcome test_erased_storage(const ErasedStorageTest<PaxosMetadata>& test,
@@ -104,13 +126,13 @@ class TypedStorageBase : public TestedStorage<MetadataType> {
 
   [[nodiscard]] LogIndex length() const override { return stored_.log.length(); }
   [[nodiscard]] LogIndex trimmed_to() const override { return stored_.log.trimmed_to(); }
-  [[nodiscard]] std::string at(LogIndex index) const override {
-    return to_bytes<Entry>(stored_.log.at(index));
+  [[nodiscard]] ComparedValue at(LogIndex index) const override {
+    return ComparedValue::of<Entry>(stored_.log.at(index));
   }
-  [[nodiscard]] std::vector<std::string> slice(LogIndex from, LogIndex to) const override {
+  [[nodiscard]] std::vector<ComparedValue> slice(LogIndex from, LogIndex to) const override {
     return encode(stored_.log.slice(from, to));
   }
-  std::vector<std::string> append(uint32_t count, Rng& random) override {
+  std::vector<ComparedValue> append(uint32_t count, Rng& random) override {
     const uint64_t overload = random.below(3);
     const auto skipped = static_cast<uint32_t>(overload == 2 ? random.below(3) : 0);
     std::vector<Entry> generated;
@@ -127,9 +149,6 @@ class TypedStorageBase : public TestedStorage<MetadataType> {
   void truncate(LogIndex length) override { stored_.log.truncate(length); }
   void trim(LogIndex index) override { stored_.log.trim(index); }
   void reset_to(LogIndex index) override { stored_.log.reset_to(index); }
-  [[nodiscard]] std::string snapshot() const override {
-    return stored_.snapshot ? to_bytes(*stored_.snapshot) : "";
-  }
   [[nodiscard]] uint64_t written() const override { return stored_.state.written(); }
   [[nodiscard]] uint64_t durable() const override { return stored_.state.durable(); }
 
@@ -144,9 +163,9 @@ class TypedStorageBase : public TestedStorage<MetadataType> {
   Stored stored_;
 
  private:
-  static std::vector<std::string> encode(const Entries<Entry>& entries) {
-    std::vector<std::string> encoded;
-    for (const Entry& entry : entries) encoded.push_back(to_bytes(entry));
+  static std::vector<ComparedValue> encode(const Entries<Entry>& entries) {
+    std::vector<ComparedValue> encoded;
+    for (const Entry& entry : entries) encoded.push_back(ComparedValue::of(entry));
     return encoded;
   }
 
@@ -178,14 +197,24 @@ class TypedStorage<omnipaxos::Storage<Log, State>>
       state.set_snapshot(stored_.snapshot);
     };
   }
+  [[nodiscard]] TestedSnapshot<PaxosMetadata> snapshot() const override {
+    if (!stored_.snapshot) return {};
+    const auto& kept = *stored_.snapshot;
+    using Members = omnipaxos::Snapshot<NoEntry>;
+    return {std::make_shared<Members>(
+                Members{kept.index, kept.from, kept.has_state, {}, kept.proposers, kept.sealed}),
+            ComparedValue::of(kept.state)};
+  }
   void take_snapshot(Rng& random) override {
     using Entry = typename Base::Entry;
     auto taken = std::make_shared<omnipaxos::Snapshot<Entry>>();
     taken->index = this->trimmed_to();
     taken->has_state = StateOf<Entry>::exists;
     taken->state = this->random_state(random);
-    taken->proposers.apply({taken->index, 1, {1, 1, taken->index, stored_.state.values().accepted, 0}});
-    for (const SealedConfiguration& sealed : stored_.state.values().sealed)
+    const PaxosValues& values = stored_.state.values();
+    taken->proposers.apply(
+        {taken->index, 1, {1, values.incarnation, taken->index, values.accepted, taken->index}});
+    for (const SealedConfiguration& sealed : values.sealed)
       if (sealed.sealed_length <= taken->index) taken->sealed.push_back(sealed);
     stored_.snapshot = std::move(taken);
   }
@@ -243,11 +272,20 @@ class TypedStorage<raft::Storage<Log, State>> final
     stored_.marks = metadata.marks;
   }
   [[nodiscard]] bool keeps_snapshots() const override { return true; }
+  [[nodiscard]] TestedSnapshot<RaftMetadata> snapshot() const override {
+    if (!stored_.snapshot) return {};
+    const auto& kept = *stored_.snapshot;
+    using Members = raft::Snapshot<NoEntry>;
+    return {
+        std::make_shared<Members>(Members{kept.index, kept.term, kept.membership, kept.membership_index, {}}),
+        ComparedValue::of(kept.state)};
+  }
   void take_snapshot(Rng& random) override {
     const LogIndex index = this->trimmed_to();
     using Snapshot = raft::Snapshot<typename Base::Entry>;
-    stored_.snapshot = std::make_shared<Snapshot>(Snapshot{
-        index, stored_.marks.term_at(index), stored_.state.values().initial, 0, this->random_state(random)});
+    stored_.snapshot = std::make_shared<Snapshot>(
+        Snapshot{index, stored_.marks.term_at(index), stored_.state.values().initial, random.below(index + 1),
+                 this->random_state(random)});
   }
   Result<uint64_t> commit([[maybe_unused]] bool has_changed_log) override {
     if constexpr (requires { stored_.state.stage(stored_.marks, stored_.snapshot); }) {
@@ -270,6 +308,9 @@ struct StorageTest {
   std::function<Stored()> open = {};
   /// For a storage whose durable() lags behind: returns when all committed writes are durable.
   std::function<void()> sync = {};
+  /// Optional. All files of the storage, or their directories. Some crashes then tear the last write. The
+  /// test rewrites and removes these files, and no others.
+  std::vector<std::string> files = {};
 };
 
 /// Writes, truncates, trims and reopens the storage at random, until a seed fails. The outcome's `check`
@@ -281,8 +322,12 @@ template <class Stored>
     return {"usage", "StorageTest needs all of generate, erase and open."};
   using Typed = detail::TypedStorage<Stored>;
   const auto open = [&test] { return std::make_unique<Typed>(test.open(), test.generate); };
+  using Of = StateOf<typename Typed::Entry>;
+  const detail::StoredTypes types{detail::HasEquality<typename Typed::Entry>::value, Of::exists,
+                                  detail::HasEquality<typename Of::Type>::value};
   return detail::test_erased_storage(
-      detail::ErasedStorageTest<typename Typed::Metadata>{test.erase, open, test.sync}, options);
+      detail::ErasedStorageTest<typename Typed::Metadata>{test.erase, open, test.sync, test.files, types},
+      options);
 }
 
 }  // namespace paxoscope

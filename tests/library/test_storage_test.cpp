@@ -174,6 +174,9 @@ TEST_SUITE("test_storage") {
           expected.bug, &RaftStored::marks, [](raft::RaftValues& values) { values.vote = 0; },
           [](raft::RaftValues& values) { values.initial = nullptr; });
       CHECK_MESSAGE(raft.check == expected.raft, raft.report);
+      if (expected.bug == Bug::loses_rare_value)
+        CHECK_MESSAGE(raft.report.find("RaftValues::initial is null instead of set") != std::string::npos,
+                      raft.report);
       CHECK_MESSAGE(paxos.report.find("\n  9. ") == std::string::npos, paxos.report);
     }
   }
@@ -189,8 +192,8 @@ TEST_SUITE("test_storage") {
         const auto write = [file](const auto& written, const auto& done) { done(file->write(written)); };
         return writes_changes ? Stored{file->storage(), write} : Stored{file->storage(), {}, write};
       };
-      const TestOutcome outcome =
-          test_storage<Stored>({random_entry, [&] { std::filesystem::remove(path); }, open}, {.seeds = 8});
+      const TestOutcome outcome = test_storage<Stored>(
+          {random_entry, [&] { std::filesystem::remove(path); }, open, {}, {scratch.file("")}}, {.seeds = 8});
       CHECK_MESSAGE(outcome.check.empty(), outcome.report);
     }
 

@@ -13,7 +13,6 @@ ServerId any_member(Rng& random) {
 }
 
 std::string ballot_text(const Ballot& ballot) {
-  if (!ballot) return "none";
   return concat("(n = ", ballot.n, ", priority = ", ballot.priority, ", server = ", ballot.server, ")");
 }
 
@@ -45,13 +44,20 @@ void PaxosModel::follow_new_leader(LogIndex kept, Rng& random) {
 
 void PaxosModel::append(uint32_t count, Rng& random) {
   const LogIndex first = metadata.shadow_log.length() + 1;
-  metadata.shadow_log.append({first, count, {any_member(random), 1, first, metadata.values.accepted, 1}});
+  metadata.shadow_log.append(
+      {first,
+       count,
+       {any_member(random), metadata.values.incarnation, first, metadata.values.accepted, first}});
 }
 
 void PaxosModel::append_reconfiguration(Rng& random) {
   append(1, random);
   PaxosValues& values = metadata.values;
-  const ConfigurationOptions options{.metadata = random.chance_permille(500) ? "metadata" : ""};
+  ConfigurationOptions options{.metadata = random.chance_permille(500) ? "metadata" : ""};
+  if (random.chance_permille(300)) {
+    options.read_quorum = 3;
+    options.write_quorum = 2;
+  }
   // Server 64 has the highest bit of a set.
   const ServerSet members = kFirstMembers | server_bit(random.chance_permille(500) ? 4 : kMaxServerId);
   const Ballot named = random.chance_permille(500) ? Ballot{.n = 1, .server = any_member(random)} : Ballot{};
@@ -70,26 +76,6 @@ bool PaxosModel::finish_reconfiguration() {
   if (!stop->options.is_default()) values.options[stop->next] = stop->options;
   values.promised = values.accepted = values.named = stop->named;
   return true;
-}
-
-std::vector<StoredValue> PaxosModel::describe(const Metadata& stored, LogIndex trimmed_to, LogIndex length) {
-  const PaxosValues& values = stored.values;
-  PaxosValues configurations;
-  configurations.sealed = values.sealed;
-  configurations.options = values.options;
-  std::string attempts = concat(stored.shadow_log.length());
-  for (LogIndex index = trimmed_to + 1; index <= length && stored.shadow_log.length() == length; ++index)
-    attempts += to_bytes(stored.shadow_log.at(index));
-  return {{"promise", "the promised ballot", ballot_text(values.promised)},
-          {"accepted-ballot", "the accepted ballot", ballot_text(values.accepted)},
-          {"decided-index", "the decided index", concat(values.decided)},
-          {"incarnation", "the incarnation", concat(values.incarnation)},
-          {"membership", "PaxosValues::configuration", concat(values.configuration)},
-          {"membership", "PaxosValues::members", concat(values.members)},
-          {"membership", "PaxosValues::named", ballot_text(values.named)},
-          {"membership", "PaxosValues::stop", "", to_bytes(values.stop)},
-          {"membership", "PaxosValues::sealed or options", "", to_bytes(configurations)},
-          {"shadow-log", "the shadow log (set_shadow_log and shadow_log)", "", attempts}};
 }
 
 void RaftModel::restart() {
@@ -116,32 +102,22 @@ void RaftModel::follow_new_leader(LogIndex kept, Rng& /*random*/) {
 
 void RaftModel::append(uint32_t count, Rng& random) {
   const LogIndex first = metadata.marks.length() + 1;
-  metadata.marks.origins().append(first, {any_member(random), 1, first});
+  metadata.marks.origins().append(first, {any_member(random), metadata.values.incarnation, first});
   metadata.marks.append({metadata.values.term, raft::EntryKind::normal, nullptr}, count);
 }
 
 void RaftModel::append_reconfiguration(Rng& random) {
   const LogIndex index = metadata.marks.length() + 1;
-  const raft::Membership next{
+  raft::Membership next{
       .voters = {1, 2, 3}, .learners = {3 + any_member(random)}, .number = static_cast<uint32_t>(index + 1)};
+  if (random.chance_permille(500)) {
+    next.outgoing = {1, 2, 7};
+    next.learners_next = {7};
+    next.auto_leave = random.chance_permille(500);
+  }
   metadata.marks.origins().append(index, {});
   metadata.marks.append(
       {metadata.values.term, raft::EntryKind::membership, std::make_shared<raft::Membership>(next)}, 1);
-}
-
-std::vector<StoredValue> RaftModel::describe(const Metadata& stored, LogIndex /*trimmed_to*/,
-                                             LogIndex /*length*/) {
-  const raft::RaftValues& values = stored.values;
-  const raft::MarkLog& marks = stored.marks;
-  std::string encoded = concat(marks.base(), " ", marks.length(), " ", marks.term_at(marks.base()));
-  for (LogIndex index = marks.base() + 1; index <= marks.length(); ++index)
-    encoded += to_bytes(marks.at(index)) + to_bytes(marks.origins().slice(index, index + 1).head.at(index));
-  return {{"term", "the term", concat(values.term)},
-          {"vote", "the vote", concat(values.vote)},
-          {"incarnation", "the incarnation", concat(values.incarnation)},
-          {"membership", "RaftValues::initial", "", to_bytes(values.initial)},
-          {"lease", "RaftValues::lease_promise_ticks", concat(values.lease_promise_ticks)},
-          {"marks", "Storage::marks (the argument of stage)", "", encoded}};
 }
 
 }  // namespace paxoscope::storage_model

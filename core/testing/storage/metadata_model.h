@@ -1,22 +1,11 @@
-// Changes each protocol's metadata as a correct server does, and describes it duty by duty.
+// Changes each protocol's metadata as a correct server does.
 #pragma once
 
 #include <string>
-#include <vector>
 
 #include "testing/storage_test.h"
 
 namespace paxoscope::storage_model {
-
-/// One thing that a storage must keep.
-struct StoredValue {
-  const char* duty;
-  std::string name;        ///< "the promised ballot"
-  std::string shown;       ///< Empty if the value is too long to show.
-  std::string bytes = {};  ///< What `shown` leaves out.
-
-  bool operator==(const StoredValue& other) const { return shown == other.shown && bytes == other.bytes; }
-};
 
 /// Both models have the same members. Those that return a string describe what they have done.
 struct PaxosModel {
@@ -37,9 +26,6 @@ struct PaxosModel {
   void trim(LogIndex index) { metadata.shadow_log.trim(index); }
   void reset_to(LogIndex index) { metadata.shadow_log.reset_to(index); }
 
-  /// `trimmed_to` and `length` are those of the log.
-  static std::vector<StoredValue> describe(const Metadata& stored, LogIndex trimmed_to, LogIndex length);
-
   Metadata metadata;
 };
 
@@ -57,8 +43,6 @@ struct RaftModel {
   LogIndex& decided() { return committed; }
   void trim(LogIndex index) { metadata.marks.trim(index); }
   void reset_to(LogIndex index) { metadata.marks.reset_to(index, metadata.values.term); }
-
-  static std::vector<StoredValue> describe(const Metadata& stored, LogIndex trimmed_to, LogIndex length);
 
   Metadata metadata;
   LogIndex committed = 0;

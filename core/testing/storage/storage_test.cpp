@@ -8,10 +8,16 @@
 #include "base/quantity.h"
 #include "base/text.h"
 #include "fuzzing/list_minimizer.h"
+#include "testing/storage/byte_difference.h"
 #include "testing/storage/metadata_model.h"
+#include "testing/storage/storage_coverage.h"
+#include "testing/storage/stored_members.h"
+#include "testing/storage/watched_files.h"
 
 namespace paxoscope::storage_model {
 namespace {
+
+using detail::ComparedValue;
 
 enum class StepKind : uint8_t { promise, append, truncate, decide, reconfigure, trim, install, reopen };
 
@@ -20,13 +26,14 @@ struct Step {
   StepKind kind = StepKind::append;
   bool commits = true;  ///< Otherwise its changes belong to the next write.
   uint64_t seed = 0;
+  bool tears = false;  ///< A crash interrupts its commit.
 };
 
 struct Script {
   std::vector<Step> steps;
 };
 
-Script draw_script(uint64_t seed) {
+Script draw_script(uint64_t seed, bool tears) {
   constexpr size_t kSteps = 30;
   constexpr StepKind kKinds[] = {
       StepKind::promise,     StepKind::promise,  StepKind::append,   StepKind::append,  StepKind::append,
@@ -38,7 +45,19 @@ Script draw_script(uint64_t seed) {
   while (script.steps.size() < kSteps)
     script.steps.push_back(
         {kKinds[random.below(std::size(kKinds))], random.chance_permille(800), random.next()});
+  for (Step& step : script.steps) step.tears = tears && step.commits && random.chance_permille(200);
   return script;
+}
+
+Script without_tears(Script script) {
+  for (Step& step : script.steps) step.tears = false;
+  return script;
+}
+
+/// Returns the rest of a sentence whose subject is the value that was found.
+std::string describe_mismatch(const ComparedValue& found, const ComparedValue& expected) {
+  if (found.bytes == expected.bytes) return " differs, by operator==, in a member that its `fields` omits";
+  return " is encoded as " + describe_difference(found.bytes, expected.bytes);
 }
 
 struct BrokenDuty {
@@ -51,13 +70,13 @@ template <class Model>
 struct Contents {
   Model model;
   LogIndex trimmed_to = 0;
-  std::vector<std::string> entries;  ///< Those after `trimmed_to`.
-  std::string snapshot;
+  std::vector<ComparedValue> entries;  ///< Those after `trimmed_to`.
+  detail::TestedSnapshot<typename Model::Metadata> snapshot;
   /// The entries that a truncation has removed, by index.
-  std::multimap<LogIndex, std::string> truncated;
+  std::multimap<LogIndex, ComparedValue> truncated;
 
   [[nodiscard]] LogIndex length() const { return trimmed_to + entries.size(); }
-  [[nodiscard]] bool has_truncated(LogIndex index, const std::string& entry) const {
+  [[nodiscard]] bool has_truncated(LogIndex index, const ComparedValue& entry) const {
     const auto [first, last] = truncated.equal_range(index);
     return std::any_of(first, last, [&](const auto& removed) { return removed.second == entry; });
   }
@@ -69,8 +88,9 @@ class ScriptPlayer {
  public:
   using Metadata = typename Model::Metadata;
 
-  ScriptPlayer(const detail::ErasedStorageTest<Metadata>& test, const StorageTestOptions& options)
-      : test_(test), options_(options) {}
+  ScriptPlayer(const detail::ErasedStorageTest<Metadata>& test, const StorageTestOptions& options,
+               WatchedFiles& files, StorageCoverage& coverage)
+      : test_(test), options_(options), files_(files), coverage_(coverage) {}
 
   std::optional<BrokenDuty> play(const Script& script) {
     try {
@@ -83,13 +103,12 @@ class ScriptPlayer {
     } catch (const std::exception& exception) {
       broken_ = {"error", concat("it threw an exception: ", exception.what())};
     }
+    if (broken_ && has_torn_) broken_->duty = "torn-write";
     return broken_;
   }
 
   /// Describes the steps that were played.
   [[nodiscard]] const std::vector<std::string>& played_steps() const { return steps_; }
-  /// Returns whether a crash followed a durable write. Otherwise an empty storage would have passed.
-  [[nodiscard]] bool has_tested_durability() const { return has_tested_durability_; }
 
  private:
   void perform(const Step& step) {
@@ -98,6 +117,8 @@ class ScriptPlayer {
       if (random.chance_permille(500)) sync();
       return broken_ ? void() : reopen();
     }
+    const bool tears = step.tears && begin_torn_write();
+    if (broken_) return;
     if (now_.model.finish_reconfiguration())
       steps_.emplace_back("decide the stop-sign, and start the next configuration");
     change(step.kind, random);
@@ -105,6 +126,42 @@ class ScriptPlayer {
     broken_ = compare_log(now_);
     if (!broken_) broken_ = compare_slice(random);
     if (!broken_ && step.commits) commit();
+    if (!broken_ && tears) tear_write(random);
+  }
+
+  /// Returns whether the earlier writes are durable, and so in the files.
+  bool wait_until_durable() {
+    if (storage_->durable() != storage_->written()) sync();
+    const bool is_durable = storage_->durable() == storage_->written();
+    if (!is_durable) ++coverage_.untearable_writes;
+    return is_durable && !broken_;
+  }
+
+  bool begin_torn_write() {
+    if (!wait_until_durable()) return false;
+    forget_older_writes();
+    files_.begin_write();
+    return true;
+  }
+
+  /// Goes back to a moment during the last write, and crashes there.
+  void tear_write(Rng& random) {
+    if (!wait_until_durable()) return;
+    const ObservedWrite write = files_.end_write();
+    ++coverage_.watched_writes;
+    if (write.before == write.after) return;
+    const std::optional<TornWrite> torn = tear(write, random);
+    ++(torn ? coverage_.torn_writes : coverage_.untearable_writes);
+    if (!torn) return;
+    steps_.push_back("crash during that write, and open: " + plain_line(torn->description));
+    has_torn_ = true;
+    ++coverage_.crashes;
+    for (const FileImage& image : torn->images) {
+      storage_.reset();
+      files_.restore(image);
+      recover();
+      if (!broken_) return;
+    }
   }
 
   void change(StepKind kind, Rng& random) {
@@ -139,7 +196,7 @@ class ScriptPlayer {
                             is_reconfiguration ? "a reconfiguration" : quantity(count, "entry", "entries"),
                             " after index ", now_.length()));
     is_reconfiguration ? now_.model.append_reconfiguration(random) : now_.model.append(count, random);
-    for (std::string& entry : storage_->append(count, random)) now_.entries.push_back(std::move(entry));
+    for (ComparedValue& entry : storage_->append(count, random)) now_.entries.push_back(std::move(entry));
     has_changed_log_ = true;
   }
 
@@ -167,7 +224,9 @@ class ScriptPlayer {
     if (storage_->trimmed_to() != index) return;  // The comparison reports that.
     storage_->set_metadata(now_.model.metadata);
     storage_->take_snapshot(random);
-    now_.snapshot = storage_->snapshot();
+    const auto previous = std::exchange(now_.snapshot, storage_->snapshot());
+    ++coverage_.snapshots;
+    coverage_.states_vary |= previous.members && previous.state != now_.snapshot.state;
   }
 
   void commit() {
@@ -196,23 +255,47 @@ class ScriptPlayer {
 
   void reopen() {
     steps_.emplace_back(storage_ ? "crash, and open" : "erase, and open");
-    // A crash may undo the writes after the newest durable one.
-    while (storage_ && committed_.size() > 1 && committed_[1].first <= storage_->durable()) {
-      committed_.erase(committed_.begin());
-      has_tested_durability_ = true;
+    if (storage_) {
+      forget_older_writes();
+      ++coverage_.crashes;
     }
     storage_.reset();
-    storage_ = test_.open();
+    recover();
+  }
+
+  /// A crash may undo only the writes after the newest durable one.
+  void forget_older_writes() {
+    while (committed_.size() > 1 && committed_[1].first <= storage_->durable()) {
+      committed_.erase(committed_.begin());
+      coverage_.has_durable_write = true;
+    }
+  }
+
+  /// Opens the storage, which must hold one of `committed_`, and continues from that write.
+  void recover() {
+    broken_.reset();
+    try {
+      storage_ = test_.open();
+    } catch (const std::exception& exception) {
+      broken_ = {"error", concat("open threw an exception: ", exception.what())};
+      return;
+    }
     const auto found = std::find_if(committed_.rbegin(), committed_.rend(),
                                     [this](const auto& write) { return !compare(write.second); });
     if (found == committed_.rend()) {
       broken_ = compare(committed_.front().second);
+      if (has_torn_ && committed_.size() > 1) {
+        broken_->text = concat("it holds neither the previous commit (", broken_->text,
+                               ") nor the last one (", compare(committed_.back().second)->text, ")");
+        return;
+      }
       // If the part that differs is as the open write had it, that write has leaked.
       const std::optional<BrokenDuty> open_write = compare(now_);
       if (has_changed_log_ && compare_log(committed_.back().second) && !compare_log(now_) && open_write)
-        broken_ = {"atomicity", "the log has changes that were never committed", broken_->index};
+        broken_ = {"atomicity", "the log has changes that were never committed: " + broken_->text,
+                   broken_->index};
       else if (!open_write)
-        broken_ = {"atomicity", "it has changes that were never committed"};
+        broken_ = {"atomicity", "it has changes that were never committed: " + broken_->text};
       return;
     }
     now_ = found->second;
@@ -224,15 +307,17 @@ class ScriptPlayer {
 
   [[nodiscard]] std::optional<BrokenDuty> compare(const Contents<Model>& expected) const {
     if (std::optional<BrokenDuty> broken = compare_log(expected)) return broken;
-    if (storage_->snapshot() != expected.snapshot)
-      return BrokenDuty{"snapshot", "the snapshot is not the one that was committed", expected.trimmed_to};
-    const auto found = Model::describe(storage_->metadata(), expected.trimmed_to, expected.length());
-    const auto wanted = Model::describe(expected.model.metadata, expected.trimmed_to, expected.length());
-    const auto [one, other] = std::mismatch(found.begin(), found.end(), wanted.begin());
-    if (one == found.end()) return {};
-    return BrokenDuty{one->duty, one->shown.empty()
-                                     ? one->name + " is not what was committed"
-                                     : concat(one->name, " is ", one->shown, " instead of ", other->shown)};
+    const auto snapshot = storage_->snapshot();
+    const LogIndex trimmed_to = expected.trimmed_to, length = expected.length();
+    const auto found = members_of(storage_->metadata(), snapshot.members, trimmed_to, length);
+    const auto wanted = members_of(expected.model.metadata, expected.snapshot.members, trimmed_to, length);
+    if (const auto [one, other] = std::ranges::mismatch(found, wanted); one != found.end())
+      return BrokenDuty{one->duty, concat(one->name, " is ", one->value, " instead of ", other->value),
+                        std::string_view(one->duty) == "snapshot" ? trimmed_to : 0};
+    if (snapshot.state == expected.snapshot.state) return {};
+    return BrokenDuty{"snapshot",
+                      "Storage::snapshot->state" + describe_mismatch(snapshot.state, expected.snapshot.state),
+                      trimmed_to};
   }
 
   [[nodiscard]] std::optional<BrokenDuty> compare_log(const Contents<Model>& expected) const {
@@ -244,14 +329,16 @@ class ScriptPlayer {
     const std::string wrong_length = concat("length() is ", length, " instead of ", expected.length());
     for (LogIndex index = expected.trimmed_to + 1; index <= length; ++index) {
       const bool is_extra = index > expected.length();
-      const std::string entry = is_extra && !expected.truncated.contains(index) ? "" : storage_->at(index);
+      if (is_extra && !expected.truncated.contains(index)) return BrokenDuty{"append", wrong_length, index};
+      const ComparedValue entry = storage_->at(index);
       if (!is_extra && entry == expected.entries[index - expected.trimmed_to - 1]) continue;
       if (expected.has_truncated(index, entry))
         return BrokenDuty{"truncate",
                           concat("index ", index, " still has an entry that truncate() has removed"), index};
-      return BrokenDuty{
-          "append", is_extra ? wrong_length : concat("at(", index, ") is not the entry that was appended"),
-          index};
+      if (is_extra) return BrokenDuty{"append", wrong_length, index};
+      const ComparedValue& appended = expected.entries[index - expected.trimmed_to - 1];
+      return BrokenDuty{"append", concat("the entry at(", index, ")", describe_mismatch(entry, appended)),
+                        index};
     }
     if (length < expected.length()) return BrokenDuty{"append", wrong_length, length + 1};
     return {};
@@ -272,12 +359,14 @@ class ScriptPlayer {
 
   const detail::ErasedStorageTest<Metadata>& test_;
   const StorageTestOptions& options_;
+  WatchedFiles& files_;
+  StorageCoverage& coverage_;
   std::unique_ptr<detail::TestedStorage<Metadata>> storage_;
   Contents<Model> now_;
   /// By write number. The first one is known to be durable.
   std::vector<std::pair<uint64_t, Contents<Model>>> committed_ = {{}};
   bool has_changed_log_ = false;  ///< Since the last commit.
-  bool has_tested_durability_ = false;
+  bool has_torn_ = false;
   std::vector<std::string> steps_;
   std::optional<BrokenDuty> broken_;
 };
@@ -286,36 +375,42 @@ template <class Model>
 TestOutcome test_against(const detail::ErasedStorageTest<typename Model::Metadata>& test,
                          const StorageTestOptions& options) {
   if (options.seeds == 0) return {"usage", "StorageTestOptions::seeds must be at least 1."};
-  bool has_tested_durability = false;
+  if (std::ranges::count(test.files, "") != 0) return {"usage", "StorageTest::files has an empty path."};
+  WatchedFiles files(test.files);
+  StorageCoverage coverage{.names_files = !test.files.empty(),
+                           .can_watch_files = files.is_available(),
+                           .omits_leases = std::is_same_v<Model, RaftModel> && !options.leases};
   for (uint64_t seed = options.first_seed; seed - options.first_seed < options.seeds; ++seed) {
     Script script;
     std::optional<BrokenDuty> broken;
     std::vector<std::string> steps;
     const auto try_script = [&](Script candidate, size_t /*chunk_size*/) {
-      ScriptPlayer<Model> player(test, options);
+      ScriptPlayer<Model> player(test, options, files, coverage);
       std::optional<BrokenDuty> found = player.play(candidate);
-      has_tested_durability |= player.has_tested_durability();
       if (!found) return false;
       script = std::move(candidate);
       broken = std::move(found);
       steps = player.played_steps();
       return true;
     };
-    if (!try_script(draw_script(seed), 0)) continue;
+    if (!try_script(draw_script(seed, files.is_available()), 0)) continue;
+    // A bug that shows without a torn write is reported under its own duty.
+    if (broken->duty == "torn-write") try_script(without_tears(script), 0);
     while (minimize_list(script, &Script::steps, {.first_size = script.steps.size()}, try_script,
                          [] { return true; }))
       continue;
     std::string report = concat("Seed ", seed, " broke the duty '", broken->duty, "': after these steps, ",
                                 plain_line(broken->text), ".\n");
     for (size_t i = 0; i < steps.size(); ++i) report += concat("  ", i + 1, ". ", steps[i], "\n");
+    if (broken->duty == "torn-write")
+      report +=
+          "Append records with checksums, and truncate an invalid last one in open; or write a new file and "
+          "rename "
+          "it. One commit must not depend on two files changing together.\n";
     report += concat("To repeat it, set .seeds = 1 and .first_seed = ", seed, " in the options.\n");
     return {broken->duty, report, seed, broken->index};
   }
-  if (!has_tested_durability)
-    return {
-        "usage",
-        "durable() never reached a write before a crash, so nothing was tested. Set StorageTest::sync.\n"};
-  return {"", quantity(options.seeds, "seed") + " passed.\n"};
+  return conclude(coverage, test.types, options.seeds);
 }
 
 }  // namespace
