@@ -101,7 +101,10 @@ paxoscope_library(paxoscope_fixture ${fixture_sources})
 target_link_libraries(paxoscope_fixture PUBLIC paxoscope_ui)
 paxoscope_tests(ui paxoscope_fixture paxoscope_book paxoscope_link)
 if(TARGET test-ui)
-  target_sources(test-ui PRIVATE ../ui/desktop/editor.cpp ../ui/desktop/other_program.cpp)  # These need no window.
+  foreach(part editor other_program cluster_follower file_tail live_url trace_follower)  # These need no window.
+    target_sources(test-ui PRIVATE ../ui/desktop/${part}.cpp)
+  endforeach()
+  target_sources(test-ui PRIVATE ../core/node/address.cpp)
 endif()
 if(TARGET paxoscope_native)
   paxoscope_tests(native paxoscope_native)

@@ -60,9 +60,15 @@ if(glfw3_FOUND AND OPENGL_FOUND)
   file(CONFIGURE OUTPUT ${PAXOSCOPE_GENERATED_DIR}/ui/sample_failure.h
        CONTENT "#pragma once\ninline constexpr char kSampleFailure[] = R\"trace(@sample_trace@)trace\";\n" @ONLY)
   file(GLOB desktop_sources CONFIGURE_DEPENDS desktop/*.cpp)
-  list(FILTER desktop_sources EXCLUDE REGEX "/main\\.cpp$")
+  list(FILTER desktop_sources EXCLUDE REGEX "/(main|live_request)\\.cpp$")
   paxoscope_join(desktop_sources ui_desktop)
-  paxoscope_library(paxoscope_window ${desktop_sources})
+  # The addresses are compiled again here, because the libraries that have them need Boost.
+  paxoscope_library(paxoscope_window ${desktop_sources} desktop/live_request.cpp ${PROJECT_SOURCE_DIR}/core/node/address.cpp)
+  target_link_libraries(paxoscope_window PRIVATE header_json)
+  if(TARGET header_boost)  # Without it, the app opens no live cluster.
+    target_link_libraries(paxoscope_window PRIVATE header_boost)
+    set_source_files_properties(desktop/live_request.cpp PROPERTIES COMPILE_DEFINITIONS PAXOSCOPE_HAS_BOOST)
+  endif()
   target_link_libraries(paxoscope_window PUBLIC paxoscope_ui paxoscope_link imgui_gl imgui_glfw OpenGL::GL ZLIB::ZLIB)
   paxoscope_small(paxoscope_window)
   # Without libportal, the file dialogs are those of zenity, kdialog or osascript.

@@ -6,7 +6,9 @@
 #include "base/plain_line.h"
 #include "base/text.h"
 #include "imgui_internal.h"
+#include "ui/desktop/opening.h"
 #include "ui/desktop/recent_files.h"
+#include "ui/views/menus/menus.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -46,6 +48,7 @@ MenuBar::Menu MenuBar::file_menu(Context& context) {
                                                       screen == ScreenId::editor);
   Menu menu{"File",
             {{{.label = "Open…"}, [this] { sharing_.choose_files(); }, ImGuiKey_O},
+             {{.label = "Open a live cluster…"}, [this] { url_card_ = UrlCard::opening; }, ImGuiKey_U},
              {{.label = "Save the scenario as…", .enabled = has_scenario},
               share(ShareKind::scenario_file),
               ImGuiKey_S},
@@ -94,6 +97,8 @@ void MenuBar::draw(Context& context, float height) {
         open_.reset();
         item.action();
       }
+  if (open_) url_card_ = UrlCard::closed;
+  if (url_card_ != UrlCard::closed) draw_url_card(context);
   if (height == 0) return;
 
   ImGuiViewport& viewport = *ImGui::GetMainViewport();
@@ -125,8 +130,9 @@ void MenuBar::draw(Context& context, float height) {
     if (open_ == i) open_x = x;
     x = rect.max.x;
   }
-  text(overlay(), {bar.max.x - px(12), -height / 2}, Align::right, Font::regular, 13, ink.text2, status,
-       bar.max.x - x - px(32));
+  const std::string url = following_.connecting_to();
+  text(overlay(), {bar.max.x - px(12), -height / 2}, Align::right, Font::regular, 13, ink.text2,
+       url.empty() ? status : concat("Connecting to ", url), bar.max.x - x - px(32));
   overlay().PopClipRect();
   if (open_) keep_arrows_from_screen();
   if (open_ && !was_open) recent_ = recent_files();
@@ -134,6 +140,19 @@ void MenuBar::draw(Context& context, float height) {
   if (open_ && open_ == was_open) draw_open_menu(context, all[*open_], open_x);
   viewport.Pos.y -= height;
   viewport.Size.y += height;
+}
+
+void MenuBar::draw_url_card(Context& context) {
+  const bool is_fresh = std::exchange(url_card_, UrlCard::open) == UrlCard::opening;
+  const int result =
+      text_card(context, {px(8), px(4)}, "Open a live cluster", "For example, http://127.0.0.1:9101/",
+                "URL of the live view", url_.data(), url_.size(), is_fresh, false);
+  if (result == kMenuOpen) return;
+  url_card_ = UrlCard::closed;
+  context.animating = true;
+  if (result == kMenuClosed) return;
+  if (const Result<void> begun = following_.open_cluster(url_.data()); !begun)
+    report_error(app_, begun.error().text);
 }
 
 void MenuBar::draw_open_menu(Context& context, const Menu& menu, float left) {

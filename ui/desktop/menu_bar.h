@@ -1,6 +1,7 @@
 // The desktop app's menu bar, and the shortcuts of its items.
 #pragma once
 
+#include <array>
 #include <functional>
 #include <optional>
 #include <string>
@@ -17,7 +18,8 @@ class MenuBar {
   static constexpr int kCssHeight = 28;
 
   /// The references must outlive the bar.
-  MenuBar(App& app, Sharing& sharing) : app_(app), sharing_(sharing) {}
+  MenuBar(App& app, Sharing& sharing, Following& following)
+      : app_(app), sharing_(sharing), following_(following) {}
 
   /// Handles the shortcuts, and draws the bar unless its `height` in device pixels is 0.
   void draw(Context& context, float height);
@@ -40,12 +42,16 @@ class MenuBar {
   std::vector<Menu> menus(Context& context);
   Menu file_menu(Context& context);
   void draw_open_menu(Context& context, const Menu& menu, float left);
+  void draw_url_card(Context& context);
 
   App& app_;
   Sharing& sharing_;
+  Following& following_;
   std::optional<size_t> open_;
   bool is_opened_by_hover_ = false;
   std::vector<std::string> recent_;  ///< It is read when a menu opens.
+  enum class UrlCard : uint8_t { closed, opening, open } url_card_ = UrlCard::closed;
+  std::array<char, 256> url_{};  ///< It is kept, so that a typo can be corrected.
 };
 
 }  // namespace paxoscope::ui

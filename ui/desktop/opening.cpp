@@ -44,11 +44,14 @@ Result<void> import_work_path(App& app, const std::string& path) {
   return app.import_work(files->front().text);
 }
 
-Result<Recording*> open_recorded_paths(App& app, const std::vector<std::string>& paths) {
+Result<Recording*> open_recorded_paths(App& app, Following& following,
+                                       const std::vector<std::string>& paths) {
   auto files = read_named_files(paths);
   if (!files) return fail(files.error().text);
   for (NamedText& file : *files) file.name.erase(0, file.name.rfind('/') + 1);
-  return open_recorded_files(app, *files);
+  const Result<Recording*> opened = open_recorded_files(app, *files);
+  if (opened && *opened != nullptr) following.follow_files(**opened, paths, std::move(*files));
+  return opened;
 }
 
 Result<void> open_sample_failure(App& app) {
@@ -72,11 +75,28 @@ bool add_breakpoints(App& app, const DesktopOptions& options) {
   return true;
 }
 
-bool open_recorded_arguments(App& app, const DesktopOptions& options) {
-  const auto recording = open_recorded_paths(app, paths_in(options));
+void report_error(App& app, const std::string& message) {
+  std::fprintf(stderr, "paxoscope-desktop: %s\n", plain_line(message).c_str());
+  app.show_error(message);
+}
+
+bool open_live_argument(App& app, Following& following, const DesktopOptions& options) {
+  const bool has_more = !options.more_files.empty() || options.seed || options.step > 0 ||
+                        options.at_event >= 0 || options.at_us >= 0 || options.select != 0 ||
+                        !options.breakpoints.empty() || !options.debug_event.empty();
+  const Result<void> begun = has_more
+                                 ? fail(
+                                       "The URL of a live cluster cannot be combined with files, --seed, "
+                                       "--step, --at-event, --at-us, --select, --break or --debug-event.")
+                                 : following.open_cluster(options.scenario);
+  if (!begun) report_error(app, begun.error().text);
+  return begun.has_value();
+}
+
+bool open_recorded_arguments(App& app, Following& following, const DesktopOptions& options) {
+  const auto recording = open_recorded_paths(app, following, paths_in(options));
   if (!recording) {
-    std::fprintf(stderr, "paxoscope-desktop: %s\n", plain_line(recording.error().text).c_str());
-    app.show_error(recording.error().text);
+    report_error(app, recording.error().text);
     return false;
   }
   const bool names_moment = options.at_event >= 0 || options.at_us >= 0 || options.select != 0;
@@ -85,10 +105,8 @@ bool open_recorded_arguments(App& app, const DesktopOptions& options) {
                          : *recording == nullptr && names_moment ? "--at-event, --at-us or --select"
                                                                  : nullptr;
   if (needless != nullptr) {
-    const std::string refusal =
-        concat(needless, " does not apply to a ", *recording != nullptr ? "recording" : "history");
-    std::fprintf(stderr, "paxoscope-desktop: %s\n", refusal.c_str());
-    app.show_error(refusal);
+    report_error(app,
+                 concat(needless, " does not apply to a ", *recording != nullptr ? "recording" : "history"));
     return false;
   }
   if (!add_breakpoints(app, options)) return false;

@@ -58,8 +58,9 @@ bool take(const std::string& name, const char* value, DesktopOptions& options) {
 }  // namespace
 
 const char* usage() {
-  return "Usage: paxoscope-desktop [LINK|SCENARIO|FILE...] [OPTION]...\n"
+  return "Usage: paxoscope-desktop [LINK|SCENARIO|URL|FILE...] [OPTION]...\n"
          "Opens a link, a scenario, a history or the traces of one cluster in a native window; without one, the home screen.\n"
+         "A URL that 'paxoscope serve' prints opens that live cluster. A single trace is followed while it grows.\n"
          "\n"
          "  --seed N              Random seed of the run (default 1, or the scenario's).\n"
          "  --theme NAME          dark, light or projector.\n"

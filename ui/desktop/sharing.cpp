@@ -16,6 +16,7 @@
 #include "ui/chrome/share_menu.h"
 #include "ui/desktop/file_dialog.h"
 #include "ui/desktop/files.h"
+#include "ui/desktop/live_url.h"
 #include "ui/desktop/opening.h"
 #include "ui/desktop/recent_files.h"
 
@@ -168,6 +169,7 @@ Result<void> Sharing::open(const std::string& what, std::optional<uint64_t> seed
   if (what.find(solve::kQuestionLinkStart) != std::string::npos) return app_.open_question(what);
   if (what.find(kSweepLinkStart) != std::string::npos) return app_.open_sweep(what);
   if (what.ends_with(kSampleFailureLink)) return open_sample_failure(app_);
+  if (names_live_view(what)) return following_.open_cluster(what);
   if (exam::names_plan(what)) return app_.open_exam(what);
   if (holds_exported_work(what)) return import_work_path(app_, what);
   std::string source(builtin_text(what));
@@ -197,7 +199,7 @@ void Sharing::show_text(const std::string& toml) {
 void Sharing::show_files(const std::vector<std::string>& paths) {
   if (paths.empty()) return;
   if (holds_exported_work(paths.front()) && paths.size() > 1) return app_.show_error("Import one file of exported work at a time.");
-  const Result<void> opened = are_recorded_files(paths) ? open_recorded_paths(app_, paths).map([](const Recording*) {}) : open(paths.front(), std::nullopt);
+  const Result<void> opened = are_recorded_files(paths) ? open_recorded_paths(app_, following_, paths).map([](const Recording*) {}) : open(paths.front(), std::nullopt);
   if (!opened) app_.show_error(opened.error().text);
   else if (paths.size() == 1 && jobs_ != nullptr) add_recent_file(paths.front());
   app_.wake();

@@ -9,6 +9,7 @@
 #include "ui/app/slides/slide_export.h"
 #include "ui/desktop/background_jobs.h"
 #include "ui/desktop/file_dialog.h"
+#include "ui/desktop/following.h"
 
 namespace paxoscope::ui {
 
@@ -16,7 +17,7 @@ namespace paxoscope::ui {
 class Sharing {
  public:
   /// `jobs` is null while a picture is taken. Nobody is asked then, and the recent files stay as they are.
-  Sharing(App& app, BackgroundJobs* jobs) : app_(app), jobs_(jobs) {}
+  Sharing(App& app, Following& following, BackgroundJobs* jobs) : app_(app), following_(following), jobs_(jobs) {}
 
   /// Shows a link at its moment, a built-in scenario by id, or a file. `seed`: of what is no link.
   Result<void> open(const std::string& what, std::optional<uint64_t> seed);
@@ -69,6 +70,7 @@ class Sharing {
   std::string source() const;
 
   App& app_;
+  Following& following_;
   BackgroundJobs* jobs_;
   bool is_asking_ = false;
   std::string directory_;  ///< Where the user last chose a file.

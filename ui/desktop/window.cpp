@@ -26,7 +26,9 @@
 #include "ui/desktop/edit_loop.h"
 #include "ui/desktop/editor.h"
 #include "ui/desktop/files.h"
+#include "ui/desktop/following.h"
 #include "ui/desktop/full_screen.h"
+#include "ui/desktop/live_url.h"
 #include "ui/desktop/menu_bar.h"
 #include "ui/desktop/opening.h"
 #include "ui/desktop/options.h"
@@ -128,7 +130,7 @@ bool draw(App& app, GLFWwindow* window, const Surface& surface, double now_s, Im
 }
 
 /// Fills the App as the options say. Returns false with a line on stderr.
-bool open_what_is_asked(App& app, Sharing& sharing, EditLoop& edits, const DesktopOptions& options, const Fixtures& fixtures) {
+bool open_what_is_asked(App& app, Sharing& sharing, Following& following, EditLoop& edits, const DesktopOptions& options, const Fixtures& fixtures) {
   if (options.theme) app.set_theme(*options.theme);
   if (!options.fixture.empty()) {
     std::optional<App::Fixed> fixture = fixtures ? fixtures(options.fixture) : std::nullopt;
@@ -144,7 +146,8 @@ bool open_what_is_asked(App& app, Sharing& sharing, EditLoop& edits, const Deskt
   const bool debugs = !options.breakpoints.empty() || !options.debug_event.empty();
   const bool needs_run = options.step > 0 || options.at_event >= 0 || options.at_us >= 0 || options.select != 0 || debugs;
   if (options.scenario.empty() && !needs_run && !options.resumes) return true;
-  if (names_recorded_files(options)) return open_recorded_arguments(app, options);
+  if (names_live_view(options.scenario)) return open_live_argument(app, following, options);
+  if (names_recorded_files(options)) return open_recorded_arguments(app, following, options);
   if (const auto opened = options.resumes ? edits.resume() : sharing.open(options.scenario.empty() ? "raft-one-entry" : options.scenario, options.seed); !opened) {
     std::fprintf(stderr, "paxoscope-desktop: %s\n", opened.error().text.c_str());
     app.show_error(opened.error().text);
@@ -161,6 +164,19 @@ bool open_what_is_asked(App& app, Sharing& sharing, EditLoop& edits, const Deskt
   if (options.at_us >= 0) app.run()->seek_time(options.at_us);
   if (!app.lesson_screen().in_front()) app.run_changed();
   if (options.select != 0) app.select_server(options.select);
+  return true;
+}
+
+/// A picture of a live cluster needs its first report. Returns false with a line on stderr.
+bool await_cluster(App& app, Following& following) {
+  const auto is_connecting = [&] {
+    const LiveSession* session = app.live_session();
+    return !following.connecting_to().empty() || (session != nullptr && session->view().state == LiveState::live && session->view().servers.empty());
+  };
+  while (is_connecting()) {
+    glfwWaitEvents();
+    if (const Result<void> updated = following.update(); !updated) return report_error(app, updated.error().text), false;
+  }
   return true;
 }
 
@@ -331,11 +347,11 @@ constexpr ShareKind kWebOnlyShares[] = {ShareKind::embed_code,  ShareKind::qr_co
 /// How the program starts again after a rebuild.
 enum class Restart : uint8_t { none, resumed, afresh };
 
-Restart run_window(App& app, GLFWwindow* window, Sharing& sharing, EditLoop& edits, WorkDirectory& work, BackgroundJobs& jobs, const DesktopOptions& options) {
+Restart run_window(App& app, GLFWwindow* window, Sharing& sharing, Following& following, EditLoop& edits, WorkDirectory& work, BackgroundJobs& jobs, const DesktopOptions& options) {
   bool more = true, rebuilt = false;
   std::string kept, title;
   FullScreen full_screen(window);
-  MenuBar menu(app, sharing);
+  MenuBar menu(app, sharing, following);
   Surface surface;
   ImU32 unconverted_id = 0;
   app.platform().draw_controls = [&](Context& context) { menu.draw(context, static_cast<float>(surface.bar_height)); };
@@ -352,6 +368,7 @@ Restart run_window(App& app, GLFWwindow* window, Sharing& sharing, EditLoop& edi
       app.wake();
     }
     jobs.complete();
+    if (const Result<void> updated = following.update(); !updated) report_error(app, updated.error().text);
     rebuilt = edits.update();
     surface = surface_of(window, options);
     if (!app.presenting()) surface.bar_height = static_cast<int>(std::lround(surface.scale * MenuBar::kCssHeight));
@@ -402,7 +419,8 @@ int run(DesktopOptions options, const Fixtures& fixtures, Restart& restart) {
     App app;
     const bool is_interactive = (options.screenshot + options.film).empty();
     BackgroundJobs jobs(glfwPostEmptyEvent);
-    Sharing sharing(app, is_interactive ? &jobs : nullptr);
+    Following following(app, glfwPostEmptyEvent);
+    Sharing sharing(app, following, is_interactive ? &jobs : nullptr);
     EditLoop edits(app, sharing, options, glfwPostEmptyEvent);
     app.platform().open_scenario = [&](const std::string& id) { return sharing.show(id), true; };
     app.platform().open_text = [&](const std::string& toml) { sharing.show_text(toml); };
@@ -426,7 +444,8 @@ int run(DesktopOptions options, const Fixtures& fixtures, Restart& restart) {
     const Surface surface = surface_of(window, options);
     app.set_size(surface.width, surface.height, surface.scale);
     const Result<void> own_reference = use_own_reference_files();
-    const bool opened = open_what_is_asked(app, sharing, edits, options, fixtures) && debug_what_is_asked(app, edits, options);
+    const bool opened = open_what_is_asked(app, sharing, following, edits, options, fixtures) && (is_interactive || await_cluster(app, following)) &&
+                        debug_what_is_asked(app, edits, options);
     if (opened && is_interactive && options.more_files.empty()) add_recent_file(options.scenario);
     if (opened && !own_reference) app.show_error(own_reference.error().text);
     if (!options.film.empty()) {
@@ -434,7 +453,7 @@ int run(DesktopOptions options, const Fixtures& fixtures, Restart& restart) {
     } else if (!opened && (!options.breakpoints.empty() || !options.debug_event.empty())) {
       result = 2;  // Otherwise a debugger would wait for a breakpoint that is not set.
     } else if (options.screenshot.empty()) {
-      restart = run_window(app, window, sharing, edits, work, jobs, options);
+      restart = run_window(app, window, sharing, following, edits, work, jobs, options);
     } else {
       result = opened ? take_picture(app, window, surface, options) : 2;
     }

@@ -27,6 +27,12 @@ class LabScreen final : public AppScreen {
   void show_source(std::unique_ptr<RunSource> source);
   /// Shows a recording that grows. `trace` is what it has read so far.
   void show_live(std::unique_ptr<Recording> recording, std::string trace);
+  /// Lets `shown`, which is the lab's recording, grow from now on. `trace` is what it has read so far.
+  LiveSession& begin_live(Recording& shown, std::string trace) {
+    return live_.emplace(shown, std::move(trace));
+  }
+  /// Keeps a live recording as an ordinary one.
+  void end_live() { live_.reset(); }
   /// Returns null unless the lab shows a live cluster.
   LiveSession* live_session() { return live_ ? &*live_ : nullptr; }
   void show_still(StillFrame still);
@@ -51,6 +57,9 @@ class LabScreen final : public AppScreen {
   [[nodiscard]] Result<std::unique_ptr<Run>> copy_for_author() const;
   /// Returns a lesson of the story that the open view tells.
   [[nodiscard]] Result<Scenario> make_story_lesson() const;
+  void add_notice(const std::string& message);
+  /// Shows a confirmation, which need not be dismissed.
+  void add_brief_notice(const std::string& message);
   /// Shows a notice about what the run's protocols ignore in its scenario, if there is anything.
   void show_warnings();
   /// Shows a server in the State tool, which then stops following the one that acts.
@@ -123,9 +132,6 @@ class LabScreen final : public AppScreen {
   void start_over(const RunOptions& options, bool replay);
   void compare_with(const RightSide& right, bool expects_clients = false);
   void share(const cmd::Share& command);
-  void add_notice(const std::string& message);
-  /// Shows a confirmation, which need not be dismissed.
-  void add_brief_notice(const std::string& message);
 
   LabRuns runs_;
   RunPlayer player_;

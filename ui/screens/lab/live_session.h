@@ -39,6 +39,9 @@ class LiveSession {
   void set_reconnecting(std::string problem);
   /// Ends the recording for good. If the playhead is following, a new one is needed. `reason` is a sentence.
   void end(std::string reason);
+  /// Sets LiveView::headline. The text must outlive the session.
+  void set_headline(const char* headline) { view_.headline = headline; }
+  [[nodiscard]] const LiveView& view() const { return view_; }
 
   // --- For the lab
 

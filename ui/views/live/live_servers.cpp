@@ -23,7 +23,7 @@ std::string live_headline(const LiveView& live) {
   if (live.state != LiveState::live) return "Not recording";
   const auto answering = static_cast<size_t>(
       std::count_if(live.servers.begin(), live.servers.end(), [](const auto& one) { return one.answers(); }));
-  if (live.servers.empty()) return "Connecting";
+  if (live.servers.empty()) return live.headline;
   if (live.servers.size() == 1)
     return answering == 1 ? "The server is responding" : "No server is responding";
   if (answering == 1 && live.servers.size() == 1) return "The server is responding";
@@ -36,7 +36,7 @@ std::string live_headline(const LiveView& live) {
 std::string live_advice(const LiveView& live) {
   switch (live.state) {
     case LiveState::reconnecting:
-      return concat(live.problem, " The page will keep retrying; the recording is kept.");
+      return concat(live.problem, " The live view will keep retrying; the recording is kept.");
     case LiveState::detached:
       return "The recording is stopped. Press Attach to continue it.";
     case LiveState::ended:

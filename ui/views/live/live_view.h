@@ -37,6 +37,8 @@ struct LiveView {
   std::string problem;    ///< Why it is reconnecting or has ended.
   std::vector<LiveServer> servers;
   std::string trace;  ///< Everything that has been recorded.
+  const char* headline =
+      "Connecting";  ///< It is shown while live, if no server reports its present condition.
 };
 
 /// The least width of draw_live_bar(), in CSS pixels.
