@@ -48,6 +48,7 @@ class MenuBar {
   Sharing& sharing_;
   Following& following_;
   std::optional<size_t> open_;
+  std::optional<size_t> focus_;  ///< The open menu's entry that Enter chooses.
   bool is_opened_by_hover_ = false;
   std::vector<std::string> recent_;  ///< It is read when a menu opens.
   enum class UrlCard : uint8_t { closed, opening, open } url_card_ = UrlCard::closed;
