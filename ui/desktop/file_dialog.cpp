@@ -1,5 +1,8 @@
 #include "ui/desktop/file_dialog.h"
 
+#include <utility>
+
+#include "base/text.h"
 #include "base/words.h"
 #include "ui/desktop/other_program.h"
 #include "ui/desktop/portal_dialog.h"
@@ -27,16 +30,17 @@ std::vector<std::vector<std::string>> dialog_commands(const FileQuestion& questi
 
 }  // namespace
 
-FileAnswer ask_for_files(const FileQuestion& question) {
-  if (FileAnswer answer = ask_portal_for_files(question)) return answer;
-  for (const std::vector<std::string>& command : dialog_commands(question)) {
-    const std::optional<ProgramResult> result = run_other_program(command, true);
-    if (!result || result->exit_status > 1) continue;
-    std::vector<std::string> paths = split_at(result->output, '\n');
-    std::erase(paths, "");
-    return paths;
-  }
-  return std::nullopt;
+Result<FileAnswer> ask_for_files(const FileQuestion& question, size_t kind) {
+  if (kind == 0) return ask_portal_for_files(question);
+  const std::vector<std::string> command = dialog_commands(question).at(kind - 1);
+  const std::optional<ProgramResult> result = run_other_program(command, true);
+  if (!result) return FileAnswer();
+  if (result->exit_status > 1)
+    return fail(concat("The file dialog of ", command.front(), " failed with exit status ",
+                       result->exit_status, "."));
+  std::vector<std::string> paths = split_at(result->output, '\n');
+  std::erase(paths, "");
+  return FileAnswer(std::move(paths));
 }
 
 }  // namespace paxoscope::ui

@@ -5,6 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "base/result.h"
+
 namespace paxoscope::ui {
 
 struct FileQuestion {
@@ -15,8 +17,11 @@ struct FileQuestion {
 /// The chosen paths: none if the user cancels, and nothing at all if the desktop has no dialog.
 using FileAnswer = std::optional<std::vector<std::string>>;
 
-/// Blocks until the user has chosen. It tries the desktop portal, and then the programs zenity, kdialog and
-/// osascript.
-FileAnswer ask_for_files(const FileQuestion& question);
+/// The desktop portal, and then the programs zenity, kdialog and osascript.
+inline constexpr size_t kDialogKinds = 4;
+
+/// Shows one kind of dialog, and blocks until the user has chosen. Fails with a sentence if the desktop has
+/// that kind, but it does not work.
+Result<FileAnswer> ask_for_files(const FileQuestion& question, size_t kind);
 
 }  // namespace paxoscope::ui

@@ -6,6 +6,7 @@
 namespace paxoscope::ui {
 
 /// Blocks until the user has chosen. Returns nothing without a portal, or if the build lacks libportal.
-FileAnswer ask_portal_for_files(const FileQuestion& question);
+/// Fails with a sentence if the portal reports an error.
+Result<FileAnswer> ask_portal_for_files(const FileQuestion& question);
 
 }  // namespace paxoscope::ui

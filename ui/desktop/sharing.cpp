@@ -210,8 +210,19 @@ void Sharing::ask_user(const std::string& saved_name, std::function<void(const F
   if (std::exchange(is_asking_, true)) return app_.show_error("A file dialog is already open. Close it first.");
   std::error_code ignored;
   const FileQuestion question{directory_.empty() ? std::filesystem::current_path(ignored).string() : directory_, saved_name};
-  jobs_->start([this, question, then = std::move(then)] {
-    return [this, then, answer = ask_for_files(question)] {
+  dialog_failures_.clear();
+  try_dialog(question, 0, std::move(then));
+}
+
+void Sharing::try_dialog(const FileQuestion& question, size_t kind, std::function<void(const FileAnswer&)> then) {
+  jobs_->start([this, question, kind, then = std::move(then)] {
+    return [this, question, kind, then, result = ask_for_files(question, kind)] {
+      if (!result) {
+        append_item(dialog_failures_, " ", result.error().text);
+        report_error(app_, dialog_failures_);
+      }
+      const FileAnswer answer = result.value_or(std::nullopt);
+      if (!answer && kind + 1 < kDialogKinds) return try_dialog(question, kind + 1, then);
       is_asking_ = false;
       if (answer && !answer->empty()) directory_ = std::filesystem::path(answer->front()).parent_path();
       then(answer);
@@ -222,7 +233,8 @@ void Sharing::ask_user(const std::string& saved_name, std::function<void(const F
 void Sharing::choose_files() {
   ask_user("", [this](const FileAnswer& paths) {
     if (paths) return show_files(*paths);
-    app_.show_error("No file dialog was found. Install zenity or kdialog, drop the files onto this window, or pass them on the command line.");
+    app_.show_error(concat(dialog_failures_, dialog_failures_.empty() ? "No" : " No other",
+                           " file dialog was found. Install zenity or kdialog, drop the files onto this window, or pass them on the command line."));
   });
 }
 

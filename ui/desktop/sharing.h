@@ -63,6 +63,8 @@ class Sharing {
   void tell(std::string news) { news_ = std::move(news); }
   /// Shows a dialog, and returns at once.
   void ask_user(const std::string& saved_name, std::function<void(const FileAnswer&)> then);
+  /// Goes on to the next kind of dialog if this one is missing or fails.
+  void try_dialog(const FileQuestion& question, size_t kind, std::function<void(const FileAnswer&)> then);
   void write_as(const std::string& path, const std::string& content);
   void save_slide(SlideKind kind, const std::string& ending);
   void save_as(const std::string& name, const std::string& text);
@@ -73,6 +75,7 @@ class Sharing {
   Following& following_;
   BackgroundJobs* jobs_;
   bool is_asking_ = false;
+  std::string dialog_failures_;  ///< One sentence for each kind of dialog that has failed to ask the latest question.
   std::string directory_;  ///< Where the user last chose a file.
   std::map<std::string, std::string> earlier_sources_;  ///< by scenario id and title
   std::map<std::string, std::string> files_;            ///< The paths of those that came from a file, by the same key.
