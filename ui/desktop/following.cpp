@@ -72,6 +72,11 @@ Result<void> Following::update() {
   return opened ? continued : opened;
 }
 
+bool Following::is_streaming() const {
+  const LiveSession* session = app_.live_session();
+  return shown_ && session != nullptr && session->view().state == LiveState::live && is_lab_visible();
+}
+
 Result<void> Following::update_cluster(std::unique_ptr<Cluster>& cluster) {
   if (!cluster) return {};
   ClusterFollower& follower = cluster->follower;
@@ -79,8 +84,10 @@ Result<void> Following::update_cluster(std::unique_ptr<Cluster>& cluster) {
     const LineFeed::Batch batch = cluster->feed->take();
     follower.take_lines(batch.lines);
     if (batch.end) follower.take_end(*batch.end);
-    if (batch.end || !batch.lines.empty()) app_.wake();
-    if (batch.end || !follower.wants_connection()) cluster->feed.reset();
+    if (batch.end || !follower.wants_connection()) {
+      cluster->feed.reset();
+      app_.wake();
+    }
   }
   if (follower.is_finished()) {
     const std::string error = follower.error();

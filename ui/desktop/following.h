@@ -30,6 +30,10 @@ class Following {
   /// Returns the URL of the cluster that has not answered yet, or "".
   [[nodiscard]] std::string connecting_to() const { return pending_ ? pending_->url : ""; }
 
+  /// Returns whether the lab shows a cluster that sends several reports a second. One frame for each is then
+  /// enough.
+  [[nodiscard]] bool is_streaming() const;
+
  private:
   struct Cluster {
     Cluster(App& app, const ServerAddress& address);

@@ -365,7 +365,7 @@ Restart run_window(App& app, GLFWwindow* window, Sharing& sharing, Following& fo
       edits.save(false);
       glfwWaitEvents();
       work.load_changes(app.work());
-      app.wake();
+      if (!following.is_streaming()) app.wake();
     }
     jobs.complete();
     if (const Result<void> updated = following.update(); !updated) report_error(app, updated.error().text);
