@@ -93,7 +93,7 @@ def desktop_window(run: SuiteRun) -> None:
     run.expect_exit(0, *command)
     run.check(picture.exists() and picture.stat().st_size > 20_000, f"{picture} is missing or nearly empty")
     run.expect_exit(0, *command, "#v1/exam-1-7-3")  # What Share copies of an exam opens it again.
-    for script in ("edit_loop", "desktop_input"):
+    for script in ("edit_loop", "desktop_input", "desktop_live"):
         run.expect_exit(0, *display, "python3", "-IB", f"tests/runner/{script}.py", "build/native/paxoscope-desktop")
 
     def reference_picture(glossary: str | None) -> bytes:

@@ -35,7 +35,10 @@ class Desktop:
         environment = os.environ | {f"XDG_{kind}_HOME": str(home) for kind in ("STATE", "DATA", "CONFIG")}
         environment |= {"HOME": str(home), "PATH": f"{home}:{os.environ['PATH']}"}
         environment["DBUS_SESSION_BUS_ADDRESS"] = f"unix:path={home}/no-bus"
-        self.process = subprocess.Popen([program, "--size", "800x600", *arguments], env=environment, cwd=home)
+        self.errors = home / "errors"
+        with self.errors.open("w") as errors:
+            command = [program, "--size", "800x600", *arguments]
+            self.process = subprocess.Popen(command, env=environment, cwd=home, stderr=errors)
         try:
             wait_until("the run is stored", self._stored.exists)
             self.window = output("xdotool", "search", "--all", "--pid", str(self.process.pid), "--name", "Paxoscope")
@@ -50,6 +53,7 @@ class Desktop:
     def __exit__(self, *_: object) -> None:
         self.process.kill()
         self.process.wait()
+        sys.stderr.write(self.errors.read_text())
 
     def link(self) -> str:
         return self._stored.read_text().splitlines()[1]
@@ -108,6 +112,23 @@ def check_taps_and_files(program: str, home: Path) -> None:
         wait_until("quitting", lambda: app.process.poll() == 0)
 
 
+def check_menus_and_failed_dialog(program: str, home: Path) -> None:
+    (home / "zenity").write_text("#!/bin/sh\nexit 255\n")
+    (home / "kdialog").write_text(DIALOG)
+    (home / "kdialog").chmod(0o700)
+    with Desktop(program, home, "first.toml", "--at-event", "10") as app:
+        press("alt+f", "End", "Home", "Escape", "ctrl+Right")  # End and Home do not reach the run.
+        app.wait_for_event(11)
+        press("F10", "Up", "Down", "Return")  # Open, after wrapping around from Quit.
+        wait_until("the report", lambda: "zenity failed with exit status 255" in app.errors.read_text())
+        answer(home, home / "saved.toml")
+        app.wait_for_title("saved.toml")
+        press("alt+f", *["Down"] * 6, "Return")  # The second recent file, because their heading is skipped.
+        app.wait_for_title("first.toml")
+        press("alt+e", "Left", "Up", "KP_Enter")
+        wait_until("quitting", lambda: app.process.poll() == 0)
+
+
 def answer(home: Path, path: Path) -> None:
     (home / "draft").write_text(f"{path}\n")
     (home / "draft").replace(home / "answer")
@@ -118,3 +139,4 @@ if __name__ == "__main__":
         desktop = str(Path(sys.argv[1]).resolve())
         check_layouts(desktop, Path(directory).resolve(), LINK)
         check_taps_and_files(desktop, Path(directory).resolve())
+        check_menus_and_failed_dialog(desktop, Path(directory).resolve())
