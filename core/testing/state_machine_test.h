@@ -16,6 +16,7 @@
 #include "base/rng.h"
 #include "library/encoding.h"
 #include "node/node.h"
+#include "testing/compared_value.h"
 #include "testing/test_outcome.h"
 
 namespace paxoscope {
@@ -127,17 +128,6 @@ class TypedMachine final : public TestedMachine {
   std::unique_ptr<Machine> machine_;
 };
 
-/// Returns false if `Entry` can be compared, and the two differ. A container declares operator== even if its
-/// elements have none, so it is not compared.
-template <class Entry>
-bool may_be_equal([[maybe_unused]] const Entry& one, [[maybe_unused]] const Entry& other) {
-  if constexpr (std::equality_comparable<Entry> &&
-                requires(ByteWriter out, Entry entry) { fields(out, entry); })
-    return one == other;
-  else
-    return true;
-}
-
 }  // namespace detail
 
 /// Runs the seeds until one fails. It then shrinks that run, and saves it as a recording. All of the user's
@@ -159,8 +149,9 @@ template <class Machine>
     const Entry entry = test.generate(random);
     std::string bytes = to_bytes(entry);
     const Result<Entry> decoded = from_bytes<Entry>(bytes);
-    return detail::GeneratedEntry{std::move(bytes), test.label ? test.label(entry) : "",
-                                  decoded && detail::may_be_equal(entry, *decoded)};
+    return detail::GeneratedEntry{
+        std::move(bytes), test.label ? test.label(entry) : "",
+        decoded && (!detail::HasEquality<Entry>::value || detail::are_equal(entry, *decoded))};
   };
   return detail::test_application({create, generate}, options);
 }
