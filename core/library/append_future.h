@@ -6,7 +6,7 @@
 #include <string>
 #include <thread>
 
-#include "library/awaitable.h"
+#include "node/awaitable.h"
 #include "omnipaxos/async.h"
 
 namespace paxoscope::omnipaxos {

@@ -20,7 +20,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "library/awaitable.h"
+#include "node/awaitable.h"
 #include "node/address.h"
 #include "node/node_metrics.h"
 #include "node/storage.h"

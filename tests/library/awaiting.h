@@ -5,7 +5,7 @@
 #include <future>
 #include <thread>
 
-#include "library/awaitable.h"
+#include "node/awaitable.h"
 
 namespace test_library {
 
