@@ -176,6 +176,14 @@ TEST_SUITE("test_snapshots") {
     CHECK(outcome.report.find("has 1 entry.\n  index ") != std::string::npos);
   }
 
+  TEST_CASE("only a generator is required") {
+    planted = Bug::omits_total;
+    using Entry = Deposit<true>;
+    const auto random_entry = [](Rng& random) { return Entry{1, static_cast<uint32_t>(random.below(3))}; };
+    const paxoscope::TestOutcome outcome = paxoscope::test_snapshots<Entry>({.generate = random_entry});
+    CHECK(outcome.check == "snapshot");
+  }
+
   TEST_CASE("an entry type without a StateOf is a usage error") {
     CHECK(test_snapshots<std::string>({.generate = [](Rng&) { return ""; }}).check == "usage");
   }
