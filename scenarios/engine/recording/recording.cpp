@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "protocols.h"
 #include "scenarios/engine/recording/recorded_observation.h"
+#include "scenarios/engine/recording/safety_checks.h"
 #include "trace/trace_merge.h"
 #include "trace/trace_reader.h"
 #include "view/message_text.h"
@@ -16,6 +17,7 @@ struct Recording::Parts {
   traces::EventStore store{texts};
   Scenario scenario;
   uint64_t event = 0;
+  bool has_grown = false;
   std::vector<Stop> pauses;
   std::vector<ServerId> with_falling_incarnation;
   size_t last_part = 0;
@@ -88,6 +90,7 @@ Result<void> Recording::append(std::string_view lines) {
     }
     for (const traces::TraceLine& line : part.lines)
       parts_->add(line, parts_->last_part, parts_->last_offset_us, {});
+    parts_->has_grown |= !part.lines.empty();
   }
   // The servers' lines reach a watcher with different delays.
   constexpr TimeUs kMaxReportDelayUs = 1'000'000;
@@ -167,7 +170,15 @@ bool Recording::over_limit() const {
 }
 
 std::vector<TraceVerdict> Recording::verdicts() const {
-  return parts_->store.verdicts(last_event());
+  std::vector<TraceVerdict> verdicts = parts_->store.verdicts(last_event());
+  // Linearizability was checked only when the recording was opened.
+  for (TraceVerdict& verdict : verdicts)
+    if (parts_->has_grown && verdict.id == traces::kLinearizable &&
+        verdict.outcome != TraceVerdict::Outcome::violated) {
+      verdict.outcome = TraceVerdict::Outcome::skipped;
+      verdict.detail = "the recording has grown since it was opened";
+    }
+  return verdicts;
 }
 const std::vector<Violation>& Recording::all_violations() const {
   return parts_->store.violations();

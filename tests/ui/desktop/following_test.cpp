@@ -141,7 +141,7 @@ TEST_CASE("desktop: a recording becomes live when its file grows") {
     trace.receive(elected(2, 3));
     CHECK(trace.value("Event") == "3 / 3");
     trace.open_tool("Recording");
-    CHECK(trace.app.semantics().text().find("the recording is live") != std::string::npos);
+    CHECK(trace.app.semantics().text().find("the recording has grown") != std::string::npos);
     trace.open_tool("Servers");
     CHECK(trace.find("Following the file") != nullptr);
     trace.press("Detach");

@@ -6,7 +6,6 @@
 #include "base/quantity.h"
 #include "base/text.h"
 #include "scenarios/engine/recording/recording.h"
-#include "scenarios/engine/recording/safety_checks.h"
 #include "trace/text_pool.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/scroll.h"
@@ -145,18 +144,12 @@ void draw_event_matches(Context& context, RecordingColumn& column, RecordingPane
   for (size_t i = first; i < end; ++i) column.event("match", matches[i]);
 }
 
-void draw_recording_summary(const Recording& recording, bool is_live, RecordingColumn& column) {
+void draw_recording_summary(const Recording& recording, RecordingColumn& column) {
   column.sentence(recording.scenario().summary, ink.text2);
   for (const std::string& warning : recording.warnings()) column.sentence(warning, ink.danger);
   column.heading("Checks on the whole recording");
   for (const bool violated : {true, false})
-    for (TraceVerdict& verdict : recording.verdicts()) {
-      // That check ran when the recording was opened.
-      if (is_live && verdict.id == traces::kLinearizable &&
-          verdict.outcome != TraceVerdict::Outcome::violated) {
-        verdict.outcome = TraceVerdict::Outcome::skipped;
-        verdict.detail = "the recording is live";
-      }
+    for (const TraceVerdict& verdict : recording.verdicts()) {
       if (violated != (verdict.outcome == TraceVerdict::Outcome::violated)) continue;
       column.verdict(verdict);
       for (const Violation& violation : recording.all_violations())
@@ -180,7 +173,7 @@ void draw_recording_panel(Context& context, const Rect& area) {
   } else {
     state.searched_query.clear();
     state.search.entered = false;
-    draw_recording_summary(*context.frame.recording, context.frame.live != nullptr, column);
+    draw_recording_summary(*context.frame.recording, column);
   }
   state.scroll.end(column.height());
 }
