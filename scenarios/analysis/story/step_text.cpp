@@ -38,9 +38,15 @@ struct StageFiller {
   }
 
  private:
+  /// A recording's titles have no full stop.
+  [[nodiscard]] std::string title() const {
+    if (event == nullptr || event->title.empty()) return "";
+    return event->title.ends_with('.') ? event->title : event->title + ".";
+  }
+
   [[nodiscard]] std::string cause() const {
     if (event == nullptr) return "";
-    std::string text = count_of(milestone.servers) > 1 || event->reasons.empty() ? event->title : "";
+    std::string text = count_of(milestone.servers) > 1 || event->reasons.empty() ? title() : "";
     append_sentences(text, first_sentence_of(event->reasons));
     return text;
   }
@@ -83,7 +89,7 @@ struct StageFiller {
              phrases.entry(milestone.entry);
     if (key == "comparison") return comparison();
     if (key == "adopts") return adoption();
-    if (key == "event") return event != nullptr ? event->title : "";
+    if (key == "event") return title();
     if (key == "why") return event != nullptr ? first_sentence_of(event->reasons) : "";
     if (key == "cause") return cause();
     if (key == "election") return phrases.election_word;

@@ -102,7 +102,9 @@ void add_election(const SubjectMoment& moment, SubjectPicture& picture) {
   for (const ServerView& server : seen.servers) {
     if (is_twin(server.id)) continue;
     std::vector<PictureLine>& cells = add_server_row(seen, server, picture.servers).cells;
-    const ServerId supported = moment.facts.server(server.id).disk.promised.owner;
+    // A real candidate's vote for itself may not have reached its disk yet.
+    const ServerId supported =
+        server.role_id == RoleId::candidate ? server.id : moment.facts.server(server.id).disk.promised.owner;
     cells.push_back({{server.role_text}});
     cells.push_back({epoch_span(seen, server.epoch)});
     cells.push_back({supported != 0 ? PictureSpan{server_name(seen, supported)}

@@ -4,6 +4,7 @@
 #include "library/paxos.h"
 #include "scenarios/analysis/causes/leader_text.h"
 #include "scenarios/analysis/story/step_text.h"
+#include "scenarios/analysis/subjects/describe_subject.h"
 #include "scenarios/engine/debug/breakpoints.h"
 #include "tests/files.h"
 #include "tests/required.h"
@@ -134,6 +135,34 @@ TEST_SUITE("debugging a recording") {
     CHECK(live->timeline().arrows.front().fate == MessageFate::lost);
     REQUIRE(live->append(jsonl({"{'s':2,'t':2000001,'k':'receive','m':1}"})));
     CHECK(live->timeline().arrows.front().fate == MessageFate::delivered);
+  }
+
+  TEST_CASE("a recorded event's title is a sentence in the story") {
+    const auto recording = record_partition();
+    const SubjectCatalogue& catalogue = *subjects_of(*ObservedRun(*recording).protocol());
+    Story story(*recording, catalogue);
+    story.advance();
+    int quoting = 0;
+    for (const StoryStep& step : story.steps()) {
+      recording->seek(step.event);
+      const Observation seen = recording->observe({1, 8});
+      const std::string reason = tell_step(story, step, {seen, {}, {}}).reason;
+      if (!reason.starts_with(seen.event.title)) continue;
+      ++quoting;
+      CHECK_MESSAGE(reason.starts_with(seen.event.title + "."), reason);
+    }
+    CHECK(quoting > 0);
+  }
+
+  TEST_CASE("a candidate supports itself before its vote is on its disk") {
+    const auto recording = open_traces({jsonl(
+        {"{'trace':1,'protocol':'raft'}", "{'s':1,'t':0,'k':'state','role':'candidate','promised':2}"})});
+    recording->seek(recording->last_event());
+    const SubjectCatalogue& catalogue = *subjects_of(*ObservedRun(*recording).protocol());
+    const Observation seen = recording->observe({1, 8});
+    const SubjectPicture picture = describe_subject({*recording, catalogue, seen, Subject::election});
+    REQUIRE(picture.servers.columns.at(3).heading == "Supports");
+    CHECK(picture.servers.rows.at(0).cells.at(3).at(0).text == "A");
   }
 
   TEST_CASE("one slow message does not hide a later loss") {
