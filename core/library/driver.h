@@ -80,7 +80,8 @@ class Driver {
   Driver(const Driver&) = delete;
   Driver& operator=(const Driver&) = delete;
   ~Driver() {
-    const bool outside_own_callbacks_and_coroutines = std::this_thread::get_id() != thread_id_;
+    // After stop(), another thread may have got `thread_id_`.
+    const bool outside_own_callbacks_and_coroutines = std::this_thread::get_id() != thread_.get_id();
     PAXO_ASSERT(outside_own_callbacks_and_coroutines);
     (void)stop();
   }

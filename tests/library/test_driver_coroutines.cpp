@@ -45,6 +45,13 @@ TEST_SUITE("library") {
     CHECK(last.get() == 500);
   }
 
+  TEST_CASE("a thread that reuses a stopped driver's thread ID can destroy that driver") {
+    auto log = start({});
+    REQUIRE(log->stop());
+    std::thread([&log] { log.reset(); }).join();
+    CHECK(log == nullptr);
+  }
+
   TEST_CASE("a stop resumes a waiting coroutine on the driver's thread, and a later one does not wait") {
     const auto log = start({2, 3});
     std::future<Resumed> waiting = awaited(log->append({"a", 1}));
