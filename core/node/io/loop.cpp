@@ -213,9 +213,7 @@ void Loop::post(std::function<void()> job) {
 }
 
 std::future<Ending> Loop::submit(std::function<void(Done)> start) {
-  auto open = shell_->futures.add();
-  post([start = std::move(start), done = std::move(open.second)] { start(done); });
-  return std::move(open.first);
+  return NodeCore::submit(std::move(start));
 }
 
 void Loop::submit_then(std::function<void(Done)> start, Done done) {
