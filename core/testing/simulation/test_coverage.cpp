@@ -41,10 +41,10 @@ std::string describe_coverage(const TestCoverage& coverage, const detail::Tested
   if (coverage.descriptions_vary) compared.emplace_back("the descriptions");
   if (has_equality) compared.emplace_back("operator==");
   std::string text = concat("Compared: ", list_in_words(compared), ".\n");
-  if (!has_equality && !coverage.snapshots_vary && !coverage.descriptions_vary)
+  if (!coverage.snapshots_vary && !coverage.descriptions_vary)
     text += concat("WARNING: ", coverage.replies_vary ? "no snapshot" : "neither a reply nor a snapshot",
-                   " ever changed, so the state was NOT tested. Check that snapshot() saves it, and define "
-                   "operator==.\n");
+                   " ever changed, so the state was NOT tested. Check that snapshot() saves it, and ",
+                   has_equality ? "that operator== compares it.\n" : "define operator==.\n");
   else if (!has_equality)
     text +=
         "Without operator==, a member that snapshot() omits is found only if a reply, the invariant or "

@@ -147,6 +147,10 @@ struct BlindTally : StateMachine<Transfer> {
   Result<void> restore(Parts& /*parts*/) override { return {}; }
 };
 
+struct AlwaysEqualTally final : BlindTally {
+  bool operator==(const AlwaysEqualTally& /*other*/) const { return true; }
+};
+
 struct AbortingTally final : BlindTally {
   std::string apply(LogIndex /*position*/, const Transfer& /*transfer*/) override { std::abort(); }
 };
@@ -285,6 +289,8 @@ TEST_SUITE("test_state_machine") {
     const StateMachineTestOptions options{.seeds = 2, .directory = ""};
     CHECK(test_state_machine<BlindTally>({random_transfer}, options)
               .report.find("WARNING: neither a reply nor") != std::string::npos);
+    CHECK(test_state_machine<AlwaysEqualTally>({random_transfer}, options)
+              .report.find("that operator== compares it") != std::string::npos);
     CHECK(test_bank(Bug::none, options).report.find("WARNING") == std::string::npos);
   }
 
