@@ -11,6 +11,7 @@ namespace paxoscope::simulation {
 namespace {
 
 constexpr std::array kFatalSignals = {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGABRT};
+constexpr size_t kHandlerStackBytes = size_t{256} * 1024;
 
 // Signal handlers belong to the process, and tests may run on several threads.
 std::mutex crash_note_mutex;
@@ -35,6 +36,13 @@ void write_crash_note(int signal, siginfo_t* origin, void* /*context*/) {
 
 CrashNote::CrashNote(std::string text) : text_(std::move(text)) {
   crash_note_text = &text_;
+  if (stack_t stack = {}; sigaltstack(nullptr, &stack) == 0 && (stack.ss_flags & SS_DISABLE) != 0) {
+    stack_.resize(kHandlerStackBytes);
+    stack = {};
+    stack.ss_sp = stack_.data();
+    stack.ss_size = stack_.size();
+    sigaltstack(&stack, nullptr);
+  }
   const std::scoped_lock lock(crash_note_mutex);
   if (crash_note_count++ > 0) return;
   struct sigaction action = {};
@@ -46,6 +54,12 @@ CrashNote::CrashNote(std::string text) : text_(std::move(text)) {
 
 CrashNote::~CrashNote() {
   crash_note_text = nullptr;
+  if (!stack_.empty()) {
+    stack_t stack = {};
+    stack.ss_flags = SS_DISABLE;
+    stack.ss_size = stack_.size();  // macOS checks the size even here.
+    sigaltstack(&stack, nullptr);
+  }
   const std::scoped_lock lock(crash_note_mutex);
   if (--crash_note_count == 0) restore_earlier_handlers();
 }

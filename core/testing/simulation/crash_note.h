@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 namespace paxoscope::simulation {
 
@@ -16,6 +17,7 @@ class CrashNote {
 
  private:
   std::string text_;
+  std::vector<char> stack_;  ///< For the handler after a stack overflow. Empty if the thread has its own.
 };
 
 }  // namespace paxoscope::simulation

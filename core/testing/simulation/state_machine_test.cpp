@@ -45,7 +45,11 @@ class SeedTest {
  public:
   SeedTest(const detail::TestedApplication& application, const StateMachineTestOptions& options,
            const Protocol<Payload>& protocol, uint64_t seed)
-      : application_(application), options_(options), case_(draw_application_case(protocol, seed)) {
+      : application_(application),
+        options_(options),
+        case_(draw_application_case(protocol, seed)),
+        crash_note_(concat("test_state_machine: the program has crashed in seed ", case_.seed,
+                           ". To repeat it, pass the options ", replay(), ".\n")) {
     Rng random(seed);
     while (entries_.size() < case_.requests.size()) {
       std::string& label = entries_.emplace_back(application.generate(random)).label;
@@ -54,8 +58,6 @@ class SeedTest {
   }
 
   TestOutcome run(TestCoverage& coverage) {
-    const CrashNote note(concat("test_state_machine: the program has crashed in seed ", case_.seed,
-                                ". To repeat it, pass the options ", replay(), ".\n"));
     for (const detail::GeneratedEntry& entry : entries_)
       if (!entry.survives_encoding)
         return {
@@ -150,6 +152,7 @@ class SeedTest {
   const detail::TestedApplication& application_;
   const StateMachineTestOptions& options_;
   ServerCase case_;
+  CrashNote crash_note_;
   std::vector<detail::GeneratedEntry> entries_;
 };
 

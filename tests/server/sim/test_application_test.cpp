@@ -399,19 +399,33 @@ TEST_SUITE("test_state_machine") {
     CHECK(read_file(first.recording) != read_file(second.recording));
   }
 
-  TEST_CASE("a crash in apply() prints its seed") {
+  TEST_CASE("a crash in the application's code prints its seed") {
+    StateMachineTest<AbortingTally> crashing{random_transfer};
+    int signal = SIGABRT;
+    SUBCASE("in apply") {}
+    SUBCASE("a stack overflow in generate") {
+      signal = SIGSEGV;
+      crashing.generate = [&crashing](Rng& random) {
+        Transfer transfer = crashing.generate(random);
+        ++transfer.amount;
+        return transfer;
+      };
+    }
     const test::Scratch scratch;
     const pid_t child = fork();
     if (child == 0) {
       const rlimit no_core_dump = {};
       setrlimit(RLIMIT_CORE, &no_core_dump);
-      (void)std::signal(SIGABRT, SIG_DFL);
+      (void)std::signal(signal, SIG_DFL);
+      stack_t no_stack = {};  // doctest has installed one.
+      no_stack.ss_flags = SS_DISABLE;
+      sigaltstack(&no_stack, nullptr);
       dup2(creat(scratch.file("errors").c_str(), S_IRUSR | S_IWUSR), STDERR_FILENO);
-      _exit(test_state_machine<AbortingTally>({random_transfer}, {.first_seed = 7}) ? 0 : 1);
+      _exit(test_state_machine(crashing, {.first_seed = 7}) ? 0 : 1);
     }
     int status = 0;
     REQUIRE(waitpid(child, &status, 0) == child);
-    CHECK((WIFSIGNALED(status) && WTERMSIG(status) == SIGABRT));
+    CHECK((WIFSIGNALED(status) && WTERMSIG(status) == signal));
     CHECK(read_file(scratch.file("errors")).find("{.seeds = 1, .first_seed = 7}") != std::string::npos);
   }
 
