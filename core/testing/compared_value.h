@@ -12,18 +12,25 @@
 
 namespace paxoscope::detail {
 
+template <class T>
+struct HasEquality;
+
+// Overloads also match a class that is derived from one of these types.
+std::true_type parts_have_equality(const void*);
+template <class T>
+std::false_type parts_have_equality(const std::shared_ptr<T>*);
+template <class First, class Second>
+std::conjunction<HasEquality<std::remove_const_t<First>>, HasEquality<Second>> parts_have_equality(
+    const std::pair<First, Second>*);
+template <class... Members>
+std::conjunction<HasEquality<Members>...> parts_have_equality(const std::tuple<Members...>*);
+template <class... Alternatives>
+std::conjunction<HasEquality<Alternatives>...> parts_have_equality(const std::variant<Alternatives...>*);
+
 /// A container declares operator== even if its elements have none, and that of a pointer compares addresses.
 template <class T>
-struct HasEquality : std::bool_constant<std::equality_comparable<T>> {};
-template <class T>
-struct HasEquality<std::shared_ptr<T>> : std::false_type {};
-template <class First, class Second>
-struct HasEquality<std::pair<First, Second>>
-    : std::conjunction<HasEquality<std::remove_const_t<First>>, HasEquality<Second>> {};
-template <class... Members>
-struct HasEquality<std::tuple<Members...>> : std::conjunction<HasEquality<Members>...> {};
-template <class... Alternatives>
-struct HasEquality<std::variant<Alternatives...>> : std::conjunction<HasEquality<Alternatives>...> {};
+struct HasEquality : std::bool_constant<std::equality_comparable<T>&& decltype(detail::parts_have_equality(
+                         std::declval<T*>()))::value> {};
 template <class T>
 requires(std::equality_comparable<T> && !std::same_as<T, typename T::value_type>) struct HasEquality<T>
     : HasEquality<typename T::value_type> {
@@ -31,10 +38,14 @@ requires(std::equality_comparable<T> && !std::same_as<T, typename T::value_type>
 
 template <class T>
 bool are_equal(const T& one, const T& other) {
-  if constexpr (HasEquality<T>::value)
-    return one == other;
-  else
-    return to_bytes(one) == to_bytes(other);
+  if constexpr (HasEquality<T>::value) {
+    if (one == other) return true;
+    // An operator== that tells two decodings of the same bytes apart compares a pointer or a NaN.
+    const std::string bytes = to_bytes(one);
+    const Result<T> first = from_bytes<T>(bytes), second = from_bytes<T>(bytes);
+    if (!first || !second || *first == *second) return false;
+  }
+  return to_bytes(one) == to_bytes(other);
 }
 
 /// A value without its type. Only values of one type may be compared.

@@ -47,7 +47,27 @@ void fields(A& a, Note& note) {
   a(note.encoded);
 }
 
+struct Blob {
+  std::shared_ptr<const std::string> data;
+  bool operator==(const Blob&) const = default;
+};
+template <class A>
+void fields(A& a, Blob& blob) {
+  a(blob.data);
+}
+
+struct Incomparable {};
+struct Either : std::variant<int, Incomparable> {};
+static_assert(!detail::HasEquality<Either>::value);
+
 TEST_SUITE("test_storage") {
+  TEST_CASE("an operator== that compares addresses raises no false alarm") {
+    const auto blob = [](const char* text) { return Blob{std::make_shared<const std::string>(text)}; };
+    CHECK(detail::are_equal(blob("a"), blob("a")));
+    CHECK_FALSE(detail::are_equal(blob("a"), blob("b")));
+    CHECK_FALSE(detail::are_equal(Note{1, 2}, Note{1, 3}));
+  }
+
   TEST_CASE("a failure names the member, with the value that was found and the one that was expected") {
     const std::pair<const char*, void (*)(Storage&)> cases[] = {
         {"PaxosValues::decided is 0 instead of ", [](Storage& s) { s.state.edit().decided = 0; }},
