@@ -26,7 +26,10 @@ std::string describe_torn_writes(const StorageCoverage& coverage) {
   if (!coverage.can_watch_files)
     return "WARNING: torn writes were NOT tested, because they need Linux's inotify.\n";
   std::string text =
-      coverage.torn_writes == 0 ? "WARNING: no write was torn, so torn writes were NOT tested.\n" : "";
+      coverage.torn_writes == 0
+          ? "WARNING: no write was torn, so torn writes were NOT tested.\n"
+          : "Not tested: a leftover temporary file outside StorageTest::files, and a file that is truncated "
+            "and rewritten with the same beginning, which looks like an append.\n";
   if (coverage.untearable_writes != 0)
     text += concat("Not torn: ", quantity(coverage.untearable_writes, "write"),
                    " that used a journal or mmap, alternated between files, or needed StorageTest::sync.\n");
