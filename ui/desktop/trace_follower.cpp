@@ -36,13 +36,12 @@ void TraceFollower::take_lines(std::string_view lines, const std::string& clock)
 }
 
 void TraceFollower::take_end(const std::string& problem) {
-  if (has_grown_) give_up(problem);
-  recording_ = nullptr;
+  if (recording_ != nullptr) give_up(problem);
 }
 
 void TraceFollower::give_up(const std::string& reason) {
   const std::string notice =
-      concat(has_grown_ ? "The file is no longer followed. " : "A trace is still growing. ", reason);
+      concat(reason == obstacle_ ? "A trace is still growing. " : "The file is no longer followed. ", reason);
   LabScreen& lab = app_.lab_screen();
   if (LiveSession* session = app_.live_session()) session->advance(lab.player());
   lab.end_live();

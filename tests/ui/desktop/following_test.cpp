@@ -169,6 +169,14 @@ TEST_CASE("desktop: a growing trace that cannot be followed says why") {
   CHECK(trace.app.semantics().text().find("It is too long.") != std::string::npos);
 }
 
+TEST_CASE("desktop: a trace that is replaced before it has grown says so") {
+  Tailing trace;
+  trace.follower.take_end("It has been replaced.");
+  trace.receive("");
+  CHECK(trace.follower.is_finished());
+  CHECK(trace.app.semantics().text().find("It has been replaced.") != std::string::npos);
+}
+
 TEST_CASE("desktop: a file's tail has whole lines, and notices another file") {
   const test::Scratch scratch;
   const std::string path = scratch.file("trace.jsonl");
