@@ -114,8 +114,9 @@ def check_taps_and_files(program: str, home: Path) -> None:
 
 def check_menus_and_failed_dialog(program: str, home: Path) -> None:
     (home / "zenity").write_text("#!/bin/sh\nexit 255\n")
-    (home / "kdialog").write_text(DIALOG)
-    (home / "kdialog").chmod(0o700)
+    for name, script in ("kdialog", "#!/bin/sh\nexit 1\n"), ("osascript", DIALOG):
+        (home / name).write_text(script)
+        (home / name).chmod(0o700)
     with Desktop(program, home, "first.toml", "--at-event", "10") as app:
         press("alt+f", "End", "Home", "Escape", "ctrl+Right")  # End and Home do not reach the run.
         app.wait_for_event(11)

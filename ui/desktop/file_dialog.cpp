@@ -1,5 +1,6 @@
 #include "ui/desktop/file_dialog.h"
 
+#include <chrono>
 #include <utility>
 
 #include "base/text.h"
@@ -28,9 +29,7 @@ std::vector<std::vector<std::string>> dialog_commands(const FileQuestion& questi
            "set paths to paths & POSIX path of one & linefeed", "-e", "end repeat", "-e", "paths"}};
 }
 
-}  // namespace
-
-Result<FileAnswer> ask_for_files(const FileQuestion& question, size_t kind) {
+Result<FileAnswer> show_dialog(const FileQuestion& question, size_t kind) {
   if (kind == 0) return ask_portal_for_files(question);
   const std::vector<std::string> command = dialog_commands(question).at(kind - 1);
   const std::optional<ProgramResult> result = run_other_program(command, true);
@@ -41,6 +40,19 @@ Result<FileAnswer> ask_for_files(const FileQuestion& question, size_t kind) {
   std::vector<std::string> paths = split_at(result->output, '\n');
   std::erase(paths, "");
   return FileAnswer(std::move(paths));
+}
+
+}  // namespace
+
+Result<FileAnswer> ask_for_files(const FileQuestion& question, size_t kind) {
+  // zenity without a display, and a portal without a backend, report a cancellation. No user is that fast.
+  constexpr std::chrono::milliseconds kFastestCancellation(400);
+  const auto start = std::chrono::steady_clock::now();
+  Result<FileAnswer> answer = show_dialog(question, kind);
+  if (answer && *answer && (*answer)->empty() &&
+      std::chrono::steady_clock::now() - start < kFastestCancellation)
+    return fail("A file dialog closed as soon as it was opened.");
+  return answer;
 }
 
 }  // namespace paxoscope::ui
