@@ -15,7 +15,7 @@ bool TraceFollower::wants_lines() const {
 
 void TraceFollower::take_lines(std::string_view lines, const std::string& clock) {
   if (lines.empty() && !has_grown_) return;
-  if (!obstacle_.empty()) return give_up(obstacle_);
+  if (!obstacle_.empty()) return give_up(obstacle_, "A trace is still growing. ");
   LabScreen& lab = app_.lab_screen();
   if (!std::exchange(has_grown_, true)) {
     LiveSession& session = lab.begin_live(*recording_, std::move(trace_));
@@ -39,13 +39,11 @@ void TraceFollower::take_end(const std::string& problem) {
   if (recording_ != nullptr) give_up(problem);
 }
 
-void TraceFollower::give_up(const std::string& reason) {
-  const std::string notice =
-      concat(reason == obstacle_ ? "A trace is still growing. " : "The file is no longer followed. ", reason);
+void TraceFollower::give_up(const std::string& reason, const char* outcome) {
   LabScreen& lab = app_.lab_screen();
   if (LiveSession* session = app_.live_session()) session->advance(lab.player());
   lab.end_live();
-  lab.add_notice(notice);
+  lab.add_notice(concat(outcome, reason));
   recording_ = nullptr;
 }
 

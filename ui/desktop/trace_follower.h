@@ -27,7 +27,7 @@ class TraceFollower {
   void take_end(const std::string& problem);
 
  private:
-  void give_up(const std::string& reason);
+  void give_up(const std::string& reason, const char* outcome = "The file is no longer followed. ");
 
   App& app_;
   Recording* recording_;  ///< Null once it has given up.
