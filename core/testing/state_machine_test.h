@@ -159,9 +159,11 @@ template <class Machine>
 }  // namespace paxoscope
 
 // PAXO_RELEASED_MEMBER_COUNT, for a template.
+// NOLINTBEGIN(bugprone-std-namespace-modification): a program may specialize these for its own types.
 template <class Machine>
 struct std::tuple_size<paxoscope::StateMachineTest<Machine>> : std::integral_constant<size_t, 4> {};
 template <size_t I, class Machine>
 struct std::tuple_element<I, paxoscope::StateMachineTest<Machine>>
     : std::remove_reference<
           decltype(std::declval<paxoscope::StateMachineTest<Machine>&>().template get<I>())> {};
+// NOLINTEND(bugprone-std-namespace-modification)

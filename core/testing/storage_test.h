@@ -336,8 +336,10 @@ template <class Stored>
 }  // namespace paxoscope
 
 // PAXO_RELEASED_MEMBER_COUNT, for a template.
+// NOLINTBEGIN(bugprone-std-namespace-modification): a program may specialize these for its own types.
 template <class Stored>
 struct std::tuple_size<paxoscope::StorageTest<Stored>> : std::integral_constant<size_t, 4> {};
 template <size_t I, class Stored>
 struct std::tuple_element<I, paxoscope::StorageTest<Stored>>
     : std::remove_reference<decltype(std::declval<paxoscope::StorageTest<Stored>&>().template get<I>())> {};
+// NOLINTEND(bugprone-std-namespace-modification)
