@@ -59,7 +59,8 @@ struct TestedApplication {
   std::function<GeneratedEntry(Rng&)> generate;
 };
 
-TestOutcome test_application(const TestedApplication& application, const StateMachineTestOptions& options);
+TestOutcome test_application(const TestedApplication& application, const StateMachineTestOptions& options,
+                             bool entry_has_equality = false);
 
 }  // namespace detail
 
@@ -153,7 +154,7 @@ template <class Machine>
         std::move(bytes), test.label ? test.label(entry) : "",
         decoded && (!detail::HasEquality<Entry>::value || detail::are_equal(entry, *decoded))};
   };
-  return detail::test_application({create, generate}, options);
+  return detail::test_application({create, generate}, options, detail::HasEquality<Entry>::value);
 }
 
 }  // namespace paxoscope

@@ -65,7 +65,8 @@ class SeedTest {
             concat(
                 "The entry ", in_quotes(entry.label),
                 " is different after it has been encoded and decoded. Its fields() function must list every "
-                "member.\n"),
+                "member.\nTo repeat it, pass the options ",
+                replay(), ".\n"),
             case_.seed};
     ApplicationRun run = play(case_);
     coverage.add(run.coverage);
@@ -161,9 +162,10 @@ class SeedTest {
 
 namespace paxoscope::detail {
 
-TestOutcome test_application(const TestedApplication& application, const StateMachineTestOptions& options) {
+TestOutcome test_application(const TestedApplication& application, const StateMachineTestOptions& options,
+                             bool entry_has_equality) {
   if (options.seeds == 0) return {"usage", "StateMachineTestOptions::seeds must be at least 1."};
-  simulation::TestCoverage coverage;
+  simulation::TestCoverage coverage{.entry_has_equality = entry_has_equality};
   for (uint64_t count = 0; count < options.seeds; ++count) {
     const uint64_t seed = options.first_seed + count;
     const auto protocol = simulation::protocol_for(options, seed);

@@ -49,6 +49,8 @@ std::string describe_coverage(const TestCoverage& coverage, const detail::Tested
     text +=
         "Without operator==, a member that snapshot() omits is found only if a reply, the invariant or "
         "the description depends on it.\n";
+  if (!coverage.entry_has_equality)
+    text += "Not tested: a member that the entry's `fields` omits, because the entry has no operator==.\n";
   if (!is_clock_simulated())
     text +=
         "WARNING: the simulated clock is not in effect, so a state machine that reads the time can pass. "

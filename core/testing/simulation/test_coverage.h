@@ -13,6 +13,7 @@ struct TestCoverage {
   bool replies_vary = false;
   bool snapshots_vary = false;
   bool descriptions_vary = false;
+  bool entry_has_equality = false;
 
   void add(const Ledger& ledger);
   void add(const TestCoverage& other);

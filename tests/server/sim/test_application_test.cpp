@@ -280,7 +280,9 @@ TEST_SUITE("test_state_machine") {
       return test_state_machine<Accounts>({.generate = random_transfer, .create = create},
                                           {.seeds = 4, .directory = ""});
     };
-    CHECK(test_accounts(false, false).report.ends_with("the snapshots and operator==.\n"));
+    CHECK(test_accounts(false, false)
+              .report.ends_with("the snapshots and operator==.\nNot tested: a member that the entry's "
+                                "`fields` omits, because the entry has no operator==.\n"));
     CHECK(test_accounts(true, false).check == "snapshot");
     CHECK(test_accounts(false, true).check == "determinism");
   }
