@@ -179,6 +179,8 @@ TEST_SUITE("test_storage") {
       CHECK(outcome.check.empty());
       CHECK(says(outcome, "with a torn write"));
       CHECK(!says(outcome, "Not torn"));
+      CHECK(says(outcome, "compaction that waits for a file of more than "));
+      CHECK(!says(outcome, "more than 0 bytes"));
     }
   }
 

@@ -30,9 +30,13 @@ std::string describe_torn_writes(const StorageCoverage& coverage) {
           ? "WARNING: no write was torn, so torn writes were NOT tested.\n"
           : "Not tested: a leftover temporary file outside StorageTest::files, and a file that is truncated "
             "and rewritten with the same beginning, which looks like an append.\n";
+  if (coverage.torn_writes != 0)
+    text += concat("Not tested: compaction that waits for a file of more than ",
+                   quantity(coverage.max_file_bytes, "byte"), ". Lower such a threshold for this test.\n");
   if (coverage.untearable_writes != 0)
     text += concat("Not torn: ", quantity(coverage.untearable_writes, "write"),
-                   " that used a journal or mmap, alternated between files, or needed StorageTest::sync.\n");
+                   " that changed a file more than once (as by appending and then replacing it), removed a "
+                   "rollback journal, used mmap, or needed StorageTest::sync.\n");
   return text;
 }
 

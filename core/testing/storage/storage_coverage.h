@@ -19,6 +19,7 @@ struct StorageCoverage {
   uint64_t torn_writes = 0;
   uint64_t untearable_writes =
       0;  ///< They changed the files in an order that is not known, or were not durable.
+  uint64_t max_file_bytes = 0;  ///< Of the files that a watched write has left.
   bool omits_leases = false;
 };
 

@@ -149,6 +149,8 @@ class ScriptPlayer {
     if (!wait_until_durable()) return;
     const ObservedWrite write = files_.end_write();
     ++coverage_.watched_writes;
+    for (const auto& [path, bytes] : write.after)
+      coverage_.max_file_bytes = std::max<uint64_t>(coverage_.max_file_bytes, bytes.size());
     if (write.before == write.after) return;
     const std::optional<TornWrite> torn = tear(write, random);
     ++(torn ? coverage_.torn_writes : coverage_.untearable_writes);
