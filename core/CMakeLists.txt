@@ -1,5 +1,5 @@
 # The library; README.md describes its directories. The page has no use for files, sockets or the fuzzer.
-file(GLOB sources CONFIGURE_DEPENDS *.cpp */*.cpp notation/*/*.cpp omnipaxos/*/*.cpp paxos/*/*.cpp raft/*/*.cpp)
+file(GLOB sources CONFIGURE_DEPENDS *.cpp */*.cpp */explain/*.cpp notation/*/*.cpp omnipaxos/*/*.cpp raft/*/*.cpp)
 list(FILTER sources EXCLUDE REGEX "/core/(node|examples|tester)/")
 if(EMSCRIPTEN)
   list(FILTER sources EXCLUDE REGEX "/core/(fuzzing|swarm|library)/")
