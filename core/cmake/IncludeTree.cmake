@@ -2,32 +2,30 @@
 # of the tree, so `#pragma once` holds however a program spells its path. WriteIncludeTree.cmake says how it differs from core/.
 set(PAXOSCOPE_INCLUDE_TREE ${PROJECT_BINARY_DIR}/public-include/paxoscope)
 
-# Sets RESULT to the path in the tree of a header of core/. Releases installed some of those in compat/ without that directory.
-function(paxoscope_path_in_tree result header)
-  string(REGEX REPLACE "^compat/(node/|omnipaxos/|raft/raft_)" "\\1" path ${header})
-  set(${result} ${path} PARENT_SCOPE)
+# Sets RESULT to the lines of a list in this directory, without its comments.
+function(paxoscope_read_list result name)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/${name})
+  file(STRINGS ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/${name} lines REGEX "^[^#]")
+  set(${result} ${lines} PARENT_SCOPE)
 endfunction()
 
-# paxoscope_include_tree(TARGET HEADERS HEADER… [FORWARDS OLD=NEW…])
-# Defines TARGET, which keeps the tree up to date. Each HEADER is relative to core/. Each OLD becomes a header that includes NEW; both
-# are paths in the tree.
+# paxoscope_include_tree(TARGET HEADERS HEADER… FORWARDS LINE…)
+# Defines TARGET, which keeps the tree up to date. Each HEADER is relative to core/. Each LINE is as in forwarding-headers.txt.
 function(paxoscope_include_tree target)
   cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "HEADERS;FORWARDS")
   set(plan "set(tree [[${PAXOSCOPE_INCLUDE_TREE}]])\n")
-  set(paths "")
+  set(paths ${arg_HEADERS})
   set(sources "")
   foreach(header ${arg_HEADERS})
-    paxoscope_path_in_tree(path ${header})
-    list(APPEND paths ${path})
     list(APPEND sources ${PROJECT_SOURCE_DIR}/core/${header})
-    string(APPEND plan "set(source_of_${path} [[${PROJECT_SOURCE_DIR}/core/${header}]])\n")
+    string(APPEND plan "set(source_of_${header} [[${PROJECT_SOURCE_DIR}/core/${header}]])\n")
   endforeach()
   foreach(forward ${arg_FORWARDS})
-    if(NOT forward MATCHES "^([^=]+)=([^=]+)$")
-      message(FATAL_ERROR "The forwarding header '${forward}' must have the form OLD=NEW.")
+    if(NOT forward MATCHES "^([^ ]+) (.+)$")
+      message(FATAL_ERROR "The line '${forward}' of forwarding-headers.txt needs an old path and at least one header.")
     endif()
     list(APPEND paths ${CMAKE_MATCH_1})
-    string(APPEND plan "set(target_of_${CMAKE_MATCH_1} ${CMAKE_MATCH_2})\n")
+    string(APPEND plan "set(targets_of_${CMAKE_MATCH_1} ${CMAKE_MATCH_2})\n")
   endforeach()
   set(plan_file ${PROJECT_BINARY_DIR}/public-include/plan.cmake)
   file(CONFIGURE OUTPUT ${plan_file} CONTENT "@plan@set(paths @paths@)\n" @ONLY)

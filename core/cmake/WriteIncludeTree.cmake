@@ -1,6 +1,6 @@
 # Writes the headers as other projects see them: cmake -DPLAN=FILE -P WriteIncludeTree.cmake. IncludeTree.cmake writes the plan, which
 # sets `tree`, the directory to write; `paths`, the headers in it; and for each PATH either source_of_PATH, the file to copy, or
-# target_of_PATH, the header of the tree that it forwards to.
+# targets_of_PATH, the headers that it forwards to.
 #
 # Our sources include each other by bare paths, such as "base/types.h", for which a compiler would take a user's header of that name.
 # In the tree each such path is relative to the including file, which is where a compiler looks first. Line numbers stay the same.
@@ -14,7 +14,7 @@ function(make_includes_relative result text directory)
   foreach(directive ${directives})
     string(REGEX REPLACE "#include \"(.+)\"" "\\1" bare "${directive}")
     foreach(path ${bare} compat/${bare})
-      if(DEFINED source_of_${path} OR DEFINED target_of_${path})
+      if(DEFINED source_of_${path} OR DEFINED targets_of_${path})
         cmake_path(RELATIVE_PATH path BASE_DIRECTORY "${directory}")
         string(REPLACE "${directive}" "#include ${done}\"${path}\"" text "${text}")
         break()
@@ -29,7 +29,9 @@ foreach(path ${paths})
   if(DEFINED source_of_${path})
     file(READ "${source_of_${path}}" text)
   else()
-    set(text "// Forwards an earlier header path.\n#pragma once\n\n#include \"${target_of_${path}}\"\n")
+    list(TRANSFORM targets_of_${path} REPLACE "^[^<].*" "\"\\0\"" OUTPUT_VARIABLE targets)
+    list(JOIN targets "\n#include " targets)
+    set(text "// Forwards an earlier header path.\n#pragma once\n\n#include ${targets}\n")
   endif()
   cmake_path(GET path PARENT_PATH directory)
   make_includes_relative(text "${text}" "${directory}")

@@ -54,9 +54,7 @@ if(TARGET paxoscope_site AND TARGET header_xxhash AND TARGET header_json AND OPE
   target_link_libraries(paxoscope_node PUBLIC paxoscope_core Threads::Threads OpenSSL::SSL $<BUILD_INTERFACE:header_boost>
                         $<BUILD_INTERFACE:header_xxhash> $<BUILD_INTERFACE:header_json>)
   if(PROJECT_IS_TOP_LEVEL)
-    # core comes first, because both directories have a raft/marks.h.
-    target_include_directories(paxoscope_node PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/core>
-                               $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/core/compat>)
+    target_include_directories(paxoscope_node PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/core/compat>)
   endif()
 
   # The HTTP register server of release 9676fd3.

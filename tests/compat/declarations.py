@@ -176,15 +176,25 @@ def installed_headers(source: Path):
 
 
 @functools.cache
+def forwarding_headers(core: Path):
+    """Returns the project's headers that each old path forwards to."""
+    table = core / "cmake/forwarding-headers.txt"
+    lines = table.read_text().splitlines() if table.is_file() else []
+    rows = (line.split() for line in lines if not line.startswith("#"))
+    return {old: [target for target in targets if not target.startswith("<")] for old, *targets in rows}
+
+
+@functools.cache
 def includes_of(path: Path):
     return re.findall(r'#include "(.+)"', path.read_text()) if path.is_file() else None
 
 
 def with_includes(core: Path, headers):
-    """Returns those of `headers` that exist, and all that they include."""
+    """Returns the files that including `headers` reads, apart from forwarding headers."""
     found, waiting = set(), list(headers)
     while waiting:
         header = waiting.pop()
+        waiting += forwarding_headers(core).get(header, [])
         if header not in found and includes_of(core / header) is not None:
             found.add(header)
             waiting += includes_of(core / header)

@@ -1,15 +1,16 @@
 """Every header of release 9676fd3 can still be included, or upgrading.md names its replacement."""
 
-import re
 import unittest
 from pathlib import Path
 
+from declarations import forwarding_headers
+
 SOURCE = Path(__file__).resolve().parents[2]
-INCLUDE_DIRECTORIES = (SOURCE / "core", SOURCE / "core/compat")
+FORWARDS = forwarding_headers(SOURCE / "core")
 
 
 def can_be_included(header: str) -> bool:
-    return any((directory / header).is_file() for directory in INCLUDE_DIRECTORIES)
+    return any(path in FORWARDS or (SOURCE / "core" / path).is_file() for path in (header, f"compat/{header}"))
 
 
 class FirstReleaseHeadersTest(unittest.TestCase):
@@ -21,10 +22,6 @@ class FirstReleaseHeadersTest(unittest.TestCase):
         self.assertEqual(missing, [])
 
     def test_forwarding_headers_lead_to_existing_headers(self) -> None:
-        targets = {
-            target
-            for header in (SOURCE / "core/compat").rglob("*.h")
-            for target in re.findall(r'#include "(.+)"', header.read_text())
-        }
-        self.assertIn("raft/log/storage.h", targets)
+        targets = {target for targets in FORWARDS.values() for target in targets}
+        self.assertIn("world/world.h", targets)
         self.assertEqual(sorted(target for target in targets if not can_be_included(target)), [])

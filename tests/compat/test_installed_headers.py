@@ -5,7 +5,7 @@ import re
 import unittest
 from pathlib import Path
 
-from declarations import installed_headers, with_includes
+from declarations import forwarding_headers, installed_headers, with_includes
 
 SOURCE = Path(__file__).resolve().parents[2]
 CORE = SOURCE / "core"
@@ -19,7 +19,7 @@ def public_headers():
         headers |= {name.removeprefix("paxoscope/") for name in released if name.endswith(".h")}
     for page in [*(SOURCE / "web/docs").glob("*.md"), *(CORE / "examples").glob("*.cpp")]:
         headers |= set(re.findall(r"<paxoscope/([\w/]+\.h)>", page.read_text()))
-    return {header for header in headers if (CORE / header).is_file()}
+    return headers | forwarding_headers(CORE).keys()
 
 
 class InstalledHeadersTest(unittest.TestCase):

@@ -10,15 +10,13 @@ from pathlib import Path
 from test_configure import SOURCE, ScratchTest
 
 CORE = SOURCE / "core"
-LISTED = re.findall(r"(?m)^[^#\n].*", (CORE / "cmake/installed-headers.txt").read_text())
+LISTED, FORWARDS = (
+    re.findall(r"(?m)^[^#\s]+", (CORE / f"cmake/{kind}-headers.txt").read_text()) for kind in ("installed", "forwarding")
+)
 
 
 def headers_in(directory):
     return sorted(path.relative_to(directory).as_posix() for path in directory.rglob("*.h"))
-
-
-def released_path(header):
-    return re.sub(r"^compat/(?=node/|omnipaxos/|raft/raft_)", "", header)
 
 
 def bare_paths(headers):
@@ -94,7 +92,7 @@ class InstalledTest(ProjectTest):
         self.tree = self.directory / "prefix/include/paxoscope"
 
     def test_no_header_is_shadowed(self):
-        paths = sorted(map(released_path, LISTED))
+        paths = sorted(LISTED + FORWARDS)
         self.assertEqual(headers_in(self.tree), paths)
         # Without this setting, CMake makes all of an imported target's directories system directories.
         options = ("-DCMAKE_NO_SYSTEM_FROM_IMPORTED=ON", f"-DCMAKE_PREFIX_PATH={self.directory}/prefix")
@@ -119,8 +117,8 @@ class SubprojectTest(ProjectTest):
     def test_no_header_is_shadowed(self):
         # The tester's headers need files that only the build of the programs generates.
         headers = [header for header in headers_in(CORE) if not header.startswith("tester/")]
-        paths = sorted({*headers, *map(released_path, headers)})
-        self.check_project(f'add_subdirectory("{SOURCE}" paxoscope)', paths, bare_paths(headers))
+        paths = sorted([*headers, *FORWARDS, "compat/node/loop.h"])
+        self.check_project(f'add_subdirectory("{SOURCE}" paxoscope)', paths, bare_paths(paths))
 
     def test_our_sources_ignore_the_parents_include_directories(self):
         sources = [path.relative_to(SOURCE).as_posix() for path in CORE.rglob("*.cpp")]  # as joined units name them

@@ -4,7 +4,8 @@
 #include <future>
 #include <thread>
 
-#include "node/loop.h"
+#include "node/host/write_order.h"
+#include "node/io/loop.h"
 #include "protocols.h"
 #include "replica/register_request.h"
 #include "serve_processes.h"

@@ -1,6 +1,0 @@
-// Forwards an earlier header path, with what that header included.
-#pragma once
-
-#include "node/clients/requests.h"
-#include "node/store/register_requests.h"
-#include "replica/register_request.h"

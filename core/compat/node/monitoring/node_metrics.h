@@ -1,5 +1,0 @@
-// Forwards an earlier header path, with what that header included.
-#pragma once
-
-#include "base/types.h"
-#include "node/node_metrics.h"

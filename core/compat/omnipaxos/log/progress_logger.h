@@ -1,4 +1,0 @@
-// Forwards a header path of release 0.1.0.
-#pragma once
-
-#include "omnipaxos/progress_logger.h"
