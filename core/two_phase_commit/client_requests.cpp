@@ -2,12 +2,15 @@
 
 #include <algorithm>
 
+#include "two_phase_commit/explain/explainer.h"
+
 namespace paxoscope::two_phase_commit {
 
 uint64_t ClientRequests::add(Site& site, const Command& command) {
   Request& request = requests_.emplace_back(Request{next_request_++, command.identity()});
-  PAXO_LINE(site.lines(), "request.on", "{}", command);
-  if (PAXO_IF(site.lines(), "request.role", site.config().id != site.config().coordinator(), "")) {
+  const bool is_forwarded = site.config().id != site.config().coordinator();
+  site.observer().report(RequestReceived{command, is_forwarded});
+  if (is_forwarded) {
     // The incarnation must be on disk first, or a restart could reuse this ID.
     const ForwardId id{site.state().incarnation, request.number};
     site.send_when_durable(server_bit(site.config().coordinator()), Forward{id, command});

@@ -39,10 +39,11 @@ class Coordinator {
  private:
   void handle_forward(Site& site, ServerId from, const Forward& forward);
   void handle_yes(Site& site, ServerId from, TransactionId transaction);
+  void handle_no(Site& site, ServerId from, TransactionId transaction);
   void handle_done(Site& site, ServerId from, TransactionId transaction);
   void handle_ask(Site& site, ServerId from, TransactionId transaction);
   void commit(Site& site);
-  void abort(Site& site, const char* explanation);
+  void abort(Site& site);
   void send_commit(Site& site);
 
   std::vector<Command> queue_;

@@ -2,10 +2,13 @@
 
 #include <algorithm>
 
+#include "two_phase_commit/explain/explainer.h"
+
 namespace paxoscope::two_phase_commit {
 
 Site::Site(const Config& config, Storage storage)
     : config_(config), storage_(std::move(storage)), decided_(storage_.values().outcomes.length()) {
+  observer_.trace_lines(config.lines);
   edit().members = config.members;
   edit().incarnation = std::max(state().incarnation, config.forgotten_starts) + 1;
 }
@@ -78,7 +81,7 @@ void Site::send_when_durable(ServerSet receivers, const Body& body, Switch rule)
 }
 
 void Site::completed(uint64_t write) {
-  PAXO_LINE(lines(), "disk.on", "write {}", write);
+  observer_.report(WriteCompleted{write});
   storage_.set_durable(write);
   advance_decided();
 }
@@ -101,7 +104,8 @@ void Site::note(Rule rule, const char* sentence, TransactionId transaction) {
 }
 
 void Site::note(uint8_t rule, const char* sentence, TransactionId transaction) {
-  if (config_.explain) notes_.add(rule, config_.id, sentence, {note_count("Transaction", transaction)});
+  if (config_.explain)
+    observer_.notes().add(rule, config_.id, sentence, {note_count("Transaction", transaction)});
 }
 
 void Site::add_to(Hasher& hasher) const {

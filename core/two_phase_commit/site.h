@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "replica/line_tracer.h"
+#include "replica/observer.h"
 #include "storage/outbox.h"
 #include "storage/storage.h"
 #include "two_phase_commit/messages.h"
@@ -34,17 +35,44 @@ struct Config {
   ServerSet participants() const { return members & ~server_bit(coordinator()); }
 };
 
+namespace detail {
+
+/// Tells which rules are enabled. The simulator can disable one, to show the violation that it prevents. Both
+/// protocols run on a Site, so this takes the Switch of either.
+struct RuleSet {
+  SwitchSet switches = {};
+
+  template <class AnySwitch>
+  bool has(AnySwitch rule) const {
+    return switches.on(static_cast<uint8_t>(rule));
+  }
+  template <class AnySwitch>
+  bool is_disabled(AnySwitch rule) const {
+    return !has(rule);
+  }
+};
+
+using Observer = paxoscope::detail::Observer<RuleSet, LineTracer>;
+
+}  // namespace detail
+
 /// One server's resources, on which its role acts.
 class Site {
  public:
   Site(const Config& config, Storage storage);
 
   const Config& config() const { return config_; }
-  bool enabled(Switch rule) const { return config_.switches.on(static_cast<uint8_t>(rule)); }
+  detail::RuleSet rules() const { return {config_.switches}; }
+  bool enabled(Switch rule) const { return rules().has(rule); }
 
-  /// Returns the tracer that receives the executed lines of pseudo_code.cpp.
+  /// Returns the receiver of the handlers' reports.
+  detail::Observer& observer() { return observer_; }
+  /// Returns the tracer that receives the executed lines of explain/pseudo_code.cpp.
   const LineTracer& lines() const { return config_.lines; }
-  void trace_lines(LineTracer tracer) { config_.lines = tracer; }
+  void trace_lines(LineTracer tracer) {
+    config_.lines = tracer;
+    observer_.trace_lines(tracer);
+  }
 
   uint64_t now() const { return now_; }
   void advance_clock(uint32_t ticks) { now_ += ticks; }
@@ -89,11 +117,11 @@ class Site {
   /// Starts a write if the state has changed, and appends the messages that may be sent to `out`.
   void flush(std::vector<Message>& out);
 
-  /// Explains a step to the user. In `sentence`, {s} is this server and {0} is the transaction.
+  /// Adds a note without a report. In `sentence`, {s} is this server and {0} is the transaction.
   void note(Rule rule, const char* sentence, TransactionId transaction);
   /// Cites the rule at this position in the running protocol's catalogue.
   void note(uint8_t rule, const char* sentence, TransactionId transaction);
-  std::vector<Note> take_notes() { return notes_.take(); }
+  std::vector<Note> take_notes() { return observer_.notes().take(); }
 
   /// Hashes the volatile state.
   void add_to(Hasher& hasher) const;
@@ -121,7 +149,7 @@ class Site {
   TransactionId decided_;
   std::vector<PendingWrite> pending_writes_;
   Outbox<Message, 1024> outbox_;
-  Notes notes_;
+  detail::Observer observer_{rules(), config_.id, config_.explain};
   std::array<CastVote, 8> votes_ = {};  ///< A ring, indexed by transaction. It is not hashed.
 };
 

@@ -1,6 +1,8 @@
 #include "two_phase_commit/three_phase_server.h"
 
 #include "base/overloaded.h"
+#include "two_phase_commit/explain/explainer.h"
+#include "two_phase_commit/three_phase_safety_rules.h"
 
 namespace paxoscope::two_phase_commit::three_phase {
 
@@ -9,11 +11,10 @@ Server::Server(const Config& config, Storage storage) : site_(config, std::move(
 }
 
 void Server::recover() {
-  PAXO_LINE(lines(), "restart.on", "");
-  if (!PAXO_IF(lines(), "restart.prepared", site_.state().prepared, "")) return;
-  if (!PAXO_STEP(lines(), "restart.passive", enabled(Switch::N5_passive), true, "{}", current()))
-    return ask_for_outcome(Phase::electing);
-  note(Rule::N5, "{s} may have missed the decision on transaction {0}, so it must be told the outcome.");
+  observer().report(Restarted{site_.state()});
+  if (!site_.state().prepared) return;
+  if (rules().is_disabled(Switch::N5_passive)) return ask_for_outcome(Phase::electing);
+  // The others may have decided either way without this server, so it only asks for the outcome (N5).
   awaited_ = others();
   ask_for_outcome(Phase::recovering);
 }
@@ -36,8 +37,8 @@ void Server::handle(const Message& message) {
                         [&](const Ack& m) { handle_ack(from, m.transaction); },
                         [&](const Commit& m) { handle_outcome(m.transaction, true); },
                         [&](const Abort& m) { handle_outcome(m.transaction, false); },
-                        [&](const Ask& m) { report_state(from, m.transaction); },
-                        [&](const StateRequest& m) { report_state(from, m.transaction); },
+                        [&](const Ask& m) { handle_state_request(from, m.transaction); },
+                        [&](const StateRequest& m) { handle_state_request(from, m.transaction); },
                         [&](const InDoubt& m) { handle_state(from, m.transaction, false); },
                         [&](const PreCommitted& m) { handle_state(from, m.transaction, true); },
                         [&](const Recovering& m) { handle_recovering(from, m.transaction); }},
@@ -52,23 +53,21 @@ void Server::tick(uint32_t ticks) {
 void Server::fire_timer() {
   if (deadline_ == kNoDeadline) return;
   PAXO_ASSERT(site_.state().prepared);
+  observer().report(TimedOut{*this});
   switch (phase_) {
     case Phase::voting:
-      PAXO_LINE(lines(), "vote.timeout", "{}", line_servers(others() & ~yes_votes_));
-      note(Rule::N1, "{s} aborts transaction {0} because it timed out waiting for a vote.");
       return decide(false);
     case Phase::pre_committing:
-      PAXO_LINE(lines(), "ack.timeout", "{}", line_servers(awaited_));
-      return decide(PAXO_STEP(lines(), "ack.crashed", enabled(Switch::N2_timeout), true, ""));
+      // The silent servers have crashed. The others are pre-committed, and would commit without this one
+      // (N2).
+      return decide(rules().has(Switch::N2_timeout));
     case Phase::following:
-      PAXO_LINE(lines(), "elect.start", "");
       return ask_for_outcome(Phase::electing);
     case Phase::electing:
       return end_election();
     case Phase::collecting:
       return apply_termination_rule();
     case Phase::recovering:
-      PAXO_LINE(lines(), "recover.timeout", "");
       return ask_for_outcome(Phase::recovering);
     case Phase::idle:
       break;
@@ -101,7 +100,7 @@ void Server::add_to(Hasher& hasher) const {
 // --- The three phases (N1, N2)
 
 void Server::handle_forward(ServerId from, const Forward& forward) {
-  PAXO_LINE(lines(), "request.forwarded", "{}", forward.command);
+  observer().report(ForwardReceived{forward.command});
   if (is_coordinator() && queue_.size() < kMaxQueued && site_.record_forward(from, forward.id))
     queue_.push_back(forward.command);
 }
@@ -111,10 +110,8 @@ void Server::begin_next() {
   queue_.erase(queue_.begin());
   site_.prepare(command);
   requests_.assign_transaction(command, current());
-  PAXO_LINE(lines(), "begin.next", "{}\n{}, {}", current(), current(), command);
-  if (PAXO_IF(lines(), "begin.alone", others() == 0, "")) return finish(true);
-  note(Rule::N1, "{s} starts transaction {0} and asks every participant to vote.");
-  PAXO_LINE(lines(), "begin.prepare", "{}", line_servers(others()));
+  observer().report(TransactionStarted{current(), command, others()});
+  if (others() == 0) return finish(true);
   // Prepare waits for the disk so that a restart cannot reuse the transaction's number. So does the timeout.
   site_.send_when_durable(others(), Prepare{current(), command});
   phase_ = Phase::voting;
@@ -122,15 +119,13 @@ void Server::begin_next() {
 }
 
 void Server::handle_prepare(const Prepare& prepare) {
-  const PersistentState& state = site_.state();
   const TransactionId transaction = prepare.transaction;
   const ServerSet coordinator = server_bit(config().coordinator());
   requests_.assign_transaction(prepare.command, transaction);
-  PAXO_LINE(lines(), "prepare.on", "{}, {}", transaction, prepare.command);
-  if (PAXO_IF(lines(), "prepare.repeated", state.is_prepared(transaction) || state.has_committed(transaction),
-              ""))
-    return;
-  if (PAXO_IF(lines(), "prepare.refuse", state.prepared || transaction <= current(), "")) {
+  const Vote vote = choose_vote(site_.state(), transaction);
+  observer().report(VoteChosen{prepare, vote});
+  if (vote == Vote::none) return;
+  if (vote == Vote::no) {
     site_.abort_unprepared(transaction);
     return site_.send_when_durable(coordinator, No{{transaction}});
   }
@@ -138,35 +133,26 @@ void Server::handle_prepare(const Prepare& prepare) {
   site_.abort_unprepared(transaction - 1);
   site_.prepare(prepare.command);
   enter(Phase::following);
-  note(Rule::N1, "{s} prepares transaction {0} and votes Yes. It is now in doubt.");
-  PAXO_LINE(lines(), "prepare.lock", "{}", transaction);
-  if (PAXO_STEP(lines(), "prepare.persist", enabled(Switch::N1_durable), site_.has_unwritten_changes(), ""))
-    site_.send_when_durable(coordinator, Yes{{transaction}});
-  else
-    site_.send(coordinator, Yes{{transaction}});
-  PAXO_LINE(lines(), "prepare.yes", "{}", transaction);
+  observer().report(YesSent{transaction, site_.has_unwritten_changes()});
+  if (rules().is_disabled(Switch::N1_durable)) return site_.send(coordinator, Yes{{transaction}});
+  // Yes waits for the disk, or a crash could make this server forget a transaction that then commits (N1).
+  site_.send_when_durable(coordinator, Yes{{transaction}});
 }
 
 void Server::handle_vote(ServerId from, TransactionId transaction, bool yes) {
-  PAXO_LINE(lines(), "vote.on", "{}, {}", transaction, line_server(from));
-  if (PAXO_IF(lines(), "vote.stale", !is_in(Phase::voting, transaction), "")) return;
-  if (PAXO_IF(lines(), "vote.no", !yes, "")) {
-    note(Rule::N1, "{s} aborts transaction {0} because a participant voted No.");
-    return decide(false);
-  }
+  const bool is_current = is_in(Phase::voting, transaction);
+  observer().report(VoteReceived{transaction, from, is_current, yes});
+  if (!is_current) return;
+  if (!yes) return decide(false);
+
   yes_votes_ |= server_bit(from);
-  PAXO_LINE(lines(), "vote.add", "{}", line_servers(yes_votes_));
-  const ServerSet missing = others() & ~yes_votes_;
-  if (!enabled(Switch::N1_all) && count_of(yes_votes_) + 1 < majority_of(config().members)) return;
-  if (PAXO_RULE(lines(), "vote.all", enabled(Switch::N1_all), missing != 0, "{}", line_servers(missing)))
-    return;
-  PAXO_LINE(lines(), "vote.done", "");
-  send_pre_commit(others());
+  const bool pre_commits = may_pre_commit(yes_votes_, config(), rules());
+  observer().report(VotesCounted{yes_votes_, config(), pre_commits});
+  if (pre_commits) send_pre_commit(others());
 }
 
 void Server::send_pre_commit(ServerSet receivers) {
-  note(Rule::N2, "{s} sends PreCommit for transaction {0}, so that nobody is in doubt when it commits.");
-  PAXO_LINE(lines(), "round.send", "{}", line_servers(receivers));
+  observer().report(PreCommitSent{current(), receivers});
   pre_committed_ = true;
   awaited_ = receivers;
   enter(Phase::pre_committing);
@@ -174,50 +160,40 @@ void Server::send_pre_commit(ServerSet receivers) {
 }
 
 void Server::handle_pre_commit(ServerId from, TransactionId transaction) {
-  PAXO_LINE(lines(), "precommit.on", "{}", transaction);
-  if (PAXO_IF(lines(), "precommit.stale",
-              !site_.state().is_prepared(transaction) || phase_ == Phase::recovering, ""))
-    return;
-  note(Rule::N2, "{s} learns that every participant has voted Yes on transaction {0}.");
-  PAXO_LINE(lines(), "precommit.ack", "");
+  const bool is_ignored = !site_.state().is_prepared(transaction) || phase_ == Phase::recovering;
+  observer().report(PreCommitReceived{transaction, is_ignored});
+  if (is_ignored) return;
   pre_committed_ = true;
   if (phase_ == Phase::following) enter(Phase::following);
   site_.send(server_bit(from), Ack{{transaction}});
 }
 
 void Server::handle_ack(ServerId from, TransactionId transaction) {
-  PAXO_LINE(lines(), "ack.on", "{}, {}", transaction, line_server(from));
-  if (PAXO_IF(lines(), "ack.stale", !is_in(Phase::pre_committing, transaction), "")) return;
-  awaited_ &= ~server_bit(from);
-  PAXO_LINE(lines(), "ack.count", "{}", line_servers(awaited_));
-  if (PAXO_RULE(lines(), "ack.all", enabled(Switch::N2_acks), awaited_ != 0, "{}", line_servers(awaited_)))
-    return;
-  PAXO_LINE(lines(), "ack.commit", "");
-  decide(true);
+  const bool is_current = is_in(Phase::pre_committing, transaction);
+  if (is_current) awaited_ &= ~server_bit(from);
+  const bool commits = is_current && has_enough_acks(awaited_, rules());
+  observer().report(AckReceived{transaction, from, is_current, awaited_, commits});
+  if (commits) decide(true);
 }
 
 void Server::decide(bool committed) {
   const Notice notice{current()};
-  PAXO_LINE(lines(), "decide.send", "{}", committed ? "Commit" : "Abort");
+  observer().report(OutcomeDecided{committed});
   finish(committed);
   // The outcome must be on disk first, or this server could later answer Recovering although it has decided.
   site_.send_when_durable(others(), committed ? Body(Commit{notice}) : Abort{notice});
 }
 
 void Server::handle_outcome(TransactionId transaction, bool committed) {
-  PAXO_LINE(lines(), "outcome.on", "{}", transaction);
-  if (PAXO_IF(lines(), "outcome.prepared", site_.state().is_prepared(transaction), ""))
-    return finish(committed);
-  if (PAXO_IF(lines(), "outcome.unvoted", !committed && transaction > current(), ""))
-    site_.abort_unprepared(transaction);
+  const bool is_prepared = site_.state().is_prepared(transaction);
+  const bool aborts_unvoted = !committed && transaction > current();
+  observer().report(OutcomeReceived{transaction, is_prepared, aborts_unvoted});
+  if (is_prepared) return finish(committed);
+  if (aborts_unvoted) site_.abort_unprepared(transaction);
 }
 
 void Server::finish(bool committed) {
-  if (committed)
-    PAXO_LINE(lines(), "finish.commit", "{}", current());
-  else
-    PAXO_LINE(lines(), "finish.abort", "{}", current());
-  PAXO_LINE(lines(), "finish.release", "");
+  observer().report(TransactionFinished{current(), committed});
   site_.finish(committed);
   pre_committed_ = false;
   yes_votes_ = awaited_ = operational_ = 0;
@@ -227,50 +203,48 @@ void Server::finish(bool committed) {
 // --- The termination protocol and recovery (N3 to N5)
 
 void Server::ask_for_outcome(Phase phase) {
-  note(phase == Phase::recovering ? Rule::N5 : Rule::N3,
-       "{s} asks the other servers for the outcome of transaction {0}.");
-  PAXO_LINE(lines(), "ask.send", "{}", current());
+  observer().report(AskSent{current(), phase == Phase::recovering});
   operational_ = 0;
   enter(phase);
   site_.send(others(), Ask{{current()}});
 }
 
-void Server::report_state(ServerId to, TransactionId transaction) {
-  const PersistentState& state = site_.state();
+void Server::handle_state_request(ServerId from, TransactionId transaction) {
+  // A server that has not voted aborts before it answers. A later Yes could let the transaction commit.
+  const bool aborts_unvoted = transaction > current();
+  const StateReply reply =
+      choose_state_reply(site_.state(), transaction, phase_ == Phase::recovering, pre_committed_);
+  observer().report(StateRequested{transaction, aborts_unvoted, reply});
+  if (aborts_unvoted) site_.abort_unprepared(transaction);
+
+  const ServerSet asker = server_bit(from);
   const Notice notice{transaction};
-  PAXO_LINE(lines(), "report.on", "{}", transaction);
-  if (PAXO_IF(lines(), "report.unvoted", transaction > current(), "")) site_.abort_unprepared(transaction);
-  if (PAXO_IF(lines(), "report.outcome", !state.is_prepared(transaction), ""))
-    return site_.send_when_durable(server_bit(to),
-                                   state.has_committed(transaction) ? Body(Commit{notice}) : Abort{notice});
+  if (reply == StateReply::commit) return site_.send_when_durable(asker, Commit{notice});
+  if (reply == StateReply::abort) return site_.send_when_durable(asker, Abort{notice});
   // These answers do not wait for the disk, so a slow disk is never mistaken for a crash.
-  if (PAXO_IF(lines(), "report.recovering", phase_ == Phase::recovering, ""))
-    return site_.send(server_bit(to), Recovering{notice});
-  site_.send(server_bit(to), PAXO_IF(lines(), "report.state", pre_committed_, "") ? Body(PreCommitted{notice})
-                                                                                  : InDoubt{notice});
+  if (reply == StateReply::recovering) return site_.send(asker, Recovering{notice});
+  site_.send(asker, reply == StateReply::pre_committed ? Body(PreCommitted{notice}) : InDoubt{notice});
 }
 
 void Server::handle_state(ServerId from, TransactionId transaction, bool pre_committed) {
-  PAXO_LINE(lines(), "state.on", "{}, {}", transaction, line_server(from));
+  const bool is_electing = is_in(Phase::electing, transaction);
+  const bool is_collecting = is_in(Phase::collecting, transaction);
   // A state reported during the election may be out of date, because a PreCommit can still be in flight.
-  if (PAXO_IF(lines(), "state.electing", is_in(Phase::electing, transaction), ""))
-    operational_ |= server_bit(from);
-  if (PAXO_IF(lines(), "state.stale", !is_in(Phase::collecting, transaction), "")) return;
-  if (PAXO_IF(lines(), "state.adopt", pre_committed, "")) pre_committed_ = true;
-  awaited_ &= ~server_bit(from);
-  PAXO_LINE(lines(), "state.count", "{}", line_servers(awaited_));
-  if (awaited_ == 0) apply_termination_rule();
+  if (is_electing) operational_ |= server_bit(from);
+  if (is_collecting) {
+    if (pre_committed) pre_committed_ = true;
+    awaited_ &= ~server_bit(from);
+  }
+  observer().report(StateReceived{transaction, from, is_electing, is_collecting, pre_committed, awaited_});
+  if (is_collecting && awaited_ == 0) apply_termination_rule();
 }
 
 /// An election always lasts a whole timeout. By then, the last messages of every earlier coordinator have
 /// arrived.
 void Server::end_election() {
-  const ServerSet lower = operational_ & (server_bit(config().id) - 1);
-  PAXO_LINE(lines(), "elect.end", "{}", line_servers(operational_));
-  if (PAXO_RULE(lines(), "elect.lower", enabled(Switch::N3_lowest), lower != 0, "{}", line_servers(lower)) ||
-      !PAXO_STEP(lines(), "elect.win", enabled(Switch::N3_elect), true, ""))
-    return ask_for_outcome(Phase::electing);
-  note(Rule::N3, "{s} takes over transaction {0} as the backup coordinator.");
+  const bool takes_over = becomes_backup(config().id, operational_, rules());
+  observer().report(ElectionEnded{current(), operational_, takes_over});
+  if (!takes_over) return ask_for_outcome(Phase::electing);
   awaited_ = operational_;
   enter(Phase::collecting);
   site_.send(operational_, StateRequest{{current()}});
@@ -278,32 +252,18 @@ void Server::end_election() {
 }
 
 void Server::apply_termination_rule() {
-  PAXO_LINE(lines(), "rule.on", "");
-  if (!PAXO_RULE(lines(), "rule.any", enabled(Switch::N4_commit), pre_committed_, "")) {
-    note(Rule::N4, "{s} ends transaction {0} by aborting it.");
-    PAXO_LINE(lines(), "rule.abort", "");
-    return decide(false);
-  }
-  note(Rule::N4, "A server is pre-committed, so {s} must commit transaction {0}.");
-  if (PAXO_RULE(lines(), "rule.others", enabled(Switch::N4_precommit), operational_ != 0, "{}",
-                line_servers(operational_)))
-    return send_pre_commit(operational_);
-  PAXO_LINE(lines(), "rule.commit", "");
-  decide(true);
+  const Termination termination = choose_termination(pre_committed_, operational_, rules());
+  observer().report(TerminationChosen{current(), pre_committed_, operational_, termination});
+  if (termination == Termination::pre_commit) return send_pre_commit(operational_);
+  decide(termination == Termination::commit);
 }
 
-/// Only an operational server can be the first to commit, so once all have restarted undecided, none ever
-/// will.
 void Server::handle_recovering(ServerId from, TransactionId transaction) {
-  PAXO_LINE(lines(), "recover.on", "{}, {}", transaction, line_server(from));
-  if (PAXO_IF(lines(), "recover.stale", !is_in(Phase::recovering, transaction), "")) return;
-  awaited_ &= ~server_bit(from);
-  PAXO_LINE(lines(), "recover.count", "{}", line_servers(awaited_));
-  if (PAXO_RULE(lines(), "recover.all", enabled(Switch::N5_all), awaited_ != 0, "{}", line_servers(awaited_)))
-    return;
-  note(Rule::N5, "{s} concludes that no server has decided transaction {0}, and aborts it.");
-  PAXO_LINE(lines(), "recover.abort", "");
-  decide(false);
+  const bool is_current = is_in(Phase::recovering, transaction);
+  if (is_current) awaited_ &= ~server_bit(from);
+  const bool aborts = is_current && may_abort_after_restart(awaited_, rules());
+  observer().report(RecoveringReceived{transaction, from, is_current, awaited_, aborts});
+  if (aborts) decide(false);
 }
 
 }  // namespace paxoscope::two_phase_commit::three_phase

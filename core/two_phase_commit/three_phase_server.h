@@ -83,7 +83,7 @@ class Server {
 
   void recover();
   void ask_for_outcome(Phase phase);
-  void report_state(ServerId to, TransactionId transaction);
+  void handle_state_request(ServerId from, TransactionId transaction);
   void handle_state(ServerId from, TransactionId transaction, bool pre_committed);
   void handle_recovering(ServerId from, TransactionId transaction);
   void end_election();
@@ -96,10 +96,8 @@ class Server {
   }
   TransactionId current() const { return site_.state().length(); }
   ServerSet others() const { return config().members & ~server_bit(config().id); }
-  bool enabled(Switch rule) const { return config().switches.on(static_cast<uint8_t>(rule)); }
-  const LineTracer& lines() const { return site_.lines(); }
-  /// Explains a step in the current transaction; see Site::note.
-  void note(Rule rule, const char* sentence) { site_.note(static_cast<uint8_t>(rule), sentence, current()); }
+  detail::RuleSet rules() const { return site_.rules(); }
+  detail::Observer& observer() { return site_.observer(); }
 
   Site site_;
   ClientRequests requests_;
