@@ -100,24 +100,28 @@ void write_notes(const NoteWriter& notes, const LossChecked& loss) {
 
 /// A check that no reply has caused is shown only if a majority has something new.
 void write_lines(const LineWriter& lines, const CommitChecked<Command>& check) {
-  const CommitInputs<Command>& in = check.inputs;
-  const bool is_old = check.outcome == CommitOutcome::nothing_new;
-  if (check.outcome == CommitOutcome::no_voters || (is_old && !check.follows_reply)) return;
+  const LogIndex index = check.index;
+  const LogIndex commit_index = check.values.commit;
+  const Term term = check.values.term;
+  const MarkLog& terms = check.terms;
+  const bool is_old = index <= commit_index;
+  if (index > terms.length() || (is_old && !check.follows_reply)) return;
   const auto would_prevent = [&](Switch rule) {
-    return check.outcome == CommitOutcome::commit &&
-           majority_index(in, lines.rules().with(rule)) < check.index;
+    const RuleSet rules = lines.rules().with(rule);
+    const LogIndex own = own_match_index(terms.length(), check.durable_length, rules);
+    return can_commit(index, commit_index, terms, term, lines.rules()) &&
+           majority_index(check.membership, check.followers, lines.self(), own, rules) < index;
   };
   lines.run("commit.on");
-  lines.step("commit.own", Switch::R4_own, would_prevent(Switch::R4_own), "{}", {in.durable_length});
+  lines.step("commit.own", Switch::R4_own, would_prevent(Switch::R4_own), "{}", {check.durable_length});
   lines.step("commit.voter", Switch::R7_members, would_prevent(Switch::R7_members), "{}",
-             {in.membership.votes(in.self)});
-  lines.run("commit.majority", "{}", {check.index});
-  if (lines.test("commit.old", is_old, "{} ≤ {}", {check.index, in.commit_index})) return;
-  if (lines.guard("commit.term", Switch::R5_term,
-                  check_commit(check.index, in, {}) == CommitOutcome::older_term, "{} ≠ {}",
-                  {in.terms.at(check.index).term, in.term, in.terms.last_term() == in.term}))
+             {check.membership.votes(lines.self())});
+  lines.run("commit.majority", "{}", {index});
+  if (lines.test("commit.old", is_old, "{} ≤ {}", {index, commit_index})) return;
+  if (lines.guard("commit.term", Switch::R5_term, !can_commit(index, commit_index, terms, term, {}),
+                  "{} ≠ {}", {terms.at(index).term, term, terms.last_term() == term}))
     return;
-  lines.run("commit.advance", "{} → {}", {in.commit_index, check.index});
+  lines.run("commit.advance", "{} → {}", {commit_index, index});
 }
 
 void write_notes(const NoteWriter& notes, const Committed& commit) {

@@ -30,19 +30,18 @@ class LeaderRole {
 
   // ---- Replies
 
-  /// Figure 2: on success, updates matchIndex and nextIndex. On failure, lowers nextIndex. Returns whether
-  /// matchIndex has grown.
-  bool handle_append_reply(Server& server, Progress<T>& follower, const AppendAnswer& reply) {
+  /// Figure 2: on success, updates matchIndex and nextIndex. On failure, lowers nextIndex.
+  void handle_append_reply(Server& server, Progress<T>& follower, const AppendAnswer& reply) {
     follower.active = true;
     if (!server.uses(Optimization::heartbeat_message))
       reads_.record_round_reply(server, state_, follower, RoundField(reply.beat.round));
     const AppendReply outcome =
         check_append_reply(reply, follower, server.log.length(), server.uses(Optimization::pipelining));
     server.observer.report(AppendReplyChecked{outcome});
+    if (outcome == AppendReply::success) raise_match_index(server, follower, reply);
     if (outcome == AppendReply::rejected) lower_next_index(server, follower, reply);
     if (outcome == AppendReply::lost_entries) reset_match_index(server, follower, reply);
     if (outcome == AppendReply::beyond_log) server.record_violation(Invariant::match_index_within_log);
-    return outcome == AppendReply::success && raise_match_index(server, follower, reply);
   }
 
   void handle_heartbeat_reply(Server& server, Progress<T>& follower, const HeartbeatAnswer& reply) {
@@ -68,21 +67,18 @@ class LeaderRole {
 
   // ---- Committing
 
-  /// Figure 2: commits what a majority has, if it is from this term. Returns false if the leader must step
-  /// down, because its own removal is now committed. `follows_reply` is only reported.
-  [[nodiscard]] bool advance_commit_index(Server& server, bool follows_reply) {
-    const CommitInputs<T> inputs{.self = server.config.id,
-                                 .term = server.term(),
-                                 .terms = server.log.terms(),
-                                 .durable_length = server.log.durable_length(),
-                                 .commit_index = server.log.commit_index(),
-                                 .membership = server.membership(),
-                                 .followers = state_.followers};
-    const LogIndex index = majority_index(inputs, server.rules);
-    const CommitOutcome outcome = check_commit(index, inputs, server.rules);
-    server.observer.report(CommitChecked<T>{inputs, index, outcome, follows_reply});
-    return outcome != CommitOutcome::commit || commit(server, index);
+  /// Figure 2: commits what a majority has, if it is from this term. `follows_reply` is only reported.
+  void advance_commit_index(Server& server, bool follows_reply) {
+    const auto& log = server.log;
+    const LogIndex index = majority_index(server.membership(), state_.followers, server.config.id,
+                                          own_match_index(server), server.rules);
+    server.observer.report(CommitChecked<T>{index, server.membership(), state_.followers, log.terms(),
+                                            log.values(), log.durable_length(), follows_reply});
+    if (can_commit(index, log.commit_index(), log.terms(), log.term(), server.rules)) commit(server, index);
   }
+
+  /// Returns whether the leader has committed its own removal (R7).
+  [[nodiscard]] bool must_step_down() const { return must_step_down_; }
 
   // ---- Requests
 
@@ -160,9 +156,9 @@ class LeaderRole {
   [[nodiscard]] const MembershipRef& commit_membership() const { return commit_membership_; }
 
  private:
-  static bool raise_match_index(Server& server, Progress<T>& follower, const AppendAnswer& reply) {
+  static void raise_match_index(Server& server, Progress<T>& follower, const AppendAnswer& reply) {
     if (follower.mode == Mode::snapshot) {
-      if (reply.match < follower.snapshot->index) return false;
+      if (reply.match < follower.snapshot->index) return;
       server.observer.report(SnapshotAcknowledged{follower.next, reply.match + 1});
       follower.probe_from(reply.match + 1);
     }
@@ -178,7 +174,6 @@ class LeaderRole {
       track_catch_up(server, follower);
     }
     server.observer.report(MatchIndexChecked{reply, previous, follower.next, has_advanced});
-    return has_advanced;
   }
 
   /// The paper steps back by one entry. The follower's hint skips whole terms.
@@ -228,8 +223,7 @@ class LeaderRole {
     follower.next = received + 1;
   }
 
-  /// Returns false if the leader must step down.
-  bool commit(Server& server, LogIndex index) {
+  void commit(Server& server, LogIndex index) {
     server.advance_commit_index(index);
     commit_membership_ = server.log.membership();
     server.report_step(Move::commit);
@@ -240,15 +234,14 @@ class LeaderRole {
     if (is_settled && membership.joint() && membership.auto_leave) {
       reconfigurer_.leave_joint_configuration(server, state_);
     } else if (is_settled && !membership.joint() && !membership.votes(server.config.id)) {
-      const bool steps_down = server.rules.has(Switch::R7_step_down);
-      server.observer.report(RemovalCommitted{server.log.membership_index(), steps_down});
-      if (steps_down) {
+      must_step_down_ = server.rules.has(Switch::R7_step_down);
+      server.observer.report(RemovalCommitted{server.log.membership_index(), must_step_down_});
+      if (must_step_down_) {
         if (server.uses(Optimization::commit_notice)) send_last_commit(server);
-        return false;
+        return;
       }
     }
     reads_.answer_ready_reads(server, state_);
-    return true;
   }
 
   /// The followers learn of the commit before they miss their leader.
@@ -301,6 +294,7 @@ class LeaderRole {
   Reconfigurer<Server> reconfigurer_;
   MembershipRef commit_membership_;
   LogIndex durable_at_last_collect_ = 0;
+  bool must_step_down_ = false;  ///< It is not hashed, because the role ends in the same event.
 };
 
 }  // namespace paxoscope::raft::detail

@@ -71,7 +71,7 @@ void append_no_op(Server& server) {
 /// Returns how much of its own log a leader counts as stored (R4).
 template <class Server>
 LogIndex own_match_index(const Server& server) {
-  return server.rules.is_disabled(Switch::R4_own) ? server.log.length() : server.log.durable_length();
+  return own_match_index(server.log.length(), server.log.durable_length(), server.rules);
 }
 
 }  // namespace paxoscope::raft::detail

@@ -607,7 +607,10 @@ class Raft : detail::ServerState<T, Log, State, Observer> {
   void handle_append_reply(ServerId from, const AppendAnswer& reply) {
     Progress<T>* follower = find_follower(from);
     server().observer.report(detail::AppendReplyReceived<T>{reply, follower, log_length()});
-    if (follower == nullptr || !leader_->handle_append_reply(server(), *follower, reply)) return;
+    if (follower == nullptr) return;
+    const LogIndex previous_match = follower->match;
+    leader_->handle_append_reply(server(), *follower, reply);
+    if (follower->match <= previous_match) return;
     const LogIndex previous = commit_index();
     commit_what_a_majority_has(true);
     server().observer.report(detail::AppendReplyHandled{previous, commit_index()});
@@ -625,7 +628,8 @@ class Raft : detail::ServerState<T, Log, State, Observer> {
   }
 
   void commit_what_a_majority_has(bool follows_reply) {
-    if (!leader_->advance_commit_index(server(), follows_reply)) become_follower(term());
+    leader_->advance_commit_index(server(), follows_reply);
+    if (leader_->must_step_down()) become_follower(term());
   }
 
   /// Runs once per election timeout.

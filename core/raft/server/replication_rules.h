@@ -108,45 +108,35 @@ const Progress<T>* find_follower(const std::vector<Progress<T>>& followers, Serv
   return nullptr;
 }
 
-template <class T>
-struct CommitInputs {
-  ServerId self;
-  Term term;
-  const MarkLog& terms;     ///< The terms of the leader's entries.
-  LogIndex durable_length;  ///< How many of them are on its disk.
-  LogIndex commit_index;
-  const Membership& membership;
-  const std::vector<Progress<T>>& followers;
-};
-
-/// Returns the highest index that a majority has on disk, and during a joint configuration both majorities.
-/// The leader counts like any other server: only for what is on its disk (R4), and only while it is a voter
-/// (R7).
-template <class T>
-LogIndex majority_index(const CommitInputs<T>& in, const RuleSet& rules) {
-  const LogIndex own = rules.is_disabled(Switch::R4_own) ? in.terms.length() : in.durable_length;
-  const auto match_index = [&](ServerId id) -> LogIndex {
-    if (id == in.self) return own;
-    const Progress<T>* follower = find_follower(in.followers, id);
-    return follower == nullptr ? 0 : follower->match;
-  };
-  if (rules.is_disabled(Switch::R7_members))
-    return reached_with_outsider(in.membership, in.self, match_index);
-  return quorum_reached(in.membership, match_index);
+/// The leader counts like any other server: only for what is on its disk (R4).
+inline LogIndex own_match_index(LogIndex length, LogIndex durable_length, const RuleSet& rules) {
+  return rules.is_disabled(Switch::R4_own) ? length : durable_length;
 }
 
-enum class CommitOutcome : uint8_t { commit, nothing_new, no_voters, older_term };
-
-/// Decides whether to commit up to `index`, which a majority has.
+/// Returns the highest index that a majority has on disk, and during a joint configuration both majorities.
+/// The leader counts only while it is a voter (R7).
 template <class T>
-CommitOutcome check_commit(LogIndex index, const CommitInputs<T>& in, const RuleSet& rules) {
-  if (index <= in.commit_index) return CommitOutcome::nothing_new;
-  if (index > in.terms.length()) return CommitOutcome::no_voters;  // `index` is kNoVoters.
-  // An older term's entry can be on a majority and still be overwritten, by a server whose last term lies
-  // between (Figure 8). It is committed only together with a later entry of this term, which bars such a
-  // server from winning (R5).
-  if (rules.has(Switch::R5_term) && in.terms.at(index).term != in.term) return CommitOutcome::older_term;
-  return CommitOutcome::commit;
+LogIndex majority_index(const Membership& membership, const std::vector<Progress<T>>& followers,
+                        ServerId leader, LogIndex leader_match, const RuleSet& rules) {
+  const auto match_index = [&](ServerId id) -> LogIndex {
+    if (id == leader) return leader_match;
+    const Progress<T>* follower = find_follower(followers, id);
+    return follower == nullptr ? 0 : follower->match;
+  };
+  if (rules.is_disabled(Switch::R7_members)) return reached_with_outsider(membership, leader, match_index);
+  return quorum_reached(membership, match_index);
+}
+
+/// Returns whether the leader commits up to `index`, which a majority has. Without voters, that is kNoVoters,
+/// which lies beyond the log.
+///
+/// An older term's entry can be on a majority and still be overwritten, by a server whose last term lies
+/// between (Figure 8). It is committed only together with a later entry of this term, which bars such a
+/// server from winning (R5).
+inline bool can_commit(LogIndex index, LogIndex commit_index, const MarkLog& terms, Term current_term,
+                       const RuleSet& rules) {
+  return index > commit_index && index <= terms.length() &&
+         (terms.at(index).term == current_term || rules.is_disabled(Switch::R5_term));
 }
 
 // ---- Membership changes (§6, dissertation §4)

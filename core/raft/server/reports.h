@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <vector>
 
 #include "raft/config.h"
 #include "raft/election_state.h"
@@ -317,9 +318,12 @@ struct MatchIndexChecked {
 };
 template <class T>
 struct CommitChecked {
-  CommitInputs<T> inputs;
-  LogIndex index;
-  CommitOutcome outcome;
+  LogIndex index;  ///< The highest index that a majority has.
+  const Membership& membership;
+  const std::vector<Progress<T>>& followers;
+  const MarkLog& terms;
+  const RaftValues& values;
+  LogIndex durable_length;
   bool follows_reply;
 };
 struct Committed {
