@@ -1,4 +1,4 @@
-// Helpers for reporting the lines of explain/pseudo_code.cpp and textbook.cpp.
+// The explainer's helpers for the lines of explain/pseudo_code.cpp and textbook.cpp.
 #pragma once
 
 #include <variant>
@@ -34,7 +34,8 @@ inline const char* entries_noun(size_t count) {
   return count == 1 ? "entry" : "entries";
 }
 
-/// Reports the first line of the message's handler, with the message's fields.
+/// Records the first line of the message's handler, with the message's fields. The debugger's Source tool
+/// leaves these lines out, and recognizes them by this file's name.
 template <class T>
 [[gnu::cold]] void trace_arrival(const LineTracer& lines, const Message<T>& message) {
   const Body<T>* body = &message.body;
@@ -89,13 +90,6 @@ inline LineValue line_value(const Servers& servers) {
   ServerSet set = 0;
   for (const ServerId id : servers) set |= server_bit(id);
   return line_servers(set);
-}
-
-/// Returns whether a write to `state` may become durable later than it is committed.
-template <class State>
-bool writes_take_time(const State& state) {
-  if constexpr (requires { state.synchronous(); }) return !state.synchronous();
-  return true;
 }
 
 }  // namespace paxoscope::raft

@@ -30,6 +30,13 @@ concept RaftState = ValueState<S, RaftValues>;
 
 using MemoryRaftState = MemoryValues<RaftValues>;
 
+/// Returns whether a write to `state` may become durable later than it is committed.
+template <class State>
+bool writes_take_time(const State& state) {
+  if constexpr (requires { state.synchronous(); }) return !state.synchronous();
+  return true;
+}
+
 /// Sums up entries 1..index (R13). Sessions are part of the state (R14).
 template <class T>
 struct Snapshot {

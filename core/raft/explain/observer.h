@@ -15,7 +15,7 @@ namespace paxoscope::raft::detail {
 /// Passes reports to the explainer, and serves the two ways of watching that the library offers besides: the
 /// steps of Config::trace, and an observer of the application's own, `User`.
 template <class Entry, class User>
-class Observer : public paxoscope::detail::Observer<RuleSet, LineTracerFor<Entry>> {
+class Observer : paxoscope::detail::Observer<RuleSet, LineTracerFor<Entry>> {
   using Base = paxoscope::detail::Observer<RuleSet, LineTracerFor<Entry>>;
 
  public:
@@ -35,13 +35,23 @@ class Observer : public paxoscope::detail::Observer<RuleSet, LineTracerFor<Entry
     }
   }
 
-  /// Reports a step of `raft`'s state. `mark` is that of an entry which is about to be appended, or null.
-  template <class Raft>
-  void report_step(Move move, Raft& raft, const Mark* mark) {
+  /// A const function can make only a report that has no note.
+  template <class Report>
+  PAXO_INLINE_REPORT void report(const Report report, HookPlace place = HookPlace::here()) const {
+    static_assert(!Base::template kHasNotes<Report>);
+    Base::trace(report, place);
+  }
+
+  template <class Server>
+  void report(const StepTaken<Server> step) {
+    auto& raft = static_cast<typename Server::RaftType&>(step.server);
+    Move move = step.move;
+    const Mark* mark = step.mark;
     if (keeps_steps_) steps_.push_back(raft.step(move, mark));
     if constexpr (requires { user_.moved(move, raft, mark); }) user_.moved(move, raft, mark);
   }
 
+  using Base::trace_lines;
   std::vector<Note> take_notes() {
     if constexpr (User::enabled) return user_.take();
     return this->notes().take();

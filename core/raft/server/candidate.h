@@ -14,7 +14,7 @@ class CandidateRole {
   void start_pre_vote(Server& server) {
     server.role = Role::pre_candidate;
     server.leader = 0;
-    server.report_step(Move::follower);
+    server.observer.report(StepTaken<Server>{server, Move::follower});
     tally_.begin(server.config.id);
     server.observer.report(PreVoteStarted{server.term() + 1});
     for (const ServerId voter : server.other_voters())
@@ -31,7 +31,7 @@ class CandidateRole {
     server.role = Role::candidate;
     server.log.vote_for(server.config.id);
     tally_.begin(server.config.id);
-    server.report_step(Move::candidate);
+    server.observer.report(StepTaken<Server>{server, Move::candidate});
     const Write write = server.persist();
     for (const ServerId voter : server.other_voters())
       server.send_after(write, voter, VoteRequest{server.log.length(), server.log.last().term, is_transfer});

@@ -7,7 +7,6 @@
 #include <optional>
 #include <utility>
 
-#include "raft/line_hooks.h"
 #include "raft/pending_acks.h"
 #include "raft/server/server_state.h"
 

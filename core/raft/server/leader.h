@@ -226,7 +226,7 @@ class LeaderRole {
   void commit(Server& server, LogIndex index) {
     server.advance_commit_index(index);
     commit_membership_ = server.log.membership();
-    server.report_step(Move::commit);
+    server.observer.report(StepTaken<Server>{server, Move::commit});
     server.observer.report(Committed{index, server.term(), server.log.length()});
 
     const Membership& membership = server.membership();

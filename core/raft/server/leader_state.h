@@ -59,7 +59,7 @@ template <class Server>
 void append_as_leader(Server& server, const typename Server::Entry& entry, const Mark& mark,
                       const Origin& origin = {}) {
   PAXO_ASSERT(server.role == Role::leader && mark.term == server.term());
-  server.report_step(Move::entry, &mark);
+  server.observer.report(StepTaken<Server>{server, Move::entry, &mark});
   server.log.append(entry, mark, origin);
 }
 

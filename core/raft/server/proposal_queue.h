@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "base/hash.h"
-#include "raft/line_hooks.h"
 #include "raft/server/leader_state.h"
 
 namespace paxoscope::raft::detail {

@@ -362,13 +362,12 @@ class Raft : detail::ServerState<T, Log, State, Observer> {
   void trace_lines(LineTracer tracer) { server().observer.trace_lines(tracer); }
   /// Reports the state that this server has started with.
   void trace_start() const {
-    server().observer.trace(detail::Started{term(), values().vote, log_length(), commit_index()});
+    server().observer.report(detail::Started{term(), values().vote, log_length(), commit_index()});
   }
   /// Reports that the host has given up on a proposal that this server forwarded.
-  void trace_overdue_proposal() const { server().observer.trace(detail::ProposalOverdue{}); }
+  void trace_overdue_proposal() const { server().observer.report(detail::ProposalOverdue{}); }
 
  private:
-  friend Server;
   friend Steps;
   friend detail::Observer<T, Observer>;
   template <class Owner>
@@ -472,7 +471,7 @@ class Raft : detail::ServerState<T, Log, State, Observer> {
     leader_.reset();
     server().role = Role::follower;
     server().leader = 0;
-    server().report_step(Move::follower);
+    server().observer.report(detail::StepTaken<Server>{server(), Move::follower});
   }
 
   /// The current term's leader has sent a request.
@@ -514,7 +513,7 @@ class Raft : detail::ServerState<T, Log, State, Observer> {
     state.own_reads.request_again();
     heartbeat_elapsed_ = heard_count_ = 0;
     leader_.emplace(state);
-    state.report_step(Move::leader);
+    state.observer.report(detail::StepTaken<Server>{state, Move::leader});
     state.observer.report(detail::BecameLeader{term(), granted().size(), log_length()});
     // Earlier terms' entries commit only with one of this term, which might otherwise never come (R5).
     if (uses(Optimization::no_op) && state.rules.has(Switch::R5_noop)) detail::append_no_op(state);

@@ -22,6 +22,13 @@ struct Started {
   LogIndex length;
   LogIndex commit_index;
 };
+/// A step of Config::trace. It has no line and no note.
+template <class Server>
+struct StepTaken {
+  Server& server;
+  Move move;
+  const Mark* mark = nullptr;  ///< The mark of an entry that is about to be appended.
+};
 struct DiskProgressed {
   uint64_t write;
 };

@@ -27,6 +27,7 @@ namespace paxoscope::raft::detail {
 template <class T, class Log, class State, class User>
 struct ServerState {
   using Entry = T;
+  using RaftType = Raft<T, Log, State, User>;
 
   Config config;
   RuleSet rules{config.switches, config.optimizations};
@@ -71,9 +72,6 @@ struct ServerState {
   /// Remembers the first invariant that has been found broken.
   void record_violation(Invariant invariant) {
     if (!broken_invariant) broken_invariant = invariant;
-  }
-  void report_step(Move move, const Mark* mark = nullptr) {
-    observer.report_step(move, static_cast<Raft<T, Log, State, User>&>(*this), mark);
   }
 
   // ---- Time
