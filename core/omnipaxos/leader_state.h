@@ -1,4 +1,4 @@
-// What a leader knows of its followers, and the arithmetic of its quorums.
+// A leader's state as releases have offered it to programs. Read sequence_paxos/leader_progress.h instead.
 #pragma once
 
 #include <vector>

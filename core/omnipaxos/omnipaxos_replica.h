@@ -184,7 +184,7 @@ class BasicOmniPaxosReplica
     if (broken == nullptr && values.decided > length) broken = "the decided index never exceeds the log length";
     return {.promised = epoch_of(values.promised, values.configuration),
             .leads = server_.is_leader()
-                         ? epoch_of(server_.instance()->paxos().leader_state().ballot, values.configuration)
+                         ? epoch_of(server_.instance()->paxos().leader_progress().ballot, values.configuration)
                          : Epoch{},
             .decided = values.decided,
             .length = length,

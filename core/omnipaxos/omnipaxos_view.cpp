@@ -154,14 +154,14 @@ void BasicOmniPaxosReplica<T>::describe(const LogWindow& window, ServerView& vie
   add_field(view, {field_id::kAcceptedBallot, "Accepted ballot", "acceptedRnd"}, epoch_value(epoch(values.accepted)), true);
   add_field(view, {"leader", "Leader", "bleLeader"}, server_value(election.leader().server));
   // Later ones are not needed any more.
-  const uint32_t needed = config.prepare_quorum(), promises = paxos.leading() ? std::min(paxos.leader_state().promises(), needed) : 0;
+  const uint32_t needed = config.prepare_quorum(), promises = paxos.leading() ? std::min(paxos.leader_progress().promises(), needed) : 0;
   if (preparing) view.support = concat(promises, " of ", needed, " promises");
   add_field(view, {"promises", "Promises"}, text_value(paxos.leading() ? concat(promises, " of ", needed, " needed") : "–"));
   if (paxos.leading()) {
     view.fields.back().variable = "promises";
     view.fields.back().leader_only = true;
-    add_detail(view, "leader_ballot", "currentRnd", epoch_value(epoch(paxos.leader_state().ballot))).leader_only = true;
-    for (const auto& follower : paxos.leader_state().followers)
+    add_detail(view, "leader_ballot", "currentRnd", epoch_value(epoch(paxos.leader_progress().ballot))).leader_only = true;
+    for (const auto& follower : paxos.leader_progress().followers)
       add_peer_detail(view, field_id::kMatchIndex, "accepted", follower.id, follower.has_accepted ? index_value(follower.accepted) : placeholder_value("–"));
   }
   show_log_variable(view, "log");

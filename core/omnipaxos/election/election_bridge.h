@@ -159,7 +159,7 @@ class ElectionBridge {
     const bool is_stalled =
         watchdog_.check(election_.round_ticks(), storage.state.written(), storage.state.durable());
     const LogIndex overdue = std::exchange(length_at_last_round_, storage.log.length());
-    const LeaderState& leader = paxos.leader_state();
+    const LeaderProgress& leader = paxos.leader_progress();
     const bool keeps_deciding = !election_.disk_stalled() && leader.sync_decided && leader.chosen >= overdue;
     const bool blocks_progress = is_stalled && !keeps_deciding;
     observer_.report(DiskChecked{blocks_progress});

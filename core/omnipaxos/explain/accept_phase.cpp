@@ -76,7 +76,7 @@ void write_lines(const LineWriter& lines, const AcceptanceRecorded& record) {
   // The paper's listing asks how many servers have this very length. Ours looks for the highest that a quorum
   // has.
   uint32_t holders = record.disk.accepted_length && *record.disk.accepted_length >= length ? 1 : 0;
-  for (const Follower& follower : record.leader.followers)
+  for (const FollowerProgress& follower : record.leader.followers)
     holders += follower.has_accepted && follower.accepted >= length ? 1 : 0;
   lines.test("accepted.majority", length > record.decided && holders >= record.quorum, "{} > {}\n{} of {}",
              {length, record.decided, holders, record.leader.followers.size() + 1});

@@ -160,7 +160,7 @@ void write_lines(const LineWriter& lines, const LogSelected& selection) {
 }
 
 void write_lines(const LineWriter& lines, const LogAdopted& adoption) {
-  const LeaderState& leader = adoption.leader;
+  const LeaderProgress& leader = adoption.leader;
   const LogSummary& previous = adoption.previous;
   lines.test("adopt.newer", leader.base_ballot != previous.accepted, "{} ≠ {}",
              {leader.base_ballot, previous.accepted});
@@ -171,7 +171,7 @@ void write_lines(const LineWriter& lines, const LogAdopted& adoption) {
 }
 
 void write_notes(const NoteWriter& notes, const LogAdopted& adoption) {
-  const LeaderState& leader = adoption.leader;
+  const LeaderProgress& leader = adoption.leader;
   notes.add(Rule::P3,
             leader.base_ballot
                 ? "{s} adopts the log accepted in ballot {1}, up to index {2}: a quorum promised ballot {0}"

@@ -8,8 +8,9 @@
 #include <cstdint>
 #include <optional>
 
-#include "omnipaxos/leader_state.h"
+#include "omnipaxos/config.h"
 #include "omnipaxos/rule_set.h"
+#include "omnipaxos/sequence_paxos/leader_progress.h"
 #include "omnipaxos/sequence_paxos/roles.h"
 
 namespace paxoscope::omnipaxos::detail {
@@ -59,10 +60,21 @@ inline std::optional<LogIndex> own_acceptance(const LogOnDisk& disk, const RuleS
 // ---- Accepted
 
 /// Returns the longest prefix that a write quorum has accepted in the leader's ballot, if there is one (P7).
-inline std::optional<LogIndex> chosen_length(const LeaderState& leader, const std::optional<LogIndex>& own,
+inline std::optional<LogIndex> chosen_length(const LeaderProgress& leader, const std::optional<LogIndex>& own,
                                              uint32_t write_quorum) {
-  LogIndex length = 0;
-  if (!leader.accepted_by(write_quorum, own.has_value(), own.value_or(0), &length)) return std::nullopt;
+  LogIndex longest_first[kMaxServers];
+  uint32_t count = 0;
+  const auto insert = [&](LogIndex length) {
+    uint32_t i = count++;
+    for (; i > 0 && longest_first[i - 1] < length; --i) longest_first[i] = longest_first[i - 1];
+    longest_first[i] = length;
+  };
+  if (own) insert(*own);
+  for (const FollowerProgress& follower : leader.followers)
+    if (follower.has_accepted) insert(follower.accepted);
+  if (count < write_quorum) return std::nullopt;
+
+  const LogIndex length = longest_first[write_quorum - 1];
   // A follower accepts the adopted log in one write, so a part of it is never accepted in this ballot.
   if (length < leader.base_length) return std::nullopt;
   return length;
@@ -98,12 +110,14 @@ inline LogIndex decidable_index(LogIndex chosen, const LogOnDisk& disk, const Ru
 enum class Retransmission : uint8_t { nothing, prepare, accept_sync, entries, probe };
 
 /// Chooses what a leader repeats to one follower when the resend timer fires.
-inline Retransmission choose_retransmission(const Follower& follower, const LeaderState& leader,
+inline Retransmission choose_retransmission(const FollowerProgress& follower, const LeaderProgress& leader,
                                             Phase phase) {
-  if (!follower.promised) return Retransmission::prepare;
+  if (!follower.has_promised()) return Retransmission::prepare;
   if (phase != Phase::accept) return Retransmission::nothing;
-  if (!follower.sync_answered)
-    return follower.synced || follower.sync_due ? Retransmission::accept_sync : Retransmission::nothing;
+  if (!follower.promise.is_acknowledged) {
+    const bool can_sync = follower.state == FollowerState::replicating || follower.due.has(Due::accept_sync);
+    return can_sync ? Retransmission::accept_sync : Retransmission::nothing;
+  }
 
   // A follower that has accepted more since the last timeout is only slow, and copies would slow it further.
   if (follower.accepted + 1 < follower.next)
@@ -112,7 +126,7 @@ inline Retransmission choose_retransmission(const Follower& follower, const Lead
 
   // Decide has no reply, so an empty Accept repeats it and asks for one.
   const bool may_lack_decide =
-      follower.decided_known < leader.chosen || (leader.sync_decided && !follower.sync_decided_known);
+      follower.known.index < leader.chosen || (leader.sync_decided && !follower.known.sync_decided);
   return may_lack_decide ? Retransmission::probe : Retransmission::nothing;
 }
 

@@ -53,7 +53,7 @@ bool install_snapshot(ServerState<T, State>& server, const SnapshotRef<T>& recei
 /// Returns the snapshot or delta that an AcceptSync carries in place of the first entries after `sync_index`,
 /// or null if it carries none.
 template <class T, class State>
-SnapshotRef<T> snapshot_for_sync(const ServerState<T, State>& server, const Follower& follower,
+SnapshotRef<T> snapshot_for_sync(const ServerState<T, State>& server, const FollowerProgress& follower,
                                  LogIndex sync_index) {
   const auto& log = server.log;
   if (!log.has_state()) return nullptr;
@@ -62,8 +62,9 @@ SnapshotRef<T> snapshot_for_sync(const ServerState<T, State>& server, const Foll
   // A delta is shorter than many entries. It applies to the follower's state at exactly its decided index.
   const LogIndex end = log.compactable_index();
   const bool lacks_many = server.config.delta_after != 0 && end >= sync_index + server.config.delta_after;
-  const LogIndex base = follower.decided_then;
-  if (!lacks_many || !follower.takes_delta || base < log.trimmed_to() || base > sync_index) return nullptr;
+  const LogIndex base = follower.promise.log.decided;
+  if (!lacks_many || !follower.promise.takes_delta || base < log.trimmed_to() || base > sync_index)
+    return nullptr;
   SnapshotRef<T> whole = make_snapshot(server, end, true);
   return base == 0 ? whole : delta_of(*whole, log.storage().log, base);
 }

@@ -6,8 +6,8 @@
 #include <optional>
 #include <vector>
 
-#include "omnipaxos/leader_state.h"
 #include "omnipaxos/sequence_paxos/compaction.h"
+#include "omnipaxos/sequence_paxos/leader_progress.h"
 #include "omnipaxos/sequence_paxos/replicator.h"
 #include "omnipaxos/sequence_paxos/server_state.h"
 #include "omnipaxos/shadow_log/sequencer.h"
@@ -40,16 +40,17 @@ class LeaderRole {
   void start_prepare_phase(Server& server) {
     server.phase = Phase::prepare;
     server.promise(state_.ballot, kRole);
-    for (Follower& follower : state_.followers) follower.prepare_due = true;
+    for (FollowerProgress& follower : state_.followers) follower.due.add(Due::prepare);
   }
 
   /// Returns whether the Promise counts toward the prepare quorum.
   bool handle_promise(Server& server, ServerId from, const Promise<T>& promise) {
     PAXO_ASSERT(promise.ballot == state_.ballot);
-    Follower* follower = state_.find(from);
+    FollowerProgress* follower = state_.find(from);
     if (follower == nullptr) return false;
 
-    const PromiseInputs inputs{.is_new_session = !follower->promised || promise.session > follower->session,
+    const bool is_new_session = !follower->has_promised() || promise.session > follower->promise.session;
+    const PromiseInputs inputs{.is_new_session = is_new_session,
                                .phase = server.phase,
                                .log = log_of(promise),
                                .best_log = best_log()};
@@ -57,7 +58,7 @@ class LeaderRole {
     if (outcome != PromiseOutcome::duplicate) record_promise(*follower, promise);
     if (outcome == PromiseOutcome::best_so_far) best_promise_ = promise;
     // A stranded follower repeats its Promise only if the Compact that answered it was lost.
-    if (outcome == PromiseOutcome::late || follower->stranded) follower->sync_due = true;
+    if (outcome == PromiseOutcome::late || follower->promise.is_stranded) follower->due.add(Due::accept_sync);
     server.observer.report(PromiseHandled{from, state_.ballot, inputs, outcome, state_.promises(),
                                           server.config.prepare_quorum()});
     return outcome == PromiseOutcome::best_so_far || outcome == PromiseOutcome::outranked;
@@ -84,7 +85,8 @@ class LeaderRole {
     if (server.rules.has(Switch::P3_accepted)) server.log.set_accepted(state_.ballot);
     server.phase = Phase::accept;
     state_.chosen = server.log.decided();
-    for (Follower& follower : state_.followers) follower.sync_due = follower.promised;
+    for (FollowerProgress& follower : state_.followers)
+      if (follower.has_promised()) follower.due.add(Due::accept_sync);
     server.observer.report(LogAdopted{state_, previous});
 
     keep_futures_pending(server);
@@ -105,10 +107,11 @@ class LeaderRole {
     state_.base_ballot = state_.ballot;
     state_.base_length = length;
     state_.chosen = server.log.decided();
-    for (Follower& follower : state_.followers) {
-      follower.promised = follower.synced = follower.sync_answered = follower.probe_due = true;
-      follower.accepted_ballot = state_.ballot;
-      follower.length = follower.decided_then = follower.decided_known = follower.accepted = length;
+    for (FollowerProgress& follower : state_.followers) {
+      follower.state = FollowerState::replicating;
+      follower.due.add(Due::probe);
+      follower.promise = {.log = {state_.ballot, length, length}, .is_acknowledged = true};
+      follower.known.index = follower.accepted = length;
       follower.next = length + 1;
     }
     append_own_pending(server);
@@ -117,8 +120,8 @@ class LeaderRole {
   /// Sends `peer` a Prepare, so that it promises again and is synchronized (P10). Returns whether it is a
   /// member.
   bool prepare_again(ServerId peer) {
-    Follower* follower = state_.find(peer);
-    if (follower != nullptr) follower->prepare_due = true;
+    FollowerProgress* follower = state_.find(peer);
+    if (follower != nullptr) follower->due.add(Due::prepare);
     return follower != nullptr;
   }
 
@@ -142,7 +145,7 @@ class LeaderRole {
   }
 
   void handle_accepted(Server& server, ServerId from, const Accepted& accepted) {
-    Follower* follower = state_.find(from);
+    FollowerProgress* follower = state_.find(from);
     if (follower == nullptr) return;
     if (accepted.length > server.log.length())
       return server.record_violation(Invariant::follower_log_is_prefix);
@@ -189,13 +192,13 @@ class LeaderRole {
 
   /// Repeats what the followers have not answered (P8).
   void resend(Server& server) {
-    for (Follower& follower : state_.followers) {
+    for (FollowerProgress& follower : state_.followers) {
       const Retransmission choice = choose_retransmission(follower, state_, server.phase);
-      if (choice == Retransmission::prepare) follower.prepare_due = true;
-      if (choice == Retransmission::accept_sync) follower.sync_due = true;
+      if (choice == Retransmission::prepare) follower.due.add(Due::prepare);
+      if (choice == Retransmission::accept_sync) follower.due.add(Due::accept_sync);
       if (choice == Retransmission::entries) follower.next = follower.accepted + 1;
-      if (choice == Retransmission::probe) follower.probe_due = true;
-      if (follower.promised && follower.sync_answered && server.phase == Phase::accept)
+      if (choice == Retransmission::probe) follower.due.add(Due::probe);
+      if (follower.has_promised() && follower.promise.is_acknowledged && server.phase == Phase::accept)
         follower.accepted_at_last_resend = follower.accepted;
       server.observer.report(RetransmissionChosen{follower, choice});
     }
@@ -209,11 +212,11 @@ class LeaderRole {
 
     batch.is_held_back = false;
     Replicator<T, State> replicator(server, state_, batch, out);
-    for (Follower& follower : state_.followers) replicator.send_what_is_due(follower);
+    for (FollowerProgress& follower : state_.followers) replicator.send_what_is_due(follower);
     batch.must_flush = false;
   }
 
-  [[nodiscard]] const LeaderState& state() const { return state_; }
+  [[nodiscard]] const LeaderProgress& state() const { return state_; }
   [[nodiscard]] const Sequencer<T, State>& sequencer() const { return sequencer_; }
   /// Returns the most up-to-date log among the promises, during the prepare phase.
   [[nodiscard]] std::optional<LogSummary> best_log() const {
@@ -224,9 +227,11 @@ class LeaderRole {
     PAXO_ASSERT(state_.ballot == server.log.promised() && state_.ballot.server == server.config.pid);
     PAXO_ASSERT(server.phase != Phase::recover);
     PAXO_ASSERT(server.phase == Phase::prepare || !best_promise_);
+    for (const FollowerProgress& follower : state_.followers)
+      PAXO_ASSERT(follower.has_promised() || !follower.due.has(Due::accept_sync));
     if (!server.rules.has_every_rule()) return;
     PAXO_ASSERT(state_.base_length <= server.log.length() && state_.chosen <= server.log.length());
-    for (const Follower& follower : state_.followers)
+    for (const FollowerProgress& follower : state_.followers)
       PAXO_ASSERT(follower.accepted <= server.log.length() && follower.next <= server.log.length() + 1);
   }
 
@@ -268,35 +273,32 @@ class LeaderRole {
     server.replace_suffix(kept, promise.suffix, promise.attempts, promise.stop);
   }
 
-  void record_promise(Follower& follower, const Promise<T>& promise) const {
+  void record_promise(FollowerProgress& follower, const Promise<T>& promise) const {
     // A follower that has forgotten accepting this ballot has lost its disk, so its acknowledgements are
     // void.
     if (follower.has_accepted && promise.accepted != state_.ballot) {
       follower.has_accepted = false;
       follower.accepted = follower.durable_decided = 0;
     }
-    follower.promised = true;
-    follower.session = promise.session;
-    follower.accepted_ballot = promise.accepted;
-    follower.length = promise.length;
-    follower.decided_then = follower.decided_known = promise.decided;
-    follower.takes_delta = promise.takes_delta;
-    follower.prepare_due = follower.synced = follower.sync_answered = false;
-    follower.sync_decided_known = follower.stranded = false;
+    follower.state = FollowerState::promised;
+    follower.due.remove(Due::prepare);
+    follower.promise = {
+        .session = promise.session, .log = log_of(promise), .takes_delta = promise.takes_delta};
+    follower.known = {.index = promise.decided};
   }
 
   /// Replies may arrive out of order, so none of them lowers what is known.
-  static void record_acceptance(Follower& follower, const Accepted& accepted) {
+  static void record_acceptance(FollowerProgress& follower, const Accepted& accepted) {
     follower.has_accepted = true;
     follower.accepted = std::max(follower.accepted, accepted.length);
-    follower.decided_known = std::max(follower.decided_known, accepted.decided);
+    follower.known.index = std::max(follower.known.index, accepted.decided);
     follower.durable_decided = std::max(follower.durable_decided, accepted.durable_decided);
-    if (accepted.session == follower.session) follower.sync_answered = true;
-    if (accepted.sync_decided) follower.sync_decided_known = true;
+    if (accepted.session == follower.promise.session) follower.promise.is_acknowledged = true;
+    if (accepted.sync_decided) follower.known.sync_decided = true;
     if (accepted.gap) follower.next = std::min(follower.next, follower.accepted + 1);
   }
 
-  LeaderState state_;
+  LeaderProgress state_;
   /// The best of the followers' promises, until it is compared with the leader's own log.
   std::optional<Promise<T>> best_promise_;
   Sequencer<T, State> sequencer_;

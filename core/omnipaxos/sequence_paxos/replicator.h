@@ -7,8 +7,8 @@
 #include <utility>
 #include <variant>
 
-#include "omnipaxos/leader_state.h"
 #include "omnipaxos/sequence_paxos/compaction.h"
+#include "omnipaxos/sequence_paxos/leader_progress.h"
 #include "omnipaxos/sequence_paxos/server_state.h"
 #include "omnipaxos/shadow_log/forwarding_rules.h"
 
@@ -30,50 +30,50 @@ class Replicator {
   using Server = ServerState<T, State>;
   using Outbox = typename Server::Outbox;
 
-  Replicator(Server& server, const LeaderState& leader, Batch& batch, Outbox& out)
+  Replicator(Server& server, const LeaderProgress& leader, Batch& batch, Outbox& out)
       : server_(server), leader_(leader), batch_(batch), out_(out), first_message_(out.size()) {}
 
-  void send_what_is_due(Follower& follower) {
-    if (follower.prepare_due) send_prepare_if_durable(follower);
+  void send_what_is_due(FollowerProgress& follower) {
+    if (follower.due.has(Due::prepare)) send_prepare_if_durable(follower);
     if (server_.phase != Phase::accept) return;
-    if (follower.sync_due) return send_accept_sync(follower);
-    if (!follower.synced) return;
+    if (follower.due.remove(Due::accept_sync)) return send_accept_sync(follower);
+    if (follower.state != FollowerState::replicating) return;
     if (follower.next <= server_.log.trimmed_to()) return start_new_session(follower);
 
     const bool has_sent_entries = send_new_entries(follower);
-    if (std::exchange(follower.probe_due, false) && !has_sent_entries)
+    if (follower.due.remove(Due::probe) && !has_sent_entries)
       send_probe(follower);
     else
       send_decide_if_due(follower);
   }
 
  private:
-  [[gnu::noinline]] void send_prepare_if_durable(Follower& follower) {
+  [[gnu::noinline]] void send_prepare_if_durable(FollowerProgress& follower) {
     server_.observer.report(
         PromiseWriteChecked{PromiseWriteChecked::Before::prepare, server_.log.is_promise_durable()});
     if (!server_.may_reveal_promise()) return;
-    follower.prepare_due = false;
+    follower.due.remove(Due::prepare);
     send_prepare(follower);
     server_.observer.report(PrepareSent{leader_.ballot, server_.log.summary()});
   }
 
-  void send_prepare(const Follower& follower) {
+  void send_prepare(const FollowerProgress& follower) {
     const LogSummary log = server_.log.summary();
     server_.template send<Prepare>(out_, follower.id, leader_.ballot, log.accepted, log.length, log.decided);
   }
 
   /// The follower's next entry has been compacted. Only an AcceptSync carries a snapshot, and it needs a
   /// Promise.
-  void start_new_session(Follower& follower) {
-    follower.promised = follower.synced = follower.sync_answered = false;
+  void start_new_session(FollowerProgress& follower) {
+    follower.state = FollowerState::unprepared;
+    follower.promise.is_acknowledged = false;
     send_prepare(follower);
     server_.observer.report(PrepareRepeatedForSnapshot{follower, server_.log.trimmed_to()});
   }
 
   /// Makes the log of a follower that has promised equal to the leader's (P4).
-  [[gnu::noinline]] void send_accept_sync(Follower& follower) {
-    follower.sync_due = false;
-    const SyncInputs inputs{.follower = {follower.accepted_ballot, follower.length, follower.decided_then},
+  [[gnu::noinline]] void send_accept_sync(FollowerProgress& follower) {
+    const SyncInputs inputs{.follower = follower.promise.log,
                             .leader_ballot = leader_.ballot,
                             .leader_length = server_.log.length(),
                             .adopted_ballot = leader_.base_ballot,
@@ -85,11 +85,11 @@ class Replicator {
     // A new member may have started from a snapshot of what a higher ballot has decided, and will follow
     // that.
     const bool joined_later_ballot =
-        follower.decided_then > server_.log.length() && server_.config.configuration > 1;
+        follower.promise.log.decided > server_.log.length() && server_.config.configuration > 1;
     if (!joined_later_ballot) server_.record_violation(Invariant::sync_index_within_leader_log);
   }
 
-  void send_log_after(Follower& follower, LogIndex sync_index) {
+  void send_log_after(FollowerProgress& follower, LogIndex sync_index) {
     SnapshotRef<T> snapshot = snapshot_for_sync(server_, follower, sync_index);
     if (snapshot) sync_index = snapshot->index;
     // Only a lost disk strands a follower, because a trim waits until every member has the entries on disk.
@@ -98,7 +98,7 @@ class Replicator {
     server_.observer.report(
         SyncSourceChosen{follower.id, sync_index, trimmed_to, snapshot != nullptr, is_stranded});
     if (is_stranded) {
-      follower.stranded = true;
+      follower.promise.is_stranded = true;
       return server_.template send<Compact>(out_, follower.id, trimmed_to, false);  // It then stops asking.
     }
 
@@ -106,20 +106,20 @@ class Replicator {
     const LogIndex from = sync_index + 1;
     const LogIndex end = server_.log.length() + 1;
     const Decision decision = piggybacked_decision();
-    server_.template send<AcceptSync<T>>(out_, follower.id, leader_.ballot, follower.session, sync_index,
-                                         storage.log.slice(from, end), storage.attempts.slice(from, end),
-                                         decision.index, decision.sync_decided,
-                                         server_.log.stop_sign_in(from, end), std::move(snapshot));
-    follower.synced = true;
+    server_.template send<AcceptSync<T>>(
+        out_, follower.id, leader_.ballot, follower.promise.session, sync_index, storage.log.slice(from, end),
+        storage.attempts.slice(from, end), decision.index, decision.sync_decided,
+        server_.log.stop_sign_in(from, end), std::move(snapshot));
+    follower.state = FollowerState::replicating;
     follower.next = end;
-    follower.decided_sent = piggybacks() ? decision.index : follower.decided_then;
-    follower.sync_decided_sent = decision.sync_decided;
-    server_.observer.report(AcceptSyncSent{leader_.ballot, follower.session, {from, end - from}, decision});
+    follower.sent = piggybacks() ? decision : Decision{.index = follower.promise.log.decided};
+    server_.observer.report(
+        AcceptSyncSent{leader_.ballot, follower.promise.session, {from, end - from}, decision});
     send_decide_if_due(follower);
   }
 
   /// Sends the entries that the follower has not been sent yet, and returns whether there were any (P6).
-  bool send_new_entries(Follower& follower) {
+  bool send_new_entries(FollowerProgress& follower) {
     const LogIndex log_end = server_.log.length() + 1;
     const LogIndex first = follower.next;
     if (first >= log_end) return false;
@@ -133,7 +133,7 @@ class Replicator {
     return follower.next != first;
   }
 
-  void send_accept(Follower& follower, LogIndex from, LogIndex end) {
+  void send_accept(FollowerProgress& follower, LogIndex from, LogIndex end) {
     const Decision decision = piggybacked_decision();
     // Most followers need the same entries, and copying the previous message is cheaper than slicing the log.
     const auto* previous = out_.size() > first_message_ ? std::get_if<Accept<T>>(&out_.back().body) : nullptr;
@@ -148,22 +148,21 @@ class Replicator {
     if (piggybacks())
       record_decision_sent(follower);
     else  // The follower could not apply an earlier Decide to entries that it gets only now.
-      follower.decided_sent = std::min(follower.decided_sent, from - 1);
+      follower.sent.index = std::min(follower.sent.index, from - 1);
     server_.observer.report(AcceptSent{follower.id, leader_.ballot, {from, end - from}, decision});
   }
 
   /// An Accept without entries repeats the decided index, and is answered.
-  void send_probe(Follower& follower) {
+  void send_probe(FollowerProgress& follower) {
     server_.template send<Accept<T>>(out_, follower.id, leader_.ballot, follower.next, Entries<T>{},
                                      ShadowRuns{}, leader_.chosen, leader_.sync_decided, StopSignRef{});
     record_decision_sent(follower);
   }
 
-  [[gnu::always_inline]] void send_decide_if_due(Follower& follower) {
+  [[gnu::always_inline]] void send_decide_if_due(FollowerProgress& follower) {
     // In the paper, a new leader's first Decide waits until a quorum has accepted its log.
-    const bool has_new_index =
-        leader_.chosen > follower.decided_sent && (leader_.sync_decided || piggybacks());
-    const bool announces_sync = leader_.sync_decided != follower.sync_decided_sent &&
+    const bool has_new_index = leader_.chosen > follower.sent.index && (leader_.sync_decided || piggybacks());
+    const bool announces_sync = leader_.sync_decided != follower.sent.sync_decided &&
                                 server_.rules.has(Optimization::sync_announcement);
     if (!has_new_index && !announces_sync) return;
     server_.template send<Decide>(out_, follower.id, leader_.ballot, leader_.chosen, leader_.sync_decided);
@@ -171,9 +170,8 @@ class Replicator {
     server_.observer.report(DecideSent{follower.id, leader_.ballot, {leader_.chosen, leader_.sync_decided}});
   }
 
-  void record_decision_sent(Follower& follower) const {
-    follower.decided_sent = leader_.chosen;
-    follower.sync_decided_sent = leader_.sync_decided;
+  void record_decision_sent(FollowerProgress& follower) const {
+    follower.sent = {leader_.chosen, leader_.sync_decided};
   }
 
   /// The paper sends the decided index only in Decide.
@@ -183,7 +181,7 @@ class Replicator {
   }
 
   Server& server_;
-  const LeaderState& leader_;
+  const LeaderProgress& leader_;
   Batch& batch_;
   Outbox& out_;
   size_t first_message_;  ///< The position in `out_` of this replicator's first message.

@@ -12,12 +12,6 @@
 
 namespace paxoscope::omnipaxos::detail {
 
-/// What a leader tells its followers about decisions, in Decide, Accept or AcceptSync.
-struct Decision {
-  LogIndex index = 0;
-  bool sync_decided = false;  ///< A write quorum has accepted the adopted log.
-};
-
 /// The entries [from, from + count) in a message.
 struct EntryRange {
   LogIndex from = 1;
@@ -86,7 +80,7 @@ struct LogSelected {
   uint32_t members;
 };
 struct LogAdopted {
-  const LeaderState& leader;
+  const LeaderProgress& leader;
   LogSummary previous;
 };
 /// The adopted log lacks some of the leader's own proposals. Only a disabled rule cancels any at this point.
@@ -166,13 +160,13 @@ struct AcceptanceRecorded {
   ServerId from;
   const Accepted& message;
   LogIndex previous_length;
-  const LeaderState& leader;
+  const LeaderProgress& leader;
   LogOnDisk disk;
   LogIndex decided;
   uint32_t quorum;
 };
 struct AcceptancesCounted {
-  const LeaderState& leader;  ///< Before the result takes effect.
+  const LeaderProgress& leader;  ///< Before the result takes effect.
   LogOnDisk disk;
   uint32_t quorum;
   LogIndex decided;
@@ -239,7 +233,7 @@ struct ResendTimedOut {
   ServerRole role;
 };
 struct RetransmissionChosen {
-  const Follower& follower;
+  const FollowerProgress& follower;
   Retransmission choice;
 };
 struct FollowerResent {
@@ -249,7 +243,7 @@ struct FollowerResent {
   uint64_t unsettled;
 };
 struct PrepareRepeatedForSnapshot {
-  const Follower& follower;
+  const FollowerProgress& follower;
   LogIndex trimmed_to;
 };
 

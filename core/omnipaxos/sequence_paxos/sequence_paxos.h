@@ -15,10 +15,10 @@
 #include "omnipaxos/relay/relayer.h"
 #include "omnipaxos/sequence_paxos/follower.h"
 #include "omnipaxos/sequence_paxos/leader.h"
+#include "omnipaxos/sequence_paxos/leader_slot.h"
 #include "omnipaxos/sequence_paxos/state_hash.h"
 #include "omnipaxos/shadow_log/forwarder.h"
 #include "omnipaxos/well_formed.h"
-#include "replica/role_slot.h"
 
 namespace paxoscope::omnipaxos::detail {
 
@@ -80,7 +80,8 @@ class SequencePaxos {
     server_.observer.report(detail::ElectedHandled{inputs, outcome, server_.log.summary()});
     if (outcome == detail::ElectedOutcome::lead) {
       become_follower(Phase::prepare);
-      become_leader(ballot).start_prepare_phase(server_);
+      become_leader(ballot);
+      leader_->start_prepare_phase(server_);
       start_accept_phase_if_quorum();
     } else if (outcome == detail::ElectedOutcome::step_down) {
       become_follower(Phase::recover);
@@ -93,7 +94,8 @@ class SequencePaxos {
   void lead_without_prepare() {
     PAXO_ASSERT(values().promised.server == config().pid);
     server_.observer.report(detail::DesignatedLeaderStarted{values().promised});
-    become_leader(values().promised).start_as_designated(server_);
+    become_leader(values().promised);
+    leader_->start_as_designated(server_);
   }
 
   /// Does the same once the start of the configuration is on disk. Otherwise a restart could use the ballot
@@ -251,7 +253,7 @@ class SequencePaxos {
   /// At a leader, returns the index up to which every member has decided on disk.
   [[nodiscard]] LogIndex decided_everywhere() const {
     LogIndex index = std::min(server_.log.durable_decided(), server_.log.compactable_index());
-    for (const Follower& follower : leader_state().followers)
+    for (const detail::FollowerProgress& follower : leader_progress().followers)
       index = std::min(index, follower.durable_decided);
     return index;
   }
@@ -259,7 +261,7 @@ class SequencePaxos {
   // ---- State
 
   const Config& config() const { return server_.config; }
-  bool leading() const { return leader_.has_value(); }
+  bool leading() const { return bool(leader_); }
   Phase phase() const { return server_.phase; }
   const PaxosValues& values() const { return server_.log.values(); }
   const StorageType& storage() const { return server_.log.storage(); }
@@ -268,7 +270,9 @@ class SequencePaxos {
   Proposer<T>& proposer() { return server_.shadow_log; }
   const Proposer<T>& proposer() const { return server_.shadow_log; }
   /// Returns an empty state unless this server leads.
-  const LeaderState& leader_state() const { return leader_.or_empty().state(); }
+  const detail::LeaderProgress& leader_progress() const { return leader_.progress(); }
+  /// Returns the same in the form that programs may rely on. The reference stays valid and current.
+  const LeaderState& leader_state() const { return leader_.released_state(); }
   const Session& session() const { return follower_.session(); }
   const Route& route() const { return forwarder_.route(); }
   /// Returns whether this server still prepares its own ballot, and meanwhile uses a relay to a lower one.
@@ -333,9 +337,7 @@ class SequencePaxos {
   detail::ServerRole role() const {
     return leader_ ? detail::ServerRole::leader : detail::ServerRole::follower;
   }
-  detail::RoleState role_state() const {
-    return {role(), phase(), leader_ ? leader_->state().ballot : Ballot{}};
-  }
+  detail::RoleState role_state() const { return {role(), phase(), leader_progress().ballot}; }
   bool is_accepting_leader() const { return leader_ && phase() == Phase::accept; }
 
   void become_follower(Phase phase) {
@@ -347,10 +349,10 @@ class SequencePaxos {
     has_work_ = true;
   }
 
-  detail::LeaderRole<T, State>& become_leader(const Ballot& ballot) {
+  void become_leader(const Ballot& ballot) {
     has_work_ = true;
     set_route({});
-    return leader_.emplace(ballot, config().peers);
+    leader_.emplace(ballot, config().peers);
   }
 
   void lead_if_designated() {
@@ -424,14 +426,14 @@ class SequencePaxos {
   }
 
   void handle_accepted(ServerId from, const Accepted& accepted) {
-    const bool is_current = is_accepting_leader() && accepted.ballot == leader_->state().ballot;
+    const bool is_current = is_accepting_leader() && accepted.ballot == leader_progress().ballot;
     server_.observer.report(detail::AcceptedReceived{accepted, role_state(), is_current});
     if (is_current) leader_->handle_accepted(server_, from, accepted);
   }
 
   /// A server that has promised a higher ballot would only reject the Prepare.
   void handle_prepare_request(ServerId from, const PrepareRequest& request) {
-    const bool is_ignored = !leader_ || request.promised > leader_->state().ballot;
+    const bool is_ignored = !leader_ || request.promised > leader_progress().ballot;
     const bool is_answered = !is_ignored && leader_->prepare_again(from);
     server_.observer.report(
         detail::PrepareRequestHandled{from, request.promised, role_state(), is_ignored, is_answered});
@@ -457,7 +459,7 @@ class SequencePaxos {
   /// A proposal for a higher ballot is meant for that ballot's leader.
   void handle_forward(ServerId from, const Forward<T>& forward) {
     if (!detail::is_well_formed(forward.stop)) return;
-    const bool is_ignored = !leader_ || forward.tag > leader_->state().ballot;
+    const bool is_ignored = !leader_ || forward.tag > leader_progress().ballot;
     server_.observer.report(detail::ForwardReceived{forward.tag, forward.proposer, forward.counter,
                                                     forward.entries.size(), role_state(), is_ignored});
     if (!is_ignored) leader_->handle_forward(server_, from, forward);
@@ -523,7 +525,7 @@ class SequencePaxos {
 
   detail::ServerState<T, State> server_;
   detail::FollowerRole<T, State> follower_;
-  paxoscope::detail::RoleSlot<detail::LeaderRole<T, State>> leader_;
+  detail::LeaderSlot<detail::LeaderRole<T, State>> leader_;
   detail::Forwarder<T, State> forwarder_;
   detail::Relayer<T, State> relayer_;
   detail::Rejections rejections_;

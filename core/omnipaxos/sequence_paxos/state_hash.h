@@ -10,6 +10,28 @@
 
 namespace paxoscope::omnipaxos::detail {
 
+inline void hash_leader(Hasher& hasher, const LeaderProgress& leader) {
+  hasher.add(leader.ballot, leader.base_ballot, leader.base_length,
+             leader.chosen << 1 | (leader.sync_decided ? 1U : 0U));
+  for (const FollowerProgress& follower : leader.followers) {
+    const PromiseRecord& promise = follower.promise;
+    hasher.add(follower.id,
+               (static_cast<uint64_t>(promise.session.incarnation) << 32) | promise.session.counter,
+               promise.log.accepted);
+    hasher.add(promise.log.length, promise.log.decided, follower.accepted, follower.next, follower.sent.index,
+               follower.known.index, follower.durable_decided, follower.accepted_at_last_resend);
+    uint64_t flags = 0;
+    for (const bool flag :
+         {follower.has_promised(), follower.due.has(Due::accept_sync),
+          follower.state == FollowerState::replicating, promise.is_acknowledged,
+          follower.due.has(Due::prepare), follower.due.has(Due::probe), follower.has_accepted,
+          promise.takes_delta, follower.sent.sync_decided, follower.known.sync_decided})
+      flags = flags << 1 | (flag ? 1 : 0);
+    hasher.add(flags);
+    if (promise.is_stranded) hasher.add(1);
+  }
+}
+
 /// Links, traces and recordings contain these hashes, so the order of the values is a stored format. That is
 /// why it does not follow the division into parts.
 template <class Paxos>
@@ -43,7 +65,7 @@ void hash_state(Hasher& hasher, const Paxos& paxos) {
   if (duties.is_stranded) hasher.add(1);
   paxos.forwarder_.add_to(hasher);
   paxos.relayer_.add_to(hasher, server.proposers_with_news);
-  paxos.leader_state().add_to(hasher);
+  hash_leader(hasher, paxos.leader_progress());
   if (leader) leader->sequencer().add_streams_to(hasher);
   server.shadow_log.add_to(hasher);
 }
