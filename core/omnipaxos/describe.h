@@ -75,10 +75,10 @@ inline ElectionView describe_election(const BallotLeaderElection& election, cons
 template <class T>
 void describe_proposer(const Service<T>& server, ShadowLogView& shadow,
                        const std::vector<std::string>& names = {}) {
-  const Proposer<T>& proposer = server.proposer();
+  const ShadowLog<T>& proposer = server.proposer();
   const auto* instance = server.instance();
   const Route route = instance != nullptr ? instance->paxos().route() : Route{};
-  proposer.each([&](uint64_t counter, const typename Proposer<T>::Waiting& waiting) {
+  proposer.each([&](uint64_t counter, const OwnShadowEntry<T>& waiting) {
     if (waiting.index != 0 || ++shadow.pending_count > ShadowLogView::kMaxPending) return;
     const Epoch ballot = waiting.tag ? epoch_of(waiting.tag, server.configuration()) : Epoch{};
     shadow.pending.push_back(
@@ -87,7 +87,8 @@ void describe_proposer(const Service<T>& server, ShadowLogView& shadow,
          named_pending_status(names, proposer.pid(), waiting.tag, server.values().promised, route),
          waiting.entry.identity()});
   });
-  shadow.own_mark = instance != nullptr ? instance->paxos().mark() : proposer.mark(server.config().mark_step);
+  shadow.own_mark =
+      instance != nullptr ? instance->paxos().mark() : proposer.settled_below(server.config().mark_step);
   shadow.next_counter = proposer.end_counter();
   shadow.synchronized = instance != nullptr && instance->paxos().phase() == Phase::accept;
   shadow.sync_decided = shadow.synchronized && instance->paxos().sync_decided();

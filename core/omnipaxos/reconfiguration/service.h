@@ -228,7 +228,7 @@ class Service<T, State> {
   LogIndex log_length() const { return storage().log.length(); }
   bool is_leader() const { return instance_ && instance_->is_leader(); }
   /// Returns the shadow log.
-  const Proposer<T>& proposer() const { return instance_ ? instance_->proposer() : idle_->shadow_log; }
+  const ShadowLog<T>& proposer() const { return instance_ ? instance_->proposer() : idle_->shadow_log; }
   uint32_t service_elapsed_ticks() const { return elapsed_; }
   const Config& config() const { return config_; }
   const char* broken_fact() const { return instance_ ? instance_->paxos().broken_fact() : nullptr; }
@@ -257,7 +257,7 @@ class Service<T, State> {
   /// What passes from one instance to the next. The service holds it while none runs.
   struct Idle {
     StorageType storage;
-    Proposer<T> shadow_log;
+    ShadowLog<T> shadow_log;
   };
 
   Service(const Config& config, bool member, StorageType storage, const Options& options)
@@ -273,7 +273,7 @@ class Service<T, State> {
     if (values.configuration != 0) {
       resume_configuration(std::move(storage), is_restart);
     } else {
-      Proposer<T> shadow_log(config.pid, ++values.incarnation, options.resubmit, options.report_settled);
+      ShadowLog<T> shadow_log(config.pid, ++values.incarnation, options.resubmit, options.report_settled);
       shadow_log.set_switches(config.switches);
       shadow_log.trace_lines(config.lines);
       idle_.emplace(Idle{std::move(storage), std::move(shadow_log)});
@@ -627,7 +627,7 @@ class Service<T, State> {
 
   // ---- Helpers
 
-  Proposer<T>& shadow_log() { return instance_ ? instance_->paxos().proposer() : idle_->shadow_log; }
+  ShadowLog<T>& shadow_log() { return instance_ ? instance_->paxos().proposer() : idle_->shadow_log; }
   bool has_snapshot_state() const { return storage().snapshot && storage().snapshot->has_state; }
 
   /// Each message of reconfiguration names its own configuration.

@@ -12,6 +12,7 @@
 #include "base/overloaded.h"
 #include "base/result.h"
 #include "base/text.h"
+#include "omnipaxos/proposer.h"  // Programs expect it from this header.
 #include "omnipaxos/relay/relayer.h"
 #include "omnipaxos/sequence_paxos/follower.h"
 #include "omnipaxos/sequence_paxos/leader.h"
@@ -56,8 +57,8 @@ class SequencePaxos {
       : SequencePaxos(config, storage.state.values().incarnation + 1, storage, resubmit, report_settled) {}
 
   /// Continues in the next configuration, with the log and the unsettled proposals of the previous one.
-  SequencePaxos(const Config& config, StorageType storage, Proposer<T> proposer)
-      : server_(config, std::move(storage), std::move(proposer)),
+  SequencePaxos(const Config& config, StorageType storage, ShadowLog<T> shadow_log)
+      : server_(config, std::move(storage), std::move(shadow_log)),
         follower_(server_.rules, values().incarnation) {
     // With a designated leader, every member starts synchronized (C6).
     if (values().promised && values().accepted == values().promised) server_.phase = Phase::accept;
@@ -66,7 +67,7 @@ class SequencePaxos {
   }
 
   /// Ends this configuration, and returns what the next one continues with.
-  std::pair<StorageType, Proposer<T>> release() {
+  std::pair<StorageType, ShadowLog<T>> release() {
     return {std::move(server_.log.storage()), std::move(server_.shadow_log)};
   }
 
@@ -267,8 +268,8 @@ class SequencePaxos {
   const StorageType& storage() const { return server_.log.storage(); }
   StorageType& storage() { return server_.log.storage(); }
   /// Returns the shadow log.
-  Proposer<T>& proposer() { return server_.shadow_log; }
-  const Proposer<T>& proposer() const { return server_.shadow_log; }
+  ShadowLog<T>& proposer() { return server_.shadow_log; }
+  const ShadowLog<T>& proposer() const { return server_.shadow_log; }
   /// Returns an empty state unless this server leads.
   const detail::LeaderProgress& leader_progress() const { return leader_.progress(); }
   /// Returns the same in the form that programs may rely on. The reference stays valid and current.
@@ -324,7 +325,7 @@ class SequencePaxos {
 
   SequencePaxos(const Config& config, uint32_t incarnation, StorageType& storage, bool resubmit,
                 bool report_settled)
-      : server_(config, std::move(storage), Proposer<T>(config.pid, incarnation, resubmit, report_settled)),
+      : server_(config, std::move(storage), ShadowLog<T>(config.pid, incarnation, resubmit, report_settled)),
         follower_(server_.rules, incarnation) {
     server_.log.start_incarnation();
     if (incarnation == 1) return;

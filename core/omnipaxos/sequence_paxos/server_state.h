@@ -9,8 +9,8 @@
 #include "omnipaxos/config.h"
 #include "omnipaxos/explain/observer.h"
 #include "omnipaxos/messages.h"
-#include "omnipaxos/proposer.h"
 #include "omnipaxos/sequence_paxos/durable_log.h"
+#include "omnipaxos/shadow_log/shadow_log.h"
 
 namespace paxoscope::omnipaxos::detail {
 
@@ -38,7 +38,7 @@ struct ServerState {
   RuleSet rules{config.switches, config.optimizations};
   ObserverFor<T> observer{config};
   DurableLog<T, State> log;
-  Proposer<T> shadow_log;  ///< A ShadowLog, with the member names that releases have offered.
+  ShadowLog<T> shadow_log;
   Phase phase = Phase::recover;
 
   /// The entries up to here are known to be chosen. The decided index follows as soon as they are on disk.
@@ -52,7 +52,7 @@ struct ServerState {
   Outbox outbox = {};                 ///< Replies that wait for the next collect().
   std::optional<Invariant> broken_invariant = {};
 
-  ServerState(const Config& own_config, omnipaxos::StorageFor<T, State> storage, Proposer<T> own_shadow_log)
+  ServerState(const Config& own_config, omnipaxos::StorageFor<T, State> storage, ShadowLog<T> own_shadow_log)
       : config(own_config), log(std::move(storage)), shadow_log(std::move(own_shadow_log)) {
     shadow_log.set_switches(config.switches);
     shadow_log.trace_lines(config.lines);

@@ -15,6 +15,7 @@
 #include "omnipaxos/proposer_table.h"
 #include "omnipaxos/shadow_log/cancellation_rules.h"
 #include "omnipaxos/shadow_log/own_entries.h"
+#include "omnipaxos/shadow_log/released_names.h"
 #include "storage/stop_sign.h"
 
 namespace paxoscope::omnipaxos {
@@ -31,7 +32,7 @@ namespace paxoscope::omnipaxos {
 /// cancelled one is never decided. Resubmitting it under a new counter therefore cannot decide a proposal
 /// twice.
 template <class T>
-class ShadowLog {
+class ShadowLog : public ReleasedShadowLogNames<T> {
  public:
   /// The default step of the low-water mark.
   static constexpr uint64_t kMarkEvery = 64;
@@ -204,6 +205,12 @@ class ShadowLog {
     return rules_.is_disabled(Switch::F8_mark) ? end_counter() : settled_below(step);
   }
 
+  /// Rounds the first unsettled counter down to a multiple of `step`. The default step needs no division.
+  uint64_t settled_below(uint64_t step) const {
+    const uint64_t counter = own_.first_counter();
+    return step == kMarkEvery ? counter / kMarkEvery * kMarkEvery : counter / step * step;
+  }
+
   /// Releases the shadow entries in `stored` that the marks have passed, whenever enough have been decided.
   void clean_up(StoredShadowEntries& stored, LogIndex trimmed_to, LogIndex decided, uint32_t batch) {
     // Without this rule, a leader recognizes a duplicate only by finding its shadow entry.
@@ -296,13 +303,6 @@ class ShadowLog {
       const OwnShadowEntry<T>& own = own_.at(counter);
       hasher.add(own.entry, own.future, own.tag, own.index << 1 | (own.settled ? 1u : 0u));
     }
-  }
-
- protected:
-  /// Rounds the first unsettled counter down to a multiple of `step`. The default step needs no division.
-  uint64_t settled_below(uint64_t step) const {
-    const uint64_t counter = own_.first_counter();
-    return step == kMarkEvery ? counter / kMarkEvery * kMarkEvery : counter / step * step;
   }
 
  private:
