@@ -89,20 +89,9 @@ class ElectionBridge {
       return answer_heartbeat(paxos, from, *request);
     if (const auto* reply = std::get_if<HeartbeatReply>(&body)) return election_.handle_reply(from, *reply);
     if (std::holds_alternative<NotAccepted>(body)) return handle_rejection(paxos, from, body);
-
-    bool is_lower = has_lower_ballot(paxos, body);
-    if (const auto* prepare = std::get_if<Prepare>(&body)) {
-      const PrepareInputs inputs{.ballot = prepare->ballot,
-                                 .promised = paxos.values().promised,
-                                 .is_one_way_link = election_.is_one_way(from)};
-      const PrepareOutcome outcome = check_prepare(inputs, rules_);
-      observer_.report(PrepareReceived{*prepare, inputs});
-      if (outcome == PrepareOutcome::one_way_link) return;
-      is_lower = outcome == PrepareOutcome::lower_ballot;
-    }
-    if (!is_lower || !answers_lower_ballots(paxos)) return paxos.handle(from, body);
-    rejected_.push_back(from);
-    observer_.report(LowerBallotRejected{from});
+    if (const auto* prepare = std::get_if<Prepare>(&body)) return handle_prepare(paxos, from, *prepare);
+    if (has_lower_ballot(paxos, body) && answers_lower_ballots(paxos)) return reject(from);
+    paxos.handle(from, body);
   }
 
   [[nodiscard]] bool has_messages() const {
@@ -167,6 +156,23 @@ class ElectionBridge {
   }
 
   // ---- Rejections (P9)
+
+  /// A Prepare is decided here, because only the election knows whether the Promise could arrive.
+  void handle_prepare(Paxos& paxos, ServerId from, const Prepare& prepare) {
+    const PrepareInputs inputs{.ballot = prepare.ballot,
+                               .promised = paxos.values().promised,
+                               .is_one_way_link = election_.is_one_way(from)};
+    const PrepareOutcome outcome = check_prepare(inputs, rules_);
+    observer_.report(PrepareReceived{prepare, inputs});
+    if (outcome == PrepareOutcome::one_way_link) return;
+    if (outcome == PrepareOutcome::lower_ballot && answers_lower_ballots(paxos)) return reject(from);
+    paxos.act_on_prepare(from, prepare, outcome);
+  }
+
+  void reject(ServerId from) {
+    rejected_.push_back(from);
+    observer_.report(LowerBallotRejected{from});
+  }
 
   [[nodiscard]] bool hears_promised_leader(const Paxos& paxos) const {
     return elects_ && election_.heard_owner_of(paxos.values().promised);

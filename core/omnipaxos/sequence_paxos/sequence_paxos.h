@@ -23,6 +23,9 @@
 
 namespace paxoscope::omnipaxos::detail {
 
+template <class T, PaxosState State>
+class ElectionBridge;
+
 /// What NotAccepted messages have told a server. The election reads it (P9).
 struct Rejections {
   /// If a NotAccepted has made this server step down, the highest ballot in any since. A promise resets it.
@@ -112,7 +115,7 @@ class SequencePaxos {
   /// messages are ignored.
   void handle(ServerId from, const Body<T>& body) {
     has_work_ = true;
-    std::visit(Overloaded{[&](const Prepare& prepare) { handle_prepare(from, prepare); },
+    std::visit(Overloaded{[&](const Prepare& prepare) { handle_bare_prepare(from, prepare); },
                           [&](const Promise<T>& promise) { handle_promise(from, promise); },
                           [&](const AcceptSync<T>& sync) { handle_accept_sync(from, sync); },
                           [&](const Accept<T>& accept) { handle_accept(from, accept); },
@@ -317,6 +320,7 @@ class SequencePaxos {
   void add_to(Hasher& hasher) const { detail::hash_state(hasher, *this); }
 
  private:
+  friend class detail::ElectionBridge<T, State>;  // It calls act_on_prepare().
   template <class Paxos>
   friend void detail::hash_state(Hasher& hasher, const Paxos& paxos);
 
@@ -375,12 +379,17 @@ class SequencePaxos {
     return from == ballot.server && from != config().pid;
   }
 
-  void handle_prepare(ServerId from, const Prepare& prepare) {
-    const detail::PrepareInputs inputs{.ballot = prepare.ballot, .promised = values().promised};
-    if (!is_from_owner(from, prepare.ballot)) return;
-    if (detail::check_prepare(inputs, server_.rules) != detail::PrepareOutcome::promise) return;
+  void act_on_prepare(ServerId from, const Prepare& prepare, detail::PrepareOutcome outcome) {
+    has_work_ = true;
+    if (outcome != detail::PrepareOutcome::promise || !is_from_owner(from, prepare.ballot)) return;
     become_follower(Phase::prepare);
     follower_.handle_prepare(server_, prepare);
+    assert_invariants();
+  }
+  /// Only a program that runs this class without OmniPaxos gets here. See ElectionBridge::handle_prepare().
+  void handle_bare_prepare(ServerId from, const Prepare& prepare) {
+    const detail::PrepareInputs inputs{.ballot = prepare.ballot, .promised = values().promised};
+    act_on_prepare(from, prepare, detail::check_prepare(inputs, server_.rules));
   }
   void handle_accept_sync(ServerId from, const AcceptSync<T>& sync) {
     if (is_from_owner(from, sync.ballot) && detail::is_well_formed(sync))
