@@ -1,10 +1,8 @@
 #include "pbft/agreement.h"
 
-#include <algorithm>
-#include <iterator>
 #include <utility>
 
-#include "pbft/proofs.h"
+#include "pbft/normal_case_rules.h"
 
 namespace paxoscope::pbft {
 namespace {
@@ -14,37 +12,12 @@ PrepareOrCommit own_vote(const Context& context, const PrePrepare& proposal) {
   return signed_by(context.key, PrepareOrCommit{{proposal.view, proposal.index, proposal.request.command}});
 }
 
-bool sends_prepare(const Context& context, View view) {
-  return context.cluster.primary(view) != context.id || !context.on(Switch::Z3_backups);
-}
-
-/// Returns whether a message for this index is worth keeping: it is in the window, or will be after the next
-/// checkpoints.
-bool is_near_window(const Storage& storage, LogIndex index) {
-  return index > storage.low_watermark() && index <= storage.high_watermark() + storage.window;
-}
-
-/// Returns whether the server has left `view`, or has promised not to vote in it (Z7.stop).
-bool has_left(const Context& context, View view) {
-  const Storage& storage = context.storage();
-  const bool is_earlier = view < storage.view;
-  return PAXO_RULE(context.lines, "view.left",
-                   context.on(Switch::Z7_stop) || (is_earlier && view != storage.entered), is_earlier,
-                   "{} < {}", view, storage.view);
-}
-
-const char* ordinal(uint32_t number) {
-  static constexpr const char* kOrdinals[] = {"first",   "second", "third", "fourth", "fifth",   "sixth",
-                                              "seventh", "eighth", "ninth", "tenth",  "eleventh"};
-  return number - 1 < std::size(kOrdinals) ? kOrdinals[number - 1] : "last";
-}
-
 }  // namespace
 
 void Agreement::restore(Context& context) {
   for (const Slot& slot : context.storage().slots) {
     if (slot.accepted.view == 0) continue;
-    if (sends_prepare(context, slot.accepted.view))
+    if (may_send_prepare(context.cluster, context.id, slot.accepted.view))
       add_own_vote(context, Phase::prepare, own_vote<Prepare>(context, slot.accepted));
     if (slot.is_prepared()) add_own_vote(context, Phase::commit, own_vote<Commit>(context, slot.accepted));
   }
@@ -55,57 +28,22 @@ void Agreement::propose(Context& context, const Request& request) {
   for (const Slot& slot : storage.slots)
     if (slot.is_taken() && slot.request() == request.command) return;
   const LogIndex next = storage.next_index();
-  PAXO_LINE(context.lines, "propose.on", "{}", request.command);
-  if (PAXO_IF(context.lines, "propose.full", next > storage.high_watermark(), "{} > {}", next,
-              storage.high_watermark()))
-    return;
+  const bool is_window_full = next > storage.high_watermark();
+  context.observer.report(IndexAssigned{request.command, storage, next, is_window_full});
+  if (is_window_full) return;
+
   const PrePrepare proposal = signed_by(context.key, PrePrepare{storage.view, next, request});
-  PAXO_LINE(context.lines, "propose.send", "{}, {}, {}", proposal.view, proposal.index, request.command);
-  context.note(Rule::Z2, "{s} assigns index {0} in view {1} and sends PrePrepare",
-               {note_index("index", proposal.index), note_count("view", proposal.view)});
   context.edit();  // The PrePrepare must wait for the write that accept() fills.
   context.broadcast(proposal);
   accept(context, proposal);
 }
 
 void Agreement::handle(Context& context, const PrePrepare& proposal) {
-  const Storage& storage = context.storage();
-  const LineTracer& lines = context.lines;
-  const Command& request = proposal.request.command;
-  const ServerId signer = proposal.signature.signer();
-  const ServerId primary = context.cluster.primary(proposal.view);
-  PAXO_LINE(lines, "proposal.on", "{}, {}, {}", proposal.view, proposal.index, request);
-  if (context.is_forged(proposal.signature, digest_of(proposal))) return;
-  if (PAXO_IF(lines, "proposal.primary", signer != primary || signer == context.id, "{} ≠ {}",
-              line_server(signer), line_server(primary)))
-    return;
-  if (has_left(context, proposal.view)) return;
-  if (PAXO_RULE(lines, "proposal.unsigned", context.on(Switch::Z2_request),
-                !is_signed_by_client(proposal.request), ""))
-    return;
-  if (PAXO_IF(lines, "proposal.early", proposal.view > storage.entered, "{} > {}", proposal.view,
-              storage.entered))
-    return hold(context, proposal);
-  const LogIndex settled = std::max(storage.low_watermark(), storage.view_base);
-  if (PAXO_IF(lines, "proposal.low", proposal.index <= settled, "{} ≤ {}", proposal.index, settled,
-              storage.low_watermark()))
-    return;
-  const bool is_log_full = storage.slots.size() >= context.cluster.max_slots();
-  if (PAXO_RULE(lines, "proposal.high", context.on(Switch::Z2_window) || is_log_full,
-                proposal.index > storage.high_watermark(), "{} > {}", proposal.index,
-                storage.high_watermark()))
-    return hold(context, proposal);
-  const Slot* slot = storage.find(proposal.index);
-  const bool has_accepted = slot != nullptr && slot->accepted.view != 0;
-  const Command& accepted = has_accepted ? slot->accepted.request.command : request;
-  if (PAXO_IF(lines, "proposal.repeat", has_accepted && accepted == request, "")) return;
-  if (PAXO_RULE(lines, "proposal.conflict", context.on(Switch::Z2_one), has_accepted, "{}",
-                has_accepted ? LineValue(accepted) : LineValue("none")))
-    return;
-  PAXO_LINE(lines, "proposal.accept", "");
-  context.note(Rule::Z2, "{s} accepts the primary's proposal for index {0} in view {1}",
-               {note_index("index", proposal.index), note_count("view", proposal.view)});
-  accept(context, proposal);
+  const ProposalOutcome outcome = check_proposal(context.cluster, context.id, context.storage(), proposal);
+  context.observer.report(ProposalChecked{proposal, context.storage(), outcome});
+  if (outcome == ProposalOutcome::accept) return accept(context, proposal);
+  if (outcome == ProposalOutcome::hold_for_view || outcome == ProposalOutcome::hold_for_window)
+    hold(context, proposal);
 }
 
 void Agreement::hold(const Context& context, const PrePrepare& proposal) {
@@ -121,9 +59,10 @@ void Agreement::hold(const Context& context, const PrePrepare& proposal) {
 void Agreement::accept(Context& context, const PrePrepare& proposal) {
   PAXO_ASSERT(proposal.view == context.storage().entered &&
               proposal.index > context.storage().low_watermark());
-  PAXO_LINE(context.lines, "accept.store", "{}, {}", proposal.index, proposal.request.command);
+  const bool sends_prepare = may_send_prepare(context.cluster, context.id, proposal.view);
+  context.observer.report(ProposalStored{proposal, sends_prepare});
   context.edit().slot(proposal.index).accepted = proposal;
-  if (PAXO_IF(context.lines, "accept.prepare", sends_prepare(context, proposal.view), "")) {
+  if (sends_prepare) {
     const auto prepare = own_vote<Prepare>(context, proposal);
     context.broadcast(prepare);
     add_own_vote(context, Phase::prepare, prepare);
@@ -139,41 +78,27 @@ void Agreement::handle(Context& context, const Commit& commit) {
   handle_vote(context, {commit, Phase::commit}, digest_of(commit));
 }
 
-void Agreement::handle_vote(Context& context, LoggedVote logged, uint64_t digest) {
+void Agreement::handle_vote(Context& context, const LoggedVote& logged, uint64_t digest) {
   const Storage& storage = context.storage();
-  const LineTracer& lines = context.lines;
-  const Vote& vote = logged.vote;
-  const ServerId signer = vote.signature.signer();
-  const bool is_prepare = logged.phase == Phase::prepare;
-  const Slot* slot = storage.find(vote.index);
-  const PrePrepare* accepted = slot != nullptr && slot->accepted.view != 0 ? &slot->accepted : nullptr;
-  const bool has_room = is_near_window(storage, vote.index) ||
-                        (!context.on(Switch::Z2_window) && vote.index > storage.low_watermark() &&
-                         votes_.index_count() < context.cluster.max_slots());
-  const auto keep_for_display = [&](VoteDefect defect) {
-    logged.defect = defect;
-    if (has_room && vote.view >= storage.entered && context.cluster.has_member(signer) &&
-        !votes_.contains(logged))
-      votes_.add(logged, accepted);
-  };
+  const VoteOutcome outcome = check_vote(context.cluster, storage, votes_, logged, digest);
+  context.observer.report(VoteChecked{logged, digest, storage, votes_, outcome});
+  if (outcome == VoteOutcome::forged) return keep_for_display(context, logged, VoteDefect::forged);
+  if (outcome == VoteOutcome::from_primary)
+    return keep_for_display(context, logged, VoteDefect::from_primary);
+  if (outcome != VoteOutcome::keep) return;
 
-  PAXO_LINE(lines, "vote.on", "{}, {}, {}\n{}", vote.view, vote.index, vote.request, line_server(signer),
-            is_prepare ? "Prepare" : "Commit");
-  if (context.is_forged(vote.signature, digest)) return keep_for_display(VoteDefect::forged);
-  if (has_left(context, vote.view)) return;
-  if (PAXO_IF(lines, "vote.outside", !has_room, "{}", vote.index, storage.low_watermark(),
-              storage.high_watermark()))
-    return;
-  if (PAXO_RULE(lines, "vote.primary", context.on(Switch::Z3_backups),
-                is_prepare && signer == context.cluster.primary(vote.view), ""))
-    return keep_for_display(VoteDefect::from_primary);
-  if (PAXO_RULE(lines, "vote.repeat", context.on(Switch::Z1_distinct), votes_.contains(logged), "")) return;
-  const bool has_proposal = accepted != nullptr && accepted->view == vote.view;
-  PAXO_LINE(lines, "vote.keep", "", has_proposal, has_proposal ? accepted->request.command : vote.request,
-            has_proposal && !logged.is_for(*accepted), has_proposal && slot->is_prepared(),
-            slot != nullptr && slot->is_committed());
+  const PrePrepare* accepted = storage.accepted_at(logged.vote.index);
   votes_.add(logged, accepted);
-  if (has_proposal) advance(context, vote.index);
+  if (accepted != nullptr && accepted->view == logged.vote.view) advance(context, logged.vote.index);
+}
+
+void Agreement::keep_for_display(const Context& context, LoggedVote logged, VoteDefect defect) {
+  const Storage& storage = context.storage();
+  const Vote& vote = logged.vote;
+  logged.defect = defect;
+  if (has_room_for_vote(context.cluster, storage, votes_, vote.index) && vote.view >= storage.entered &&
+      context.cluster.has_member(vote.signature.signer()) && !votes_.contains(logged))
+    votes_.add(logged, storage.accepted_at(vote.index));
 }
 
 void Agreement::add_own_vote(const Context& context, Phase phase, const Vote& vote) {
@@ -188,18 +113,12 @@ void Agreement::advance(Context& context, LogIndex index) {
 }
 
 bool Agreement::try_prepare(Context& context, const PrePrepare& proposal) {
-  const Cluster& cluster = context.cluster;
-  const uint32_t count = count_matching(context, Phase::prepare, proposal);
-  if (falls_short(context.lines, "prepared.short", count, cluster.bounds.quorum - 1, cluster.quorum() - 1,
-                  proposal.request.command))
-    return false;
-  PAXO_LINE(context.lines, "prepared.store", "{}, {}", proposal.index, proposal.request.command, count,
-            ordinal(count));
-  context.note(Rule::Z3, "{s} is prepared at index {0}: it holds the PrePrepare and {1} matching Prepares",
-               {note_index("index", proposal.index), note_count("Prepares", count)});
+  const Tally prepares = count_matching(context.cluster, votes_, Phase::prepare, proposal);
+  context.observer.report(PreparesCounted{proposal, votes_, prepares});
+  if (prepares.is_short()) return false;
+
   context.edit().slot(proposal.index).prepared = {proposal,
                                                   matching_signatures(context, Phase::prepare, proposal)};
-  PAXO_LINE(context.lines, "prepared.send", "");
   const auto commit = own_vote<Commit>(context, proposal);
   context.broadcast(commit);
   // Like any other Commit, its own may count only once the certificate is on disk.
@@ -211,35 +130,19 @@ bool Agreement::try_prepare(Context& context, const PrePrepare& proposal) {
 }
 
 void Agreement::try_commit(Context& context, const PrePrepare& proposal) {
-  const Cluster& cluster = context.cluster;
-  const Command& request = proposal.request.command;
-  const uint32_t count = count_matching(context, Phase::commit, proposal);
-  if (PAXO_STEP(context.lines, "committed.wait", context.on(Switch::Z4_commit), count < cluster.quorum(),
-                "") &&
-      falls_short(context.lines, "committed.short", count, cluster.bounds.quorum, cluster.quorum(), request))
-    return;
-  PAXO_LINE(context.lines, "committed.store", "{}, {}", proposal.index, request, count, ordinal(count));
-  context.note(Rule::Z4, "{s} commits index {0} with {1} matching Commits",
-               {note_index("index", proposal.index), note_count("Commits", count)});
-  context.edit().slot(proposal.index).committed = {proposal.view, proposal.index, request,
-                                                   matching_signatures(context, Phase::commit, proposal)};
-}
+  const Tally commits = count_matching(context.cluster, votes_, Phase::commit, proposal);
+  context.observer.report(CommitsCounted{proposal, votes_, commits});
+  if (!is_committed(context.cluster, commits)) return;
 
-uint32_t Agreement::count_matching(const Context& context, Phase phase, const PrePrepare& proposal) const {
-  const uint32_t matching = votes_.tally(phase, proposal, false);
-  const bool compares = context.on(Switch::Z3_digest);
-  const uint32_t count = compares ? matching : votes_.tally(phase, proposal, true);
-  const uint32_t needed = context.cluster.quorum() - (phase == Phase::prepare ? 1 : 0);
-  (void)PAXO_STEP(context.lines, "count.digest", compares, matching < needed && count >= needed, "{}",
-                  proposal.request.command);
-  return count;
+  context.edit().slot(proposal.index).committed = {proposal.view, proposal.index, proposal.request.command,
+                                                   matching_signatures(context, Phase::commit, proposal)};
 }
 
 Entries<Signature> Agreement::matching_signatures(const Context& context, Phase phase,
                                                   const PrePrepare& proposal) const {
   std::vector<Signature> signatures;
   signatures.reserve(context.cluster.quorum());
-  votes_.tally(phase, proposal, !context.on(Switch::Z3_digest), &signatures);
+  votes_.tally(phase, proposal, !context.has(Switch::Z3_digest), &signatures);
   return shared_list(signatures);
 }
 
@@ -254,7 +157,7 @@ void Agreement::resume(Context& context) {
 
   const auto is_in_window = [&](const PrePrepare& proposal) {
     return proposal.index > storage.low_watermark() &&
-           (proposal.index <= storage.high_watermark() || !context.on(Switch::Z2_window));
+           (proposal.index <= storage.high_watermark() || !context.has(Switch::Z2_window));
   };
   for (const PrePrepare& proposal : storage.new_view.proposals) {
     const Slot* slot = storage.find(proposal.index);
@@ -273,7 +176,8 @@ void Agreement::repeat_votes(Context& context, const Slot& slot, ServerId peer) 
   // The NewView carries the proposals up to the view's base.
   if (context.cluster.primary(proposal.view) == context.id && slot.index > context.storage().view_base)
     context.send(peer, proposal);
-  if (sends_prepare(context, proposal.view)) context.send(peer, own_vote<Prepare>(context, proposal));
+  if (may_send_prepare(context.cluster, context.id, proposal.view))
+    context.send(peer, own_vote<Prepare>(context, proposal));
   if (slot.is_prepared()) context.send(peer, own_vote<Commit>(context, proposal));
 }
 

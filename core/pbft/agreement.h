@@ -1,4 +1,5 @@
-// The three phases in which servers agree on the request at an index (Z2 to Z4).
+// The three phases in which servers agree on the request at an index (Z2 to Z4). Their decisions are
+// in normal_case_rules.h.
 #pragma once
 
 #include <vector>
@@ -32,13 +33,14 @@ class Agreement {
  private:
   void hold(const Context& context, const PrePrepare& proposal);
   void accept(Context& context, const PrePrepare& proposal);
-  void handle_vote(Context& context, LoggedVote vote, uint64_t digest);
+  void handle_vote(Context& context, const LoggedVote& vote, uint64_t digest);
+  /// Keeps a vote that can never count, so that the user can see it.
+  void keep_for_display(const Context& context, LoggedVote vote, VoteDefect defect);
   void add_own_vote(const Context& context, Phase phase, const Vote& vote);
   /// Moves an index on to prepared and to committed, as far as its votes allow.
   void advance(Context& context, LogIndex index);
   bool try_prepare(Context& context, const PrePrepare& proposal);
   void try_commit(Context& context, const PrePrepare& proposal);
-  uint32_t count_matching(const Context& context, Phase phase, const PrePrepare& proposal) const;
   Entries<Signature> matching_signatures(const Context& context, Phase phase,
                                          const PrePrepare& proposal) const;
 

@@ -39,7 +39,7 @@ CertificateView vote_certificate(const Server& server, Phase phase, LogIndex ind
     if (logged.phase != phase || logged.vote.view != view) continue;
     const ServerId signer = logged.vote.signature.signer();
     const bool matches =
-        slot != nullptr && (logged.vote.request == slot->request() || !cluster.on(Switch::Z3_digest));
+        slot != nullptr && (logged.vote.request == slot->request() || !cluster.has(Switch::Z3_digest));
     VoteStatus status =
         matches && !counts_signer(certificate, signer) ? VoteStatus::counted : VoteStatus::other_request;
     if (logged.defect == VoteDefect::forged) status = VoteStatus::bad_signature;

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "pbft/checkpoint_rules.h"
+
 namespace paxoscope::pbft {
 
 Checkpoint Checkpoints::take(const Context& context, LogIndex index, const KeyValues& state) {
@@ -14,32 +16,27 @@ Checkpoint Checkpoints::take(const Context& context, LogIndex index, const KeyVa
 
 void Checkpoints::handle(Context& context, const Checkpoint& message) {
   const Storage& storage = context.storage();
-  PAXO_LINE(context.lines, "checkpoint.on", "{}", message.index, line_server(message.signature.signer()));
-  if (context.is_forged(message.signature, digest_of(message))) return;
-  const bool is_expected = message.index > storage.low_watermark() &&
-                           message.index <= storage.executed + 2 * uint64_t{storage.window} &&
-                           message.index % context.cluster.checkpoint_interval == 0 &&
-                           message.signature.signer() != context.id;
-  if (PAXO_IF(context.lines, "checkpoint.outside", !is_expected, "{}", message.index,
-              storage.low_watermark()))
-    return;
+  const bool is_kept = keeps_checkpoint(context.cluster, context.id, storage, message);
   const Unstable* own = find(message.index);
-  PAXO_LINE(context.lines, "checkpoint.keep", "", own != nullptr && own->digest != message.digest);
+  context.observer.report(
+      CheckpointChecked{message, storage.low_watermark(), is_kept, own != nullptr ? &own->digest : nullptr});
+  if (!is_kept) return;
+
   add_vote(message);
   try_stabilize(context, message.index);
 }
 
 void Checkpoints::try_stabilize(Context& context, LogIndex index) {
   const Unstable* own = find(index);
-  if (PAXO_IF(context.lines, "checkpoint.behind", own == nullptr, "{} < {}", context.storage().executed,
-              index))
-    return;
   std::vector<Signature> signatures;
   for (const Checkpoint& vote : votes_)
-    if (vote.index == index && vote.digest == own->digest) insert_by_signer(signatures, vote.signature);
-  if (falls_short(context.lines, "checkpoint.short", static_cast<uint32_t>(signatures.size()),
-                  context.cluster.bounds.quorum, context.cluster.quorum(), index))
-    return;
+    if (own != nullptr && vote.index == index && vote.digest == own->digest)
+      insert_by_signer(signatures, vote.signature);
+  // A quorum's signatures can replace the log in a ViewChange, because every server can verify them (Z6).
+  const Tally matching{static_cast<uint32_t>(signatures.size()), context.cluster.quorum()};
+  context.observer.report(CheckpointsCounted{index, context.storage().executed, own != nullptr, matching});
+  if (own == nullptr || matching.is_short()) return;
+
   stabilize(context, {index, own->digest, shared_list(signatures)}, own->state);
 }
 
@@ -56,10 +53,7 @@ void Checkpoints::stabilize(Context& context, const CheckpointProof& proof,
                             std::shared_ptr<const KeyValues> state) {
   Storage& storage = context.edit();
   PAXO_ASSERT(proof.index > storage.low_watermark() && proof.index <= storage.executed && state != nullptr);
-  PAXO_LINE(context.lines, "stable.move", "{} → {}", storage.low_watermark(), proof.index,
-            proof.index + storage.window, proof.signatures.size());
-  context.note(Rule::Z6, "{s}'s checkpoint at index {0} is stable, so it drops its log up to there",
-               {note_index("index", proof.index)});
+  context.observer.report(CheckpointStabilized{proof, storage});
   storage.checkpoint = proof;
   storage.snapshot = std::move(state);
   const auto is_covered = [&](const auto& item) { return item.index <= storage.low_watermark(); };

@@ -4,13 +4,15 @@
 #include <string>
 #include <utility>
 
-#include "pbft/context.h"
+#include "pbft/proofs.h"
 #include "view/byzantine_view.h"
 
 namespace paxoscope::pbft {
 
 Client::Client(const Start& start)
-    : cluster_(Cluster::of(start)), key_(*start.signer), explains_(start.explain), lines_(start.lines) {}
+    : cluster_(Cluster::of(start)), key_(*start.signer), observer_(cluster_, key_.identity(), start.explain) {
+  observer_.trace_lines(start.lines);
+}
 
 void Client::request(const Command& command, ServerId first) {
   PAXO_ASSERT(client_address(command.client) == key_.identity());
@@ -18,7 +20,7 @@ void Client::request(const Command& command, ServerId first) {
   request.command.open = 0;  // Servers save only the reply to a client's latest request.
   request_ = signed_by(key_, request);
   first_ = cluster_.has_member(first) ? first : cluster_.primary(view_);
-  PAXO_LINE(lines_, "client.send", "{}\n{}", command, line_server(first_), cluster_.bounds.replies);
+  observer_.report(RequestSent{command, first_});
   unsent_ = server_bit(first_);
   replies_.clear();
   result_.reset();
@@ -27,31 +29,23 @@ void Client::request(const Command& command, ServerId first) {
 
 void Client::time_out() {
   if (!is_open()) return;
-  PAXO_LINE(lines_, "client.timeout", "", request_.command, line_server(first_));
-  const bool broadcasts = PAXO_STEP(lines_, "client.broadcast", cluster_.on(Switch::Z5_broadcast), true, "");
-  unsent_ = broadcasts ? cluster_.members : server_bit(first_);
+  observer_.report(RequestTimedOut{request_.command, first_});
+  // The primary may be ignoring the request. Backups that know of it start their timers (Z5).
+  unsent_ = cluster_.has(Switch::Z5_broadcast) ? cluster_.members : server_bit(first_);
 }
 
 void Client::deliver(const Envelope& message) {
   const auto* reply = std::get_if<Reply>(&message.letter.as<Message>().body);
   if (reply == nullptr) return;
-  const ServerId signer = reply->signature.signer();
-  const bool is_member = cluster_.has_member(signer);
-  const std::string result = PAXO_TRACING(lines_) ? std::string(reply->result.view()) : std::string();
-  PAXO_LINE(lines_, "reply.on", "{}, {}", result.empty() ? "ok" : result.c_str(), line_server(signer),
-            reply->request);
-  if (PAXO_RULE(lines_, "reply.forged", cluster_.on(Switch::Z1_signature) || !is_member,
-                !is_member || !reply->signature.verifies(digest_of(*reply)), ""))
-    return;
+  observer_.report(ReplyReceived{*reply});
+  if (!is_members_signature(cluster_, reply->signature, digest_of(*reply))) return;
+
   const bool is_for_request = reply->request == request_.command;
   if (is_for_request) keep(*reply);
-  if (PAXO_IF(lines_, "reply.stale", !is_for_request || !is_open(), "")) return;
-  const uint32_t matching = count_reporting(reply->result);
-  if (falls_short(lines_, "reply.few", matching, cluster_.bounds.replies, replies_needed(),
-                  replies_.size() > matching))
-    return;
-  PAXO_LINE(lines_, "reply.accept", "", matching);
-  accept(reply->result);
+  const bool is_stale = !is_for_request || !is_open();
+  const Tally matching{is_stale ? 0 : count_reporting(reply->result), replies_needed()};
+  observer_.report(RepliesCounted{is_stale, matching, replies_.size()});
+  if (!is_stale && !matching.is_short()) accept(reply->result);
 }
 
 void Client::keep(const Reply& reply) {
@@ -85,11 +79,8 @@ void Client::take(ClientOutput& out) {
   letters_.hand_out(out.messages);
   if (!std::exchange(has_unreported_result_, false) || !result_) return;
   out.result = result_;
-  if (!explains_) return;
-  Notes notes;
-  notes.add(static_cast<uint8_t>(Rule::Z5), key_.identity(), "{s} accepts the result; matching replies: {0}",
-            {note_count("matching replies", count_reporting(*result_))});
-  out.notes.push_back(notes.take().front());
+  observer_.report(ResultReturned{count_reporting(*result_)});
+  for (const Note& note : observer_.notes().take()) out.notes.push_back(note);
 }
 
 void Client::describe(ClientProgress& view) const {

@@ -6,8 +6,10 @@
 #include <vector>
 
 #include "pbft/cluster.h"
+#include "pbft/explain/explainer.h"
 #include "pbft/messages.h"
 #include "replica/byzantine_support.h"
+#include "replica/observer.h"
 
 namespace paxoscope::pbft {
 
@@ -21,21 +23,21 @@ class Client final : public ProtocolClient {
   void time_out() override;
   void deliver(const Envelope& message) override;
   void take(ClientOutput& out) override;
-  void trace_lines(LineTracer lines) override { lines_ = lines; }
+  void trace_lines(LineTracer lines) override { observer_.trace_lines(lines); }
   void describe(ClientProgress& view) const override;
   void add_to(Hasher& hasher) const override;
 
  private:
   bool is_open() const { return !is_null(request_.command) && !result_; }
-  uint32_t replies_needed() const { return cluster_.on(Switch::Z5_one) ? cluster_.bounds.replies : 1; }
+  /// Among f + 1 servers that report the same result, at least one is correct (PBFT §4.1).
+  uint32_t replies_needed() const { return cluster_.has(Switch::Z5_one) ? cluster_.bounds.replies : 1; }
   uint32_t count_reporting(const ShortText& result) const;
   void keep(const Reply& reply);
   void accept(const ShortText& result);
 
   Cluster cluster_;
   Signer key_;
-  bool explains_;
-  LineTracer lines_;
+  detail::Observer<Cluster, LineTracer> observer_;
 
   View view_ = 1;  ///< Its guess of the current view, which only decides where a request goes first.
   Request request_;

@@ -30,6 +30,14 @@ inline FaultBounds fault_bounds(ServerSet members, const ByzantineOptions& optio
   return {tolerated, (size + tolerated + 2) / 2, options.replies != 0 ? options.replies : tolerated + 1};
 }
 
+/// How many servers have said the same thing, and how many must.
+struct Tally {
+  uint32_t count = 0;
+  uint32_t needed = 0;
+
+  bool is_short() const { return count < needed; }
+};
+
 struct Cluster {
   /// How far a log may extend beyond the window while Z2.window is disabled. It bounds a server's memory.
   static constexpr uint32_t kMaxOverhang = 256;
@@ -47,14 +55,16 @@ struct Cluster {
             start.switches};
   }
 
-  bool on(Switch which) const { return switches.on(static_cast<uint8_t>(which)); }
+  /// Returns whether a rule is enabled. The simulator can disable one, to show the violation that it
+  /// prevents.
+  bool has(Switch which) const { return switches.on(static_cast<uint8_t>(which)); }
   bool has_member(ServerId id) const { return id <= kMaxServerId && contains(members, id); }
   ServerId primary(View view) const { return primary_of(members, view); }
   /// Returns the quorum size in force, which depends on Z1.size.
-  uint32_t quorum() const { return on(Switch::Z1_size) ? bounds.quorum : std::max(bounds.quorum - 1, 1U); }
+  uint32_t quorum() const { return has(Switch::Z1_size) ? bounds.quorum : std::max(bounds.quorum - 1, 1U); }
   /// Returns how many ViewChanges a new view needs, which depends on Z8.quorum.
   uint32_t view_change_quorum() const {
-    return on(Switch::Z8_quorum) ? quorum() : std::min(quorum(), bounds.tolerated + 1);
+    return has(Switch::Z8_quorum) ? quorum() : std::min(quorum(), bounds.tolerated + 1);
   }
   /// Returns the most indexes that a log or a NewView may hold.
   uint64_t max_slots() const { return uint64_t{window} + kMaxOverhang; }

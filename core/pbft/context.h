@@ -1,13 +1,13 @@
-// What the parts of a PBFT server share: its identity and key, its disk, and its outgoing messages.
+// What the parts of a PBFT server share: its identity and key, its disk, its messages and its observer.
 #pragma once
 
 #include <cstdint>
-#include <initializer_list>
 #include <vector>
 
 #include "pbft/cluster.h"
+#include "pbft/explain/explainer.h"
 #include "pbft/storage.h"
-#include "replica/line_tracer.h"
+#include "replica/observer.h"
 #include "storage/outbox.h"
 
 namespace paxoscope::pbft {
@@ -21,17 +21,14 @@ class Context {
   const Cluster cluster;
   const Signer key;
   const ServerId id;
-  LineTracer lines;
+  detail::Observer<Cluster, LineTracer> observer;
 
-  bool on(Switch which) const { return cluster.on(which); }
+  bool has(Switch which) const { return cluster.has(which); }
   ServerSet peers() const { return cluster.members & ~server_bit(id); }
   /// Returns whether it is the primary of the view that it is in, and has not asked for another.
   bool leads() const { return !storage_.is_changing_view() && cluster.primary(storage_.view) == id; }
   /// Returns whether it votes in the view that it last entered (Z7.stop).
-  bool may_vote() const { return !storage_.is_changing_view() || !on(Switch::Z7_stop); }
-
-  /// Returns whether a message must be rejected because of its signature (Z1.signature).
-  bool is_forged(const Signature& signature, uint64_t digest) const;
+  bool may_vote() const { return !storage_.is_changing_view() || !has(Switch::Z7_stop); }
 
   const Storage& storage() const { return storage_; }
   /// Returns the storage for a change, which becomes part of the next write.
@@ -52,8 +49,6 @@ class Context {
   /// Starts a write if anything has changed, and adds the messages that may leave now.
   void take_outgoing(std::vector<Message>& out);
 
-  void note(Rule rule, const char* sentence, std::initializer_list<NoteValue> values);
-  std::vector<Note> take_notes() { return notes_.take(); }
   /// Adds everything but the storage.
   void add_to(Hasher& hasher) const;
 
@@ -62,18 +57,10 @@ class Context {
 
   Storage storage_;
   bool synchronous_;
-  bool explains_;
   bool dirty_ = false;
   uint64_t written_ = 0;
   uint64_t durable_ = 0;
   Outbox<Message, kMaxWaitingMessages> outbox_;
-  Notes notes_;
 };
-
-/// Returns whether `count` is below `in_force`, and reports that as the condition `line`. `needed` is what
-/// the rule demands, and `in_force` is lower if its switch is disabled. `subject` is for the step's
-/// sentences.
-bool falls_short(const LineTracer& lines, const char* line, uint32_t count, uint32_t needed,
-                 uint32_t in_force, const LineValue& subject);
 
 }  // namespace paxoscope::pbft

@@ -21,15 +21,16 @@ bool Executor::execute_committed(Context& context, Checkpoints& checkpoints) {
   while (const Slot* slot = context.storage().next_to_execute()) {
     const LogIndex index = slot->index;
     const Command& request = slot->request();
-    PAXO_LINE(context.lines, "execute.next", "\n{}", index, request);
     context.edit().executed = index;
     const Effect effect = apply_command(state_.own(), index, request);
-    if (PAXO_IF(context.lines, "execute.new", effect.fresh && !is_null(request), "{}", request)) {
+    const bool is_new = effect.fresh && !is_null(request);
+    const bool takes_checkpoint = index % context.cluster.checkpoint_interval == 0;
+    context.observer.report(RequestExecuted{index, request, is_new, takes_checkpoint});
+    if (is_new) {
       has_new_request = true;
       repeat_reply(context, request);
     }
-    if (PAXO_IF(context.lines, "execute.checkpoint", index % context.cluster.checkpoint_interval == 0, "{}",
-                index)) {
+    if (takes_checkpoint) {
       context.broadcast(checkpoints.take(context, index, *state_));
       if (context.cluster.quorum() > 1) checkpoints.try_stabilize(context, index);
     }

@@ -180,7 +180,7 @@ class Liar {
     first.signature = sign_as(first.signature.signer(), digest_of(first));
     const Entries<ViewChange> altered = shared_list(view_changes);
     const Cluster cluster{.members = means_.members, .bounds = means_.bounds, .window = UINT16_MAX};
-    message = plan_view(cluster, message.view, altered, {}).to_message(means_.key, message.view, altered);
+    message = plan_view(cluster, message.view, altered).to_message(means_.key, message.view, altered);
   }
 
   void alter(Transfer& message) const {

@@ -4,13 +4,13 @@
 #include <utility>
 
 #include "pbft/agreement.h"
+#include "pbft/proofs.h"
 
 namespace paxoscope::pbft {
 
 void Retransmitter::send_status(Context& context, const ViewChanger& views, bool urgent) {
   const Storage& storage = context.storage();
-  PAXO_LINE(context.lines, "resend.status", "\n{}, {}, {}", storage.view, storage.low_watermark(),
-            storage.executed);
+  context.observer.report(StatusSent{storage});
   for (const ServerId peer : servers_in(context.peers())) {
     const ViewChange* heard = views.newest_from(peer);
     const Status status{storage.view, storage.entered,         heard != nullptr ? heard->view : 0,
@@ -23,8 +23,9 @@ void Retransmitter::handle(Context& context, const Status& status, const ViewCha
                            const Checkpoints& checkpoints) {
   const Storage& storage = context.storage();
   const ServerId peer = status.signature.signer();
-  PAXO_LINE(context.lines, "status.on", "{}, {}, {}", status.view, status.low_watermark, status.executed);
-  if (context.is_forged(status.signature, digest_of(status)) || peer == context.id) return;
+  context.observer.report(StatusReceived{status});
+  if (!is_members_signature(context.cluster, status.signature, digest_of(status)) || peer == context.id)
+    return;
   const Progress now{storage.view, storage.entered, storage.low_watermark(), storage.executed,
                      storage.slots.empty() ? storage.executed : storage.slots.back().index};
   at_previous_status_.resize(count_of(context.cluster.members));
@@ -41,31 +42,29 @@ void Retransmitter::repeat_view_change(Context& context, const Status& status, c
   const ServerId peer = status.signature.signer();
   const bool lacks_new_view =
       storage.new_view.view != 0 && status.entered < due.entered && status.view <= storage.entered;
-  if (PAXO_IF(context.lines, "status.new-view", lacks_new_view, "{} < {}", status.entered, storage.entered))
-    context.send(peer, storage.new_view);
   const ViewChange* own = views.newest_from(context.id);
   const bool lacks_view_change =
       own != nullptr && std::max(status.entered, status.heard) < due.view && status.view <= own->view;
-  if (PAXO_IF(context.lines, "status.view-change", lacks_view_change, "", storage.view))
-    context.send(peer, *own);
+  context.observer.report(PeerViewChecked{status, storage, lacks_new_view, lacks_view_change});
+  if (lacks_new_view) context.send(peer, storage.new_view);
+  if (lacks_view_change) context.send(peer, *own);
 }
 
 LogIndex Retransmitter::send_transfer(Context& context, const Status& status, const Progress& due) {
   const Storage& storage = context.storage();
-  Transfer transfer;
-  LogIndex reached = status.executed;
   const bool is_lagging = status.executed < due.executed;
-  const bool lacks_state = is_lagging && status.executed < storage.low_watermark();
-  if (PAXO_IF(context.lines, "status.checkpoint", lacks_state || status.low_watermark < due.low_watermark,
-              "{} < {}", status.low_watermark, storage.low_watermark(),
-              status.executed < storage.low_watermark())) {
+  const bool lacks_state = status.executed < storage.low_watermark();
+  const bool lacks_checkpoint = (is_lagging && lacks_state) || status.low_watermark < due.low_watermark;
+  LogIndex reached = lacks_checkpoint && lacks_state ? storage.low_watermark() : status.executed;
+  const bool lacks_commits = is_lagging && reached < storage.executed;
+  context.observer.report(PeerLogChecked{status, storage, lacks_checkpoint, lacks_commits, reached});
+
+  Transfer transfer;
+  if (lacks_checkpoint) {
     transfer.checkpoint = storage.checkpoint;
-    if (status.executed < storage.low_watermark()) transfer.state = storage.snapshot;
-    reached = std::max(reached, storage.low_watermark());
+    if (lacks_state) transfer.state = storage.snapshot;
   }
-  if (is_lagging && reached < storage.executed &&
-      PAXO_STEP(context.lines, "status.forward", context.on(Switch::Z10_forward), true, "{} to {}",
-                reached + 1, storage.executed)) {
+  if (lacks_commits && context.has(Switch::Z10_forward)) {
     std::vector<CommitCertificate> commits;
     for (const Slot& slot : storage.slots)
       if (slot.index > reached && slot.index <= storage.executed) commits.push_back(slot.committed);
@@ -85,13 +84,13 @@ void Retransmitter::repeat_votes(Context& context, const Status& status, const P
     if (vote.signature.signer() != context.id || vote.index <= status.low_watermark ||
         vote.index > due.executed)
       continue;
-    PAXO_LINE(context.lines, "status.digest", "{}", vote.index);
+    context.observer.report(CheckpointRepeated{vote.index});
     context.send(peer, vote);
   }
   if (!context.may_vote() || status.view > storage.entered || due.entered != storage.entered) return;
   for (const Slot& slot : storage.slots) {
     if (slot.index <= after || slot.index > due.last_index || slot.accepted.view == 0) continue;
-    PAXO_LINE(context.lines, "status.votes", "{}", slot.index);
+    context.observer.report(VotesRepeated{slot.index});
     Agreement::repeat_votes(context, slot, peer);
   }
 }

@@ -6,9 +6,9 @@
 
 #include "base/address.h"
 #include "base/overloaded.h"
-#include "pbft/proofs.h"
+#include "pbft/normal_case_rules.h"
 #include "pbft/state_transfer.h"
-#include "pbft/view_plan.h"
+#include "pbft/view_change_rules.h"
 
 namespace paxoscope::pbft {
 
@@ -29,17 +29,11 @@ Server::Server(const Start& start, Storage storage)
 }
 
 void Server::restart() {
-  PAXO_LINE(context_.lines, "restart.on", "", storage().view, storage().executed,
-            storage().is_changing_view());
-  const auto has_voted = [](const Slot& slot) {
-    return slot.accepted.view != 0 || slot.prepared.proposal.view != 0;
-  };
-  if (!PAXO_STEP(context_.lines, "restart.votes", context_.on(Switch::Z3_durable),
-                 std::any_of(storage().slots.begin(), storage().slots.end(), has_voted), "")) {
+  context_.observer.report(Restarted{storage()});
+  if (!context_.has(Switch::Z3_durable)) {
     for (Slot& slot : context_.edit().slots) slot = {.index = slot.index, .committed = slot.committed};
     context_.edit().drop_empty_slots();
   }
-  PAXO_LINE(context_.lines, "restart.replay", "{} to {}", storage().low_watermark(), storage().executed);
   executor_.restore(context_, checkpoints_);
   agreement_.restore(context_);
   views_.restore(context_);
@@ -73,21 +67,17 @@ void Server::handle(const Message& message) {
 
 /// `is_from_client` is unauthenticated. It only keeps servers from relaying a request in circles.
 void Server::handle_request(const Request& request, bool is_from_client) {
-  const LineTracer& lines = context_.lines;
-  PAXO_LINE(lines, "request.on", "{}", request.command);
-  if (PAXO_RULE(lines, "request.unsigned", context_.on(Switch::Z2_request) || is_null(request.command),
-                !is_signed_by_client(request), ""))
-    return;
-  if (PAXO_IF(lines, "request.executed", executor_.has_executed(request.command), "")) {
-    if (is_from_client) executor_.repeat_reply(context_, request.command);
-    return;
-  }
-  PAXO_LINE(lines, "request.queue", "", storage().is_changing_view(), context_.leads());
+  const RequestOutcome outcome =
+      check_request(context_.cluster, request, executor_.has_executed(request.command));
+  const bool leads = context_.leads();
+  const bool relays = is_from_client && !storage().is_changing_view() && !leads;
+  context_.observer.report(RequestChecked{request, storage(), outcome, leads, relays});
+  if (outcome == RequestOutcome::executed && is_from_client)
+    executor_.repeat_reply(context_, request.command);
+  if (outcome != RequestOutcome::queue) return;
+
   pending_.add(request);
-  const ServerId primary = context_.cluster.primary(storage().view);
-  if (PAXO_IF(lines, "request.relay", is_from_client && !storage().is_changing_view() && !context_.leads(),
-              "", line_server(primary)))
-    context_.send_at_once(primary, request);
+  if (relays) context_.send_at_once(context_.cluster.primary(storage().view), request);
 }
 
 void Server::tick(uint32_t ticks) {
@@ -103,15 +93,14 @@ void Server::tick(uint32_t ticks) {
 }
 
 void Server::fire_view_timer() {
-  if (!PAXO_IF(context_.lines, "timeout.waiting", storage().is_changing_view() && !view_timer_.is_running(),
-               "", views_.count_asking(storage().view), context_.cluster.quorum()))
-    time_out();
+  const bool is_waiting_for_quorum = storage().is_changing_view() && !view_timer_.is_running();
+  context_.observer.report(ViewTimerFired{is_waiting_for_quorum, views_.count_asking(storage().view)});
+  if (!is_waiting_for_quorum) time_out();
 }
 
 void Server::time_out() {
   const Position before = position();
-  PAXO_LINE(context_.lines, "timeout.ask", "{}", before.view + 1, storage().is_changing_view(),
-            pending_.empty() ? LineValue("") : LineValue(pending_.requests().front().command));
+  context_.observer.report(ViewTimedOut{storage(), pending_});
   views_.ask_for(context_, before.view + 1);
   react(before);
 }
@@ -128,9 +117,11 @@ Server::Position Server::position() const {
 void Server::react(const Position& before) {
   const Storage& storage = context_.storage();
   const bool has_entered = storage.entered != before.entered;
-  if (storage.view != before.view &&
-      PAXO_STEP(context_.lines, "timer.double", context_.on(Switch::Z9_double), true, ""))
-    backoff_.double_timeout();
+  if (storage.view != before.view) {
+    // The network's delay is unknown, so the timeout grows until a view lasts long enough to execute (Z9).
+    context_.observer.report(TimeoutDoubled{});
+    if (context_.has(Switch::Z9_double)) backoff_.double_timeout();
+  }
   if (has_entered || storage.view != before.view) view_timer_.stop();
   if (has_entered) checkpoints_.adopt(context_, newest_checkpoint(storage.new_view.view_changes));
 
@@ -178,31 +169,30 @@ void Server::relay_pending_requests() {
       return proposal.request.command == request.command;
     };
     if (std::any_of(listed.begin(), listed.end(), is_same)) continue;
-    PAXO_LINE(context_.lines, "enter.relay", "{}", request.command);
+    context_.observer.report(RequestRelayed{request.command});
     context_.send_at_once(context_.cluster.primary(storage().view), request);
   }
 }
 
 void Server::update_view_timer(bool has_executed) {
-  const LineTracer& lines = context_.lines;
   if (storage().is_changing_view()) {
     if (view_timer_.is_running()) return;
     const uint32_t asking = views_.count_asking(storage().view);
-    const uint32_t quorum = context_.cluster.quorum();
-    if (!PAXO_RULE(lines, "timer.wait", context_.on(Switch::Z9_wait), asking < quorum, "{} < {}", asking,
-                   quorum))
-      view_timer_.start(backoff_.ticks());
+    context_.observer.report(ViewChangeTimerChecked{asking});
+    if (!delays_view_change_timer(context_.cluster, asking)) view_timer_.start(backoff_.ticks());
     return;
   }
   if (context_.leads() || pending_.empty()) {
     timed_request_ = 0;
     return view_timer_.stop();
   }
-  if (view_timer_.is_running() && timed_request_ == pending_.oldest() &&
-      (!has_executed || PAXO_STEP(lines, "timer.keep", context_.on(Switch::Z9_oldest), true, "{}",
-                                  pending_.requests().front().command)))
-    return;
-  PAXO_LINE(lines, "timer.start", "{}", pending_.requests().front().command);
+  const bool is_timing_oldest = view_timer_.is_running() && timed_request_ == pending_.oldest();
+  if (is_timing_oldest && !has_executed) return;
+  const bool restarts = restarts_request_timer(context_.cluster, is_timing_oldest);
+  context_.observer.report(
+      RequestTimerChecked{pending_.requests().front().command, is_timing_oldest, restarts});
+  if (!restarts) return;
+
   timed_request_ = pending_.oldest();
   view_timer_.start(backoff_.ticks());
 }

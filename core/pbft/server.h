@@ -32,8 +32,8 @@ class Server {
   void fire_status_timer() { send_status(true); }
   void completed(uint64_t write) { context_.completed(write); }
   void take_outgoing(std::vector<Message>& out) { context_.take_outgoing(out); }
-  std::vector<Note> take_notes() { return context_.take_notes(); }
-  void trace_lines(LineTracer lines) { context_.lines = lines; }
+  std::vector<Note> take_notes() { return context_.observer.notes().take(); }
+  void trace_lines(LineTracer lines) { context_.observer.trace_lines(lines); }
 
   const Context& config() const { return context_; }
   const Storage& storage() const { return context_.storage(); }

@@ -57,6 +57,12 @@ struct Storage {
                                            [&](const Slot& other) { return other.index < index; });
     return slot != slots.end() && slot->index == index ? &*slot : nullptr;
   }
+  /// Returns the proposal that the server has accepted for an index in the view that it last entered, or
+  /// null.
+  const PrePrepare* accepted_at(LogIndex index) const {
+    const Slot* slot = find(index);
+    return slot != nullptr && slot->accepted.view != 0 ? &slot->accepted : nullptr;
+  }
   /// Returns the slot for an index, and adds it if it is new. That invalidates pointers to other slots.
   Slot& slot(LogIndex index) {
     const auto slot = std::partition_point(slots.begin(), slots.end(),

@@ -1,4 +1,5 @@
 // Replaces a primary: asks for views, collects ViewChanges, and starts or verifies a new view (Z7 to Z9).
+// Its decisions, and why they are safe, are in view_change_rules.h.
 #pragma once
 
 #include <span>
@@ -11,7 +12,7 @@ namespace paxoscope::pbft {
 class ViewChanger {
  public:
   /// After a restart during a view change, rebuilds the server's own ViewChange.
-  void restore(const Context& context);
+  void restore(Context& context);
   /// Stops voting, and sends ViewChange for a view above Storage::view.
   void ask_for(Context& context, View view);
   void handle(Context& context, const ViewChange& message);
@@ -29,6 +30,7 @@ class ViewChanger {
   void keep(const ViewChange& message);
   void join_if_outnumbered(Context& context);
   void try_start_view(Context& context);
+  /// Server::react then calls Agreement::resume, which accepts the proposals of the NewView.
   void enter(Context& context, const NewView& message);
 
   std::vector<ViewChange> view_changes_;

@@ -7,17 +7,11 @@
 namespace paxoscope::pbft {
 namespace {
 
-/// The proposals from the lowest and the highest view that are certified for one index. Both are null if
-/// there is none.
-struct CertifiedRange {
-  const PrePrepare* lowest = nullptr;
-  const PrePrepare* highest = nullptr;
-
-  void add(const PrePrepare& proposal) {
-    if (lowest == nullptr || proposal.view < lowest->view) lowest = &proposal;
-    if (highest == nullptr || proposal.view > highest->view) highest = &proposal;
-  }
-};
+/// If any request has committed at an index, the certificate from the highest view has it. One from a lower
+/// view may be left over from a proposal that never committed (Z8).
+bool supersedes(const Cluster& cluster, const PrePrepare& proposal, const PrePrepare& other) {
+  return cluster.has(Switch::Z8_highest) ? proposal.view > other.view : proposal.view < other.view;
+}
 
 }  // namespace
 
@@ -42,35 +36,29 @@ CheckpointProof newest_checkpoint(const Entries<ViewChange>& view_changes) {
   return newest;
 }
 
-ViewPlan plan_view(const Cluster& cluster, View view, const Entries<ViewChange>& view_changes,
-                   const LineTracer& lines) {
-  const LogIndex low = newest_checkpoint(view_changes).index;
-  std::vector<CertifiedRange> certified;  // For the indexes from low + 1 on.
+ViewPlan plan_view(const Cluster& cluster, View view, const Entries<ViewChange>& view_changes) {
+  // A quorum has signed the state at a stable checkpoint, so no index up to there needs another vote.
+  ViewPlan plan{.checkpoint = newest_checkpoint(view_changes).index};
   for (const ViewChange& view_change : view_changes)
     for (const PreparedCertificate& certificate : view_change.certificates) {
-      const LogIndex index = certificate.proposal.index;
-      if (index <= low) continue;
-      if (index - low > cluster.max_slots()) return {.is_too_long = true};
-      const auto offset = static_cast<size_t>(index - low);
-      certified.resize(std::max(certified.size(), offset));
-      certified[offset - 1].add(certificate.proposal);
+      const PrePrepare& proposal = certificate.proposal;
+      if (proposal.index <= plan.checkpoint) continue;
+      if (proposal.index - plan.checkpoint > cluster.max_slots()) return {.is_too_long = true};
+      const auto offset = static_cast<size_t>(proposal.index - plan.checkpoint);
+      plan.chosen.resize(std::max(plan.chosen.size(), offset));
+      const PrePrepare*& chosen = plan.chosen[offset - 1];
+      if (chosen == nullptr || supersedes(cluster, proposal, *chosen)) chosen = &proposal;
     }
-  PAXO_LINE(lines, "plan.range", "{}\n{}", low, low + certified.size());
 
-  ViewPlan plan;
-  LogIndex index = low;
-  for (const CertifiedRange& range : certified) {
+  // Nothing has committed at an index without a certificate. A null request fills it, because servers
+  // execute in order and would stop at the gap (Z8).
+  LogIndex index = plan.checkpoint;
+  for (const PrePrepare* chosen : plan.chosen) {
     ++index;
-    if (range.highest == nullptr) {
-      if (PAXO_STEP(lines, "plan.null", cluster.on(Switch::Z8_null), true, "index {}", index))
-        plan.proposals.push_back({view, index});
-      continue;
-    }
-    const PrePrepare& chosen = cluster.on(Switch::Z8_highest) ? *range.highest : *range.lowest;
-    (void)PAXO_STEP(lines, "plan.highest", cluster.on(Switch::Z8_highest),
-                    chosen.request.command != range.highest->request.command, "index {}: {}\nview {}", index,
-                    chosen.request.command, chosen.view);
-    plan.proposals.push_back({view, index, chosen.request});
+    if (chosen != nullptr)
+      plan.proposals.push_back({view, index, chosen->request});
+    else if (cluster.has(Switch::Z8_null))
+      plan.proposals.push_back({view, index, Request{}});
   }
   return plan;
 }

@@ -6,12 +6,15 @@
 
 #include "pbft/cluster.h"
 #include "pbft/messages.h"
-#include "replica/line_tracer.h"
 
 namespace paxoscope::pbft {
 
 struct ViewPlan {
-  std::vector<PrePrepare> proposals = {};  ///< Ascending by index, and not signed yet.
+  LogIndex checkpoint = 0;  ///< The newest stable checkpoint in the ViewChanges: the paper's min-s.
+  /// For each later index up to the last certificate (max-s), the prepared proposal that the view must keep,
+  /// or null if there is none. They point into the ViewChanges.
+  std::vector<const PrePrepare*> chosen = {};
+  std::vector<PrePrepare> proposals = {};  ///< The paper's set O. Ascending by index, and not signed yet.
   /// The certificates span more indexes than a log can hold, which only a disabled rule allows.
   bool is_too_long = false;
 
@@ -23,7 +26,7 @@ struct ViewPlan {
 /// Returns the newest stable checkpoint in the messages.
 CheckpointProof newest_checkpoint(const Entries<ViewChange>& view_changes);
 
-ViewPlan plan_view(const Cluster& cluster, View view, const Entries<ViewChange>& view_changes,
-                   const LineTracer& lines);
+/// Computes the proposals of `view`. It does not verify the ViewChanges.
+ViewPlan plan_view(const Cluster& cluster, View view, const Entries<ViewChange>& view_changes);
 
 }  // namespace paxoscope::pbft
