@@ -1,0 +1,131 @@
+// Phase 2 at the leader: it gives each proposal a slot, and counts the acceptances.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <utility>
+#include <vector>
+
+#include "multipaxos/acceptor.h"
+#include "multipaxos/learner.h"
+#include "multipaxos/progress_rules.h"
+
+namespace paxoscope::multipaxos::detail {
+
+/// Only a leader has open slots. A candidate already queues proposals.
+template <class T>
+class Leader {
+ public:
+  [[nodiscard]] bool has_open_slots() const { return !open_slots_.empty(); }
+  [[nodiscard]] LogIndex next_slot(LogIndex decided) const { return decided + open_slots_.size() + 1; }
+  [[nodiscard]] ServerSet accepted_by(LogIndex slot, LogIndex decided) const {
+    return slot > decided && slot < next_slot(decided) ? open_slots_[slot - decided - 1].accepted_by : 0;
+  }
+  void abandon_slots() { open_slots_.clear(); }
+  void drop_queue() { queue_.clear(); }
+
+  void handle_forward(ServerState<T>& server, const Forward<T>& forward) {
+    const auto is_same = [&](const auto& other) { return other.origin == forward.origin; };
+    const std::vector<Slot<T>>& open = server.storage.open;
+    const bool is_duplicate = std::any_of(queue_.begin(), queue_.end(), is_same) ||
+                              (server.own.leads() && std::any_of(open.begin(), open.end(), is_same));
+    const bool has_room = open_slots_.size() < kMaxOpenSlots && queue_.empty();
+    const ForwardOutcome outcome = check_forward(server.own.role, is_duplicate, has_room);
+    server.observer.report(ForwardChecked<T>{forward, outcome});
+    if (outcome == ForwardOutcome::queue) enqueue(forward);
+    if (outcome == ForwardOutcome::propose) propose(server, forward.origin, forward.value);
+  }
+
+  /// Handles the proposals that arrived during phase 1.
+  void handle_queue(ServerState<T>& server) {
+    for (const Forward<T>& forward : std::exchange(queue_, {})) handle_forward(server, forward);
+  }
+
+  /// Phase 2a, in the next slot.
+  void propose(ServerState<T>& server, const Origin& origin, const T& value) {
+    PAXO_ASSERT(server.own.leads());
+    const Accept<T> accept{{server.own.ballot, origin, value}, next_slot(server.decided()), server.decided()};
+    server.observer.report(Proposed<T>{accept});
+    open_slots_.push_back({.sent_at = server.now});
+    server.start_resend_timer();
+    if (!refuse_if_outdated(server, server.config.id, accept)) accept_entry(server, server.config.id, accept);
+    server.send_to_each(server.others(), accept);
+  }
+  /// Leaves the next slot without a proposal. Only a disabled rule does that.
+  void skip_slot() { open_slots_.emplace_back(); }
+
+  void handle_accepted(ServerState<T>& server, Requests<T>& requests, ServerId from,
+                       const Accepted& accepted) {
+    const Leadership& own = server.own;
+    const LogIndex before = server.decided();
+    const bool is_stale = !own.leads() || accepted.ballot != own.ballot || accepted.slot <= before;
+    server.observer.report(AcceptedChecked{accepted, own, before, is_stale});
+    if (is_stale || accepted.slot >= next_slot(before)) return;
+
+    ServerSet& acceptors = open_slots_[accepted.slot - before - 1].accepted_by;
+    acceptors |= server_bit(from);
+    server.observer.report(AcceptanceCounted{acceptors});
+    decide_chosen_slots(server, requests);
+    server.observer.report(SlotsDecided{own.ballot, before, server.decided(), server.config.accepts});
+    if (server.decided() == before) return;
+
+    server.send_to_each(server.others(), Decide{own.ballot, server.decided()});
+    while (!queue_.empty() && open_slots_.size() < kMaxOpenSlots) {
+      const Forward<T> next = queue_.front();
+      queue_.erase(queue_.begin());
+      propose(server, next.origin, next.value);
+    }
+  }
+
+  void resend_overdue(ServerState<T>& server) {
+    LogIndex slot = server.decided();
+    for (OpenSlot& open : open_slots_) {
+      const Slot<T>* entry = server.storage.at(++slot);
+      if (!server.is_overdue(open.sent_at) || entry == nullptr || entry->ballot != server.own.ballot)
+        continue;
+      open.sent_at = server.now;
+      const ServerSet recipients = server.config.members & ~open.accepted_by;
+      server.observer.report(AcceptResent{slot, recipients});
+      server.send_to_each(recipients, Accept<T>{*entry, slot, server.decided()});
+    }
+  }
+
+ private:
+  friend struct StateHash;
+
+  struct OpenSlot {
+    ServerSet accepted_by = 0;
+    uint64_t sent_at = 0;
+  };
+
+  /// Slots are chosen in any order (S5), but decided in order (M3). The leader takes each value from its own
+  /// acceptor, so it stops where that has no entry of its ballot.
+  void decide_chosen_slots(ServerState<T>& server, Requests<T>& requests) {
+    const std::vector<Slot<T>>& entries = server.storage.open;
+    while (!open_slots_.empty() && !entries.empty() && entries.front().ballot == server.own.ballot) {
+      const ServerSet acceptors = open_slots_.front().accepted_by;
+      const bool is_chosen = is_quorum(acceptors, server.config.accepts);
+      server.observer.report(
+          QuorumChecked{server.decided() + 1, acceptors, server.config.accepts, is_chosen});
+      if (!is_chosen) return;
+      open_slots_.erase(open_slots_.begin());
+      decide_next_slot(server, requests, Slot<T>(entries.front()));
+    }
+  }
+
+  /// A server has at most kMaxRequests pending, so if that many of its proposals wait here, it has given up
+  /// the oldest. Dropping the new one instead would leave it pending there, in the place of a later one.
+  void enqueue(const Forward<T>& forward) {
+    const auto is_same_server = [&](const Forward<T>& other) {
+      return other.origin.server == forward.origin.server;
+    };
+    if (static_cast<size_t>(std::count_if(queue_.begin(), queue_.end(), is_same_server)) >= kMaxRequests)
+      queue_.erase(std::find_if(queue_.begin(), queue_.end(), is_same_server));
+    queue_.push_back(forward);
+  }
+
+  std::vector<OpenSlot> open_slots_;  ///< The slots in use after the decided prefix.
+  std::vector<Forward<T>> queue_;     ///< Proposals that wait for the end of phase 1, or for a slot.
+};
+
+}  // namespace paxoscope::multipaxos::detail
