@@ -10,12 +10,12 @@ inline constexpr StageText kPrepares = {
     "{why} It asks for promises, with one Prepare for all the log slots that it has not seen decided."};
 inline constexpr StageText kRivals = {Stage::rival_campaigns, "{set} send Prepare",
                                       "{set} each start phase 1.",
-                                      "{event} The highest of their ballots will outbid the others."};
+                                      "{cause} The highest of their ballots will outbid the others."};
 inline constexpr StageText kRefuses = {Stage::support_refused, "{o} gets no promise",
                                        "{set} {does|do} not promise {o}'s ballot, {b}.", "{event} {why}"};
 inline constexpr StageText kPromised = {
     Stage::majority_joined, "A quorum promises", "{set} {has|have} promised {b}.",
-    "They now reject lower ballots. Each Promise tells {s} what its sender has accepted."};
+    "{cause} An acceptor rejects ballots below its promise, and reports what it has accepted."};
 
 inline constexpr StageText kElectionStages[] = {
     kPrepares,
@@ -33,9 +33,9 @@ inline constexpr StageText kLeaderChangeStages[] = {
     kPromised,
     {Stage::leader_established, "{s} merges the logs",
      "{s} leads with ballot {b}, and merges the promised logs.",
-     "{why} In each open slot, it proposes the value with the highest ballot again, or else a no-op."},
+     "{reasons} In any open slot, a new leader proposes the value with the highest ballot, or else a no-op."},
     {Stage::first_decision, "First decision", "{s} decides {e} in slot {i}.",
-     "The leader change is complete."},
+     "{why} The leader change is complete."},
 };
 
 inline constexpr StageText kLogStages[] = {
@@ -45,7 +45,7 @@ inline constexpr StageText kLogStages[] = {
     {Stage::chosen, "{e} is chosen", "{set} {has|have} accepted {e}, so it is chosen.",
      "Every later leader will find it in phase 1. A leader knows that only from their Accepted messages."},
     {Stage::decided, "{s} decides {e}", "{s} decides {e} in slot {i}.",
-     "It has counted a quorum of Accepted messages, and has no gap before that slot."},
+     "{why} A slot is decided once it and all earlier slots are known to be chosen."},
     {Stage::decided_everywhere, "Decided everywhere", "{set} {has|have} decided {e}.",
      "Every running server has the same values up to slot {i}, and can apply them."},
 };
