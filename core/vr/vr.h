@@ -1,222 +1,123 @@
-// Viewstamped Replication: views follow each other, each with its own primary, whom nobody elects. Pure: the host passes
-// proposals, messages, time and durable writes in, and takes messages and results out.
+// Viewstamped Replication (Liskov and Cowling, Viewstamped Replication Revisited): the replicas move through
+// numbered views, each with its own primary. README.md gives a reading order.
 #pragma once
 
 #include <algorithm>
-#include <array>
-#include <utility>
+#include <cstdint>
 #include <vector>
 
-#include "base/assert.h"
-#include "base/result.h"
+#include "vr/client_proxy.h"
+#include "vr/config.h"
 #include "vr/messages.h"
-#include "vr/rules.h"
-#include "replica/late_reply_backoff.h"
-#include "replica/replica.h"
-#include "storage/disk_watchdog.h"
-#include "storage/outbox.h"
+#include "vr/primary.h"
+#include "vr/recovery.h"
+#include "vr/server_state.h"
+#include "vr/state_transfer.h"
+#include "vr/timeout_adapter.h"
+#include "vr/view_change.h"
 
 namespace paxoscope::vr {
 
-struct Config {
-  ServerId id = 0;
-  ServerSet members = 0;
-  bool disks = true;             ///< false: a crash loses all but the number of starts (V7)
-  bool leads_first = false;      ///< of servers that never ran before: they begin with a change to its first view
-  uint32_t silence_ticks = 100;  ///< without a word from the primary, until the view is changed; likewise a change that takes so long
-  uint32_t resend_ticks = 250;
-  SwitchSet switches = {};
-  bool explain = false;
-  LineTracer lines = {};  ///< Receives executed pseudo-code lines until trace_lines() replaces it.
-  SwitchSet optimizations = {};
-
-  bool on(Switch which) const { return switches.on(static_cast<uint8_t>(which)); }
-  bool uses(Optimization which) const { return optimizations.on(static_cast<uint8_t>(which)); }
-};
-
-enum class Status : uint8_t { normal, changing, recovering };
-
-/// Assertions state the local forms of the paper's rules and invariants (Liskov and Cowling, 2012). They hold whatever other
-/// servers say, unless a rule is disabled.
+/// One replica, which passes each event to one of its parts. It does no I/O: the host passes in proposals,
+/// messages, time and completed writes, and takes out messages and results.
+///
+/// Assertions state the local forms of the paper's rules and invariants. They hold whatever other replicas
+/// say, unless a rule is disabled.
 class Vr {
  public:
-  static constexpr bool kTalksToItself = true;   ///< by messages
-  static constexpr size_t kMostRequests = 1024;  ///< of its own; likewise what waits at a primary for a request before it
+  using Waiting = WaitingRequest;
+  /// A replica also sends messages to itself, which the host must deliver.
+  static constexpr bool kTalksToItself = true;
+  static constexpr size_t kMostRequests = detail::kMaxRequests;
 
-  /// A proposal of this server's.
-  struct Waiting {
-    uint64_t number = 0;
-    Command value = {};
-    uint64_t sent_at = 0;
-  };
-
+  /// Starts or restarts a replica with the contents of its storage.
   Vr(const Config& config, Storage storage);
 
-  /// The proposal's number, ≥ 1; take_settled() tells its end.
-  Result<uint64_t> propose(const Command& value);
-  void take_settled(std::vector<News<Command>>& out) {
-    for (News<Command>& one : std::exchange(settled_, {})) out.push_back(std::move(one));
-  }
-  /// A snapshot takes the place of the committed operations up to `index`; 0: of all.
+  // ---- Clients
+
+  /// Returns the proposal's number, which is at least 1. take_settled() has its result later.
+  Result<uint64_t> propose(const Command& value) { return proxy_.propose(server_, value); }
+  /// Adds the results of the proposals that have ended to `out`.
+  void take_settled(std::vector<News<Command>>& out) { proxy_.move_results_to(out); }
+  /// Replaces the committed operations up to `index` with a snapshot, or all of them if `index` is 0.
   Result<void> compact(LogIndex index);
 
-  void handle(const Message& message);
-  void tick(uint32_t ticks);
-  uint32_t ticks_to_next_timer() const { return left(std::min({silent_at_, beat_at_, repair_at_})); }
-  /// "election", "heartbeat" or "resend": which one ends next.
-  const char* next_timer() const;
-  /// The view changes, whoever leads it now.
-  void change_view() {
-    if (status_ == Status::recovering) return;
-    PAXO_LINE(lines_, "timeout.on", "\n{}", values().view + 1);
-    change_to(values().view + 1);
-  }
-  void beat();
-  void repair();
-  void completed(uint64_t write) { storage_.state.set_durable(write); }
-  /// Commits what was written, and adds what may leave now.
-  void take_outgoing(std::vector<Message>& out);
+  // ---- The network and the disk
 
-  const Config& config() const { return config_; }
-  const Storage& storage() const { return storage_; }
-  void defer_writes() { storage_.state.defer_writes(); }
-  const Log& log() const { return storage_.log; }
-  const Values& values() const { return storage_.state.values(); }
-  uint64_t written() const { return storage_.state.written(); }
-  Status status() const { return status_; }
-  bool leads() const { return status_ == Status::normal && primary_of(values().view) == config_.id; }
-  /// 0: of none.
-  ServerId primary_of(View view) const { return primary(config_.members, view); }
-  static ServerId primary(ServerSet members, View view);
-  const std::vector<Waiting>& waiting() const { return waiting_; }
-  ServerSet asked_by() const { return asked_by_; }         ///< who wants the view that it is changing to
-  ServerSet told_by() const;                               ///< whose logs a new primary has
-  LogIndex acknowledged(ServerId id) const { return acknowledged_[id - 1]; }
-  uint32_t ticks_to_silence() const { return left(silent_at_); }
-  /// The view-change timeout: Config::silence_ticks, or a multiple of it while messages arrive too late.
-  uint32_t timeout_ticks() const { return config_.silence_ticks * backoff_.heartbeat_factor(); }
-  uint32_t ticks_to_heartbeat() const { return left(beat_at_); }
-  uint32_t heartbeat_ticks() const { return std::max<uint32_t>(config_.silence_ticks / (leads() ? 5 : 2), 1); }
-  std::vector<Note> take_notes() { return notes_.take(); }
+  void handle(const Message& message);
+  /// Starts a write if anything has changed, and adds the messages that may leave now to `out`.
+  void take_outgoing(std::vector<Message>& out);
+  /// Returns the number of the last write that was started.
+  uint64_t written() const { return server_.storage.state.written(); }
+  /// Tells the replica that the writes up to `write` are on disk.
+  void completed(uint64_t write) { server_.storage.state.set_durable(write); }
+  /// Makes later writes wait for completed().
+  void defer_writes() { server_.storage.state.defer_writes(); }
+
+  // ---- Time
+
+  void tick(uint32_t ticks);
+  /// Fires the view-change timeout.
+  void change_view();
+  /// Fires the heartbeat timeout. A replica that is changing views or recovering repeats its request.
+  void beat();
+  /// Fires the resend timeout.
+  void repair();
+  /// Returns the timer that expires next: "election", "heartbeat" or "resend".
+  const char* next_timer() const;
+  /// These three return at least 1, or UINT32_MAX if no such timer is running.
+  uint32_t ticks_to_next_timer() const {
+    return ticks_until(std::min({server_.view_change_at, server_.heartbeat_at, server_.resend_at}));
+  }
+  uint32_t ticks_to_silence() const { return ticks_until(server_.view_change_at); }
+  uint32_t ticks_to_heartbeat() const { return ticks_until(server_.heartbeat_at); }
+  /// Returns the view-change timeout: Config::silence_ticks, or a multiple of it while messages arrive late.
+  uint32_t timeout_ticks() const { return server_.view_change_ticks(); }
+  uint32_t heartbeat_ticks() const { return server_.heartbeat_ticks(); }
+
+  // ---- Inspection
+
+  const Config& config() const { return server_.config; }
+  const Storage& storage() const { return server_.storage; }
+  const Log& log() const { return server_.log(); }
+  const Values& values() const { return server_.values(); }
+  Status status() const { return server_.status; }
+  bool leads() const { return server_.is_primary(); }
+  /// These two return 0 for view 0.
+  ServerId primary_of(View view) const { return server_.primary_of(view); }
+  static ServerId primary(ServerSet members, View view) { return detail::primary_among(members, view); }
+  const std::vector<Waiting>& waiting() const { return proxy_.waiting(); }
+  /// Returns the replicas that have voted for the view that this one is changing to.
+  ServerSet asked_by() const { return view_change_.votes(); }
+  /// Returns the replicas whose logs this one has collected as the new primary.
+  ServerSet told_by() const { return view_change_.log_senders(); }
+  /// Returns the op-number up to which a replica has sent PrepareOk to this primary.
+  LogIndex acknowledged(ServerId id) const { return primary_.prepared_by(id); }
+  std::vector<Note> take_notes() { return server_.observer.notes().take(); }
   /// Reports executed pseudo-code lines to `lines`, in place of Config::lines.
-  void trace_lines(LineTracer lines) { lines_ = lines; }
+  void trace_lines(LineTracer lines) { server_.observer.trace_lines(lines); }
   void add_to(Hasher& hasher) const;
 
  private:
-  static constexpr uint64_t kNever = UINT64_MAX;
-
-  template <class Answer>
-  struct From {
-    ServerId server = 0;
-    Answer answer;
-  };
-
-  // --- vr_normal.cpp: V1, V2, V9
-  void offer(Waiting& request);
-  void offer_all();
-  void handle_request(const Request& request);
-  bool take_request(const Request& request);
-  void handle_prepare(ServerId from, const Prepare& prepare);
-  void handle_prepare_ok(ServerId from, const PrepareOk& ok);
-  void hear(ServerId from, View view, LogIndex commit);
-  void learn_commit(LogIndex commit);
-  void send_commit(uint64_t write);
-
-  // --- vr_change.cpp: V3 to V5
-  void change_to(View view);
-  void notice_late_message(ServerId from, const Body& body);
-  void adapt_timeout();
-  void handle_start_view_change(ServerId from, const StartViewChange& change);
-  void tell_primary();
-  bool disk_has_stalled();
-  void handle_do_view_change(ServerId from, const DoViewChange& told);
-  void start_view();
+  bool admit(const Message& message);
+  void dispatch(ServerId from, const Body& body);
+  void handle_start_view_change(ServerId from, View view);
+  void handle_do_view_change(ServerId from, const DoViewChange& message);
   void handle_start_view(const StartView& start);
-  void enter(View view, Log log, LogIndex commit);
-
-  // --- vr_transfer.cpp: V6 to V8
-  void return_from_disk();
-  void hear_of_starts(const std::vector<uint32_t>& starts);
-  void handle_recovery(ServerId from, const Recovery& recovery);
-  void handle_recovery_answer(ServerId from, const RecoveryAnswer& answer);
-  void ask_for_state(ServerId from, View view);
-  void handle_get_state(ServerId from, const GetState& asked);
-  void handle_new_state(const NewState& state);
-
-  // --- switched_off.cpp
-  void forget_what_was_not_kept();
-  void enter_without_log(View view);
-
-  const char* status_name() const {
-    return status_ == Status::normal ? "normal" : status_ == Status::changing ? "view-change" : "recovering";
-  }
-  uint32_t majority() const { return count_of(config_.members) / 2 + 1; }
-  void wait_for_word() {
-    backoff_.record_heartbeat(now_);
-    silent_at_ = leads() || status_ == Status::recovering ? kNever : now_ + timeout_ticks();
-  }
-  void send(ServerId to, Body body, uint64_t write = 0);
-  void send_to(ServerSet servers, const Body& body, uint64_t write = 0) {
-    for (ServerId to : servers_in(servers)) send(to, body, write);
-  }
-  ServerSet others() const { return config_.members & ~server_bit(config_.id); }
-  /// That will hold all that is written by now.
-  uint64_t this_write() const { return written() + (dirty_ ? 1 : 0); }
-  Values& edit() {
-    dirty_ = true;
-    return storage_.state.edit();
-  }
-  Log& edit_log() {
-    dirty_ = true;
-    return storage_.log;
-  }
-  /// What is sent now may get lost.
-  void expect_answers() { repair_at_ = std::min(repair_at_, now_ + config_.resend_ticks); }
-  uint32_t left(uint64_t at) const {
-    return at == kNever ? UINT32_MAX : at <= now_ ? 1 : static_cast<uint32_t>(at - now_);
-  }
-  bool on(Switch which) const { return config_.on(which); }
-  bool uses(Optimization which) const { return config_.uses(which); }
-  bool has_all_rules() const { return config_.switches == SwitchSet(); }
-  void note(Rule rule, const char* sentence, std::initializer_list<NoteValue> values) {
-    if (config_.explain) notes_.add(static_cast<uint8_t>(rule), config_.id, sentence, values);
+  void start_view_change(View view);
+  void enter_view(detail::NewView start);
+  uint32_t ticks_until(uint64_t deadline) const {
+    if (deadline == detail::kNoDeadline) return UINT32_MAX;
+    return deadline <= server_.now ? 1 : static_cast<uint32_t>(deadline - server_.now);
   }
 
-  Config config_;
-  LineTracer lines_ = config_.lines;
-  Storage storage_;
-  bool dirty_ = true;
-  uint64_t now_ = 0;  ///< ticks since the start
-  uint64_t next_number_ = 1;
-  std::vector<Waiting> waiting_;
-  std::vector<News<Command>> settled_;
-
-  Status status_ = Status::normal;
-  uint64_t view_write_ = 1;    ///< with which its view becomes durable, or its start
-  uint64_t silent_at_ = kNever;
-  uint64_t beat_at_ = kNever;
-  uint64_t repair_at_ = kNever;
-  uint64_t ask_at_ = 0;        ///< not before then it asks again for what it lacks
-  LogIndex asked_after_ = 0;   ///< Where its newest GetState begins. Not hashed.
-  uint64_t prepared_at_ = 0;   ///< when the newest operation was sent
-  LogIndex announced_ = 0;     ///< The commit-number that this primary last sent to all backups.
-
-  std::array<LogIndex, kMaxServers> acknowledged_{};  ///< to a primary, by server id - 1
-  DiskWatchdog watchdog_{config_.silence_ticks};
-  LateReplyBackoff backoff_{config_.silence_ticks};
-  uint64_t view_began_at_ = 0;  ///< When the change to the current view began here.
-  View suspected_view_ = 0;     ///< Its primary fell silent, and has not been heard since.
-  std::array<View, kMaxServers> newest_vote_{};  ///< By server id - 1: the view of its newest StartViewChange.
-  std::array<View, kMaxServers> newest_log_{};   ///< By server id - 1: the view of its newest DoViewChange.
-  std::vector<Request> early_;                     ///< the one before is still to come
-  ServerSet asked_by_ = 0;
-  bool told_primary_ = false;
-  std::vector<From<DoViewChange>> told_;
-  std::vector<From<RecoveryAnswer>> answers_;
-  std::vector<uint32_t> starts_;  ///< without disks: by server id - 1, the newest start that it knows of
-
-  Outbox<Message, 4096> outbox_;  ///< each one waits for a write, be it an old one
-  Notes notes_;
+  detail::ServerState server_;
+  detail::ClientProxy proxy_;
+  detail::Primary primary_;
+  detail::ViewChange view_change_;
+  detail::RecoveryProtocol recovery_;
+  detail::StateTransfer transfer_;
+  detail::TimeoutAdapter timeout_adapter_;
 };
 
 }  // namespace paxoscope::vr

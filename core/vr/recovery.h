@@ -1,0 +1,35 @@
+// How a replica returns after a crash: from its disk (V6), or by the recovery protocol (§4.3, V7).
+#pragma once
+
+#include <optional>
+
+#include "vr/server_state.h"
+#include "vr/view_change.h"
+
+namespace paxoscope::vr::detail {
+
+/// Resumes in the view and the status that the replica had before its crash.
+void restart_from_disk(ServerState& server);
+
+/// Fetches the state of a replica without a disk from the others.
+class RecoveryProtocol {
+ public:
+  static void start(ServerState& server);
+  /// Step 1.
+  static void send_recovery(ServerState& server);
+  /// Step 2, at the other replicas.
+  static void handle_recovery(ServerState& server, ServerId from, const Recovery& recovery);
+  /// Step 3: returns the view to enter once the replies suffice.
+  std::optional<NewView> handle_reply(ServerState& server, ServerId from, const RecoveryAnswer& reply);
+  void enter_view() { replies_.clear(); }
+
+  /// Learns of restarts from any message, and returns whether that message still counts.
+  bool check_incarnations(ServerState& server, ViewChange& view_change, const Message& message);
+
+ private:
+  friend struct StateHash;
+
+  RecoveryReplies replies_;
+};
+
+}  // namespace paxoscope::vr::detail
