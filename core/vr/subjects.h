@@ -14,9 +14,9 @@ inline constexpr StageText kLeaderChangeStages[] = {
     {Stage::leader_established, "{s} takes over", "{s} becomes the primary of view {b}, and {adopts}.",
      "{comparison} The log from the latest view that had a primary wins, and length only breaks a tie."},
     {Stage::followers_synchronized, "Backups synchronize", "{set} {has|have} {s}'s log in view {b}.",
-     "StartView replaces each backup's log by the primary's."},
+     "{cause} A backup enters a view only together with that view's log."},
     {Stage::first_decision, "First commit", "{s} commits {e} at op-number {i}.",
-     "The view change is complete."},
+     "{why} The view change is complete."},
 };
 
 inline constexpr StageText kLogStages[] = {
@@ -26,10 +26,9 @@ inline constexpr StageText kLogStages[] = {
     {Stage::chosen, "A majority has {e}", "{set} {has|have} {e}.",
      "Every later view will have it. A primary knows that only from their PrepareOK messages."},
     {Stage::decided, "{s} commits {e}", "{s} commits {e} at op-number {i}.",
-     "Together with the backups that have answered, it is a majority."},
+     "{why} Every later view will start with it."},
     {Stage::decided_everywhere, "Committed everywhere", "{set} {has|have} committed {e}.",
-     "The primary's later messages carry its commit-number, so every running replica can execute the "
-     "operations up to {i}."},
+     "{cause} Every running replica can execute the operations up to op-number {i}."},
 };
 
 inline constexpr SubjectInfo kSubjectList[] = {
