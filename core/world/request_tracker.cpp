@@ -60,9 +60,10 @@ void RequestTracker::apply_next(SimHost& host, const Command* command, LogIndex 
     return;
   }
   const Effect done = apply_command(host.store.own(), host.applied, *command);
-  const LineTracer lines(context.line_recorder, host.id);
-  PAXO_LINE(lines, "apply.next", "{} < {}\n{}", host.applied - 1, decided, host.applied);
-  (void)PAXO_IF(lines, "apply.duplicate", !done.fresh, "{}", *command);
+  if (const LineTracer lines(context.line_recorder, host.id); lines.attached()) {
+    lines.statement("apply.next", "{} < {}\n{}", {host.applied - 1, decided, host.applied});
+    lines.condition("apply.duplicate", true, !done.fresh, "{}", {*command});
+  }
   if (host.store_whole) answer(host, *command, done.result, context);
 }
 
