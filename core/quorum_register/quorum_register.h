@@ -13,13 +13,6 @@
 
 namespace paxoscope::quorum_register {
 
-/// Returns a placeholder for a value in the pseudo-code. To have its servers record lines, a value type
-/// overloads this in its own namespace.
-template <class V>
-const char* traced_value(const V&) {
-  return "value";
-}
-
 /// One server, which passes each event to its coordinator or its responder. It holds an independent register
 /// for each key K, whose value is V{} until it is written. Copies belong to one thread.
 ///
@@ -108,7 +101,7 @@ class QuorumRegister {
   const char* broken_fact() const { return responder_.broken_invariant(); }
   /// Returns which rules have acted since the last call.
   std::vector<Note> take_notes() { return server_.observer.take_notes(); }
-  /// Reports executed pseudo-code lines to `lines`, if V overloads traced_value().
+  /// Reports executed pseudo-code lines to `lines`.
   void trace_lines(LineTracer lines) { server_.observer.trace_lines(lines); }
 
   void add_to(Hasher& hasher) const {

@@ -21,7 +21,7 @@ template <class V, class K, class Storage, class UserObserver>
 struct ServerState {
   Config config;
   RuleSet rules{config.switches};
-  ObserverFor<V, UserObserver> observer{config};
+  ObserverFor<UserObserver> observer{config};
   Storage storage;
   /// Persists the incarnation. Queries and Stores wait for it, because a restart that used the same number
   /// again would repeat operation IDs and timestamps (A2).

@@ -10,6 +10,12 @@
 
 namespace paxoscope::quorum_register {
 
+/// Returns the value as the pseudo-code shows it. A value type can overload this in its own namespace.
+template <class V>
+const char* traced_value(const V& /*value*/) {
+  return "value";
+}
+
 /// Returns a timestamp's number and writer, which the pseudo-code shows like a ballot.
 inline Ballot traced_stamp(const Stamp& stamp) {
   return {static_cast<uint32_t>(stamp.number), 0, stamp.writer.server};

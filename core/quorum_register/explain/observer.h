@@ -2,7 +2,6 @@
 #pragma once
 
 #include <initializer_list>
-#include <type_traits>
 #include <vector>
 
 #include "base/note_callback.h"
@@ -11,27 +10,18 @@
 
 namespace paxoscope::quorum_register::detail {
 
-/// Lines are compiled only for a value type that has a traced_value() in its own namespace, as the
-/// simulator's does. Real servers therefore pay nothing for them.
-template <class V>
-concept TracedValue = requires(const V& value) {
-  traced_value(value);
-};
-
-template <class V>
-using ObserverBase =
-    paxoscope::detail::Observer<RuleSet, std::conditional_t<TracedValue<V>, LineTracer, NoLineTracer>>;
+using ObserverBase = paxoscope::detail::Observer<RuleSet, LineTracer>;
 
 /// Passes reports to the explainer, and its notes to the application's own observer, `User`, if there is one.
-template <class V, class User>
-class ObserverFor : public ObserverBase<V> {
+template <class User>
+class ObserverFor : public ObserverBase {
  public:
   explicit ObserverFor(const Config& config)
-      : ObserverBase<V>({config.switches}, config.id, config.explain || User::enabled), self_(config.id) {}
+      : ObserverBase({config.switches}, config.id, config.explain || User::enabled), self_(config.id) {}
 
   template <class Report>
   PAXO_INLINE_REPORT void report(const Report report, HookPlace place = HookPlace::here()) {
-    ObserverBase<V>::report(report, place);
+    ObserverBase::report(report, place);
     if constexpr (User::enabled) {
       const auto add = [&](uint8_t rule, const char* sentence, std::initializer_list<NoteValue> values) {
         user_.add(rule, self_, sentence, values);

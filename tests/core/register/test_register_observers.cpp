@@ -46,12 +46,12 @@ TEST_CASE("a register passes its notes to a program's own observer") {
   CHECK(server_after_writing<NoNotes>(7, recorder).take_notes().empty());
 }
 
-TEST_CASE("a register records lines only for a value type that overloads traced_value") {
+TEST_CASE("a register records lines for any value type, and shows a value through traced_value") {
   LineRecorder recorder;
   server_after_writing<NoNotes>(7, recorder);
-  CHECK(recorder.take().empty());
+  CHECK(recorder.take().at(0).values == "write value");
   server_after_writing<NoNotes>(Price{7}, recorder);
-  CHECK_FALSE(recorder.take().empty());
+  CHECK(recorder.take().at(0).values == "write 7");
 }
 
 }  // namespace register_observer_test
