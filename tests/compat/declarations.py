@@ -19,6 +19,8 @@ DIGIT_SEPARATOR = re.compile(r"(?<=\d)'(?=[\da-fA-F]{3})")
 # The parentheses after these words are not a function's parameters.
 SPECIFIERS = {"alignas", "decltype", "explicit", "noexcept", "requires"}
 NO_DATA_MEMBER = ("class", "enum", "friend", "static", "static_assert", "struct", "using")
+# A type that was nested in a class that has become an alias. test_released_names.cpp checks that the two are the same.
+SAME_TYPE = {"paxoscope::omnipaxos::Proposer::Waiting": "paxoscope::omnipaxos::OwnShadowEntry"}
 
 
 class Group(list):
@@ -237,7 +239,7 @@ def changed_structs(released, source: Path):
     return [
         f"{name} was [{members}], is [{current.get(name, '')}]; see core/base/released_members.h"
         for name, members in released.items()
-        if current.get(name) != members
+        if current.get(SAME_TYPE.get(name, name)) != members
     ]
 
 
@@ -260,7 +262,7 @@ def losses(released, source: Path):
     for name, scopes in released.items():
         own_names = read_header(core / name).names if (core / name).is_file() else {}
         for scope, names in scopes.items():
-            full_scope = f"::{scope}" if scope else ""
+            full_scope = f"::{SAME_TYPE.get(scope, scope)}" if scope else ""
             if moved := set(names.split()) - own_names.get(full_scope, set()):
                 included = [read_header(core / one) for one in with_includes(core, [name])]
                 lost += [f"{name}: {scope}::{one}" for one in sorted(moved - names_in(full_scope, included))]

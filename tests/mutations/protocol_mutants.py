@@ -137,7 +137,7 @@ PROTOCOL_MUTANTS = {
     ),
     "any-session-answers": mistake(
         "An Accepted of an older session counts as the answer to the newest AcceptSync.",
-        true_in_mutant(PAXOS + "leader.h", "accepted.session == follower.session"),
+        true_in_mutant(PAXOS + "leader.h", "accepted.session == follower.promise.session"),
         max_seeds=20_000,
     ),
     "trims-after-promise": mistake(
