@@ -21,7 +21,7 @@ else()
 endif()
 foreach(protocol omnipaxos raft)
   # This file instantiates members of class templates that the protocol's other view instantiates whole.
-  paxoscope_join(sources core_${protocol}_text ${protocol}/${protocol}_message_view.cpp)
+  paxoscope_join(sources core_${protocol}_text ${protocol}/adapter/${protocol}_message_view.cpp)
   paxoscope_join(sources core_${protocol}_explainer ${protocol}/explain)
 endforeach()
 foreach(protocol quorum_register multipaxos vr omnipaxos raft)

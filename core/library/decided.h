@@ -6,7 +6,7 @@
 #include <variant>
 #include <vector>
 
-#include "omnipaxos/log_entry.h"
+#include "omnipaxos/library/log_entry.h"
 
 namespace paxoscope::omnipaxos {
 

@@ -21,7 +21,7 @@
 #include "library/job_queue.h"
 #include "library/paxos.h"
 #include "omnipaxos/async.h"
-#include "omnipaxos/storage_changes.h"
+#include "omnipaxos/log/storage_changes.h"
 
 namespace paxoscope::omnipaxos {
 

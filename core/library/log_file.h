@@ -3,7 +3,7 @@
 
 #include <memory>
 
-#include "omnipaxos/config.h"
+#include "omnipaxos/config/config.h"
 
 namespace paxoscope::omnipaxos {
 

@@ -13,7 +13,7 @@
 #include "library/relayed_entries.h"
 #include "library/replica_tracer.h"
 #include "node/configuration/loaded_config.h"
-#include "omnipaxos/service.h"
+#include "omnipaxos/reconfiguration/service.h"
 
 namespace paxoscope::omnipaxos {
 

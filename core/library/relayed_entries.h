@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "library/decided.h"
-#include "omnipaxos/relayed_fetch.h"
+#include "omnipaxos/adapter/relayed_fetch.h"
 
 namespace paxoscope::omnipaxos {
 

@@ -5,8 +5,8 @@
 #include <tuple>
 
 #include "node/live/trace_file.h"
-#include "omnipaxos/describe.h"
-#include "omnipaxos/omnipaxos_replica.h"
+#include "omnipaxos/adapter/describe.h"
+#include "omnipaxos/adapter/omnipaxos_replica.h"
 #include "trace/description_diff.h"
 #include "trace/detail_diff.h"
 #include "trace/events.h"

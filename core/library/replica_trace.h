@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "omnipaxos/service.h"
+#include "omnipaxos/reconfiguration/service.h"
 
 namespace paxoscope::omnipaxos::detail {
 

@@ -10,8 +10,8 @@
 #include <utility>
 #include <vector>
 
-#include "omnipaxos/config.h"
-#include "omnipaxos/proposer.h"
+#include "omnipaxos/config/config.h"
+#include "omnipaxos/shadow_log/proposer.h"
 
 namespace paxoscope::omnipaxos {
 

@@ -3,10 +3,10 @@
 
 #include "base/result.h"
 #include "base/rules.h"
-#include "raft/lease.h"
-#include "raft/membership.h"
-#include "raft/optimizations.h"
-#include "raft/rules.h"
+#include "raft/state/lease.h"
+#include "raft/membership/membership.h"
+#include "raft/rules/optimizations.h"
+#include "raft/rules/rules.h"
 #include "replica/options.h"
 
 namespace paxoscope::raft {

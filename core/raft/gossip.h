@@ -9,7 +9,7 @@
 
 #include "base/hash.h"
 #include "base/rng.h"
-#include "raft/marks.h"
+#include "raft/log/marks.h"
 
 namespace paxoscope::raft {
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "base/variant_index.h"
-#include "raft/storage.h"
+#include "raft/log/storage.h"
 #include "storage/entries.h"
 
 namespace paxoscope {

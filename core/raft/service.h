@@ -8,7 +8,7 @@
 
 #include "base/fifo.h"
 #include "raft/raft.h"
-#include "raft/raft_view.h"
+#include "raft/explain/raft_view.h"
 #include "replica/replica.h"
 
 namespace paxoscope::raft {

@@ -15,8 +15,8 @@
 #include "base/released_members.h"
 #include "base/rng.h"
 #include "library/encoding.h"
-#include "omnipaxos/storage_changes.h"
-#include "raft/storage.h"
+#include "omnipaxos/log/storage_changes.h"
+#include "raft/log/storage.h"
 #include "testing/compared_value.h"
 #include "testing/test_outcome.h"
 

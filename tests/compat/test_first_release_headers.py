@@ -25,3 +25,11 @@ class FirstReleaseHeadersTest(unittest.TestCase):
         targets = {target for targets in FORWARDS.values() for target in targets}
         self.assertIn("world/world.h", targets)
         self.assertEqual(sorted(target for target in targets if not can_be_included(target)), [])
+
+    def test_no_source_file_only_forwards(self) -> None:
+        def only_forwards(header: Path) -> bool:
+            lines = filter(None, header.read_text().splitlines())
+            return all(line.startswith(("//", "#pragma once", "#include")) for line in lines)
+
+        self.assertEqual(list(filter(only_forwards, (SOURCE / "core").rglob("*.h"))), [])
+        self.assertEqual([old for old in FORWARDS if (SOURCE / "core" / old).exists()], [])

@@ -3,7 +3,7 @@
 
 #include <memory>
 
-#include "omnipaxos/omnipaxos_replica.h"
+#include "omnipaxos/adapter/omnipaxos_replica.h"
 
 namespace paxoscope::bench {
 

@@ -6,9 +6,9 @@
 #include <string>
 
 #include "base/rng.h"
-#include "omnipaxos/omnipaxos_replica.h"
+#include "omnipaxos/adapter/omnipaxos_replica.h"
 #include "protocols.h"
-#include "raft/raft_replica.h"
+#include "raft/adapter/raft_replica.h"
 #include "swarm/swarm.h"
 #include "tests/effort.h"
 #include "world/world.h"

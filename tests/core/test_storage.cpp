@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "omnipaxos/attempts.h"
+#include "omnipaxos/log/attempts.h"
 #include "storage/storage.h"
 
 namespace test_storage {

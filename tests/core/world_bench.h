@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "check/checker.h"
-#include "omnipaxos/omnipaxos_replica.h"
+#include "omnipaxos/adapter/omnipaxos_replica.h"
 #include "protocols.h"
 #include "world/world.h"
 

@@ -50,7 +50,7 @@ PROTOCOL_MUTANTS = {
     "remainder": mistake(
         "If a donor sends only part of a range, the rest is never requested again.",
         Edit(
-            OMNIPAXOS + "migration.h",
+            RECONFIGURATION + "migration.h",
             "if (end < rest_to)\n",
             "if (MUTANT && end < rest_to) piece.done = false;\nelse if (end < rest_to)\n",
         ),
@@ -162,7 +162,7 @@ PROTOCOL_MUTANTS = {
     "votes-after-start": mistake(
         "A restarted server votes at once, although its leader's lease relies on its silence.",
         Edit(
-            "core/raft/server/raft.h",
+            "core/raft/raft.h",
             "own_promises.inherit(config().election_ticks);",
             "own_promises.inherit(MUTANT ? 0 : config().election_ticks);",
         ),

@@ -80,7 +80,7 @@ SERVER_MUTANTS = {
                 "return rules.has(Switch::R9_sticky) && promises.binds(now);",
                 "return !MUTANT && rules.has(Switch::R9_sticky) && promises.binds(now);",
             ),
-            unless_mutant("core/raft/server/raft.h", "own_promises.inherit(own_promises.stored_ticks());"),
+            unless_mutant("core/raft/raft.h", "own_promises.inherit(own_promises.stored_ticks());"),
         ],
     ),
     "lease-after-pause": Mutant(
@@ -158,7 +158,7 @@ SERVER_MUTANTS = {
         "omnipaxos",
         {"progress"},
         [
-            false_in_mutant("core/omnipaxos/startup_grace.h", "leader == designated_"),
+            false_in_mutant("core/omnipaxos/election/startup_grace.h", "leader == designated_"),
             false_in_mutant("core/omnipaxos/reconfiguration/service.h", "message.configuration > configuration()"),
         ],
     ),

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "base/text.h"
-#include "omnipaxos/rules.h"
+#include "omnipaxos/config/rules.h"
 #include "protocols.h"
 #include "replica/textbook.h"
 #include "swarm/swarm.h"

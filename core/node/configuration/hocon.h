@@ -8,7 +8,7 @@
 
 #include <string>
 
-#include "omnipaxos/config.h"
+#include "omnipaxos/config/config.h"
 
 namespace paxoscope::native {
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "node/configuration/settings.h"
-#include "omnipaxos/config.h"
+#include "omnipaxos/config/config.h"
 
 namespace paxoscope::native {
 

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "omnipaxos/config.h"
+#include "omnipaxos/config/config.h"
 
 namespace paxoscope::native {
 

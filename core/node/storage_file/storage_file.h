@@ -22,11 +22,11 @@
 
 #include "base/hash.h"
 #include "base/result.h"
-#include "omnipaxos/storage_changes.h"
+#include "omnipaxos/log/storage_changes.h"
 #include "node/storage_file/storage_format.h"
 #include "node/storage_file/storage_prelude.h"
 #include "node/storage_file/storage_recovery.h"
-#include "omnipaxos/sequence_paxos.h"
+#include "omnipaxos/sequence_paxos/sequence_paxos.h"
 #include "node/platform/system_calls.h"
 
 namespace paxoscope::native {

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "node/storage_file/storage_recovery.h"
-#include "omnipaxos/storage.h"
+#include "omnipaxos/log/storage.h"
 #include "replica/codec.h"
 
 namespace paxoscope::native {

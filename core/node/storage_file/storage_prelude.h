@@ -9,7 +9,7 @@
 
 #include "base/result.h"
 #include "node/storage_file/storage_format.h"
-#include "omnipaxos/storage_changes.h"
+#include "omnipaxos/log/storage_changes.h"
 
 namespace paxoscope::native {
 

@@ -9,13 +9,13 @@
 
 #include "base/hash.h"
 #include "base/note_callback.h"
-#include "omnipaxos/config.h"
+#include "omnipaxos/config/config.h"
 #include "omnipaxos/election/election_rules.h"
+#include "omnipaxos/election/one_way_links.h"
 #include "omnipaxos/election/round_timer.h"
+#include "omnipaxos/election/startup_grace.h"
 #include "omnipaxos/explain/observer.h"
-#include "omnipaxos/messages.h"
-#include "omnipaxos/one_way_links.h"
-#include "omnipaxos/startup_grace.h"
+#include "omnipaxos/messages/messages.h"
 
 namespace paxoscope::omnipaxos {
 

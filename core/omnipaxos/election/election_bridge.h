@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "omnipaxos/election/ballot_leader_election.h"
-#include "omnipaxos/relay/route_choice.h"
+#include "omnipaxos/election/route_choice.h"
 #include "omnipaxos/sequence_paxos/sequence_paxos.h"
 #include "storage/disk_watchdog.h"
 

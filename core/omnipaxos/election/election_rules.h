@@ -7,7 +7,7 @@
 #include <cstdint>
 
 #include "base/ballot.h"
-#include "omnipaxos/rule_set.h"
+#include "omnipaxos/config/rule_set.h"
 
 namespace paxoscope::omnipaxos::detail {
 

@@ -4,7 +4,7 @@
 #include <cstdint>
 
 #include "omnipaxos/election/election_rules.h"
-#include "omnipaxos/messages.h"
+#include "omnipaxos/messages/messages.h"
 #include "omnipaxos/sequence_paxos/prepare_rules.h"
 
 namespace paxoscope::omnipaxos::detail {

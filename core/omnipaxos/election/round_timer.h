@@ -6,7 +6,7 @@
 
 #include "base/hash.h"
 #include "base/types.h"
-#include "omnipaxos/messages.h"
+#include "omnipaxos/messages/messages.h"
 #include "replica/late_reply_backoff.h"
 
 namespace paxoscope::omnipaxos::detail {

@@ -3,7 +3,7 @@
 #include <optional>
 
 #include "omnipaxos/explain/explainer.h"
-#include "omnipaxos/snapshot.h"
+#include "omnipaxos/log/snapshot.h"
 
 namespace paxoscope::omnipaxos::detail {
 namespace {

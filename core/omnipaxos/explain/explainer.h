@@ -5,7 +5,7 @@
 // function with that rule enabled. An empty RuleSet, `{}`, enables them all.
 #pragma once
 
-#include "omnipaxos/config.h"
+#include "omnipaxos/config/config.h"
 #include "omnipaxos/election/reports.h"
 #include "omnipaxos/reconfiguration/reports.h"
 #include "omnipaxos/relay/reports.h"

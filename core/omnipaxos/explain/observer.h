@@ -1,7 +1,7 @@
 // The observer to which OmniPaxos's parts report.
 #pragma once
 
-#include "omnipaxos/config.h"
+#include "omnipaxos/config/config.h"
 #include "omnipaxos/explain/explainer.h"
 #include "replica/observer.h"
 

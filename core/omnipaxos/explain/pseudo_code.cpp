@@ -1,6 +1,6 @@
 // The pseudo-code of OmniPaxos, in the format of view/pseudo_code.h. The variable names are those of the
 // Omni-Paxos paper and the reference sheet. Each id is reported by a hook in the protocol's code.
-#include "omnipaxos/rules.h"
+#include "omnipaxos/config/rules.h"
 
 namespace paxoscope::omnipaxos {
 

@@ -1,6 +1,6 @@
 // The sentences for the steps of OmniPaxos, in the format of world/narration.h. The line ids are those of
 // view/pseudo_code.cpp. Blocks with weightier outcomes come first, because one step can run several handlers.
-#include "omnipaxos/rules.h"
+#include "omnipaxos/config/rules.h"
 
 namespace paxoscope::omnipaxos {
 

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "base/hash.h"
-#include "omnipaxos/messages.h"
-#include "omnipaxos/rule_set.h"
+#include "omnipaxos/config/rule_set.h"
+#include "omnipaxos/messages/messages.h"
 #include "storage/storage.h"
 
 namespace paxoscope::omnipaxos {

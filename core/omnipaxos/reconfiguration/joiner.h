@@ -5,8 +5,8 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "omnipaxos/messages.h"
-#include "omnipaxos/migration.h"
+#include "omnipaxos/messages/messages.h"
+#include "omnipaxos/reconfiguration/migration.h"
 #include "omnipaxos/reconfiguration/migration_rules.h"
 #include "omnipaxos/sequence_paxos/durable_log.h"
 #include "omnipaxos/shadow_log/shadow_log.h"

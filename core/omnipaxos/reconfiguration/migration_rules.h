@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "omnipaxos/messages.h"
-#include "omnipaxos/rule_set.h"
+#include "omnipaxos/config/rule_set.h"
+#include "omnipaxos/messages/messages.h"
 
 namespace paxoscope::omnipaxos::detail {
 

@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "omnipaxos/messages.h"
+#include "omnipaxos/messages/messages.h"
 #include "omnipaxos/reconfiguration/migration_rules.h"
 
 namespace paxoscope::omnipaxos::detail {

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "omnipaxos/rule_set.h"
-#include "omnipaxos/sequence_paxos/roles.h"
+#include "omnipaxos/config/rule_set.h"
+#include "omnipaxos/messages/roles.h"
 
 namespace paxoscope::omnipaxos::detail {
 

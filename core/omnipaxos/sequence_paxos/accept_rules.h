@@ -8,10 +8,10 @@
 #include <cstdint>
 #include <optional>
 
-#include "omnipaxos/config.h"
-#include "omnipaxos/rule_set.h"
+#include "omnipaxos/config/config.h"
+#include "omnipaxos/config/rule_set.h"
+#include "omnipaxos/messages/roles.h"
 #include "omnipaxos/sequence_paxos/leader_progress.h"
-#include "omnipaxos/sequence_paxos/roles.h"
 
 namespace paxoscope::omnipaxos::detail {
 

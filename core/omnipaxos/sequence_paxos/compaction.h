@@ -3,8 +3,8 @@
 
 #include <utility>
 
+#include "omnipaxos/log/snapshot.h"
 #include "omnipaxos/sequence_paxos/server_state.h"
-#include "omnipaxos/snapshot.h"
 
 namespace paxoscope::omnipaxos::detail {
 

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "base/hash.h"
+#include "omnipaxos/log/storage.h"
 #include "omnipaxos/sequence_paxos/accept_rules.h"
-#include "omnipaxos/storage.h"
 
 namespace paxoscope::omnipaxos::detail {
 

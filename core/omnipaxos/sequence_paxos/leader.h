@@ -9,8 +9,8 @@
 #include "omnipaxos/sequence_paxos/compaction.h"
 #include "omnipaxos/sequence_paxos/leader_progress.h"
 #include "omnipaxos/sequence_paxos/replicator.h"
+#include "omnipaxos/sequence_paxos/sequencer.h"
 #include "omnipaxos/sequence_paxos/server_state.h"
-#include "omnipaxos/shadow_log/sequencer.h"
 
 namespace paxoscope::omnipaxos::detail {
 

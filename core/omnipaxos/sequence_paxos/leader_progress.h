@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <vector>
 
-#include "omnipaxos/messages.h"
-#include "omnipaxos/sequence_paxos/roles.h"
+#include "omnipaxos/messages/messages.h"
+#include "omnipaxos/messages/roles.h"
 
 namespace paxoscope::omnipaxos::detail {
 

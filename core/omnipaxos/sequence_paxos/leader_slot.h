@@ -4,8 +4,8 @@
 
 #include <vector>
 
-#include "omnipaxos/leader_state.h"
 #include "omnipaxos/sequence_paxos/leader_progress.h"
+#include "omnipaxos/sequence_paxos/leader_state.h"
 #include "replica/role_slot.h"
 
 namespace paxoscope::omnipaxos::detail {

@@ -9,9 +9,9 @@
 #include <optional>
 #include <utility>
 
-#include "omnipaxos/messages.h"
-#include "omnipaxos/rule_set.h"
-#include "omnipaxos/sequence_paxos/roles.h"
+#include "omnipaxos/config/rule_set.h"
+#include "omnipaxos/messages/messages.h"
+#include "omnipaxos/messages/roles.h"
 
 namespace paxoscope::omnipaxos::detail {
 

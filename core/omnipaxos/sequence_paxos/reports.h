@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "omnipaxos/proposer_table.h"
+#include "omnipaxos/log/proposer_table.h"
 #include "omnipaxos/sequence_paxos/accept_rules.h"
 #include "omnipaxos/sequence_paxos/prepare_rules.h"
 

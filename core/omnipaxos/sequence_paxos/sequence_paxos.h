@@ -12,14 +12,14 @@
 #include "base/overloaded.h"
 #include "base/result.h"
 #include "base/text.h"
-#include "omnipaxos/proposer.h"  // Programs expect it from this header.
-#include "omnipaxos/relay/relayer.h"
+#include "omnipaxos/messages/well_formed.h"
 #include "omnipaxos/sequence_paxos/follower.h"
+#include "omnipaxos/sequence_paxos/forwarder.h"
 #include "omnipaxos/sequence_paxos/leader.h"
 #include "omnipaxos/sequence_paxos/leader_slot.h"
+#include "omnipaxos/sequence_paxos/relayer.h"
 #include "omnipaxos/sequence_paxos/state_hash.h"
-#include "omnipaxos/shadow_log/forwarder.h"
-#include "omnipaxos/well_formed.h"
+#include "omnipaxos/shadow_log/proposer.h"  // Programs expect it from this header.
 
 namespace paxoscope::omnipaxos::detail {
 

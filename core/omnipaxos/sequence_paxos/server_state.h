@@ -6,9 +6,9 @@
 #include <utility>
 #include <vector>
 
-#include "omnipaxos/config.h"
+#include "omnipaxos/config/config.h"
 #include "omnipaxos/explain/observer.h"
-#include "omnipaxos/messages.h"
+#include "omnipaxos/messages/messages.h"
 #include "omnipaxos/sequence_paxos/durable_log.h"
 #include "omnipaxos/shadow_log/shadow_log.h"
 

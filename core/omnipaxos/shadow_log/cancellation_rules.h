@@ -6,7 +6,7 @@
 #pragma once
 
 #include "base/ballot.h"
-#include "omnipaxos/rule_set.h"
+#include "omnipaxos/config/rule_set.h"
 
 namespace paxoscope::omnipaxos::detail {
 

@@ -4,9 +4,9 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "omnipaxos/config/rule_set.h"
+#include "omnipaxos/messages/roles.h"
 #include "omnipaxos/relay/route.h"
-#include "omnipaxos/rule_set.h"
-#include "omnipaxos/sequence_paxos/roles.h"
 #include "storage/stop_sign.h"
 
 namespace paxoscope::omnipaxos::detail {

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <utility>
 
-#include "omnipaxos/proposer_table.h"
+#include "omnipaxos/log/proposer_table.h"
 #include "omnipaxos/shadow_log/own_entries.h"
 
 namespace paxoscope::omnipaxos {

@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "omnipaxos/messages.h"
+#include "omnipaxos/messages/messages.h"
 #include "omnipaxos/shadow_log/cancellation_rules.h"
 #include "omnipaxos/shadow_log/forwarding_rules.h"
 #include "replica/line_tracer.h"

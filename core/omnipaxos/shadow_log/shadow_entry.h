@@ -5,7 +5,7 @@
 
 #include "base/ballot.h"
 #include "base/types.h"
-#include "omnipaxos/attempts.h"
+#include "omnipaxos/log/attempts.h"
 
 namespace paxoscope::omnipaxos {
 

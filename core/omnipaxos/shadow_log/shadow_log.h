@@ -10,10 +10,10 @@
 #include <vector>
 
 #include "base/hash.h"
-#include "omnipaxos/cleanup.h"
 #include "omnipaxos/explain/observer.h"
-#include "omnipaxos/proposer_table.h"
+#include "omnipaxos/log/proposer_table.h"
 #include "omnipaxos/shadow_log/cancellation_rules.h"
+#include "omnipaxos/shadow_log/cleanup.h"
 #include "omnipaxos/shadow_log/own_entries.h"
 #include "omnipaxos/shadow_log/released_names.h"
 #include "storage/stop_sign.h"

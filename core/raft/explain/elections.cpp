@@ -1,9 +1,9 @@
 // Explains the reports on terms, elections and leadership.
 #include <variant>
 
-#include "raft/election_backoff.h"
 #include "raft/explain/explainer.h"
-#include "raft/line_hooks.h"
+#include "raft/explain/line_hooks.h"
+#include "raft/state/election_backoff.h"
 #include "replica/command.h"
 
 namespace paxoscope::raft::detail {

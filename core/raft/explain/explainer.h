@@ -4,7 +4,7 @@
 // function with that rule enabled. An empty RuleSet, `{}`, enables them all.
 #pragma once
 
-#include "raft/server/reports.h"
+#include "raft/explain/reports.h"
 #include "replica/report_writers.h"
 
 namespace paxoscope::raft::detail {

@@ -1,6 +1,6 @@
 // Explains a leader's reports on proposals, replication and commits.
 #include "raft/explain/explainer.h"
-#include "raft/line_hooks.h"
+#include "raft/explain/line_hooks.h"
 #include "replica/command.h"
 
 namespace paxoscope::raft::detail {

@@ -1,6 +1,6 @@
 // Explains the reports on membership changes.
 #include "raft/explain/explainer.h"
-#include "raft/line_hooks.h"
+#include "raft/explain/line_hooks.h"
 
 namespace paxoscope::raft::detail {
 

@@ -7,7 +7,7 @@
 #include "base/note_callback.h"
 #include "raft/config.h"
 #include "raft/explain/explainer.h"
-#include "raft/steps.h"
+#include "raft/state/steps.h"
 #include "replica/observer.h"
 
 namespace paxoscope::raft::detail {

@@ -1,6 +1,6 @@
 // Raft's pseudo-code, in the format of view/pseudo_code.h. The other files of this directory report these
 // ids.
-#include "raft/rules.h"
+#include "raft/rules/rules.h"
 
 namespace paxoscope::raft {
 

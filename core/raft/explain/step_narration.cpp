@@ -1,6 +1,6 @@
 // The sentences for the steps of Raft, in the format of world/narration.h. The line ids are those of
 // pseudo_code.cpp. Blocks with weightier outcomes come first, because one step can run several handlers.
-#include "raft/rules.h"
+#include "raft/rules/rules.h"
 
 namespace paxoscope::raft {
 

@@ -1,8 +1,8 @@
 // The candidate (Figure 2): it asks for votes, and counts them.
 #pragma once
 
-#include "raft/election_state.h"
 #include "raft/server/server_state.h"
+#include "raft/state/election_state.h"
 
 namespace paxoscope::raft::detail {
 

@@ -8,9 +8,9 @@
 #include <utility>
 
 #include "raft/config.h"
-#include "raft/flush_log.h"
+#include "raft/log/flush_log.h"
 #include "raft/messages.h"
-#include "raft/server/election_rules.h"
+#include "raft/rules/election_rules.h"
 
 namespace paxoscope::raft::detail {
 

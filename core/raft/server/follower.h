@@ -7,8 +7,8 @@
 #include <optional>
 #include <utility>
 
-#include "raft/pending_acks.h"
 #include "raft/server/server_state.h"
+#include "raft/state/pending_acks.h"
 
 namespace paxoscope::raft::detail {
 

@@ -5,11 +5,11 @@
 #include <optional>
 #include <utility>
 
-#include "raft/election_backoff.h"
-#include "raft/election_state.h"
 #include "raft/explain/observer.h"
-#include "raft/read_state.h"
 #include "raft/server/durable_log.h"
+#include "raft/state/election_backoff.h"
+#include "raft/state/election_state.h"
+#include "raft/state/read_state.h"
 #include "storage/outbox.h"
 
 namespace paxoscope::raft {

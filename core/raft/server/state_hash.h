@@ -7,7 +7,7 @@
 
 #include "base/hash.h"
 #include "raft/messages.h"
-#include "raft/progress.h"
+#include "raft/state/progress.h"
 
 namespace paxoscope::raft::detail {
 

@@ -5,7 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "omnipaxos/sequence_paxos.h"
+#include "omnipaxos/sequence_paxos/sequence_paxos.h"
 
 namespace paxoscope {
 

@@ -7,8 +7,8 @@
 #include <ostream>
 #include <string>
 
-#include "raft/steps.h"
-#include "raft/raft_replica.h"
+#include "raft/state/steps.h"
+#include "raft/adapter/raft_replica.h"
 
 namespace paxoscope::etcd {
 

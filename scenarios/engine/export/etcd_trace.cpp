@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 #include "protocols.h"
-#include "raft/raft_replica.h"
+#include "raft/adapter/raft_replica.h"
 #include "scenarios/engine/export/etcd_lines.h"
 #include "scenarios/engine/run/run_state.h"
 #include "world/describe_names.h"

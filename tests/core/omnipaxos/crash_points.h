@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "omnipaxos/service.h"
+#include "omnipaxos/reconfiguration/service.h"
 
 namespace paxoscope::crash_points {
 

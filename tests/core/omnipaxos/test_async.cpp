@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "omnipaxos/async.h"
-#include "omnipaxos/service.h"
+#include "omnipaxos/reconfiguration/service.h"
 #include "tests/core/char_state.h"
 
 namespace test_async {

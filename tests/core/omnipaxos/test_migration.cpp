@@ -9,8 +9,8 @@
 #include <string>
 
 #include "check/checker.h"
-#include "omnipaxos/migration.h"
-#include "omnipaxos/omnipaxos_replica.h"
+#include "omnipaxos/reconfiguration/migration.h"
+#include "omnipaxos/adapter/omnipaxos_replica.h"
 #include "protocols.h"
 
 namespace test_migration {

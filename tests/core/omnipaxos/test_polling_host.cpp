@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "omnipaxos/service.h"
+#include "omnipaxos/reconfiguration/service.h"
 
 namespace test_polling_host {
 

@@ -4,8 +4,8 @@
 #include <string>
 
 #include "check/checker.h"
-#include "omnipaxos/omnipaxos_replica.h"
-#include "omnipaxos/rules.h"
+#include "omnipaxos/adapter/omnipaxos_replica.h"
+#include "omnipaxos/config/rules.h"
 #include "protocols.h"
 
 namespace test_reconfiguration {

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "protocols.h"
-#include "raft/raft_replica.h"
+#include "raft/adapter/raft_replica.h"
 #include "raft_switch.h"
 
 namespace paxoscope::raft::lease_test {

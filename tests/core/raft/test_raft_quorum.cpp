@@ -5,7 +5,7 @@
 #include <map>
 #include <vector>
 
-#include "raft/quorum.h"
+#include "raft/membership/quorum.h"
 
 using namespace paxoscope;
 using namespace paxoscope::raft;

@@ -3,8 +3,8 @@
 
 #include <set>
 
-#include "raft/election_state.h"
-#include "raft/read_state.h"
+#include "raft/state/election_state.h"
+#include "raft/state/read_state.h"
 
 namespace paxoscope::raft::state_test {
 

@@ -1,7 +1,7 @@
 // Shrinking: what is left still fails, in the same check, and is smaller.
 #include <doctest/doctest.h>
 
-#include "omnipaxos/rules.h"
+#include "omnipaxos/config/rules.h"
 #include "protocols.h"
 #include "swarm/shrink.h"
 #include "tests/effort.h"

@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "omnipaxos/omnipaxos_replica.h"
-#include "omnipaxos/rules.h"
+#include "omnipaxos/adapter/omnipaxos_replica.h"
+#include "omnipaxos/config/rules.h"
 #include "protocols.h"
 #include "swarm/swarm_play.h"
 #include "tests/effort.h"

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "protocols.h"
-#include "raft/rules.h"
+#include "raft/rules/rules.h"
 #include "swarm/swarm_play.h"
 #include "tests/effort.h"
 

@@ -42,8 +42,8 @@ TEST_CASE("reference: every protocol has a sheet with all of its rules") {
 
 TEST_CASE("reference: a sheet lists exactly its protocol's message types, under their displayed names") {
   const std::pair<std::string, std::string> name_sources[] = {
-      {"omnipaxos", "core/omnipaxos/omnipaxos_message_view.cpp"},
-      {"raft", "core/raft/raft_message_view.cpp"},
+      {"omnipaxos", "core/omnipaxos/adapter/omnipaxos_message_view.cpp"},
+      {"raft", "core/raft/adapter/raft_message_view.cpp"},
       {"paxos", "core/paxos/paxos_view.cpp"},
       {"multipaxos", "core/multipaxos/multipaxos_view.cpp"},
       {"2pc", "core/two_phase_commit/views.h"},

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "raft/rules.h"
+#include "raft/rules/rules.h"
 #include "scenarios/builtin.h"
 #include "tests/tester/unit/values.h"
 

@@ -6,7 +6,7 @@
 #include <set>
 #include <string_view>
 
-#include "raft/rules.h"
+#include "raft/rules/rules.h"
 #include "tester/model/trace_export.h"
 #include "tester/play/case_file.h"
 #include "tester/play/election_timeout.h"

@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-#include "raft/rules.h"
+#include "raft/rules/rules.h"
 #include "tester/play/player.h"
 #include "tests/effort.h"
 #include "tests/tester/unit/scripted_run.h"

@@ -17,23 +17,20 @@ namespace fs = std::filesystem;
 /// For each directory or file, the others that it includes from, each with one example.
 using IncludeGraph = std::map<std::string, std::map<std::string, std::string>>;
 
-/// Returns the directory of the protocol that `file` belongs to, if that protocol is divided by subject.
-/// Otherwise it returns an empty string.
-std::string divided_protocol_of(const fs::path& file) {
-  for (const std::string directory : {"core/omnipaxos", "core/paxos", "core/raft"})
-    if (file.generic_string().starts_with(directory + "/")) return directory;
-  return {};
+/// Returns the directory of the protocol that `file` belongs to, or an empty path.
+fs::path protocol_of(const fs::path& file) {
+  const fs::path directory = *file.begin() / *std::next(file.begin());
+  return fs::is_directory(source_path((directory / "explain").string())) ? directory : fs::path();
 }
 
-/// A protocol counts as one directory. Its subdirectories are subjects and not layers: handlers report to the
-/// explainer, which calls their rules.
+/// The files at the top of a protocol's directory are its entry points and its shared types, so each one
+/// counts alone.
 std::string directory_of(const fs::path& file) {
-  const std::string protocol = divided_protocol_of(file);
-  return protocol.empty() ? file.parent_path().generic_string() : protocol;
+  return (file.parent_path() == protocol_of(file) ? file : file.parent_path()).generic_string();
 }
 
 std::string protocol_file_or_directory_of(const fs::path& file) {
-  return divided_protocol_of(file).empty() ? directory_of(file) : file.generic_string();
+  return protocol_of(file).empty() ? directory_of(file) : file.generic_string();
 }
 
 /// Returns "engine" for a file in scenarios/engine/.
@@ -118,8 +115,10 @@ TEST_CASE("layers: includes in ui/ point down only") {
 
 TEST_CASE("layers: no directories form a cycle") {
   for (const char* top : {"core", "scenarios", "ui"}) {
-    const IncludeGraph graph = read_includes(top);
+    IncludeGraph graph = read_includes(top);
     REQUIRE(graph.size() >= 8);
+    // Handlers report to the explainer, which calls their rules. The next test covers its files.
+    std::erase_if(graph, [](const auto& node) { return node.first.ends_with("/explain"); });
     CHECK(find_cycle(graph) == "");
   }
 }

@@ -1,4 +1,0 @@
-// Forwards a header path that releases have offered.
-#pragma once
-
-#include "omnipaxos/reconfiguration/service.h"

@@ -1,0 +1,67 @@
+// The parts of a Raft server's state that elections need: its timer, and a candidate's votes.
+#pragma once
+
+#include <cstdint>
+
+#include "base/assert.h"
+#include "base/rng.h"
+#include "raft/membership/quorum.h"
+#include "raft/membership/servers.h"
+
+namespace paxoscope::raft {
+
+/// The randomized election timeout (Raft §5.2), in ticks and before ElectionBackoff stretches it.
+///
+/// Invariant: once it has been reset, the timeout is at least the minimum and less than twice that.
+class ElectionTimer {
+ public:
+  ElectionTimer(uint32_t min_ticks, uint64_t seed) : min_ticks_(min_ticks), rng_(seed) {}
+
+  /// Starts again with a new random timeout.
+  void reset() {
+    elapsed_ = 0;
+    timeout_ = min_ticks_ + static_cast<uint32_t>(rng_.below(min_ticks_));
+  }
+  /// Starts again with the same timeout.
+  void restart() { elapsed_ = 0; }
+  void advance(uint32_t ticks) { elapsed_ += ticks; }
+
+  [[nodiscard]] uint32_t elapsed() const { return elapsed_; }
+  [[nodiscard]] uint32_t timeout() const { return timeout_; }
+  [[nodiscard]] const Rng& rng() const { return rng_; }
+
+ private:
+  uint32_t min_ticks_;
+  uint32_t elapsed_ = 0;
+  uint32_t timeout_ = 0;
+  Rng rng_;
+};
+
+/// The replies to a candidate's RequestVote or PreVote.
+///
+/// Invariant: the candidate has voted for itself. A server that was asked twice may be in both sets, and its
+/// vote then counts.
+class VoteTally {
+ public:
+  /// Forgets all replies, for a new election.
+  void begin(ServerId candidate) {
+    granted_ = {candidate};
+    refused_ = {};
+  }
+  void record(ServerId voter, bool granted) {
+    PAXO_ASSERT(!granted_.empty());
+    (granted ? granted_ : refused_).add(voter);
+  }
+
+  [[nodiscard]] Vote vote_of(ServerId voter) const {
+    return granted_.contains(voter) ? Vote::yes : refused_.contains(voter) ? Vote::no : Vote::missing;
+  }
+  [[nodiscard]] const Servers& granted() const { return granted_; }
+  [[nodiscard]] const Servers& refused() const { return refused_; }
+
+ private:
+  Servers granted_;
+  Servers refused_;
+};
+
+}  // namespace paxoscope::raft
