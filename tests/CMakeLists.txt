@@ -43,7 +43,7 @@ set(own_units_of_native library)
 
 # The program test-AREA has the tests in the directory AREA, or else those that paths_of_AREA lists. A file belongs to the first
 # program that takes it.
-set(paths_of_protocols core/omnipaxos core/paxos core/pbft core/raft core/register core/test_multipaxos.cpp core/test_paxos.cpp core/test_vr.cpp)
+set(paths_of_protocols core/multipaxos core/omnipaxos core/paxos core/pbft core/raft core/register core/two_phase_commit core/vr)
 set(paths_of_native library server/process)
 set(paths_of_server_sim server/sim)
 set(paths_of_testing tester/unit)
