@@ -30,6 +30,8 @@ macro(paxoscope_join_core_for_download variable)
     world/describe_lives.cpp world/describe_names.cpp world/initial_logs.cpp world/lie_text.cpp world/mix.cpp world/narration.cpp world/optimizations.cpp
     world/state_changes.cpp world/step_facts.cpp world/toml_reader.cpp world/traitor_control.cpp world/world_actions.cpp world/world_config.cpp
     OPTIMIZE ${PAXOSCOPE_FOR_SIZE})
+  paxoscope_join(${variable} core_explainers multipaxos/explain pbft/explain quorum_register/explain two_phase_commit/explain vr/explain
+                 OPTIMIZE ${PAXOSCOPE_FOR_SIZE})
   paxoscope_join(${variable} core_pbft pbft OPTIMIZE -O2)  # With -Os, it would lose more than a tenth of its speed.
   paxoscope_join(${variable} core_simulator base replica kinds check explore history world)
   paxoscope_join(${variable} core_single_value two_phase_commit paxos)
