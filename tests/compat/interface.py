@@ -181,7 +181,7 @@ def server_interface(build: Path):
 
 
 def installed_headers(build: Path):
-    """Lists each installed header, and each class, struct and enum that the headers define."""
+    """Lists each installed header, and each class, struct, enum and alias that the headers define."""
     with tempfile.TemporaryDirectory() as prefix:
         install = ["cmake", "--install", build, "--component", "library", "--prefix", prefix]
         subprocess.run(install, check=True, stdout=subprocess.DEVNULL)
@@ -189,6 +189,7 @@ def installed_headers(build: Path):
         for header in Path(prefix, "include").rglob("*.h"):
             items.add(header.relative_to(Path(prefix, "include")).as_posix())
             types = re.findall(r"(?m)^(?:struct|class|enum class) (\w+)[^;\n]*\{", header.read_text())
+            types += re.findall(r"(?m)^using (\w+) =", header.read_text())
             items |= {f"type {name}" for name in types}
     return items
 

@@ -12,8 +12,8 @@ from pathlib import Path
 RELEASED_DIRECTORIES = {"server_sim": "node", "notation": "world"}
 # The name under which the releases list a private type that has been renamed, and those of its renamed parts.
 RELEASED_NAMES = {"world/event_queue.h: enum Kind": ("enum KeyKind", {"delivery": "flight"})}
-# The releases' layouts list these too, but no file, message or installed header has them.
-NEVER_STORED = {"replica: enum Stage"}
+# The releases' layouts list these too, but no file, message or public interface has them.
+NEVER_STORED = {"replica: enum Stage", "raft: enum CommitOutcome"}
 
 
 def without_comments_and_strings(code):

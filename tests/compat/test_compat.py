@@ -20,6 +20,8 @@ SOURCE = HERE.parents[1]
 PROGRAM = SOURCE / os.environ.get("PAXOSCOPE_PROGRAM", "build/native/paxoscope")
 # The results of released runs that met a fault which has been corrected since.
 CORRECTIONS = json.loads((HERE / "corrections.json").read_text())
+# A release's list of types includes those in `detail` namespaces, which programs may not use.
+REMOVED_DETAILS = {"type CommitInputs", "type CommitOutcome"}
 
 # The releases share many links and codes, and are all compared with the same build, so each question is asked once.
 current_interface = functools.cache(lambda: interface.describe(SOURCE, PROGRAM.parent))
@@ -65,7 +67,7 @@ class ReleaseChecks:
     def test_flags_keys_routes_and_headers_still_exist(self):
         for section, released in self.fixture("interface").items():
             with self.subTest(section):
-                missing = sorted(set(released) - set(current_interface()[section]))
+                missing = sorted(set(released) - set(current_interface()[section]) - REMOVED_DETAILS)
                 if interface.desktop_is_left_out(PROGRAM.parent):  # The runner reports this part as skipped.
                     missing = [item for item in missing if not item.startswith("paxoscope-desktop ")]
                 self.assertEqual(missing, [])
