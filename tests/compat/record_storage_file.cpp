@@ -11,7 +11,11 @@
 #else
 #include "native/storage_file.h"
 #endif
+#if __has_include("omnipaxos/reconfiguration/service.h")
+#include "omnipaxos/reconfiguration/service.h"
+#else
 #include "omnipaxos/service.h"
+#endif
 
 using namespace paxoscope;
 
