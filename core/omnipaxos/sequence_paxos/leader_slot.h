@@ -2,6 +2,7 @@
 // affects the protocol: read `leader_` in SequencePaxos as a std::optional.
 #pragma once
 
+#include <utility>
 #include <vector>
 
 #include "omnipaxos/sequence_paxos/leader_progress.h"
@@ -30,6 +31,17 @@ class LeaderSlot {
    private:
     LeaderSlot& slot_;
   };
+
+  LeaderSlot() = default;
+  LeaderSlot(const LeaderSlot& other) : role_(other.role_) {}
+  LeaderSlot(LeaderSlot&& other) noexcept : role_(std::move(other.role_)) {}
+  /// The copy belongs to the object that a program has asked, and not to its value.
+  LeaderSlot& operator=(LeaderSlot other) {
+    role_ = std::move(other.role_);
+    refresh();
+    return *this;
+  }
+  ~LeaderSlot() = default;
 
   void emplace(const Ballot& ballot, const std::vector<ServerId>& peers) {
     role_.emplace(ballot, peers);

@@ -276,6 +276,7 @@ class SequencePaxos {
   /// Returns an empty state unless this server leads.
   const detail::LeaderProgress& leader_progress() const { return leader_.progress(); }
   /// Returns the same in the form that programs may rely on. The reference stays valid and current.
+  /// The first call makes that copy, so no other thread may use this server meanwhile.
   const LeaderState& leader_state() const { return leader_.released_state(); }
   const Session& session() const { return follower_.session(); }
   const Route& route() const { return forwarder_.route(); }

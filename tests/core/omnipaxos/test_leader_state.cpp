@@ -53,6 +53,10 @@ TEST_CASE("a kept reference to the leader's state follows each event") {
 
   server.handle({3, 1, 1, Prepare{{2, 0, 3}, {}}});
   CHECK(leader.followers.empty());
+
+  server = *OmniPaxos<char>::with(config, {}, {.elect = false});
+  server.handle_leader(ballot);
+  CHECK(leader.ballot == ballot);
 }
 
 }  // namespace test_leader_state
