@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "omnipaxos/config/config.h"
+#include "omnipaxos/sequence_paxos/leader_state.h"  // Releases offered its names with this header.
 #include "omnipaxos/shadow_log/proposer.h"
 
 namespace paxoscope::omnipaxos {

@@ -67,7 +67,7 @@ class Site {
 
   /// Returns the receiver of the handlers' reports.
   detail::Observer& observer() { return observer_; }
-  /// Returns the tracer that receives the executed lines of explain/pseudo_code.cpp.
+  /// Only programs for earlier releases use the tracer directly.
   const LineTracer& lines() const { return config_.lines; }
   void trace_lines(LineTracer tracer) {
     config_.lines = tracer;
@@ -117,7 +117,8 @@ class Site {
   /// Starts a write if the state has changed, and appends the messages that may be sent to `out`.
   void flush(std::vector<Message>& out);
 
-  /// Adds a note without a report. In `sentence`, {s} is this server and {0} is the transaction.
+  /// Only programs for earlier releases add a note without a report. In `sentence`, {s} is this server and
+  /// {0} is the transaction.
   void note(Rule rule, const char* sentence, TransactionId transaction);
   /// Cites the rule at this position in the running protocol's catalogue.
   void note(uint8_t rule, const char* sentence, TransactionId transaction);
