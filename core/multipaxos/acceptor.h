@@ -47,7 +47,7 @@ void handle_prepare(ServerState<T>& server, ServerId candidate, const Prepare& p
   if (prepare.ballot != promised) server.edit_stable().promised = prepare.ballot;
   server.send(candidate,
               Promise<T>{prepare.ballot, report_log(server, prepare.from, server.storage.length())},
-              server.current_write());
+              server.latest_write());
 }
 
 /// Phase 2b, first half: replies Refused to a ballot below the promise, and returns whether it did.
@@ -67,6 +67,7 @@ void accept_entry(ServerState<T>& server, ServerId leader, const Accept<T>& acce
   const Ballot &ballot = accept.entry.ballot, &promised = server.stable().promised;
   PAXO_ASSERT(!is_below_promise(ballot, promised));
   const LogIndex decided = server.decided();
+  // This bounds a Promise. The leader resends the Accept, and meanwhile the acceptor catches up.
   if (accept.slot > decided + kMaxOpenSlots) return;
 
   // Every later ballot proposes the same value in a decided slot, so that needs no write.
@@ -79,7 +80,7 @@ void accept_entry(ServerState<T>& server, ServerId leader, const Accept<T>& acce
     open[accept.slot - decided - 1] = accept.entry;
     server.has_open_write = true;
   }
-  server.send(leader, Accepted{ballot, accept.slot}, server.current_write());
+  server.send(leader, Accepted{ballot, accept.slot}, server.latest_write());
 }
 
 }  // namespace paxoscope::multipaxos::detail

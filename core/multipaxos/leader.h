@@ -12,16 +12,16 @@
 
 namespace paxoscope::multipaxos::detail {
 
-/// Only a leader has open slots. A candidate already queues proposals.
+/// Only a leader has proposals. A candidate already queues proposals.
 template <class T>
 class Leader {
  public:
-  [[nodiscard]] bool has_open_slots() const { return !open_slots_.empty(); }
-  [[nodiscard]] LogIndex next_slot(LogIndex decided) const { return decided + open_slots_.size() + 1; }
+  [[nodiscard]] bool has_proposals() const { return !proposals_.empty(); }
+  [[nodiscard]] LogIndex next_slot(LogIndex decided) const { return decided + proposals_.size() + 1; }
   [[nodiscard]] ServerSet accepted_by(LogIndex slot, LogIndex decided) const {
-    return slot > decided && slot < next_slot(decided) ? open_slots_[slot - decided - 1].accepted_by : 0;
+    return slot > decided && slot < next_slot(decided) ? proposals_[slot - decided - 1].accepted_by : 0;
   }
-  void abandon_slots() { open_slots_.clear(); }
+  void abandon_slots() { proposals_.clear(); }
   void drop_queue() { queue_.clear(); }
 
   void handle_forward(ServerState<T>& server, const Forward<T>& forward) {
@@ -29,7 +29,7 @@ class Leader {
     const std::vector<Slot<T>>& open = server.storage.open;
     const bool is_duplicate = std::any_of(queue_.begin(), queue_.end(), is_same) ||
                               (server.own.leads() && std::any_of(open.begin(), open.end(), is_same));
-    const bool has_room = open_slots_.size() < kMaxOpenSlots && queue_.empty();
+    const bool has_room = proposals_.size() < kMaxOpenSlots && queue_.empty();
     const ForwardOutcome outcome = check_forward(server.own.role, is_duplicate, has_room);
     server.observer.report(ForwardChecked<T>{forward, outcome});
     if (outcome == ForwardOutcome::queue) enqueue(forward);
@@ -46,13 +46,13 @@ class Leader {
     PAXO_ASSERT(server.own.leads());
     const Accept<T> accept{{server.own.ballot, origin, value}, next_slot(server.decided()), server.decided()};
     server.observer.report(Proposed<T>{accept});
-    open_slots_.push_back({.sent_at = server.now});
+    proposals_.push_back({.sent_at = server.now});
     server.start_resend_timer();
     if (!refuse_if_outdated(server, server.config.id, accept)) accept_entry(server, server.config.id, accept);
     server.send_to_each(server.others(), accept);
   }
   /// Leaves the next slot without a proposal. Only a disabled rule does that.
-  void skip_slot() { open_slots_.emplace_back(); }
+  void skip_slot() { proposals_.emplace_back(); }
 
   void handle_accepted(ServerState<T>& server, Requests<T>& requests, ServerId from,
                        const Accepted& accepted) {
@@ -62,7 +62,7 @@ class Leader {
     server.observer.report(AcceptedChecked{accepted, own, before, is_stale});
     if (is_stale || accepted.slot >= next_slot(before)) return;
 
-    ServerSet& acceptors = open_slots_[accepted.slot - before - 1].accepted_by;
+    ServerSet& acceptors = proposals_[accepted.slot - before - 1].accepted_by;
     acceptors |= server_bit(from);
     server.observer.report(AcceptanceCounted{acceptors});
     decide_chosen_slots(server, requests);
@@ -70,7 +70,7 @@ class Leader {
     if (server.decided() == before) return;
 
     server.send_to_each(server.others(), Decide{own.ballot, server.decided()});
-    while (!queue_.empty() && open_slots_.size() < kMaxOpenSlots) {
+    while (!queue_.empty() && proposals_.size() < kMaxOpenSlots) {
       const Forward<T> next = queue_.front();
       queue_.erase(queue_.begin());
       propose(server, next.origin, next.value);
@@ -79,7 +79,7 @@ class Leader {
 
   void resend_overdue(ServerState<T>& server) {
     LogIndex slot = server.decided();
-    for (OpenSlot& open : open_slots_) {
+    for (OpenSlot& open : proposals_) {
       const Slot<T>* entry = server.storage.at(++slot);
       if (!server.is_overdue(open.sent_at) || entry == nullptr || entry->ballot != server.own.ballot)
         continue;
@@ -102,13 +102,13 @@ class Leader {
   /// acceptor, so it stops where that has no entry of its ballot.
   void decide_chosen_slots(ServerState<T>& server, Requests<T>& requests) {
     const std::vector<Slot<T>>& entries = server.storage.open;
-    while (!open_slots_.empty() && !entries.empty() && entries.front().ballot == server.own.ballot) {
-      const ServerSet acceptors = open_slots_.front().accepted_by;
+    while (!proposals_.empty() && !entries.empty() && entries.front().ballot == server.own.ballot) {
+      const ServerSet acceptors = proposals_.front().accepted_by;
       const bool is_chosen = is_quorum(acceptors, server.config.accepts);
       server.observer.report(
           QuorumChecked{server.decided() + 1, acceptors, server.config.accepts, is_chosen});
       if (!is_chosen) return;
-      open_slots_.erase(open_slots_.begin());
+      proposals_.erase(proposals_.begin());
       decide_next_slot(server, requests, Slot<T>(entries.front()));
     }
   }
@@ -124,8 +124,8 @@ class Leader {
     queue_.push_back(forward);
   }
 
-  std::vector<OpenSlot> open_slots_;  ///< The slots in use after the decided prefix.
-  std::vector<Forward<T>> queue_;     ///< Proposals that wait for the end of phase 1, or for a slot.
+  std::vector<OpenSlot> proposals_;  ///< The slots in use after the decided prefix.
+  std::vector<Forward<T>> queue_;    ///< Proposals that wait for the end of phase 1, or for a slot.
 };
 
 }  // namespace paxoscope::multipaxos::detail

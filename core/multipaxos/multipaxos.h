@@ -84,10 +84,10 @@ class MultiPaxos {
     return heartbeat_at_ <= server_.resend_at ? "heartbeat" : "resend";
   }
   uint32_t ticks_to_next_timer() const {
-    return ticks_to(std::min({timer_.deadline(), heartbeat_at_, server_.resend_at}));
+    return ticks_until(std::min({timer_.deadline(), heartbeat_at_, server_.resend_at}));
   }
-  uint32_t ticks_to_election() const { return ticks_to(timer_.deadline()); }
-  uint32_t ticks_to_heartbeat() const { return ticks_to(heartbeat_at_); }
+  uint32_t ticks_to_election() const { return ticks_until(timer_.deadline()); }
+  uint32_t ticks_to_heartbeat() const { return ticks_until(heartbeat_at_); }
   /// Returns Config::election_ticks, or a multiple of it while messages arrive too late.
   uint32_t timeout_ticks() const { return timer_.timeout_ticks(); }
   uint32_t heartbeat_ticks() const { return std::max<uint32_t>(config().election_ticks / 5, 1); }
@@ -136,7 +136,7 @@ class MultiPaxos {
   void follow(Ballot leader_ballot);
   void abandon_if_overtaken();
   /// Returns at least 1, or UINT32_MAX for a timer that is not running.
-  uint32_t ticks_to(uint64_t deadline) const {
+  uint32_t ticks_until(uint64_t deadline) const {
     if (deadline == detail::kNoDeadline) return UINT32_MAX;
     return deadline <= server_.now ? 1 : static_cast<uint32_t>(deadline - server_.now);
   }
@@ -160,7 +160,7 @@ void MultiPaxos<T>::campaign() {
   own.ballot = detail::next_ballot(values(), own.leader_ballot, config().id);
   server_.observer.report(detail::CampaignStarted{own});
   server_.edit_stable().number = own.ballot.n;
-  server_.ballot_write = server_.current_write();
+  server_.ballot_write = server_.latest_write();
   if (config().candidates_beat) own.leader_ballot = own.ballot;
   timer_.forget_overtaking();
   leader_.abandon_slots();
@@ -225,9 +225,9 @@ void MultiPaxos<T>::beat() {
 
 template <class T>
 void MultiPaxos<T>::receive(ServerId, const Refused& refused) {
-  const detail::RefusalOutcome outcome = detail::check_refusal(refused, server_.own);
-  server_.observer.report(detail::RefusalChecked{refused, server_.own, outcome});
-  if (outcome == detail::RefusalOutcome::step_down) follow(std::max(follows(), refused.promised));
+  const bool steps_down = detail::must_step_down(refused, server_.own);
+  server_.observer.report(detail::RefusalChecked{refused, server_.own, steps_down});
+  if (steps_down) follow(std::max(follows(), refused.promised));
 }
 
 // ---- Following
@@ -325,7 +325,7 @@ void MultiPaxos<T>::repair() {
   server_.resend_at = detail::kNoDeadline;
   leader_.resend_overdue(server_);
   requests_.resend_overdue(server_);
-  if (leader_.has_open_slots() || !requests().empty()) server_.start_resend_timer();
+  if (leader_.has_proposals() || !requests().empty()) server_.start_resend_timer();
 }
 
 }  // namespace paxoscope::multipaxos

@@ -1,5 +1,5 @@
-// The rules by which servers settle on one leader (M5), and by which it takes proposals, as pure functions.
-// Paxos Made Simple leaves them open, because safety does not depend on them.
+// The rules by which servers settle on one leader (M5), as pure functions. Paxos Made Simple leaves
+// them open, because safety does not depend on them.
 #pragma once
 
 #include <cstdint>
@@ -26,21 +26,13 @@ inline SenderOutcome check_sender(const Ballot& ballot, const Leadership& own) {
   return own.role == Role::follower || ballot > own.ballot ? SenderOutcome::follow : SenderOutcome::remember;
 }
 
-enum class RefusalOutcome : uint8_t { stale, not_higher, step_down };
-
-inline RefusalOutcome check_refusal(const Refused& refused, const Leadership& own) {
-  if (own.role == Role::follower || refused.ballot != own.ballot) return RefusalOutcome::stale;
-  // Competing with the higher ballot at once could keep both from finishing (Paxos Made Simple §2.4).
-  return refused.promised > own.ballot ? RefusalOutcome::step_down : RefusalOutcome::not_higher;
+inline bool is_stale(const Refused& refused, const Leadership& own) {
+  return own.role == Role::follower || refused.ballot != own.ballot;
 }
 
-enum class ForwardOutcome : uint8_t { not_leader, duplicate, queue, propose };
-
-/// `has_room`: a slot may be opened, and no earlier proposal waits for it.
-inline ForwardOutcome check_forward(Role role, bool is_duplicate, bool has_room) {
-  if (role == Role::follower) return ForwardOutcome::not_leader;
-  if (is_duplicate) return ForwardOutcome::duplicate;
-  return role == Role::leader && has_room ? ForwardOutcome::propose : ForwardOutcome::queue;
+/// Competing with a higher ballot at once could keep both from finishing (Paxos Made Simple §2.4).
+inline bool must_step_down(const Refused& refused, const Leadership& own) {
+  return !is_stale(refused, own) && refused.promised > own.ballot;
 }
 
 }  // namespace paxoscope::multipaxos::detail

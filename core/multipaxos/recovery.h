@@ -36,6 +36,8 @@ class Recovery {
   void merge_promise(ServerState<T>& server, ServerId acceptor, const Report<T>& report) {
     for (uint32_t i = 0; i < report.slots.size(); ++i) {
       const LogIndex slot = report.from + i;
+      // The limit drops nothing: an acceptor accepts at most that far after its own decided prefix, which
+      // Learner::adopt_decided has just copied.
       if (slot < first_slot_ || slot > server.decided() + kMaxOpenSlots) continue;
       if (highest_.size() <= slot - first_slot_) highest_.resize(slot - first_slot_ + 1);
       Slot<T>& highest = highest_[slot - first_slot_];
@@ -57,11 +59,15 @@ class Recovery {
     for (LogIndex slot = decided + 1; slot <= inherited_; ++slot) {
       PAXO_ASSERT(slot == leader.next_slot(decided));
       const Slot<T>& highest = highest_[slot - first_slot_];
-      const SlotRecovery recovery = choose_slot_recovery(highest.ballot, server.rules);
-      server.observer.report(SlotRecovered{slot, recovery});
-      if (recovery == SlotRecovery::reported_value) leader.propose(server, highest.origin, highest.value);
-      if (recovery == SlotRecovery::no_op) leader.propose(server, Origin{}, T{});
-      if (recovery == SlotRecovery::leave_gap) leader.skip_slot();
+      const bool is_reported = static_cast<bool>(highest.ballot);
+      server.observer.report(SlotRecovered{slot, is_reported});
+      // A reported value may be chosen, so no other is safe (S3, the paper's P2c).
+      if (is_reported)
+        leader.propose(server, highest.origin, highest.value);
+      else if (fills_gaps(server.rules))
+        leader.propose(server, Origin{}, T{});
+      else
+        leader.skip_slot();
     }
     highest_.clear();
   }

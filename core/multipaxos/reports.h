@@ -36,7 +36,7 @@ struct BallotOvertaken {
 struct RefusalChecked {
   const Refused& refused;
   const Leadership& own;
-  RefusalOutcome outcome;
+  bool steps_down;
 };
 
 // ---- Phase 1
@@ -77,7 +77,7 @@ struct BecameLeader {
 };
 struct SlotRecovered {
   LogIndex slot;
-  SlotRecovery recovery;
+  bool is_reported;
 };
 
 // ---- Phase 2

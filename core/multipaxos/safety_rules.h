@@ -45,14 +45,20 @@ inline bool is_highest_report(const Ballot& reported, const Ballot& highest) {
   return reported > highest;
 }
 
-enum class SlotRecovery : uint8_t { reported_value, no_op, leave_gap };
+/// Returns whether a new leader proposes a no-op in a slot that no Promise has reported. Nothing is chosen
+/// there, so any value is safe, and without one no later slot could be applied (M2).
+inline bool fills_gaps(const RuleSet& rules) {
+  return rules.has(Switch::M2_gaps);
+}
 
-/// Decides what a new leader proposes in a slot, given the highest ballot that a quorum has reported for it.
-inline SlotRecovery choose_slot_recovery(const Ballot& highest_reported, const RuleSet& rules) {
-  // The reported value may be chosen, so no other is safe (S3, the paper's P2c).
-  if (highest_reported) return SlotRecovery::reported_value;
-  // Nothing is chosen here, so any value is safe. Without one, no later slot could be applied (M2).
-  return rules.has(Switch::M2_gaps) ? SlotRecovery::no_op : SlotRecovery::leave_gap;
+enum class ForwardOutcome : uint8_t { not_leader, duplicate, queue, propose };
+
+/// Only a server that has finished phase 1 may propose a new value, because any slot could have a chosen one
+/// (S3). `has_room`: a slot may be opened, and no earlier proposal waits for it.
+inline ForwardOutcome check_forward(Role role, bool is_duplicate, bool has_room) {
+  if (role == Role::follower) return ForwardOutcome::not_leader;
+  if (is_duplicate) return ForwardOutcome::duplicate;
+  return role == Role::leader && has_room ? ForwardOutcome::propose : ForwardOutcome::queue;
 }
 
 // ---- Learning and reading

@@ -50,7 +50,7 @@ struct ServerState {
     return storage.state.edit();
   }
   /// Returns the write that will hold every change so far.
-  [[nodiscard]] uint64_t current_write() const { return storage.state.written() + (has_open_write ? 1 : 0); }
+  [[nodiscard]] uint64_t latest_write() const { return storage.state.written() + (has_open_write ? 1 : 0); }
 
   void start_resend_timer() { resend_at = std::min(resend_at, now + config.resend_ticks); }
   [[nodiscard]] bool is_overdue(uint64_t sent_at) const { return sent_at + config.resend_ticks <= now; }

@@ -28,7 +28,7 @@ struct StateHash {
       all(request.number, request.reads, request.value);
       hasher.add(now - request.sent_at, request.offered_to, request.readable.value_or(UINT64_MAX));
     }
-    for (const auto& slot : whole.leader_.open_slots_) hasher.add(slot.accepted_by, now - slot.sent_at);
+    for (const auto& slot : whole.leader_.proposals_) hasher.add(slot.accepted_by, now - slot.sent_at);
     for (const auto& read : whole.reads_.waiting_) all(read.from, read.name, read.index, read.round);
     for (const uint64_t round : whole.reads_.confirmed_) hasher.add(round);
     for (const auto& [write, message] : server.outbox.waiting) {

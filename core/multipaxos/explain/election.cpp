@@ -61,17 +61,17 @@ void write_notes(const NoteWriter& notes, const BallotOvertaken& overtaken) {
 }
 
 void write_lines(const LineWriter& lines, const RefusalChecked& check) {
-  const auto& [refused, own, outcome] = check;
+  const auto& [refused, own, steps_down] = check;
   lines.run("refused.on", "{}, {}", {refused.ballot, refused.promised});
-  lines.test("refused.stale", outcome == RefusalOutcome::stale, "{}, {} ≠ {}",
+  lines.test("refused.stale", is_stale(refused, own), "{}, {} ≠ {}",
              {role_name(own.role), refused.ballot, own.ballot});
-  if (outcome != RefusalOutcome::step_down) return;
+  if (!steps_down) return;
   lines.run("refused.follow", "\n{} → {}",
             {own.leader_ballot, std::max(own.leader_ballot, refused.promised)});
 }
 
 void write_notes(const NoteWriter& notes, const RefusalChecked& check) {
-  if (check.outcome != RefusalOutcome::step_down) return;
+  if (!check.steps_down) return;
   notes.add(Rule::M5, "{s} abandons ballot {0}: an acceptor has promised the higher ballot {1}",
             {note_ballot("ballot", check.own.ballot), note_ballot("promised", check.refused.promised)});
 }
@@ -140,7 +140,7 @@ void write_notes(const NoteWriter& notes, const BecameLeader& leader) {
 
 void write_lines(const LineWriter& lines, const SlotRecovered& recovered) {
   lines.run("lead.each", "{}", {recovered.slot});
-  if (lines.test("lead.found", recovered.recovery == SlotRecovery::reported_value)) return;
+  if (lines.test("lead.found", recovered.is_reported)) return;
   lines.step("lead.gap", Switch::M2_gaps, true, "{}", {recovered.slot});
 }
 
