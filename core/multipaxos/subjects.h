@@ -33,9 +33,9 @@ inline constexpr StageText kLeaderChangeStages[] = {
     kPromised,
     {Stage::leader_established, "{s} merges the logs",
      "{s} leads with ballot {b}, and merges the promised logs.",
-     "{reasons} In any open slot, a new leader proposes the value with the highest ballot, or else a no-op."},
+     "{reasons} In each slot, the value with the highest ballot wins."},
     {Stage::first_decision, "First decision", "{s} decides {e} in slot {i}.",
-     "{why} The leader change is complete."},
+     "{reasons} The leader change is complete."},
 };
 
 inline constexpr StageText kLogStages[] = {

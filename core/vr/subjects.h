@@ -26,7 +26,7 @@ inline constexpr StageText kLogStages[] = {
     {Stage::chosen, "A majority has {e}", "{set} {has|have} {e}.",
      "Every later view will have it. A primary knows that only from their PrepareOK messages."},
     {Stage::decided, "{s} commits {e}", "{s} commits {e} at op-number {i}.",
-     "{why} Every later view will start with it."},
+     "{why} Every later view's log will contain {e}."},
     {Stage::decided_everywhere, "Committed everywhere", "{set} {has|have} committed {e}.",
      "{cause} Every running replica can execute the operations up to op-number {i}."},
 };
