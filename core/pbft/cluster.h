@@ -27,7 +27,8 @@ inline Epoch epoch_of_view(ServerSet members, View view) {
 inline FaultBounds fault_bounds(ServerSet members, const ByzantineOptions& options) {
   const uint32_t size = std::max(count_of(members), 1U);
   const uint32_t tolerated = std::min(options.tolerated != 0 ? options.tolerated : (size - 1) / 3, size - 1);
-  return {tolerated, (size + tolerated + 2) / 2, options.replies != 0 ? options.replies : tolerated + 1};
+  const uint32_t quorum = (size + tolerated + 2) / 2;  // ⌈(n + f + 1) / 2⌉, which is 2f + 1 if n = 3f + 1.
+  return {tolerated, quorum, options.replies != 0 ? options.replies : tolerated + 1};
 }
 
 /// How many servers have said the same thing, and how many must.

@@ -26,7 +26,8 @@ class Server {
 
   void handle(const Message& message);
   void tick(uint32_t ticks);
-  /// Asks for the next view, unless it is still waiting for a quorum to ask for the present one (Z9.wait).
+  /// Fires the view timer at the user's request. It asks for the next view, unless it is still waiting for a
+  /// quorum to ask for the present one (Z9.wait).
   void fire_view_timer();
   /// Sends a Status that peers answer at once.
   void fire_status_timer() { send_status(true); }

@@ -80,8 +80,9 @@ inline HigherViews choose_view_to_join(const Cluster& cluster, View own,
   std::vector<View> higher;
   for (const ViewChange& message : view_changes)
     if (message.view > own) higher.push_back(message.view);
+  const bool distrusts_fewer = cluster.has(Switch::Z9_alone);
   const Tally asking{static_cast<uint32_t>(higher.size()),
-                     cluster.has(Switch::Z9_alone) ? cluster.bounds.tolerated + 1 : 1};
+                     distrusts_fewer ? cluster.bounds.tolerated + 1 : 1};
   if (asking.is_short()) return {asking};
   std::sort(higher.begin(), higher.end(), std::greater<>());
   return {asking, higher[asking.needed - 1]};
@@ -115,6 +116,7 @@ enum class NewViewOutcome : uint8_t {
 /// The new primary may be a liar too, so a backup repeats all of its work.
 inline NewViewOutcome check_new_view(const Cluster& cluster, const Storage& storage, const NewView& message) {
   if (!is_members_signature(cluster, message.signature, digest_of(message))) return NewViewOutcome::forged;
+  // The server has asked for a later view, or is already in this one.
   if (message.view < storage.view || message.view == storage.entered) return NewViewOutcome::stale;
   if (message.signature.signer() != cluster.primary(message.view)) return NewViewOutcome::not_from_primary;
   // Fewer than a quorum could leave out every correct server that has prepared a committed request (Z8).

@@ -79,6 +79,7 @@ void ViewChanger::handle(Context& context, const NewView& message) {
   if (outcome == NewViewOutcome::enter) enter(context, message);
 }
 
+/// Server::react then adopts the view's checkpoint, and sends the Prepares for its proposals.
 void ViewChanger::enter(Context& context, const NewView& message) {
   Storage& storage = context.edit();
   PAXO_ASSERT(message.view >= storage.view && message.view > storage.entered);

@@ -97,7 +97,7 @@ class QuorumRegister {
   const std::vector<OperationType>& operations() const { return coordinator_.operations(); }
   /// Returns how many messages wait for a disk write.
   size_t waiting_for_disk() const { return server_.outbox.waiting.size() + responder_.due_replies().size(); }
-  /// Returns an invariant that a disabled rule has broken, or null.
+  /// Returns an invariant that did not hold, or null.
   const char* broken_fact() const { return responder_.broken_invariant(); }
   /// Returns which rules have acted since the last call.
   std::vector<Note> take_notes() { return server_.observer.take_notes(); }

@@ -55,7 +55,7 @@ class Responder {
 
   [[nodiscard]] bool has_open_write() const { return has_open_write_; }
   [[nodiscard]] const std::vector<DueReply>& due_replies() const { return due_replies_; }
-  /// Returns an invariant that a disabled rule has broken, or null.
+  /// Returns an invariant that did not hold, or null.
   [[nodiscard]] const char* broken_invariant() const {
     return has_seen_shared_timestamp_ ? "a timestamp identifies exactly one write" : nullptr;
   }

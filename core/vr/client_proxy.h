@@ -26,7 +26,8 @@ class ClientProxy {
   Result<uint64_t> propose(ServerState& server, const Command& operation);
   void handle_resend_timeout(ServerState& server);
   void resend_all(ServerState& server);
-  /// Ends the requests that have committed since the commit-number was `previous_commit`.
+  /// Ends the requests that have committed since the commit-number was `previous_commit`. Repeating a call
+  /// changes nothing.
   void settle(const ServerState& server, LogIndex previous_commit);
   void move_results_to(std::vector<News<Command>>& out);
 

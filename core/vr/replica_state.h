@@ -35,7 +35,7 @@ struct ReplicaState {
   /// Returns how often this replica has started. It is also the nonce of its recovery.
   uint32_t incarnation() const { return values().starts; }
 
-  /// Returns the paper's f + 1.
+  /// Returns a majority, which is the paper's f + 1 if there are 2f + 1 replicas.
   uint32_t majority() const { return count_of(config.members) / 2 + 1; }
   ServerId primary_of(View number) const { return primary_among(config.members, number); }
   bool is_primary() const { return status == Status::normal && primary_of(view()) == config.id; }

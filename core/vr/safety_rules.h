@@ -1,7 +1,8 @@
 // The decisions that keep Viewstamped Replication from losing a committed operation, as pure functions. The
 // sections are those of Viewstamped Replication Revisited.
 //
-// On a first reading, take `rules.has(…)` to be true and `rules.is_disabled(…)` to be false.
+// On a first reading, take `rules.has(…)` to be true and `rules.is_disabled(…)` to be false. An
+// `Optimization` is the exception: the paper has none.
 #pragma once
 
 #include <algorithm>
@@ -83,12 +84,13 @@ inline bool has_vote_quorum(ServerSet votes, const ReplicaState& own) {
 }
 
 /// Fewer logs than a majority could all lack a committed operation. The new primary's own must be among
-/// them, because the chosen log replaces it (V4).
+/// them, as §4.2 requires (V4).
 inline bool has_log_quorum(ServerSet senders, const ReplicaState& own) {
   return count_of(senders) >= own.majority() && contains(senders, own.config.id);
 }
 
 /// The new primary's choice of log: the highest last normal view wins, and then the highest op-number (V4).
+/// Unlike Raft's terms, the views that the operations carry play no part.
 ///
 /// Suppose that an operation committed in view v. A majority prepared it in v, so one of these senders did,
 /// and the winner's last normal view is at least v. If it is v, the winner has the operation, because the
@@ -160,7 +162,8 @@ inline bool has_current_nonce(const RecoveryAnswer& reply, const ReplicaState& o
   return reply.nonce == own.incarnation() || rules.is_disabled(Switch::V7_nonce);
 }
 
-/// Returns how many other replicas it takes to meet every majority that this one was part of: f + 1.
+/// Returns how many other replicas it takes to meet every majority that this one was part of: f + 1 of 2f
+/// + 1.
 inline uint32_t recovery_quorum(const ReplicaState& own) {
   return count_of(own.config.members) - own.majority() + 1;
 }

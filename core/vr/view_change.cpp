@@ -73,6 +73,8 @@ std::optional<NewView> ViewChange::collect_log(ServerState& server, ServerId fro
 void ViewChange::enter_view(ServerState& server, NewView start) {
   // §8.1: a replica never returns to an earlier view.
   PAXO_ASSERT(start.view >= server.view() || !server.rules.has_every_rule());
+  // The paper takes the message's commit-number. Ours never falls, because this replica may have heard of a
+  // later one. Only a disabled rule can put it beyond the log.
   const LogIndex commit = std::min(std::max(start.commit, server.commit_number()), start.log.length());
   const bool acknowledges = acknowledges_log(start.commit, start.log.length(), server.rules);
   server.observer.report(ViewEntered{server, start, commit, acknowledges});

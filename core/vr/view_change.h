@@ -8,7 +8,7 @@
 namespace paxoscope::vr::detail {
 
 /// Counts StartViewChange messages ("votes") at every replica, and DoViewChange messages ("logs") at the new
-/// primary.
+/// primary. The steps are numbered as in §4.2.
 class ViewChange {
  public:
   /// Step 1: leaves the current view for a higher one, and sends StartViewChange.

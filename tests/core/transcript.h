@@ -135,8 +135,13 @@ class Transcript : Recorder {
 
   [[nodiscard]] Fields fields_of(const ServerView& server) const {
     std::string log;
+    LogIndex previous = 0;
     for (const LogCell& cell : server.cells)
-      if (cell.fetched_from == 0) append_item(log, ", ", cell.label);
+      if (cell.fetched_from == 0) {
+        for (; previous != 0 && previous + 1 < cell.index; ++previous) append_item(log, ", ", "–");
+        append_item(log, ", ", cell.label);
+        previous = cell.index;
+      }
     Fields fields = {{"Log", concat("[", log, "]")}};
     for (const std::string& name : shown_fields_) {
       fields.emplace_back(name, "–");
