@@ -49,7 +49,7 @@ std::vector<ServerSettings> draw_founders(Rng& random, bool leases) {
 }
 
 /// Slows down the disks, the links or both, and turns some requests into large writes. A disk may need
-/// several election timeouts for one such value. A link carries a few in each, as limits.md requires.
+/// several election timeouts for one such value. A link carries a few in each (operating-servers.md).
 void limit_bandwidth(Rng& random, ServerCase& drawn) {
   const uint64_t limited = 1 + random.below(3);
   // A register writes all its keys each time, so a slow disk would only show that known limit.
@@ -58,7 +58,7 @@ void limit_bandwidth(Rng& random, ServerCase& drawn) {
   const uint32_t election_ms = std::ranges::min(drawn.servers, {}, &ServerSettings::election_ms).election_ms;
   if ((limited & 2) != 0)
     drawn.bandwidth.link = one_of<uint64_t>(random, {200'000, 500'000}) * 1'000 / election_ms;
-  // A restore needs each part to be written within four election timeouts (limits.md).
+  // A restore needs each part to be written within four election timeouts (operating-servers.md).
   std::erase_if(drawn.tasks, [&](const CaseStep& task) {
     return drawn.bandwidth.disk != 0 &&
            (task.action == Action::restore || task.action == Action::late_restore);
