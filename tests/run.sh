@@ -17,5 +17,9 @@ cd "$(dirname "$0")/.."
 . core/cmake/install-packages.sh
 show_usage_if_asked tests/run.sh "$@"
 
-python3 -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null || provide_native_tools
+case " $* " in *" --list "*) ;; *) require_build_directory ;; esac
+if ! is_recent python3 3 11; then
+  provide_native_tools
+  require_version python3 3 11
+fi
 exec python3 -B tests/runner/main.py "$@"

@@ -107,7 +107,7 @@ find_file(PAXOSCOPE_QRCODE qrcode.js PATH_SUFFIXES qrcode-generator PATHS ${syst
           NO_CMAKE_FIND_ROOT_PATH)
 if(NOT PAXOSCOPE_QRCODE)
   paxoscope_npm_package(qrcode_directory qrcode-generator@1.4.4 ab6ed47d378877441deae95972e07b2716c26545a735a23aa6b9d442b33026ed
-                        "install node-qrcode-generator (apt), or pass -DPAXOSCOPE_QRCODE=<its qrcode.js>")
+                        node-qrcode-generator)
   set(PAXOSCOPE_QRCODE ${qrcode_directory}/qrcode.js)
 endif()
 set(qrcode ${PROJECT_BINARY_DIR}/qrcode.js)

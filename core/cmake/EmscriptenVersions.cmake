@@ -1,7 +1,8 @@
 # What differs between the supported versions of Emscripten.
 if(EMSCRIPTEN_VERSION VERSION_LESS 3.1.6)
   message(FATAL_ERROR "Emscripten ${EMSCRIPTEN_VERSION} is too old; 3.1.6 or later is needed. "
-                      "`PAXOSCOPE_PACKAGES=conda web/run.sh` installs a newer one.")
+                      "Set the environment variable EMSDK to a newer emsdk. Or unset it, and set PAXOSCOPE_PACKAGES=conda, with which "
+                      "web/run.sh and tests/run.sh install a newer one.")
 elseif(EMSCRIPTEN_VERSION VERSION_GREATER_EQUAL 5)
   message(WARNING "Paxoscope has not been tested with Emscripten ${EMSCRIPTEN_VERSION}, only with versions from 3.1.6 to 4.x.")
 endif()

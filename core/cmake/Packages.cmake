@@ -41,8 +41,8 @@ endfunction()
 # Stops the configuration unless paxoscope_find_headers has defined TARGET.
 function(paxoscope_require_headers target name debian_package conda_package)
   if(NOT TARGET ${target})
-    message(FATAL_ERROR "${name} was not found. Install ${debian_package} (apt) or ${conda_package} (conda-forge), or pass "
-                        "-DPAXOSCOPE_HEADERS=<the directory with its headers>.")
+    message(FATAL_ERROR "${name} was not found. Install ${debian_package} (apt) or ${conda_package} (conda-forge), or add "
+                        "the directory that contains its include/ to the environment variable CMAKE_PREFIX_PATH.")
   endif()
 endfunction()
 

@@ -14,5 +14,5 @@ endfunction()
 find_program(PAXOSCOPE_PYTHON python3 VALIDATOR paxoscope_check_python NO_CMAKE_FIND_ROOT_PATH)
 if(NOT PAXOSCOPE_PYTHON)
   message(FATAL_ERROR "No Python 3.11 or later with the modules ${python_modules} was found. Install python3-fonttools and "
-                      "python3-markdown (apt) or fonttools and markdown (conda-forge or pip), or pass -DPAXOSCOPE_PYTHON=<program>.")
+                      "python3-markdown (apt) or fonttools and markdown (conda-forge or pip), or put such a python3 on the PATH.")
 endif()

@@ -24,7 +24,7 @@ provide_packages() {
     return 1
   fi
   # A new container has no package lists, so it would seem to offer nothing.
-  [ -z "$(not_installed "$@")" ] || [ -n "$(apt-get indextargets)" ] || as_root apt-get -qq update
+  [ -z "$(not_installed "$@")" ] || [ -n "$(apt-get indextargets)" ] || update_package_lists
   install_offered_packages "$@"
 }
 
@@ -40,7 +40,9 @@ provide_node() {
 provide_node_modules() {
   has_command npm || return 0
   cmp -s package-lock.json node_modules/.paxoscope-lock ||
-    { npm ci --no-audit --no-fund --ignore-scripts --loglevel=error && cp package-lock.json node_modules/.paxoscope-lock; }
+    { npm ci --no-audit --no-fund --ignore-scripts --loglevel=error && cp package-lock.json node_modules/.paxoscope-lock; } ||
+    report_error "npm could not install the test tools in package-lock.json. Correct what it reports above, and try again." \
+      "It needs access to the registry that 'npm config get registry' names; npm_config_registry chooses another."
 }
 
 # Prints 22 for Go 1.22, and 0 if the program does not exist.
@@ -56,7 +58,8 @@ provide_go() {
     go_environment=$environments/go
     PAXOSCOPE_GO_BIN=$go_environment/bin
     if [ "$package_source" != none ] && conda_program >/dev/null; then
-      create_conda_environment "$go_environment" tests/tester/go/go.yml || return
+      create_conda_environment "$go_environment" tests/tester/go/go.yml ||
+        report_error "That environment only provides Go. You can put Go 1.22 or later on the PATH instead." || return
     elif [ ! -x "$PAXOSCOPE_GO_BIN/go" ]; then
       echo "== No Go 1.22 or later is on the PATH. Install one, or micromamba or conda, which get it from conda-forge."
     fi

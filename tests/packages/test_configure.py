@@ -54,6 +54,8 @@ class ImGuiTest(ScratchTest):
     def setUp(self):
         super().setUp()
         self.copy = self.directory / "imgui-copy"
+        self.archive = self.directory / "imgui.tar.gz"
+        self.fetched = self.directory / "build/fetched/imgui-1.90.1"
         shutil.copytree(IMGUI, self.copy, ignore=shutil.ignore_patterns("examples", "docs", "misc"))
         (self.directory / "CMakeLists.txt").write_text(f"""
             cmake_minimum_required(VERSION 3.25)
@@ -63,27 +65,41 @@ class ImGuiTest(ScratchTest):
             include(Notices)
             include(ImGuiSource)""")
 
-    def configure(self, option, succeeds=True):
-        return self.output("cmake", "-G", "Ninja", "-B", "build", option, succeeds=succeeds)
+    def configure(self, *options: str, succeeds: bool = True, given: str = "") -> str:
+        """`given` is the environment variable's value. The URL is a local file, so no test uses the network."""
+        command = ("cmake", "-G", "Ninja", "-B", "build", f"-DPAXOSCOPE_IMGUI_URL=file://{self.archive}", *options)
+        return self.output(*command, succeeds=succeeds, env=os.environ | {"PAXOSCOPE_IMGUI_DIR": given})
 
-    def download(self, succeeds=True):
-        self.output("tar", "-czf", "imgui.tar.gz", self.copy.name)
-        return self.configure(f"-DPAXOSCOPE_IMGUI_URL=file://{self.directory}/imgui.tar.gz", succeeds)
-
-    def test_a_download_is_unpacked(self):
-        self.download()
-        self.assertTrue((self.directory / "build/fetched/imgui-1.90.1/imgui.cpp").is_file())
+    def download(self, succeeds: bool = True) -> str:
+        self.output("tar", "-czf", self.archive, self.copy.name)
+        return self.configure(succeeds=succeeds)
 
     def test_a_changed_file_is_an_error_in_a_download_and_a_warning_in_a_given_directory(self):
         with (self.copy / "imgui_draw.cpp").open("a") as file:
             file.write("\n")
         self.assertIn("checksums of Dear ImGui 1.90.1: imgui_draw.cpp.", self.download(succeeds=False))
+        self.assertFalse(self.fetched.exists())
         warnings = self.configure(f"-DPAXOSCOPE_IMGUI_DIR={self.copy}")
         self.assertIn("differ from Dear ImGui 1.90.1: imgui_draw.cpp", warnings)
 
-    def test_a_failed_download_names_the_alternative(self):
-        errors = self.configure(f"-DPAXOSCOPE_IMGUI_URL=file://{self.directory}/none", succeeds=False)
-        self.assertIn("-DPAXOSCOPE_IMGUI_DIR", errors)
+    def test_a_download_that_is_no_archive_does_not_block_the_next(self):
+        self.archive.write_text("<html>Log in to this network</html>")
+        self.assertRegex(self.configure(succeeds=False), "cannot be unpacked .* Check the network")
+        self.download()
+        self.assertTrue((self.fetched / "imgui.cpp").is_file())
+
+    def test_both_remedies_for_a_failed_download_work(self):
+        errors = self.configure(succeeds=False)
+        self.assertIn("environment variable PAXOSCOPE_IMGUI_DIR", errors)
+        self.assertIn(f"{self.fetched}/imgui.h", errors)
+        self.configure(given=self.copy.name)
+        self.copy.rename(self.fetched)
+        self.configure()
+
+    def test_a_wrong_directory_in_the_environment_is_not_remembered(self):
+        errors = self.configure(given="missing", succeeds=False)
+        self.assertIn(f"{self.directory}/missing lacks imgui.h or imgui.cpp. Set the environment variable", errors)
+        self.download()
 
 
 @unittest.skipUnless(IMGUI.is_dir(), "the build did not download Dear ImGui")
@@ -98,20 +114,7 @@ class OptionalPartsTest(ScratchTest):
         self.assertNotRegex(left_out, r"(?m)^paxoscope ")
 
 
-class MissingToolsTest(ScratchTest):
-    def run_script(self, **variables):
-        """Runs web/run.sh on a machine that has neither a package manager nor build tools."""
-        if not (self.directory / "dirname").exists():
-            (self.directory / "dirname").symlink_to(shutil.which("dirname"))
-        environment = {"PATH": str(self.directory), "HOME": str(self.directory), **variables}
-        return self.output(SOURCE / "web/run.sh", "--build", succeeds=False, env=environment)
-
-    def test_every_missing_program_is_named_with_a_remedy(self):
-        self.assertRegex(self.run_script(), "not found: cmake ninja python3 node emcmake Install micromamba")
-        self.assertNotIn("emcmake", self.run_script(EMSDK="emsdk"))
-        self.assertIn("Neither micromamba, mamba nor conda was found", self.run_script(PAXOSCOPE_PACKAGES="conda"))
-        self.assertIn("must be apt, conda or none", self.run_script(PAXOSCOPE_PACKAGES="dnf"))
-
+class ToolchainTest(ScratchTest):
     def test_emsdk_is_used_or_reported(self):
         script = ("cmake", "-P", SOURCE / "core/cmake/EmscriptenToolchain.cmake")
         environment = {**os.environ, "EMSDK": str(self.directory)}

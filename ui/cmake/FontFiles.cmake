@@ -21,18 +21,17 @@ function(paxoscope_find_font name stem debian_package npm_package sha256 npm_fil
   if(found)
     list(GET found 0 file)
   else()
-    paxoscope_npm_package(npm_directory ${npm_package} ${sha256}
-                          "install the font ${stem} (apt: ${debian_package}), or pass -DPAXOSCOPE_FONTS=<directory>")
+    paxoscope_npm_package(npm_directory ${npm_package} ${sha256} ${debian_package})
     string(REGEX REPLACE "\\.woff2$" ".ttf" file ${npm_directory}/${npm_file})
   endif()
   if(NOT EXISTS ${file})
-    execute_process(COMMAND ${PAXOSCOPE_PYTHON} -m fontTools.ttLib.woff2 decompress -o ${file} ${npm_directory}/${npm_file}
+    execute_process(COMMAND ${PAXOSCOPE_PYTHON} -m fontTools.ttLib.woff2 decompress -o ${file}.part ${npm_directory}/${npm_file}
                     RESULT_VARIABLE status OUTPUT_QUIET ERROR_VARIABLE errors)
     if(NOT status EQUAL 0)
-      file(REMOVE ${file})
       message(FATAL_ERROR "${npm_file} could not be decompressed. ${PAXOSCOPE_PYTHON} needs the module brotli for that: install "
                           "python3-brotli (apt), brotli-python (conda-forge) or brotli (pip).\n${errors}")
     endif()
+    file(RENAME ${file}.part ${file})
   endif()
   set(font_files ${font_files} ${name}=${file} PARENT_SCOPE)
   set(font_file ${file} PARENT_SCOPE)

@@ -1,12 +1,11 @@
-# Sets imgui_dir to the source of Dear ImGui: PAXOSCOPE_IMGUI_DIR if it is given, else Debian 13's source package, else the
-# upstream commit. imgui.sha256 lists every file that is compiled; these are identical in the two downloads.
+# Sets imgui_dir to the source of Dear ImGui: the option or environment variable PAXOSCOPE_IMGUI_DIR if it is given, else the source
+# package of Debian or Ubuntu, else the upstream commit. imgui.sha256 lists every file that is compiled; these are identical in all.
 set(imgui_version 1.90.1)
 set(imgui_commit d6cb3c923d28dcebb2d8d9605ccc7229ccef19eb)
-set(imgui_package imgui=1.90.1+ds-1)
-set(imgui_package_sha256 ecce377df0f90b292f15dcbd83d438bddc162b2388c881132bde18c787572a1c)  # of the .orig tarball
+set(imgui_package_sha256 ecce377df0f90b292f15dcbd83d438bddc162b2388c881132bde18c787572a1c)  # of imgui_1.90.1+ds.orig.tar.xz
 set(imgui_upstream https://github.com/ocornut/imgui/archive/${imgui_commit}.tar.gz)
 set(PAXOSCOPE_IMGUI_DIR "" CACHE PATH "Directory with Dear ImGui ${imgui_version}'s source; empty: download it")
-set(PAXOSCOPE_IMGUI_URL "" CACHE STRING "URL of an archive of Dear ImGui ${imgui_version}; empty: Debian's, then upstream's")
+set(PAXOSCOPE_IMGUI_URL "" CACHE STRING "URL of an archive of Dear ImGui ${imgui_version}; empty: the distribution's, then upstream's")
 
 # Sets VARIABLE to the files of imgui.sha256 that are missing from DIRECTORY or differ.
 function(paxoscope_imgui_mismatches variable directory)
@@ -34,7 +33,7 @@ function(paxoscope_fetch_imgui directory)
   set(url ${PAXOSCOPE_IMGUI_URL})
   if(NOT url)
     message(STATUS "Fetching Dear ImGui ${imgui_version}")
-    execute_process(COMMAND sh ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/fetch-source.sh ${imgui_package} ${imgui_package_sha256} ${directory}
+    execute_process(COMMAND sh ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/fetch-source.sh imgui ${imgui_package_sha256} ${directory}
                     RESULT_VARIABLE status)
     if(status EQUAL 0)
       return()
@@ -44,23 +43,37 @@ function(paxoscope_fetch_imgui directory)
   message(STATUS "Fetching ${url}")
   file(DOWNLOAD ${url} ${directory}.archive STATUS status TLS_VERIFY ON INACTIVITY_TIMEOUT 60)
   list(POP_FRONT status code reason)
-  if(NOT code EQUAL 0)
-    file(REMOVE ${directory}.archive)
-    message(FATAL_ERROR "Dear ImGui could not be downloaded from ${url}: ${reason}. Check the network, or get the source of "
-                        "version ${imgui_version} and pass -DPAXOSCOPE_IMGUI_DIR=<directory>.")
+  if(code EQUAL 0)
+    paxoscope_unpack(${directory}.archive ${directory} reason)
   endif()
-  paxoscope_unpack(${directory}.archive ${directory})
-  file(REMOVE ${directory}.archive)
+  if(NOT reason)
+    paxoscope_imgui_mismatches(mismatches ${directory})
+    if(NOT mismatches)
+      return()
+    endif()
+    set(reason "these files do not have the checksums of Dear ImGui ${imgui_version}: ${mismatches}")
+  endif()
+  file(REMOVE_RECURSE ${directory}.archive ${directory})
+  message(FATAL_ERROR "Dear ImGui could not be downloaded from ${url}: ${reason}. Check the network, and try again. Or get the source "
+                      "of version ${imgui_version} in another way, and either set the environment variable PAXOSCOPE_IMGUI_DIR to its "
+                      "directory, or unpack it so that ${directory}/imgui.h exists.")
 endfunction()
 
-if(PAXOSCOPE_IMGUI_DIR)
-  set(imgui_dir ${PAXOSCOPE_IMGUI_DIR})
-  if(NOT EXISTS ${imgui_dir}/imgui.h)
-    message(FATAL_ERROR "${imgui_dir} has no imgui.h. PAXOSCOPE_IMGUI_DIR must hold Dear ImGui ${imgui_version}.")
+# The environment's value is not cached, so that a wrong one does not outlast its correction.
+set(imgui_dir "${PAXOSCOPE_IMGUI_DIR}")
+set(imgui_setting "the CMake option PAXOSCOPE_IMGUI_DIR")
+if(NOT imgui_dir AND NOT "$ENV{PAXOSCOPE_IMGUI_DIR}" STREQUAL "")
+  get_filename_component(imgui_dir "$ENV{PAXOSCOPE_IMGUI_DIR}" ABSOLUTE BASE_DIR ${PROJECT_SOURCE_DIR})
+  set(imgui_setting "the environment variable PAXOSCOPE_IMGUI_DIR")
+endif()
+if(imgui_dir)
+  set(imgui_advice "Set ${imgui_setting} to a directory with the source of Dear ImGui ${imgui_version}, or leave it empty to download that.")
+  if(NOT EXISTS ${imgui_dir}/imgui.h OR NOT EXISTS ${imgui_dir}/imgui.cpp)
+    message(FATAL_ERROR "${imgui_dir} lacks imgui.h or imgui.cpp. ${imgui_advice}")
   endif()
   file(STRINGS ${imgui_dir}/imgui.h imgui_found REGEX "#define IMGUI_VERSION  ")
   if(NOT imgui_found MATCHES "\"${imgui_version}\"")
-    message(FATAL_ERROR "Dear ImGui ${imgui_version} is needed; ${imgui_dir} says ${imgui_found}")
+    message(FATAL_ERROR "${imgui_dir}/imgui.h has another version: ${imgui_found}. ${imgui_advice}")
   endif()
   # A directory of the user's own may be patched on purpose.
   paxoscope_imgui_mismatches(mismatches ${imgui_dir})

@@ -15,7 +15,7 @@ endforeach()
 file(CONFIGURE OUTPUT published-settings.cmake CONTENT "@settings@" @ONLY)
 
 set(tool_environment "")
-foreach(variable PATH CMAKE_PREFIX_PATH EM_BINARYEN_ROOT)
+foreach(variable PATH CMAKE_PREFIX_PATH EM_BINARYEN_ROOT PAXOSCOPE_IMGUI_DIR)
   if(DEFINED ENV{${variable}})
     string(APPEND tool_environment " [==[${variable}=$ENV{${variable}}]==]")
   endif()
