@@ -88,7 +88,7 @@ class Samples(DocsTest):
     def test_cpp_and_cmake_are_quoted_from_files_that_are_built(self):
         files = [*(ROOT / "core/examples").iterdir(), *(ROOT / "tests").rglob("*.cpp")]
         files.append(ROOT / "tests/packages/fetch_content/CMakeLists.txt")
-        files.append(ROOT / "core/omnipaxos/sequence_paxos/follower.h")
+        files += (ROOT / "core/omnipaxos/sequence_paxos/follower.h", ROOT / "core/vr/view_change.cpp")
         files += (file for file in (ROOT / "core/paxos").rglob("*") if file.suffix in (".h", ".cpp"))
         sources = [without_indentation(file.read_text(encoding="utf-8")) for file in files]
         self.assertTrue(samples_in("cpp"))
