@@ -2,7 +2,7 @@
 # Usage: tests/run.sh [OPTION…] [SUITE…]
 #
 # Installs and builds what the chosen suites need, and runs them. Without arguments, it tests every layer, but leaves out the
-# long suites and those that have already passed here with the same inputs. A suite that you name always runs.
+# long suites and those that have passed here since the last change to any file. A suite that you name always runs.
 #
 #   --list       list the suites, and run nothing
 #   --all        run the functional suites, including the long ones, and skip nothing

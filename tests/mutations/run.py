@@ -4,8 +4,9 @@
     tests/mutations/run.py [NAME…]            all mutants, or only these
     tests/mutations/run.py --check [NAME…]    only whether their edits still apply, without compiling
 
-An edit stops applying when the code that it changes is rewritten; adapt the mutant then. The output has one line per
-mutant, and ends with "N passed, N failed". The mutated program is built in build/mutations/.
+An edit stops applying when the code that it changes is rewritten; adapt the mutant then. The output ends with
+"N passed, N failed", which counts mutants, except that --check is one test case. The mutated program is built in
+build/mutations/.
 """
 
 import sys
@@ -17,6 +18,16 @@ from mutated_program import MUTANTS, build, mutated_files, try_mutant
 ROOT = Path(__file__).resolve().parents[2]
 
 
+def check_edits(names: list[str], problems: dict[str, str]) -> int:
+    stale = [name for name in names if name in problems]
+    for name in stale:
+        print(f"FAIL {name}: {MUTANTS[name].fault} {problems[name]}")
+    applying = len(names) - len(stale)
+    print(f"# | The edits of {applying} of {len(names)} mutants still apply. No mutant was built or run.")
+    print("0 passed, 1 failed" if stale else "1 passed, 0 failed")
+    return 1 if stale else 0
+
+
 def main() -> int:
     check_only = sys.argv[1:2] == ["--check"]
     names = sys.argv[2 if check_only else 1 :] or list(MUTANTS)
@@ -24,13 +35,12 @@ def main() -> int:
         if name not in MUTANTS:
             sys.exit(f"no such mutant: {name}")
     problems = mutated_files(ROOT)[1]
-    program = None if check_only else build(ROOT, ROOT / "build" / "mutations")
+    if check_only:
+        return check_edits(names, problems)
+    program = build(ROOT, ROOT / "build" / "mutations")
     failed = 0
     for name in names:
-        if name in problems or program is None:
-            passed, seen = name not in problems, problems.get(name, "")
-        else:
-            passed, seen = try_mutant(program, name)
+        passed, seen = (False, problems[name]) if name in problems else try_mutant(program, name)
         failed += not passed
         print(f"{'ok  ' if passed else 'FAIL'} {name}: {MUTANTS[name].fault} {seen}", flush=True)
     print(f"{len(names) - failed} passed, {failed} failed")

@@ -12,6 +12,7 @@ from pathlib import Path
 import builds
 import tools
 from counting import SuiteRun
+from fingerprints import Fingerprints
 from process import HANG_LIMIT_S, ProcessGroups, Shell
 from report import Report, Result
 from suite import Stage, Suite
@@ -43,6 +44,7 @@ class Scheduler:
     def __init__(self, options: Options, environment: dict[str, str], report: Report) -> None:
         self._options, self._environment, self._report = options, environment, report
         self._groups = ProcessGroups()
+        self._fingerprints = Fingerprints(options.directory, environment)
         self._builds = {
             preset: builds.Build(options.directory / preset, options.deep, options.jobs)
             for preset in builds.PRESET_TOOLS
@@ -158,11 +160,12 @@ class Scheduler:
                 self._report.not_run(result, f"{missing} was not found, and could not be installed")
                 return not required
 
-        record, fingerprint = self._options.directory / "passed" / suite.name, suite.fingerprint()
+        record = self._options.directory / "passed" / suite.name
+        fingerprint = self._fingerprints.of(suite, deep, self._environment["PATH"])
         recorded, _, count = (record.read_text() if record.exists() else "").partition("\n")
         if self._options.skip_unchanged and recorded == fingerprint:
-            result = Result(suite.name, skipped=int(count), repeats=suite.repeats)
-            self._report.not_run(result, "it passed here before, and its inputs are unchanged")
+            result = Result(suite.name, skipped=int(count), repeats=suite.repetitions(deep))
+            self._report.not_run(result, "it passed here before, and nothing has changed since")
             return True
 
         record.unlink(missing_ok=True)
@@ -179,6 +182,6 @@ class Scheduler:
             run.check(False, "the suite ran no test")
         if run.failed == 0:
             record.write_text(f"{fingerprint}\n{run.passed}\n")
-        result = Result(suite.name, run.passed, run.failed, repeats=suite.repeats)
+        result = Result(suite.name, run.passed, run.failed, repeats=suite.repetitions(deep))
         self._report.finished(result, time.monotonic() - start, run.shell.processor_s, run.shell.log)
         return run.failed == 0

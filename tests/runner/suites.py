@@ -10,9 +10,7 @@ from suite import Stage, Suite
 PROGRAM = "native/paxoscope"
 SERVERS = f"{PROGRAM} native/paxoscope_node"  # The command with the servers, which CMake may leave out.
 LIBRARIES = f"{SERVERS} native/paxoscope_simulation"  # Everything that installing the library needs.
-ALL_CODE = "CMakeLists.txt core scenarios ui web public tests .ci .clang-* eslint.config.mjs ruff.toml package*.json"
 NATIVE_TOOLS = "redis curl npm"
-BROWSER_TESTS = "tests/web/browser tests/web/module/native.mjs web/serve.mjs package-lock.json"
 RAFT_VARIANTS = "raft raft-prevote raft-checkquorum raft-both"
 SIMULATED_PROTOCOLS = f"omnipaxos omnipaxos-calm {RAFT_VARIANTS} paxos register 2pc multipaxos vr pbft"
 SERVED_PROTOCOLS = f"{RAFT_VARIANTS} omnipaxos omnipaxos-calm multipaxos register"
@@ -33,34 +31,27 @@ def portable_suites(preset: str) -> dict[str, Suite]:
     suites = [
         doctest_suite("native", "Real servers, the library's hosts and storage", preset, "paxoscope",
                       optional_targets=f"{preset}/paxoscope_node {preset}/hocon-support",
-                      tools=NATIVE_TOOLS, real_time=True,
-                      reads="tests/server/process tests/library tests/compat package-lock.json"),
+                      tools=NATIVE_TOOLS, real_time=True),
         Suite("subcommands", "Every subcommand, once", unittest("tests/subcommands", preset),
-              f"{preset}/paxoscope {preset}/paxoscope_node", tools="redis node", real_time=True,
-              reads="scenarios public/*.jsonl tests/subcommands tests/compat web/serve.mjs package.json"),
-        doctest_suite("ui", "The user interface and its layout, without a window", preset,
-                      reads="scenarios ui tests/compat"),
-        doctest_suite("scenarios", "Scenario files, lessons, exams, links and exports", preset, "paxoscope",
-                      reads="core/rules scenarios web/docs tests/scenarios tests/compat"),
-        doctest_suite("protocols", "Each protocol, rule by rule", preset, reads="core scenarios"),
-        doctest_suite("core", "Storage, the simulator, the checkers and the fuzzer", preset,
-                      reads="core scenarios ui web tests/fuzz/corpus"),
-        doctest_suite("textbook", "Textbook mode, and the answers for typed logs", preset,
-                      reads="core scenarios web/docs tests/web/module/runs.txt tests/textbook"),
-        doctest_suite("testing", "The checks and the shrinker of `paxoscope test`", preset, reads="tests/compat"),
-        doctest_suite("server-sim", "Whole servers in virtual time", preset, reads="tests/compat"),
+              f"{preset}/paxoscope {preset}/paxoscope_node", tools="redis node", real_time=True),
+        doctest_suite("ui", "The user interface and its layout, without a window", preset),
+        doctest_suite("scenarios", "Scenario files, lessons, exams, links and exports", preset, "paxoscope"),
+        doctest_suite("protocols", "Each protocol, rule by rule", preset),
+        doctest_suite("core", "Storage, the simulator, the checkers and the fuzzer", preset),
+        doctest_suite("textbook", "Textbook mode, and the answers for typed logs", preset),
+        doctest_suite("testing", "The checks and the shrinker of `paxoscope test`", preset),
+        doctest_suite("server-sim", "Whole servers in virtual time", preset),
         Suite("inputs", "Each parser, with its corpus and damaged copies", actions.input_samples(preset),
-              f"{preset}/samples", reads=f"build/{preset}/sample-* tests/fuzz/corpus"),
+              f"{preset}/samples"),
         Suite("scenario-runs", "Every built-in scenario, on the command line", actions.scenario_runs(preset),
-              f"{preset}/paxoscope", reads="scenarios"),
+              f"{preset}/paxoscope"),
     ]
     return {suite.name: suite for suite in suites}
 
 
 def module_suite(name: str, summary: str, site: str) -> Suite:
     return Suite(name, summary, actions.module, f"{site}/site {PROGRAM} native/replay",
-                 deep_targets="asan/replay fuzz/replay", tools="node", real_time=True,
-                 reads="tests/web/module tests/compat scenarios web/npm web/serve.mjs package.json")
+                 deep_targets="asan/replay fuzz/replay", tools="node", real_time=True)
 
 
 def under_asan(names: str) -> list[Suite]:
@@ -75,13 +66,12 @@ def under_asan(names: str) -> list[Suite]:
 NATIVE = portable_suites("native")
 FUNCTIONAL = [
     Suite("page", "The home screen, a lesson, the book and Solve in headless Chromium", actions.page,
-          f"web/site {PROGRAM}", tools="chromium npm", real_time=True, reads=BROWSER_TESTS),
+          f"web/site {PROGRAM}", tools="chromium npm", real_time=True),
     replace(NATIVE.pop("native"), action=actions.servers),
     Suite("compatibility", "What earlier releases offered and stored", unittest("tests/compat"),
-          LIBRARIES, optional_targets="native/paxoscope-desktop", tools="redis", real_time=True,
-          reads="core scenarios public/sample-failure.jsonl tests/compat tests/fuzz/corpus"),
+          LIBRARIES, optional_targets="native/paxoscope-desktop", tools="redis", real_time=True),
     Suite("manual", "The manual's links, examples and claims", unittest("tests/docs"), f"web/site {SERVERS}",
-          tools="redis curl node", reads="README.md web/docs web/cmake core/cmake core/examples tests", real_time=True),
+          tools="redis curl node", real_time=True),
     *NATIVE.values(),
     module_suite("module", "The JavaScript module", "web"),
     Suite("swarm", "Randomized fault testing of each protocol",
@@ -100,33 +90,29 @@ FUNCTIONAL = [
     Suite("desktop", "The desktop app's window", actions.desktop_window,
           "native/paxoscope-desktop native/paxoscope-pictures", tools="xvfb"),
     Suite("mutations", "Deliberate bugs: each still applies, and in the deep run is caught", actions.mutations,
-          deep_tools="compiler", reads="core tests/mutations", repeats="mutants"),
+          deep_tools="compiler", deep_repeats="mutants"),
     Suite("build-scripts", "CMake's packages, web/run.sh and install.sh", unittest("tests/packages"),
-          f"{LIBRARIES} native/site-alone", tools="npm curl wget?",
-          reads="CMake* core ui/cmake web/cmake web/packaging web/run.sh package.json tests/packages"),
-    Suite("runner", "This test runner", unittest("tests/runner"), tools="compiler",
-          reads="tests/run.sh web/*.sh core/cmake"),
-    Suite("unique-names", "No name is defined twice", lambda run: run.python_script("tests/unique_names.py"),
-          reads="core scenarios ui web tests/unique_names.py"),
+          f"{LIBRARIES} native/site-alone", tools="npm curl wget?"),
+    Suite("runner", "This test runner", unittest("tests/runner"), tools="compiler"),
+    Suite("unique-names", "No name is defined twice", lambda run: run.python_script("tests/unique_names.py")),
 ]
 
 # These start many processes, or need the published site.
 LONG = in_stage(
     Stage.LONG,
     Suite("browser", "The whole published page in headless Chromium, and its download budget", actions.browser,
-          f"published/site {SERVERS}", tools="chromium npm ffmpeg? redis", real_time=True, reads=BROWSER_TESTS),
+          f"published/site {SERVERS}", tools="chromium npm ffmpeg? redis", real_time=True),
     Suite("nodes", "`paxoscope test` with Maelstrom nodes", unittest("tests/tester/maelstrom"), PROGRAM,
-          tools="go? old-go? make", reads="tests/tester/*.py tests/tester/maelstrom web/docs/autograders.md",
-          real_time=True),
+          tools="go? old-go? make", real_time=True),
     Suite("own-code", "`paxoscope test` with a Go Raft", unittest("tests/tester/go"), PROGRAM,
-          tools="go", reads="tests/tester/*.py tests/tester/go web/docs/autograders.md", real_time=True),
+          tools="go", real_time=True),
     Suite("own-code-fallback", "The same with a Go that is too old for virtual time",
           unittest("tests/tester/go/fallback"), PROGRAM,
-          tools="old-go", reads="tests/tester/*.py tests/tester/go", real_time=True),
+          tools="old-go", real_time=True),
     Suite("runtimes", "Virtual time for each language's runtime", unittest("tests/tester/runtimes"), PROGRAM,
-          tools="go? old-go? node", deep_tools="ruby? java?", reads="tests/tester/runtimes", real_time=True),
+          tools="go? old-go? node", deep_tools="ruby? java?", real_time=True),
     Suite("library", "The installed library, with the example programs", script("tests/library.sh"), LIBRARIES,
-          reads="core tests/library.sh tests/examples tests/compat", real_time=True),
+          real_time=True),
     module_suite("module-published", "The published JavaScript module", "published"),
 )
 
@@ -135,8 +121,7 @@ SANITIZE = in_stage(
     replace(under_asan("native")[0], action=sanitized(actions.sanitized_servers)),
     *under_asan("subcommands protocols core testing server-sim inputs"),
     Suite("native-tsan", "The threaded tests of `native` under ThreadSanitizer", sanitized(actions.threaded_servers),
-          "tsan/test-native", deep_targets="tsan/paxoscope", tools=NATIVE_TOOLS, real_time=True,
-          reads="tests/server/process tests/library tests/compat"),
+          "tsan/test-native", deep_targets="tsan/paxoscope", tools=NATIVE_TOOLS, real_time=True),
     Suite("canary-asan", "Deliberate mistakes are reported", canary("asan", "use-after-free", "overflow"),
           "asan/sanitizer-canary"),
     Suite("canary-tsan", "A deliberate data race is reported", canary("tsan", "data-race"), "tsan/sanitizer-canary"),
@@ -146,14 +131,14 @@ SANITIZE = in_stage(
 LINT = in_stage(
     Stage.LINT,
     Suite("lint", "All code but that of release 0.0.2", actions.lint, "native/generated-headers",
-          tools="linters emscripten npm go?", reads=ALL_CODE),
+          tools="linters emscripten npm go?"),
     Suite("lint-can-fail", "Each linter rejects a deliberate error", unittest("tests/lint"), "native/generated-headers",
-          tools="linters npm go", reads="tests/lint .clang-* eslint.config.mjs ruff.toml package-lock.json"),
+          tools="linters npm go"),
 )
 
 DEEP = in_stage(
     Stage.DEEP,
-    *(Suite(f"faults-{protocol}", f"2,500 faults in a real cluster: {protocol}",
+    *(Suite(f"faults-{protocol}", f"2,500 faults (or $PAXOSCOPE_FAULTS) in a real cluster: {protocol}",
             doctest("test-native", "--test-suite=serve chaos", f"--test-case={protocol}"),
             f"native/test-native {SERVERS}", tools=NATIVE_TOOLS, real_time=True)
       for protocol in ("Raft", "OmniPaxos", "Multi-Paxos", "Registers")),

@@ -5,6 +5,7 @@ import io
 import os
 import re
 import subprocess
+import sys
 import tempfile
 import unittest
 from pathlib import Path
@@ -79,11 +80,11 @@ class RunTest(unittest.TestCase):
         self.directory = Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.enterContext(mock.patch.object(tools, "install", lambda _, environment: environment))
 
-    def run_suites(self, *suites, skip_unchanged=False):
+    def run_suites(self, *suites, skip_unchanged=False, deep=False, **variables):
         """Returns whether the run succeeded, and its last line."""
-        report, options = Report(), scheduler.Options(False, skip_unchanged, 2, self.directory / "build")
+        report, options = Report(), scheduler.Options(deep, skip_unchanged, 2, self.directory / "build")
         with contextlib.redirect_stdout(io.StringIO()) as output:
-            scheduler.Scheduler(options, dict(os.environ), report).run(list(suites))
+            scheduler.Scheduler(options, os.environ | variables, report).run(list(suites))
             succeeded = report.finish()
         self.output = output.getvalue()
         return succeeded, self.output.splitlines()[-1]
@@ -156,6 +157,60 @@ class RunTest(unittest.TestCase):
         suites = printing("good", "2 passed, 0 failed"), printing("bad", "0 passed, 1 failed")
         self.run_suites(*suites)
         self.assertEqual(self.run_suites(*suites, skip_unchanged=True), (False, "0 passed, 1 failed, 2 skipped"))
+
+    def assert_runs_again(self, suite, change, **options):
+        """The suite must be skipped until `change` is called, and run afterwards."""
+        self.run_suites(suite, **options)
+        self.assertEqual(self.run_suites(suite, skip_unchanged=True, **options)[1], "0 passed, 0 failed, 1 skipped")
+        change()
+        self.assertEqual(self.run_suites(suite, skip_unchanged=True, **options)[1], "1 passed, 0 failed, 0 skipped")
+
+    def test_any_change_to_the_checkout_runs_a_suite_again(self):
+        file, renamed = self.directory / "any/build/.input", self.directory / "renamed"
+        file.parent.mkdir(parents=True)
+        elsewhere = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (self.directory / "link").symlink_to(elsewhere)
+        (elsewhere / "cycle").symlink_to(self.directory)
+        for name, change in {
+            "added": lambda: file.write_text("old"),
+            "edited": lambda: file.write_text("new"),
+            "made executable": lambda: file.chmod(0o755),
+            "renamed": lambda: file.rename(renamed),
+            "deleted": renamed.unlink,
+            "added behind a link": (elsewhere / "input").touch,
+            "broken link": lambda: file.symlink_to("nowhere"),
+        }.items():
+            with self.subTest(name):
+                self.assert_runs_again(printing("a", "1 passed, 0 failed"), change)
+
+    def test_an_edit_during_the_run_counts_even_if_it_is_undone(self):
+        file = self.directory / "input"
+        file.write_text("old")
+        self.run_suites(Suite("a", "", lambda run: run.expect_exit(0, "sh", "-c", f"echo new >'{file}'")))
+        file.write_text("old")
+        outcome = self.run_suites(printing("a", "0 passed, 1 failed"), skip_unchanged=True)
+        self.assertEqual(outcome, (False, "0 passed, 1 failed, 0 skipped"))
+
+    def test_a_changed_program_or_a_new_tool_runs_a_suite_again(self):
+        self.use_project("add_custom_target(program)")
+        suite = printing("a", "1 passed, 0 failed", targets="native/program")
+        self.assert_runs_again(suite, lambda: (self.directory / "build/native/program").write_text("rebuilt"))
+        commands = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.assert_runs_again(suite, (commands / "tool").touch, PATH=f"{os.environ['PATH']}:{commands}")
+
+    def test_a_pass_with_other_settings_does_not_count(self):
+        suite = printing("a", "1 passed, 0 failed")
+        for settings in ({"ANY_VARIABLE": "1"}, {"deep": True}):
+            with self.subTest(settings):
+                self.run_suites(suite, **settings)
+                self.assertEqual(self.run_suites(suite, skip_unchanged=True)[1], "1 passed, 0 failed, 0 skipped")
+
+    def test_applying_the_mutants_is_one_test_case_and_not_called_a_mutation_test(self):
+        self.run_suites(*select(["mutations"]).suites, PAXOSCOPE_TEST_PYTHON=sys.executable)
+        passed, failed = re.search(r"(?m)^mutations +(\d+) passed +(\d+) failed", self.output).groups()
+        self.assertEqual(int(passed) + int(failed), 1)
+        self.assertIn("No mutant was built or run.", self.output)
+        self.assertNotIn("Counted as one test case", self.output)
 
 
 class UsageTest(unittest.TestCase):
