@@ -83,13 +83,20 @@ export function readStoredWork() {
 /** Returns whether the top-level page has another origin, so that the browser may give this one a storage partition of its own. */
 const isEmbeddedElsewhere = () => kIsFramed && attempt(() => window.top?.location.origin) !== location.origin;
 
+let hasAskedToPersist = false;
+
 /**
- * Asks the browser not to evict the stored work. Firefox prompts the user, so this asks once per browser profile, and not while
- * the prompt would go unseen or interrupt a lecture or another page.
+ * Asks the browser not to evict the stored work. Chromium and Safari decide without a prompt, from how much the site has been used,
+ * so they are asked at every visit. Firefox prompts the user, so any other browser is asked once per profile, and not while the
+ * prompt would go unseen or interrupt a lecture. No API tells whether a browser prompts.
  */
 async function askToPersist() {
-  if (kIsFramed || document.hidden || document.fullscreenElement || localStorage.getItem(kAskedKey)) return;
-  localStorage.setItem(kAskedKey, 'yes');
+  if (kIsFramed || hasAskedToPersist) return;
+  if (!navigator.userAgent.includes('AppleWebKit/')) {
+    if (document.hidden || document.fullscreenElement || localStorage.getItem(kAskedKey)) return;
+    localStorage.setItem(kAskedKey, 'yes');
+  }
+  hasAskedToPersist = true;
   await navigator.storage.persist();
 }
 

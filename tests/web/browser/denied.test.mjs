@@ -16,7 +16,7 @@ const kGetters = ['localStorage', 'sessionStorage', 'indexedDB', 'caches', 'Broa
 const kAsyncMethods = ['navigator.serviceWorker.register', 'StorageManager.prototype.persist'];
 const kMethods = ['Storage.prototype.getItem', 'Storage.prototype.setItem', 'BroadcastChannel.prototype.postMessage',
   'Worker.prototype.postMessage', 'History.prototype.pushState', 'History.prototype.replaceState'];
-// The denials of one start of the page. Nothing asks for persistence without localStorage, so the methods take two turns.
+// The denials of one start of the page. Firefox is not asked for persistence without localStorage, so the methods take two turns.
 const kDenials = [
   ...kGetters.map((name) => ({getter: name})),
   {throws: kMethods},
@@ -111,20 +111,23 @@ function countRequests() {
   };
 }
 
-test('persistent storage is requested at the first saved change, and never again', async () => {
-  await withPage({hash: kLab, before: (page) => page.addInitScript(countRequests)}, async (page, tools) => {
-    const requests = () => page.evaluate(() => Number(sessionStorage.requests ?? 0));
-    await tools.press('Step forward');
-    assert.equal(await requests(), 0);
-    await tools.pressAll('Link A–B', 'Link A–C');
-    assert.equal(await requests(), 1);
-    await page.reload();
-    await tools.ready();
-    await tools.pressAll('Link B–C', 'Scenario', 'My work…');
-    assert.equal(await requests(), 1);
-    assert.match(await read(page), /Saved in this browser/);
+const kFirefox = 'Mozilla/5.0 (X11; Linux x86_64; rv:128.0) Gecko/20100101 Firefox/128.0';
+for (const [when, settings, expected] of [['of each visit', {}, 2], ['only, where the browser prompts', {userAgent: kFirefox}, 1]]) {
+  test(`persistent storage is requested at the first saved change ${when}`, async () => {
+    await withPage({hash: kLab, before: (page) => page.addInitScript(countRequests), ...settings}, async (page, tools) => {
+      const requests = () => page.evaluate(() => Number(sessionStorage.requests ?? 0));
+      await tools.press('Step forward');
+      assert.equal(await requests(), 0);
+      await tools.pressAll('Link A–B', 'Link A–C');
+      assert.equal(await requests(), 1);
+      await page.reload();
+      await tools.ready();
+      await tools.pressAll('Link B–C', 'Scenario', 'My work…');
+      assert.equal(await requests(), expected);
+      assert.match(await read(page), /Saved in this browser/);
+    });
   });
-});
+}
 
 test('a lab in another site says that its work is kept apart, or that it cannot be saved', async () => {
   const {server: {address}} = await start();
