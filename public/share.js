@@ -1,6 +1,7 @@
 // What a person takes along: a link, a report, pictures and texts for other tools.
 import {writeSheets} from './workers.js';
 import {kIsLoopback} from './address.js';
+import {fromPageBuild} from './build.js';
 import {say} from './cards.js';
 import {acceptFiles} from './files.js';
 import {lessonLink} from './keep.js';
@@ -67,7 +68,7 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
   async function embed(draft, title) {
     try {
       if (inLmsPackage || 'live' in document.documentElement.dataset) throw new Error('This copy of Paxoscope cannot be shown in another page.');
-      const {openEmbedDialog, scenarioTitle} = await import('./embed-dialog.js');
+      const {openEmbedDialog, scenarioTitle} = await fromPageBuild(import('./embed-dialog.js'));
       if (draft) return await openEmbedDialog(await draftHash(draft), scenarioTitle(draft));
       if (linkToExam()) return await openEmbedDialog(linkToExam(), 'Exam questions');
       const lesson = app.teaching() && lessonLink(simulation, app);
@@ -90,7 +91,7 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
   async function saveScormFile(title, exam = app.examId()) {
     say('Creating the SCORM package…', 10 * kSayMs);
     try {
-      const {makeScormFile} = await import('./scorm-file.js');
+      const {makeScormFile} = await fromPageBuild(import('./scorm-file.js'));
       const {scenario} = exam ? {} : simulation.position();
       // The lab or a task may be running another protocol than the lesson's.
       const protocol = app.standing()?.protocol ?? app.lessonProtocol();
@@ -106,7 +107,7 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
   async function saveTaskPackage(text) {
     say('Creating the SCORM package…', 10 * kSayMs);
     try {
-      const {makeScormFile} = await import('./scorm-file.js');
+      const {makeScormFile} = await fromPageBuild(import('./scorm-file.js'));
       save('assignment.zip', await makeScormFile({title: app.assignmentTitle(text), opens: kLinkStart + text, exam: false}));
     } catch (error) {
       say(error.message, 2 * kSayMs);
@@ -124,7 +125,7 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
 
   async function exportForSlides(figureId) {
     try {
-      const {openSlidesDialog} = await import('./slides-dialog.js');
+      const {openSlidesDialog} = await fromPageBuild(import('./slides-dialog.js'));
       await openSlidesDialog(app, figureId, (ending, file) => download(name(ending), file));
     } catch (error) {
       say(`The export could not be opened. ${error.message}`, 2 * kSayMs);

@@ -1,8 +1,7 @@
-// The site as it is installed: complete, and nothing else. The second visit: the service worker keeps the page, and a new
-// build replaces it whole or not at all.
+// The site as it is installed: complete, and nothing else. The second visit: the service worker keeps the page.
+// deployment.test.mjs covers updates.
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
-import {createHash} from 'node:crypto';
 import {mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import path from 'node:path';
@@ -27,7 +26,7 @@ async function withVisits(body) {
   const server = await serve(folder);
   const context = await newContext({});
   try {
-    await body({folder, server, async visit() {
+    await body({server, async visit() {
       const page = await context.newPage();
       await page.goto(server.address);
       await until(() => page.evaluate(() => Boolean(window.paxoscope)), 'the app starts');
@@ -92,44 +91,5 @@ test('the second visit needs no network, nor does another scenario, exporting an
     await second.goto(`${server.address}book/`);
     await second.getByRole('main').getByRole('link', {name: 'What is consensus?'}).click();
     await second.getByRole('heading', {name: 'What is consensus?', level: 1}).waitFor();
-  });
-});
-
-test('a new build comes once the pages of the old one are closed; half of one changes nothing', async () => {
-  await withVisits(async ({folder, visit}) => {
-    const change = (name, from, to) => {
-      const file = path.join(folder, name);
-      const before = readFileSync(file, 'utf8');
-      assert.ok(before.includes(from), `${from} in ${name}`);
-      writeFileSync(file, before.replace(from, to));
-    };
-    const hash = (name) => createHash('sha256').update(readFileSync(path.join(folder, name))).digest('hex');
-    const title = async () => {
-      const page = await visit();
-      await installed(page);
-      const text = await page.title();
-      // Whatever this visit started is over: installed or refused.
-      await page.evaluate(async () => {
-        const registration = await navigator.serviceWorker.getRegistration();
-        await registration.update().catch(() => {});
-        for (const worker of [registration.installing, registration.waiting]) {
-          while (worker && !['installed', 'activated', 'redundant'].includes(worker.state)) {
-            await new Promise((resolve) => { worker.onstatechange = resolve; });
-          }
-        }
-      });
-      await page.close();
-      return text;
-    };
-
-    assert.equal(await title(), 'Paxoscope');
-    const old = hash('index.html');
-    change('index.html', '<title>Paxoscope</title>', '<title>Paxoscope, newer</title>');
-    change('service-worker.js', old, '0'.repeat(64));  // the list is there, the page that it means is not
-    assert.equal(await title(), 'Paxoscope');
-    assert.equal(await title(), 'Paxoscope');
-    change('service-worker.js', '0'.repeat(64), hash('index.html'));
-    await title();  // old or new: the browser may have looked by itself since the last visit
-    await until(async () => await title() === 'Paxoscope, newer', 'the new build takes over once no page uses the old one');
   });
 });
