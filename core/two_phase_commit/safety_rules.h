@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <cstdint>
 
+#include "replica/facts.h"
 #include "two_phase_commit/site.h"
 
 namespace paxoscope::two_phase_commit {
