@@ -3,8 +3,10 @@ if(EMSCRIPTEN_VERSION VERSION_LESS 3.1.6)
   message(FATAL_ERROR "Emscripten ${EMSCRIPTEN_VERSION} is too old; 3.1.6 or later is needed. "
                       "Set the environment variable EMSDK to a newer emsdk. Or unset it, and set PAXOSCOPE_PACKAGES=conda, with which "
                       "web/run.sh and tests/run.sh install a newer one.")
-elseif(EMSCRIPTEN_VERSION VERSION_GREATER_EQUAL 5)
-  message(WARNING "Paxoscope has not been tested with Emscripten ${EMSCRIPTEN_VERSION}, only with versions from 3.1.6 to 4.x.")
+elseif(EMSCRIPTEN_VERSION VERSION_GREATER_EQUAL 7)
+  message(WARNING "Paxoscope has not been tested with Emscripten ${EMSCRIPTEN_VERSION}, only with versions from 3.1.6 to 6.0.5. "
+                  "If the build fails, set the environment variable EMSDK to an emsdk with one of those. Or unset it, and set "
+                  "PAXOSCOPE_PACKAGES=conda.")
 endif()
 
 if(EMSCRIPTEN_VERSION VERSION_GREATER_EQUAL 3.1.27)
