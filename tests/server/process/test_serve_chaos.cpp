@@ -3,6 +3,7 @@
 #ifdef PAXOSCOPE_SERVERS
 
 #include <atomic>
+#include <charconv>
 #include <condition_variable>
 #include <fstream>
 #include <mutex>
@@ -305,9 +306,24 @@ void play(const std::string& protocol, uint64_t seed, uint64_t faults) {
                        "{\"process\":0,\"type\":\"ok\",\"f\":\"get\",\"key\":\"k1\",\"value\":\"\"}\n") == 1);
 }
 
+/// Returns the number of faults for each protocol. PAXOSCOPE_FAULTS overrides the default.
+uint64_t total_faults() {
+  const char* variable = std::getenv("PAXOSCOPE_FAULTS");
+  const std::string text = variable != nullptr ? variable : "";
+  if (text.empty()) return effort(2'500, 20, 10);
+  uint64_t faults = 0;
+  const char* end = std::from_chars(text.data(), text.data() + text.size(), faults).ptr;
+  if (faults == 0 || end != text.data() + text.size()) FAIL("PAXOSCOPE_FAULTS is '" << text << "', but must be a positive number, such as 500.");
+  return faults;
+}
+
 /// Anew every few faults, so that each history is judged in a moment.
 void play(const std::string& protocol) {
-  for (uint64_t seed = 1; seed <= effort(50, 1, 1); ++seed) play(protocol, seed, effort(50, 20, 10));
+  for (uint64_t seed = 1, left = total_faults(); left > 0; ++seed) {
+    const uint64_t faults = std::min<uint64_t>(left, 50);
+    play(protocol, seed, faults);
+    left -= faults;
+  }
 }
 
 }  // namespace
