@@ -213,6 +213,35 @@ TEST_CASE("copied logs: servers can be named like promises and terms") {
               {"t1 1\nt2 1 1", "A=t1: 1; B=t2: 1 1"}});
 }
 
+TEST_CASE("copied logs: a word that could be a server or a term keeps its reading, with a warning") {
+  const auto warning = [](std::string_view text) { return parse_initial_lines(std::vector{text}).warning; };
+  struct Doubtful {
+    const char* text;
+    const char* logs;
+    const char* warning;
+  };
+  for (const Doubtful& one : std::initializer_list<Doubtful>{
+           {"t1 [1 t2]", "A=t1: 1; B=t2:",
+            "t2 could be a server or a term; write 't2:' for a server, or '2' for a term (the first is "
+            "assumed)"},
+           {"t1: [t1 t2] 3", "A=t1: 1; B=t2: 3", "t2 could be a server or a term"},
+           {"t1: t1 t1\n  t2 t3", "A=t1: 1 1; B=t2: 3", "t2 could be a server or a term"},
+           {"t1: [1 t3] t2: [1]", "A=t1: 1; C=t3: 1; B=t2: 1", "t3 could be a server or a term"},
+           {"t1 [t2 t12] t2 [t2]", "A=t1: 2 12 2 2",
+            "t2 could be a term or a server; write '2' for a term, or 't2:' for a server (the first is "
+            "assumed)"},
+           {"t1: 1 t3 down\nt2: 1", "A=t1: 1 3 down; B=t2: 1", "t3 could be a term or a server"}}) {
+    check_logs(one.text, one.logs);
+    CHECK_MESSAGE(warning(one.text).find(one.warning) != std::string::npos, std::string(one.text));
+  }
+  for (const char* clear : {"t1: [t2 t12]\nt2: [t2]", "t1: t1 t2\nt2: t1", "T1: t1 t3\nT2: t1",
+                            "t1 1\nt2 1 1", "t1, t2: 1 1\nt3: 1", "t1: 1, t2: 1", "A: t1 t3\nB: t1",
+                            "p1 1 1 p2 1", "t1: 1\nt2: 1\nt2 is down", "t1 1; t2 1"})
+    CHECK_MESSAGE(warning(clear).empty(), std::string(clear));
+  check_errors({{"t1 [t1 t1 t2]", "if 't1' is a term here, write it as '1'"},
+                {"t1: [t2 t12] t2: [t2] t3: [t2]", "if 't2' is a term here, write it as '2'"}});
+}
+
 TEST_CASE("copied logs: text that saved scenarios hold keeps its meaning") {
   check_each({{"A: (1,2)\nB: (1,1)", "A: 1 2; B: 1 1"},
               {"A: 1 1 2\nB: (1,1)", "A: 1 1 2; B: 1 1"},

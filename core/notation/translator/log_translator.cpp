@@ -31,6 +31,11 @@ void assign_ballots(std::span<LogDraft> logs) {
             std::min(log.entries[i].term == 0 ? UINT32_MAX : log.entries[i].term, other.accepted);
 }
 
+/// Returns whether `word` is like "t2", which can be a server's name or a term.
+bool is_name_or_term(std::string_view word) {
+  return begins_with_letter(word) && is_entry(word);
+}
+
 /// Finds where each server's part of a row begins and ends.
 class LogTranslator {
  public:
@@ -55,6 +60,7 @@ class LogTranslator {
       assign_ballots(logs_);
       items_.warn("each entry is taken to be from the lowest acceptedRnd of the logs that have it");
     }
+    if (read) doubt_terms_like_names();
     if (const std::string unusual = read ? compare_shapes(logs_, result_.doubts) : ""; !unusual.empty())
       items_.warn(unusual);
     if (layout_.first_index > 1) add_line(concat("index: ", layout_.first_index), {});
@@ -70,6 +76,45 @@ class LogTranslator {
   }
   [[nodiscard]] const Word& peek(size_t ahead = 0) const { return words_.peek(ahead); }
 
+  [[nodiscard]] bool has_log(std::string_view name) const {
+    return std::any_of(logs_.begin(), logs_.end(), [&](const LogDraft& log) { return log.name == name; });
+  }
+
+  /// Reports that `word` was read as a server, or else as a term. One such doubt is enough for a text.
+  void doubt_name_or_term(std::string_view word, Place place, bool is_server) {
+    if (subject_ == StateSubject::acceptors || std::exchange(doubts_name_or_term_, true)) return;
+    const std::string server = concat("'", word, ":' for a server"),
+                      term = concat("'", word.substr(1), "' for a term");
+    result_.doubts.push_back(
+        {place,
+         is_server ? concat(word, " could be a server or a term; write ", server, ", or ", term)
+                   : concat(word, " could be a term or a server; write ", term, ", or ", server),
+         true});
+  }
+
+  /// In t1's log, the term t2 could be the next server, unless it is in brackets or t2 has its own log.
+  void doubt_terms_like_names() {
+    for (const LogDraft& log : logs_) {
+      bool is_in_brackets = false;
+      for (const Word& word : log.bare_terms) {
+        is_in_brackets |= word.bracket != 0;
+        if (!is_in_brackets && is_name_or_term(log.name) && word.text[0] == log.name[0] &&
+            !has_log(word.text))
+          return doubt_name_or_term(word.text, log.place, false);
+        is_in_brackets &= !word.closes;
+      }
+    }
+  }
+
+  /// Returns whether the next word, which has no colon, could be a term at the end of the previous log.
+  [[nodiscard]] bool may_continue_log() const {
+    if (logs_.empty() || !is_name_or_term(peek().text) || peek().has_colon || peek().is_name ||
+        has_log(peek().text))
+      return false;
+    return words_.at == 0 ? peek().bracket == '[' || logs_.back().has_colon
+                          : peek().cell[kSemicolon] == words_.previous().cell[kSemicolon];
+  }
+
   Result<void> read_row(const Row& row) {
     words_ = {row.words};
     place_ = row.place;
@@ -83,6 +128,8 @@ class LogTranslator {
     for (const size_t first = logs_.size(); !words_.done();) {
       const SharedLog shared = shared_log_here();
       const size_t added = logs_.size();
+      if (may_continue_log() && (shared.names.empty() || words_.at != 0))
+        doubt_name_or_term(peek().text, peek().place, true);
       if (auto read = shared.names.empty() ? read_log() : read_shared_log(shared); !read) return read;
       if (added == logs_.size()) continue;
       logs_[added].follows_short_name = added > first && is_short_name(logs_[first].name);
@@ -257,8 +304,11 @@ class LogTranslator {
     if (!words_.previous().has_colon && words_.at == 2 && is_role(logs_.back().name))
       return fail(concat("this line names the ", ascii_lowercase(logs_.back().name),
                          ", which is not an input; put '# ' before it"));
-    return fail(
-        concat("server ", words_.previous().text, " has two logs; remove one, or join the two lines"));
+    const std::string_view name = words_.previous().text;
+    return fail(concat("server ", name, " has two logs; remove one, or join the two lines",
+                       is_name_or_term(name) ? concat("; if ", quote(name), " is a term here, write it as ",
+                                                      quote(name.substr(1)))
+                                             : ""));
   }
 
   const Layout& layout_;
@@ -271,6 +321,7 @@ class LogTranslator {
   std::optional<Place> first_gap_;  ///< The first log that begins with a long dash or an empty cell.
   bool fills_first_slot_ = false;
   bool is_table_row_ = false;
+  bool doubts_name_or_term_ = false;
   bool shares_logs_ = false;  ///< The row begins with several names.
 };
 
