@@ -153,6 +153,10 @@ ClassResults match_class(const Markbook& book, std::span<const ListedStudent> li
     else
       results.other_problems.push_back(at);
   }
+  // A title such as "Distributed Systems" looks like a name, but never hands anything in.
+  if (listed.size() > 1 && listed[0].heads_list && !results.students[0].code &&
+      results.students[0].note.empty())
+    results.students[0].note = "This line begins the class list. If it is a title, put '# ' before it.";
   return results;
 }
 

@@ -516,6 +516,7 @@ Result<std::vector<ListedStudent>> read_class_list(std::string_view text) {
   if (const Result<void> distinct = check_distinct(students); !distinct)
     return tl::unexpected<Error>(distinct.error());
   if (!*is_numbered) mark_possible_titles(students, !headings.empty());
+  students[0].heads_list = headings.empty() && !*is_numbered && students[0].number.empty();
   return students;
 }
 

@@ -16,6 +16,8 @@ struct ListedStudent {
   std::vector<std::string> name_words = {};  ///< As comparable_words() returns them.
   std::vector<std::string> ids = {};         ///< Each ID and login, as comparable_id() returns it.
   bool may_be_title = false;                 ///< Its line is unlike the others, but is a plausible name.
+  bool heads_list =
+      false;  ///< No heading stands above it, and it has no number, so it could be the list's title.
 };
 
 /// Reads a name per line, or a table. No two students of the result have the same number, and two with the

@@ -186,6 +186,23 @@ TEST_CASE("class list: codes that disagree about their student are not merged") 
   CHECK(goals("Li Wei\nWei Li", {code_of({"wei li"})}) == "No code; Reached; 0 unmatched");
 }
 
+TEST_CASE("class list: a first line without a code gets a note, unless the list shows that it is a student") {
+  Markbook book(ready_made("raft-elect"));
+  REQUIRE(book.read_codes(code_of({"Anna Li"})));
+  book.advance(SIZE_MAX);
+  const auto notes = [&](const char* list) {
+    std::string all;
+    for (const ClassRow& row : match_class(book, required(grading::read_class_list(list))).students)
+      if (!row.note.empty()) append_item(all, "; ", row.student.name, ": ", row.note);
+    return all;
+  };
+  CHECK(notes("Distributed Systems\nAnna Li\nBo Ek") ==
+        "Distributed Systems: This line begins the class list. If it is a title, put '# ' before it.");
+  for (const char* list :
+       {"Anna Li\nBo Ek", "Name\nBo Ek\nAnna Li", "1. Bo Ek\n2. Anna Li", "Bo Ek,18\nAnna Li,17"})
+    CHECK_MESSAGE(notes(list).find("title") == std::string::npos, std::string(list));
+}
+
 TEST_CASE("mark: a class list may lie among the hand-ins, and only a code that matches nobody fails") {
   const test::Folder folder;
   std::filesystem::create_directories(folder.file("in"));
