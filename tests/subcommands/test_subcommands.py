@@ -65,6 +65,13 @@ class SubcommandTest(unittest.TestCase):
             result = subprocess.run(command, cwd=self.directory, capture_output=True, text=True, check=True)
             self.assertEqual("'Appendix B' may be a server" in result.stdout, is_noted, result.stdout)
 
+    def test_lesson_warns_of_a_letter_that_gets_a_name_after_a_preposition(self):
+        text = 'summary = "Written in C."\n' + (SOURCE / "scenarios/raft-one-entry.toml").read_text()
+        Path(self.directory, "lesson.toml").write_text(text.replace("[cluster]", '[cluster]\nnames = "S1"'))
+        command = [PROGRAM, "lesson", "lesson.toml", "--seeds", "1"]
+        result = subprocess.run(command, cwd=self.directory, capture_output=True, text=True, check=True)
+        self.assertIn("warning: 'in C' is shown as 'in S3'", result.stdout)
+
     def test_lesson_without_emphasis_fails_on_its_pictures_only_if_strict(self):
         command = [PROGRAM, "lesson", SOURCE / "scenarios/released/raft-figure-8.toml", "--seeds", "1"]
         for flags, exit_code in (([], 0), (["--strict"], 1)):

@@ -47,6 +47,7 @@ int lesson(const LessonArguments& arguments) {
     if (const std::string fault = tools.look_at(*scenario); !fault.empty()) faults.push_back(fault);
     // A lesson without `emphasize` only gets warnings, so that files from earlier releases still pass.
     std::vector<std::string> warnings;
+    if (!scenario->letters_warning.empty()) warnings.push_back(scenario->letters_warning);
     const bool is_story = scenario->lesson->tells_story;
     for (const std::string& problem : is_story ? std::vector<std::string>() : check_pictures(*scenario))
       (arguments.strict || states_emphasis(*scenario) ? faults : warnings).push_back(problem);

@@ -22,6 +22,9 @@ constexpr std::string_view kFunctionWords =
     "between both either neither once since whether where which what why how even except through via like "
     "yet "
     "although though about against off over into towards meanwhile whatever whenever here therefore instead ";
+constexpr std::string_view kPrepositions =
+    " to in at as by on for from with without of than after before between except through via like about "
+    "against over into towards ";
 constexpr std::string_view kCommonVerbs =
     " can cannot could may might must will would should did do had have are were be got sent won led kept "
     "took "
@@ -70,6 +73,10 @@ bool is_word_byte(char lead) {
 
 bool is_continuation_byte(char c) {
   return (static_cast<unsigned char>(c) & 0xc0) == 0x80;
+}
+
+bool begins_with_possessive(std::string_view text) {
+  return text.starts_with("'s") || text.starts_with("’s");
 }
 
 /// Returns the size of the word that `text` begins with, or 0.
@@ -177,14 +184,18 @@ class ServerMarker {
     const LetterReading reading = is_marked ? LetterReading::server : read(before, word, after);
     previous_ = reading;
     previous_end_ = before.size() + word.size();
+    const std::string_view left = word_before(before);
     if (reading == LetterReading::server) {
+      // No rule of grammar tells "stored in C" from "written in C".
+      if (word != subject_.name_of(id) && is_word_in(ascii_lowercase(left), kPrepositions) &&
+          !begins_with_possessive(after))
+        result_.presumed.emplace_back(concat(left, " ", word), concat(left, " ", subject_.name_of(id)));
       result_.text += is_marked ? server_label(id) : concat("**", server_label(id), "**");
       result_.servers |= server_bit(id);
       return;
     }
     result_.text += word;
     if (reading == LetterReading::other) return;
-    const std::string_view left = word_before(before);
     const std::string_view right = word_after(after);
     (reading == LetterReading::article ? result_.articles : result_.ambiguous)
         .push_back(!left.empty() ? concat(left, " ", word) : concat(word, right.empty() ? "" : " ", right));
@@ -223,7 +234,7 @@ class ServerMarker {
     }
     if (is_noun_in(left, kServerNouns)) return LetterReading::server;
     if (is_word_in(left, kLabelNouns)) return LetterReading::ambiguous;
-    if (after.starts_with("'s") || after.starts_with("’s")) return LetterReading::server;
+    if (begins_with_possessive(after)) return LetterReading::server;
     const LetterReading by_grammar = word.size() > 1 ? LetterReading::server
                                      : word == "I"   ? LetterReading::ambiguous
                                      : word == "A" && begins_sentence(before)
@@ -261,6 +272,23 @@ TextSubject subject_of(const Scenario& scenario) {
   return subject;
 }
 
+/// Appends the `items` that `list` lacks, until it has `limit`.
+template <class Item>
+void append_distinct(std::vector<Item>& list, const std::vector<Item>& items, size_t limit) {
+  for (const Item& item : items)
+    if (list.size() < limit && std::find(list.begin(), list.end(), item) == list.end()) list.push_back(item);
+}
+
+/// `presumed` is as in MarkedText. Returns "" if it is empty.
+std::string presumed_letters_warning(const std::vector<std::pair<std::string, std::string>>& presumed) {
+  std::string warning;
+  for (const auto& [written, shown] : presumed)
+    append_item(warning, ", and ", quote(written), warning.empty() ? " is shown as " : " as ", quote(shown));
+  if (!warning.empty())
+    warning += "; to keep a letter, set marks_servers = true and mark each server, as in **A**";
+  return warning;
+}
+
 }  // namespace
 
 void TextSubject::add_command(std::string_view command) {
@@ -288,18 +316,17 @@ MarkedText mark_bare_servers(std::string_view text, const TextSubject& subject) 
 }
 
 void mark_bare_servers(Scenario& scenario) {
-  constexpr size_t kMaxReported = 20;
+  constexpr size_t kMaxAmbiguous = 20, kMaxPresumed = 5;
   if (std::exchange(scenario.marks_servers, true) || scenario.world.servers.empty()) return;
-  std::vector<std::string>& ambiguous = scenario.ambiguous_letters;
+  std::vector<std::pair<std::string, std::string>> presumed;
   const TextSubject subject = subject_of(scenario);
   for_each_text(scenario, [&](std::string& text, TextKind /*kind*/) {
     MarkedText marked = mark_bare_servers(text, subject);
     text = std::move(marked.text);
-    for (std::string& words : marked.ambiguous)
-      if (ambiguous.size() < kMaxReported &&
-          std::find(ambiguous.begin(), ambiguous.end(), words) == ambiguous.end())
-        ambiguous.push_back(std::move(words));
+    append_distinct(scenario.ambiguous_letters, marked.ambiguous, kMaxAmbiguous);
+    append_distinct(presumed, marked.presumed, kMaxPresumed);
   });
+  scenario.letters_warning = presumed_letters_warning(presumed);
 }
 
 }  // namespace paxoscope

@@ -28,8 +28,9 @@ class TextSubject {
   [[nodiscard]] ServerId server_called(std::string_view word, bool is_marked = false) const;
   /// Returns whether `word` can stand for server `id` without a mark.
   [[nodiscard]] bool needs_no_mark(std::string_view word, ServerId id) const {
-    return uses_letters_ || word == names_[id - 1];
+    return uses_letters_ || word == name_of(id);
   }
+  [[nodiscard]] const std::string& name_of(ServerId id) const { return names_[id - 1]; }
   /// Returns whether a server's letter or name is also a key or a value.
   [[nodiscard]] bool is_value(std::string_view word) const;
 
@@ -45,12 +46,14 @@ struct MarkedText {
   /// The letters that may be servers but were not marked, each with a word beside it: "Plan B".
   std::vector<std::string> ambiguous = {};
   std::vector<std::string> articles = {};  ///< Each "A" that was taken for the article, as in "A leader".
+  /// The marked letters that only follow a preposition, each as written and as shown: "in C" and "in S3".
+  std::vector<std::pair<std::string, std::string>> presumed = {};
 };
 
 /// Marks the servers that `text` calls by their letters or names.
 MarkedText mark_bare_servers(std::string_view text, const TextSubject& subject);
-/// Does so in all of a scenario's texts, unless Scenario::marks_servers is set. It then sets that, and
-/// Scenario::ambiguous_letters.
+/// Does so in all of a scenario's texts, unless Scenario::marks_servers is set. It then sets that,
+/// Scenario::ambiguous_letters and Scenario::letters_warning.
 void mark_bare_servers(Scenario& scenario);
 
 }  // namespace paxoscope

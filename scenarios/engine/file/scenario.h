@@ -296,6 +296,7 @@ struct Scenario {
   uint64_t seed = 1;              ///< Used when the user, or a link, gives no seed.
   std::vector<std::string> ambiguous_letters =
       {};  ///< The first few that mark_bare_servers() has left: "Plan B". Not saved.
+  std::string letters_warning = {};  ///< About the letters that it may have marked wrongly: "in C". Not saved.
 };
 
 /// The view that a step shows, and the future that is selected in it.

@@ -412,6 +412,7 @@ std::vector<std::string> scenario_warnings(const Scenario& scenario, std::string
   const Protocol<Command>* left = find_protocol(protocol_id);
   if (left == nullptr) return warnings;
   if (!scenario.logs_warning.empty()) warnings.push_back(scenario.logs_warning);
+  if (!scenario.letters_warning.empty()) warnings.push_back(scenario.letters_warning);
   check_step_times(scenario.steps, warnings);
   SupportCheck(scenario, *left, warnings).check_side(Side::left, judges_logs);
   const Protocol<Command>* right = nullptr;

@@ -12,7 +12,7 @@ namespace paxoscope {
 /// Returns one message for each key, action, condition or expectation of `scenario` that has no effect when
 /// it is played with the protocol `protocol_id`, and for each server whose disk is wiped. Each message names
 /// what is ignored and the protocol that ignores it. If the scenario has a [right] side, that side is checked
-/// too. Initial logs that could have another meaning also get a message.
+/// too. Initial logs and bare letters that could have another meaning also get a message.
 ///
 /// A key that is set to its default is not reported, and neither is an action that the simulator refuses,
 /// because that fails the run. An unknown `protocol_id` gives no warnings. Initial logs that no run can

@@ -4,6 +4,7 @@
 #include "scenarios/engine/file/bare_letters.h"
 #include "scenarios/engine/file/lesson_text.h"
 #include "scenarios/engine/file/server_marks.h"
+#include "scenarios/engine/file/warnings.h"
 #include "scenarios/engine/file/writer.h"
 #include "scenarios/teaching/lesson/check.h"
 #include "tests/scenarios/fixture.h"
@@ -134,6 +135,21 @@ TEST_CASE("server marks: a file with names gets them when it loads, unless it sa
   CHECK(load(*write_scenario(converted)).steps[0].title == converted.steps[0].title);
   CHECK_FALSE(load_scenario(
       concat("title = 'x'\nduration = '1s'\n[[step]]\nat = '1ms'\nsay = '", longest, "x'"), "x"));
+}
+
+TEST_CASE("server marks: a letter after a preposition gets the server's name, with a warning") {
+  const std::string names = "[cluster]\nnames = 'S1'";
+  const Scenario doubtful = with_title(names, "Written in C, ported to B, kept in C");
+  CHECK(doubtful.steps[0].title == "Written in **C**, ported to **B**, kept in **C**");
+  CHECK(scenario_warnings(doubtful, "raft") ==
+        std::vector<std::string>{"'in C' is shown as 'in S3', and 'to B' as 'to S2'; to keep a letter, set "
+                                 "marks_servers = true and mark each server, as in **A**"});
+  for (const char* clear :
+       {"B crashes", "Written in **C**", "Written in S3", "It is in C's log", "Sent to server B"})
+    CHECK_MESSAGE(scenario_warnings(with_title(names, clear), "raft").empty(), std::string(clear));
+  for (const std::string& head :
+       {"marks_servers = true\n" + names, std::string("[cluster]\nnames = ['X', 'Y', 'C']")})
+    CHECK_MESSAGE(scenario_warnings(with_title(head, "Written in C"), "raft").empty(), head);
 }
 
 TEST_CASE("server marks: our own scenarios mark all of their servers") {
