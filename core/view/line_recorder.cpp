@@ -12,11 +12,28 @@ std::optional<CodePosition> position_in(const PseudoCode& code, uint32_t handler
   return std::nullopt;
 }
 
-/// Returns the place of a hook's line in each handler that has one.
-std::vector<CodePosition> positions_of(const PseudoCode& code, std::string_view hook) {
-  std::vector<CodePosition> positions;
-  for (uint32_t handler = 0; handler < code.handlers.size(); ++handler)
-    if (const auto position = position_in(code, handler, hook)) positions.push_back(*position);
+/// Returns, for each reported line, its place in each handler that has one. It reads the listing only once.
+std::vector<std::vector<CodePosition>> positions_of(const PseudoCode& code,
+                                                    const std::vector<ExecutedLine>& reported) {
+  std::vector<std::vector<CodePosition>> positions(reported.size());
+  // Most statements are ruled out by the length of their id alone.
+  const auto length_bit = [](const std::string& id) { return uint64_t{1} << (id.size() % 64); };
+  uint64_t lengths = 0;
+  for (const ExecutedLine& line : reported) lengths |= length_bit(line.id);
+  for (uint32_t handler = 0; handler < code.handlers.size() && !reported.empty(); ++handler) {
+    const std::vector<CodeLine>& lines = code.handlers[handler].lines;
+    for (uint32_t line = 0; line < lines.size(); ++line) {
+      const CodeLine& statement = lines[line];
+      if (statement.kind != CodeLineKind::statement) continue;
+      const bool is_plain = !statement.id.starts_with('!') && statement.id.find('|') == std::string::npos;
+      if (is_plain && (lengths & length_bit(statement.id)) == 0) continue;
+      for (size_t i = 0; i < reported.size(); ++i) {
+        if (is_plain ? statement.id != reported[i].id : !statement.answers_to(reported[i].id)) continue;
+        if (positions[i].empty() || positions[i].back().handler != handler)
+          positions[i].push_back({handler, line});
+      }
+    }
+  }
   return positions;
 }
 
@@ -42,11 +59,9 @@ std::vector<ExecutedLine> LineRecorder::take() {
 }
 
 std::vector<ExecutedLine> locate_lines(const PseudoCode& code, std::vector<ExecutedLine> reported) {
-  std::vector<std::vector<CodePosition>> candidates;
-  candidates.reserve(reported.size());
-  for (const ExecutedLine& line : reported) candidates.push_back(positions_of(code, line.id));
-
+  const std::vector<std::vector<CodePosition>> candidates = positions_of(code, reported);
   std::vector<ExecutedLine> located;
+  located.reserve(reported.size());
   for (size_t i = 0; i < reported.size(); ++i) {
     const std::optional<CodePosition> position = choose_position(candidates, i);
     if (!position) continue;

@@ -176,9 +176,10 @@ std::vector<std::string_view> CodeLine::hooks() const {
 
 bool CodeLine::answers_to(std::string_view name) const {
   if (kind != CodeLineKind::statement) return false;
-  // Every traced line is compared with every statement, so most of them are ruled out without a split.
+  // A search asks many statements, so most of them are ruled out without a split.
   if (id.size() <= name.size()) return id == name;
   if (!id.starts_with('!') && id.find('|') == std::string::npos) return false;
+  if (id.find(name) == std::string::npos) return false;
   const std::vector<std::string_view> names = hooks();
   return std::find(names.begin(), names.end(), name) != names.end();
 }

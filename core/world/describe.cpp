@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "replica/byzantine_support.h"
 #include "replica/configurations.h"
 #include "view/describe_text.h"
 #include "view/difference.h"
@@ -13,8 +14,10 @@
 #include "world/describe_clients.h"
 #include "world/describe_lives.h"
 #include "world/describe_names.h"
+#include "world/describe_outline.h"
 #include "world/optimizations.h"
 #include "world/placement.h"
+#include "world/signing_clients.h"
 
 namespace paxoscope {
 
@@ -44,7 +47,8 @@ void compare_with_disk(const Durable<Command>& disk, const LogWindow& window, Se
         field.on_disk = std::move(other.value);
 }
 
-ServerView describe_host(const World& world, const World::Host& host, const LogWindow& window, const std::vector<std::string>& names) {
+/// Returns what the simulator knows about a host without asking its server.
+ServerView describe_status(const World::Host& host, const std::vector<std::string>& names) {
   ServerView view;
   view.names = names;
   view.id = host.id;
@@ -52,22 +56,24 @@ ServerView describe_host(const World& world, const World::Host& host, const LogW
   view.state_lost = host.state_lost;
   view.clock_offset_us = host.clock_offset_us;
   view.clock_rate_ppm = host.rate_ppm;
-  if (!host.server) {
-    host.disk.content().describe(window, view);
-    if (runs_without(world.config(), world.protocol().info(), optimization_id::kStoredCommitIndex))
-      std::erase_if(view.fields, [](const Field& field) { return field.id == field_id::kDecidedIndex; });
-  } else {
-    host.server->describe(window, view);
-    set_applied_index(view, host.applied);
-    if (world.config().disk.max_us > 0) compare_with_disk(host.disk.content(), window, view);
-    if (host.status == ServerStatus::up)
-      move_timers(world.now_us() - host.tick_base_us, view.timers);
-    else
-      view.timers.clear();
-  }
-  view.id = host.id;  // A twin's replica knows only its identity.
-  mark_awaited(world.futures(), view);
   return view;
+}
+
+/// Returns an observation with only the protocol, the names and the time.
+Observation describe_setting(const World& world, const std::vector<std::string>& names) {
+  const ProtocolInfo& protocol = world.protocol().info();
+  Observation seen;
+  seen.protocol = protocol.id;
+  seen.words = protocol.words;
+  seen.kind = &world.kind();
+  seen.names = names;
+  seen.has_log = protocol.traits.has_log;
+  seen.decides_one_value = protocol.traits.decides_one_value;
+  seen.has_shadow_log = protocol.traits.has_shadow_log;
+  seen.has_ballot_election = protocol.traits.has_ballot_election;
+  seen.retries = world.config().resubmit;
+  seen.time_us = world.now_us();
+  return seen;
 }
 
 /// A server may believe that it leads while a higher ballot is led elsewhere; only an outside view can tell.
@@ -111,6 +117,38 @@ void describe_links(const World& world, const std::vector<const World::Flight*>&
 }
 
 }  // namespace
+
+ServerView describe_host(const World& world, const World::Host& host, const LogWindow& window, const std::vector<std::string>& names) {
+  ServerView view = describe_status(host, names);
+  if (!host.server) {
+    host.disk.content().describe(window, view);
+    if (runs_without(world.config(), world.protocol().info(), optimization_id::kStoredCommitIndex))
+      std::erase_if(view.fields, [](const Field& field) { return field.id == field_id::kDecidedIndex; });
+  } else {
+    host.server->describe(window, view);
+    set_applied_index(view, host.applied);
+    if (world.config().disk.max_us > 0) compare_with_disk(host.disk.content(), window, view);
+    if (host.status == ServerStatus::up)
+      move_timers(world.now_us() - host.tick_base_us, view.timers);
+    else
+      view.timers.clear();
+  }
+  view.id = host.id;  // A twin's replica knows only its identity.
+  mark_awaited(world.futures(), view);
+  return view;
+}
+
+Observation describe_outline(const World& world, const std::vector<std::string>& names) {
+  Observation seen = describe_setting(world, names);
+  seen.servers.reserve(world.hosts().size());
+  for (const World::Host* host : hosts_by_address(world)) seen.servers.push_back(describe_status(*host, names));
+  describe_links(world, {}, seen.links);
+  seen.byzantine.marked = world.marked();
+  if (const SigningClients* clients = world.signing_clients())
+    for (size_t position = 0; position < world.clients().size(); ++position)
+      clients->machine(position).describe(seen.clients.emplace_back().progress);
+  return seen;
+}
 
 MessageView describe(const Protocol<Command>& protocol, const FlightInfo& flight, const Envelope& message) {
   return describe_with_names(protocol, flight, message, {});
@@ -170,17 +208,7 @@ Observation describe(const World& world, const LogWindow& window) {
 static Observation describe_world(const World& world, const LogWindow& window, const std::vector<std::string>& names,
                                   const std::vector<const World::Flight*>& flights) {
   const ProtocolInfo& protocol = world.protocol().info();
-  Observation seen;
-  seen.protocol = protocol.id;
-  seen.words = protocol.words;
-  seen.kind = &world.kind();
-  seen.names = names;
-  seen.has_log = protocol.traits.has_log;
-  seen.decides_one_value = protocol.traits.decides_one_value;
-  seen.has_shadow_log = protocol.traits.has_shadow_log;
-  seen.has_ballot_election = protocol.traits.has_ballot_election;
-  seen.retries = world.config().resubmit;
-  seen.time_us = world.now_us();
+  Observation seen = describe_setting(world, names);
   seen.window_first = window.first;
   for (const World::Host* host : hosts_by_address(world)) {
     seen.servers.push_back(describe_host(world, *host, window, names));

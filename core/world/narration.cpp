@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <map>
 #include <optional>
 #include <utility>
 
@@ -20,7 +21,7 @@ constexpr size_t kNowhere = std::string_view::npos;
 size_t find_outermost(std::string_view text, std::string_view token) {
   int depth = 0;
   for (size_t at = 0; at < text.size(); ++at) {
-    if (depth == 0 && text.substr(at).starts_with(token)) return at;
+    if (depth == 0 && text[at] == token.front() && text.substr(at).starts_with(token)) return at;
     if (text[at] == '(' || text[at] == '{') ++depth;
     if (text[at] == ')' || text[at] == '}') --depth;
   }
@@ -103,20 +104,83 @@ bool line_has_outcome(const ExecutedLine& line, char outcome) {
   return !line.disabled || line.condition.has_value();  // A disabled condition is still evaluated.
 }
 
-/// Interprets a narration for one step. It reads the text as it goes, because most blocks fail at their first
-/// condition.
+/// A condition on the executed lines, such as "^vote.on|prevote.on+(term, candidate)".
+struct LinePattern {
+  explicit LinePattern(std::string_view text) : only_first(text.starts_with('^')) {
+    if (only_first) text.remove_prefix(1);
+    ids = text.substr(0, text.find('('));
+    if (ids.size() < text.size()) names = text.substr(ids.size() + 1, text.size() - ids.size() - 2);
+    if (std::string_view("+-!").find(ids.back()) == kNowhere) return;
+    outcome = ids.back();
+    ids.remove_suffix(1);
+  }
+
+  bool only_first;
+  std::string_view ids;    ///< Separated by "|".
+  char outcome = '\0';     ///< The sign after the ids, or 0.
+  std::string_view names;  ///< Without their parentheses.
+};
+
+/// A "when" or "also" block.
+struct NarrationBlock {
+  std::string conditions;
+  std::string_view sentences;  ///< The narration from the block's first sentence on.
+  std::vector<std::string>
+      required_ids;  ///< If there are any, the conditions need one of these lines to run.
+};
+
+/// Returns the ids in the first condition that asks for a line to have run.
+std::vector<std::string> required_line_ids(std::string_view conditions) {
+  std::vector<std::string> required;
+  while (!conditions.empty() && required.empty()) {
+    const std::string_view condition = take_until(conditions, " ");
+    if (condition.starts_with('!') || condition.starts_with('{')) continue;
+    for (std::string_view ids = LinePattern(condition).ids; !ids.empty();)
+      required.emplace_back(take_until(ids, "|"));
+  }
+  return required;
+}
+
+std::vector<NarrationBlock> find_blocks(std::string_view narration, std::string_view keyword) {
+  std::vector<NarrationBlock> blocks;
+  for (size_t at = narration.find(keyword); at != kNowhere; at = narration.find(keyword, at + 1)) {
+    NarrationBlock& block = blocks.emplace_back();
+    block.sentences = narration.substr(at + keyword.size());
+    block.conditions = take_statement(block.sentences);
+    block.required_ids = required_line_ids(block.conditions);
+  }
+  return blocks;
+}
+
+struct NarrationIndex {
+  std::vector<NarrationBlock> when;
+  std::vector<NarrationBlock> also;
+};
+
+/// Returns the blocks of a narration. Each thread finds them once, because a trace narrates every event.
+const NarrationIndex& index_of_narration(std::string_view narration) {
+  thread_local std::map<std::string, NarrationIndex, std::less<>> indexes;
+  auto known = indexes.find(narration);
+  if (known == indexes.end()) {
+    known = indexes.emplace(narration, NarrationIndex()).first;
+    known->second = {find_blocks(known->first, "\nwhen "), find_blocks(known->first, "\nalso ")};
+  }
+  return known->second;
+}
+
+/// Interprets a narration for one step. It reads a block's text only if a line that the block needs has run.
 class Narrator {
  public:
   Narrator(std::span<const ExecutedLine> lines, const StepFacts& facts) : lines_(lines), facts_(facts) {}
 
-  /// Applies the blocks that begin with `keyword`: all of them, or only the first that yields a headline.
-  void apply_blocks(std::string_view narration, std::string_view keyword, bool only_first) {
-    for (size_t at = narration.find(keyword); at != kNowhere; at = narration.find(keyword, at + 1)) {
-      std::string_view rest = narration.substr(at + keyword.size());
+  /// Applies all of the blocks, or only the first that yields a headline.
+  void apply_blocks(const std::vector<NarrationBlock>& blocks, bool only_first) {
+    for (const NarrationBlock& block : blocks) {
+      if (!block.required_ids.empty() && !has_run_any(block.required_ids)) continue;
       bindings_.clear();
-      if (!conditions_hold(take_statement(rest))) continue;
+      if (!conditions_hold(block.conditions)) continue;
       if (only_first) list_values();
-      apply_sentences(rest);
+      apply_sentences(block.sentences);
       if (!only_first) continue;
       if (!result_.headline.empty()) return;
       result_ = {};
@@ -131,6 +195,13 @@ class Narrator {
     std::string name;
     std::vector<FieldValue> values;
   };
+
+  bool has_run_any(const std::vector<std::string>& ids) const {
+    for (const std::string& id : ids)
+      for (const ExecutedLine& line : lines_)
+        if (line.id == id) return true;
+    return false;
+  }
 
   void apply_sentences(std::string_view block) {
     bool applied = false;
@@ -191,25 +262,19 @@ class Narrator {
   }
 
   bool condition_holds(std::string_view condition) {
-    if (!condition.starts_with('{')) return match_lines(condition);
+    if (!condition.starts_with('{')) return match_lines(LinePattern(condition));
     const std::optional<FieldValue> value = evaluate(condition.substr(1, condition.size() - 2));
     return value && is_true_value(*value);
   }
 
   /// Returns whether a line fits `pattern`, and binds the pattern's names.
-  bool match_lines(std::string_view pattern) {
-    const bool only_first = pattern.starts_with('^');
-    if (only_first) pattern.remove_prefix(1);
-    std::string_view ids = pattern.substr(0, pattern.find('('));
-    std::string_view names = pattern.substr(ids.size());
-    const char outcome = std::string_view("+-!").find(ids.back()) == kNowhere ? '\0' : ids.back();
-    if (outcome != '\0') ids.remove_suffix(1);
-
+  bool match_lines(const LinePattern& pattern) {
     std::vector<const ExecutedLine*> matches;
-    for (const ExecutedLine& line : only_first && !lines_.empty() ? lines_.first(1) : lines_)
-      if (is_listed(line.id, ids) && line_has_outcome(line, outcome)) matches.push_back(&line);
+    for (const ExecutedLine& line : pattern.only_first && !lines_.empty() ? lines_.first(1) : lines_)
+      if (is_listed(line.id, pattern.ids) && line_has_outcome(line, pattern.outcome))
+        matches.push_back(&line);
     if (matches.empty()) return false;
-    if (!names.empty()) names = names.substr(1, names.size() - 2);
+    std::string_view names = pattern.names;
     for (size_t position = 0; !names.empty(); ++position) {
       Binding binding{std::string(take_until(names, ", ")), {}};
       for (const ExecutedLine* line : matches)
@@ -319,8 +384,9 @@ class Narrator {
 StepSentences narrate_step(std::string_view narration, std::span<const ExecutedLine> lines,
                            const StepFacts& facts) {
   Narrator narrator(lines, facts);
-  narrator.apply_blocks(narration, "\nwhen ", true);
-  narrator.apply_blocks(narration, "\nalso ", false);
+  const NarrationIndex& index = index_of_narration(narration);
+  narrator.apply_blocks(index.when, true);
+  narrator.apply_blocks(index.also, false);
   return narrator.take_result();
 }
 

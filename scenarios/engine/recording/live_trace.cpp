@@ -98,7 +98,7 @@ std::string LiveTraceWriter::lines(const Run& run) {
   if (!first_event_) begin(run, world);
   step_ = run.event() - *first_event_;
   time_us_ = world.now_us();
-  const EventView event = explain_ ? run.observe({1, 0}, {}).event : EventView();  // A trace has letters.
+  const EventView event = explain_ ? run.describe_event({}) : EventView();  // A trace has letters.
   title_ = event.title;
   write_cause(run);
   const OriginRecord& origin = run.timeline().origins[run.event()];

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -16,10 +17,13 @@
 #include "view/variables.h"
 #include "world/describe.h"
 #include "world/describe_names.h"
+#include "world/describe_outline.h"
 #include "world/state_changes.h"
 
 namespace paxoscope {
 namespace {
+
+constexpr LogWindow kNoEntries{1, 0};
 
 /// Adds what clients sent and received during an event, and the futures that it settled.
 void add_client_activity(const World& before, const World& after, EventParts& parts) {
@@ -35,6 +39,31 @@ void add_client_activity(const World& before, const World& after, EventParts& pa
     if (futures.at(number).settled_event == after.event()) parts.settled.push_back(futures.at(number));
 }
 
+/// Plays the event after `state`, whose world equals `before`, and returns all that was seen of it.
+EventParts replay_parts(const Simulation& simulation, const CodeTrace& code, const World& before,
+                        RunState& state, const std::vector<std::string>& names) {
+  const Protocol<Command>& protocol = simulation.protocol();
+  EventParts parts;
+  parts.names = names;
+  const std::vector<ExecutedLine> lines = code.replay(state, &parts);
+  parts.change_notes = explain_changes(
+      before, state.world, {code.pseudo_code(), protocol.info().rules, lines, parts.notes}, names);
+  if (const World::Flight* flight = before.flight(parts.info.message_id))
+    parts.arrived = describe_with_names(protocol, flight->info, flight->message, names);
+  add_client_activity(before, state.world, parts);
+  parts.chatter = !simulation.has_flag(before.event() + 1, kFlagChange);
+  explain_event(parts, before, state.world, code.pseudo_code(), lines);
+  return parts;
+}
+
+/// Returns the messages that were sent from `first_us` to `last_us`, in order.
+std::span<const ArrowRecord> arrows_sent_between(const Timeline& timeline, TimeUs first_us, TimeUs last_us) {
+  const auto first = std::partition_point(timeline.arrows.begin(), timeline.arrows.end(),
+                                          [&](const ArrowRecord& arrow) { return arrow.sent_us < first_us; });
+  return {first, std::partition_point(first, timeline.arrows.end(),
+                                      [&](const ArrowRecord& arrow) { return arrow.sent_us <= last_us; })};
+}
+
 /// Returns the event that caused a periodic timeout, or 0, and describes it in `text`. Such a timeout acts on
 /// what the server has heard: the newest heartbeat reply from the leader that it examined, or else from
 /// anyone.
@@ -46,8 +75,8 @@ uint64_t cause_of_timer(const Simulation& simulation, const EventParts& parts, s
       if (value.id == kPreviousLeaderNote) leader = value.value.epoch.owner;
   const TimeUs since_us = simulation.now_us() - 2 * simulation.scenario().world.election_timeout_us;
   const ArrowRecord* best = nullptr;
-  const auto& arrows = simulation.timeline().arrows;
-  for (size_t i = arrows.size(); i-- > 0 && arrows[i].sent_us >= since_us;) {
+  const auto arrows = arrows_sent_between(simulation.timeline(), since_us, simulation.now_us());
+  for (size_t i = arrows.size(); i-- > 0;) {
     const ArrowRecord& arrow = arrows[i];
     const bool heard = arrow.to == parts.info.server && arrow.fate == MessageFate::delivered &&
                        arrow.end_event != 0 && arrow.end_event < parts.info.number &&
@@ -65,26 +94,48 @@ uint64_t cause_of_timer(const Simulation& simulation, const EventParts& parts, s
 
 /// As cause_of_timer(), for protocols whose messages restart timers. The cause is the message that last
 /// restarted this one, from the server's leader or from the candidate that it voted for.
-uint64_t cause_of_restarted_timer(const Timeline& timeline, const EventParts& parts,
-                                  const Observation& before, std::string* text) {
-  const ServerView* server = server_of(before, parts.info.server);
-  if (parts.info.kind != EventKind::timer || server == nullptr) return 0;
-  const ServerId heard = server->epoch.owner;
-  for (const TimerView& timer : server->timers) {
-    if (timer.id != parts.info.timer || heard == 0 || heard == server->id) continue;
-    const TimeUs started_us = before.time_us - (timer.period_us - timer.remaining_us);
-    const auto& arrows = timeline.arrows;
+uint64_t cause_of_restarted_timer(const Timeline& timeline, const EventParts& parts, const World& before,
+                                  std::string* text) {
+  const World::Host* host = parts.info.kind == EventKind::timer ? before.host(parts.info.server) : nullptr;
+  if (host == nullptr) return 0;
+  const ServerView server = describe_host(before, *host, kNoEntries, parts.names);
+  const ServerId heard = server.epoch.owner;
+  for (const TimerView& timer : server.timers) {
+    if (timer.id != parts.info.timer || heard == 0 || heard == server.id) continue;
+    const TimeUs started_us = before.now_us() - (timer.period_us - timer.remaining_us);
+    const auto arrows = arrows_sent_between(
+        timeline, started_us - World::kTickUs - timeline.longest_flight_us, started_us + World::kTickUs);
     for (size_t i = arrows.size(); i-- > 0;) {
       const ArrowRecord& arrow = arrows[i];
-      const bool started = arrow.to == server->id && arrow.from == heard &&
+      const bool started = arrow.to == server.id && arrow.from == heard &&
                            arrow.fate == MessageFate::delivered &&
                            std::abs(arrow.end_us - started_us) <= World::kTickUs;
       if (!started) continue;
-      *text = concat("last ", arrow.name, " from ", server_name(before, heard));
+      *text = concat("last ", arrow.name, " from ", server_name(parts.names, heard));
       return arrow.end_event;
     }
   }
   return 0;
+}
+
+/// Gives a timeout its cause, which the simulator does not record.
+void add_timer_cause(const Simulation& simulation, const EventParts& parts, const World& before,
+                     EventView& event) {
+  if (event.cause_event != 0) return;
+  event.cause_event = simulation.protocol().info().traits.timers_restart
+                          ? cause_of_restarted_timer(simulation.timeline(), parts, before, &event.cause_text)
+                          : cause_of_timer(simulation, parts, &event.cause_text);
+}
+
+/// Returns whether the current event's sentences may quote more of the state than describe_outline() has.
+/// That is so for the initial event, for an action, and for the event at which a violation shows.
+bool quotes_whole_state(const Simulation& simulation) {
+  const EventKind kind = simulation.timeline().origins[simulation.event()].kind;
+  if (kind == EventKind::initial || kind == EventKind::action || kind == EventKind::script) return true;
+  const std::vector<Violation>& violations = simulation.state().checker.violations();
+  return std::any_of(violations.begin(), violations.end(), [&](const Violation& violation) {
+    return !violation.events.empty() && violation.events.back() == simulation.event();
+  });
 }
 
 void mark_new_votes(ServerView& server, const ServerView& old) {
@@ -151,18 +202,7 @@ const Describer::ReplayedEvent& Describer::current_event() const {
 
 Describer::ReplayedEvent Describer::replay(RunState& state) const {
   ReplayedEvent replayed{state.world.event() + 1, state};
-  const World& before = replayed.before->world;
-  const Protocol<Command>& protocol = simulation_.protocol();
-  EventParts& parts = replayed.parts;
-  parts.names = names_;
-  const std::vector<ExecutedLine> lines = code_.replay(state, &parts);
-  parts.change_notes = explain_changes(
-      before, state.world, {code_.pseudo_code(), protocol.info().rules, lines, parts.notes}, names_);
-  if (const World::Flight* flight = before.flight(parts.info.message_id))
-    parts.arrived = describe_with_names(protocol, flight->info, flight->message, names_);
-  add_client_activity(before, state.world, parts);
-  parts.chatter = !simulation_.has_flag(replayed.event, kFlagChange);
-  explain_event(parts, before, state.world, code_.pseudo_code(), lines);
+  replayed.parts = replay_parts(simulation_, code_, replayed.before->world, state, names_);
   return replayed;
 }
 
@@ -179,7 +219,8 @@ void Describer::explain_by_evidence(Observation& seen) const {
   const ReplayedEvent replayed = replay(state);
   const auto is_cancellation = [](const World::Told& told) { return told.news.fate == Fate::never; };
   if (std::none_of(state.world.told().begin(), state.world.told().end(), is_cancellation)) return;
-  EventView earlier = describe_event(replayed.parts, describe_without_flights(state.world, {1, 0}, names_));
+  EventView earlier =
+      describe_event(replayed.parts, describe_without_flights(state.world, kNoEntries, names_));
   seen.event.reasons =
       concat("The evidence is event ", event, ": ", earlier.title, earlier.title.ends_with('.') ? "" : ".");
   if (!earlier.reasons.empty()) append_item(seen.event.reasons, " ", earlier.reasons);
@@ -207,7 +248,7 @@ void Describer::mark_lost(Observation& seen) const {
         auto [known, added] = before_crash_.try_emplace(at);
         if (added) {
           const Observation earlier =
-              describe_without_flights(simulation_.state_at(at - 1).world, {1, 0}, names_);
+              describe_without_flights(simulation_.state_at(at - 1).world, kNoEntries, names_);
           const ServerView* running = server_of(earlier, server.id);
           known->second = running != nullptr ? *running : server;
         }
@@ -224,8 +265,17 @@ Observation Describer::observe(const LogWindow& window, const std::vector<std::s
 }
 
 EventView Describer::event(const std::vector<std::string>& names) const {
-  constexpr LogWindow kNoEntries{1, 0};
-  return complete(describe_without_flights(simulation_.state().world, kNoEntries, names), kNoEntries).event;
+  const RunState& after = simulation_.state();
+  if (quotes_whole_state(simulation_))
+    return complete(describe_without_flights(after.world, kNoEntries, names), kNoEntries).event;
+  // A trace asks for every event once, so nothing is cached, and the state is described only in outline.
+  const RunState before = simulation_.previous_state();
+  RunState replayed = before;
+  const EventParts parts = replay_parts(simulation_, code_, before.world, replayed, names);
+  EventView event = describe_event(parts, describe_outline(after.world, names));
+  add_global_outcomes(event, before, after, names);
+  add_timer_cause(simulation_, parts, before.world, event);
+  return event;
 }
 
 Observation Describer::complete(Observation seen, const LogWindow& window) const {
@@ -238,11 +288,8 @@ Observation Describer::complete(Observation seen, const LogWindow& window) const
   }
   const RunState& state = simulation_.state();
   const ReplayedEvent& replayed = current_event();
-  Observation before;
-  if (replayed.before) {
-    before = describe_without_flights(replayed.before->world, window, names);
-    mark_changed_values(seen, before);
-  }
+  if (replayed.before)
+    mark_changed_values(seen, describe_without_flights(replayed.before->world, window, names));
   mark_old_leaders(simulation_.timeline(), simulation_.event(), seen);
   mark_lost(seen);
   mark_overwritten_entries(seen, state.checker.violated());
@@ -257,11 +304,7 @@ Observation Describer::complete(Observation seen, const LogWindow& window) const
   seen.event = describe_event(replayed.parts, seen);
   if (replayed.before) add_global_outcomes(seen.event, *replayed.before, state, names);
   explain_by_evidence(seen);
-  if (seen.event.cause_event == 0)
-    seen.event.cause_event =
-        simulation_.protocol().info().traits.timers_restart
-            ? cause_of_restarted_timer(simulation_.timeline(), replayed.parts, before, &seen.event.cause_text)
-            : cause_of_timer(simulation_, replayed.parts, &seen.event.cause_text);
+  if (replayed.before) add_timer_cause(simulation_, replayed.parts, replayed.before->world, seen.event);
   return seen;
 }
 
