@@ -2,7 +2,7 @@
 set(PAXOSCOPE_FETCH_DIR ${PROJECT_SOURCE_DIR}/build/fetched CACHE PATH "Fetched sources, shared by all presets")
 
 # Unpacks and deletes an archive that contains one top-level directory, which becomes DIRECTORY. Sets ERROR_VARIABLE to the reason
-# for a failure, or to an empty string.
+# for a failure, or to an empty string. A failure keeps the archive, which may be the user's only copy.
 function(paxoscope_unpack archive directory error_variable)
   set(scratch ${directory}.unpacking)
   file(REMOVE_RECURSE ${scratch} ${directory})
@@ -17,9 +17,10 @@ function(paxoscope_unpack archive directory error_variable)
     set(${error_variable} "the archive does not contain exactly one directory" PARENT_SCOPE)
   else()
     file(RENAME ${top} ${directory})
+    file(REMOVE ${archive})
     set(${error_variable} "" PARENT_SCOPE)
   endif()
-  file(REMOVE_RECURSE ${scratch} ${archive})
+  file(REMOVE_RECURSE ${scratch})
 endfunction()
 
 # paxoscope_npm_package(VARIABLE NAME@VERSION SHA256 [APT_PACKAGE])

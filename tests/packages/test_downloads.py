@@ -1,6 +1,7 @@
 """The build's downloads from npm and from a distribution's archive, with stand-ins for npm and apt-get."""
 
 import hashlib
+import re
 import os
 from pathlib import Path
 
@@ -50,6 +51,15 @@ class NpmTest(DownloadTest):
         self.assertIn(f"copy the file to {self.fetched}/codes-1.0.tgz, or install node-codes (apt)", errors)
         self.archive.rename(self.fetched / self.archive.name)
         self.configure(failing)
+
+    def test_the_users_archive_survives_a_failure_to_unpack_it(self) -> None:
+        self.fetched.mkdir(parents=True)
+        copy = self.fetched / self.archive.name
+        copy.write_text("no archive")
+        script = self.directory / "CMakeLists.txt"
+        script.write_text(re.sub(r"\b[0-9a-f]{64}\b", hashlib.sha256(b"no archive").hexdigest(), script.read_text()))
+        self.assertIn("cannot be unpacked", self.configure("exit 1", succeeds=False))
+        self.assertTrue(copy.exists())
 
     def test_a_damaged_download_is_refused_and_tried_again(self) -> None:
         self.assertRegex(self.configure("echo other >codes-1.0.tgz", succeeds=False), "was deleted. Check the network")
