@@ -67,7 +67,7 @@ if [ ! -f build/$preset/build.ninja ] || has_changed failed-with.txt "$emscripte
   rm -f build/$preset/build.ninja build/$preset/failed-with.txt
   configure --fresh
 elif [ -n "$(find CMakePresets.json -newer build/$preset/build.ninja)" ] || ! grep -qxF "$strictness" build/$preset/CMakeCache.txt ||
-  has_changed imgui-dir.txt "${PAXOSCOPE_IMGUI_DIR:-}" ||
+  [ "$(cat build/$preset/imgui-dir.txt 2>/dev/null)" != "${PAXOSCOPE_IMGUI_DIR:-}" ] ||
   { [ $preset = web ] && ! grep -q '^PAXOSCOPE_PUBLISHED_BUILD:PATH=.' build/web/CMakeCache.txt; }; then  # It was configured without the preset.
   configure
 fi
