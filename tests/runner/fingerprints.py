@@ -52,10 +52,12 @@ class Fingerprints:
         self._build_directory = build_directory
         self._common = digest([*source_stamps(build_directory.parent), *sorted(environment.items())])
 
-    def of(self, suite: Suite, deep: bool, search_path: str) -> str:
+    def of(self, suite: Suite, deep: bool, environment: dict[str, str]) -> str:
         """Returns a hash of the sources, the environment, the installed commands and the suite's built targets."""
         # Installing or upgrading a command changes its directory.
-        commands = [stamp(Path(directory)) for directory in search_path.split(os.pathsep)]
+        commands = [stamp(Path(directory)) for directory in environment["PATH"].split(os.pathsep)]
+        settings = (value for name, value in sorted(environment.items()) if name.startswith("PAXOSCOPE_"))
+        commands += [stamp(Path(value)) for value in settings if os.path.isfile(value)]
         files = sorted({file for pair in suite.needed_targets(deep) for file in self._built(*pair) if file.is_file()})
         built = [(file, hashlib.sha256(file.read_bytes()).digest()) for file in files]
         return digest([self._common, deep, commands, built])
@@ -64,4 +66,7 @@ class Fingerprints:
         """A build also depends on its options and on the system's headers, which show in these files."""
         if preset in SITES:
             return SITES[preset].glob("[!.]*")
-        return [self._build_directory / preset / name for name in (target, "CMakeCache.txt")]
+        directory = self._build_directory / preset
+        # A target that is no file, such as `samples`, stands for programs whose names begin like its own.
+        parts = [] if (directory / target).exists() else directory.glob(f"{target.removesuffix('s')}-*")
+        return [directory / target, directory / "CMakeCache.txt", *parts]

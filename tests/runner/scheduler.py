@@ -161,7 +161,7 @@ class Scheduler:
                 return not required
 
         record = self._options.directory / "passed" / suite.name
-        fingerprint = self._fingerprints.of(suite, deep, self._environment["PATH"])
+        fingerprint = self._fingerprints.of(suite, deep, self._environment)
         recorded, _, count = (record.read_text() if record.exists() else "").partition("\n")
         if self._options.skip_unchanged and recorded == fingerprint:
             result = Result(suite.name, skipped=int(count), repeats=suite.repetitions(deep))
