@@ -176,18 +176,23 @@ function setPin(event, client, {build, heldBack}) {
 
 /**
  * Returns whether the site still serves a file of the installed build that `build` replaces, as it does during an upload or
- * behind a stale CDN. This reads the site's copy of this script, and compares only headers, so that the page need not wait for a download.
+ * behind a stale CDN. It is also true while a module of `build` is missing. Of the large files it compares only headers, so that the page
+ * need not wait for a download.
  * @param {string} build
  * @param {Files} installed
  */
 async function isPartlyDeployed(build, installed) {
   const script = await (await fetch(location.href, kRevalidate)).text();
   if ((/^const kBuild = "(\w+)"/m.exec(script)?.[1] ?? build) !== build) return true;
-  const replaced = [...script.matchAll(/"([\w.-]+)": "([0-9a-f]{64})"/g)].filter(([, name, hash]) => (installed[name] ?? hash) !== hash);
+  const replaced = [...script.matchAll(/"([\w.-]+)": "([0-9a-f]{64})"/g)].filter(([, name, hash]) => installed[name] !== hash);
   const versionOf = (response) => response?.headers.get('etag') ?? response?.headers.get('last-modified');
   return (await Promise.all(replaced.map(async ([, name]) => {
-    const kept = versionOf(await readKept(keyOf(name, installed)));
-    return kept && kept === versionOf(await fetch(new URL(name, kScope), {...kRevalidate, method: 'HEAD'}));
+    const isScript = name.endsWith('.js');
+    const response = await fetch(new URL(name, kScope), {...kRevalidate, method: isScript ? 'GET' : 'HEAD'});
+    if (!response.ok) return isScript || name.endsWith('.wasm');
+    if (isScript) return await hashOf(response) === installed[name];
+    const kept = installed[name] && versionOf(await readKept(keyOf(name, installed)));
+    return kept && kept === versionOf(response);
   }))).some(Boolean);
 }
 
@@ -200,8 +205,10 @@ async function isPartlyDeployed(build, installed) {
  */
 async function askSite(event, name, installed) {
   const [response, homeBuild] = await Promise.all([fetch(event.request.url, {...kRevalidate, redirect: 'manual'}), name === './' || siteBuild()]);
-  // The site may want the visitor to sign in. Any other error means that it is down.
-  if (response.type === 'opaqueredirect' || [401, 403].includes(response.status)) return {build: '', response};
+  // The site may want the visitor to sign in. A browser asks for a password only for the page's own request. Any other error
+  // means that the site is down.
+  if (response.status === 401) return {build: '', response: await fetch(event.request)};
+  if (response.type === 'opaqueredirect' || response.status === 403) return {build: '', response};
   if (!response.ok) return installed.files ? installed : {build: '', response};
   const {build, files} = await withFiles({build: name === './' ? await buildOf(response) : homeBuild});
   if (files) event.waitUntil(writeKept(keyOf(name, files), response.clone()).catch(() => {}));
@@ -297,7 +304,9 @@ async function reportUpdate(event) {
   setPin(event, id, {build, heldBack});
   if (registration.installing || registration.waiting) return;  // The cache is the next worker's to change.
   const explain = (error) => ({QuotaExceededError: 'The browser\'s storage is full.', TypeError: 'The download failed.'}[error.name] ?? error.message);
-  const problem = await readRecord('.installed') === kBuild ? '' : await installBuild().then(() => '', explain);
+  // A build's id does not cover the files that are fetched later.
+  const isInstalled = await readRecord('.installed') === kBuild && JSON.stringify(await readRecord(`.build?${kBuild}`)) === JSON.stringify(kFiles);
+  const problem = isInstalled ? '' : await installBuild().then(() => '', explain);
   const installed = await readRecord('.installed');
   let state = 'current';
   if (!await readRecord(`.build?${build}`)) state = installed ? 'network' : 'uncached';

@@ -1,7 +1,7 @@
 // A returning visitor gets the newest build, whatever the host does to the files, and no page mixes the files of two builds.
 import assert from 'node:assert/strict';
 import {createHash} from 'node:crypto';
-import {cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
+import {cpSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import path from 'node:path';
 import {after, test} from 'node:test';
@@ -197,6 +197,21 @@ for (const late of ['main.js', 'service-worker.js', 'index.html']) {
     });
   });
 }
+
+test('the previous build runs while a script is missing, or is the old one under a new date', async () => {
+  await withSite(async (site) => {
+    const page = await site.expectVisit('one', 'current');
+    const finish = site.deploy('two', ['main.js']);
+    utimesSync(path.join(site.folder, 'main.js'), 1000, 1000);
+    await site.expectVisit('one', 'held back', page);
+    finish();
+    const script = site.read('main.js');
+    rmSync(path.join(site.folder, 'main.js'));
+    await site.expectVisit('one', 'held back', page);
+    writeFileSync(path.join(site.folder, 'main.js'), script);
+    await site.expectVisit('two', 'current', page);
+  });
+});
 
 for (const [what, rewritten, state, offline] of [['page', 'index.html', 'current', 'two'], ['script', 'main.js', 'network', 'one']]) {
   test(`a visitor with the service worker of release 0.5.0 gets a new build whose ${what} the host has changed`, async () => {
