@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <memory>
 #include <span>
 #include <string>
 #include <vector>
@@ -60,8 +61,9 @@ EventParts replay_parts(const Simulation& simulation, const CodeTrace& code, con
 std::span<const ArrowRecord> arrows_sent_between(const Timeline& timeline, TimeUs first_us, TimeUs last_us) {
   const auto first = std::partition_point(timeline.arrows.begin(), timeline.arrows.end(),
                                           [&](const ArrowRecord& arrow) { return arrow.sent_us < first_us; });
-  return {first, std::partition_point(first, timeline.arrows.end(),
-                                      [&](const ArrowRecord& arrow) { return arrow.sent_us <= last_us; })};
+  const auto last = std::partition_point(first, timeline.arrows.end(),
+                                         [&](const ArrowRecord& arrow) { return arrow.sent_us <= last_us; });
+  return {std::to_address(first), std::to_address(last)};
 }
 
 /// Returns the event that caused a periodic timeout, or 0, and describes it in `text`. Such a timeout acts on
@@ -134,7 +136,8 @@ bool quotes_whole_state(const Simulation& simulation) {
   if (kind == EventKind::initial || kind == EventKind::action || kind == EventKind::script) return true;
   const std::vector<Violation>& violations = simulation.state().checker.violations();
   return std::any_of(violations.begin(), violations.end(), [&](const Violation& violation) {
-    return !violation.events.empty() && std::ranges::max(violation.events) == simulation.event();
+    return !violation.events.empty() &&
+           *std::max_element(violation.events.begin(), violation.events.end()) == simulation.event();
   });
 }
 
