@@ -11,7 +11,8 @@ from test_configure import SOURCE, ScratchTest
 
 CORE = SOURCE / "core"
 LISTED, FORWARDS = (
-    re.findall(r"(?m)^[^#\s]+", (CORE / f"cmake/{kind}-headers.txt").read_text()) for kind in ("installed", "forwarding")
+    re.findall(r"(?m)^[^#\s]+", (CORE / f"cmake/{kind}-headers.txt").read_text())
+    for kind in ("installed", "forwarding")
 )
 
 
