@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "scenarios/analysis/availability/trial_pace.h"
+#include "view/named_text.h"
 #include "view/spoken.h"
 #include "world/describe_names.h"
 

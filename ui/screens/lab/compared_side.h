@@ -6,6 +6,7 @@
 
 #include "scenarios/analysis/story/comparison_story.h"
 #include "scenarios/analysis/story/step_text.h"
+#include "ui/kit/canvas.h"
 #include "ui/screens/lab/step_scene.h"
 
 namespace paxoscope::ui {

@@ -15,6 +15,7 @@
 #include "ui/kit/widgets.h"
 #include "ui/views/algorithm/counterexample_view.h"
 #include "ui/views/script/predict.h"
+#include "view/describe_text.h"
 #include "view/spoken.h"
 
 namespace paxoscope::ui {
