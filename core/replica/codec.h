@@ -104,6 +104,9 @@ class Writing : public Archive<Own> {
       own().number(static_cast<uint64_t>(v), sizeof v);
     } else if constexpr (std::is_convertible_v<V, std::string_view>) {
       own().text(v);
+    } else if constexpr (std::is_same_v<V, std::vector<bool>>) {  // With libc++, its elements are proxies.
+      own().number(v.size(), 4);
+      for (const bool one : v) value(one);
     } else if constexpr (detail::kList<V>) {
       own().number(v.size(), 4);
       for (const auto& one : v) value(one);

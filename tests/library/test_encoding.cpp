@@ -42,6 +42,7 @@ Account full_account() {
 }
 
 static_assert(native::is_encodable<std::map<std::string, std::optional<std::set<int>>>>());
+static_assert(native::is_encodable<std::vector<bool>>());
 static_assert(!native::is_encodable<std::map<std::string, std::variant<int, double>>>());
 static_assert(!native::is_encodable<std::multiset<int>>());
 static_assert(!native::is_encodable<std::set<std::shared_ptr<int>>>());

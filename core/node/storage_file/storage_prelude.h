@@ -2,6 +2,7 @@
 // file's owner and can hold a snapshot. The prelude is empty in a record that changes neither.
 #pragma once
 
+#include <iterator>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -17,7 +18,7 @@ namespace paxoscope::native {
 template <class V>
 constexpr bool is_encodable() {
   if constexpr (paxoscope::detail::kList<V>)
-    return is_encodable<std::remove_cvref_t<decltype(*std::declval<V>().begin())>>();
+    return is_encodable<std::iter_value_t<decltype(std::declval<V>().begin())>>();
   else if constexpr (paxoscope::detail::kShared<V>)
     return is_encodable<std::remove_const_t<typename V::element_type>>();
   else if constexpr (requires(ByteWriter & writer, V & value) { fields(writer, value); })
