@@ -77,7 +77,7 @@ bool tells(const Story& story, const Predicate& holds) {
 void check_nothing_is_left_out(StoryReader& reader, const std::string& rest_reason) {
   Run& run = reader.run();
   const Story& story = reader.story();
-  const Milestone& rest = story.steps().back().milestones.front();
+  const Milestone rest = story.steps().back().milestones.front();
   const Observation last = run.observe(StoryReader::kWindow);
   // Whatever happens soon after the last step must be part of the repetition that it names.
   const TimeUs until_us = run.now_us() + 3'000'000;
