@@ -15,6 +15,9 @@ make_scratch
 # shellcheck disable=SC2154
 zig=$environments/zig libraries=$scratch/libraries
 create_conda_environment "$zig" core/cmake/packaging/zig.yml && create_conda_environment "$libraries" tests/packages/libcxx.yml || exit
+# Dear ImGui's back end includes GLFW's native header, which needs one type from an Apple framework that zig lacks.
+mkdir -p "$libraries/include/ApplicationServices" &&
+  echo 'typedef unsigned CGDirectDisplayID;' >"$libraries/include/ApplicationServices/ApplicationServices.h" || exit
 
 # link_host_headers DIRECTORY OPENGL_NAME: zig lacks Apple's frameworks, so Mesa's header stands in under the system's name for it.
 # conda-forge has no cpp-hocon, and pkg-config finds the host's libportal.
