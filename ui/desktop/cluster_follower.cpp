@@ -148,7 +148,7 @@ void ClusterFollower::take_end(const std::string& problem) {
   // The other servers are tried at once, because the election that follows a crash is what the user has come
   // to see.
   is_cluster_down_ = !was_heard_;
-  std::ranges::rotate(servers_, servers_.begin() + 1);
+  std::rotate(servers_.begin(), servers_.begin() + 1, servers_.end());
 }
 
 void ClusterFollower::report_problem(const std::string& problem) {
