@@ -22,6 +22,7 @@
 #include "tests/effort.h"
 #include "tests/required.h"
 #include "tests/scenarios/story/random_user.h"
+#include "view/lookup.h"
 
 namespace paxoscope::comparison_story_test {
 
