@@ -2,10 +2,10 @@
 set(PAXOSCOPE_FETCH_DIR ${PROJECT_SOURCE_DIR}/build/fetched CACHE PATH "Fetched sources, shared by all presets")
 
 # Unpacks and deletes an archive that contains one top-level directory, which becomes DIRECTORY. Sets ERROR_VARIABLE to the reason
-# for a failure, or to an empty string. A failure keeps the archive, which may be the user's only copy.
+# for a failure, or to an empty string. A failure keeps the archive and DIRECTORY, which may be the user's only copy.
 function(paxoscope_unpack archive directory error_variable)
   set(scratch ${directory}.unpacking)
-  file(REMOVE_RECURSE ${scratch} ${directory})
+  file(REMOVE_RECURSE ${scratch})
   file(MAKE_DIRECTORY ${scratch})
   execute_process(COMMAND ${CMAKE_COMMAND} -E tar xf ${archive} WORKING_DIRECTORY ${scratch} RESULT_VARIABLE status ERROR_VARIABLE errors)
   file(GLOB top ${scratch}/*)
@@ -16,6 +16,7 @@ function(paxoscope_unpack archive directory error_variable)
   elseif(NOT count EQUAL 1)
     set(${error_variable} "the archive does not contain exactly one directory" PARENT_SCOPE)
   else()
+    file(REMOVE_RECURSE ${directory})
     file(RENAME ${top} ${directory})
     file(REMOVE ${archive})
     set(${error_variable} "" PARENT_SCOPE)

@@ -84,7 +84,11 @@ class ImGuiTest(ScratchTest):
 
     def test_a_download_that_is_no_archive_does_not_block_the_next(self):
         self.archive.write_text("<html>Log in to this network</html>")
+        users_file = self.fetched / "imgui-master/imgui.h"
+        users_file.parent.mkdir(parents=True)
+        users_file.touch()
         self.assertRegex(self.configure(succeeds=False), "cannot be unpacked .* Check the network")
+        self.assertTrue(users_file.exists())
         self.download()
         self.assertTrue((self.fetched / "imgui.cpp").is_file())
 

@@ -1,8 +1,8 @@
 """The build's downloads from npm and from a distribution's archive, with stand-ins for npm and apt-get."""
 
 import hashlib
-import re
 import os
+import re
 from pathlib import Path
 
 from test_configure import SOURCE, ScratchTest

@@ -51,12 +51,10 @@ function(paxoscope_fetch_imgui directory)
     if(NOT mismatches)
       return()
     endif()
+    file(REMOVE_RECURSE ${directory})
     set(reason "these files do not have the checksums of Dear ImGui ${imgui_version}: ${mismatches}")
   endif()
   file(REMOVE ${directory}.archive)
-  if(code EQUAL 0)  # Otherwise the directory holds only what the user has put there.
-    file(REMOVE_RECURSE ${directory})
-  endif()
   message(FATAL_ERROR "Dear ImGui could not be downloaded from ${url}: ${reason}. Check the network, and try again. Or get the source "
                       "of version ${imgui_version} in another way, and either set the environment variable PAXOSCOPE_IMGUI_DIR to its "
                       "directory, or unpack it so that ${directory}/imgui.h exists.")
