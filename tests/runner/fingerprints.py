@@ -15,6 +15,7 @@ from suite import Suite
 # These are not sources. package-lock.json decides what node_modules has.
 IGNORED_AT_TOP = {".git", "build", "node_modules"}
 IGNORED_ANYWHERE = {"__pycache__"}
+PROGRAMS_OF_TARGET = {"samples": "sample-*", "fuzzers": "fuzz-*"}
 
 
 def digest(values: Iterable[object]) -> str:
@@ -56,8 +57,8 @@ class Fingerprints:
         """Returns a hash of the sources, the environment, the installed commands and the suite's built targets."""
         # Installing or upgrading a command changes its directory.
         commands = [stamp(Path(directory)) for directory in environment["PATH"].split(os.pathsep)]
-        settings = (value for name, value in sorted(environment.items()) if name.startswith("PAXOSCOPE_"))
-        commands += [stamp(Path(value)) for value in settings if os.path.isfile(value)]
+        settings = ((name, value) for name, value in sorted(environment.items()) if name.startswith("PAXOSCOPE_"))
+        commands += [stamp(Path(value)) for name, value in settings if name.endswith("_BIN") or os.path.isfile(value)]
         files = sorted({file for pair in suite.needed_targets(deep) for file in self._built(*pair) if file.is_file()})
         built = [(file, hashlib.sha256(file.read_bytes()).digest()) for file in files]
         return digest([self._common, deep, commands, built])
@@ -67,6 +68,6 @@ class Fingerprints:
         if preset in SITES:
             return SITES[preset].glob("[!.]*")
         directory = self._build_directory / preset
-        # A target that is no file, such as `samples`, stands for programs whose names begin like its own.
-        parts = [] if (directory / target).exists() else directory.glob(f"{target.removesuffix('s')}-*")
+        # A target that is no file, such as `samples`, stands for several programs.
+        parts = directory.glob(PROGRAMS_OF_TARGET[target]) if target in PROGRAMS_OF_TARGET else []
         return [directory / target, directory / "CMakeCache.txt", *parts]

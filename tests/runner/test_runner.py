@@ -197,6 +197,12 @@ class RunTest(unittest.TestCase):
         self.assert_runs_again(suite, lambda: (self.directory / "build/native/program").write_text("rebuilt"))
         commands = Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.assert_runs_again(suite, (commands / "tool").touch, PATH=f"{os.environ['PATH']}:{commands}")
+        self.assert_runs_again(suite, (commands / "go").touch, PAXOSCOPE_GO_BIN=str(commands))
+
+    def test_a_changed_part_of_a_target_runs_a_suite_again(self):
+        self.use_project("add_custom_target(fuzzers)")
+        suite = printing("a", "1 passed, 0 failed", targets="native/fuzzers")
+        self.assert_runs_again(suite, lambda: (self.directory / "build/native/fuzz-toml").write_text("rebuilt"))
 
     def test_a_pass_with_other_settings_does_not_count(self):
         suite = printing("a", "1 passed, 0 failed")
