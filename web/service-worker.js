@@ -139,9 +139,12 @@ async function forgetOldBuilds() {
     wanted.add(key);
     builds.add((await readRecord(key.slice(kScope.length)))?.build);
   }
+  const fileLists = [kFiles];  // After a failed update, the record of this worker's build may list other files.
   for (const build of builds) {
-    const files = build === kBuild ? kFiles : await readRecord(`.build?${build}`) ?? {};
     wanted.add(`${kScope}.build?${build}`);
+    fileLists.push(await readRecord(`.build?${build}`) ?? {});
+  }
+  for (const files of fileLists) {
     for (const name of [...Object.keys(files), ...kEditable]) wanted.add(keyOf(name, files));
   }
   for (const key of keys) if (!wanted.has(key)) await cache.delete(key);
@@ -201,13 +204,13 @@ async function isPartlyDeployed(build, installed) {
  * @param {FetchEvent} event
  * @param {string} name
  * @param {Pin & {files?: Files}} installed
- * @returns {Promise<Pin & {response?: Response}>}
+ * @returns {Promise<Pin & {response?: Response | Promise<Response>}>}
  */
 async function askSite(event, name, installed) {
   const [response, homeBuild] = await Promise.all([fetch(event.request.url, {...kRevalidate, redirect: 'manual'}), name === './' || siteBuild()]);
-  // The site may want the visitor to sign in. A browser asks for a password only for the page's own request. Any other error
-  // means that the site is down.
-  if (response.status === 401) return {build: '', response: await fetch(event.request)};
+  // The site may want the visitor to sign in. A browser asks for a password only for the page's own request, which is not
+  // awaited here, so that the time limit does not cover the typing. Any other error means that the site is down.
+  if (response.status === 401) return {build: '', response: fetch(event.request)};
   if (response.type === 'opaqueredirect' || response.status === 403) return {build: '', response};
   if (!response.ok) return installed.files ? installed : {build: '', response};
   const {build, files} = await withFiles({build: name === './' ? await buildOf(response) : homeBuild});

@@ -18,7 +18,7 @@ const hash = (text) => createHash('sha256').update(text).digest('hex');
 /** A copy of the site, on a host that lets browsers cache its files, and a browser that has never been there. */
 class Site {
   folder = mkdtempSync(path.join(tmpdir(), 'paxoscope-site-'));
-  /** @type {'up' | 'down' | 'silent'} */
+  /** @type {'up' | 'down' | 'silent' | 'locked'} */
   network = 'up';
 
   /** @param {string} name */
@@ -86,6 +86,7 @@ async function withSite(body, settings = {}) {
   site.deploy('one');
   site.server = await serve(site.folder, 0, '127.0.0.1', (request, response) => {
     if (site.network === 'down') request.socket.destroy();
+    if (site.network === 'locked') response.writeHead(401).end('Sign in');
     const writeHead = response.writeHead.bind(response);
     response.writeHead = (status, headers) => writeHead(status, {...headers, 'cache-control': 'max-age=600'});
     return site.network !== 'up';
@@ -182,6 +183,24 @@ test('an update with a rewritten script loads from the network and says so, and 
     site.network = 'up';
     site.edit('main.js', () => script);
     await site.expectVisit('two', 'current', page);
+  });
+});
+
+test('a site that starts to ask for a password is shown instead of the installed build', async () => {
+  await withSite(async (site) => {
+    const page = await site.expectVisit('one', 'current');
+    site.network = 'locked';
+    assert.equal((await page.reload()).status(), 401);
+  });
+});
+
+test('a failed update of a file that the build\'s id does not cover keeps the installed copy', async () => {
+  await withSite(async (site) => {
+    const page = await site.expectVisit('one', 'current');
+    const script = site.read('qrcode.js');
+    site.edit('service-worker.js', (text) => text.replace(hash(script), hash('not uploaded yet')));
+    await site.expectVisit('one', 'held back', page);
+    assert.equal(await keptCopies(page, 'qrcode.js'), 1);
   });
 });
 
