@@ -1,5 +1,7 @@
 #include "check/checker.h"
 
+#include <algorithm>
+
 #include "base/words.h"
 
 namespace paxoscope {
@@ -132,6 +134,7 @@ std::string Checker::name_slot(ServerId id) { return kSlotEdge + std::to_string(
 
 void Checker::record(const char* check, std::string text, std::vector<uint64_t> events, ViolatedEntry entry) {
   if (violations_.size() >= kMaxViolations) return;
+  std::sort(events.begin(), events.end());
   violations_.push_back({check, with_slots_filled(text, {}), std::move(events)});
   slotted_texts_.push_back(std::move(text));
   violated_entries_.push_back(entry);

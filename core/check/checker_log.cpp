@@ -386,7 +386,7 @@ std::vector<CheckView> Checker::describe_with_names(const std::vector<std::strin
       if (const Violation& violation = violations[i]; violation.check == view.id && view.holds) {
         view.holds = false;
         view.text = violation.text;
-        view.event = violation.events.empty() ? 0 : *std::max_element(violation.events.begin(), violation.events.end());
+        view.event = violation.events.empty() ? 0 : violation.events.back();
         view.index = violated_entries_[i].index;
         view.attempt_id = violated_entries_[i].attempt_id;
       }

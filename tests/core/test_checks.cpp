@@ -38,18 +38,41 @@ struct Forger : Odd<Forger> {
   }
 };
 
+/// Replaces the server's news by a cancellation of each waiting proposal.
+void give_up(OmniPaxosReplica& replica, Output<Command>& out) {
+  out.news.clear();
+  replica.server().proposer().each([&](uint64_t, const auto& waiting) {
+    News<Command>& cancelled = out.news.emplace_back();
+    cancelled.number = waiting.future;
+    cancelled.fate = Fate::never;
+  });
+}
+
 /// Gives each proposal up aloud as soon as it is made, and goes on with it.
 struct Quitter : Odd<Quitter> {
   using Odd::Odd;
   void take(Output<Command>& out) override {
     Odd::take(out);
-    out.news.clear();
-    server().proposer().each([&](uint64_t, const auto& waiting) {
-      News<Command>& cancelled = out.news.emplace_back();
-      cancelled.number = waiting.future;
-      cancelled.fate = Fate::never;
-    });
+    give_up(*this, out);
   }
+};
+
+/// Misses the messages that would decide its proposal, and then gives it up.
+struct LateQuitter : Odd<LateQuitter> {
+  using Odd::Odd;
+  void deliver(const Envelope& envelope) override {
+    bool is_waiting = false;
+    server().proposer().each([&](uint64_t, const auto&) { is_waiting = true; });
+    if (is_waiting)
+      ++missed;
+    else
+      Odd::deliver(envelope);
+  }
+  void take(Output<Command>& out) override {
+    Odd::take(out);
+    if (missed >= 4) give_up(*this, out);
+  }
+  int missed = 0;
 };
 
 }  // namespace
@@ -111,6 +134,23 @@ TEST_SUITE("checks") {
     }
     REQUIRE(checker.violated());
     CHECK(checker.violations().front().check == std::string(check_info(CheckId::failed_never).id));
+  }
+  TEST_CASE("a failure that is reported after the entry was applied shows at the report's event") {
+    const OddProtocol<LateQuitter> odd;
+    WorldConfig config = small_world(3, 1);
+    config.clients = {config.clients.back()};  // The other two servers decide without this one.
+    config.clients.front().start_us = 2 * kEt;
+    World world(odd, config, {}, 1);
+    Checker checker(world);
+    while (world.now_us() < 1'000'000 && !checker.violated()) {
+      world.step();
+      checker.after_event(world);
+    }
+    REQUIRE(checker.violated());
+    const Violation& violation = checker.violations().front();
+    CHECK(violation.check == std::string(check_info(CheckId::failed_never).id));
+    CHECK(violation.events.front() < world.event());
+    CHECK(violation.events.back() == world.event());
   }
   TEST_CASE(
       "with all rules on the rough worlds hold, with and without a slow disk, with three and five servers") {

@@ -136,8 +136,7 @@ bool quotes_whole_state(const Simulation& simulation) {
   if (kind == EventKind::initial || kind == EventKind::action || kind == EventKind::script) return true;
   const std::vector<Violation>& violations = simulation.state().checker.violations();
   return std::any_of(violations.begin(), violations.end(), [&](const Violation& violation) {
-    return !violation.events.empty() &&
-           *std::max_element(violation.events.begin(), violation.events.end()) == simulation.event();
+    return !violation.events.empty() && violation.events.back() == simulation.event();
   });
 }
 
