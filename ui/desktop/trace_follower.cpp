@@ -40,10 +40,11 @@ void TraceFollower::take_end(const std::string& problem) {
 }
 
 void TraceFollower::give_up(const std::string& reason, const char* outcome) {
+  const std::string notice = concat(outcome, reason);  // `reason` may belong to the session that ends here.
   LabScreen& lab = app_.lab_screen();
   if (LiveSession* session = app_.live_session()) session->advance(lab.player());
   lab.end_live();
-  lab.add_notice(concat(outcome, reason));
+  lab.add_notice(notice);
   recording_ = nullptr;
 }
 
