@@ -15,7 +15,26 @@ namespace paxoscope {
 /// A certificate this far beyond the last chosen entry is counted only once the log has come closer.
 constexpr LogIndex kMaxCertifiedAhead = 1024;
 
+namespace {
+
+/// Returns the first configuration's write quorum as the world's settings give it, for when no server runs that could be asked.
+Quorum configured_quorum(const World& world) {
+  const WorldConfig& config = world.config();
+  ServerSet voters = 0;
+  for (const ServerId id : config.members.empty() ? config.servers : config.members) voters |= server_bit(id);
+  voters &= config.roles.acceptors;
+  ReplicaOptions options;
+  if (world.traits().flexible_quorums) {
+    options.read_quorum = config.read_quorum;
+    options.write_quorum = config.write_quorum;
+  }
+  return {1, voters, quorum_sizes(options, count_of(voters), true).write, 0, 0};
+}
+
+}  // namespace
+
 ChosenLog::ChosenLog(const World& world) : servers_(world.hosts().size()) {
+  first_ = configured_quorum(world);
   for (const auto& host : world.hosts())
     if (host.server && host.facts.standing == Standing::member) first_ = host.server->quorum(0);
   for (size_t i = 0; i < servers_.size(); ++i) look_at(world, i);

@@ -209,4 +209,23 @@ TEST_SUITE("chosen") {
   }
 }
 
+TEST_CASE("what is chosen at the start does not depend on whether any server is running") {
+  for (const char* protocol : {"paxos", "multipaxos", "omnipaxos", "raft"})
+    for (const ServerId holders : {1U, 2U}) {
+      CAPTURE(std::string(protocol));
+      CAPTURE(holders);
+      WorldConfig config;
+      config.servers = {1, 2, 3};
+      for (const ServerId id : config.servers) {
+        InitialLog& log = config.initial_logs.emplace_back();
+        log.server = id;
+        log.is_down = true;
+        if (id > holders) continue;
+        log.terms = {1};
+        log.value = "x";
+      }
+      CHECK(Watched(protocol, config).chosen.length() == holders - 1);
+    }
+}
+
 }  // namespace test_chosen

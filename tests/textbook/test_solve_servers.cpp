@@ -53,7 +53,8 @@ size_t check_runs(const solve::Question& question, const solve::Answer& answer) 
     const ExamAnswers before = answers_of(*run);
     REQUIRE(run->branches().play("proof", proof->moves));
     CHECK(has_come_true(*parse_answer_claim(offer.claim), before, run->world()));
-    CHECK(run->violations().empty());
+    for (const Violation& violation : run->violations())
+      FAIL_CHECK(violation.check << ": " << violation.text);
     if (answer.topic != solve::Topic::winners && answer.topic != solve::Topic::next_proposal) continue;
     for (const InitialLog& log : proof->scenario.world.initial_logs)
       if (log.is_down) CHECK(run->world().host(log.server)->starts == 1);
