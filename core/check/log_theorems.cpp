@@ -21,6 +21,17 @@ std::string place_words(const World& world, LogIndex index) {
   return world.kind().elects_leaders ? concat(" at index ", index) : "";
 }
 
+std::string holder_names(const ChosenLog::Entry& entry, const auto& name) {
+  std::string servers;
+  for (const ServerId id : servers_in(entry.by)) append_item(servers, ", ", name(id));
+  return servers;
+}
+
+std::string ballot_words(const ChosenLog::Entry& entry, const auto& name) {
+  const bool has_owner = !entry.ballot.is_term && entry.ballot.owner != 0;
+  return concat(" in ballot ", entry.ballot.number, has_owner ? "·" + name(entry.ballot.owner) : "");
+}
+
 }  // namespace
 
 LogTheorems::LogTheorems(const ProtocolInfo& protocol, std::string (*name)(ServerId))
@@ -76,12 +87,9 @@ void LogTheorems::check_log(const World& world, const World::Host& host, std::ve
 
 std::string LogTheorems::describe_choice(const World& world, const ChosenLog::Entry& entry,
                                          LogIndex index) const {
-  std::string servers;
-  for (const ServerId id : servers_in(entry.by)) append_item(servers, ", ", name_(id));
-  const bool has_owner = !entry.ballot.is_term && entry.ballot.owner != 0;
-  return concat("a quorum (", servers, ") accepted ", chosen_words(world, index, entry.identity),
-                place_words(world, index), " in ballot ", entry.ballot.number,
-                has_owner ? "·" + name_(entry.ballot.owner) : "");
+  return concat("a quorum (", holder_names(entry, name_), ") accepted ",
+                chosen_words(world, index, entry.identity), place_words(world, index),
+                ballot_words(entry, name_));
 }
 
 void LogTheorems::check_chosen(const World& world, const World::Host& host, const ChosenLog& chosen,
@@ -98,8 +106,11 @@ void LogTheorems::check_chosen(const World& world, const World::Host& host, cons
     failures.push_back(
         {CheckId::chosen_kept,
          concat(describe_choice(world, first, breach->index), ", but now ",
-                successor.by != 0 ? describe_choice(world, successor, breach->index) : "no disk has it",
-                successor.by != 0 && looks_the_same ? ", which is a different proposal" : ""),
+                successor.by != 0 ? concat(holder_names(successor, name_), " accepted ",
+                                           chosen_words(world, breach->index, successor.identity),
+                                           ballot_words(successor, name_))
+                                  : "no disk has it",
+                successor.by != 0 && looks_the_same ? " (another proposal)" : ""),
          {first.event, world.event()},
          breach->index});
   }
