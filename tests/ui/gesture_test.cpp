@@ -435,6 +435,22 @@ TEST_CASE("the network's sliders change every link, one action for each time the
   CHECK(shown.find("Loss") == nullptr);
 }
 
+TEST_CASE("an arrow key that arrives in the same frame as a change of focus goes to the new holder alone") {
+  Handed shown;
+  ImGui::GetIO().AddInputCharacter('l');
+  shown.frame();
+  shown.settle();
+  const uint64_t event = shown.app.run()->event();
+  shown.app.semantics().focus(shown.find("Loss")->id);
+  shown.key(ImGuiKey_RightArrow);
+  CHECK(shown.value("Loss") == "1%");
+  REQUIRE(shown.app.run()->event() == event + 1);
+  shown.app.semantics().focus(0);
+  shown.key(ImGuiKey_RightArrow);
+  CHECK(shown.journal() == "loss all 1%;");
+  CHECK(shown.app.run()->event() > event + 1);
+}
+
 TEST_CASE("a link has sliders of its own, and a server's clock has") {
   Handed shown;
   const auto menu_of = [&](std::string_view label) {

@@ -32,6 +32,8 @@ uint32_t Semantics::id_of(std::string_view key) const {
 }
 
 void Semantics::begin_frame() {
+  arrow_keys_are_claimed_ = std::find(arrow_claims_.begin(), arrow_claims_.end(), focus_) != arrow_claims_.end();
+  arrow_claims_.clear();
   items_.clear();
   text_.clear();
   side_.clear();

@@ -53,6 +53,10 @@ class Semantics {
     items_.back().state |= kStartsTyping;
     items_.back().hash ^= kStartsTyping;
   }
+  /// Says that the item that was added last handles the arrow keys, Home and End while it has the focus.
+  void claim_arrow_keys() { arrow_claims_.push_back(items_.back().id); }
+  /// Returns whether the focused item has claimed those keys. It is known before that item is drawn, even if the focus is new.
+  bool arrow_keys_are_claimed() const { return arrow_keys_are_claimed_; }
   /// What is added from now on is seen only in this part of the view; each frame begins with all of it.
   void confine(ImVec2 min, ImVec2 max) { seen_min_ = min, seen_max_ = max; }
   /// What is added from now on stands on one side of the screen, and is said to: "Left: Server A". Empty: on neither, as each
@@ -78,6 +82,8 @@ class Semantics {
   uint32_t id_of(std::string_view key) const;
 
   std::vector<SemanticItem> items_;
+  std::vector<uint32_t> arrow_claims_;
+  bool arrow_keys_are_claimed_ = false;
   std::string text_, live_, side_;
   ImVec2 seen_min_, seen_max_;
   uint32_t hash_ = 0, live_sequence_ = 0, activated_ = 0, focus_ = 0;

@@ -54,10 +54,10 @@ int slider(Context& context, std::string_view key, const Rect& row, std::string_
 
   if (hovered(row)) hand_cursor();
   context.semantics.add(key, SemanticRole::slider, label, words, row, slider_state(std::max(shown, 0), last));
+  context.semantics.claim_arrow_keys();
   int chosen = -1;
   if (context.semantics.focused(key)) {
     focus_ring(row, 6);
-    context.selection.slider = true;
     chosen = by_key(at, last);
   }
   if (!holds) return chosen;

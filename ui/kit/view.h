@@ -47,7 +47,6 @@ struct Selection {
   Item hovered, hovering;
   Item menu;            ///< whose context menu is open; a server with id 0: the faults of the whole world
   bool gesture = false;        ///< a hand draws or drags on the stage: Escape ends that
-  bool slider = false;         ///< one had the keyboard in the last frame: arrows are its own
   uint8_t legend = 0;          ///< the card of the whole legend: 1 opens in this frame, 2 is open
   bool nobody_knows = false;   ///< what is chosen is drawn above what servers hold
   bool one_way_lines = false;  ///< lines drawn over links cut one direction

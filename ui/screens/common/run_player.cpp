@@ -233,7 +233,7 @@ Frame RunPlayer::frame(const Shell& shell) const {
 void handle_transport_keys(Context& context) {
   const ImGuiIO& io = ImGui::GetIO();
   if (io.WantTextInput) return;
-  if (!std::exchange(context.selection.slider, false)) {  // A focused slider takes the arrows itself.
+  if (!context.semantics.arrow_keys_are_claimed()) {
     const StepUnit unit = io.KeyShift       ? StepUnit::leader
                           : shortcut_held() ? StepUnit::event
                                             : StepUnit::change;

@@ -264,7 +264,8 @@ void draw_group_rows(Context& context, Rect free, const PendingGroups& groups, s
 /// Handles the keys that choose, deliver and drop a numbered message. Returns whether the choice has moved.
 bool handle_pending_keys(Context& context, const std::vector<uint64_t>& ids) {
   Item& chosen = context.selection.chosen;
-  if (ids.empty() || context.selection.slider || context.selection.menu.kind != Item::Kind::none)
+  if (ids.empty() || context.semantics.arrow_keys_are_claimed() ||
+      context.selection.menu.kind != Item::Kind::none)
     return false;
   const auto found =
       chosen.kind == Item::Kind::message ? std::find(ids.begin(), ids.end(), chosen.number) : ids.end();
