@@ -9,6 +9,7 @@
 #include "view/describe_text.h"
 #include "view/difference.h"
 #include "view/lookup.h"
+#include "world/placement.h"
 
 namespace paxoscope {
 
@@ -20,9 +21,8 @@ namespace {
 /// Returns the first configuration's write quorum as the world's settings give it, for when no server runs that could be asked.
 Quorum configured_quorum(const World& world) {
   const WorldConfig& config = world.config();
-  ServerSet voters = 0;
-  for (const ServerId id : config.members.empty() ? config.servers : config.members) voters |= server_bit(id);
-  voters &= config.roles.acceptors;
+  ServerSet voters = first_members(config, world.traits().reconfigures);
+  if (world.protocol().info().supports.roles) voters &= config.roles.acceptors;
   ReplicaOptions options;
   if (world.traits().flexible_quorums) {
     options.read_quorum = config.read_quorum;

@@ -210,22 +210,35 @@ TEST_SUITE("chosen") {
 }
 
 TEST_CASE("what is chosen at the start does not depend on whether any server is running") {
-  for (const char* protocol : {"paxos", "multipaxos", "omnipaxos", "raft"})
-    for (const ServerId holders : {1U, 2U}) {
-      CAPTURE(std::string(protocol));
-      CAPTURE(holders);
-      WorldConfig config;
-      config.servers = {1, 2, 3};
-      for (const ServerId id : config.servers) {
-        InitialLog& log = config.initial_logs.emplace_back();
-        log.server = id;
-        log.is_down = true;
-        if (id > holders) continue;
-        log.terms = {1};
-        log.value = "x";
-      }
-      CHECK(Watched(protocol, config).chosen.length() == holders - 1);
+  struct Start {
+    ServerId holders;
+    ServerSet acceptors;
+    uint32_t write_quorum;
+  };
+  const auto chosen_length = [](const char* protocol, const Start& start, bool is_down) {
+    WorldConfig config;
+    config.servers = {1, 2, 3};
+    config.roles.acceptors = start.acceptors;
+    config.write_quorum = start.write_quorum;
+    for (const ServerId id : config.servers) {
+      InitialLog& log = config.initial_logs.emplace_back();
+      log.server = id;
+      log.is_down = is_down;
+      if (id > start.holders) continue;
+      log.terms = {1};
+      log.value = "x";
     }
+    return Watched(protocol, config).chosen.length();
+  };
+  for (const char* protocol : {"paxos", "multipaxos", "omnipaxos", "raft"}) {
+    CAPTURE(std::string(protocol));
+    CHECK(chosen_length(protocol, {1, Roles::kAll, 0}, true) == 0);
+    CHECK(chosen_length(protocol, {2, Roles::kAll, 0}, true) == 1);
+    for (const Start& start : {Start{1, server_bit(1), 0}, Start{1, Roles::kAll, 1}, Start{2, Roles::kAll, 3}}) {
+      CAPTURE(start.write_quorum);
+      CHECK(chosen_length(protocol, start, true) == chosen_length(protocol, start, false));
+    }
+  }
 }
 
 }  // namespace test_chosen
