@@ -77,8 +77,10 @@ class ImGuiTest(ScratchTest):
     def test_a_changed_file_is_an_error_in_a_download_and_a_warning_in_a_given_directory(self):
         with (self.copy / "imgui_draw.cpp").open("a") as file:
             file.write("\n")
+        users_directory = self.fetched / "imgui-master"
+        users_directory.mkdir(parents=True)
         self.assertIn("checksums of Dear ImGui 1.90.1: imgui_draw.cpp.", self.download(succeeds=False))
-        self.assertFalse(self.fetched.exists())
+        self.assertEqual(list(self.fetched.iterdir()), [users_directory])
         warnings = self.configure(f"-DPAXOSCOPE_IMGUI_DIR={self.copy}")
         self.assertIn("differ from Dear ImGui 1.90.1: imgui_draw.cpp", warnings)
 
