@@ -231,8 +231,9 @@ async function openPage(event, name) {
   const asked = askSite(event, name, kept ? installed : {build: ''});
   const timeout = () => new Promise((resolve) => setTimeout(resolve, kSiteTimeoutMs, installed));
   const {response, ...pin} = await (kept ? Promise.race([asked.catch(() => installed), timeout()]) : asked);
-  setPin(event, event.resultingClientId, pin);
-  return response ?? kept;
+  const page = await (kept ? Promise.resolve(response).catch(() => null) : response);  // The network may fail during a sign-in.
+  setPin(event, event.resultingClientId, page === null ? installed : pin);
+  return page ?? kept;
 }
 
 /**

@@ -20,6 +20,8 @@ class Site {
   folder = mkdtempSync(path.join(tmpdir(), 'paxoscope-site-'));
   /** @type {'up' | 'down' | 'silent' | 'locked'} */
   network = 'up';
+  /** What happens on a locked site while the browser's own request for the page waits for a password. */
+  whileTyping = async () => {};
 
   /** @param {string} name */
   read = (name) => readFileSync(path.join(this.folder, name), 'utf8');
@@ -71,6 +73,12 @@ class Site {
   }
 }
 
+async function askForPassword(site, request, response) {
+  if (request.headers.accept?.includes('text/html')) await site.whileTyping();
+  if (site.network === 'down') request.socket.destroy();
+  else response.writeHead(401).end('Sign in');
+}
+
 /**
  * Runs `body` with a site whose build is "one".
  * @param {(site: Site) => Promise<void>} body
@@ -86,7 +94,7 @@ async function withSite(body, settings = {}) {
   site.deploy('one');
   site.server = await serve(site.folder, 0, '127.0.0.1', (request, response) => {
     if (site.network === 'down') request.socket.destroy();
-    if (site.network === 'locked') response.writeHead(401).end('Sign in');
+    if (site.network === 'locked') askForPassword(site, request, response);
     const writeHead = response.writeHead.bind(response);
     response.writeHead = (status, headers) => writeHead(status, {...headers, 'cache-control': 'max-age=600'});
     return site.network !== 'up';
@@ -186,11 +194,26 @@ test('an update with a rewritten script loads from the network and says so, and 
   });
 });
 
-test('a site that starts to ask for a password is shown instead of the installed build', async () => {
+test('a site that starts to ask for a password is shown instead of the installed build, however long the typing takes', async () => {
   await withSite(async (site) => {
     const page = await site.expectVisit('one', 'current');
+    const [worker] = site.context.serviceWorkers();
+    await worker.evaluate(() => {
+      globalThis.setTimeout = (callback, delayMs, argument) => { globalThis.expire = () => callback(argument); };
+    });
+    site.whileTyping = () => worker.evaluate(() => globalThis.expire());
     site.network = 'locked';
     assert.equal((await page.reload()).status(), 401);
+  });
+});
+
+test('if the network fails while a password is typed, the installed build starts', async () => {
+  await withSite(async (site) => {
+    const page = await site.expectVisit('one', 'current');
+    site.whileTyping = async () => { site.network = 'down'; };
+    site.network = 'locked';
+    await page.reload();
+    await until(() => page.evaluate(() => window.scriptBuild === 'one'), 'the installed build starts');
   });
 });
 
