@@ -95,9 +95,11 @@ class InstalledTest(ProjectTest):
     def test_no_header_is_shadowed(self):
         paths = sorted(LISTED + FORWARDS)
         self.assertEqual(headers_in(self.tree), paths)
-        # Without this setting, CMake makes all of an imported target's directories system directories.
-        options = ("-DCMAKE_NO_SYSTEM_FROM_IMPORTED=ON", f"-DCMAKE_PREFIX_PATH={self.directory}/prefix")
-        self.check_project("find_package(paxoscope REQUIRED)", paths, bare_paths(paths), *options)
+        # CMake would make all of an imported target's directories system directories. OpenSSL's must remain one,
+        # because it may also hold the node/node.h of Node.js.
+        get_library = """find_package(paxoscope REQUIRED)
+            set_target_properties(paxoscope::core paxoscope::node PROPERTIES SYSTEM OFF)"""
+        self.check_project(get_library, paths, bare_paths(paths), f"-DCMAKE_PREFIX_PATH={self.directory}/prefix")
 
     def test_no_header_is_taken_for_another(self):
         # GCC's #pragma once takes two files with the same text and modification time for one.
