@@ -9,8 +9,9 @@ target_compile_features(paxoscope_core INTERFACE cxx_std_20)
 # Lets other projects include the tree below DIRECTORY. SCOPE is BUILD_INTERFACE or INSTALL_INTERFACE. The directories for bare paths,
 # such as "base/types.h", are system directories, which a compiler searches after the project's own, wherever they are listed.
 function(paxoscope_offer_includes scope directory)
-  target_include_directories(paxoscope_core INTERFACE $<${scope}:${directory}>)
   target_include_directories(paxoscope_core SYSTEM INTERFACE $<${scope}:${directory}/paxoscope> $<${scope}:${directory}/paxoscope/compat>)
+  # This one is last, because a shared prefix may also hold the node/node.h of Node.js.
+  target_include_directories(paxoscope_core INTERFACE $<${scope}:${directory}>)
 endfunction()
 
 paxoscope_read_list(forwards forwarding-headers.txt)

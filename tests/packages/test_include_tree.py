@@ -101,6 +101,22 @@ class InstalledTest(ProjectTest):
             set_target_properties(paxoscope::core paxoscope::node PROPERTIES SYSTEM OFF)"""
         self.check_project(get_library, paths, bare_paths(paths), f"-DCMAKE_PREFIX_PATH={self.directory}/prefix")
 
+    def test_node_js_in_our_prefix_or_in_boosts_does_not_hide_our_header(self):
+        self.write("shared/boost/version.hpp", "")
+        for directory in ("prefix/include", "shared"):
+            self.write(f"{directory}/node/node.h", "// The header of Node.js\n")
+        config = next(self.directory.rglob("paxoscope-config.cmake"))
+        boost = re.search(r'"([^"]+)/boost"', config.read_text())[1]
+        config.write_text(config.read_text().replace(f'"{boost}', f'"{self.directory}/shared'))
+        self.write_includes("main.cpp", bare=["node/node.h"])
+        self.configure(
+            """find_package(paxoscope REQUIRED)
+            add_library(user main.cpp)
+            target_link_libraries(user paxoscope::node)""",
+            f"-DCMAKE_PREFIX_PATH={self.directory}/prefix",
+        )
+        self.assertIn(self.tree / "node/node.h", self.read_by("main.cpp"))
+
     def test_no_header_is_taken_for_another(self):
         # GCC's #pragma once takes two files with the same text and modification time for one.
         paths = headers_in(self.tree)
