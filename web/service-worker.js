@@ -24,6 +24,11 @@ const kIsLoopback = /^((.+\.)?localhost|127(\.\d+){3}|\[::1\])$/.test(new URL(kS
 const kSiteTimeoutMs = 3000;  // A visit waits this long for the site, and then starts the installed build.
 const kRevalidate = {cache: 'no-cache', credentials: 'same-origin'};
 
+// Opening the cache creates it. So once this worker has left the port to another program, work that is still under way must not open it.
+let hasGivenWay = false;
+/** @type {() => Promise<Cache>} */
+const openCache = () => (hasGivenWay ? Promise.reject(new Error('Another program now answers at this address.')) : caches.open(kCache));
+
 /** @type {(name: string, files: Files) => string} */
 const keyOf = (name, files) => new URL(`${name}?${files[name] ?? files['./']}`, kScope).href;
 /** @type {(name: string) => boolean} */
@@ -31,9 +36,9 @@ const isPage = (name) => name === './' || name.endsWith('.html');
 /** @type {(name: string) => string} */
 const displayName = (name) => (name === './' ? 'index.html' : name);
 /** @type {(key: string) => Promise<Response | undefined>} */
-const readKept = async (key) => (await caches.open(kCache)).match(key);
+const readKept = (key) => caches.match(key, {cacheName: kCache});
 /** @type {(key: string, response: Response) => Promise<void>} */
-const writeKept = async (key, response) => (await caches.open(kCache)).put(key, forOnePage(response));
+const writeKept = async (key, response) => (await openCache()).put(key, forOnePage(response));
 /** @type {(name: string) => Promise<any>} */
 const readRecord = (name) => readKept(kScope + name).then((response) => response?.json()).catch(() => undefined);
 /** @type {(name: string, value: unknown) => Promise<void>} */
@@ -103,7 +108,7 @@ async function refresh(name, build, files) {
 /** Makes records for the build that a worker of release 0.5.0 or earlier has cached. Its files precede those of failed updates. */
 async function adoptEarlierRelease() {
   const files = {};
-  for (const {url} of await (await caches.open(kCache)).keys()) {
+  for (const {url} of await (await openCache()).keys()) {
     const [name, hash] = url.slice(kScope.length).split('?');
     files[name || './'] ??= hash;
   }
@@ -130,7 +135,7 @@ async function installBuild() {
 
 /** Deletes all that neither the installed build, nor this worker's, nor an open page needs. */
 async function forgetOldBuilds() {
-  const cache = await caches.open(kCache);
+  const cache = await openCache();
   const keys = (await cache.keys()).map(({url}) => url);
   const wanted = new Set([`${kScope}.installed`]);
   const builds = new Set([kBuild, await readRecord('.installed')]);
@@ -288,6 +293,7 @@ async function respond(event, name) {
     name && (navigates && isPage(name) ? openPage : respondFromBuild)(event, name).catch(() => undefined),
   ]);
   if (taken && await registration.unregister().then(() => true, () => false)) {
+    hasGivenWay = true;
     await caches.delete(kCache).catch(() => {});
     // This worker ends once this response is complete. A Refresh header would not reload a URL with a hash.
     const reload = '<!doctype html><title>Paxoscope</title><script>setTimeout(() => location.reload(), 200)</script>';

@@ -29,13 +29,21 @@ test('the book opens on a host that redirects x.html to x, also offline', async 
   });
 });
 
-test('the service worker gives way to another program on its loopback port', async () => {
+test('the service worker gives way to another program on its loopback port, and a tab that is still open does not bring its cache back', async () => {
   let replaced = false;
   const otherProgram = (_, response) => replaced && Boolean(response.writeHead(200, {'content-type': 'text/html'}).end('<title>My own app</title>'));
-  await withWorker(otherProgram, async (page, server) => {
+  await withWorker(otherProgram, async (openTab, server) => {
+    await until(() => openTab.evaluate(() => document.documentElement.dataset.update), 'the service worker has answered the page');
     replaced = true;
+    const page = await openTab.context().newPage();
     await page.goto(server.address);
     await until(async () => await page.title().catch(() => '') === 'My own app', 'the other program is shown');
+    // A page sends this message when it starts, which may be just before the service worker gives way.
+    await openTab.evaluate(() => new Promise((resolve) => {
+      const {port1, port2} = new MessageChannel();
+      port1.onmessage = () => resolve();
+      navigator.serviceWorker.controller.postMessage({build: document.documentElement.dataset.build}, [port2]);
+    }));
     assert.equal(await leftBehind(page), 0);
   });
 });
