@@ -36,7 +36,7 @@ const isPage = (name) => name === './' || name.endsWith('.html');
 /** @type {(name: string) => string} */
 const displayName = (name) => (name === './' ? 'index.html' : name);
 /** @type {(key: string) => Promise<Response | undefined>} */
-const readKept = (key) => caches.match(key, {cacheName: kCache});
+const readKept = async (key) => (await openCache()).match(key);
 /** @type {(key: string, response: Response) => Promise<void>} */
 const writeKept = async (key, response) => (await openCache()).put(key, forOnePage(response));
 /** @type {(name: string) => Promise<any>} */
@@ -310,6 +310,7 @@ async function respond(event, name) {
  */
 async function reportUpdate(event) {
   const {data: {build}, source: {id}, ports: [port]} = event;
+  hasGivenWay &&= await isPortTaken();  // If the app has returned to the port, its page has revived this worker.
   const {heldBack} = await pinOf(id);
   setPin(event, id, {build, heldBack});
   if (registration.installing || registration.waiting) return;  // The cache is the next worker's to change.

@@ -11,6 +11,7 @@ import {withWorker} from './with_worker.mjs';
 after(stop);
 
 const leftBehind = (page) => page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length + (await caches.keys()).length);
+const updateState = (page) => until(() => page.evaluate(() => document.documentElement.dataset.update), 'the service worker answers the page');
 
 test('the book opens on a host that redirects x.html to x, also offline', async () => {
   function cleanUrls(request, response) {
@@ -33,18 +34,23 @@ test('the service worker gives way to another program on its loopback port, and 
   let replaced = false;
   const otherProgram = (_, response) => replaced && Boolean(response.writeHead(200, {'content-type': 'text/html'}).end('<title>My own app</title>'));
   await withWorker(otherProgram, async (openTab, server) => {
-    await until(() => openTab.evaluate(() => document.documentElement.dataset.update), 'the service worker has answered the page');
+    await updateState(openTab);
     replaced = true;
     const page = await openTab.context().newPage();
     await page.goto(server.address);
     await until(async () => await page.title().catch(() => '') === 'My own app', 'the other program is shown');
     // A page sends this message when it starts, which may be just before the service worker gives way.
-    await openTab.evaluate(() => new Promise((resolve) => {
+    await openTab.evaluate(() => {
       const {port1, port2} = new MessageChannel();
-      port1.onmessage = () => resolve();
+      port1.onmessage = () => { window.answered = true; };
       navigator.serviceWorker.controller.postMessage({build: document.documentElement.dataset.build}, [port2]);
-    }));
+    });
+    await until(() => openTab.evaluate(() => window.answered), 'the service worker answers');
     assert.equal(await leftBehind(page), 0);
+
+    replaced = false;
+    await page.goto(server.address);
+    assert.equal(await updateState(page), 'current', 'the app is cached again when it returns to the port');
   });
 });
 
