@@ -10,5 +10,8 @@
 const scope = /** @type {WorkerScope} */ (/** @type {unknown} */ (self));
 
 scope.addEventListener('install', () => scope.skipWaiting());
-scope.addEventListener('activate', (event) => event.waitUntil(
-  Promise.all([scope.registration.unregister(), caches.delete(`paxoscope ${scope.registration.scope}`)])));
+// A page that registers this worker after it has removed itself revives it, without another `activate`. That page then sends a message.
+for (const type of ['activate', 'message']) {
+  scope.addEventListener(type, (event) => event.waitUntil(
+    Promise.all([scope.registration.unregister(), caches.delete(`paxoscope ${scope.registration.scope}`)])));
+}

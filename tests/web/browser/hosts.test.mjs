@@ -13,6 +13,16 @@ after(stop);
 const leftBehind = (page) => page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length + (await caches.keys()).length);
 const updateState = (page) => until(() => page.evaluate(() => document.documentElement.dataset.update), 'the service worker answers the page');
 
+/** Registers the service worker as a page does that starts slowly: after the browser's own update check has already run. */
+const registerLate = (page) => page.evaluate(async () => {
+  const {keepForNextVisit} = await import('./offline.js');
+  const {register} = ServiceWorkerContainer.prototype;
+  await new Promise((resolve) => {
+    ServiceWorkerContainer.prototype.register = (url) => register.call(navigator.serviceWorker, url).finally(resolve);
+    keepForNextVisit();
+  });
+});
+
 test('the book opens on a host that redirects x.html to x, also offline', async () => {
   function cleanUrls(request, response) {
     if (request.url.endsWith('.html')) {
@@ -73,6 +83,8 @@ for (const [name, launch] of Object.entries(kCommands)) {
           await page.goto(server.address);
           await until(() => page.evaluate(() => Boolean(window.paxoscope)), 'the app starts');
           await until(async () => await leftBehind(page) === 0, 'no service worker or cache is left');
+          await registerLate(page);
+          await until(async () => await leftBehind(page) === 0, 'none is left by a late registration');
         }
       } finally {
         command.kill();
