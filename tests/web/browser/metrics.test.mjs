@@ -45,7 +45,7 @@ test('Test on all protocols gives the figures of the command, and so does its ad
   const table = (source) => execFileSync(`${kRoot}/build/native/paxoscope`, ['table', source, '--csv'], {encoding: 'utf8', stdio: 'pipe'});
   await withPage({hash: '#v1/chained-relay/omnipaxos'}, async (page, {press, button}) => {
     const exported = async () => {
-      await button('Export CSV').waitFor({timeout: 120_000});
+      await button('Export CSV').waitFor();
       return (await savedText(page, () => press('Export CSV'))).replace('\uFEFF', '');
     };
     await press('Compare side by side');
