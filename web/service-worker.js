@@ -295,7 +295,7 @@ async function respond(event, name) {
   if (taken && await registration.unregister().then(() => true, () => false)) {
     hasGivenWay = true;
     await caches.delete(kCache).catch(() => {});
-    // This worker ends once this response is complete. A Refresh header would not reload a URL with a hash.
+    // This worker ends once this response is complete, unless another tab uses it. A Refresh header would not reload a URL with a hash.
     const reload = '<!doctype html><title>Paxoscope</title><script>setTimeout(() => location.reload(), 200)</script>';
     return new Response(reload, {headers: {'content-type': 'text/html'}});
   }
@@ -310,7 +310,8 @@ async function respond(event, name) {
  */
 async function reportUpdate(event) {
   const {data: {build}, source: {id}, ports: [port]} = event;
-  hasGivenWay &&= await isPortTaken();  // If the app has returned to the port, its page has revived this worker.
+  // If the app has returned to the port, its page has revived this worker.
+  hasGivenWay &&= await isPortTaken() || !await siteBuild().catch(() => '');
   const {heldBack} = await pinOf(id);
   setPin(event, id, {build, heldBack});
   if (registration.installing || registration.waiting) return;  // The cache is the next worker's to change.

@@ -9,6 +9,7 @@ import {serve} from '../../../web/serve.mjs';
 import {kRoot, kSite} from '../module/native.mjs';
 import {newContext, stop, until} from './page.mjs';
 import {kHangMs} from './timing.mjs';
+import {updateState} from './with_worker.mjs';
 
 after(stop);
 
@@ -67,7 +68,7 @@ class Site {
   async expectVisit(build, state, tab) {
     const page = await this.visit(tab);
     assert.deepEqual(await page.evaluate(() => [document.documentElement.dataset.build, window.scriptBuild]), [build, build]);
-    assert.equal(await until(() => page.evaluate(() => document.documentElement.dataset.update), 'the update has ended'), state);
+    assert.equal(await updateState(page), state);
     assert.equal(await page.locator('#note').isVisible(), !['current', 'uncached'].includes(state));
     return page;
   }

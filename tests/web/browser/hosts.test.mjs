@@ -6,12 +6,11 @@ import path from 'node:path';
 import {after, test} from 'node:test';
 import {kRoot, kSite} from '../module/native.mjs';
 import {stop, until} from './page.mjs';
-import {withWorker} from './with_worker.mjs';
+import {updateState, withWorker} from './with_worker.mjs';
 
 after(stop);
 
 const leftBehind = (page) => page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length + (await caches.keys()).length);
-const updateState = (page) => until(() => page.evaluate(() => document.documentElement.dataset.update), 'the service worker answers the page');
 
 /** Registers the service worker as a page does that starts slowly: after the browser's own update check has already run. */
 const registerLate = (page) => page.evaluate(async () => {
@@ -40,25 +39,32 @@ test('the book opens on a host that redirects x.html to x, also offline', async 
   });
 });
 
-test('the service worker gives way to another program on its loopback port, and a tab that is still open does not bring its cache back', async () => {
-  let replaced = false;
-  const otherProgram = (_, response) => replaced && Boolean(response.writeHead(200, {'content-type': 'text/html'}).end('<title>My own app</title>'));
+test('the service worker gives way to another program on its loopback port, and a late message does not bring its cache back', async () => {
+  let onPort = 'the app';
+  function otherProgram(request, response) {
+    if (onPort === 'another program') response.writeHead(200, {'content-type': 'text/html'}).end('<title>My own app</title>');
+    if (onPort === 'nothing') request.socket.destroy();
+    return onPort !== 'the app';
+  }
   await withWorker(otherProgram, async (openTab, server) => {
     await updateState(openTab);
-    replaced = true;
+    onPort = 'another program';
     const page = await openTab.context().newPage();
     await page.goto(server.address);
     await until(async () => await page.title().catch(() => '') === 'My own app', 'the other program is shown');
-    // A page sends this message when it starts, which may be just before the service worker gives way.
-    await openTab.evaluate(() => {
-      const {port1, port2} = new MessageChannel();
-      port1.onmessage = () => { window.answered = true; };
-      navigator.serviceWorker.controller.postMessage({build: document.documentElement.dataset.build}, [port2]);
-    });
-    await until(() => openTab.evaluate(() => window.answered), 'the service worker answers');
-    assert.equal(await leftBehind(page), 0);
+    for (onPort of ['another program', 'nothing']) {
+      // A page sends this message when it starts, which may be just before the service worker gives way.
+      await openTab.evaluate(() => {
+        const {port1, port2} = new MessageChannel();
+        window.answered = false;
+        port1.onmessage = () => { window.answered = true; };
+        navigator.serviceWorker.controller.postMessage({build: document.documentElement.dataset.build}, [port2]);
+      });
+      await until(() => openTab.evaluate(() => window.answered), 'the service worker answers');
+      assert.equal(await leftBehind(page), 0, `with ${onPort} on the port`);
+    }
 
-    replaced = false;
+    onPort = 'the app';
     await page.goto(server.address);
     assert.equal(await updateState(page), 'current', 'the app is cached again when it returns to the port');
   });

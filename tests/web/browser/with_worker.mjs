@@ -17,3 +17,6 @@ export async function withWorker(intercept, body) {
     await server.close();
   }
 }
+
+/** Waits for the service worker's verdict on the page's build, and returns it. */
+export const updateState = (page) => until(() => page.evaluate(() => document.documentElement.dataset.update), 'the service worker answers the page');
