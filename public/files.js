@@ -116,11 +116,13 @@ export function acceptFiles(app, {openScenario, wake}) {
     open([...event.dataTransfer?.files ?? []]);
   });
 
+  // One input serves every call, because a browser may collect one that nothing refers to while its picker is open.
+  const input = document.createElement('input');
+  input.type = 'file';
+  input.multiple = true;
+  input.onchange = () => open([...input.files ?? []]);
   return () => {
-    const input = document.createElement('input');
-    input.type = 'file';
-    input.multiple = true;
-    input.onchange = () => open([...input.files ?? []]);
+    input.value = '';  // Otherwise, choosing the same file again would not be a change.
     input.click();
   };
 }

@@ -138,6 +138,19 @@ for (const [kind, before] of Object.entries(kFailures)) {
   });
 }
 
+test('the file picker outlasts a garbage collection, and opens with no file chosen', async () => {
+  await withPage({hash: '#work'}, async (page, tools) => {
+    await importFile(page, tools, '');
+    await until(async () => /was not exported from My work/.test(await read(page)), 'the empty file is refused');
+    await page.evaluate(() => {
+      HTMLInputElement.prototype.click = function () { window.picker = new WeakRef(this); };
+    });
+    await tools.press('Import');
+    await (await page.context().newCDPSession(page)).send('HeapProfiler.collectGarbage');
+    assert.equal(await page.evaluate(() => window.picker.deref()?.files.length), 0);
+  });
+});
+
 test('a damaged import adds what is intact, and a damaged stored item is kept beside the others', async () => {
   await withPage({hash: kLab}, async (page, tools) => {
     await tools.press('Link A–B');
