@@ -11,7 +11,7 @@ const scope = /** @type {WorkerScope} */ (/** @type {unknown} */ (self));
 
 scope.addEventListener('install', () => scope.skipWaiting());
 // A page that registers this worker after it has removed itself revives it, without another `activate`.
-// That page then sends a message. A page of 0.5.0 or earlier does not, so the next visit does.
+// That page then sends a message. A page of 0.5.0 or earlier sends none, so the worker stays until the next visit.
 for (const type of ['activate', 'message']) {
   scope.addEventListener(type, (event) => event.waitUntil(
     Promise.all([scope.registration.unregister(), caches.delete(`paxoscope ${scope.registration.scope}`)])));
