@@ -107,7 +107,10 @@ class InstalledTest(ProjectTest):
             self.write(f"{directory}/node/node.h", "// The header of Node.js\n")
         config = next(self.directory.rglob("paxoscope-config.cmake"))
         boost = re.search(r'"([^"]+)/boost"', config.read_text())[1]
-        config.write_text(config.read_text().replace(f'"{boost}', f'"{self.directory}/shared'))
+        shared = self.directory / "shared"
+        text = config.read_text().replace(f'"{boost}/boost"', f'"{shared}/boost"')
+        self.assertIn(f'INTERFACE "{boost}"', text)
+        config.write_text(text.replace(f'INTERFACE "{boost}"', f'INTERFACE "{shared}"'))
         self.write_includes("main.cpp", bare=["node/node.h"])
         self.configure(
             """find_package(paxoscope REQUIRED)
