@@ -10,7 +10,7 @@ target_compile_features(paxoscope_core INTERFACE cxx_std_20)
 # such as "base/types.h", are system directories, which a compiler searches after the project's own, wherever they are listed.
 function(paxoscope_offer_includes scope directory)
   target_include_directories(paxoscope_core SYSTEM INTERFACE $<${scope}:${directory}/paxoscope> $<${scope}:${directory}/paxoscope/compat>)
-  # This one is last, because a shared prefix may also hold the node/node.h of Node.js.
+  # This directory comes last, because a shared prefix may also hold Node.js's node/node.h.
   target_include_directories(paxoscope_core INTERFACE $<${scope}:${directory}>)
 endfunction()
 
