@@ -269,6 +269,7 @@ class NodeCore {
   virtual void resign(Done done) { done({Ending::Kind::refused, kUnsupported}); }
   /// Drops a server that is joining or being added again. If it becomes a member first, it is removed.
   virtual void cancel_join(ServerId, Done done) { done({Ending::Kind::refused, kUnsupported}); }
+  virtual void save_local_state(Done done) { done({Ending::Kind::refused, kUnsupported}); }
   /// Sets the function that labels encoded entries in the trace and in the live view.
   virtual void label_entries(const std::function<std::string(std::string_view)>& /*label*/) {}
   /// Like submit(), but calls `done` where that resolves its future.
@@ -333,8 +334,11 @@ class Node {
   void force_change_members(const std::vector<ServerId>& members, Done done) { core_->force_change_members(members, std::move(done)); }
   /// Done: `to` leads.
   void hand_over(ServerId to, Done done) { core_->hand_over(to, std::move(done)); }
-  /// Done: the state is in a file, whose path is the text. It stays there until a newer one takes its place.
+  /// Takes a backup, which has every write that any server acknowledged before this call. Like read(), it needs a quorum.
+  /// Done: the text is the file's path. It stays there until a newer one takes its place.
   void save_state(Done done) { core_->save_state(std::move(done)); }
+  /// Like save_state(), but saves only what this server has applied. It rescues the data of a cluster that has lost its majority.
+  void save_local_state(Done done) { core_->save_local_state(std::move(done)); }
   /// All servers begin with a state that others have saved (open_saved_state in state_files.h). Ends as `refused` if they reject it.
   void bring_state(std::shared_ptr<Parts> parts, Done done) { core_->bring_state(std::move(parts), std::move(done)); }
   NodeStatus status() const { return core_->status(); }
@@ -367,7 +371,7 @@ class Node {
   std::future<Ending> open_session() {
     return core_->submit([this](Done done) { core_->open_session(std::move(done)); });
   }
-  /// Takes a snapshot of everything applied so far. Done: it is durable, and the text is its path.
+  /// Takes a backup, as save_state() does. Done: it is durable, and the text is its path.
   std::future<Ending> perform_snapshot() {
     return core_->submit([this](Done done) { save_state(std::move(done)); });
   }

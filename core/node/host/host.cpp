@@ -640,6 +640,15 @@ void Host::start_membership_change(const Result<MembershipPlan, Ending>& plan, D
   scheduler_.wake();
 }
 
+/// Only a linearizable read shows that this server has applied every acknowledged write.
+void Host::take_backup(Done done) {
+  if (!traits_.has_log) return save_snapshot(std::move(done));
+  read([this, done = std::move(done)](Ending ending) {
+    if (ending.kind != Ending::Kind::done) return done(std::move(ending));
+    save_snapshot(done);
+  });
+}
+
 void Host::save_snapshot(Done done) {
   if (!running_) return refuse_after_stop(std::move(done));
   snapshots_.save(std::move(done));

@@ -104,6 +104,7 @@ class Host {
   void cancel_join(ServerId id, Done done);
   void transfer_leadership(ServerId to, Done done);
   void resign(Done done);
+  void take_backup(Done done);
   void save_snapshot(Done done);
   void restore_backup(std::shared_ptr<Parts> parts, Done done);
   void set_gateway(PeerGateway* gateway) { messages_.set_gateway(uses_tls_ ? nullptr : gateway); }

@@ -59,6 +59,10 @@ void HostedNode::cancel_join(ServerId id, Done done) {
 }
 
 void HostedNode::save_state(Done done) {
+  host_->take_backup(std::move(done));
+}
+
+void HostedNode::save_local_state(Done done) {
   host_->save_snapshot(std::move(done));
 }
 

@@ -29,6 +29,7 @@ class HostedNode : public NodeCore {
   void resign(Done done) override;
   void cancel_join(ServerId id, Done done) override;
   void save_state(Done done) override;
+  void save_local_state(Done done) override;
   void bring_state(std::shared_ptr<Parts> parts, Done done) override;
   NodeStatus status() const override;
   MemberVersions member_versions() const override;

@@ -39,15 +39,17 @@ void SnapshotManager::save(NodeCore::Done done) {
     return replies_.push(std::move(done), {Ending::Kind::done, storage_.path_of_state(index)});
   }
   fetcher_.give_way_if_silent();
-  if (busy()) {
-    paths_.count(HostPath::snapshot_busy);
-    return replies_.push(std::move(done), {Ending::Kind::never, "another snapshot is in progress"});
-  }
-  begin_snapshot();
-  requester_ = std::move(done);
+  if (!busy()) begin_snapshot();
+  if (writer_.busy() && writer_.index() == index) return requesters_.push_back(std::move(done));
+  // Under load, a large store is always writing a snapshot, so a refusal would never end.
+  paths_.count(HostPath::snapshot_busy);
+  queued_requesters_.push_back(std::move(done));
 }
 
 bool SnapshotManager::maintain(Replica<Payload>& replica) {
+  if (!queued_requesters_.empty()) fetcher_.give_way_if_silent();
+  if (!busy())
+    for (NodeCore::Done& done : std::exchange(queued_requesters_, {})) save(std::move(done));
   if (state_.may_compact() && catalog_.is_snapshot_due(state_.last_entry())) {
     fetcher_.give_way_if_silent();
     if (!busy()) begin_snapshot();
@@ -61,7 +63,7 @@ bool SnapshotManager::maintain(Replica<Payload>& replica) {
 }
 
 void SnapshotManager::begin_snapshot() {
-  PAXO_ASSERT(!busy() && !requester_);
+  PAXO_ASSERT(!busy() && requesters_.empty());
   catalog_.began();
   synced_index_ = 0;
   writer_.begin(state_.snapshot(),
@@ -79,10 +81,10 @@ void SnapshotManager::snapshot_ended(LogIndex index, bool may_compact, const Sto
     synced_index_ = index;
     ++written_;
   }
-  if (!requester_) return;
-  replies_.push(std::exchange(requester_, nullptr),
-                full != nullptr ? Ending{Ending::Kind::full, full->text}
-                                : Ending{Ending::Kind::done, storage_.path_of_state(index)});
+  for (NodeCore::Done& done : std::exchange(requesters_, {}))
+    replies_.push(std::move(done), full != nullptr
+                                       ? Ending{Ending::Kind::full, full->text}
+                                       : Ending{Ending::Kind::done, storage_.path_of_state(index)});
 }
 
 Result<bool, NodeFailure> SnapshotManager::load_if_ahead(const Durable<Payload>::Snapshot& snapshot) {
@@ -131,7 +133,9 @@ std::set<LogIndex> SnapshotManager::in_use(int64_t now_ms) {
 }
 
 void SnapshotManager::shut_down() {
-  if (requester_) replies_.push(std::exchange(requester_, nullptr), {Ending::Kind::unknown, kShuttingDown});
+  for (auto* waiting : {&requesters_, &queued_requesters_})
+    for (NodeCore::Done& done : std::exchange(*waiting, {}))
+      replies_.push(std::move(done), {Ending::Kind::unknown, kShuttingDown});
 }
 
 bool SnapshotManager::is_available(LogIndex index, const ReceivedMessage& message) {

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <optional>
 #include <set>
+#include <vector>
 
 #include "node/host/disk_queue.h"
 #include "node/host/host_paths.h"
@@ -29,7 +30,7 @@ class SnapshotManager {
 
   // --- This server's snapshots
 
-  /// Takes a snapshot on request, as NodeCore::save_state() does.
+  /// Takes a snapshot of all that has been applied, as soon as no other one is being written or fetched.
   void save(NodeCore::Done done);
   /// Takes a snapshot and compacts the log, if either is due. Returns true if it changed the replica.
   bool maintain(Replica<Payload>& replica);
@@ -41,7 +42,7 @@ class SnapshotManager {
   void wal_write_completed(const Durable<Payload>& stored, int64_t now_ms);
   /// Deletes the snapshots that a relayed one has replaced. The round's entries must have been applied.
   void drop_replaced(int64_t now_ms);
-  /// Ends the request that waits for a snapshot.
+  /// Ends the requests that wait for a snapshot.
   void shut_down();
 
   // --- Transfers
@@ -76,7 +77,8 @@ class SnapshotManager {
   SnapshotWriter writer_;
   SnapshotFetcher fetcher_;
   SnapshotSender sender_;
-  NodeCore::Done requester_;  ///< Waits for the snapshot that is being written. May be empty.
+  std::vector<NodeCore::Done> requesters_;         ///< These wait for the snapshot that is being written.
+  std::vector<NodeCore::Done> queued_requesters_;  ///< These wait for the next one.
   uint64_t written_ = 0;
   /// The snapshot that this process has completed last, or 0. Any other index may also have a file that looks
   /// whole but was never synced, because a crash or a write in progress has left it.

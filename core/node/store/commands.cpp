@@ -291,7 +291,7 @@ constexpr ClientCommand kCommands[] = {
     {"INFO", "[section ...]", 1, kMany, 0, 0, 0, nullptr, nullptr, "Returns the server's status"},
     {"MEMBERS", "[ADD|REMOVE|PROMOTE id [FORCE]]", 1, 4, 0, 0, 0, nullptr, nullptr, "Lists or changes the cluster's members"},
     {"LEAD", "id", 2, 2, 0, 0, 0, nullptr, nullptr, "Transfers leadership"},
-    {"SNAPSHOT", "", 1, 1, 0, 0, 0, nullptr, nullptr, "Writes a snapshot and returns its path"},
+    {"SNAPSHOT", "[LOCAL]", 1, 2, 0, 0, 0, nullptr, nullptr, "Writes a backup and returns its path"},
     {"SETNX", "key value", 3, 3, 1, 1, 1, nullptr, setnx, "Sets a key unless it exists"},
     {"TYPE", "key", 2, 2, 1, 1, 1, type_of_key, nullptr, "Returns the type of a key"},
     {"DBSIZE", "", 1, 1, 0, 0, 0, dbsize, nullptr, "Returns the number of keys"},
@@ -314,7 +314,7 @@ constexpr Subcommand kSubcommands[] = {
     {"CLIENT", "ID", 2, 2},       {"CLIENT", "GETNAME", 2, 2}, {"CLIENT", "SETNAME", 3, 3},   {"CLIENT", "SETINFO", 4, 4},
     {"COMMAND", "COUNT", 2, 2},   {"COMMAND", "LIST", 2, 2},   {"COMMAND", "INFO", 2, kMany}, {"COMMAND", "DOCS", 2, kMany},
     {"CONFIG", "GET", 3, kMany},  {"MEMBERS", "ADD", 3, 4},    {"MEMBERS", "REMOVE", 3, 4},
-    {"MEMBERS", "PROMOTE", 3, 4},
+    {"MEMBERS", "PROMOTE", 3, 4}, {"SNAPSHOT", "LOCAL", 2, 2},
 };
 
 /// Fails with an error line if `command` has subcommands and `words` do not name one with the right number of arguments.

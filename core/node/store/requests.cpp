@@ -41,7 +41,7 @@ void Requests::take(Client& client, const ClientCommand& command, resp::Words wo
   if (command.write != nullptr) return write(client, command, words, std::move(answer));
   if (command.read != nullptr) return read(client, command, words, std::move(answer));
   if (command.name == "WATCH") return watch(client, words, std::move(answer));
-  if (command.name == "SNAPSHOT") return save_state(answer);
+  if (command.name == "SNAPSHOT") return save_state(words.size() > 1, answer);
   if (is_cluster_command(command, words)) return change_members(command, words, answer);
   std::string reply;
   resp::Replies out(reply, client.version);
@@ -289,13 +289,14 @@ void Requests::answer_pending(size_t index, std::string&& reply) {
   answer(std::move(reply));
 }
 
-void Requests::save_state(const Answer& answer) {
-  node_.save_state([answer](const Ending& ending) {
+void Requests::save_state(bool local, const Answer& answer) {
+  const auto done = [answer](const Ending& ending) {
     if (ending.kind != Ending::Kind::done) return answer(error_of(ending));
     std::string reply;
     resp::Replies(reply).text(ending.text);
     answer(std::move(reply));
-  });
+  };
+  local ? node_.save_local_state(done) : node_.save_state(done);
 }
 
 /// MEMBERS ADD|REMOVE|PROMOTE id [FORCE], LEAD id

@@ -139,7 +139,7 @@ class Requests final : public Commands {
   void read(const Client& client, const ClientCommand& command, resp::Words words, Answer answer);
   void watch(Client& client, resp::Words words, Answer answer);
   void change_members(const ClientCommand& command, resp::Words words, const Answer& answer);
-  void save_state(const Answer& answer);
+  void save_state(bool local, const Answer& answer);
 
   NodeCore& node_;
   const KeyValues& machine_;

@@ -156,7 +156,7 @@ class ApplicationPlayer final : public sim::Application {
 
   void perform(const CaseStep& task) {
     if (task.action != Action::snapshot) return driver_.membership.perform(task);
-    testbed_.call(sim::workload::select(driver_.inventory.members(), task.server)->machine, {{"SNAPSHOT"}},
+    testbed_.call(sim::workload::select(driver_.inventory.members(), task.server)->machine, {{"SNAPSHOT", "LOCAL"}},
                   300 * sim::workload::kMillisecond);
   }
 

@@ -263,11 +263,13 @@ TEST_CASE("host: a message is held back until its snapshot is durable") {
   CHECK_FALSE(server.snapshots.take_released_message());
   server.receive(2, "");
   server.save();
-  CHECK(server.outcomes.take() == "save never");
+  CHECK(server.outcomes.take() == "");
   CHECK(server.storage.snapshots.at(5) == Strings{"header", "data"});
   const auto released = server.snapshots.take_released_message();
   REQUIRE(released);
   CHECK(server.snapshots.is_available(5, *released));
+  server.grow_wal(0);
+  CHECK(server.outcomes.take() == "save done");
 }
 
 TEST_CASE("host: a transfer never mixes the parts of two snapshots") {
@@ -406,7 +408,20 @@ TEST_CASE("host: a snapshot is named again only if this process has completed it
   server.snapshots.save(server.outcomes.of("rewrite"));
   server.storage.unreadable = false;
   server.save();
-  CHECK(server.outcomes.take() == "save never, rewrite done");
+  CHECK(server.outcomes.take() == "rewrite done, save done");
+  CHECK(server.snapshots.written() == 2);
+}
+
+TEST_CASE("host: a request that meets an older snapshot in progress gets the next one") {
+  Server server;
+  server.apply("ea");
+  server.snapshots.save(server.outcomes.of("first"));
+  server.apply("eb");
+  server.save();
+  CHECK(server.outcomes.take() == "first done");
+  server.grow_wal(0);
+  CHECK(server.outcomes.take() == "save done");
+  CHECK(server.storage.snapshots.at(2).back() == "ab");
 }
 
 }  // namespace test_host_snapshots
