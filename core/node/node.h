@@ -12,6 +12,7 @@
 #include <functional>
 #include <future>
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -270,6 +271,10 @@ class NodeCore {
   /// Drops a server that is joining or being added again. If it becomes a member first, it is removed.
   virtual void cancel_join(ServerId, Done done) { done({Ending::Kind::refused, kUnsupported}); }
   virtual void save_local_state(Done done) { done({Ending::Kind::refused, kUnsupported}); }
+  /// Returns the outcome for every client while the cluster waits for a backup. Whoever reads the state without read() must ask.
+  virtual std::optional<Ending> restore_refusal() const { return std::nullopt; }
+  /// Returns the backup that the cluster was restored from.
+  virtual BackupId restored_from() const { return {}; }
   /// Sets the function that labels encoded entries in the trace and in the live view.
   virtual void label_entries(const std::function<std::string(std::string_view)>& /*label*/) {}
   /// Like submit(), but calls `done` where that resolves its future.
@@ -340,6 +345,7 @@ class Node {
   /// Like save_state(), but saves only what this server has applied. It rescues the data of a cluster that has lost its majority.
   void save_local_state(Done done) { core_->save_local_state(std::move(done)); }
   /// All servers begin with a state that others have saved (open_saved_state in state_files.h). Ends as `refused` if they reject it.
+  /// Call it before run(), at one server or at all: from then on, requests end as `never` until a backup has been restored.
   void bring_state(std::shared_ptr<Parts> parts, Done done) { core_->bring_state(std::move(parts), std::move(done)); }
   NodeStatus status() const { return core_->status(); }
   /// Sets the function that labels entries in NodeOptions::trace and in the live view. Call it before run(), with the same

@@ -2,6 +2,7 @@
 // its place.
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <memory>
 #include <string>
@@ -11,6 +12,17 @@
 #include "base/types.h"
 
 namespace paxoscope {
+
+/// Tells one backup file from another. A copy of the file has the same number.
+struct BackupId {
+  uint64_t number = 0;    ///< Drawn at random when the file was written. It is 0 if the backup is not known.
+  std::string name = {};  ///< The file's name, without its directory.
+  bool operator==(const BackupId&) const = default;
+};
+template <class A>
+void fields(A& a, BackupId& m) {
+  a(m.number, m.name);
+}
 
 /// A state on its way to a file and back, part by part.
 class Parts {
@@ -22,6 +34,8 @@ class Parts {
   virtual std::string next() = 0;
   /// After the last part: some were missing.
   virtual bool broke_off() const { return false; }
+  /// Returns the file that the parts come from, if there is one.
+  virtual BackupId backup_id() const { return {}; }
 };
 
 struct StorageError {

@@ -283,9 +283,10 @@ int run_server(const ServeArguments& given, ServeLog& log) {
     else if (*outcome == native::RestoreOutcome::restored)
       log.say("restored the snapshot ", arguments.restore);
     else
-      log.say("--restore is ignored: this cluster has already been restored");
+      log.say("--restore is ignored: this cluster has already been restored from it");
   };
-  if (!arguments.restore.empty()) native::restore_once(core, std::move(saved), report_restore);
+  if (!arguments.restore.empty())
+    native::restore_once(core, std::filesystem::path(arguments.restore).filename().string(), std::move(saved), report_restore);
   log.flush_briefly();
   const Result<void, NodeFailure> ended = core.run();
   if (!ended) return failed(log, ended.error());

@@ -26,6 +26,7 @@ class FileParts final : public Parts {
 
   std::string next() override { return next_record(RecordKind::part); }
   bool broke_off() const override { return broken_; }
+  BackupId backup_id() const override { return {seed_, name_}; }
 
  private:
   std::string next_record(RecordKind expected) {

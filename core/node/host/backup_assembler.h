@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "node/host/log_entries.h"
 #include "node/host/snapshot_header.h"
 #include "node/node.h"
 
@@ -20,20 +21,35 @@ class BackupAssembler {
     closed,  ///< The state machine has applied an entry or been restored. This state is final.
   };
 
+  static constexpr const char* kHoldsData =
+      "the cluster already holds data; restore into a new cluster with empty data directories";
+  static constexpr const char* kReplaced =
+      "another server is restoring a different backup; give all servers the same file";
+
   /// Applies the content of a kBrought entry. Returns the backup's header if that completed the restore.
   /// The error says why the part is refused.
   Result<std::optional<HostPart>> apply(std::string_view content, NodeCore::Machine& machine);
-  /// Reports that the state machine is no longer empty.
-  void close();
+  /// Reports that the state machine is no longer empty, and which backup it began with, if any.
+  void close(const BackupId& restored_from = {});
 
   State state() const { return state_; }
+  /// Returns whether some parts of a backup have been applied, but not all.
+  bool is_incomplete() const { return !parts_.empty(); }
+  /// Returns how many parts of this backup have been collected.
+  uint64_t parts_of(const BackupId& backup) const {
+    return backup.number == latest_.backup.number ? parts_.size() : 0;
+  }
+  /// Returns the server that has supplied the newest part.
+  ServerId sender() const { return latest_.sender; }
+  const BackupId& restored_from() const { return restored_from_; }
 
  private:
   Result<std::optional<HostPart>> complete(NodeCore::Machine& machine);
 
   State state_ = State::open;
   std::vector<std::string> parts_;  ///< Empty once closed.
-  uint64_t last_part_ = 0;          ///< The number of the part that completed the restore, or 0.
+  PartOrigin latest_;               ///< The origin of the newest part.
+  BackupId restored_from_;
 };
 
 }  // namespace paxoscope::native

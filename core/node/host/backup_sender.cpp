@@ -10,94 +10,95 @@
 
 namespace paxoscope::native {
 
-void BackupSender::start(std::shared_ptr<Parts> backup, NodeCore::Done done) {
-  const uint64_t id = next_id_++;
-  restores_.emplace(id, Restore{std::move(backup), std::move(done)});
-  propose_next_part(id);
+namespace {
+
+constexpr const char* kIncompleteBackup = "the snapshot is incomplete";
+
+}  // namespace
+
+bool BackupSender::start(std::shared_ptr<Parts> backup, NodeCore::Done done) {
+  const bool is_closed = assembler_.state() == BackupAssembler::State::closed;
+  Result<std::string> header = restore_    ? fail("this server is already restoring a backup")
+                               : is_closed ? fail(BackupAssembler::kHoldsData)
+                                           : read_header(*backup);
+  if (!header) {
+    replies_.push(std::move(done), {Ending::Kind::refused, header.error().text});
+    return false;
+  }
+  BackupId id = backup->backup_id();
+  // Parts that come from no file cannot be recognized again, so they count as a new backup.
+  if (id.number == 0) id.number = std::max<uint64_t>(runtime_.random(), 1);
+  restore_ = Restore{std::move(backup), std::move(id), std::move(done), std::move(*header)};
+  return true;
 }
 
-void BackupSender::propose_next_part(uint64_t id) {
-  Restore& restore = restores_.at(id);
-  const Result<std::string, Ending> part = read_part(restore);
-  if (!part) return end(id, part.error());
-  restore.entry = encode_entry(kBrought, BroughtPart{restore.number, *part});
-  restore.is_last = part->empty();
-  restore.may_be_applied = false;
-  propose_part(id);
-}
-
-Result<std::string, Ending> BackupSender::read_part(Restore& restore) {
-  const tl::unexpected<Ending> incomplete({Ending::Kind::never, "the snapshot is incomplete"});
-  std::string part = restore.backup->next();
-  if (restore.backup->broke_off()) return incomplete;
-  if (part.size() > NodeCore::kMaxEntryBytes)
-    return tl::unexpected<Ending>(
-        {Ending::Kind::refused, "a part of the snapshot exceeds the limit of 8 MiB"});
+/// Returns part 0. The old cluster's write numbers, learners and sessions mean nothing here.
+Result<std::string> BackupSender::read_header(Parts& backup) {
   HostPart header;
   AppliedWrites writes;
-  if (restore.number != 0 || !read_snapshot_header(part, header, writes)) return part;
-
-  // The old cluster's write numbers, learners and sessions mean nothing here, and without them every release
-  // can read the header.
-  if (header.has_sessions && !SessionTable().restore(*restore.backup)) return incomplete;
-  // The gap travels in the header, so servers of every release continue at the same position.
+  if (!read_snapshot_header(backup.next(), header, writes)) return fail("it is not a snapshot");
+  if (header.has_sessions && !SessionTable().restore(backup)) return fail(kIncompleteBackup);
   header.positions_from += restore_gap(header.positions_from + header.position, runtime_.random());
-  restore.positions_from = header.positions_from + header.position;
   return write_snapshot_header({header.position, header.positions_from, header.wanted, header.servers}, {});
 }
 
-void BackupSender::propose_part(uint64_t id) {
-  Restore& restore = restores_.at(id);
-  restore.retry_ms = kNoDeadline;
-  propose_(restore.entry, [this, id](Ending ending) { part_ended(id, std::move(ending)); });
-}
-
-void BackupSender::part_ended(uint64_t id, Ending ending) {
-  Restore& restore = restores_.at(id);
-  PAXO_ASSERT(restore.retry_ms == kNoDeadline);
-  if (ending.kind != Ending::Kind::done) {
-    restore.may_be_applied = restore.may_be_applied || ending.kind == Ending::Kind::unknown;
-    restore.retry_ms = runtime_.now_ms() + kRetryMs;
-    return;
+void BackupSender::advance(int64_t now_ms) {
+  if (!restore_ || restore_->next_ms == kNoDeadline) return;
+  if (assembler_.state() == BackupAssembler::State::closed) {
+    if (assembler_.restored_from().number == restore_->id.number) return end({});
+    return end({Ending::Kind::refused, BackupAssembler::kHoldsData});
   }
-  // A server that has learned of the last part from a snapshot does not recognize a repeat of that part, and
-  // refuses it. The positions show whose restore has completed.
-  const bool has_completed =
-      restore.positions_from != 0 && restore.positions_from == roster_.identity().positions_from;
-  if (restore.is_last && has_completed) return end(id, {});
-  // The reply to a part is empty, or says why the servers refused it.
-  if (!ending.text.empty()) return end(id, {Ending::Kind::refused, std::move(ending.text)});
-  if (restore.is_last) return end(id, {});
-  ++restore.number;
-  propose_next_part(id);
+  const uint64_t collected = assembler_.parts_of(restore_->id);
+  if (collected < restore_->collected) return end({Ending::Kind::refused, BackupAssembler::kReplaced});
+  if (collected > restore_->collected && assembler_.sender() != self_)
+    restore_->next_ms = now_ms + kTakeOverMs;
+  restore_->collected = collected;
+  if (now_ms >= restore_->next_ms) propose_next_part(now_ms);
 }
 
-void BackupSender::retry(int64_t now_ms) {
-  for (const auto& [id, restore] : restores_) {
-    if (now_ms < restore.retry_ms) continue;
+void BackupSender::propose_next_part(int64_t now_ms) {
+  Restore& restore = *restore_;
+  if (restore.number < restore.collected) {
+    restore.part = restore.backup->next();
+    ++restore.number;
+    if (restore.backup->broke_off()) return end({Ending::Kind::never, kIncompleteBackup});
+    if (restore.part.size() > NodeCore::kMaxEntryBytes)
+      return end({Ending::Kind::refused, "a part of the snapshot exceeds the limit of 8 MiB"});
+  }
+  // A round skips only one part, so that resuming a large backup delays no heartbeat.
+  restore.next_ms = restore.number < restore.collected ? now_ms : kNoDeadline;
+  if (restore.next_ms != kNoDeadline) return;
+  propose_(encode_entry(kBrought, BroughtPart{restore.number, restore.part}, PartOrigin{restore.id, self_}),
+           [this](Ending ending) { part_ended(std::move(ending)); });
+}
+
+void BackupSender::part_ended(Ending ending) {
+  PAXO_ASSERT(restore_ && restore_->next_ms == kNoDeadline);
+  Restore& restore = *restore_;
+  const int64_t now_ms = runtime_.now_ms();
+  if (ending.kind == Ending::Kind::done) {
+    // The reply to a part is empty, or says why the servers refused it.
+    if (!ending.text.empty() && assembler_.state() == BackupAssembler::State::open)
+      return end({Ending::Kind::refused, std::move(ending.text)});
+    const bool yields = assembler_.sender() != self_;
+    restore.collected = restore.number + 1;
+    restore.next_ms = yields ? now_ms + kTakeOverMs : now_ms;
+  } else {
     paths_.count(HostPath::restore_part_repeated);
-    propose_part(id);
+    if (ending.kind == Ending::Kind::unknown && restore.part.empty()) restore.may_complete = true;
+    restore.next_ms = now_ms + kRetryMs;
   }
 }
 
 void BackupSender::shut_down() {
-  for (auto next = restores_.begin(); next != restores_.end();) {
-    const auto& [id, restore] = *next++;
-    if (restore.retry_ms == kNoDeadline) continue;
-    const bool may_complete = restore.is_last && restore.may_be_applied;
-    end(id, {may_complete ? Ending::Kind::unknown : Ending::Kind::never, kShuttingDown});
-  }
+  if (!restore_ || restore_->next_ms == kNoDeadline) return;
+  if (assembler_.restored_from().number == restore_->id.number) return end({});
+  end({restore_->may_complete ? Ending::Kind::unknown : Ending::Kind::never, kShuttingDown});
 }
 
-int64_t BackupSender::deadline_ms() const {
-  int64_t deadline = kNoDeadline;
-  for (const auto& [id, restore] : restores_) deadline = std::min(deadline, restore.retry_ms);
-  return deadline;
-}
-
-void BackupSender::end(uint64_t id, Ending ending) {
-  replies_.push(std::move(restores_.at(id).done), std::move(ending));
-  restores_.erase(id);
+void BackupSender::end(Ending ending) {
+  replies_.push(std::move(restore_->done), std::move(ending));
+  restore_.reset();
 }
 
 }  // namespace paxoscope::native

@@ -25,12 +25,17 @@ struct Hello {
   /// Set since version 0.4.0. The sender acknowledges the bytes that it receives and expects the same, and it
   /// refuses removed servers under every protocol.
   static constexpr uint32_t kSince04 = 1u << 27;
+  static constexpr uint32_t kAwaitsRestore = 1u << 25;  ///< The cluster is to be restored from a backup.
+  /// Set since version 0.7.0. The sender can apply a restore that names its backup.
+  static constexpr uint32_t kSince07 = 1u << 24;
   /// These bits hold fingerprint() of the data directory that the sender has recorded for the recipient.
   static constexpr uint32_t kFingerprintMask = (1u << 24) - 1;
 
   bool has_format_2() const { return (incarnation & kFormat2) != 0; }
   bool has_format_3() const { return (incarnation & kFormat3) != 0; }
   bool is_since_0_4() const { return has_format_3() && (incarnation & kSince04) != 0; }
+  bool is_since_0_7() const { return (incarnation & kSince07) != 0; }
+  bool awaits_restore() const { return (incarnation & kAwaitsRestore) != 0; }
   /// Returns 0 only for folder 0, which stands for a server that has never been met.
   static constexpr uint32_t fingerprint(uint64_t folder) {
     return folder == 0 ? 0 : static_cast<uint32_t>(folder % kFingerprintMask) + 1;

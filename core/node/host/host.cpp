@@ -52,6 +52,7 @@ Result<std::unique_ptr<Host>, NodeFailure> Host::start(Startup startup, const Ho
   const Result<bool, NodeFailure> loaded = host->snapshots_.load_if_ahead(durable->snapshot());
   if (!loaded) return tl::unexpected<NodeFailure>(loaded.error());
   if (*loaded) host->paths_.count(HostPath::snapshot_loaded);
+  host->restore_gate_.observe_log();
   if (host->state_.needs_format_2()) host->formats_.require_format_2();
   // Loading a large snapshot takes time, which must not count against the replica's timeouts.
   host->clock_.start(ports.runtime.now_ms());
@@ -89,7 +90,8 @@ Host::Host(InitialHostState initial, std::unique_ptr<Replica<Payload>> replica, 
       applier_(state_, snapshots_, writes_, requests_, roster_, paths_),
       messages_(protocol_, roster_, snapshots_, ports.network, paths_),
       backups_([this](std::string entry, Done done) { submit_unordered(std::move(entry), std::move(done)); },
-               roster_, ports.runtime, replies_, paths_),
+               roster_.self(), state_.backup(), ports.runtime, replies_, paths_),
+      restore_gate_(initial.stored.metadata.restore, state_.backup()),
       formats_(initial.stored.metadata, options_, ports.network),
       member_formats_(formats_, roster_, *replica_, traits_.has_log, options_, ports.network),
       dialer_(roster_, options_, uses_tls_, ports.network),
@@ -155,9 +157,10 @@ void Host::round() {
   if (wal_.paused()) {
     // To the protocol, a server with a full disk is paused: it gets no time and no messages.
     messages_.discard();
-    writes_.reject_unsent(wal_.pause_reason());
+    writes_.reject_unsent({Ending::Kind::full, wal_.pause_reason()});
     requests_.reject_unsent(wal_.pause_reason());
   } else {
+    if (const std::optional<Ending> refusal = restore_gate_.refusal()) writes_.reject_unsent(*refusal);
     step_replica(now_ms);
     messages_.send(output_.messages, *observer_);
     if (const auto applied = apply_committed_entries(); !applied) return fail_with(applied.error());
@@ -172,7 +175,7 @@ void Host::round() {
   if (traits_.compacts && snapshots_.maintain(*replica_)) scheduler_.wake();
   snapshots_.drop_replaced(now_ms);
   snapshots_.fetcher().check_timeout(now_ms);
-  backups_.retry(now_ms);
+  backups_.advance(now_ms);
   if (has_open_requests()) {
     const bool leader_reachable = can_reach(leader_epoch());
     writes_.expire(now_ms, leader_reachable);
@@ -235,6 +238,7 @@ Result<void, NodeFailure> Host::apply_committed_entries() {
     if (!has_request) return tl::unexpected<NodeFailure>(has_request.error());
     if (*has_request) scheduler_.wake();
   }
+  restore_gate_.observe_log();
   if (state_.applied() != before || facts_.length == facts_.decided) writes_.log_progressed();
   if (state_.applied() != before) observer_->applied(state_.applied());
   if (state_.needs_format_2()) formats_.require_format_2();
@@ -278,6 +282,7 @@ void Host::maintain_peers(int64_t now_ms) {
 
 void Host::write_wal(int64_t now_ms) {
   if (roster_.take_changed()) wal_.metadata_changed();
+  if (restore_gate_.take_changed()) wal_.metadata_changed();
   if (formats_.take_changed() || formats_.needs_checkpoint()) wal_.metadata_changed();
   const Durable<Payload>& current = replica_->durable();
   if (!wal_.is_due(current, output_.write, now_ms)) {
@@ -401,9 +406,18 @@ int64_t Host::next_deadline_ms() const {
 // --- From the network
 
 std::string Host::admit(const Hello& hello) {
+  if (restore_gate_.record() != RestoreRecord{} && !hello.is_since_0_7()) {
+    const std::string refusal =
+        concat("server ", hello.id, " runs an older release, which cannot apply this ",
+               "cluster's restore; upgrade it");
+    admission_.record_rejection(hello.id, refusal);
+    return refusal;
+  }
   std::string refusal = admission_.admit(hello, reconciler_.removed(), state_.applied() != 0);
-  if (refusal.empty()) removal_notifier_.peer_admitted(hello.id);
-  return refusal;
+  if (!refusal.empty()) return refusal;
+  removal_notifier_.peer_admitted(hello.id);
+  if (traits_.has_log && hello.awaits_restore()) restore_gate_.expect_restore();
+  return {};
 }
 
 void Host::receive_join(const Hello& hello, JoinReply reply) {
@@ -436,6 +450,7 @@ void Host::propose_join(const Hello& hello, JoinReply reply) {
 
 void Host::update_hello(Hello& hello) const {
   admission_.update_hello(hello, state_.applied() != 0);
+  hello.incarnation |= Hello::kSince07 | (restore_gate_.record().awaited ? Hello::kAwaitsRestore : 0);
 }
 
 std::string Host::certificate_host(const Hello& hello) const {
@@ -567,6 +582,12 @@ void Host::propose(uint64_t stream, std::string_view entry, Done done) {
 /// A write that timed out must not take effect after a later read. While one still could, reads are numbered
 /// entries too.
 void Host::read(Done done) {
+  if (std::optional<Ending> refusal = restore_gate_.refusal()) return reply_later(std::move(done), *refusal);
+  // This server may learn of a restore while the read is under way.
+  if (traits_.has_log && restore_gate_.is_empty())
+    done = [this, done = std::move(done)](Ending ending) {
+      done(restore_gate_.refusal().value_or(std::move(ending)));
+    };
   if (!writes_.has_abandoned_write(state_.last_own_write())) return submit_unordered({}, std::move(done));
   paths_.count(HostPath::read_numbered);
   submit_ordered({}, std::move(done));
@@ -651,6 +672,7 @@ void Host::take_backup(Done done) {
 
 void Host::save_snapshot(Done done) {
   if (!running_) return refuse_after_stop(std::move(done));
+  if (std::optional<Ending> refusal = restore_gate_.refusal()) return reply_later(std::move(done), *refusal);
   snapshots_.save(std::move(done));
   scheduler_.wake();
 }
@@ -661,7 +683,7 @@ void Host::restore_backup(std::shared_ptr<Parts> parts, Done done) {
         std::move(done),
         {Ending::Kind::refused, identity().protocol + " has no log, so it cannot restore a snapshot"});
   if (!running_) return refuse_after_stop(std::move(done));
-  backups_.start(std::move(parts), std::move(done));
+  if (backups_.start(std::move(parts), std::move(done))) restore_gate_.expect_restore();
   scheduler_.wake();
 }
 
@@ -752,8 +774,12 @@ bool Host::is_batch_in_progress(const Facts& facts) const {
 }
 
 ServerMetadata Host::metadata() const {
-  return {identity(), uses_tls_, formats_.without_format_2(), gossip_.contacts(),
-          formats_.without_format_3()};
+  return {identity(),
+          uses_tls_,
+          formats_.without_format_2(),
+          gossip_.contacts(),
+          formats_.without_format_3(),
+          restore_gate_.record()};
 }
 
 NodeStatus Host::status() const {

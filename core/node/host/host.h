@@ -33,6 +33,7 @@
 #include "node/host/replicated_state.h"
 #include "node/host/replies.h"
 #include "node/host/request_streams.h"
+#include "node/host/restore_gate.h"
 #include "node/host/roster.h"
 #include "node/host/round_scheduler.h"
 #include "node/host/snapshot_manager.h"
@@ -127,6 +128,7 @@ class Host {
   /// Returns whether a crash would lose nothing that this server knows about itself and its peers.
   bool is_metadata_durable() const { return wal_.is_metadata_durable(); }
   LogIndex applied_index() const { return state_.applied(); }
+  const RestoreGate& restore_gate() const { return restore_gate_; }
   PeerGateway* gateway() const { return messages_.gateway(); }
   const PathCounters& paths() const { return paths_; }
 
@@ -215,6 +217,7 @@ class Host {
   EntryApplier applier_;
   MessageExchange messages_;
   BackupSender backups_;
+  RestoreGate restore_gate_;
   PeerFormats formats_;
   MemberFormats member_formats_;
   PeerDialer dialer_;

@@ -70,6 +70,14 @@ void HostedNode::bring_state(std::shared_ptr<Parts> parts, Done done) {
   host_->restore_backup(std::move(parts), std::move(done));
 }
 
+std::optional<Ending> HostedNode::restore_refusal() const {
+  return host_->restore_gate().refusal();
+}
+
+BackupId HostedNode::restored_from() const {
+  return host_->restore_gate().record().source;
+}
+
 NodeStatus HostedNode::status() const {
   return host_->status();
 }

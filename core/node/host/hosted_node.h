@@ -2,6 +2,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <string_view>
 #include <vector>
 
@@ -31,6 +32,8 @@ class HostedNode : public NodeCore {
   void save_state(Done done) override;
   void save_local_state(Done done) override;
   void bring_state(std::shared_ptr<Parts> parts, Done done) override;
+  std::optional<Ending> restore_refusal() const override;
+  BackupId restored_from() const override;
   NodeStatus status() const override;
   MemberVersions member_versions() const override;
   NodeMetrics metrics() const override;

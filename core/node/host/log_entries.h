@@ -7,6 +7,7 @@
 
 #include "base/types.h"
 #include "node/host/identity.h"
+#include "node/storage.h"
 #include "replica/codec.h"
 
 namespace paxoscope::native {
@@ -16,7 +17,7 @@ inline constexpr char kHostEntry = 'e';      ///< Followed by the state machine'
 inline constexpr char kReadMark = 'r';       ///< A read that goes through the log, where it has no effect.
 inline constexpr char kWish = 'w';           ///< Followed by a Wish.
 inline constexpr char kNewcomer = 'n';       ///< Followed by a Newcomer.
-inline constexpr char kBrought = 'b';        ///< Followed by a BroughtPart.
+inline constexpr char kBrought = 'b';        ///< Followed by a BroughtPart, then by its PartOrigin.
 inline constexpr char kNumberedEntry = 'o';  ///< Followed by a WriteHeader, then by another entry.
 inline constexpr char kNewLearner = 'l';     ///< Like kNewcomer, for a server that joins without a vote.
 inline constexpr char kLearnerChange = 'p';  ///< Followed by a LearnerChange.
@@ -63,6 +64,16 @@ struct BroughtPart {
 template <class A>
 void fields(A& a, BroughtPart& m) {
   a(m.number, m.bytes);
+}
+
+/// Says whose part that is. Entries in WALs before version 5 lack it.
+struct PartOrigin {
+  BackupId backup;
+  ServerId sender = 0;
+};
+template <class A>
+void fields(A& a, PartOrigin& m) {
+  a(m.backup).id(m.sender);
 }
 
 /// Returns the entry that consists of `kind` and the encoded values.

@@ -136,8 +136,8 @@ SnapshotContents ReplicatedState::snapshot() {
   PAXO_ASSERT(last_entry_ != 0 && last_entry_ <= applied_);
   PAXO_ASSERT(needs_format_2_ || (sessions_.empty() && writes_.newest.empty()));
   const Identity& identity = roster_.identity();
-  const HostPart header{applied_,         identity.positions_from, identity.wanted,
-                        identity.servers, roster_.learners(),      !sessions_.empty()};
+  const HostPart header{applied_,           identity.positions_from, identity.wanted,        identity.servers,
+                        roster_.learners(), !sessions_.empty(),      backup_.restored_from()};
   std::unique_ptr<Parts> parts = machine_.snapshot();
   if (header.has_sessions) parts = sessions_.snapshot_before(std::move(parts));
   return {last_entry_, write_snapshot_header(header, writes_), std::move(parts)};
@@ -157,7 +157,7 @@ Result<void> ReplicatedState::load(Parts& parts, LogIndex index, LogIndex log_in
   if (header.position > log_index) paths_.count(HostPath::snapshot_ahead_of_log);
   applied_ = std::max(header.position, log_index);
   last_entry_ = std::max(last_entry_, index);
-  backup_.close();
+  backup_.close(header.restored_from);
   roster_.install(header);
   if (!writes_.newest.empty() || header.learners != 0 || header.has_sessions) needs_format_2_ = true;
   PAXO_ASSERT(last_entry_ <= applied_);

@@ -48,6 +48,7 @@ class ReplicatedState {
   /// Returns the sequence number of the last numbered write that was applied from this start of this server.
   uint64_t last_own_write() const { return writes_.last(roster_.self(), roster_.identity().incarnation); }
   uint64_t roster_version() const { return roster_version_of(writes_); }
+  const BackupAssembler& backup() const { return backup_; }
   /// Returns whether an entry has been applied that servers without data format 2 would ignore.
   bool needs_format_2() const { return needs_format_2_; }
   /// Returns whether a snapshot can take the place of the log. A snapshot cannot say that a backup may still

@@ -6,14 +6,16 @@ namespace paxoscope::native {
 
 namespace {
 
-constexpr uint32_t kSnapshotFormat = 2, kExtendedSnapshotFormat = 3;
+constexpr uint32_t kSnapshotFormat = 2, kExtendedSnapshotFormat = 3, kRestoredSnapshotFormat = 4;
 
 }  // namespace
 
 std::string write_snapshot_header(const HostPart& host, const AppliedWrites& writes) {
   ByteWriter out;
   out.value(host);
-  if (host.learners != 0 || host.has_sessions)
+  if (host.restored_from.number != 0)
+    out(kRestoredSnapshotFormat, writes, host.learners, host.has_sessions, host.restored_from);
+  else if (host.learners != 0 || host.has_sessions)
     out(kExtendedSnapshotFormat, writes, host.learners, host.has_sessions);
   else if (!writes.newest.empty())
     out(kSnapshotFormat, writes);
@@ -28,8 +30,10 @@ bool read_snapshot_header(std::string_view bytes, HostPart& host, AppliedWrites&
   if (!in.done()) in(format, writes);
   host.learners = 0;
   host.has_sessions = false;
-  if (format == kExtendedSnapshotFormat) in(host.learners, host.has_sessions);
-  return in.done() && (format == kSnapshotFormat || format == kExtendedSnapshotFormat);
+  host.restored_from = {};
+  if (format >= kExtendedSnapshotFormat) in(host.learners, host.has_sessions);
+  if (format >= kRestoredSnapshotFormat) in(host.restored_from);
+  return in.done() && format >= kSnapshotFormat && format <= kRestoredSnapshotFormat;
 }
 
 }  // namespace paxoscope::native

@@ -8,6 +8,7 @@
 #include "base/types.h"
 #include "node/host/identity.h"
 #include "node/host/write_order.h"
+#include "node/storage.h"
 
 namespace paxoscope::native {
 
@@ -16,9 +17,10 @@ struct HostPart {
   LogIndex positions_from = 0;  ///< This field and the next two are as in Identity.
   ServerSet wanted = 0;
   std::vector<Identity::Server> servers;
-  // Only format 3 stores these two.
-  ServerSet learners = 0;     ///< Those of `wanted` that have no vote.
-  bool has_sessions = false;  ///< The next parts are a SessionTable.
+  // Formats 3 and 4 store these two.
+  ServerSet learners = 0;       ///< Those of `wanted` that have no vote.
+  bool has_sessions = false;    ///< The next parts are a SessionTable.
+  BackupId restored_from = {};  ///< Only format 4 stores it.
 };
 template <class A>
 void fields(A& a, HostPart& m) {
@@ -27,7 +29,7 @@ void fields(A& a, HostPart& m) {
 
 /// Encodes the first part of a snapshot. While no numbered write has been applied, the result is format 1,
 /// which older servers can read. Format 2 appends its version and `writes`, and format 3 also the learners
-/// and sessions, if there are any.
+/// and sessions, if there are any. Format 4 adds the backup that the cluster was restored from.
 std::string write_snapshot_header(const HostPart& host, const AppliedWrites& writes);
 /// Decodes any format. Returns false if the bytes are something else.
 bool read_snapshot_header(std::string_view bytes, HostPart& host, AppliedWrites& writes);

@@ -10,7 +10,7 @@ namespace paxoscope::native {
 std::string encode_checkpoint(const ServerMetadata& metadata, std::string_view durable) {
   ByteWriter out;
   out(metadata.identity, durable, metadata.used_tls, metadata.older_format, metadata.contacts,
-      metadata.without_format_3);
+      metadata.without_format_3, metadata.restore);
   return out.take();
 }
 
@@ -19,7 +19,7 @@ std::string encode_changes(const ServerMetadata* metadata, std::string_view chan
   out.value(metadata != nullptr);
   if (metadata != nullptr) out(metadata->identity);
   out(changes);
-  if (metadata != nullptr) out(metadata->contacts, metadata->without_format_3);
+  if (metadata != nullptr) out(metadata->contacts, metadata->without_format_3, metadata->restore);
   return out.take();
 }
 
@@ -39,6 +39,7 @@ Result<void> RecoveredState::replay(std::string_view record, bool is_checkpoint,
   // Format 2 ends here. A server that wrote it knew of no peer that reads format 3.
   if (has_metadata) metadata.without_format_3 = peers;
   if (has_metadata && !in.done()) in(metadata.without_format_3);
+  if (has_metadata && !in.done()) in(metadata.restore);
   if (!in.done()) return fail("a record cannot be decoded");
   if (!is_checkpoint) return durable ? durable->apply(replica_bytes) : fail("its first record is missing");
 

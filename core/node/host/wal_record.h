@@ -15,6 +15,17 @@
 
 namespace paxoscope::native {
 
+/// What a server remembers about its cluster's restore.
+struct RestoreRecord {
+  bool awaited = false;  ///< A backup is to be restored, and clients must wait for it.
+  BackupId source = {};  ///< The backup that has been restored.
+  bool operator==(const RestoreRecord&) const = default;
+};
+template <class A>
+void fields(A& a, RestoreRecord& m) {
+  a(m.awaited, m.source);
+}
+
 /// What the host stores beside the replica's state.
 struct ServerMetadata {
   Identity identity = {};
@@ -22,6 +33,7 @@ struct ServerMetadata {
   ServerSet older_format = 0;                ///< The peers without data format 2. Stored only in checkpoints.
   std::vector<raft::Contact> contacts = {};  ///< The servers that have moved.
   ServerSet without_format_3 = 0;            ///< The peers that may run a version before 0.2.0.
+  RestoreRecord restore = {};
 };
 
 /// `durable` comes from Durable::bytes().

@@ -192,13 +192,13 @@ void WriteSequencer::copy_had_no_effect(Calls::Call& call) {
   may_have_lost_ = needs_round_ = true;
 }
 
-void WriteSequencer::reject_unsent(const std::string& reason) {
+void WriteSequencer::reject_unsent(const Ending& outcome) {
   std::erase_if(queued_, [&](uint64_t id) {
     const Calls::Call* call = calls_.find(id);
     if (call == nullptr) return true;
     if (call->sent) return false;
-    paths_.count(HostPath::request_refused_disk_full);
-    finish(id, {Ending::Kind::full, reason});
+    if (outcome.kind == Ending::Kind::full) paths_.count(HostPath::request_refused_disk_full);
+    finish(id, outcome);
     return true;
   });
   needs_round_ = held_back_ = false;

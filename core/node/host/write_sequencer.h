@@ -58,8 +58,8 @@ class WriteSequencer {
   /// Reports a new connection to the leader. Proposals on the old one may have been lost.
   void leader_reconnected();
 
-  /// Ends the writes that cannot have taken effect as `full`.
-  void reject_unsent(const std::string& reason);
+  /// Ends the writes that cannot have taken effect with this outcome.
+  void reject_unsent(const Ending& outcome);
   void expire(int64_t now_ms, bool leader_reachable);
   void shut_down();
 

@@ -86,7 +86,7 @@ void Requests::execute_read_only(Client& client, const Transaction& transaction,
                    builder = std::move(builder)](const Ending& ending) mutable {
     ending.kind == Ending::Kind::done ? schedule_reply(scheduler, std::move(builder)) : answer(error_of(ending));
   };
-  if (transaction.watched.empty() && (client.reads_here || transaction.store_commands.empty())) return complete({});
+  if (transaction.watched.empty() && (client.reads_here || transaction.store_commands.empty())) return complete(node_.restore_refusal().value_or(Ending{}));
   const size_t index = add_pending();
   pending_[index].transaction = std::move(complete);
   start_read(index);
@@ -198,7 +198,7 @@ void Requests::read(const Client& client, const ClientCommand& command, resp::Wo
     pending.words += word;
     pending.word_sizes.push_back(word.size());
   }
-  client.reads_here ? finish(index, {}) : start_read(index);
+  client.reads_here ? finish(index, node_.restore_refusal().value_or(Ending{})) : start_read(index);
 }
 
 void Requests::propose(std::string command, NodeCore::Done done) {

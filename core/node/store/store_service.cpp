@@ -1,6 +1,7 @@
 #include "node/store/store_service.h"
 
 #include "base/assert.h"
+#include "base/text.h"
 #include "replica/codec.h"
 
 namespace paxoscope::native {
@@ -30,18 +31,27 @@ Result<std::string> StoreService::try_apply(LogIndex position, const std::string
   return reply;
 }
 
-void restore_once(NodeCore& node, Result<std::unique_ptr<Parts>> saved,
+void restore_once(NodeCore& node, std::string_view file_name, Result<std::unique_ptr<Parts>> saved,
                   std::function<void(Result<RestoreOutcome>)> done) {
-  const auto finish = [&node, done = std::move(done)](const Ending& ending) {
-    if (ending.text.empty()) return done(RestoreOutcome::restored);
-    const NodeStatus status = node.status();
-    if (status.restored && status.incarnation > 1) return done(RestoreOutcome::ignored);
-    done(fail(ending.text));
+  const auto refuse = [&node, done](const std::string& reason) {
+    done(fail(reason));
     node.stop();
   };
-  if (node.status().restored) return finish({Ending::Kind::refused, "the cluster has already been restored"});
-  if (!saved) return finish({Ending::Kind::refused, saved.error().text});
-  node.bring_state(std::move(*saved), finish);
+  if (node.status().restored) {
+    // The file may have been deleted since, and then only its name can be compared.
+    const BackupId source = node.restored_from();
+    if (saved ? (*saved)->backup_id().number == source.number : file_name == source.name)
+      return done(RestoreOutcome::ignored);
+    return refuse(concat("this cluster has already been restored",
+                         source.name.empty() ? "" : " from a different backup, " + quote(source.name),
+                         "; remove --restore to keep its data, or restore into a new cluster with empty data "
+                         "directories"));
+  }
+  if (!saved) return refuse(saved.error().text);
+  node.bring_state(std::move(*saved), [refuse, done = std::move(done)](const Ending& ending) {
+    if (ending.kind == Ending::Kind::done) return done(RestoreOutcome::restored);
+    refuse(ending.text);
+  });
 }
 
 void shut_down(NodeCore& node) {

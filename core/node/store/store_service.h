@@ -57,12 +57,12 @@ class StoreService final : private NodeCore::Machine {
 
 enum class RestoreOutcome : uint8_t {
   restored,
-  ignored,  ///< An earlier start of this server has restored the cluster.
+  ignored,  ///< An earlier start of this server has restored the cluster from the same backup.
 };
 
-/// Carries out --restore: loads the snapshot `saved` into a new cluster. If the restore is refused, `done`
-/// gets the reason and the node stops. `done` may be called before this returns.
-void restore_once(NodeCore& node, Result<std::unique_ptr<Parts>> saved,
+/// Carries out --restore: loads the snapshot `saved`, from the file `file_name`, into a new cluster. If the
+/// restore is refused, `done` gets the reason and the node stops. `done` may be called before this returns.
+void restore_once(NodeCore& node, std::string_view file_name, Result<std::unique_ptr<Parts>> saved,
                   std::function<void(Result<RestoreOutcome>)> done);
 
 /// How long shut_down() may take. After that the caller stops the node itself.

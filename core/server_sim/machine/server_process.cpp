@@ -161,12 +161,13 @@ void ServerProcess::serve() {
 }
 
 void ServerProcess::restore() {
-  restore_once(*node_, open_backup(setup_.launch.restore), [this](const Result<RestoreOutcome>& outcome) {
-    if (outcome)
-      setup_.report(Notice::Kind::restored);
-    else if (host_->running())
-      restore_refusal_ = outcome.error().text;
-  });
+  restore_once(*node_, "backup", open_backup(setup_.launch.restore),
+               [this](const Result<RestoreOutcome>& outcome) {
+                 if (outcome)
+                   setup_.report(Notice::Kind::restored);
+                 else if (host_->running())
+                   restore_refusal_ = outcome.error().text;
+               });
 }
 
 void ServerProcess::set_timer(int64_t delay_ms) {

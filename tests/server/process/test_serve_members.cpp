@@ -138,6 +138,9 @@ TEST_SUITE("serve members") {
       CHECK(ask(others.port(1), {"INCR", "y"}) == (file_is_gone ? ":4" : ":3"));
       others.kill(1);
     }
+    std::vector<std::string> misspelt = others.arguments(1);
+    std::ranges::replace(misspelt, saved, saved + "-2");
+    CHECK(Process(misspelt).wait() == 2);
     Cluster used(1);
     CHECK(ask(used.port(1), {"SET", "x", "own"}) == "+OK");
     std::filesystem::copy(ask(used.port(1), {"SNAPSHOT"}), saved);

@@ -133,7 +133,7 @@ TEST_CASE("host: flow control holds writes back, and a full disk refuses only th
   writer.writes.write_applied(1, "");
   CHECK(writer.writes.deadline_ms() == kImmediately);
   CHECK(writer.propose(kFirstLeader, true) == "bbb 2<0");
-  writer.writes.reject_unsent("no space");
+  writer.writes.reject_unsent({Ending::Kind::full, "no space"});
   writer.writes.shut_down();
   CHECK(writer.outcomes.take() == "aaa done, ccc full, bbb unknown");
 }

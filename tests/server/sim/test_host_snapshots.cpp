@@ -196,40 +196,105 @@ TEST_CASE("host: a restore ignores duplicates, refuses gaps, and ends the earlie
   Server server;
   CHECK(server.apply("s") == "+1");
   CHECK(server.apply(backup_part(0, backup_header())) == "");
-  CHECK(server.apply(backup_part(2, "late")).starts_with("the transfer was interrupted"));
-  for (const std::string& entry :
-       {backup_part(1, "data"), backup_part(1, "data"), backup_part(2, ""), backup_part(2, "")})
+  CHECK(server.apply(backup_part(2, "late")) == BackupAssembler::kReplaced);
+  for (const std::string& entry : {backup_part(1, "data"), backup_part(1, "data"), backup_part(2, "")})
     CHECK(server.apply(entry) == "");
+  CHECK(server.apply(backup_part(2, "")) == BackupAssembler::kHoldsData);
   CHECK(server.machine.text == "data");
   CHECK(server.apply("s") == "+" + std::to_string(kMinRestoreGap + 10 + 8));
   CHECK(
       server.apply(encode_entry(kSessionEntry, CommandId{1, 1}, "x")).starts_with("-session 1 has expired"));
 }
 
-TEST_CASE("host: a part of a backup whose proposal fails is proposed again, but not at once") {
-  FakeRuntime runtime;
+/// A server that sends a backup with the parts "a" and "b". Its proposals go to the log of `cluster`.
+struct Restorer {
+  struct File final : Parts {
+    std::string next() override { return parts.next(); }
+    [[nodiscard]] BackupId backup_id() const override { return {number, "backup"}; }
+    PartList parts{{backup_header(), "a", "b"}};
+    uint64_t number = 0;
+  };
+
+  Restorer(Server& its_cluster, ServerId self, uint64_t backup)
+      : cluster(its_cluster),
+        sender(
+            [this](std::string entry, NodeCore::Done done) {
+              proposal = {std::move(entry), std::move(done)};
+            },
+            self, cluster.state.backup(), cluster.runtime, outcomes.replies, cluster.paths) {
+    const auto file = std::make_shared<File>();
+    file->number = backup;
+    REQUIRE(sender.start(file, outcomes.of("restore")));
+  }
+  /// Runs a round. Returns whether it has proposed a part.
+  bool proposes() {
+    sender.advance(cluster.runtime.time_ms);
+    return proposal.second != nullptr;
+  }
+  void end_proposal(Ending ending) { std::exchange(proposal.second, nullptr)(std::move(ending)); }
+  void commit_part() {
+    REQUIRE(proposes());
+    end_proposal({Ending::Kind::done, cluster.apply(proposal.first)});
+  }
+
+  Server& cluster;
   Outcomes outcomes;
-  PathCounters paths;
-  Strings entries;
-  NodeCore::Done answer;
-  const Roster roster(three_servers(), paths);
-  BackupSender sender(
-      [&](std::string entry, NodeCore::Done done) {
-        entries.push_back(std::move(entry));
-        answer = std::move(done);
-      },
-      roster, runtime, outcomes.replies, paths);
-  sender.start(std::make_shared<PartList>(Strings{backup_header()}), outcomes.of("restore"));
-  std::exchange(answer, nullptr)({Ending::Kind::full, "no space"});
-  sender.retry(BackupSender::kRetryMs - 1);
-  CHECK(entries.size() == 1);
-  sender.retry(sender.deadline_ms());
-  CHECK(entries.at(1) == entries.at(0));
-  std::exchange(answer, nullptr)({});
-  CHECK(entries.at(2) == backup_part(1, ""));
-  std::exchange(answer, nullptr)({Ending::Kind::unknown, "timed out"});
-  sender.shut_down();
-  CHECK(outcomes.take() == "restore unknown");
+  std::pair<std::string, NodeCore::Done> proposal;
+  BackupSender sender;
+};
+
+TEST_CASE("host: a part of a backup whose proposal fails is proposed again, but not at once") {
+  Server cluster;
+  Restorer restorer(cluster, 1, 7);
+  for (int part = 0; part < 3; ++part) restorer.commit_part();
+  REQUIRE(restorer.proposes());
+  const std::string last = restorer.proposal.first;
+  restorer.end_proposal({Ending::Kind::full, "no space"});
+  cluster.runtime.time_ms += BackupSender::kRetryMs - 1;
+  CHECK_FALSE(restorer.proposes());
+  ++cluster.runtime.time_ms;
+  REQUIRE(restorer.proposes());
+  CHECK(restorer.proposal.first == last);
+  restorer.end_proposal({Ending::Kind::unknown, "timed out"});
+  restorer.sender.shut_down();
+  CHECK(restorer.outcomes.take() == "restore unknown");
+}
+
+TEST_CASE("host: of two servers with the same backup, one sends it and the other takes over if it stops") {
+  Server cluster;
+  Restorer first(cluster, 1, 7), second(cluster, 2, 7);
+  REQUIRE(second.proposes());
+  first.commit_part();
+  second.commit_part();  // A second header.
+  first.commit_part();
+  CHECK_FALSE(second.proposes());
+  cluster.runtime.time_ms += BackupSender::kTakeOverMs;
+  CHECK_FALSE(second.proposes());  // It skips the part that it need not send.
+  second.commit_part();
+  second.commit_part();
+  CHECK(cluster.machine.text == "ab");
+  for (Restorer* restorer : {&first, &second}) {
+    CHECK_FALSE(restorer->proposes());
+    CHECK(restorer->outcomes.take() == "restore done");
+  }
+}
+
+TEST_CASE("host: the parts of two backups are never mixed") {
+  Server cluster;
+  Restorer first(cluster, 1, 7), second(cluster, 2, 8);
+  first.commit_part();
+  REQUIRE(first.proposes());
+  second.commit_part();
+  first.commit_part();
+  CHECK(first.outcomes.take() == "restore refused");
+  for (int part = 1; part < 4; ++part) second.commit_part();
+  CHECK(cluster.state.backup().restored_from().number == 8);
+
+  cluster.save();
+  Server copy;
+  PartList snapshot(cluster.storage.snapshots.begin()->second);
+  REQUIRE(copy.state.load(snapshot, 1, 1));
+  CHECK(copy.state.backup().restored_from() == BackupId{8, "backup"});
 }
 
 TEST_CASE("host: a snapshot carries the sessions, and one that is torn or too old is refused") {

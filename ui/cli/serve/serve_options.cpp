@@ -73,8 +73,8 @@ void describe_serve(CLI::App& command, ServeArguments& to) {
                    "With --join: join as a non-voting learner until MEMBERS PROMOTE. Raft only.");
   command.add_option(
       "--restore", to.restore,
-      "Load a snapshot file, written by the SNAPSHOT command, into a new cluster. Pass it to one "
-      "server only.\nIgnored once the cluster has been restored.");
+      "Load a snapshot file, written by the SNAPSHOT command, into a new cluster. Pass it to every "
+      "server.\nIgnored once the cluster has been restored from this file.");
   command.add_option("--protocol", to.protocol,
                      "Replication protocol. Default: raft-both (Raft with PreVote and CheckQuorum).");
   command
