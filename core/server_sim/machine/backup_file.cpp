@@ -4,6 +4,8 @@
 #include <utility>
 
 #include "node/files/state_files.h"
+#include "node/host/session_table.h"
+#include "node/host/snapshot_header.h"
 #include "server_sim/machine/disk.h"
 
 namespace paxoscope::native::sim {
@@ -22,6 +24,7 @@ class BackupParts final : public Parts {
   [[nodiscard]] bool is_whole() const { return parts_ != nullptr; }
   std::string next() override { return parts_->next(); }
   [[nodiscard]] bool broke_off() const override { return parts_->broke_off(); }
+  [[nodiscard]] BackupId backup_id() const override { return parts_->backup_id(); }
 
  private:
   Simulation simulation_{0};
@@ -37,6 +40,19 @@ Result<std::unique_ptr<Parts>> open_backup(const Backup& backup) {
   auto parts = std::make_unique<BackupParts>(*backup);
   if (!parts->is_whole()) return fail("the backup is not a snapshot, or is truncated or corrupt");
   return parts;
+}
+
+Result<KeyValues> store_in(const Backup& backup) {
+  const Result<std::unique_ptr<Parts>> parts = open_backup(backup);
+  if (!parts) return fail(parts.error().text);
+  HostPart header;
+  AppliedWrites writes;
+  if (!read_snapshot_header((*parts)->next(), header, writes) ||
+      (header.has_sessions && !SessionTable().restore(**parts)))
+    return fail("the backup's header cannot be read");
+  KeyValues store;
+  if (const Result<void> restored = store.restore(**parts); !restored) return fail(restored.error().text);
+  return store;
 }
 
 }  // namespace paxoscope::native::sim

@@ -93,7 +93,7 @@ ServerAddress Cluster::address(MachineId machine) const {
 }
 
 MachineId Cluster::found(const std::vector<ServerSettings>& servers, const Backup& restore,
-                         const std::vector<MachineId>& reuse) {
+                         const std::vector<MachineId>& reuse, size_t restorers) {
   PAXO_ASSERT(!servers.empty());
   if (state_->recorder) state_->recorder->begin_cluster();
   std::vector<MachineId> chosen;
@@ -105,8 +105,10 @@ MachineId Cluster::found(const std::vector<ServerSettings>& servers, const Backu
     peers.back().id = static_cast<ServerId>(i + 1);
   }
   for (size_t i = 0; i < servers.size(); ++i)
-    start(chosen[i],
-          {.settings = servers[i], .id = peers[i].id, .peers = peers, .restore = i == 0 ? restore : nullptr});
+    start(chosen[i], {.settings = servers[i],
+                      .id = peers[i].id,
+                      .peers = peers,
+                      .restore = i < restorers ? restore : nullptr});
   return chosen.front();
 }
 

@@ -113,10 +113,11 @@ class Cluster {
   MachineId add_machine();
   [[nodiscard]] size_t machines() const;
   [[nodiscard]] ServerAddress address(MachineId machine) const;
-  /// Starts a new cluster with IDs from 1, and returns the first server's machine. That server is given
-  /// `restore`. The first servers run on the wiped machines in `reuse`, and the others on new machines.
+  /// Starts a new cluster with IDs from 1, and returns the first server's machine. The first `restorers`
+  /// servers are given `restore`. The first servers run on the wiped machines in `reuse`, and the others on
+  /// new machines.
   MachineId found(const std::vector<ServerSettings>& servers, const Backup& restore = {},
-                  const std::vector<MachineId>& reuse = {});
+                  const std::vector<MachineId>& reuse = {}, size_t restorers = 1);
   /// Starts a server, unless one is running on the machine. A server that a fault ends is restarted with the
   /// same launch; after the other kinds of Exit, and after stop() or crash(), it stays down.
   void start(MachineId machine, Launch launch);

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "server_sim/machine/backup_file.h"
 #include "server_sim/workload/membership_tasks.h"
 
 namespace paxoscope::native::sim::workload {
@@ -12,6 +13,29 @@ namespace {
 
 constexpr TimeUs kSnapshotPatience = 3 * kSecond;
 
+/// Returns the values of all keys, or nothing if one is damaged. `replies` has each key's reply to GET.
+std::optional<std::vector<std::string>> values_in(const std::vector<ServerReply>& replies) {
+  std::vector<std::string> values;
+  for (Key key = 0; key < kKeys; ++key) {
+    std::optional<std::string> value = value_in(replies.at(key), key);
+    if (!value) return std::nullopt;
+    values.push_back(std::move(*value));
+  }
+  return values;
+}
+
+std::optional<std::vector<std::string>> values_in(const Backup& file) {
+  const Result<KeyValues> store = store_in(file);
+  if (!store) return std::nullopt;
+  std::vector<ServerReply> replies;
+  for (Key key = 0; key < kKeys; ++key) {
+    const std::string* value = store->state().values.find(key_name(key));
+    replies.push_back(value != nullptr ? ServerReply{ServerReply::Type::string, *value}
+                                       : ServerReply{ServerReply::Type::null});
+  }
+  return values_in(replies);
+}
+
 }  // namespace
 
 void BackupTasks::perform(const CaseStep& task) {
@@ -19,15 +43,15 @@ void BackupTasks::perform(const CaseStep& task) {
   ServerEntry& server = *select(inventory_.members(), task.server);
   const MachineId machine = server.machine;
   testbed_.milestones.count(task.action);
-  if (task.action == Action::snapshot) copy_snapshot(machine);
+  if (task.action == Action::snapshot) try_backup(machine);
   if (task.action == Action::interrupted_snapshot) interrupt_snapshot(machine);
   if (task.action == Action::backup) take_backup();
-  if (task.action == Action::late_restore && is_first_cluster_) restore_too_late(server);
+  if (task.action == Action::late_restore) restore_too_late(server);
   if (task.action == Action::restore) restore();
 }
 
-Backup BackupTasks::copy_snapshot(MachineId machine) {
-  const ServerReply reply = testbed_.call(machine, {{"SNAPSHOT"}}, kSnapshotPatience);
+Backup BackupTasks::copy_snapshot(MachineId machine, const CommandWords& command) {
+  const ServerReply reply = testbed_.call(machine, {command}, kSnapshotPatience);
   if (reply.is_uncertain() || reply.is_transient_refusal()) return nullptr;
   if (reply.type != ServerReply::Type::string) {
     testbed_.fail(Check::reply, concat("SNAPSHOT got ", describe(reply)), testbed_.id_on(machine));
@@ -43,12 +67,14 @@ Backup BackupTasks::copy_snapshot(MachineId machine) {
   return nullptr;
 }
 
-/// The clients are quiet meanwhile, so that the second snapshot has the index of the torn one.
+/// The clients are quiet meanwhile, and the snapshots are local, so that the second one has the index of the
+/// torn one.
 void BackupTasks::interrupt_snapshot(MachineId machine) {
+  const auto copy_local = [&] { return copy_snapshot(machine, {"SNAPSHOT", "LOCAL"}) != nullptr; };
   clients_.hold();
   if (serves_write(testbed_, machine)) {
     // A server that cannot read its newest snapshot writes another one at the same index.
-    const bool rewrites = random_.chance_permille(400) && copy_snapshot(machine) != nullptr;
+    const bool rewrites = random_.chance_permille(400) && copy_local();
     if (rewrites) {
       testbed_.sleep(50 * kMillisecond);
       testbed_.cluster.schedule({.kind = FaultKind::failing_reads,
@@ -67,43 +93,39 @@ void BackupTasks::interrupt_snapshot(MachineId machine) {
       const std::optional<NodeStatus> status = testbed_.cluster.status(machine);
       return status && status->applied >= applied;
     };
-    if (!copy_snapshot(machine) && testbed_.wait_for(has_recovered, kSecond) && copy_snapshot(machine))
+    if (!copy_local() && testbed_.wait_for(has_recovered, kSecond) && copy_local())
       testbed_.milestones.count(Milestone::snapshot_after_crash);
   }
   clients_.resume();
 }
 
-/// A read through the log can itself start a snapshot, so SNAPSHOT is retried without repeating the read.
-Backup BackupTasks::copy_fresh_snapshot(MachineId machine) {
-  constexpr int kAttempts = 5;
-  const auto starts = [&] { return testbed_.cluster.status(machine).value_or(NodeStatus{}).incarnation; };
-  const uint32_t starts_before = starts();
-  const ServerReply read = testbed_.call(machine, {{"GET", "operator"}}, kSnapshotPatience);
-  if (read.type != ServerReply::Type::string) return nullptr;
-  for (int attempt = 0; attempt < kAttempts; ++attempt) {
-    // A server that has restarted since the read may not have applied as much yet.
-    if (Backup file = copy_snapshot(machine)) return starts() == starts_before ? file : nullptr;
-    testbed_.sleep(20 * kMillisecond);
+bool BackupTasks::try_backup(MachineId machine) {
+  const uint64_t began = recorder_.tick();
+  const Backup file = copy_snapshot(machine, {"SNAPSHOT"});
+  if (!file) return false;
+  const std::optional<std::vector<std::string>> values = values_in(file);
+  if (!values) {
+    testbed_.fail(Check::backup, "a backup holds a damaged value", testbed_.id_on(machine));
+    return false;
   }
-  return nullptr;
+  recorder_.record_backup(*values, began);
+  backup_ = SavedBackup{file, *values, began, recorder_.tick()};
+  return true;
 }
 
 bool BackupTasks::take_backup() {
+  const auto any_member = [&] { return select(inventory_.members(), random_.next())->machine; };
   bool has_written = false;
   return testbed_.insist("a backup", [&] {
-    const MachineId machine = select(inventory_.members(), random_.next())->machine;
     // A store that has applied nothing has no snapshot.
-    has_written = has_written || serves_write(testbed_, machine);
-    const uint64_t began = recorder_.tick();
-    const Backup file = has_written ? copy_fresh_snapshot(machine) : nullptr;
-    if (file) backup_ = SavedBackup{file, began, recorder_.tick()};
-    return file != nullptr;
+    has_written = has_written || serves_write(testbed_, any_member());
+    return has_written && try_backup(any_member());
   });
 }
 
 /// The history checks would notice if the backup replaced the store.
 void BackupTasks::restore_too_late(ServerEntry& server) {
-  if (!backup_ && !take_backup()) return;
+  if (!take_backup()) return;
   const auto restart = [&](const Backup& file) {
     Launch launch = testbed_.cluster.launch(server.machine);
     launch.restore = file;
@@ -141,14 +163,13 @@ void BackupTasks::restore() {
   std::vector<MachineId> machines = reused;
   for (size_t next = testbed_.cluster.machines(); machines.size() < servers.size(); ++next)
     machines.push_back(static_cast<MachineId>(next));
-  testbed_.cluster.found(servers, backup.file, reused);
+  const size_t restorers = random_.chance_permille(500) ? servers.size() : 1;
+  testbed_.cluster.found(servers, backup.file, reused, restorers);
   inventory_.found(machines);
   is_first_cluster_ = false;
 
-  const std::optional<std::vector<std::string>> values = read_restored_values();
-  if (!values) return;
-  recorder_.begin_history(*values, backup.began, backup.ended);
-  if (testbed_.failure()) return;
+  if (!await_restore(backup.values, restorers)) return;
+  recorder_.begin_history(backup.values);
   clients_.resume_sessions(backup.began, backup.ended);
   clients_.resume();
 }
@@ -177,28 +198,19 @@ std::vector<MachineId> BackupTasks::stop_cluster(size_t next_size) {
   return reused;
 }
 
-std::optional<std::vector<std::string>> BackupTasks::read_restored_values() {
+bool BackupTasks::await_restore(const std::vector<std::string>& values, size_t restorers) {
   CommandWords read{"MGET"};
   for (Key key = 0; key < kKeys; ++key) read.emplace_back(key_name(key));
-  ServerEntry& first = *inventory_.members().front();
-  std::vector<std::string> values;
-  inventory_.restoring = true;
-  const bool restored = testbed_.insist("the restore", [&] {
-    // A crash or a new leader can interrupt the transfer, and the error says to try again.
-    if (std::exchange(first.needs_start, false))
-      testbed_.cluster.start(first.machine, testbed_.cluster.launch(first.machine));
-    if (!testbed_.cluster.status(first.machine).value_or(NodeStatus{}).restored) return false;
-    const ServerReply reply = testbed_.call(first.machine, {read}, kSnapshotPatience);
-    for (Key key = 0; key < kKeys && reply.elements.size() == kKeys; ++key) {
-      const std::optional<std::string> value = value_in(reply.elements[key], key);
-      if (!value)
-        testbed_.fail(Check::backup, concat("the restored value of ", key_name(key), " is damaged"));
-      values.push_back(value.value_or(""));
-    }
-    return !values.empty();
+  return testbed_.insist("the restore", [&] {
+    const MachineId machine = inventory_.entries()[random_.below(restorers)].machine;
+    const CommandWords mode{random_.chance_permille(500) ? "READONLY" : "READWRITE"};
+    const ServerReply reply = testbed_.call(machine, {mode, read}, kSnapshotPatience);
+    if (reply.elements.size() != kKeys) return false;
+    if (values_in(reply.elements) != values)
+      testbed_.fail(Check::backup, "a server that was given --restore answered without the backup's values",
+                    testbed_.id_on(machine));
+    return true;
   });
-  inventory_.restoring = false;
-  return restored ? std::optional(std::move(values)) : std::nullopt;
 }
 
 }  // namespace paxoscope::native::sim::workload

@@ -21,21 +21,22 @@ class BackupTasks {
  private:
   struct SavedBackup {
     Backup file;
-    uint64_t began = 0, ended = 0;  ///< Order numbers.
+    std::vector<std::string> values;  ///< By key.
+    uint64_t began = 0, ended = 0;    ///< Order numbers.
   };
 
-  /// Sends SNAPSHOT, and copies the file. Returns null if that failed.
-  Backup copy_snapshot(MachineId machine);
-  /// Returns a snapshot that includes every write acknowledged so far, or null.
-  Backup copy_fresh_snapshot(MachineId machine);
+  /// Sends a form of SNAPSHOT, and copies the file. Returns null if that failed.
+  Backup copy_snapshot(MachineId machine, const CommandWords& command);
+  /// Takes a backup and adds it to the history, which then has to show that it lacks no acknowledged write.
+  bool try_backup(MachineId machine);
   void interrupt_snapshot(MachineId machine);
   bool take_backup();
   void restore_too_late(ServerEntry& server);
   void restore();
   /// Stops the cluster. Returns the machines that the next one uses again, for its servers 1, 2, 3….
   std::vector<MachineId> stop_cluster(size_t next_size);
-  /// Waits until the restore has finished, and returns the values of all keys.
-  std::optional<std::vector<std::string>> read_restored_values();
+  /// Reads all keys at the first `restorers` servers until one answers, which must be with `values`.
+  bool await_restore(const std::vector<std::string>& values, size_t restorers);
 
   const ServerCase& played_;
   Testbed& testbed_;

@@ -45,7 +45,7 @@ std::string label_of(const Operation& operation) {
 }
 
 std::string describe(const Operation& operation) {
-  if (operation.is_backup) return "the restored backup";
+  if (operation.is_backup) return "a backup";
   return concat("operation ", operation.number, " (", label_of(operation), " at server ", operation.server,
                 ")");
 }

@@ -61,7 +61,7 @@ struct Operation {
   /// The server promises its place in the connection's order even if its outcome stays unknown.
   bool numbered = true;
   bool is_final = false;   ///< A read after the faults have stopped, or a backup.
-  bool is_backup = false;  ///< It stands for what a backup held when it was restored.
+  bool is_backup = false;  ///< It stands for what a backup holds.
   /// Order numbers, as in HistoryOperation. An operation with an unknown outcome never returns.
   uint64_t invoked = 0, returned = kNever;
   TimeUs ended_us = 0;

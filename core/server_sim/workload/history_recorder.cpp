@@ -178,18 +178,21 @@ void HistoryRecorder::check() {
   if (verdict.failure) testbed_.fail(std::move(*verdict.failure));
 }
 
-void HistoryRecorder::begin_history(const std::vector<std::string>& values, uint64_t backup_began,
-                                    uint64_t backup_ended) {
+void HistoryRecorder::record_backup(const std::vector<std::string>& values, uint64_t began) {
   PAXO_ASSERT(values.size() == kKeys);
   Operation& backup = history_.operations.emplace_back();
   backup.number = ++operations_;
   backup.outcome = Operation::Outcome::ok;
   backup.is_backup = backup.is_final = true;
-  backup.invoked = backup_began;
-  backup.returned = backup_ended;
+  backup.invoked = began;
+  backup.returned = tick();
   backup.ended_us = testbed_.now();
   for (Key key = 0; key < kKeys; ++key) backup.accesses.push_back({Access::Kind::read, key, values[key]});
-  check();
+  machines_.push_back(0);
+}
+
+void HistoryRecorder::begin_history(const std::vector<std::string>& values) {
+  PAXO_ASSERT(values.size() == kKeys);
   history_ = {};
   machines_.clear();
   for (Key key = 0; key < kKeys; ++key) history_.initial[key] = values[key];

@@ -35,9 +35,10 @@ class HistoryRecorder {
 
   /// Checks the history so far, and fails the run if that fails.
   void check();
-  /// Ends the history of a cluster whose backup was found to hold `values`, checks it, and begins that of
-  /// the restored cluster. The backup counts as a read between the two order numbers.
-  void begin_history(const std::vector<std::string>& values, uint64_t backup_began, uint64_t backup_ended);
+  /// Records a backup that holds `values`. It counts as a read from the order number `began` until now.
+  void record_backup(const std::vector<std::string>& values, uint64_t began);
+  /// Begins the history of a cluster that was restored from a backup with these values.
+  void begin_history(const std::vector<std::string>& values);
   [[nodiscard]] const ClientHistory& history() const { return history_; }
   [[nodiscard]] bool undecided() const { return undecided_; }
 

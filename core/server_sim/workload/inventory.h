@@ -45,7 +45,7 @@ class Inventory {
   [[nodiscard]] ServerSet voter_ids() const;
   [[nodiscard]] const std::deque<ServerEntry>& entries() const { return entries_; }
 
-  bool restoring = false;  ///< A refused --restore is tried again.
+  bool restoring = false;  ///< A server is given --restore although its cluster holds data.
 
  private:
   void judge_exit(const Notice& notice);

@@ -156,8 +156,8 @@ class ApplicationPlayer final : public sim::Application {
 
   void perform(const CaseStep& task) {
     if (task.action != Action::snapshot) return driver_.membership.perform(task);
-    testbed_.call(sim::workload::select(driver_.inventory.members(), task.server)->machine, {{"SNAPSHOT", "LOCAL"}},
-                  300 * sim::workload::kMillisecond);
+    testbed_.call(sim::workload::select(driver_.inventory.members(), task.server)->machine,
+                  {{"SNAPSHOT", "LOCAL"}}, 300 * sim::workload::kMillisecond);
   }
 
   const ServerCase& played_;
