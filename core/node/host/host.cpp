@@ -510,6 +510,7 @@ void Host::receive_apart(ServerId from, RecordKind kind, std::string_view payloa
   if (PartRequest request; kind == RecordKind::ask && decode_exactly(payload, request)) {
     if (request.position != kProbeIndex)
       return snapshots_.sender().answer(from, request, ports_.runtime.now_ms());
+    snapshots_.lagging_peers().probed_by(from);
     answer_probe(from, request);
   } else if (PartAnswer answer; kind == RecordKind::answer && decode_exactly(payload, answer)) {
     receive_answer(from, answer);
@@ -542,6 +543,7 @@ void Host::receive_answer(ServerId from, const PartAnswer& answer) {
     handover_.probe_answered(from, answer.to.number, has_progress ? std::optional(progress) : std::nullopt,
                              now_ms);
     reconciler_.probe_answered(from, answer.to.number, now_ms);
+    if (has_progress) snapshots_.lagging_peers().progressed(from, progress, state_.applied());
   }
   snapshots_.fetcher().receive(from, answer);
   if (!membership_.empty() || handover_.active()) scheduler_.wake();

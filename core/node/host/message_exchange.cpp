@@ -99,6 +99,8 @@ void MessageExchange::send_to_peer(const Envelope& message, HostObserver& observ
   RepeatFilter& filter = repeat_filters_[message.to];
   if (entry != nullptr && filter.is_repeat(message.kind, *entry))
     return paths_.count(HostPath::repeat_dropped);
+  if (const StateName* snapshot = protocol_.state_in(message))
+    snapshots_.lagging_peers().offered(message.to, snapshot->position);
   ByteWriter number;
   number.number(++number_, kMessageNumberBytes);
   const uint64_t sent_before = entry != nullptr ? network_.traffic(message.to).sent : 0;

@@ -56,6 +56,7 @@ void SnapshotCatalog::loaded(LogIndex index) {
 void SnapshotCatalog::compacted(LogIndex index) {
   PAXO_ASSERT(has(index));
   unclaimed_.erase(index);
+  compacted_ = index;
   drop_candidates_up_to(index);
 }
 
@@ -89,21 +90,29 @@ std::vector<SnapshotCatalog::Range> SnapshotCatalog::drop_replaced(std::set<LogI
   return gaps;
 }
 
-bool SnapshotCatalog::is_snapshot_due(LogIndex last_entry) const {
-  return unsnapshotted_bytes_ >= interval_bytes_ && last_entry > newest_applied_;
+/// While the log cannot be compacted to the last snapshot, another one would only fill the disk.
+bool SnapshotCatalog::is_snapshot_due(LogIndex last_entry, std::span<const Need> needs) const {
+  return unsnapshotted_bytes_ >= interval_bytes_ && last_entry > newest_applied_ &&
+         (candidates_.empty() || !is_held_back(candidates_.back(), needs));
 }
 
-/// A peer that fetches a snapshot needs the entries that follow it, or else it has to fetch the next one, and
-/// so on. A longer transfer lets more of them accumulate. They are capped, because a checkpoint writes the
-/// whole log as one record.
-std::optional<LogIndex> SnapshotCatalog::due_compaction(std::optional<uint64_t> sent_bytes) const {
-  constexpr uint64_t kMaxExtraIntervals = 5;
-  const uint64_t extra =
-      sent_bytes ? std::min(interval_bytes_ + *sent_bytes, kMaxExtraIntervals * interval_bytes_) : 0;
-  const uint64_t retained = retained_bytes_ + extra;
+/// The allowance grows with the transfer: a link that carries more snapshot bytes than the clients write can
+/// also catch up with the log. It is capped, because the log is in memory and a checkpoint is one record.
+bool SnapshotCatalog::is_held_back(const Candidate& candidate, std::span<const Need> needs) const {
+  constexpr uint64_t kMinIntervals = 8, kMaxIntervals = 20;
+  return std::ranges::any_of(needs, [&](const Need& need) {
+    const uint64_t allowance =
+        std::min(kMinIntervals * interval_bytes_ + need.sent_bytes, kMaxIntervals * interval_bytes_);
+    // A peer that needs entries that are gone already has to fetch another snapshot.
+    return compacted_ <= need.after && need.after < candidate.index &&
+           wal_bytes_ - candidate.wal_bytes < retained_bytes_ + allowance;
+  });
+}
+
+std::optional<LogIndex> SnapshotCatalog::due_compaction(std::span<const Need> needs) const {
   std::optional<LogIndex> due;
   for (const Candidate& candidate : candidates_) {
-    if (wal_bytes_ - candidate.wal_bytes < retained) break;
+    if (wal_bytes_ - candidate.wal_bytes < retained_bytes_ || is_held_back(candidate, needs)) break;
     due = candidate.index;
   }
   PAXO_ASSERT(!due || has(*due));

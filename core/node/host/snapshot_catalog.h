@@ -5,6 +5,7 @@
 #include <deque>
 #include <optional>
 #include <set>
+#include <span>
 #include <vector>
 
 #include "base/types.h"
@@ -18,6 +19,12 @@ class SnapshotCatalog {
   struct Range {
     LogIndex after;
     LogIndex before;
+  };
+
+  /// A peer that is catching up from a snapshot needs the entries above index `after`.
+  struct Need {
+    LogIndex after = 0;
+    uint64_t sent_bytes = 0;  ///< How much of a snapshot it has been sent.
   };
 
   /// The arguments are as in HostLimits.
@@ -54,10 +61,9 @@ class SnapshotCatalog {
   /// Returns the index of the newest snapshot on the disk, or 0.
   LogIndex newest() const { return on_disk_.empty() ? 0 : *on_disk_.rbegin(); }
   /// `last_entry` is the index of the last applied entry that was not a no-op.
-  bool is_snapshot_due(LogIndex last_entry) const;
-  /// Returns the index up to which the log should be compacted, if there is one. `sent_bytes` is
-  /// SnapshotSender::longest_transfer().
-  std::optional<LogIndex> due_compaction(std::optional<uint64_t> sent_bytes) const;
+  bool is_snapshot_due(LogIndex last_entry, std::span<const Need> needs) const;
+  /// Returns the index up to which the log should be compacted, if there is one.
+  std::optional<LogIndex> due_compaction(std::span<const Need> needs) const;
 
  private:
   /// A snapshot that the log has not been compacted to. Each one ages by itself, so frequent backups do not
@@ -68,6 +74,7 @@ class SnapshotCatalog {
   };
 
   void add(LogIndex index);
+  bool is_held_back(const Candidate& candidate, std::span<const Need> needs) const;
   void drop_candidates_up_to(LogIndex index);
 
   uint64_t interval_bytes_;
@@ -76,6 +83,7 @@ class SnapshotCatalog {
   std::set<LogIndex> unclaimed_;  ///< Those of `on_disk_` that the replica has never been given to keep.
   LogIndex relayed_ = 0;          ///< The snapshot that was relayed last, or 0 once drop_replaced() has run.
   LogIndex newest_applied_ = 0;   ///< The newest snapshot that the state machine has written or read.
+  LogIndex compacted_ = 0;        ///< The snapshot to which this server has last compacted its log.
   std::deque<Candidate> candidates_;  ///< Ascending, and all on the disk.
   uint64_t wal_bytes_ = 0;            ///< How much the WAL has grown since the start.
   uint64_t wal_bytes_at_begin_ = 0;   ///< The value of `wal_bytes_` when the last snapshot was begun.

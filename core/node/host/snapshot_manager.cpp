@@ -26,8 +26,9 @@ SnapshotManager::SnapshotManager(const HostPorts& ports, const HostLimits& limit
       catalog_(limits.snapshot_interval_bytes, limits.retained_log_bytes),
       writer_(disk),
       fetcher_(limits.snapshot_part_timeout_ms, ports.network, disk, ports.runtime, paths),
-      sender_(kTimeoutsUntilIdle * limits.snapshot_part_timeout_ms, catalog_, ports.storage, ports.network,
-              paths) {}
+      lagging_(kTimeoutsUntilIdle * limits.snapshot_part_timeout_ms, ports.network, ports.runtime),
+      sender_(kTimeoutsUntilIdle * limits.snapshot_part_timeout_ms, catalog_, lagging_, ports.storage,
+              ports.network, paths) {}
 
 void SnapshotManager::save(NodeCore::Done done) {
   const LogIndex index = state_.last_entry();
@@ -50,11 +51,13 @@ bool SnapshotManager::maintain(Replica<Payload>& replica) {
   if (!queued_requesters_.empty()) fetcher_.give_way_if_silent();
   if (!busy())
     for (NodeCore::Done& done : std::exchange(queued_requesters_, {})) save(std::move(done));
-  if (state_.may_compact() && catalog_.is_snapshot_due(state_.last_entry())) {
+  lagging_.maintain();
+  const std::vector<SnapshotCatalog::Need> needs = lagging_.needs();
+  if (state_.may_compact() && catalog_.is_snapshot_due(state_.last_entry(), needs)) {
     fetcher_.give_way_if_silent();
     if (!busy()) begin_snapshot();
   }
-  const std::optional<LogIndex> index = catalog_.due_compaction(sender_.longest_transfer());
+  const std::optional<LogIndex> index = catalog_.due_compaction(needs);
   PAXO_ASSERT(!index || *index <= state_.applied());  // An entry is applied before it is compacted.
   if (!index || !replica.compact(*index, Compaction::here)) return false;
   paths_.count(HostPath::log_compacted);

@@ -57,6 +57,7 @@ class SnapshotManager {
   SnapshotFetcher& fetcher() { return fetcher_; }
   const SnapshotFetcher& fetcher() const { return fetcher_; }
   SnapshotSender& sender() { return sender_; }
+  LaggingPeers& lagging_peers() { return lagging_; }
 
   /// Returns how many snapshots this server has written since its start.
   uint64_t written() const { return written_; }
@@ -76,6 +77,7 @@ class SnapshotManager {
   SnapshotCatalog catalog_;
   SnapshotWriter writer_;
   SnapshotFetcher fetcher_;
+  LaggingPeers lagging_;
   SnapshotSender sender_;
   std::vector<NodeCore::Done> requesters_;         ///< These wait for the snapshot that is being written.
   std::vector<NodeCore::Done> queued_requesters_;  ///< These wait for the next one.

@@ -15,6 +15,7 @@ void SnapshotSender::answer(ServerId to, const PartRequest& request, int64_t now
     transfers_.erase(to);
     return send_part_answer(network_, to, {request, false, {}});
   }
+  lagging_.part_sent(to, request.position, found->second.last_part.size());
   found->second.expires_ms = now_ms + idle_timeout_ms_;
   send_part_answer(network_, to, {request, true, found->second.last_part});
 }
@@ -35,7 +36,6 @@ bool SnapshotSender::advance_to(Transfer& transfer, const PartRequest& request) 
   if (transfer.parts && transfer.next_part == request.number) {
     transfer.last_part = transfer.parts->next();
     ++transfer.next_part;
-    transfer.sent_bytes += transfer.last_part.size();
     // A file that cannot be read to its end must not arrive as a shorter, complete snapshot.
     if (transfer.last_part.empty() && transfer.parts->broke_off()) return false;
     if (transfer.last_part.empty()) transfer.parts = nullptr;
@@ -54,12 +54,6 @@ std::set<LogIndex> SnapshotSender::in_use() const {
   for (const auto& [to, transfer] : transfers_)
     if (transfer.parts) files.insert(transfer.file);
   return files;
-}
-
-std::optional<uint64_t> SnapshotSender::longest_transfer() const {
-  std::optional<uint64_t> longest;
-  for (const auto& [to, transfer] : transfers_) longest = std::max(longest.value_or(0), transfer.sent_bytes);
-  return longest;
 }
 
 }  // namespace paxoscope::native

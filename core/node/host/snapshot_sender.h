@@ -9,6 +9,7 @@
 #include <string>
 
 #include "node/host/host_paths.h"
+#include "node/host/lagging_peers.h"
 #include "node/host/ports.h"
 #include "node/host/snapshot_catalog.h"
 #include "node/host/snapshot_messages.h"
@@ -19,10 +20,11 @@ namespace paxoscope::native {
 class SnapshotSender {
  public:
   /// A transfer is forgotten after `idle_timeout_ms` without a request.
-  SnapshotSender(int64_t idle_timeout_ms, const SnapshotCatalog& catalog, Storage& storage,
-                 PeerNetwork& network, PathCounters& paths)
+  SnapshotSender(int64_t idle_timeout_ms, const SnapshotCatalog& catalog, LaggingPeers& lagging,
+                 Storage& storage, PeerNetwork& network, PathCounters& paths)
       : idle_timeout_ms_(idle_timeout_ms),
         catalog_(catalog),
+        lagging_(lagging),
         storage_(storage),
         network_(network),
         paths_(paths) {}
@@ -32,9 +34,6 @@ class SnapshotSender {
   void prune(int64_t now_ms);
   /// Returns the snapshots that are being read.
   [[nodiscard]] std::set<LogIndex> in_use() const;
-  /// Returns the most bytes that one transfer has sent, if there is any. A finished one counts until it is
-  /// forgotten, because its receiver has yet to load the snapshot and catch up.
-  std::optional<uint64_t> longest_transfer() const;
 
  private:
   struct Transfer {
@@ -44,7 +43,6 @@ class SnapshotSender {
     std::unique_ptr<Parts> parts;  ///< Null once the end has been read.
     std::string last_part;
     int64_t expires_ms = 0;
-    uint64_t sent_bytes = 0;
   };
 
   void begin(ServerId to, LogIndex index);
@@ -52,6 +50,7 @@ class SnapshotSender {
 
   int64_t idle_timeout_ms_;
   const SnapshotCatalog& catalog_;
+  LaggingPeers& lagging_;
   Storage& storage_;
   PeerNetwork& network_;
   PathCounters& paths_;

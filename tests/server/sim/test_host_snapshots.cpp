@@ -100,31 +100,54 @@ TEST_CASE("host: the log is compacted to a snapshot once enough of it has follow
 
 TEST_CASE("host: the log that follows a snapshot is kept for a peer that is fetching it, within a bound") {
   Server server;
+  LaggingPeers& lagging = server.snapshots.lagging_peers();
   server.apply("ea");
   server.grow_wal(100);
   server.grow_wal(30);
-  const uint64_t sent = server.serve(1, 0).size() + server.serve(1, 1).size();
+  lagging.offered(2, 1);
+  lagging.probed_by(2);
   server.apply("eb");
   server.grow_wal(70);
   REQUIRE(server.storage.snapshots.contains(2));
-  server.grow_wal(30 + 100 + sent - 1);
+  server.apply("ec");
+  server.grow_wal(30 + 800 - 1);
+  const uint64_t sent = server.serve(1, 0).size() + server.serve(1, 1).size();
+  server.grow_wal(sent);
   CHECK(server.replica.compactions == std::vector<LogIndex>{1});
+  CHECK_FALSE(server.storage.snapshots.contains(3));
+
   SUBCASE("the log outgrows the bound") server.grow_wal(1);
-  SUBCASE("the peer has gone") {
-    server.network.reachable = 0;
-    server.snapshots.sender().prune(0);
-    server.grow_wal(0);
+  SUBCASE("the peer has applied what the next snapshot covers") lagging.progressed(2, 2, 3);
+  SUBCASE("the peer makes no progress") {
+    server.runtime.time_ms += 29'999;
+    lagging.progressed(2, 1, 3);
+    ++server.runtime.time_ms;
   }
+  server.grow_wal(0);
   CHECK(server.replica.compactions == std::vector<LogIndex>{1, 2});
 }
 
-TEST_CASE("host: the transfer of a large snapshot postpones compaction by at most five intervals") {
+TEST_CASE("host: no log is kept for a peer that has not reacted to a snapshot, or has caught up") {
+  Server server;
+  LaggingPeers& lagging = server.snapshots.lagging_peers();
+  lagging.offered(2, 1);
+  CHECK(lagging.needs().empty());
+  lagging.probed_by(2);
+  lagging.progressed(2, 5, 20);
+  lagging.progressed(2, 19, 30);
+  CHECK(lagging.needs().at(0).after == 19);
+  lagging.progressed(2, 30, 40);
+  CHECK(lagging.needs().empty());
+}
+
+TEST_CASE("host: the transfer of a large snapshot postpones compaction by at most twenty intervals") {
   SnapshotCatalog catalog(100, 30);
+  const std::vector<SnapshotCatalog::Need> needs{{0, 1'000'000}};
   catalog.written(1, true);
-  catalog.wal_grew(529);
-  CHECK(catalog.due_compaction(1'000'000) == std::nullopt);
+  catalog.wal_grew(2'029);
+  CHECK(catalog.due_compaction(needs) == std::nullopt);
   catalog.wal_grew(1);
-  CHECK(catalog.due_compaction(1'000'000) == 1);
+  CHECK(catalog.due_compaction(needs) == 1);
 }
 
 TEST_CASE("host: a relayed snapshot replaces only those that neither the log nor a transfer needs") {
