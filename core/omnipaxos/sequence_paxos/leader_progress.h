@@ -63,9 +63,10 @@ struct FollowerProgress {
   DueMessages due;
   PromiseRecord promise;
 
-  LogIndex next = 1;  ///< The first entry that has not been sent.
-  Decision sent;      ///< What it has been told.
-  Decision known;     ///< What it has confirmed.
+  LogIndex next = 1;       ///< The first entry that has not been sent.
+  LogIndex burst_end = 0;  ///< No later entry is sent until it has accepted this one (storage/burst.h).
+  Decision sent;           ///< What it has been told.
+  Decision known;          ///< What it has confirmed.
 
   // These outlast a new Promise, because they describe the follower's disk.
   bool has_accepted = false;  ///< It has accepted the adopted log, so `accepted` counts toward a quorum.

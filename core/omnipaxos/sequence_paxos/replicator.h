@@ -11,6 +11,7 @@
 #include "omnipaxos/sequence_paxos/leader_progress.h"
 #include "omnipaxos/sequence_paxos/server_state.h"
 #include "omnipaxos/shadow_log/forwarding_rules.h"
+#include "storage/burst.h"
 
 namespace paxoscope::omnipaxos::detail {
 
@@ -104,7 +105,8 @@ class Replicator {
 
     const auto& storage = server_.log.storage();
     const LogIndex from = sync_index + 1;
-    const LogIndex end = server_.log.length() + 1;
+    const LogIndex end = last_of_sync(sync_index) + 1;
+    follower.burst_end = end <= server_.log.length() ? end - 1 : 0;
     const Decision decision = piggybacked_decision();
     server_.template send<AcceptSync<T>>(
         out_, follower.id, leader_.ballot, follower.promise.session, sync_index, storage.log.slice(from, end),
@@ -118,6 +120,15 @@ class Replicator {
     send_decide_if_due(follower);
   }
 
+  /// The paper's AcceptSync has the whole log. If that is more than a burst, ours has only the adopted log,
+  /// which includes all that earlier ballots may have chosen. The follower is then like one that has missed
+  /// some Accepts, and gets those next.
+  [[nodiscard]] LogIndex last_of_sync(LogIndex sync_index) const {
+    const LogIndex length = server_.log.length();
+    if (last_of_burst(server_.log.storage().log, sync_index, length) == length) return length;
+    return std::max(sync_index, leader_.base_length);
+  }
+
   /// Sends the entries that the follower has not been sent yet, and returns whether there were any (P6).
   bool send_new_entries(FollowerProgress& follower) {
     const LogIndex log_end = server_.log.length() + 1;
@@ -128,8 +139,12 @@ class Replicator {
       batch_.is_held_back = true;
       return false;
     }
-    while (follower.next < log_end && follower.next <= follower.accepted + kMaxEntriesInFlight)
-      send_accept(follower, follower.next, std::min(log_end, follower.next + kMaxEntriesPerMessage));
+    const bool awaits_burst = follower.accepted < follower.burst_end && follower.burst_end < first;
+    if (awaits_burst || first > follower.accepted + kMaxEntriesInFlight) return false;
+    const LogIndex end = last_of_burst(server_.log.storage().log, first - 1, log_end - 1) + 1;
+    while (follower.next < end && follower.next <= follower.accepted + kMaxEntriesInFlight)
+      send_accept(follower, follower.next, std::min(end, follower.next + kMaxEntriesPerMessage));
+    follower.burst_end = end < log_end ? follower.next - 1 : 0;
     return follower.next != first;
   }
 

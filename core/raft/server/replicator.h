@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "raft/server/leader_state.h"
+#include "storage/burst.h"
 
 namespace paxoscope::raft::detail {
 
@@ -84,19 +85,24 @@ class Replicator {
   }
 
   /// Sends as much as the window allows, without waiting for replies. Until the logs are known to match, it
-  /// sends only one message, the probe (R15).
+  /// sends only one message, the probe (R15). After a full burst, it waits for the next reply.
   void send_window(Progress<T>& follower) {
     const LogIndex length = sendable_length();
     const LogIndex window_end =
         follower.match + std::min<LogIndex>(follower.window, server_.config.window_entries);
     const bool is_probe = follower.mode == Mode::probe;
-    while (is_probe || follower.next <= std::min(length, window_end)) {
+    const LogIndex limit = is_probe ? length : std::min(length, window_end);
+    if (!is_probe && follower.next > limit) return;
+    const bool is_compacted = follower.next <= server_.log.snapshot_index();
+    const LogIndex burst_end =
+        is_compacted ? limit : last_of_burst(server_.log.storage().log, follower.next - 1, limit);
+    do {
       if (start_snapshot_if_compacted(follower)) return;
       const LogIndex previous = follower.next - 1;
-      const LogIndex limit =
+      const LogIndex count =
           std::clamp<LogIndex>(window_end - previous, 1, server_.config.max_message_entries);
       const bool sends_none = previous >= length || (is_probe && server_.config.empty_probes);
-      const LogIndex last = sends_none ? previous : std::min(length, previous + limit);
+      const LogIndex last = sends_none ? previous : std::min(burst_end, previous + count);
       send_append_entries(follower, previous, last);
       if (is_probe) {
         follower.paused = true;
@@ -104,7 +110,8 @@ class Replicator {
       }
       server_.observer.report(NextIndexAdvanced{follower.next, last + 1});
       follower.next = last + 1;
-    }
+    } while (follower.next <= burst_end);
+    if (burst_end < limit) follower.paused = true;
   }
 
   /// Sends the entries after `prev_index` up to `last`, which may be none.

@@ -22,7 +22,7 @@ struct Progress {
   LogIndex next = 1;           ///< first entry not sent yet
   Mode mode = Mode::probe;
   LogIndex window = UINT64_MAX;  ///< entries sent ahead of `match`, at most: less after losses (R15)
-  bool paused = false;         ///< probe, snapshot: the last message is not answered yet
+  bool paused = false;         ///< the last probe, burst or snapshot part is not answered yet
   bool active = true;          ///< heard since the last quorum check
   LogIndex commit_sent = 0;
   uint64_t acked_round = 0;
