@@ -7,6 +7,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "base/result.h"
 #include "base/types.h"
@@ -63,10 +64,20 @@ class Storage {
   /// For so many bytes of changes there is room now; instead of more, begin() is due.
   virtual size_t room() const = 0;
 
+  // --- Segments, which spare a server with a long log the time to write all of it again. They are optional.
+  virtual bool has_segments() const { return false; }
+  /// Like write(), when there is no room. `outline` stands for all that was written before, but lacks its entries. load() uses it
+  /// only once the earlier segments have been dropped.
+  virtual void begin_segment(std::string /*outline*/, std::string changes, Done done) { write(std::move(changes), std::move(done)); }
+  /// The entries in the oldest segment are not needed any more. begin() starts the first segment.
+  virtual void drop_segment() {}
+
   // --- states, by the entry after which they were taken. A storage may keep none: then its log only grows
   /// Parts in order. An empty one ends the state, and only then it counts.
   virtual void write_state(LogIndex, std::string /*part*/, Done done) { done(tl::unexpected<StorageError>({kNoStates, true})); }
   virtual Result<std::unique_ptr<Parts>, StorageError> read_state(LogIndex) { return tl::unexpected<StorageError>({kNoStates, false}); }
+  /// Like read_state(), but may leave it to Parts::broke_off() to report damage, instead of reading the whole state first.
+  virtual Result<std::unique_ptr<Parts>, StorageError> stream_state(LogIndex index) { return read_state(index); }
   /// Parts of a state that has no end yet are dropped.
   virtual void give_up_state() {}
   /// For a person; empty: it has none.

@@ -61,6 +61,20 @@ class EntryFinder final : public Archive<EntryFinder<T>> {
   }
 };
 
+/// Writes like ByteWriter, but puts a no-op in the place of each entry of type T.
+template <class T>
+class OutlineWriter final : public Writing<OutlineWriter<T>> {
+ public:
+  void number(uint64_t value, size_t size) { out_.number(value, size); }
+  void text(std::string_view text) { out_.text(text); }
+  std::string take() { return out_.take(); }
+
+  friend void fields(OutlineWriter& writer, T&) { writer.out_.value(T{}); }
+
+ private:
+  ByteWriter out_;
+};
+
 /// A storage of type S: its own, or the one inside a running replica. `Own` derives from it.
 template <class T, class Own, class S>
 class CodedDurable : public Durable<T> {
@@ -79,6 +93,14 @@ class CodedDurable : public Durable<T> {
     ByteWriter out;
     if constexpr (kHasBytes) out.value(storage());
     return out.take();
+  }
+  std::string outline() const override {
+    if constexpr (requires(const T& entry) { entry.bytes().empty(); }) {
+      OutlineWriter<T> out;
+      out.value(storage());
+      return out.take();
+    }
+    return bytes();
   }
   std::string changes(const Durable<T>& before) const override {
     if constexpr (kHasBytes) return ChangeWriter(static_cast<const CodedDurable&>(before).storage(), storage()).take();

@@ -70,6 +70,8 @@ class Durable {
   virtual void add_to(Hasher& hasher) const = 0;
   /// For Protocol::read.
   virtual std::string bytes() const = 0;
+  /// Like bytes(), but the entries of the log may be replaced by no-ops, so that a long log costs little.
+  virtual std::string outline() const { return bytes(); }
   /// What makes `before`, an earlier moment of the same server, into this one: for apply().
   virtual std::string changes(const Durable& before) const = 0;
   /// Fails with a sentence, and is of no use then, where the bytes are something else.

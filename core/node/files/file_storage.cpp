@@ -35,6 +35,20 @@ void FileStorage::begin(std::string everything, Done done) {
   });
 }
 
+void FileStorage::begin_segment(std::string outline, std::string changes, Done done) {
+  const size_t bytes = LogFiles::kLinkBytes + outline.size() + record_bytes(changes.size());
+  used_ = record_bytes(bytes) + record_bytes(64);
+  reserved_ = log_reservation(bytes, file_bytes_);
+  worker_([disk = disk_, outline = std::move(outline), changes = std::move(changes), done = std::move(done), reserve = reserved_, usual = file_bytes_] {
+    done(disk->logs.begin_segment(outline, reserve).and_then([&] { return disk->logs.write(changes); }));
+    disk->logs.prepare(usual);
+  });
+}
+
+void FileStorage::drop_segment() {
+  worker_([disk = disk_] { disk->logs.drop_segment(); });
+}
+
 void FileStorage::write(std::string changes, Done done) {
   used_ += record_bytes(changes.size());
   worker_([disk = disk_, changes = std::move(changes), done = std::move(done)] { done(disk->logs.write(changes)); });
@@ -56,6 +70,10 @@ void FileStorage::write_state(LogIndex position, std::string part, Done done) {
 
 Result<std::unique_ptr<Parts>, StorageError> FileStorage::read_state(LogIndex position) {
   return read_state_file(*disk_->folder, position);
+}
+
+Result<std::unique_ptr<Parts>, StorageError> FileStorage::stream_state(LogIndex position) {
+  return stream_state_file(*disk_->folder, position);
 }
 
 void FileStorage::give_up_state() {

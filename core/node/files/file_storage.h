@@ -7,6 +7,9 @@
 // The first number orders files, the second one is their records' seed. No file is ever cut, or continued by a later start: a
 // start reads the newest whole log and begins a new one, so nothing ever stands behind a torn end. Whatever fails once is never
 // tried again on the same file: after a failed sync nobody knows what the disk has.
+//
+// A log may be a segment, which continues the one before it. It begins with an outline instead of everything, and names its
+// predecessor. A start goes back through the predecessors that are still there, and reads them in order.
 #pragma once
 
 #include <functional>
@@ -34,9 +37,13 @@ class FileStorage final : public Storage {
   void write(std::string changes, Done done) override;
   void rest(Done done) override;
   size_t room() const override;
+  bool has_segments() const override { return true; }
+  void begin_segment(std::string outline, std::string changes, Done done) override;
+  void drop_segment() override;
 
   void write_state(LogIndex position, std::string part, Done done) override;
   Result<std::unique_ptr<Parts>, StorageError> read_state(LogIndex position) override;
+  Result<std::unique_ptr<Parts>, StorageError> stream_state(LogIndex position) override;
   void give_up_state() override;
   std::string path_of_state(LogIndex position) const override;
   void drop_states_before(LogIndex position) override;

@@ -3,10 +3,12 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/assert.h"
 #include "base/hash.h"
 #include "base/text.h"
 #include "base/words.h"
 #include "node/files/records.h"
+#include "replica/codec.h"
 
 namespace paxoscope::native {
 
@@ -117,18 +119,41 @@ Result<void, StorageError> LogFiles::load(const Visit& visit) {
     if (file_bytes_ != 0 && *size < reservation(content.records[1].payload.size(), file_bytes_) && !ends_cleanly)
       return damaged(": it was truncated to " + std::to_string(*size) + " bytes, so acknowledged writes may be missing");
     if (auto complete = check_nothing_is_lost(*log, content.records.size()); !complete) return complete;
-    for (size_t i = 1; i < content.records.size(); ++i) {
-      const Record& record = content.records[i];
-      if (record.kind == RecordKind::rest) continue;
-      if (const Result<void> taken = visit(record.payload, record.kind == RecordKind::everything); !taken)
-        return damaged(": " + taken.error().text);
-    }
-    return {};
+    return replay(*log, content.records, *logs, visit);
   }
   if (auto complete = check_nothing_is_lost({}, 0); !complete) return complete;
   // The start that created the empty log may have been killed before it synced the name.
   if (logs->front().number == 1) return folder_.sync_names();
   return tl::unexpected<StorageError>({"the write-ahead log in " + folder_.path() + " is missing, truncated or corrupt. " + kJoinAnew, false});
+}
+
+Result<void, StorageError> LogFiles::replay(const NumberedFile& log, const std::vector<Record>& records,
+                                            const std::vector<NumberedFile>& logs, const Visit& visit) {
+  const auto damaged = [&](const NumberedFile& file, const std::string& what) {
+    return tl::unexpected<StorageError>({folder_.path() + "/" + file.name(kEnding) + " is corrupt: " + what + ". " + kJoinAnew, false});
+  };
+  std::string_view first = records[1].payload;
+  bool continues = false;
+  if (records[1].kind == RecordKind::outline) {
+    NumberedFile previous;
+    uint64_t count = 0;
+    Reader(first.substr(0, kLinkBytes))(previous.number, previous.seed, count);
+    first.remove_prefix(std::min(first.size(), kLinkBytes));
+    continues = previous.number < log.number && std::ranges::find(logs, previous) != logs.end();
+    if (continues) {
+      const auto bytes = folder_.read(previous.name(kEnding), 0, SIZE_MAX);
+      if (!bytes) return tl::unexpected<StorageError>(bytes.error());
+      const Content content = content_of(*bytes, previous.seed);
+      if (content.records.size() != count || count < 2)
+        return damaged(previous, concat(count, " records were synced to it, but ", content.records.size(), " are intact"));
+      if (auto replayed = replay(previous, content.records, logs, visit); !replayed) return replayed;
+    }
+  }
+  for (size_t i = continues ? 2 : 1; i < records.size(); ++i) {
+    if (records[i].kind == RecordKind::rest) continue;
+    if (const Result<void> taken = visit(i == 1 ? first : records[i].payload, i == 1); !taken) return damaged(log, taken.error().text);
+  }
+  return {};
 }
 
 Result<void, StorageError> LogFiles::check_nothing_is_lost(const NumberedFile& log, uint64_t records) {
@@ -173,6 +198,30 @@ void LogFiles::prepare(uint64_t reserve) {
 }
 
 Result<void, StorageError> LogFiles::begin(std::string_view everything, uint64_t reserve) {
+  if (auto opened = open_next({2, RecordKind::everything, everything}, reserve); !opened) return opened;
+  segments_.clear();
+  if (auto removed = remove_older(kEnding); !removed) return removed;
+  return remove_older(SyncMark::kEnding);
+}
+
+Result<void, StorageError> LogFiles::begin_segment(std::string_view outline, uint64_t reserve) {
+  if (failure_) return tl::unexpected<StorageError>({failure_->text, false});
+  const NumberedFile previous = current_.name;
+  ByteWriter link;
+  link(previous.number, previous.seed, records_);
+  if (auto opened = open_next({2, RecordKind::outline, link.take().append(outline)}, reserve); !opened) return opened;
+  segments_.push_back(previous);
+  return remove_older(SyncMark::kEnding);
+}
+
+/// A segment that stays, or returns after a power loss, does no harm: it is read again, or ignored if its successor has gone.
+void LogFiles::drop_segment() {
+  PAXO_ASSERT(!segments_.empty());
+  (void)folder_.remove(segments_.front().name(kEnding));
+  segments_.pop_front();
+}
+
+Result<void, StorageError> LogFiles::open_next(const Record& first, uint64_t reserve) {
   if (next_.file < 0) {
     auto made = make(reserve);
     if (!made) return tl::unexpected<StorageError>(made.error());
@@ -190,18 +239,20 @@ Result<void, StorageError> LogFiles::begin(std::string_view everything, uint64_t
   failure_.reset();
   std::string records;
   append_record(records, current_.name.seed, {1, RecordKind::begins, kVersion});
-  append_record(records, current_.name.seed, {2, RecordKind::everything, everything});
+  append_record(records, current_.name.seed, first);
   if (const auto written = append(records); !written) return written;
   if (const auto synced = folder_.sync_names(); !synced) return synced;
   mark_.begin(current_.name);
   mark_.advance(records_);
-  for (const char* ending : {kEnding, SyncMark::kEnding}) {
-    const auto files = numbered_files(folder_, ending);
-    if (!files) return tl::unexpected<StorageError>(files.error());
-    for (const NumberedFile& file : *files)
-      if (file.number < current_.name.number)
-        if (const auto removed = folder_.remove(file.name(ending)); !removed) return removed;
-  }
+  return {};
+}
+
+Result<void, StorageError> LogFiles::remove_older(const char* ending) {
+  const auto files = numbered_files(folder_, ending);
+  if (!files) return tl::unexpected<StorageError>(files.error());
+  for (const NumberedFile& file : *files)
+    if (file.number < current_.name.number)
+      if (const auto removed = folder_.remove(file.name(ending)); !removed) return removed;
   return {};
 }
 

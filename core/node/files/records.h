@@ -26,6 +26,7 @@ enum class RecordKind : uint32_t {
   events,
   probe,
   gap,
+  outline,     ///< Takes the place of `everything` in a log that continues another one.
 };
 
 struct Record {
@@ -37,7 +38,7 @@ struct Record {
 /// In a stream: sum, masked number, size and kind; the payload; zeros up to a multiple of eight bytes.
 inline constexpr size_t kRecordHeadBytes = 24;
 inline constexpr uint64_t kMostRecords = uint64_t{1} << 40;
-inline constexpr uint32_t kMostRecordBytes = 1u << 30;  ///< of a payload
+inline constexpr uint32_t kMostRecordBytes = 3u << 30;  ///< of a payload; a checkpoint may hold a whole backup
 constexpr size_t record_bytes(size_t payload) { return (kRecordHeadBytes + payload + 7) / 8 * 8; }
 
 /// A stream's own random number. Whoever does not know it can make nothing that looks like a record of the stream: not a client

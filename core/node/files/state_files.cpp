@@ -147,6 +147,12 @@ Result<std::unique_ptr<Parts>, StorageError> read_state_file(Folder& folder, Log
                      : folder.path() + "/" + files.back().name(kStateEnding) + " is corrupt", false});
 }
 
+Result<std::unique_ptr<Parts>, StorageError> stream_state_file(Folder& folder, LogIndex position) {
+  const std::vector<NumberedFile> files = states_of(folder, position);
+  if (files.size() != 1) return read_state_file(folder, position);
+  return std::make_unique<FileParts>(shared(folder), files.front().name(kStateEnding));
+}
+
 Result<std::unique_ptr<Parts>> open_saved_state(const std::string& path) {
   const std::filesystem::path file(path);
   const std::string parent = file.has_parent_path() ? file.parent_path().string() : ".";

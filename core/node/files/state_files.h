@@ -38,6 +38,8 @@ class StateFiles {
 Result<std::unique_ptr<Parts>> open_saved_state(const std::string& path);
 /// The newest whole one as of that entry. Checked; it is read as it is needed, so the folder must stay.
 Result<std::unique_ptr<Parts>, StorageError> read_state_file(Folder& folder, LogIndex position);
+/// Like read_state_file(), but does not check a file that is the only one of its entry.
+Result<std::unique_ptr<Parts>, StorageError> stream_state_file(Folder& folder, LogIndex position);
 /// The name of a complete one; empty: there is none.
 std::string state_file_of(Folder& folder, LogIndex position);
 

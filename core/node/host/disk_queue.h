@@ -29,6 +29,9 @@ class DiskQueue {
   void write_changes(std::string record, Handler handler) {
     storage_.write(std::move(record), returning_to(std::move(handler)));
   }
+  void write_segment(std::string outline, std::string record, Handler handler) {
+    storage_.begin_segment(std::move(outline), std::move(record), returning_to(std::move(handler)));
+  }
   /// An empty part completes the snapshot.
   void write_snapshot_part(LogIndex index, std::string part, Handler handler) {
     storage_.write_state(index, std::move(part), returning_to(std::move(handler)));

@@ -76,7 +76,8 @@ Host::Host(InitialHostState initial, std::unique_ptr<Replica<Payload>> replica, 
             paths_.count(HostPath::disk_failed);
             fail_with({error.text, true});
           }),
-      wal_(limits.full_disk_retry_ms, paths_),
+      wal_(limits.full_disk_retry_ms, paths_,
+           ports.storage.has_segments() ? limits.max_checkpoint_bytes : UINT64_MAX),
       roster_(initial.stored.metadata.identity, paths_),
       state_(ports.machine, roster_, paths_),
       writes_({roster_.self(), identity().incarnation, traits_.tells_outcome, limits.max_bytes_in_flight,
@@ -289,16 +290,19 @@ void Host::write_wal(int64_t now_ms) {
     if (wal_.take_idle_mark(now_ms)) disk_.write_idle_mark();
     return;
   }
-  const size_t room = formats_.needs_checkpoint() ? 0 : ports_.storage.room();
+  const std::optional<size_t> room =
+      formats_.needs_checkpoint() ? std::nullopt : std::optional(ports_.storage.room());
   formats_.checkpoint_began();
   WalWrite write = wal_.begin(current, output_.write, room, [this] { return metadata(); });
   snapshots_.wal_write_began(write);
-  metrics_.wal_bytes += write.record.size();
+  metrics_.wal_bytes += write.outline.size() + write.record.size();
   wal_write_began_us_ = ports_.runtime.now_us();
   observer_->began_write(output_.write);
   const auto on_end = [this](const StorageError* full) { wal_write_ended(full); };
   if (write.kind == WalWrite::Kind::changes)
     disk_.write_changes(std::move(write.record), on_end);
+  else if (write.kind == WalWrite::Kind::segment)
+    disk_.write_segment(std::move(write.outline), std::move(write.record), on_end);
   else
     disk_.write_checkpoint(std::move(write.record), on_end);
 }
@@ -318,6 +322,7 @@ void Host::wal_write_ended(const StorageError* full) {
   replica_->completed(write);
   observer_->finished_write(write, duration_us);
   stored_length_ = wal_.stored()->facts().length;
+  while (wal_.take_obsolete_segment()) ports_.storage.drop_segment();
   snapshots_.wal_write_completed(*wal_.stored(), now_ms);
   if (dialer_.state() == PeerDialer::State::silent) {
     dialer_.start();

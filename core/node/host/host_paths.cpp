@@ -90,6 +90,8 @@ const HostPathInfo& info_of(HostPath path) {
        "An open connection was replaced, because the peer acknowledged nothing"},
       {snapshot_relayed, "snapshot_relayed", "A snapshot from a relay replaced the earlier ones"},
       {backlog_probed, "backlog_probed", "An empty entry was proposed after a backlog of writes timed out"},
+      {wal_segment_began, "wal_segment_began", "The WAL was continued in a new file, without a checkpoint"},
+      {wal_segment_dropped, "wal_segment_dropped", "A WAL file was deleted after its entries were compacted"},
   };
   static_assert(std::size(kPaths) == kHostPathCount);
   const HostPathInfo& info = kPaths[static_cast<size_t>(path)];

@@ -82,8 +82,10 @@ enum class HostPath : uint8_t {
   silent_connection_replaced,
   snapshot_relayed,
   backlog_probed,
+  wal_segment_began,
+  wal_segment_dropped,
 };
-inline constexpr size_t kHostPathCount = static_cast<size_t>(HostPath::backlog_probed) + 1;
+inline constexpr size_t kHostPathCount = static_cast<size_t>(HostPath::wal_segment_dropped) + 1;
 
 struct HostPathInfo {
   HostPath path;

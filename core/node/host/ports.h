@@ -117,6 +117,8 @@ struct HostLimits {
   int64_t full_disk_retry_ms = 1'000;        ///< A write to a full disk is repeated after this time.
   /// A committed membership change is reported as unknown if it has not completed after this time.
   int64_t membership_timeout_ms = 30'000;
+  /// A log with more bytes of entries than this is not written again when its WAL file is full.
+  uint64_t max_checkpoint_bytes = uint64_t{16} << 20;
 };
 
 }  // namespace paxoscope::native

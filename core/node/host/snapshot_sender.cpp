@@ -24,7 +24,7 @@ void SnapshotSender::answer(ServerId to, const PartRequest& request, int64_t now
 void SnapshotSender::begin(ServerId to, LogIndex index) {
   transfers_.erase(to);
   const LogIndex file = catalog_.has(index) ? index : std::max(index, catalog_.newest());
-  auto parts = storage_.read_state(file);
+  auto parts = storage_.stream_state(file);
   if (!parts) return;
   if (file != index) paths_.count(HostPath::sent_newer_snapshot);
   transfers_[to] = {index, file, 0, std::move(*parts), {}, 0};

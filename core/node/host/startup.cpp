@@ -60,6 +60,12 @@ Result<Startup, NodeFailure> Startup::load(NodeCore::Protocols protocols, const 
   if (!loaded)
     return tl::unexpected<NodeFailure>(
         {rename_option(loaded.error().text, " --join ", concat(" ", options.names.join, " ")), true});
+  if (stored.durable && stored.durable->facts().gone < stored.metadata.omitted_to)
+    return tl::unexpected<NodeFailure>(
+        {concat("the data directory ", options.data,
+                " is corrupt: the WAL file with the entries up to index ", stored.metadata.omitted_to,
+                " is missing; replace this server"),
+         true});
   if (const std::string warning = storage.load_warning(); !warning.empty()) options.warn(warning);
   const auto identified = stored.durable           ? startup.resume()
                           : options.join.port != 0 ? startup.prepare_join(draw_directory_id(runtime))

@@ -10,7 +10,7 @@ namespace paxoscope::native {
 std::string encode_checkpoint(const ServerMetadata& metadata, std::string_view durable) {
   ByteWriter out;
   out(metadata.identity, durable, metadata.used_tls, metadata.older_format, metadata.contacts,
-      metadata.without_format_3, metadata.restore);
+      metadata.without_format_3, metadata.restore, metadata.omitted_to);
   return out.take();
 }
 
@@ -40,6 +40,7 @@ Result<void> RecoveredState::replay(std::string_view record, bool is_checkpoint,
   if (has_metadata) metadata.without_format_3 = peers;
   if (has_metadata && !in.done()) in(metadata.without_format_3);
   if (has_metadata && !in.done()) in(metadata.restore);
+  if (is_checkpoint && !in.done()) in(metadata.omitted_to);
   if (!in.done()) return fail("a record cannot be decoded");
   if (!is_checkpoint) return durable ? durable->apply(replica_bytes) : fail("its first record is missing");
 

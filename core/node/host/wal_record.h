@@ -34,6 +34,8 @@ struct ServerMetadata {
   std::vector<raft::Contact> contacts = {};  ///< The servers that have moved.
   ServerSet without_format_3 = 0;            ///< The peers that may run a version before 0.2.0.
   RestoreRecord restore = {};
+  /// The checkpoint is an outline, whose entries up to this index are no-ops. Stored only in checkpoints.
+  LogIndex omitted_to = 0;
 };
 
 /// `durable` comes from Durable::bytes().

@@ -33,7 +33,7 @@ bool WalScheduler::only_commit_index_changed(const Durable<Payload>& current) co
   return caught_up->changes(*base_) == current.changes(*base_);
 }
 
-WalWrite WalScheduler::begin(const Durable<Payload>& current, uint64_t number, size_t room,
+WalWrite WalScheduler::begin(const Durable<Payload>& current, uint64_t number, std::optional<size_t> room,
                              const std::function<ServerMetadata()>& metadata) {
   PAXO_ASSERT(state_ == State::ready || (state_ == State::full && !base_));
   PAXO_ASSERT(number >= base_number_);
@@ -44,7 +44,15 @@ WalWrite WalScheduler::begin(const Durable<Payload>& current, uint64_t number, s
     write.record = encode_changes(changed ? &*changed : nullptr, current.changes(*base_));
     write.growth = write.record.size();
   }
-  if (!base_ || write.record.size() > room) {
+  const bool fits = base_ && room && write.record.size() <= *room;
+  if (!fits && base_ && room && is_too_long_for_checkpoint(current)) {
+    paths_.count(HostPath::wal_segment_began);
+    ServerMetadata outlined = metadata();
+    outlined.omitted_to = segment_ends_.emplace_back(base_->facts().length);
+    write.kind = WalWrite::Kind::segment;
+    write.outline = encode_checkpoint(outlined, base_->outline());
+  } else if (!fits) {
+    segment_ends_.clear();
     write.kind = base_ ? WalWrite::Kind::rotation : WalWrite::Kind::rewrite;
     write.record = encode_checkpoint(metadata(), current.bytes());
     if (base_)
@@ -54,13 +62,29 @@ WalWrite WalScheduler::begin(const Durable<Payload>& current, uint64_t number, s
   }
   PAXO_ASSERT(!write.record.empty());  // An empty record is the idle mark.
   PAXO_ASSERT(state_ != State::full || write.kind == WalWrite::Kind::rewrite);
-  PAXO_ASSERT(write.kind != WalWrite::Kind::changes || write.record.size() <= room);
   state_ = state_ == State::full ? State::retrying : State::writing;
   base_ = current.copy();
   base_number_ = number;
   metadata_changed_ = false;
   deadline_ms_ = kNoDeadline;
   return write;
+}
+
+/// The host encodes a checkpoint in one piece, and commits nothing until it is on the disk.
+bool WalScheduler::is_too_long_for_checkpoint(const Durable<Payload>& current) const {
+  const DiskFacts log = current.facts();
+  uint64_t bytes = 0;
+  for (LogIndex index = log.gone + 1; index <= log.length && bytes <= max_checkpoint_bytes_; ++index)
+    if (const Payload* entry = current.at(index)) bytes += entry->bytes().size();
+  return bytes > max_checkpoint_bytes_;
+}
+
+bool WalScheduler::take_obsolete_segment() {
+  PAXO_ASSERT(stored() != nullptr);
+  if (segment_ends_.empty() || base_->facts().gone < segment_ends_.front()) return false;
+  paths_.count(HostPath::wal_segment_dropped);
+  segment_ends_.pop_front();
+  return true;
 }
 
 uint64_t WalScheduler::completed(int64_t now_ms) {

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -21,11 +22,13 @@ struct WalWrite {
     changes,
     rotation,  ///< A checkpoint, because the changes do not fit into the current file.
     rewrite,   ///< A checkpoint, because the WAL's contents are unknown: at a start, or after a full disk.
+    segment,   ///< Changes in a new file, because they do not fit and a checkpoint would take too long.
   };
 
   Kind kind = Kind::changes;
   std::string record;
-  uint64_t growth = 0;  ///< The size of what is new in `record`.
+  uint64_t growth = 0;       ///< The size of what is new in `record`.
+  std::string outline = {};  ///< Begins the file of a segment.
 };
 
 /// Changes are always relative to the previous write, so a write that failed is followed by a checkpoint. The
@@ -42,15 +45,16 @@ class WalScheduler {
     retrying,  ///< A write is under way, and the replica stays paused until it succeeds.
   };
 
-  WalScheduler(int64_t full_disk_retry_ms, PathCounters& paths)
-      : full_disk_retry_ms_(full_disk_retry_ms), paths_(paths) {}
+  /// A log with more than `max_checkpoint_bytes` of entries continues in a segment when its file is full.
+  WalScheduler(int64_t full_disk_retry_ms, PathCounters& paths, uint64_t max_checkpoint_bytes = UINT64_MAX)
+      : full_disk_retry_ms_(full_disk_retry_ms), max_checkpoint_bytes_(max_checkpoint_bytes), paths_(paths) {}
 
   /// Makes the next write due at once, and makes it include the metadata.
   void metadata_changed() { metadata_changed_ = true; }
   /// Returns whether a write must begin. `number` is the replica's newest write, which `current` holds.
   bool is_due(const Durable<Payload>& current, uint64_t number, int64_t now_ms);
-  /// Begins a write. `room` is Storage::room().
-  WalWrite begin(const Durable<Payload>& current, uint64_t number, size_t room,
+  /// Begins a write. `room` is Storage::room(), or nothing to force a checkpoint.
+  WalWrite begin(const Durable<Payload>& current, uint64_t number, std::optional<size_t> room,
                  const std::function<ServerMetadata()>& metadata);
   /// Ends the write, and returns the replica's number for it.
   uint64_t completed(int64_t now_ms);
@@ -59,6 +63,9 @@ class WalScheduler {
   /// Returns true once each time that the WAL becomes idle. An empty record must follow then, so that damage
   /// to the last real one cannot pass for a write that never finished.
   bool take_idle_mark(int64_t now_ms);
+
+  /// Returns true once for each segment, the oldest first, whose entries the stored log no longer has.
+  bool take_obsolete_segment();
 
   State state() const { return state_; }
   bool paused() const { return state_ == State::full || state_ == State::retrying; }
@@ -71,14 +78,17 @@ class WalScheduler {
 
  private:
   bool only_commit_index_changed(const Durable<Payload>& current) const;
+  bool is_too_long_for_checkpoint(const Durable<Payload>& current) const;
   void check_invariants() const;
 
   int64_t full_disk_retry_ms_;
+  uint64_t max_checkpoint_bytes_;
   PathCounters& paths_;
   State state_ = State::ready;
   std::unique_ptr<Durable<Payload>> base_;  ///< The state in the newest write. Null if a rewrite is needed.
   uint64_t base_number_ = 0;                ///< The replica's number for that write.
   uint64_t deferred_number_ = 0;            ///< The newest write that only advances the commit index.
+  std::deque<LogIndex> segment_ends_;       ///< The length of the log at the end of each earlier segment.
   bool metadata_changed_ = false;
   int64_t deadline_ms_ = kNoDeadline;  ///< Ready: when the WAL becomes idle. Full: when to try again.
   std::string pause_reason_;

@@ -107,6 +107,7 @@ HostLimits ServerProcess::draw_host_limits() {
   limits.max_uncommitted_bytes = limits.max_bytes_in_flight;
   limits.snapshot_part_timeout_ms = one_of<int64_t>(random_, {100, 500});
   limits.full_disk_retry_ms = one_of<int64_t>(random_, {100, 500});
+  limits.max_checkpoint_bytes = limits.snapshot_interval_bytes / 4;
   limits.membership_timeout_ms = 3'000;
   return limits;
 }

@@ -22,6 +22,11 @@ void SimulatedStorage::write(std::string changes, Done done) {
   files_.write(std::move(changes), std::move(watched));
 }
 
+void SimulatedStorage::begin_segment(std::string outline, std::string changes, Done done) {
+  Done watched = watch(Trigger::wal_rotation, outline.size() + changes.size(), std::move(done));
+  files_.begin_segment(std::move(outline), std::move(changes), std::move(watched));
+}
+
 void SimulatedStorage::rest(Done done) {
   files_.rest(watch(Trigger::wal_write, 0, std::move(done)));
 }

@@ -39,6 +39,12 @@ class SimulatedStorage final : public Storage {
   void begin(std::string everything, Done done) override;
   void write(std::string changes, Done done) override;
   void rest(Done done) override;
+  [[nodiscard]] bool has_segments() const override { return true; }
+  void begin_segment(std::string outline, std::string changes, Done done) override;
+  void drop_segment() override { files_.drop_segment(); }
+  Result<std::unique_ptr<Parts>, StorageError> stream_state(LogIndex position) override {
+    return files_.stream_state(position);
+  }
   [[nodiscard]] size_t room() const override { return files_.room(); }
   void write_state(LogIndex position, std::string part, Done done) override;
   Result<std::unique_ptr<Parts>, StorageError> read_state(LogIndex position) override {

@@ -18,8 +18,10 @@ void set_day(RunningCluster& rig, MachineId machine, const std::string& day) {
 
 Backup back_up(RunningCluster& rig, MachineId machine, const CommandWords& command = {"SNAPSHOT"}) {
   Backup file;
+  ServerReply path;
+  INFO(command.back(), " got ", describe(path));
   REQUIRE(rig.insist("a backup", [&] {
-    const ServerReply path = rig.call(machine, {command}, kSecond);
+    path = rig.call(machine, {command}, 5 * kSecond);
     if (path.type == ServerReply::Type::string) file = rig.cluster.back_up(machine, path.text);
     return file != nullptr;
   }));
@@ -68,7 +70,8 @@ struct NewCluster : Testbed {
 TEST_CASE("backups: a follower that has just restarted includes the writes that it missed") {
   for_protocols_with(&ProtocolTraits::has_log, [](const Protocol<Payload>* protocol) {
     RunningCluster rig(protocol, 1, {{}, {}, {}});
-    set_day(rig, 2, "monday");
+    // Raft stores the commit index of the first write with the second.
+    for (int write = 0; write < 2; ++write) set_day(rig, 2, "monday");
     rig.sleep(kSecond);
     rig.cluster.crash(2);
     set_day(rig, 0, "friday");
