@@ -13,6 +13,8 @@ namespace paxoscope::native {
 namespace {
 
 constexpr const char* kIncompleteBackup = "the snapshot is incomplete";
+/// The log holds the whole backup until its first compaction, and must fit into a checkpoint at a restart.
+constexpr uint64_t kMaxBackupBytes = uint64_t{2} << 30;
 
 }  // namespace
 
@@ -62,6 +64,9 @@ void BackupSender::propose_next_part(int64_t now_ms) {
     restore.part = restore.backup->next();
     ++restore.number;
     if (restore.backup->broke_off()) return end({Ending::Kind::never, kIncompleteBackup});
+    restore.bytes += restore.part.size();
+    if (restore.bytes > kMaxBackupBytes)
+      return end({Ending::Kind::refused, "the snapshot exceeds the limit of 2 GiB for a restore"});
     if (restore.part.size() > NodeCore::kMaxEntryBytes)
       return end({Ending::Kind::refused, "a part of the snapshot exceeds the limit of 8 MiB"});
   }

@@ -51,6 +51,7 @@ class BackupSender {
     NodeCore::Done done;
     std::string part;                ///< The part that was read last. The empty one completes the restore.
     uint64_t number = 0;             ///< The number of `part`.
+    uint64_t bytes = 0;              ///< The size of all parts that have been read.
     uint64_t collected = 0;          ///< How many parts the servers are known to have collected.
     bool may_complete = false;       ///< A proposal of the last part may take effect.
     int64_t next_ms = kImmediately;  ///< There is no deadline while a proposal is open.
