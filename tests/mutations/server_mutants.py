@@ -65,6 +65,24 @@ SERVER_MUTANTS = {
         {"exactly-once", "lost-write"},
         [unless_mutant(HOST + "backup_sender.cpp", "header.positions_from += restore_gap(")],
     ),
+    "stale-backup": Mutant(
+        "SNAPSHOT saves what its server happens to have applied.",
+        "omnipaxos",
+        {"lost-write"},
+        [Edit(HOST + "host.cpp", "if (!traits_.has_log) return save_snapshot(", "if (MUTANT) return save_snapshot(")],
+    ),
+    "answers-before-restore": Mutant(
+        "A server answers clients from its empty store while its backup is being restored.",
+        "raft-both",
+        {"backup"},
+        [true_in_mutant(HOST + "restore_gate.h", "!record_.awaited")],
+    ),
+    "segment-dropped-early": Mutant(
+        "A WAL file is deleted although the log still has its entries.",
+        "raft-both",
+        {"recovery"},
+        [false_in_mutant(HOST + "wal_scheduler.cpp", "base_->facts().gone < segment_ends_.front()")],
+    ),
     "lease": Mutant(
         "A leader's lease rests on its own options, not on promises of its followers.",
         "raft-both",
