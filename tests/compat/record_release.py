@@ -16,7 +16,6 @@ import tempfile
 import tomllib
 from pathlib import Path
 
-import declarations
 import interface
 import layout
 import redis
@@ -248,15 +247,10 @@ def main(source, output):
         interface.output_of(program, "run", HERE / "sample_trace.toml", "--protocol", protocol, *trace)
     run_against_release(source, "record_app.cpp", output)
     experiments = (output / "experiment-links.txt").read_text().split()
-    javascript = subprocess.check_output(["node", HERE / "javascript.mjs", source / "build/web"])
     journals = subprocess.check_output(["node", HERE / "journals.mjs", source / "build/web"])
     questions = [link for link in (output / "solve-links.txt").read_text().split() if link.count("/") > 1]
     solutions = {link: solution(program, link) for link in questions}
     files = {
-        "interface": interface.describe(source, source / "build/native"),
-        "declarations": declarations.describe(source),
-        "struct-members": declarations.struct_members(source),
-        "javascript": json.loads(javascript),
         "journals": json.loads(journals),
         "layout": layout.describe(source),
         "links": record_links(program, source, solutions.values()),
