@@ -48,7 +48,10 @@ def wait_until(condition):
 
 
 class Cluster:
-    """Three `paxoscope serve` processes with the data directories d1, d2 and d3 below `directory`."""
+    """Three `paxoscope serve` processes with the data directories d1, d2 and d3 below `directory`.
+
+    If `protocol` is None, they run `paxoscope serve-register`, which has the register's own options.
+    """
 
     def __init__(self, program, directory, protocol, first_server_options=(), trace_directory=None, options=()):
         ports = iter(free_ports(3 * len(SERVER_IDS)))
@@ -57,8 +60,9 @@ class Cluster:
         self.http_ports = {server: next(ports) for server in SERVER_IDS}
         self.connections = {server: self.connect(server) for server in SERVER_IDS}
         self.processes = []
+        subcommand = ["serve", "--protocol", protocol] if protocol else ["serve-register"]
         for server in SERVER_IDS:
-            command = [program, "serve", "--id", server, "--peers", peers, "--protocol", protocol]
+            command = [program, *subcommand, "--id", server, "--peers", peers]
             command += ["--data", directory / f"d{server}", "--clients", self.client_ports[server]]
             command += ["--page", self.http_ports[server], *options, *(first_server_options if server == 1 else ())]
             command += ["--trace", trace_directory / f"server{server}.jsonl"] if trace_directory else []

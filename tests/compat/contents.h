@@ -106,6 +106,46 @@ inline std::string contents_of(Run& run, const Draft* draft) {
   return text;
 }
 
+/// The samples that 0.6.0 added, in the order of story-work.paxoscope and story-links.txt.
+inline constexpr const char* kStorySamples[] = {"story-lesson", "story-comparison-lesson",
+                                                "story-comparison"};
+
+/// Lists the state of each side, with the first entries of each log.
+inline std::string contents_of_sides(const Run& run) {
+  std::string text;
+  for (const Run* side : {&run, run.beside()}) {
+    if (side == nullptr) continue;
+    text += contents_of_side(*side);
+    for (const ServerView& server : side->observe({1, 16}).servers) {
+      std::vector<std::string> labels;
+      for (const LogCell& cell : server.cells) labels.push_back(cell.label);
+      text += row("log", server.id, labels);
+    }
+  }
+  return text;
+}
+
+/// Plays `run` to its end. It lists each step that a student sees, if `run` is a lesson, and then how each
+/// side ends.
+inline std::string playback_of(Run& run) {
+  run.run_to_end();
+  std::string text = row("played", tells_story(run.scenario()), run.scenario().world.same_commands);
+  if (run.scenario().lesson) {
+    text += row("lesson", run.scenario().title);
+    for (const LessonStep& step : run.lesson()) {
+      text += row("step", step.reached, step.title, step.text, step.focus.view);
+      if (step.question != nullptr) {
+        text += row("question", step.question->words);
+        for (const Answer& answer : step.question->answers) text += row("answer", answer.words, answer.right);
+      }
+      run.seek(step.event);
+      text += contents_of_sides(run);
+    }
+    run.run_to_end();
+  }
+  return text + contents_of_sides(run);
+}
+
 /// Lists what version 3 of the trace format says about a server.
 inline std::string contents_of(const ServerView& server) {
   std::string text = row("membership", server.configuration, server.joining);

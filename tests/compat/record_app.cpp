@@ -1,5 +1,6 @@
-// Writes the fixtures of My work, a run memo, experiment links and links that name a view, and lists what
-// they and the traces contain. record_release.py builds and runs it: record_app OUTPUT_DIRECTORY
+// Writes the fixtures of My work, a run memo, lessons made from stories, a saved comparison, experiment links
+// and links that name a view, and lists what they and the traces contain.
+// record_release.py builds and runs it: record_app OUTPUT_DIRECTORY
 #define DOCTEST_CONFIG_IMPLEMENT
 #include <doctest/doctest.h>
 
@@ -8,9 +9,15 @@
 #include <string>
 
 #include "contents.h"
+#include "scenarios/analysis/story/prediction.h"
+#include "scenarios/analysis/story/story_slides.h"
 #include "scenarios/analysis/sweep/sweep_plan.h"
+#include "scenarios/engine/file/writer.h"
 #include "scenarios/engine/link/link.h"
+#include "scenarios/engine/run/comparable_scenario.h"
+#include "scenarios/engine/run/experiment_file.h"
 #include "scenarios/engine/run/run_inputs.h"
+#include "scenarios/teaching/lesson/story_lesson.h"
 #include "scenarios/teaching/work/work_directory.h"
 #include "scenarios/teaching/work/work_file.h"
 #include "tests/files.h"
@@ -149,6 +156,87 @@ TEST_CASE("a run memo") {
        .marks_answer = true});
   write_file("run-memo.txt", write_run_memo(memo));
   write_file("run-memo-contents.txt", contents_of(memo));
+}
+
+const SideNames kSampleSideNames = {"OmniPaxos", "Raft"};
+
+/// Returns what Compare makes of a script that has clients and was written only for OmniPaxos. The user has
+/// acted before the script's end, so a scenario file needs the sides "only left" and "only right".
+std::unique_ptr<Run> sample_comparison() {
+  const auto original = required(start_run(builtin_text("leader-crash"), {}));
+  const std::optional<Scenario> scenario = required(comparable_scenario(*original, "raft"));
+  REQUIRE(scenario);
+  auto run = required(start_run(*scenario, {.right = "raft"}));
+  run->run_until(1'100'000);
+  REQUIRE(run->perform(required(parse_action("latency all 13ms"))));
+  run->run_until(1'500'000);
+  return run;
+}
+
+/// Returns the editor's run after the user has chosen "Make a lesson" in the story of `run`.
+std::unique_ptr<Run> edit_story(Run& run, const StepChoice& choice) {
+  const Scenario lesson = required(story_lesson(run, required(story_slides(run, choice, kSampleSideNames))));
+  return required(Run::create(lesson, {.protocol = {}, .seed = lesson.seed, .switches_off = {}}));
+}
+
+/// Returns the draft of a story's lesson, with a remark and with "Ask the class" on the first slide that
+/// offers it.
+Draft story_draft(Run& run) {
+  Draft draft = Draft::of(run);
+  draft.cards.back().text += " Fråga gärna!";
+  for (DraftCard& card : draft.cards) {
+    run.seek(card.event);
+    const std::optional<Prediction> prediction = predict_afresh(run, kSampleSideNames);
+    if (!prediction) continue;
+    card.question = prediction->question;
+    card.marks_answer = true;
+    for (const Prediction::Option& option : prediction->options)
+      card.answers.push_back({option.words, "", {}, card.answers.size() == prediction->right});
+    return draft;
+  }
+  FAIL("no slide offers a question");
+  return draft;
+}
+
+TEST_CASE("lessons made from stories and a saved comparison, each as a work item, a file and a link") {
+  WorkLibrary library;
+  std::string item_contents, links;
+  uint64_t changed_ms = 1'799'107'200'000;
+  const auto add = [&](Run& run, const Draft* draft, const std::string& file, const Link& link, Run& played) {
+    const std::string name = compat::kStorySamples[library.list().size()];
+    WorkItem item = required(save_run(run, draft));
+    item.summary.changed_ms = --changed_ms;  // The library lists the newest item first.
+    item_contents += contents_of(item.summary) + contents_of(run, draft);
+    library.put(std::move(item));
+    links += encode_link(link) + "\n";
+    write_file(name + ".toml", file);
+    write_file(name + "-contents.txt", compat::playback_of(played));
+  };
+  const auto add_lesson = [&](Run& told, const StepChoice& choice) {
+    const auto run = edit_story(told, choice);
+    const Draft draft = story_draft(*run);
+    const std::string file = required(write_loadable_scenario(required(draft.lesson(*run))));
+    const auto played = required(start_run(file, {}));
+    Link link;  // "Copy a link for students" sets only these.
+    link.source = file;
+    link.seed = std::to_string(run->options().seed);
+    add(*run, &draft, file, link, *played);
+  };
+
+  const auto experiment = required(start_run(kNamedCluster, {}));
+  experiment->run_until(300'000);
+  act(*experiment, {"propose B x=1", "isolate B", "propose B x=2"});
+  add_lesson(*experiment, {});
+  add_lesson(*required(start_run(builtin_text("compare-quorum-loss"), {})), {.is_brief = true});
+
+  const auto comparison = sample_comparison();
+  Link link = link_to(*comparison, {});
+  link.view = Subject::leader_change;
+  add(*comparison, nullptr, required(experiment_file(*comparison)), link, *comparison);
+
+  write_file("story-work.paxoscope", required(export_work(library.list())));
+  write_file("story-work-contents.txt", item_contents);
+  write_file("story-links.txt", links);
 }
 
 TEST_CASE("experiment links") {

@@ -1,6 +1,6 @@
 // Writes the fixtures of the formats that 0.2.0 and later added: a compacted storage file, StorageChanges
-// records, configuration options, a library's trace, a store's snapshot parts, test cases, server cases,
-// Solve links, and assignments with hand-ins.
+// records, configuration options, trivially copyable entries, a library's trace, a store's snapshot parts,
+// test cases, server cases, Solve links, and assignments with hand-ins.
 // record_release.py builds and runs it: record_formats OUTPUT_DIRECTORY
 #define DOCTEST_CONFIG_IMPLEMENT  // solutions.h uses its assertions.
 #include <doctest/doctest.h>
@@ -15,6 +15,7 @@
 #include "node/store/key_values.h"
 #include "protocols.h"
 #include "sample_cases.h"
+#include "sample_entries.h"
 #include "sample_questions.h"
 #include "scenarios/teaching/solve/question_link.h"
 #include "server_sim/workload/case_file.h"
@@ -84,6 +85,28 @@ void write_configuration_options(const std::string& directory) {
   run();
 }
 
+/// Server 2 decides the sample bookings. The first has a record of its own, and the others share one.
+void write_bookings(const std::string& path) {
+  using compat::kSampleBookings;
+  std::filesystem::remove(path);
+  auto file = native::StorageFile<compat::Booking>::open(path).value();
+  auto server = omnipaxos::Paxos<compat::Booking>::with(1, 2, {}, file.storage()).value();
+  const auto run = [&] {
+    for (int tick = 0; tick < 60; ++tick) {
+      server.tick();
+      server.get_outgoing_msgs();
+      if (server.storage().state.durable() == server.written()) continue;
+      REQUIRE(file.write(server.storage()));
+      server.completed(server.written());
+    }
+  };
+  REQUIRE(server.propose_normal(kSampleBookings[0]));
+  run();
+  REQUIRE(server.propose_normal(kSampleBookings[1]));
+  REQUIRE(server.propose_normal(kSampleBookings[2]));
+  run();
+}
+
 /// Writes a snapshot with one row in each part: a session, two values and a watched key.
 void write_store_parts(const std::string& path) {
   native::KeyValues store(1);
@@ -143,7 +166,7 @@ void write_assignments(const std::string& path) {
 
 void write_solve_links(const std::string& path) {
   std::ofstream file(path);
-  for (const solve::Question& question : solve::sample_linked_questions_since_050())
+  for (const solve::Question& question : solve::sample_linked_questions_since_060())
     file << solve::question_link(question) << '\n';
 }
 
@@ -153,6 +176,7 @@ TEST_CASE("record") {
   const std::string& directory = output_directory;
   write_compacted_storage(directory + "/storage-compacted.bin", directory + "/storage-changes.bin");
   write_configuration_options(directory);
+  write_bookings(directory + "/storage-padded.bin");
   write_store_parts(directory + "/store-parts.bin");
   write_file(directory + "/lab.case", testing::write_case_file(testing::sample_lab_case()));
   write_file(directory + "/node.case", testing::write_case_file(testing::sample_node_case()));

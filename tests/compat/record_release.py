@@ -19,11 +19,12 @@ from pathlib import Path
 import interface
 import layout
 import redis
-from cluster import PROTOCOLS, SERVER_IDS, Cluster, pack_directory
+from cluster import PROTOCOLS, SERVER_IDS, Cluster, pack_directory, wait_until
 
 HERE = Path(__file__).resolve().parent
 VALUES_BEFORE_SNAPSHOT = {b"plain": b"value", b"empty": b"", b"bin\0\r\n\xff": bytes(range(256)), "ключ".encode(): b"1"}
 VALUES_AFTER_SNAPSHOT = {b"plain": b"overwritten", b"late": b"only in the log"}
+REGISTER_QUORUMS = ("--read-quorum", "1", "--write-quorum", "3")
 COMPACTED_PROTOCOLS = ("raft-both", "omnipaxos", "multipaxos")
 LINKED_RUNS = (
     "quorum-loss.toml --seed 7",
@@ -106,6 +107,32 @@ def record_servers(program, output):
                 replies[protocol] = fill(cluster, protocol, output)
             pack_directory(Path(scratch), output / f"data-{protocol}.json")
     return replies
+
+
+def record_restored_cluster(program, output):
+    """Restores snapshot.state in a new cluster, which then takes writes. Returns the ID of its last session."""
+    with tempfile.TemporaryDirectory() as scratch:
+        with Cluster(program, Path(scratch), "raft-both", ["--restore", output / "snapshot.state"]) as cluster:
+            wait_until(lambda: cluster.call("GET", "plain", server=2))
+            # Server 2 will start from a snapshot of its own, and the others will replay the restore from their logs.
+            cluster.call("SNAPSHOT", server=2)
+            session = cluster.call("SESSION")
+            for key, value in VALUES_AFTER_SNAPSHOT.items():
+                cluster.call("SET", key, value)
+        pack_directory(Path(scratch), output / "data-restored.json")
+    return {"session": session}
+
+
+def record_register_quorums(program, output):
+    """Runs a register whose quorums are not majorities. Returns its reply to GET /register."""
+    with tempfile.TemporaryDirectory() as scratch:
+        with Cluster(program, Path(scratch), None, options=REGISTER_QUORUMS) as cluster:
+            fill(cluster, "register", output)
+            write = {"value": "by a numbered write", "client": 7, "number": 3}
+            assert cluster.http("PUT", "/register", json.dumps(write).encode())[0] == 200
+            reply = json.loads(cluster.http("GET", "/register")[1])
+        pack_directory(Path(scratch), output / "data-register-quorums.json")
+    return reply
 
 
 def solution(program, link):
@@ -261,6 +288,8 @@ def main(source, output):
         "marks": [marks(program, line) for line in (output / "assignments.txt").read_text().splitlines()],
         "trace-verdicts": record_traces(program, source, output),
         "replies": record_servers(program, output),
+        "restored-session": record_restored_cluster(program, output),  # record_servers() writes its backup.
+        "register-quorums-reply": record_register_quorums(program, output),
     }
     for name, content in files.items():
         (output / f"{name}.json").write_text(json.dumps(content, indent=1) + "\n")

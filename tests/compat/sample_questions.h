@@ -50,4 +50,11 @@ inline std::vector<Question> sample_linked_questions_since_050() {
   return questions;
 }
 
+/// Returns the same, followed by the notation that 0.6.0 added.
+inline std::vector<Question> sample_linked_questions_since_060() {
+  std::vector<Question> questions = sample_linked_questions_since_050();
+  questions.push_back({QuestionKind::history, "P1: write(x,1) 2-?\nP2: read(x)=0 4-6 read(x)=1 8-9"});
+  return questions;
+}
+
 }  // namespace paxoscope::solve

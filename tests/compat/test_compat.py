@@ -13,7 +13,7 @@ import interface
 import layout
 import record_release
 from cluster import PATIENCE_SECONDS, SERVER_IDS, Cluster, free_ports, unpack_directory, wait_until
-from record_release import STUDENT_NAME, STUDENT_NUMBER, VALUES_BEFORE_SNAPSHOT
+from record_release import REGISTER_QUORUMS, STUDENT_NAME, STUDENT_NUMBER, VALUES_AFTER_SNAPSHOT, VALUES_BEFORE_SNAPSHOT
 
 HERE = Path(__file__).resolve().parent
 SOURCE = HERE.parents[1]
@@ -211,3 +211,34 @@ class Release040Test(ChecksSince040, unittest.TestCase):
 class Release050Test(ChecksSince040, unittest.TestCase):
     directory = HERE / "399863af"
     corrected_experiments = ({}, {})
+
+
+class Release060Test(ChecksSince040, unittest.TestCase):
+    directory = HERE / "6a78ff73"
+    corrected_experiments = ({}, {})
+    # Interfaces were recorded only up to 0.5.0.
+    test_flags_keys_routes_and_headers_still_exist = None
+    test_headers_still_declare_every_name = None
+    test_structured_bindings_still_compile = None
+
+    def assert_holds(self, cluster, values):
+        for server in SERVER_IDS:
+            self.assertEqual({key: cluster.call("GET", key, server=server) for key in values}, values)
+
+    def test_a_restored_cluster_opens_whole_with_or_without_its_backup(self):
+        values = VALUES_BEFORE_SNAPSHOT | VALUES_AFTER_SNAPSHOT | {b"counter": b"41"}
+        for options in ((), ("--restore", self.directory / "snapshot.state")):
+            with self.subTest(options), Cluster(PROGRAM, self.unpack("data-restored"), "raft-both", options) as cluster:
+                self.assert_holds(cluster, values)
+                for server in SERVER_IDS:
+                    self.assertEqual(set(cluster.call("KEYS", "*", server=server)), set(values))
+                    # A restored cluster skips many session IDs, and must remember how many.
+                    session = cluster.call("SESSION", server=server)
+                    self.assertGreater(session, self.fixture("restored-session")["session"])
+
+    def test_a_register_with_its_own_quorum_sizes_opens_whole(self):
+        with Cluster(PROGRAM, self.unpack("data-register-quorums"), None, options=REGISTER_QUORUMS) as cluster:
+            self.assertEqual(cluster.call("SET", "new", "write"), b"OK")
+            self.assert_holds(cluster, VALUES_BEFORE_SNAPSHOT | VALUES_AFTER_SNAPSHOT | {b"new": b"write"})
+            released = self.fixture("register-quorums-reply")
+            self.assertEqual(released_part(json.loads(cluster.http("GET", "/register")[1]), released), released)

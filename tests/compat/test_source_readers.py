@@ -46,7 +46,7 @@ class SourceReadersTest(unittest.TestCase):
     def test_a_reordered_field_is_noticed(self):
         header = (SOURCE / "core/node/host/hello.h").read_text().replace("m.seed, m.cluster", "m.cluster, m.seed")
         reordered = layout.describe(self.source_tree({"node/host/hello.h": header}))
-        for release in ("94a3fe2", "6f9e6d80", "a6b796cd", "4b5bd5d4", "a58d9801", "399863af"):
+        for release in ("94a3fe2", "6f9e6d80", "a6b796cd", "4b5bd5d4", "a58d9801", "399863af", "6a78ff73"):
             released = json.loads((SOURCE / "tests/compat" / release / "layout.json").read_text())
             hello = {"node: fields Hello": released["node: fields Hello"]}
             self.assertIn("version cluster seed", layout.changes(hello, reordered)[0])

@@ -7,6 +7,7 @@
 
 #include "library/encoding.h"
 #include "node/storage_file/storage_file.h"
+#include "tests/compat/sample_entries.h"
 #include "tests/files.h"
 #include "tests/library/key_value.h"
 #include "tests/places.h"
@@ -22,7 +23,7 @@ using CharFile = native::StorageFile<char>;
 using test_library::KeyValue;
 
 constexpr const char* kReleases[] = {"9676fd3",  "94a3fe2",  "6f9e6d80", "a6b796cd",
-                                     "4b5bd5d4", "a58d9801", "399863af"};
+                                     "4b5bd5d4", "a58d9801", "399863af", "6a78ff73"};
 
 std::string fixture(const std::string& release) {
   return read_file(source_path("tests/compat/" + release + "/storage-reconfigured.bin"));
@@ -143,12 +144,34 @@ TEST_SUITE("library") {
     SUBCASE("0.3.0") release = "4b5bd5d4";
     SUBCASE("0.4.0") release = "a58d9801";
     SUBCASE("0.5.0") release = "399863af";
+    SUBCASE("0.6.0") release = "6a78ff73";
     const StoredFile stored(source_text("tests/compat/" + release + "/storage-compacted.bin"));
     CHECK_FALSE(File::open(stored.path, "green"));
     const auto file = File::open(stored.path, "blue");
     REQUIRE_MESSAGE(file, file.error().text);
     CHECK(file->truncated_bytes() == 0);
     check_compacted(file->storage());
+  }
+
+  TEST_CASE("trivially copyable entries of 0.6.0 keep their values, although `fields` has another order") {
+    using File = native::StorageFile<compat::Booking>;
+    const StoredFile stored(source_text("tests/compat/6a78ff73/storage-padded.bin"));
+    std::vector<compat::Booking> expected(std::begin(compat::kSampleBookings),
+                                          std::end(compat::kSampleBookings));
+    // The second round reads the released entries together with one that this version has appended.
+    for (const compat::Booking& appended : {compat::Booking{5, 6, 8, 10}, {11, 12, 13, 14}}) {
+      auto file = File::open(stored.path);
+      REQUIRE_MESSAGE(file, file.error().text);
+      CHECK(file->truncated_bytes() == 0);
+      File::StorageType storage = file->storage();
+      CHECK(storage.state.values().decided == 3);
+      REQUIRE(storage.log.length() == expected.size());
+      for (LogIndex index = 1; index <= expected.size(); ++index)
+        CHECK(storage.log.at(index) == expected[index - 1]);
+      storage.log.append(appended);
+      REQUIRE(file->write(storage));
+      expected.push_back(appended);
+    }
   }
 
   TEST_CASE("StorageChanges records of 0.2.0 add up to the same storage, and gain only a version mark") {
@@ -169,6 +192,7 @@ TEST_SUITE("library") {
     SUBCASE("0.3.0") release = "4b5bd5d4";
     SUBCASE("0.4.0") release = "a58d9801";
     SUBCASE("0.5.0") release = "399863af";
+    SUBCASE("0.6.0") release = "6a78ff73";
     const std::string journal = source_text("tests/compat/" + release + "/storage-changes.bin");
     const auto records = from_bytes<std::vector<std::string>>(journal).value();
     omnipaxos::Storage<KeyValue> storage;

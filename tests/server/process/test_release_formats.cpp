@@ -33,6 +33,7 @@ std::string fixture_path(const std::string& name) {
   SUBCASE("0.3.0") release = "4b5bd5d4";
   SUBCASE("0.4.0") release = "a58d9801";
   SUBCASE("0.5.0") release = "399863af";
+  SUBCASE("0.6.0") release = "6a78ff73";
   return source_path("tests/compat/" + release + "/" + name);
 }
 
@@ -43,6 +44,7 @@ std::string fixture_since_020(const std::string& name) {
   SUBCASE("0.3.0") release = "4b5bd5d4";
   SUBCASE("0.4.0") release = "a58d9801";
   SUBCASE("0.5.0") release = "399863af";
+  SUBCASE("0.6.0") release = "6a78ff73";
   return source_text("tests/compat/" + release + "/" + name);
 }
 
@@ -166,6 +168,7 @@ TEST_SUITE("release formats") {
     SUBCASE("0.3.0") release = "4b5bd5d4";
     SUBCASE("0.4.0") release = "a58d9801";
     SUBCASE("0.5.0") release = "399863af";
+    SUBCASE("0.6.0") release = "6a78ff73";
     const std::string text = source_text("tests/compat/" + release + "/server-bandwidth.case");
     CHECK(text.find("server_case = 2\n") != std::string::npos);
     auto saved = workload::read_server_case(text, server_protocols());

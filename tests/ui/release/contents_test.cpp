@@ -6,6 +6,7 @@
 
 #include <sstream>
 #include <string>
+#include <vector>
 
 #include "scenarios/engine/link/link.h"
 #include "scenarios/teaching/work/work_directory.h"
@@ -19,13 +20,15 @@ namespace contents_test {
 using namespace paxoscope;
 using compat::contents_of;
 
-const std::string kRelease040 = "tests/compat/a58d9801/", kRelease050 = "tests/compat/399863af/";
+const std::string kRelease040 = "tests/compat/a58d9801/", kRelease050 = "tests/compat/399863af/",
+                  kRelease060 = "tests/compat/6a78ff73/";
 
 /// Makes the calling test case run once for each release from 0.4.0 on, and returns its directory.
 std::string each_release() {
   std::string release;
   SUBCASE("0.4.0") release = kRelease040;
   SUBCASE("0.5.0") release = kRelease050;
+  SUBCASE("0.6.0") release = kRelease060;
   return release;
 }
 
@@ -48,21 +51,47 @@ std::string contents_of_item(const WorkItem& item) {
   const OpenedRun opened = required(open_saved_run(item));
   if (opened.draft) {
     const Scenario lesson = required(load_scenario(required(saved_lesson_text(opened)), "lesson"));
-    CHECK((lesson.lesson && lesson.lesson->task));
+    CHECK((lesson.lesson && (lesson.lesson->task || lesson.lesson->tells_story)));
   }
   return summary + contents_of(*opened.run, opened.draft ? &*opened.draft : nullptr);
 }
 
-TEST_CASE("work that a release exported keeps its assignment, experiment and lesson whole") {
-  const std::string release = each_release();
-  const std::string file = source_text(release + "work.paxoscope");
+/// Imports the fixture `stem`.paxoscope, checks it against `stem`-contents.txt, and returns its items.
+std::vector<WorkItem> import_whole(const std::string& stem) {
+  const std::string file = source_text(stem + ".paxoscope");
   CHECK(is_work_file("renamed.txt", file));
   WorkLibrary library;
   CHECK(required(import_work(file, library)).unreadable == 0);
+  std::vector<WorkItem> items;
   std::string contents;
   for (const WorkLibrary::Entry* entry : library.list())
-    contents += contents_of_item(required(library.read(entry->key)));
-  check_contents(contents, release + "work-contents.txt");
+    contents += contents_of_item(items.emplace_back(required(library.read(entry->key))));
+  check_contents(contents, stem + "-contents.txt");
+  return items;
+}
+
+TEST_CASE("work that a release exported keeps its assignment, experiment and lesson whole") {
+  CHECK(import_whole(each_release() + "work").size() == 3);
+}
+
+TEST_CASE("story lessons and a comparison of release 0.6.0 play the same as a work item, a file and a link") {
+  const std::vector<WorkItem> items = import_whole(kRelease060 + "story-work");
+  REQUIRE(items.size() == std::size(compat::kStorySamples));
+  std::istringstream links(source_text(kRelease060 + "story-links.txt"));
+  for (size_t i = 0; i < items.size(); ++i) {
+    const std::string stem = kRelease060 + compat::kStorySamples[i];
+    const auto check_playback = [&](const std::string& form, const std::unique_ptr<Run>& run) {
+      INFO(stem, " as ", form);
+      check_contents(compat::playback_of(*run), stem + "-contents.txt");
+    };
+    OpenedRun opened = required(open_saved_run(items[i]));
+    if (opened.draft) opened.run = required(start_run(required(saved_lesson_text(opened)), {}));
+    check_playback("a work item", opened.run);
+    check_playback("a file", required(start_run(source_text(stem + ".toml"), {})));
+    std::string link;
+    std::getline(links, link);
+    check_playback("a link", required(open_link(required(decode_link(link)))));
+  }
 }
 
 TEST_CASE("a work directory of a release keeps its item") {
@@ -94,8 +123,11 @@ TEST_CASE("traces of a release keep their configurations, elections, shadow logs
   }
 }
 
-TEST_CASE("links of release 0.5.0 that name a view open in it, at the same event") {
-  std::istringstream links(source_text(kRelease050 + "view-links.txt"));
+TEST_CASE("links of release 0.5.0 or later that name a view open in it, at the same event") {
+  std::string release;
+  SUBCASE("0.5.0") release = kRelease050;
+  SUBCASE("0.6.0") release = kRelease060;
+  std::istringstream links(source_text(release + "view-links.txt"));
   std::string contents;
   for (std::string text; std::getline(links, text);) {
     const Link link = required(decode_link(text));
@@ -109,7 +141,7 @@ TEST_CASE("links of release 0.5.0 that name a view open in it, at the same event
     contents += compat::row("view", shown.app.lab_view().value_or(Subject::count)) +
                 compat::contents_of_side(*shown.app.run());
   }
-  check_contents(contents, kRelease050 + "view-links-contents.txt");
+  check_contents(contents, release + "view-links-contents.txt");
 }
 
 // The ballot appears only in a sentence, whose wording may change, so the list of contents lacks it.

@@ -22,6 +22,10 @@ TEST_CASE("Solve links that a release wrote keep their kind, protocol and text")
     release = "399863af";
     questions = paxoscope::solve::sample_linked_questions_since_050();
   }
+  SUBCASE("0.6.0") {
+    release = "6a78ff73";
+    questions = paxoscope::solve::sample_linked_questions_since_060();
+  }
   std::istringstream links(source_text("tests/compat/" + release + "/solve-links.txt"));
   for (const auto& expected : questions) {
     std::string link;
