@@ -26,7 +26,7 @@ struct StorageTestOptions {
   uint64_t seeds = 50;
   uint64_t first_seed = 1;
   bool compacts = true;  ///< Set it to false if the log is never trimmed and has no snapshots.
-  bool leases = false;   ///< Raft's storage must also keep RaftValues::lease_promise_ticks.
+  bool leases = true;    ///< Set it to false if Raft never uses leases and its storage omits their promise.
 };
 
 /// What a program passes to omnipaxos::Driver::start(): the recovered storage, and one of the two callbacks.

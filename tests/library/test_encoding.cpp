@@ -9,6 +9,7 @@
 
 #include "library/encoding.h"
 #include "node/storage_file/storage_prelude.h"
+#include "raft/log/storage.h"
 #include "replica/changes.h"
 
 namespace test_library::encoding {
@@ -48,6 +49,19 @@ static_assert(!native::is_encodable<std::multiset<int>>());
 static_assert(!native::is_encodable<std::set<std::shared_ptr<int>>>());
 
 TEST_SUITE("library") {
+  TEST_CASE("RaftValues keep their lease promise, and without one they have the bytes of earlier releases") {
+    raft::RaftValues values{.term = 3, .vote = 2, .commit = 9, .incarnation = 4, .initial = nullptr};
+    const std::string released = to_bytes(values.term) + to_bytes(values.vote) + to_bytes(values.commit) +
+                                 to_bytes(values.incarnation) + to_bytes(values.initial);
+    CHECK(to_bytes(values) == released);
+    CHECK(from_bytes<raft::RaftValues>(released).value().vote == 2);
+    values.lease_promise_ticks = 100;
+    const raft::RaftValues decoded = from_bytes<raft::RaftValues>(to_bytes(values)).value();
+    CHECK(decoded.lease_promise_ticks == 100);
+    CHECK(decoded.vote == 2);
+    CHECK(decoded.incarnation == 4);
+  }
+
   TEST_CASE("nested maps, sets and optionals replace a struct's defaults") {
     for (const Account& account : {full_account(), Account{std::nullopt, {}, {}, {}}}) {
       CHECK(from_bytes<Account>(to_bytes(account)).value() == account);

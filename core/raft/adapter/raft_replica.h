@@ -111,20 +111,22 @@ class BasicRaftDurable final : public CodedDurable<T, BasicRaftDurable<T>, raft:
   void describe(const LogWindow& window, ServerView& view) const override;
   void add_to(Hasher& hasher) const override { storage().add_to(hasher); }
   std::string bytes() const override {
-    if constexpr (kHasBytes) return Base::bytes() + raft::promise_record(0, promise_ticks());
+    if constexpr (kHasBytes) return without_promise().Base::bytes() + raft::promise_record(0, promise_ticks());
     return {};
   }
   std::string changes(const Durable<T>& before) const override {
     if constexpr (kHasBytes)
-      return Base::changes(before) +
+      return (promise_ticks() == 0 ? Base::changes(before) : without_promise().Base::changes(before)) +
              raft::promise_record(static_cast<const BasicRaftDurable&>(before).promise_ticks(), promise_ticks());
     return {};
   }
   Result<void> apply(std::string_view changes) override {
     if constexpr (kHasBytes) {
       ChangeReader in(changes);
+      uint32_t ticks = promise_ticks();
       in.value(this->own());
-      raft::read_promise_record(in, this->own().state.edit().lease_promise_ticks);
+      raft::read_promise_record(in, ticks);
+      this->own().state.edit().lease_promise_ticks = ticks;
       if (in.done()) return {};
     }
     return fail("the stored changes are corrupt or belong to another protocol");
@@ -145,6 +147,12 @@ class BasicRaftDurable final : public CodedDurable<T, BasicRaftDurable<T>, raft:
 
  private:
   uint32_t promise_ticks() const { return storage().state.values().lease_promise_ticks; }
+  /// The write-ahead log has a record of its own for the promise, after the other values.
+  BasicRaftDurable without_promise() const {
+    BasicRaftDurable rest(storage());
+    rest.own().state.edit().lease_promise_ticks = 0;
+    return rest;
+  }
   bool holds(LogIndex index) const { return index > storage().log.trimmed_to() && index <= storage().log.length(); }
 };
 

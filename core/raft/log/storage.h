@@ -19,11 +19,39 @@ struct RaftValues {
   uint32_t incarnation = 0;  ///< +1 per start; names this start's reads
   MembershipRef initial;   ///< before the first entry
   /// The longest promise to a leader that may still be running (R12). A restarted server keeps it, whatever its new
-  /// configuration says. `fields` omits it, because that format is fixed; see promise_record.h.
+  /// configuration says.
   uint32_t lease_promise_ticks = 0;
 };
 
-template <class A> void fields(A& a, RaftValues& v) { a(v.term).id(v.vote)(v.commit, v.incarnation, v.initial); }
+namespace detail {
+
+/// Visits the vote, and the lease promise unless it is 0. A promise comes after a version mark that takes the vote's place. No
+/// server has that ID, so values that were stored without a promise keep their meaning.
+template <class A>
+void visit_vote_and_promise(A& a, ServerId& vote, RaftValues& values) {
+  constexpr ServerId kPromiseMark = ~ServerId{0};
+  ServerId mark = kPromiseMark;
+  if constexpr (A::kReads) {
+    a(mark);
+    if (mark != kPromiseMark) {
+      vote = mark;
+      values.lease_promise_ticks = 0;
+      if (vote > kMaxServerId) a.refuse();
+      return;
+    }
+  } else {
+    if (values.lease_promise_ticks == 0) return void(a.id(vote));
+    a(mark);
+  }
+  a.id(vote)(values.lease_promise_ticks);
+}
+
+}  // namespace detail
+
+template <class A> void fields(A& a, RaftValues& v) {
+  detail::visit_vote_and_promise(a(v.term), v.vote, v);
+  a(v.commit, v.incarnation, v.initial);
+}
 
 template <class S>
 concept RaftState = ValueState<S, RaftValues>;

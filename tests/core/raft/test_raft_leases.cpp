@@ -214,6 +214,7 @@ TEST_SUITE("raft leases") {
     ByteWriter released;
     released.value(static_cast<const RaftDurable&>(*plain).storage());
     CHECK(plain->bytes() == released.bytes());
+    CHECK(leased->bytes() == released.bytes() + promise_record(0, 100));
     CHECK(promise(*protocol.read(released.bytes()).value()) == 0);
     CHECK(promise(*protocol.read(leased->bytes()).value()) == 100);
 
