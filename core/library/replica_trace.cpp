@@ -1,10 +1,13 @@
 #include "library/replica_trace.h"
 
+#include <cerrno>
 #include <chrono>
+#include <cstring>
 #include <fstream>
 #include <tuple>
 
 #include "node/live/trace_file.h"
+#include "node/platform/private_file.h"
 #include "omnipaxos/adapter/describe.h"
 #include "omnipaxos/adapter/omnipaxos_replica.h"
 #include "trace/description_diff.h"
@@ -231,6 +234,8 @@ Result<std::unique_ptr<ReplicaTrace>> ReplicaTrace::open(const std::string& path
   const Result<uint64_t> kept =
       native::prepare_trace_file(path, server, values.incarnation, traces::kMaxFileBytes / 2);
   if (!kept) return fail(kept.error().text);
+  if (!native::platform::make_private(path))
+    return fail(concat("cannot write the trace ", path, ": ", std::strerror(errno)));
   auto trace = std::make_unique<ReplicaTraceFile>(path, *kept, server);
   if (!trace->write_header(values)) return fail("cannot write the trace " + path);
   return trace;

@@ -1,11 +1,14 @@
 #include "node/live/trace_file.h"
 
 #include <algorithm>
+#include <cerrno>
+#include <cstring>
 #include <filesystem>
 #include <fstream>
 
 #include "base/hash.h"
 #include "base/text.h"
+#include "node/platform/private_file.h"
 #include "trace/line_decoder.h"
 
 namespace paxoscope::native {
@@ -56,6 +59,9 @@ std::string trace_directory_member(uint64_t directory) {
 
 Result<std::string> set_trace_aside(const std::string& path) {
   if (trace_file_size(path) == 0) return std::string();
+  if (!platform::make_private(path))
+    return fail(concat("cannot make the earlier trace ", path, " private: ", std::strerror(errno),
+                       "; move or delete it"));
   std::error_code error;
   const std::string file =
       std::filesystem::is_symlink(path, error) ? std::filesystem::canonical(path, error).string() : path;

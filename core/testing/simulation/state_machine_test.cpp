@@ -8,6 +8,7 @@
 #include "base/quantity.h"
 #include "base/text.h"
 #include "default_protocols.h"
+#include "node/platform/private_file.h"
 #include "protocols.h"
 #include "server_sim/workload/case_shrinker.h"
 #include "testing/simulation/application_case.h"
@@ -144,7 +145,8 @@ class SeedTest {
             .lexically_normal();
     std::string path = stem + ".jsonl";
     for (int number = 2; holds_other_text(path, trace); ++number) path = concat(stem, "-", number, ".jsonl");
-    if (std::ofstream(path, std::ios::binary) << trace << std::flush) outcome.recording = path;
+    if (native::platform::make_private(path) && std::ofstream(path, std::ios::binary) << trace << std::flush)
+      outcome.recording = path;
     outcome.report += outcome.recording.empty()
                           ? concat("Its recording could not be written to ", path, ".\n")
                           : concat("To step through it: paxoscope-desktop ", path, "\n");

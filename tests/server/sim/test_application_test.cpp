@@ -321,6 +321,8 @@ TEST_SUITE("test_state_machine") {
     CHECK(omitted.report.find(
               "\n  “total” is “5” in the original, but “0” in the restored copy.\nsnapshot()") !=
           std::string::npos);
+    CHECK(std::filesystem::status(omitted.recording).permissions() ==
+          (std::filesystem::perms::owner_read | std::filesystem::perms::owner_write));
     const std::string recording = read_file(omitted.recording);
     CHECK(recording.find(R"("fields":{"App: total":"10"})") != std::string::npos);
     CHECK(recording.find(R"("fields":{"Copy: total":"0"})") != std::string::npos);
