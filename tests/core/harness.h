@@ -314,6 +314,7 @@ class Bench {
   void boot(ServerId id) {
     Config config;
     config.pid = id;
+    config.peers = {};
     for (ServerId peer : ids_)
       if (peer != id) config.peers.push_back(peer);
     config.switches = switches_;

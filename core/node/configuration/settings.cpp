@@ -116,6 +116,11 @@ class Reader {
     else if (find("pid") != nullptr)
       report(*nodes, concat("'nodes' must include this server's pid, ", pid));
   }
+  /// A misspelled include must not turn a member into a single-server cluster.
+  void require_peers() {
+    if (find("peers") == nullptr && find("nodes") == nullptr)
+      report(table_, "'peers' is missing; list the other members, or write peers = [] for a single-server cluster");
+  }
   void boolean(const char* key, bool& target) {
     const Setting* found = find(key);
     if (found == nullptr) return;
@@ -194,7 +199,7 @@ void sort_by_line(Setting& table) {
 bool is_config_key(std::string_view key) {
   for (const char* known : {"config_id", "pid", "peers", "log_file_path", "buffer_size", "election_timeout", "resend_timeout",
                             "priority", "calm_takeover", "read_quorum", "write_quorum", "skip_prepare_use_leader", "nodes",
-                            "batch_size", "batch_timeout", "tick_interval"})
+                            "batch_size", "batch_timeout", "tick_interval", "max_waiting"})
     if (canonical_key(key) == known) return true;
   return is_rust_table(key);
 }
@@ -205,9 +210,12 @@ Result<Config> config_of(const Setting& root, const std::string& name) {
   Reader reader(flat, name, "");
   reader.number("config_id", 0, kMaxNumber, config.configuration);
   reader.number("pid", 0, kMaxNumber, config.pid);
+  config.peers = {};
   reader.peers(config.pid, config.peers);
   reader.text("log_file_path", config.log_file_path);
-  reader.number("buffer_size", 1, 10'000'000, config.max_waiting);
+  reader.number("max_waiting", 1, 10'000'000, config.max_waiting);
+  int64_t buffer_capacity = 0;  // The Rust library only preallocates this much, so it must not limit anything here.
+  reader.number("buffer_size", 0, INT64_MAX, buffer_capacity);
   std::chrono::nanoseconds tick = std::chrono::milliseconds(10);
   reader.duration("tick_interval", tick);
   reader.ticks("election_timeout", tick, config.election_ticks);
@@ -223,6 +231,7 @@ Result<Config> config_of(const Setting& root, const std::string& name) {
   reader.check_keys();
   reader.require("config_id");
   reader.require("pid");
+  reader.require_peers();
   if (reader.error()) return tl::unexpected<Error>(*reader.error());
   if (named != nullptr) {
     Reader ballot(*named, name, " in skip_prepare_use_leader");

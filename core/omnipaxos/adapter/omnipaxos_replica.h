@@ -426,6 +426,7 @@ class BasicOmniPaxosProtocol
     const bool member = contains(start.members, start.id);
     omnipaxos::Config own;
     own.pid = start.id;
+    own.peers = {};
     for (ServerId id : servers_in(start.members))
       if (id != own.pid) own.peers.push_back(id);
     own.election_ticks = options.election_ticks;

@@ -52,6 +52,19 @@ Result<void> validate_named_leader(const Config& config) {
 
 }  // namespace
 
+Result<void> require_peers(const Config& config) {
+  if (config.peers.is_set()) return {};
+  return fail(concat("the Config of server ", config.pid, " has no peers; list the other members, or set `peers = {}` for a "
+                     "single-server cluster. Start a server that waits to be added with Paxos::spare or Driver::start_spare"));
+}
+
+Result<void> validate_first_start(const Config& config) {
+  if (config.configuration == 1) return require_peers(config);
+  return fail(concat("server ", config.pid, " cannot start in configuration ", config.configuration, " with an empty storage, "
+                     "because it lacks the log of the earlier configurations; start it with Paxos::spare or Driver::start_spare, "
+                     "which fetch that log. A new cluster starts in configuration 1"));
+}
+
 Result<void> validate_stop_sign(const StopSign& stop, const SwitchSet& switches) {
   const uint32_t members = count_of(stop.members);
   if (members == 0 || members > kMaxServers) return fail("a configuration must have 1 to 16 members");

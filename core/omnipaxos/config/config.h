@@ -9,6 +9,7 @@
 #include "base/result.h"
 #include "base/rules.h"
 #include "base/types.h"
+#include "omnipaxos/config/peer_list.h"
 #include "replica/line_tracer.h"
 #include "storage/stop_sign.h"
 
@@ -19,7 +20,8 @@ namespace paxoscope::omnipaxos {
 struct Config {
   ConfigurationId configuration = 1;
   ServerId pid = 0;
-  std::vector<ServerId> peers;   ///< the other members, ascending, without `pid`; none: a cluster of one
+  /// The other members, in ascending order. A member must set it; an empty list asks for a single-server cluster.
+  PeerList peers = PeerList::unset();
   uint32_t election_ticks = 10;  ///< one heartbeat round, ≥ 1
   uint32_t resend_ticks = 25;    ///< repair timer, ≥ 1
   uint32_t priority = 0;         ///< decides between ballots of the same n
@@ -65,6 +67,10 @@ struct Config {
 
 /// A sentence for the first thing that is wrong, or nothing.
 Result<void> validate(const Config& config);
+/// Fails if Config::peers was never set, because that server would decide alone.
+Result<void> require_peers(const Config& config);
+/// Fails if a member with an empty storage would start a log of its own beside its cluster's.
+Result<void> validate_first_start(const Config& config);
 /// Fails if no configuration could run as `stop` describes it.
 Result<void> validate_stop_sign(const StopSign& stop, const SwitchSet& switches);
 

@@ -42,12 +42,16 @@ class Service<T, State> {
   using Successor = SuccessorState;
 
   /// `config` describes the first configuration. Without `member`, this is a spare server that waits to be
-  /// added. If `storage` has been used before, this is a restart.
+  /// added. If `storage` has been used before, this is a restart. A member's first start must be in
+  /// configuration 1, because only a spare fetches the log of earlier ones.
   static Result<Service> with(const Config& config, bool member, StorageType storage,
                               const Options& options = {}) {
     if (Result<void> valid = validate(config); !valid) return tl::unexpected<Error>(valid.error());
     if (Result<void> own = storage.owner.claim(config.pid); !own) return tl::unexpected<Error>(own.error());
     if (Result<void> valid = validate(storage, config); !valid) return tl::unexpected<Error>(valid.error());
+    if (member && storage.state.values().incarnation == 0)
+      if (Result<void> valid = validate_first_start(config); !valid)
+        return tl::unexpected<Error>(valid.error());
     if (const PaxosValues& values = storage.state.values(); values.configuration != 0)
       if (Result<void> valid = validate(config_for(config, values)); !valid)
         return fail("the stored configuration cannot run: " + valid.error().text);
@@ -303,7 +307,7 @@ class Service<T, State> {
   static Config config_for(const Config& own, const PaxosValues& values) {
     Config config = own;
     config.configuration = values.configuration;
-    config.peers.clear();
+    config.peers = {};
     for (const ServerId peer : servers_in(values.members & ~server_bit(own.pid)))
       config.peers.push_back(peer);
     if (values.configuration != own.configuration) {

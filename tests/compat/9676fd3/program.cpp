@@ -70,6 +70,7 @@ void omnipaxos_with_own_log() {
   using Server = omnipaxos::Service<Amount, CountingLog, MemoryState, Notes>;
   omnipaxos::Config config;
   config.pid = 1;
+  config.peers = {};
   Result<Server> server =
       Server::with(config, true, omnipaxos::Storage<CountingLog, MemoryState>{{}, {}, MemoryState(), {}},
                    {.report_settled = true});
@@ -96,7 +97,8 @@ void omnipaxos_with_own_log() {
 
 void omnipaxos_with_files() {
   using Server = omnipaxos::OmniPaxos<Amount, MemorySequence<Amount>, MemoryState, NoNotes>;
-  std::ofstream("program.conf") << "config_id: 1, pid: 1, buffer_size: 1, log_file_path: program.log";
+  std::ofstream("program.conf")
+      << "config_id: 1, pid: 1, peers: [], max_waiting: 1, log_file_path: program.log";
   Result<omnipaxos::Config> config = native::with_hocon("program.conf");
   const auto logger = native::open_file_logger(config->log_file_path);
   config->logger = logger->get();

@@ -35,6 +35,7 @@ class Net {
     const Timing timing{1'000, 10'000, 25'000, 1'000};
     Config config;
     config.pid = id;
+    config.peers = {};
     for (ServerId peer = 1; peer <= servers_; ++peer)
       if (peer != id) config.peers.push_back(peer);
     config.max_waiting = max_waiting_;

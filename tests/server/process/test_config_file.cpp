@@ -26,7 +26,7 @@ constexpr const char* kTutorial =
     "  peers: [3, 2]\n"
     "  log_file_path: \"/tmp/server-1.log\"\n"
     "  skip_prepare_use_leader: { n: 1, priority: 0, pid: 2 }\n"
-    "  buffer_size: 500\n"
+    "  max_waiting: 500\n"
     "  election_timeout: 20\n"
     "}\n";
 
@@ -35,7 +35,7 @@ constexpr const char* kToml =
     "pid = 1\n"
     "peers = [3, 2]\n"
     "log_file_path = \"/tmp/server-1.log\"\n"
-    "buffer_size = 500\n"
+    "max_waiting = 500\n"
     "election_timeout = 20\n"
     "[skip_prepare_use_leader]\n"
     "n = 1\n"
@@ -96,7 +96,7 @@ TEST_SUITE("configuration files") {
     CHECK(config->calm_takeover);
     CHECK(config->read_quorum == 1);
     CHECK(config->write_quorum == 4);
-    CHECK(config_from_hocon("config_id: 1, pid: 1")->peers.empty());
+    CHECK(config_from_hocon("config_id: 1, pid: 1, peers: []")->peers.empty());
   }
   TEST_CASE("wrong files: the place and what is wrong, in one line") {
     CHECK(hocon_error("pid: 1") == "s.conf:1: 'config_id' is missing");
@@ -108,20 +108,20 @@ TEST_SUITE("configuration files") {
           "s.conf:3: 'peers' must be a list of server IDs, not the number 2");
     CHECK(hocon_error("config_id: 1\npid: 1\npeers: [2, x]") ==
           "s.conf:3: 'peers' must be an integer, not the string 'x'");
-    CHECK(hocon_error("config_id: 1\npid: 1\n\nbuffer_size: 0") ==
-          "s.conf:4: 'buffer_size' must be between 1 and 10000000, not 0");
+    CHECK(hocon_error("config_id: 1\npid: 1\n\nmax_waiting: 0") ==
+          "s.conf:4: 'max_waiting' must be between 1 and 10000000, not 0");
     CHECK(hocon_error("config_id: 1\npid: 1\ncalm_takeover: 3") ==
           "s.conf:3: 'calm_takeover' must be true or false, not the number 3");
     CHECK(hocon_error("config_id: 1\npid: 1\nlog_file_path: [a]") ==
           "s.conf:3: 'log_file_path' must be a string, not a list");
     CHECK(hocon_error("config_id: 1\npid: 1\nskip_prepare_use_leader: 2") ==
           "s.conf:3: 'skip_prepare_use_leader' must be a table, not the number 2");
-    CHECK(hocon_error("config_id: 1\npid: 1\nskip_prepare_use_leader: {n: 1}") ==
+    CHECK(hocon_error("config_id: 1\npid: 1, peers: []\nskip_prepare_use_leader: {n: 1}") ==
           "s.conf:3: 'pid' is missing in skip_prepare_use_leader");
-    CHECK(hocon_error("config_id: 1\npid: 1\nskip_prepare_use_leader: {n: 1, pid: 1, m: 2}") ==
+    CHECK(hocon_error("config_id: 1\npid: 1, peers: []\nskip_prepare_use_leader: {n: 1, pid: 1, m: 2}") ==
           "s.conf:3: unknown key 'm' in skip_prepare_use_leader");
     CHECK(hocon_error("config_id: 1\npid: 1\npeers: [1]") == "s.conf: peers must not list the server itself (1)");
-    CHECK(hocon_error("config_id: 1\npid: 1\nskip_prepare_use_leader: {n: 1, pid: 9}") ==
+    CHECK(hocon_error("config_id: 1\npid: 1, peers: []\nskip_prepare_use_leader: {n: 1, pid: 9}") ==
           "s.conf: skip_prepare_use_leader names server 9, which is not a member");
     CHECK(toml_error("config_id = 1\npid = \"x\"") == "s.toml:2: 'pid' must be an integer, not the string 'x'");
     CHECK(toml_error("config_id = 1\npid = 1\npeeers = [2]") == "s.toml:3: unknown key 'peeers'");
@@ -143,7 +143,7 @@ TEST_SUITE("configuration files") {
     for (const char* end : {".conf", ".toml"}) {
       TemporaryFile file(end), log(".log");
       const bool toml = std::string_view(end) == ".toml";
-      std::ofstream(file.path) << (toml ? "config_id = 1\npid = 1\n" : "config_id: 1, pid: 1\n") << "log_file_path"
+      std::ofstream(file.path) << (toml ? "config_id = 1\npid = 1\npeers = []\n" : "config_id: 1, pid: 1, peers: []\n") << "log_file_path"
                                << (toml ? " = " : ": ") << '"' << log.path << "\"\n";
       auto config = with_hocon(file.path);
       REQUIRE_MESSAGE(config.has_value(), config.error().text);

@@ -15,7 +15,8 @@ using namespace paxoscope;
 
 namespace {
 
-constexpr const char* kIds = "config_id = 1\npid = 1\n";
+constexpr const char* kIds = "config_id = 1\npid = 1, peers = []\n";
+constexpr const char* kTomlIds = "config_id = 1\npid = 1\npeers = []\n";
 
 /// A temporary directory that is never the working directory.
 class ConfigDirectory {
@@ -35,13 +36,13 @@ class ConfigDirectory {
     write("main.conf", text);
     return native::with_hocon(path("main.conf"));
   }
-  /// The configuration with both required keys and `fields`, which must be valid.
+  /// The configuration with the required keys and `fields`, which must be valid.
   omnipaxos::Config valid(const std::string& fields) const {
     const auto config = load(kIds + fields);
     REQUIRE_MESSAGE(config.has_value(), fields, ": ", (config ? "" : config.error().text));
     return *config;
   }
-  /// The error for both required keys and `fields`, with this directory removed from all paths.
+  /// The error for the required keys and `fields`, with this directory removed from all paths.
   std::string error(const std::string& fields) const {
     const auto config = load(kIds + fields);
     std::string text = config ? "no error" : config.error().text;
@@ -74,7 +75,7 @@ TEST_SUITE("HOCON") {
              R"(include required("peers.conf"))", R"(include required( file( "peers" ) ))",
              "include\n  \"p\\u0065ers.conf\"", R"(include """peers.conf""")", R"(include "sub/outer.conf")",
              R"(include "sub/../peers.conf" # comment)",
-             R"(priority = 1, include "empty", include "peers", buffer_size = 9)",
+             R"(priority = 1, include "empty", include "peers", max_waiting = 9)",
              R"(include "peers", include "peers")", "include \"" + directory.path("peers.conf") + "\"",
              "include url(\"file://" + directory.path("p%65ers.conf") + "\")"})
       CHECK_MESSAGE(directory.valid(statement).peers == two_and_three(), statement);
@@ -83,9 +84,9 @@ TEST_SUITE("HOCON") {
   TEST_CASE("included fields override earlier ones, and later ones override them") {
     const ConfigDirectory directory;
     directory.write("common.conf",
-                    "{ priority = 5, buffer_size = 50, election_timeout = ${resend_timeout} }");
+                    "{ priority = 5, max_waiting = 50, election_timeout = ${resend_timeout} }");
     const auto config =
-        directory.valid("priority = 1\ninclude \"common\"\nbuffer_size = 7\nresend_timeout = 33");
+        directory.valid("priority = 1\ninclude \"common\"\nmax_waiting = 7\nresend_timeout = 33");
     CHECK(config.priority == 5);
     CHECK(config.max_waiting == 7);
     CHECK(config.election_ticks == 33);
@@ -110,6 +111,9 @@ TEST_SUITE("HOCON") {
   TEST_CASE("a missing include is ignored unless it is required") {
     const ConfigDirectory directory;
     CHECK(directory.valid("include \"absent.conf\"\npeers = [2, 3]").peers == two_and_three());
+    CHECK(directory.load("config_id = 1, pid = 1\ninclude \"absent.conf\"")
+              .error()
+              .text.find("'peers' is missing") != std::string::npos);
     CHECK(directory.error("include required(\"absent.conf\")") ==
           "main.conf:3: the required include absent.conf does not exist");
     CHECK(directory.error("include \"sub\"") == "main.conf:3: cannot include sub: it is not a regular file");
@@ -150,7 +154,7 @@ TEST_SUITE("HOCON") {
     const std::string bom = "\xEF\xBB\xBF";
     CHECK(native::config_from_hocon(bom + kIds).has_value());
     CHECK(native::config_from_hocon(bom + "{" + kIds + "priority\u00A0=\u00A03 }").has_value());
-    CHECK(native::config_from_toml(bom + kIds).has_value());
+    CHECK(native::config_from_toml(bom + kTomlIds).has_value());
     const std::string wide("\xFF\xFEp\0i\0d\0", 8);
     CHECK(native::config_from_hocon(wide).error().text.find("save it as UTF-8") != std::string::npos);
     CHECK(native::config_from_toml(wide).error().text.find("save it as UTF-8") != std::string::npos);
@@ -178,7 +182,7 @@ TEST_SUITE("HOCON") {
     CHECK(directory.valid("peers = [\"2\", 3]").peers == two_and_three());
     CHECK(directory.valid("peers.0 = 2\npeers.1 = 3").peers == two_and_three());
     CHECK(directory.valid("log_file_path = 2024").log_file_path == "2024");
-    CHECK_FALSE(native::config_from_toml(std::string(kIds) + "calm_takeover = \"on\"").has_value());
+    CHECK_FALSE(native::config_from_toml(std::string(kTomlIds) + "calm_takeover = \"on\"").has_value());
   }
 
   TEST_CASE("substitutions read variables, the environment and earlier values") {

@@ -51,10 +51,10 @@ TEST_SUITE("configuration files") {
     CHECK(config.resend_ticks == 90);
     CHECK(config.batch_ticks == 11);
     CHECK(config.batch_entries == 8);
-    CHECK(config.max_waiting == 4000);
+    CHECK(config.max_waiting == omnipaxos::Config().max_waiting);
     CHECK(config.priority == 2);
     CHECK(config.log_file_path == "logs/3.log");
-    CHECK(native::config_from_toml("configuration_id = 9\npid = 1").value().configuration == 9);
+    CHECK(native::config_from_toml("configuration_id = 9\npid = 1\nnodes = [1]").value().configuration == 9);
     CHECK(native::config_from_hocon("cluster_config { configuration_id = 1, nodes = [1, 2] }\n"
                                     "server_config.pid = 2")
               .value()
@@ -92,7 +92,7 @@ TEST_SUITE("configuration files") {
 
   TEST_CASE("a replica's timeouts can be durations, which are rounded up to ticks") {
     const auto read = [](const std::string& text) {
-      return native::config_from_hocon("config_id = 1, pid = 1\n" + text, "s");
+      return native::config_from_hocon("config_id = 1, pid = 1, peers = []\n" + text, "s");
     };
     CHECK(read("election_timeout = 200ms").value().election_ticks == 20);
     CHECK(read("resend_timeout = 1.5 seconds\ntick_interval = 200 ms").value().resend_ticks == 8);

@@ -68,6 +68,7 @@ struct Alone {
   explicit Alone(const std::string& path) : file(*File::open(path)) {
     omnipaxos::Config config;
     config.pid = 1;
+    config.peers = {};
     File::StorageType storage{file.storage().log, file.storage().attempts, MemoryState(false), {}};
     storage.state.edit() = file.storage().state.values();
     server.emplace(*FileServer::with(config, std::move(storage), {.elect = false}));
