@@ -58,12 +58,12 @@ run() {  # run PROGRAM LINE ANSWER LINE ANSWER [LINE ANSWER]: one is asked, then
   check "$1, when one is dead: ${6:-$4}" says "$1" 3 "${6:-$4}" "${7:-$5}"
   kill -9 "${ids[2]}" "${ids[3]}"
 }
-# prints PROGRAM FILE: run in a directory of its own, the program succeeds and prints what the file holds.
+# prints PROGRAM FILE [ARGUMENT…]: run in a directory of its own, the program succeeds and prints what the file holds.
 prints() {
   local directory
   directory=$folder/run-$(basename "$1")
   mkdir "$directory" && cp core/examples/*.conf "$directory" &&
-    (cd "$directory" && timeout $patience "$1" >output) && diff "$2" "$directory/output"
+    (cd "$directory" && timeout $patience "$1" "${@:3}" >output) && diff "$2" "$directory/output"
 }
 
 # The examples open both namespaces, so a name that Node's headers declare too would be ambiguous.
@@ -104,8 +104,12 @@ run own_state_machine "12A Ada" "12A is yours" "12A Grace" "12A belongs to Ada"
 run own_storage one "1 one" two "2 two" two "3 two"
 for expected in tests/examples/*.txt; do
   name=$(basename "$expected" .txt)
-  check "$name prints its expected output" prints "$folder/build/$name" "$expected"
+  arguments=()
+  [ "$name" != omnipaxos_async ] || arguments=(--first-start)
+  check "$name prints its expected output" prints "$folder/build/$name" "$expected" "${arguments[@]}"
 done
+restarts() { (cd "$folder/run-omnipaxos_async" && timeout $patience ../build/omnipaxos_async | grep -q "second is decided at index 4"); }
+check "omnipaxos_async restarts from its files" restarts
 run_test_example() { (cd "$folder" && timeout $patience build/test_application "$@" >test-output); }
 finds_planted_bug() { ! run_test_example --bug && grep -q "failed the check 'snapshot'" "$folder/test-output"; }
 has_verdict() { "$build/paxoscope" check-trace "$folder"/failure-snapshot-*.jsonl | grep -q 'restored from the snapshot'; }

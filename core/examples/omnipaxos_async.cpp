@@ -1,6 +1,6 @@
 // Three replicas, each with a thread, timers and a storage file of its own. Nothing polls: messages and
-// writes leave through callbacks, and append() returns a future. The files are created in the working
-// directory.
+// writes leave through callbacks, and append() returns a future. The files are in the working
+// directory. Pass --first-start once to create them; every later run restarts from them.
 #include <paxoscope/library/driver.h>
 #include <paxoscope/node/storage_file/storage_file.h>
 
@@ -35,9 +35,12 @@ class Transport {
   std::map<ServerId, std::unique_ptr<StringDriver>> replicas_;
 };
 
-StringDriver& start(Transport& network, ServerId pid, const std::vector<ServerId>& peers) {
+StringDriver& start(Transport& network, ServerId pid, const std::vector<ServerId>& peers,
+                    bool is_first_start) {
   using File = native::StorageFile<std::string>;
-  const auto file = std::make_shared<File>(File::open("replica-" + std::to_string(pid) + ".storage").value());
+  const std::string path = "replica-" + std::to_string(pid) + ".storage";
+  // Only the operator knows whether a missing file is new or lost, so do not test whether it exists.
+  const auto file = std::make_shared<File>((is_first_start ? File::create(path) : File::open(path)).value());
 
   StringDriver::Callbacks callbacks;
   callbacks.send = [&network](ServerId to, std::string message) { network.send(to, std::move(message)); };
@@ -49,11 +52,11 @@ StringDriver& start(Transport& network, ServerId pid, const std::vector<ServerId
   return network.add(pid, StringDriver::start(config, file->storage(), election_timeout, callbacks).value());
 }
 
-void run() {
+void run(bool is_first_start) {
   Transport network;
-  start(network, 1, {2, 3});
-  StringDriver& replica = start(network, 2, {1, 3});
-  start(network, 3, {1, 2});
+  start(network, 1, {2, 3}, is_first_start);
+  StringDriver& replica = start(network, 2, {1, 3}, is_first_start);
+  start(network, 3, {1, 2}, is_first_start);
 
   // Wait for a future...
   const AppendResult result = replica.append("first").wait();
@@ -66,7 +69,9 @@ void run() {
   std::cout << "second is decided at index " << index->get_future().get() << '\n';
 }
 
-int main() try { run(); } catch (const std::exception& failure) {
+int main(int count, char** arguments) try {
+  run(count > 1 && std::string_view(arguments[1]) == "--first-start");
+} catch (const std::exception& failure) {
   std::cerr << failure.what() << '\n';
   return 1;
 }

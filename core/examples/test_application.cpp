@@ -93,10 +93,12 @@ paxoscope::TestOutcome test_file() {
     return Stored{file->storage(),
                   [file](const auto& changes, const auto& done) { done(file->write(changes)); }};
   };
-  return paxoscope::test_storage<Stored>({.generate = random_booking,
-                                          .erase = [] { std::filesystem::remove("seats.storage"); },
-                                          .open = open,
-                                          .files = {"seats.storage"}});
+  const auto erase = [] {
+    std::filesystem::remove("seats.storage");
+    File::create("seats.storage").value();
+  };
+  return paxoscope::test_storage<Stored>(
+      {.generate = random_booking, .erase = erase, .open = open, .files = {"seats.storage"}});
 }
 
 }  // namespace

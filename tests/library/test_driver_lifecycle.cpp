@@ -220,7 +220,7 @@ TEST_SUITE("library") {
 
   TEST_CASE("a driver and its storage file share no memory with the caller's copy of the storage") {
     const test::Scratch scratch;
-    File file = File::open(scratch.file("storage")).value();
+    File file = File::create(scratch.file("storage")).value();
     REQUIRE(file.write(four_entries()));
     DiskThread disk;
     Log::Callbacks callbacks;

@@ -392,7 +392,7 @@ TEST_SUITE("library") {
     Cluster cluster;
     size_t before_last = 0;
     {
-      auto file = File::open(path).value();
+      auto file = File::create(path).value();
       for (const std::string& key : {std::string(), std::string(70'000, 'x'), std::string("a\0b", 3)}) {
         cluster.decide(1, key);
         before_last = read_file(path).size();
@@ -400,7 +400,7 @@ TEST_SUITE("library") {
       }
     }
     const std::string expected = cluster.fetch(1), bytes = read_file(path);
-    CHECK(bytes.starts_with("paxoscope storage 3\n"));
+    CHECK(bytes.starts_with("paxoscope storage 4\n"));
     cluster.start(1, File::open(path)->storage());
     CHECK(cluster.fetch(1) == expected);
     CHECK(error_of(native::StorageFile<char>::open(path)).find("different entry type") != std::string::npos);

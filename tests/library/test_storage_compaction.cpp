@@ -18,6 +18,10 @@ namespace test_library::compaction {
 struct Counted {
   int value = 0;
 };
+template <class A>
+void fields(A& a, Counted& m) {
+  a(m.value);
+}
 
 }  // namespace test_library::compaction
 
@@ -48,7 +52,7 @@ std::string content_of(const Server::StorageType& storage) {
 /// A server that persists itself in a storage file.
 struct StoredServer {
   explicit StoredServer(const std::string& path, ServerId pid = 1, const std::vector<ServerId>& peers = {})
-      : file(File::open(path).value()),
+      : file((fs::exists(path) ? File::open(path) : File::create(path)).value()),
         server(Server::with(1, pid, peers, file.storage()).value()),
         written(file.storage()) {}
 
@@ -223,7 +227,7 @@ TEST_SUITE("library") {
 
   TEST_CASE("a log whose state cannot be encoded can be stored and trimmed") {
     const test::Scratch scratch;
-    auto file = native::StorageFile<Counted>::open(scratch.file("storage")).value();
+    auto file = native::StorageFile<Counted>::create(scratch.file("storage")).value();
     omnipaxos::Storage<Counted> storage;
     const auto compact = [&](LogIndex index, bool has_state) {
       const auto snapshot = std::make_shared<omnipaxos::Snapshot<Counted>>();
@@ -256,7 +260,7 @@ TEST_SUITE("library") {
     const std::string path = scratch.file("storage");
     const auto other = Server::with(1, 2, {1, 3}, {}).value();
     {
-      File file = File::open(path, "blue").value();
+      File file = File::create(path, "blue").value();
       REQUIRE(file.write(Server::with(1, 1, {2, 3}, file.storage()).value().storage()));
     }
     const std::string bytes = read_file(path);

@@ -181,6 +181,16 @@ TEST_SUITE("test_storage") {
     }
   }
 
+  TEST_CASE("by default, Raft's storage must keep the lease promise, as the codec does") {
+    using Values = raft::RaftValues;
+    using Stored = raft::Storage<DiskSequence<Values>, DiskState<Values>>;
+    const auto check_of = [](void (*reload)(Values&)) {
+      return test_disk<Stored, Values>(Bug::loses_promise, &Stored::marks, reload, nullptr).check;
+    };
+    CHECK(check_of([](Values& values) { values.lease_promise_ticks = 0; }) == "lease");
+    CHECK(check_of([](Values& values) { values = from_bytes<Values>(to_bytes(values)).value(); }) == "");
+  }
+
   TEST_CASE("StorageFile passes with both callbacks, and so does a journal of changes") {
     using Stored = DriverStorage<std::string>;
     const test::Scratch scratch;
@@ -192,8 +202,12 @@ TEST_SUITE("test_storage") {
         const auto write = [file](const auto& written, const auto& done) { done(file->write(written)); };
         return writes_changes ? Stored{file->storage(), write} : Stored{file->storage(), {}, write};
       };
-      const TestOutcome outcome = test_storage<Stored>(
-          {random_entry, [&] { std::filesystem::remove(path); }, open, {}, {scratch.file("")}}, {.seeds = 8});
+      const auto erase = [&] {
+        std::filesystem::remove(path);
+        required(native::StorageFile<std::string>::create(path));
+      };
+      const TestOutcome outcome =
+          test_storage<Stored>({random_entry, erase, open, {}, {scratch.file("")}}, {.seeds = 8});
       CHECK_MESSAGE(outcome.check.empty(), outcome.report);
     }
 

@@ -228,12 +228,12 @@ TEST_SUITE("library") {
     CHECK_FALSE(from_bytes<Changes>("PSC"));
   }
 
-  TEST_CASE("an upgrade keeps the storage file's lock, permissions and symbolic link") {
+  TEST_CASE("an upgrade keeps the storage file's lock and symbolic link, and leaves it private") {
     const StoredFile stored(fixture("9676fd3"));
     const std::string link = stored.scratch.file("link");
     fs::create_symlink(stored.path, link);
-    const fs::perms permissions = fs::perms::owner_read | fs::perms::owner_write | fs::perms::group_read;
-    fs::permissions(stored.path, permissions);
+    const fs::perms permissions = fs::perms::owner_read | fs::perms::owner_write;
+    fs::permissions(stored.path, permissions | fs::perms::group_read);
     std::ofstream(stored.path + ".upgrade")
         << std::string(10'000, 'x');  // Left by a crash during an upgrade.
     {
@@ -277,7 +277,7 @@ TEST_SUITE("library") {
   }
 
   TEST_CASE("a storage file of a later format is refused and left unchanged") {
-    const std::string bytes = "paxoscope storage 4\n" + fixture("94a3fe2").substr(CharFile::kMark.size());
+    const std::string bytes = "paxoscope storage 5\n" + fixture("94a3fe2").substr(CharFile::kMark.size());
     const StoredFile stored(bytes);
     CHECK(CharFile::open(stored.path).error().text.find("does not recognize") != std::string::npos);
     CHECK(read_file(stored.path) == bytes);

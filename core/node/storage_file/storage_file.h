@@ -27,27 +27,51 @@
 #include "node/storage_file/storage_prelude.h"
 #include "node/storage_file/storage_recovery.h"
 #include "omnipaxos/sequence_paxos/sequence_paxos.h"
+#include "node/platform/private_file.h"
 #include "node/platform/system_calls.h"
 
 namespace paxoscope::native {
 
-/// T is trivially copyable, or a type that the codec can write, such as a string or a struct with a `fields` function.
+/// T is a type that the codec can write, such as a string or a struct with a `fields` function. The file is private to its owner.
 /// Calls may come from different threads, but must not overlap.
 template <class T>
 class StorageFile {
  public:
   using StorageType = omnipaxos::Storage<T>;
   static constexpr uint32_t kMaxRecordBytes = kMaxStorageRecordBytes;
-  static constexpr std::string_view kMark = "paxoscope storage 3\n";  ///< a new file begins with it
+  static constexpr std::string_view kMark = "paxoscope storage 4\n";  ///< a new file begins with it
 
-  /// Opens or creates the file and locks it for the lifetime of the result. `storage()` holds all complete records; a torn last
-  /// record is truncated. Fails without changing the file if it is locked, or corrupt before its last record.
+  /// Creates the file for a server's first start, and locks it for the lifetime of the result. Fails if the file exists. It
+  /// appears whole or not at all, so after a crash either open() or create() succeeds. `cluster` is as for open().
+  static Result<StorageFile> create(const std::string& path, const std::string& cluster = {}) {
+    StorageFile file;
+    file.cluster_ = cluster;
+    std::error_code error;
+    const std::filesystem::path absolute = std::filesystem::absolute(path, error);
+    if (!error) file.path_ = (std::filesystem::canonical(absolute.parent_path(), error) / absolute.filename()).string();
+    if (error) return fail("cannot create " + path + ": " + error.message());
+    const auto exists = [&] { return std::filesystem::exists(std::filesystem::symlink_status(file.path_, error)); };
+    const auto refusal = fail(path + " already exists; restart its server with StorageFile::open");
+    if (exists()) return refusal;
+    if (Result<void> begun = file.begin(file.temporary_path()); !begun)
+      return fail("cannot create " + path + ": " + begun.error().text);
+    // Another process may have created the file before this one locked the temporary file. None can do so now.
+    if (exists()) return refusal;
+    if (platform::sync_data(file.descriptor_) != 0 || ::rename(file.temporary_path().c_str(), file.path_.c_str()) != 0)
+      return fail("cannot create " + path + ": " + std::strerror(errno));
+    if (Result<void> named = sync_folder_of(file.path_); !named) return tl::unexpected<Error>(named.error());
+    return file;
+  }
+
+  /// Opens the file for a restart, and locks it for the lifetime of the result. `storage()` holds all complete records; a torn last
+  /// record is truncated. Fails without changing the file's content if it is missing, locked, or corrupt before its last record.
   /// A file in an earlier format is rewritten atomically by the first write, or at once if it has 32-bit member sets.
   /// `cluster`, if not empty, is recorded with the next write, and a file that records another name is refused.
   static Result<StorageFile> open(const std::string& path, const std::string& cluster = {}) {
     StorageFile file;
     file.cluster_ = cluster;
-    file.descriptor_ = ::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0644);
+    file.descriptor_ = ::open(path.c_str(), O_RDWR | O_CLOEXEC);
+    if (file.descriptor_ < 0 && errno == ENOENT) return fail(path + " does not exist; check the path and the working directory. " + kLostFileAdvice);
     if (file.descriptor_ < 0) return fail("cannot open " + path + ": " + std::strerror(errno));
     const bool locked = ::flock(file.descriptor_, LOCK_EX | LOCK_NB) == 0;
     if (!locked && errno != EWOULDBLOCK) return fail("cannot lock " + path + ": " + std::strerror(errno));
@@ -100,20 +124,24 @@ class StorageFile {
   /// write, in order.
   Result<void> write(const omnipaxos::StorageChanges<T>& changes) {
     StorageType next = lent_ ? deep_copy(kept_) : kept_;
-    if (Result<void> applied = changes.apply_to(next); !applied) {
-      failed_ = true;
-      return applied;
-    }
-    return write_after(changes.keep, next);
+    Result<void> done = changes.apply_to(next);
+    if (done) done = write_after(changes.keep, next);
+    if (!done) failed_ = true;  // Later changes would build on the ones that were refused.
+    return done;
   }
 
  private:
   using Head = StorageRecordHeader;
   using Format = PreludeFormat<T>;
-  using WideFormat = StorageFormat<T, ServerSet>;
-  using NarrowFormat = StorageFormat<T, uint32_t>;
+  using Format3 = PreludeFormat<T, kEarlierEncoding<T>>;
+  using WideFormat = StorageFormat<T, ServerSet, kEarlierEncoding<T>>;
+  using NarrowFormat = StorageFormat<T, uint32_t, kEarlierEncoding<T>>;
   static constexpr std::string_view kFormat1Mark = "paxoscope storage 1\n";
   static constexpr std::string_view kFormat2Mark = "paxoscope storage 2\n";
+  static constexpr std::string_view kFormat3Mark = "paxoscope storage 3\n";
+  static constexpr const char* kLostFileAdvice =
+      "Call StorageFile::create only for a server's first start. A server that has lost its file has forgotten its promises, so "
+      "replace it with a new one through a reconfiguration";
   /// A rewrite splits the log into records of about this size.
   static constexpr size_t kRewriteRecordBytes = 16 << 20;
 
@@ -143,18 +171,21 @@ class StorageFile {
       if (got < 0) return fail("cannot read " + path + ": " + std::strerror(errno));
       all.insert(all.end(), part, part + got);
     }
-    // A file of something else is left alone; the beginning of our own mark is a crash right after the file was made.
     const std::string_view content(all.data(), all.size());
-    if (content.size() < kMark.size() &&
-        (kMark.starts_with(content) || kFormat2Mark.starts_with(content) || kFormat1Mark.starts_with(content)))
-      return begin();
+    const std::string_view mark_stem = kMark.substr(0, kMark.rfind(' ') + 1);
+    // create() never leaves a part of the mark, so such a file may have been truncated.
+    if (content.size() < kMark.size() && mark_stem.starts_with(content.substr(0, mark_stem.size())))
+      return fail(path + " is empty or cut off, so it must be deleted. " + kLostFileAdvice);
     const bool format1 = content.starts_with(kFormat1Mark);
+    const bool format3 = content.starts_with(kFormat3Mark);
     current_format_ = content.starts_with(kMark);
-    if (!current_format_ && !format1 && !content.starts_with(kFormat2Mark)) {
-      if (content.starts_with(kMark.substr(0, kMark.rfind(' ') + 1)))
+    if (!current_format_ && !format1 && !format3 && !content.starts_with(kFormat2Mark)) {
+      if (content.starts_with(mark_stem))
         return fail(path + " has a storage format that this version of Paxoscope does not recognize; it was left unchanged");
       return fail(path + " is not a Paxoscope storage file; it was left unchanged");
     }
+    if (!platform::restrict_to_owner(descriptor_))
+      return fail("cannot make " + path + " private: " + std::strerror(errno) + "; run the server as the file's owner");
     std::vector<std::string_view> payloads;
     size_t at = kMark.size();
     while (const std::optional<Head> head = Head::read(content.substr(at))) {
@@ -167,6 +198,7 @@ class StorageFile {
     const bool narrow = format1 && !std::all_of(payloads.begin(), payloads.end(), WideFormat::fits);
     for (const std::string_view payload : payloads)
       if (!(current_format_ ? Format::decode(payload, kept_, recorded_cluster_)
+            : format3       ? Format3::decode(payload, kept_, recorded_cluster_)
             : narrow        ? NarrowFormat::decode(payload, kept_)
                             : WideFormat::decode(payload, kept_)))
         return fail(path + ": the record at byte " + std::to_string(payload.data() - sizeof(Head) - content.data()) +
@@ -176,7 +208,8 @@ class StorageFile {
       return fail(path + " belongs to the cluster " + quote(recorded_cluster_) + ", not to " + quote(cluster_) +
                   "; it was left unchanged");
     const bool may_be_narrow = narrow || (format1 && payloads.empty());
-    if ((!narrow && !is_torn_write(content.substr(at), current_format_ ? Format::layout_of : WideFormat::layout_of)) ||
+    const auto layout_of = current_format_ ? Format::layout_of : format3 ? Format3::layout_of : WideFormat::layout_of;
+    if ((!narrow && !is_torn_write(content.substr(at), layout_of)) ||
         (may_be_narrow && !is_torn_write(content.substr(at), NarrowFormat::layout_of)))
       return fail(path + " is corrupt: the record at byte " + std::to_string(at) +
                   " is damaged. The file was left unchanged, because truncating it would lose promises and accepted entries. "
@@ -190,10 +223,16 @@ class StorageFile {
     return {};
   }
 
-  /// Whether another server replaced the file between our open and our lock.
+  /// Whether another server replaced or moved the file between our open and our lock.
   bool was_replaced(const std::string& path) const {
     struct stat opened = {}, named = {};
-    return ::fstat(descriptor_, &opened) == 0 && ::stat(path.c_str(), &named) == 0 && opened.st_ino != named.st_ino;
+    return ::fstat(descriptor_, &opened) == 0 && (::stat(path.c_str(), &named) != 0 || opened.st_ino != named.st_ino);
+  }
+
+  /// Returns whether `values` cannot come from a replica that has continued from `stored`. Ballots restart with each configuration.
+  static bool is_older(const PaxosValues& values, const PaxosValues& stored) {
+    return values.incarnation < stored.incarnation || values.decided < stored.decided ||
+           (values.configuration == stored.configuration && values.promised < stored.promised);
   }
 
   Result<void> write_after(LogIndex keep, const StorageType& storage) {
@@ -204,6 +243,8 @@ class StorageFile {
       return fail(concat(path_, " belongs to server ", recorded, ", so server ", owner, " cannot write to it"));
     if (storage.log.trimmed_to() < kept_.log.trimmed_to())
       return fail(path_ + " holds a later snapshot than this storage; start the replica from the file's storage()");
+    if (is_older(storage.state.values(), kept_.state.values()))
+      return fail(path_ + " holds promises or decided entries that this storage lacks; start the replica from the file's storage()");
     StorageType next{storage.log, storage.attempts, MemoryState(false), storage.snapshot, {owner, true}};
     next.state.edit() = storage.state.values();
     if (Result<void> done = persist(keep, next); !done) {
@@ -255,17 +296,12 @@ class StorageFile {
     };
     Result<std::string> prelude = Format::prelude(storage.owner.server, cluster_, storage.snapshot);
     if (!prelude) return failure(prelude.error().text);
-    struct stat original = {};
-    fresh.descriptor_ = ::open(temporary.c_str(), O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600);
-    if (fresh.descriptor_ < 0 || ::flock(fresh.descriptor_, LOCK_EX | LOCK_NB) != 0 ||
-        ::fstat(descriptor_, &original) != 0 || ::fchmod(fresh.descriptor_, original.st_mode & 0777) != 0)
-      return failure(std::strerror(errno));
-    if (Result<void> done = fresh.begin(); !done) return failure(done.error().text);
+    if (Result<void> done = fresh.begin(temporary); !done) return failure(done.error().text);
     // The last record holds neither entries nor the snapshot, so that later damage to them is never mistaken for a torn write.
     for (LogIndex keep = storage.log.trimmed_to();;) {
       LogIndex last = keep;
       for (size_t bytes = prelude->size(); bytes < kRewriteRecordBytes && last < storage.log.length();)
-        bytes += WideFormat::entry_bytes(storage.log.at(++last)) + sizeof(omnipaxos::AttemptRun);
+        bytes += StorageFormat<T, ServerSet>::entry_bytes(storage.log.at(++last)) + sizeof(omnipaxos::AttemptRun);
       if (Result<void> done = fresh.append(Format::encode(*prelude, storage, keep, last)); !done) return failure(done.error().text);
       if (last == keep && prelude->empty()) break;
       prelude->clear();
@@ -280,8 +316,13 @@ class StorageFile {
     return {};
   }
 
-  Result<void> begin() {
-    if (::lseek(descriptor_, 0, SEEK_SET) < 0 || ::write(descriptor_, kMark.data(), kMark.size()) != static_cast<ssize_t>(kMark.size()))
+  /// Locks `temporary`, and replaces its content by the mark.
+  Result<void> begin(const std::string& temporary) {
+    descriptor_ = platform::open_private(temporary, O_RDWR | O_CREAT | O_NOFOLLOW);
+    if (descriptor_ < 0 || ::flock(descriptor_, LOCK_EX | LOCK_NB) != 0) return fail(temporary + ": " + std::strerror(errno));
+    // The process that held the lock may have renamed the file into place, and then it must not be truncated.
+    if (was_replaced(temporary)) return fail(temporary + " was in use by another server");
+    if (::ftruncate(descriptor_, 0) != 0 || ::write(descriptor_, kMark.data(), kMark.size()) != static_cast<ssize_t>(kMark.size()))
       return fail(std::string("cannot write the storage file: ") + std::strerror(errno));
     return {};
   }

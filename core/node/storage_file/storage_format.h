@@ -69,28 +69,34 @@ class RecordReader {
   const char* end_;
 };
 
-/// Encodes and decodes payloads. `Members` is the integer type of a set of servers on disk. Trivially
-/// copyable entries are stored as they lie in memory. Others go through the codec, preceded by their total
-/// size.
-template <class T, class Members>
+/// How the entries in a payload are stored.
+enum class EntryEncoding : uint8_t {
+  codec,   ///< Through the codec, preceded by their total size.
+  memory,  ///< As they lay in memory. Formats 1 to 3 store trivially copyable entries that way.
+};
+
+/// The encoding of T's entries in formats 1 to 3.
+template <class T>
+inline constexpr EntryEncoding kEarlierEncoding =
+    std::is_trivially_copyable_v<T> ? EntryEncoding::memory : EntryEncoding::codec;
+
+/// Encodes and decodes payloads. `Members` is the integer type of a set of servers on disk.
+template <class T, class Members, EntryEncoding kEncoding = EntryEncoding::codec>
 class StorageFormat {
  public:
   using StorageType = omnipaxos::Storage<T>;
 
   /// Returns a payload that keeps the log up to index `keep` and then appends the entries up to `last`.
   static RecordWriter encode(const StorageType& storage, LogIndex keep, LogIndex last) {
+    static_assert(!kFixedSize, "Entries in their memory layout are only read.");
     RecordWriter record;
     put_values(record, storage.state.values());
     record.put(keep);
     record.put(last - keep);
-    if constexpr (kFixedSize) {
-      for (LogIndex index = keep + 1; index <= last; ++index) record.put(storage.log.at(index));
-    } else {
-      ByteWriter entries;
-      for (LogIndex index = keep + 1; index <= last; ++index) entries.value(storage.log.at(index));
-      record.put(uint64_t{entries.bytes().size()});
-      record.put_bytes(entries.bytes());
-    }
+    ByteWriter entries;
+    for (LogIndex index = keep + 1; index <= last; ++index) entries.value(storage.log.at(index));
+    record.put(uint64_t{entries.bytes().size()});
+    record.put_bytes(entries.bytes());
     std::vector<omnipaxos::AttemptRun> runs;
     storage.attempts.each(keep + 1, last + 1, [&](const omnipaxos::AttemptRun& run) { runs.push_back(run); });
     record.put_all(runs);
@@ -99,13 +105,9 @@ class StorageFormat {
 
   /// Returns the size of an entry within a payload.
   static size_t entry_bytes(const T& entry) {
-    if constexpr (kFixedSize) {
-      return sizeof entry;
-    } else {
-      ByteWriter writer;
-      writer.value(entry);
-      return writer.bytes().size();
-    }
+    ByteWriter writer;
+    writer.value(entry);
+    return writer.bytes().size();
   }
 
   /// Applies a payload to `storage`. Returns false if it is not in this format; `storage` is then unusable.
@@ -151,7 +153,7 @@ class StorageFormat {
   }
 
  private:
-  static constexpr bool kFixedSize = std::is_trivially_copyable_v<T>;
+  static constexpr bool kFixedSize = kEncoding == EntryEncoding::memory;
 
   /// A SealedConfiguration on disk, including the padding between these members.
   struct Sealed {

@@ -1,5 +1,5 @@
-// Format 3 of a storage file. Each payload is a payload of format 2, preceded by a prelude that names the
-// file's owner and can hold a snapshot. The prelude is empty in a record that changes neither.
+// Formats 3 and 4 of a storage file. Each payload is a StorageFormat payload, preceded by a prelude that
+// names the file's owner and can hold a snapshot. The prelude is empty in a record that changes neither.
 #pragma once
 
 #include <iterator>
@@ -35,8 +35,8 @@ constexpr bool is_encodable() {
     return paxoscope::detail::kNumber<V> || paxoscope::detail::kSequence<V> || std::is_same_v<V, std::string>;
 }
 
-/// Encodes and decodes the payloads of format 3.
-template <class T>
+/// Encodes and decodes the payloads of formats 3 and 4, which differ only in `kEncoding`.
+template <class T, EntryEncoding kEncoding = EntryEncoding::codec>
 class PreludeFormat {
  public:
   using StorageType = omnipaxos::Storage<T>;
@@ -84,7 +84,7 @@ class PreludeFormat {
   }
 
  private:
-  using Body = StorageFormat<T, ServerSet>;
+  using Body = StorageFormat<T, ServerSet, kEncoding>;
   static constexpr size_t kSizeBytes = sizeof(uint64_t);
   /// A log whose state cannot be encoded can still be stored and trimmed.
   static constexpr bool kStoresState = is_encodable<typename StateOf<T>::Type>();

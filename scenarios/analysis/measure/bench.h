@@ -14,6 +14,7 @@ struct BenchEntry {
   uint64_t key = 0;
   uint64_t value = 0;
 };
+template <class A> void fields(A& a, BenchEntry& m) { a(m.key, m.value); }
 /// Counts and sums, so that a snapshot costs what its bookkeeping costs.
 template <>
 struct StateOf<BenchEntry> {

@@ -65,7 +65,7 @@ struct ScratchFile {
 
 /// The only server of its cluster, and its file.
 struct Alone {
-  explicit Alone(const std::string& path) : file(*File::open(path)) {
+  explicit Alone(const std::string& path) : file(*(std::filesystem::exists(path) ? File::open(path) : File::create(path))) {
     omnipaxos::Config config;
     config.pid = 1;
     config.peers = {};
@@ -183,7 +183,7 @@ TEST_CASE("after a failed write every later one is refused, and the file keeps w
 TEST_CASE("the name of a new file is on the disk before anything is promised") {
   ScratchFile scratch;
   const uint32_t before = folders_synced;
-  const auto file = File::open(scratch.path);
+  const auto file = File::create(scratch.path);
   REQUIRE(file.has_value());
   CHECK(folders_synced > before);
 }
