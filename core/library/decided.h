@@ -34,7 +34,7 @@ struct StopSign {
 template <class T>
 struct Snapshot {
   LogIndex index = 0;  ///< The last normal entry that the snapshot covers, so never a stop-sign's index.
-  /// The state after entries 1..index. Null if the log was trimmed without a snapshot.
+  /// The state after entries 1..index. It is null after a trim, but Paxos never delivers such a snapshot.
   std::shared_ptr<const typename StateOf<T>::Type> state;
 };
 

@@ -50,7 +50,7 @@ class Driver {
     /// next write starts only after that. Asynchronous storage needs either this callback or `write`.
     std::function<void(StorageChanges<T> changes, WriteDone done)> write_changes = {};
     /// Reports the failed write that stops the driver, before the remaining futures complete. It also
-    /// reports once if Paxos::check_delivery() fails, which does not stop the driver.
+    /// reports once if Paxos::check_delivery() fails, which stops a member but not a removed server.
     std::function<void(const Error&)> error = {};
     /// `decided` starts after this index, which the application applied before a restart. If it is not set,
     /// a stored log is delivered after the first post() or proposal, or after one election timeout, so that
@@ -60,6 +60,10 @@ class Driver {
 
   /// Incoming messages are dropped while this many jobs are queued.
   static constexpr size_t kMaxQueuedJobs = 1 << 16;
+  /// A reconfiguration waits for a quorum of its members to answer for this many election timeouts, but at
+  /// least for kMinProbeTime.
+  static constexpr int kProbeTimeouts = 10;
+  static constexpr std::chrono::milliseconds kMinProbeTime{2000};
 
   /// Starts a member. `election_timeout` is the duration of `config.election_ticks`, and so sets the length
   /// of a tick for all timers. Callbacks may run before this returns. The driver makes a deep copy of
@@ -88,11 +92,14 @@ class Driver {
 
   /// Proposes an entry. Entries that one thread appends are proposed in that order.
   AppendFuture append(T entry) {
-    return propose([this, entry = std::move(entry)] { return async_.append(entry); },
-                   [this] { return is_busy(); });
+    return enqueue([this, entry = std::move(entry)](const AppendFuture& future) {
+      const Proposed proposed = async_.append(entry);
+      track(future, proposed, !proposed && is_busy());
+    });
   }
 
-  /// Proposes that `new_cluster` takes over. The future resolves at the index of the stop-sign.
+  /// Proposes that `new_cluster` takes over, once a quorum of it has answered; later appends do not wait for
+  /// that. The future resolves at the index of the stop-sign, or is refused if too few servers answer.
   AppendFuture reconfigure(const std::vector<ServerId>& new_cluster) {
     return reconfigure_with_options(new_cluster, 0, {});
   }
@@ -102,16 +109,13 @@ class Driver {
                                         const ConfigurationOptions& options) {
     const Result<ServerSet> members = Replica::member_set(new_cluster);
     const Ballot named{first_leader != 0 ? 1U : 0U, 0, first_leader};
-    return propose(
-        [this, members, first_leader, options]() -> Proposed {
-          if (!members) return tl::unexpected<Error>(members.error());
-          return async_.reconfigure_with_options(T{}, *members, first_leader, options);
-        },
-        [this, stop = StopSign{0, members.value_or(0), named, options.metadata, options}] {
-          const Replica& replica = async_.server();
-          return validate_stop_sign(stop, replica.config().switches) &&
-                 (is_busy() || replica.proposer().stop_waiting() || replica.values().stop);
-        });
+    const StopSign stop{0, members.value_or(0), named, options.metadata, options};
+    return enqueue([this, members, stop](const AppendFuture& future) {
+      if (!members) return track(future, fail(members.error().text), false);
+      if (reconfiguration_) return track(future, fail("a reconfiguration is already in progress"), true);
+      reconfiguration_ = Reconfiguration{future, stop, Clock::now() + probe_time_};
+      try_reconfiguration();
+    });
   }
 
   /// Calls `callback` on the driver's thread with the current leader, if there is one, and after each change.
@@ -165,6 +169,13 @@ class Driver {
   using Clock = std::chrono::steady_clock;
   using Proposed = Result<typename Async<Replica>::Future>;
 
+  /// A reconfiguration that has not been proposed yet.
+  struct Reconfiguration {
+    AppendFuture future;
+    StopSign stop;
+    Clock::time_point deadline = {};  ///< It is refused if a quorum of its members has not answered by then.
+  };
+
   static Result<std::unique_ptr<Driver>> launch(const Config& config, bool member, StorageType&& given,
                                                 std::chrono::milliseconds election_timeout,
                                                 Callbacks callbacks, Options options) {
@@ -198,49 +209,74 @@ class Driver {
     Timing timing;
     const auto timeout_us = static_cast<uint64_t>(std::chrono::microseconds(election_timeout).count());
     timing.tick_us = std::max<uint64_t>(1, timeout_us / replica->config().election_ticks);
+    replica->reachability_.forget_presumed();  // A driver can wait for answers.
     Clock::time_point first_delivery;
     if (callbacks.resume_after)
       replica->resume_after(*callbacks.resume_after);
+    else if (!callbacks.decided)
+      replica->resume_after(replica->decided_index());
     else if (replica->decided_index() != 0)
       first_delivery = Clock::now() + election_timeout;
-    return std::unique_ptr<Driver>(
-        new Driver(std::move(*replica), timing, std::move(callbacks), written, first_delivery));
+    return std::unique_ptr<Driver>(new Driver(std::move(*replica), timing, std::move(callbacks), written,
+                                              first_delivery,
+                                              std::max(kMinProbeTime, kProbeTimeouts * election_timeout)));
   }
 
   Driver(Replica replica, const Timing& timing, Callbacks callbacks, const WritePosition& written,
-         Clock::time_point first_delivery)
+         Clock::time_point first_delivery, std::chrono::milliseconds probe_time)
       : callbacks_(std::move(callbacks)),
         async_(std::move(replica), timing,
                {[this](const Message<T>& message) { callbacks_.send(message.to, to_bytes(message)); }, {}}),
         written_(written),
         first_delivery_(first_delivery),
+        probe_time_(probe_time),
         thread_([this] { run(); }),
         thread_id_(thread_.get_id()) {
     constructed_.count_down();
   }
 
-  /// `may_retry` is asked after a refusal. Only a refusal that will pass is reported as `cancelled`, because
-  /// callers retry that state.
-  AppendFuture propose(std::function<Proposed()> start_proposal, std::function<bool()> may_retry) {
+  /// Returns a new future, and passes it to `propose` on the driver's thread.
+  template <class Propose>
+  AppendFuture enqueue(Propose propose) {
     AppendFuture future(thread_id_);
-    const bool queued = queue_->push([this, future, start_proposal = std::move(start_proposal),
-                                      may_retry = std::move(may_retry)] {
+    const bool queued = queue_->push([this, future, propose = std::move(propose)] {
       first_delivery_ = {};
-      const Proposed proposed = start_proposal();
-      if (!proposed) {
-        const FutureState state = !stopped_ && may_retry() ? FutureState::cancelled : FutureState::refused;
-        completed_.emplace_back(future, AppendResult{.state = state, .refusal = proposed.error().text});
-        return;
-      }
-      proposed->then([this, future](const auto& ended) {
-        AppendResult result{ended.state(), ended.index(), ended.reason()};
-        if (result.reason == CancelReason::trimmed)
-          result = {FutureState::refused, 0, result.reason, kTrimmedLogRefusal};
-        completed_.emplace_back(future, std::move(result));
-      });
+      propose(future);
     });
     if (!queued) future.complete({.state = FutureState::refused, .refusal = "this server has stopped"});
     return future;
+  }
+
+  /// Completes `future` with the outcome of `proposed`. Only a refusal that will pass is reported as
+  /// `cancelled`, because callers retry that state.
+  void track(const AppendFuture& future, const Proposed& proposed, bool refusal_will_pass) {
+    if (!proposed) {
+      const FutureState state =
+          !stopped_ && refusal_will_pass ? FutureState::cancelled : FutureState::refused;
+      completed_.emplace_back(future, AppendResult{.state = state, .refusal = proposed.error().text});
+      return;
+    }
+    proposed->then([this, future](const auto& ended) {
+      AppendResult result{ended.state(), ended.index(), ended.reason()};
+      if (result.reason == CancelReason::trimmed)
+        result = {FutureState::refused, 0, result.reason, kTrimmedLogRefusal};
+      completed_.emplace_back(future, std::move(result));
+    });
+  }
+
+  /// Proposes or refuses a waiting reconfiguration, unless the replica is still probing its members.
+  void try_reconfiguration() {
+    if (!reconfiguration_) return;
+    Replica& replica = async_.server();
+    const StopSign& stop = reconfiguration_->stop;
+    const Proposed proposed =
+        async_.reconfigure_with_options(T{}, stop.members, stop.named.server, stop.options);
+    if (!stopped_ && replica.is_probing() && Clock::now() < reconfiguration_->deadline) return;
+    replica.stop_probing();
+    track(reconfiguration_->future, proposed,
+          validate_stop_sign(stop, replica.config().switches) &&
+              (is_busy() || replica.proposer().stop_waiting() || replica.values().stop));
+    reconfiguration_.reset();
   }
 
   /// Returns whether the replica has too many pending proposals, or has yet to join a configuration.
@@ -265,6 +301,7 @@ class Driver {
       stopped_ = batch.last;
       if (stopped_) async_.stop();
       for (const JobQueue::Job& job : batch.jobs) job();
+      try_reconfiguration();
       // At most one timer period passes at a time. After a pause, a burst of heartbeat rounds without time
       // for replies would look like a lost quorum.
       const auto elapsed = std::chrono::duration_cast<std::chrono::microseconds>(Clock::now() - last);
@@ -286,10 +323,12 @@ class Driver {
     for (auto& [future, result] : std::exchange(completed_, {})) future.complete(std::move(result));
   }
 
-  /// Reports a removed server's missing entries before its stop-sign, which would look like a clean end.
+  /// Reports a removed server's missing entries before its stop-sign, which would look like a clean end. A
+  /// member with missing entries stops, because its futures would resolve without their entries.
   std::vector<Decided<T>> take_decided() {
     std::vector<Decided<T>> entries = async_.server().get_decided_entries();
     const bool was_whole = std::exchange(delivery_, async_.server().check_delivery()).has_value();
+    if (!delivery_ && async_.server().instance() != nullptr) queue_->close();
     if (was_whole && !delivery_ && callbacks_.error) callbacks_.error(delivery_.error());
     return entries;
   }
@@ -329,6 +368,8 @@ class Driver {
   WritePosition written_;
   Result<void> write_result_;
   Clock::time_point first_delivery_;  ///< Nothing is delivered earlier; see Callbacks::resume_after.
+  std::chrono::milliseconds probe_time_;
+  std::optional<Reconfiguration> reconfiguration_;  ///< Waiting for its members to answer.
   LogIndex delivered_ = 0;
   std::function<void(const Leader&)> leader_changed_;
   Result<void> delivery_;  ///< The last result of Paxos::check_delivery().

@@ -10,6 +10,7 @@
 
 #include "library/decided.h"
 #include "library/log_file.h"
+#include "library/reachability.h"
 #include "library/relayed_entries.h"
 #include "library/replica_tracer.h"
 #include "node/configuration/loaded_config.h"
@@ -25,9 +26,8 @@ struct Leader {
 };
 
 /// A replica with entries of type T, which must be copyable and default-constructible. The host passes it
-/// messages and ticks, and fetches outgoing messages and decided entries. It inherits tick(),
-/// propose_normal(), completed(), is_leader() and the rest from Service. A replica and its messages belong to
-/// one thread.
+/// messages and ticks, and fetches outgoing messages and decided entries. It inherits propose_normal(),
+/// completed(), is_leader() and the rest from Service. A replica and its messages belong to one thread.
 template <class T, Sequence<T> Log = MemorySequence<T>, PaxosState State = MemoryState>
 class Paxos : public Service<T, detail::StateArgument<Log, State>> {
   using Base = Service<T, detail::StateArgument<Log, State>>;
@@ -38,7 +38,8 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
 
   /// Creates replica `pid` of configuration `config_id`. `peers` are the other members. Storage that was used
   /// before makes this a restart, in the configuration that the storage records. Fails if the storage belongs
-  /// to another server, or records other members.
+  /// to another server, or records other members. With an empty storage, `config_id` must be 1; a server that
+  /// joins later starts with spare().
   ///
   /// `skip_prepare_use_leader` names the first leader, and must be the same on all members. Diagnostics go to
   /// `logger`, which must outlive the replica, or else to the file `log_file_path`.
@@ -105,8 +106,20 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
     if (this->instance() != nullptr) this->instance()->handle_leader(leader);
   }
 
+  /// Lets time pass.
+  void tick(uint32_t ticks = 1) {
+    Base::tick(ticks);
+    reachability_.tick(ticks);
+  }
+  void pass_quiet_ticks(uint32_t ticks) {
+    Base::pass_quiet_ticks(ticks);
+    reachability_.tick(ticks);
+  }
+
   /// Handles a message from another replica.
   void handle(const MessageType& message) {
+    if (message.to == this->config().pid) reachability_.record_message(message.from);
+    if (message.configuration == detail::kProbeConfiguration) return answer_probe(message);
     trace_state();
     if (tracer_ && message.to == this->config().pid) tracer_->report_message(message);
     if (may_compact(message.body)) buffer_decided();
@@ -114,6 +127,9 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
     trace_state();
     if (std::holds_alternative<Segment<T>>(message.body) && skips_stop_sign())
       snapshot_write_ = this->written();
+    if (const auto* request = std::get_if<SegmentRequest>(&message.body);
+        request != nullptr && message.to == this->config().pid)
+      answer_if_lacking(message.from, *request);
     // A gap that it got as a removed server must be found before it may become a member again.
     if (this->instance() == nullptr && is_trimmed(this->storage().snapshot)) buffer_decided();
     if (message.to != this->config().pid || message.configuration != this->configuration() ||
@@ -150,10 +166,11 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
     return settled;
   }
 
-  using Base::propose_configuration;
-  using Base::propose_reconfiguration;
   /// Proposes that `new_cluster` takes over. It has succeeded once get_decided_entries() returns the
   /// stop-sign. If `first_leader` is not 0, that member leads the new configuration without a prepare phase.
+  ///
+  /// Fails unless this replica has recently heard from a quorum of `new_cluster`. It then probes those
+  /// servers, so a later call succeeds if they are running.
   Result<uint64_t> propose_reconfiguration(const std::vector<ServerId>& new_cluster,
                                            ServerId first_leader = 0) {
     return propose_configuration(new_cluster, first_leader, {});
@@ -164,8 +181,34 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
                                          ConfigurationOptions options) {
     const Result<ServerSet> members = member_set(new_cluster);
     if (!members) return tl::unexpected<Error>(members.error());
-    return Base::propose_configuration(T{}, *members, first_leader, std::move(options));
+    return propose_configuration(T{}, *members, first_leader, std::move(options));
   }
+
+  /// These two have the arguments of Service's, which Async passes.
+  Result<uint64_t, ProposeError<T>> propose_reconfiguration(const T& placeholder, ServerSet members,
+                                                            ServerId first_leader,
+                                                            std::string metadata = {}) {
+    if (const Result<void> running = check_new_quorum(members, first_leader, metadata, {}); !running)
+      return fail_proposal(placeholder, running.error().text);
+    return Base::propose_reconfiguration(placeholder, members, first_leader, std::move(metadata));
+  }
+  Result<uint64_t, ProposeError<T>> propose_configuration(const T& placeholder, ServerSet members,
+                                                          ServerId first_leader,
+                                                          ConfigurationOptions options) {
+    if (const Result<void> running = check_new_quorum(members, first_leader, options.metadata, options);
+        !running)
+      return fail_proposal(placeholder, running.error().text);
+    return Base::propose_configuration(placeholder, members, first_leader, std::move(options));
+  }
+
+  /// Returns whether the last reconfiguration was refused because too few of its members had answered. The
+  /// replica probes them until the next one is proposed, or until stop_probing().
+  [[nodiscard]] bool is_probing() const { return reachability_.is_probing(); }
+  void stop_probing() { reachability_.stop_probing(); }
+
+  /// Lets this replica, if it is removed, stop waiting for silent donors when another donor has trimmed the
+  /// entries that it lacks. Its futures then settle, but check_delivery() fails.
+  void give_up_on_silent_donors() { this->set_silent_donors(detail::SilentDonors::give_up); }
 
   /// Returns the leader that this replica is synchronized with or reaches through a relay. It may have failed
   /// or been replaced since.
@@ -178,9 +221,14 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
     return now != before && (now.ballot || before.ballot) ? std::optional(now) : std::nullopt;
   }
 
-  /// Fails if this server was removed and the entries that its application lacks have been trimmed (C9). From
-  /// then on, get_decided_entries() returns only stop-signs.
+  /// Fails if entries that the application lacks have been trimmed. At a member, that happens after a restart
+  /// without resume_after(), and get_decided_entries() returns nothing. At a removed server (C9), it returns
+  /// only stop-signs.
   [[nodiscard]] Result<void> check_delivery() const {
+    if (const LogIndex trimmed = buffered_gap_end(); trimmed != 0)
+      return fail(concat("the entries up to index ", trimmed,
+                         " were trimmed, so they cannot be delivered again; restore the application's own "
+                         "state, and pass the last index that it applied to resume_after"));
     if (first_missing_ == 0) return {};
     return fail(concat("this server was removed, and the entries from index ", first_missing_,
                        " on were trimmed before it delivered them; its application's state is incomplete, "
@@ -213,6 +261,11 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
     if (this->instance() != nullptr) relayed_.request(position(), out);
     trace_state();
     for (size_t i = first; tracer_ && i < out.size(); ++i) tracer_->report_message(out[i]);
+    // Probes belong to no configuration, so a trace omits them.
+    for (const ServerId server : servers_in(reachability_.take_due_probes()))
+      out.emplace_back(this->config().pid, server, detail::kProbeConfiguration, HeartbeatRequest{});
+    for (const ServerId server : servers_in(std::exchange(probed_by_, 0)))
+      out.emplace_back(this->config().pid, server, detail::kProbeConfiguration, HeartbeatReply{});
   }
 
   /// Returns what has been decided since the last call. Indexes strictly increase, across reconfigurations
@@ -220,6 +273,7 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
   std::vector<Decided<T>> get_decided_entries() {
     if (awaits_snapshot_write()) return {};
     buffer_decided();
+    if (buffered_gap_end() != 0) return {};
     returned_ = cursor_;
     return std::exchange(decided_, {});
   }
@@ -249,22 +303,35 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
   }
 
   /// At the leader: discards entries that all members have decided, without a snapshot. No server can be
-  /// added afterwards.
+  /// added afterwards. Fails if T has a StateOf specialization, whose state would be lost.
   Result<void> trim(LogIndex index = 0) {
+    if (StateOf<T>::exists)
+      return fail(
+          "trim would discard the state that StateOf keeps for this entry type, and a restarted "
+          "replica could not deliver it; call snapshot(index, false) instead");
     buffer_decided();
     return Base::trim(index);
   }
 
  private:
+  template <class, class, class>
+  friend class Driver;
+
   Paxos(Base service, std::shared_ptr<Logger> log_file)
-      : Base(std::move(service)), log_file_(std::move(log_file)) {}
+      : Base(std::move(service)),
+        log_file_(std::move(log_file)),
+        // A new cluster may be reconfigured before its first heartbeats. Its members have just been listed.
+        reachability_(this->config().pid, 2 * this->config().election_ticks,
+                      this->values().incarnation == 1 ? this->values().members : 0) {
+    this->set_silent_donors(detail::SilentDonors::wait);
+  }
 
   static Result<Paxos> start(Config config, bool member, StorageType storage, const Options& options) {
     if (Result<void> valid = validate(config); !valid) return tl::unexpected<Error>(valid.error());
     if (Result<void> own = storage.owner.claim(config.pid); !own) return tl::unexpected<Error>(own.error());
     if (member && !is_same_cluster(config, storage.state.values()))
       return fail(concat("this storage belongs to a cluster with the members ",
-                         list_servers(storage.state.values().members), ", but server ", config.pid,
+                         detail::list_servers(storage.state.values().members), ", but server ", config.pid,
                          " was started with other members; correct its peers, or give it its own storage"));
     Result<std::unique_ptr<Logger>> log_file = open_log_file(config);
     if (!log_file) return tl::unexpected<Error>(log_file.error());
@@ -287,10 +354,35 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
                        [members](const SealedConfiguration& sealed) { return sealed.members == members; });
   }
 
-  static std::string list_servers(ServerSet servers) {
-    std::string text;
-    for (const ServerId server : servers_in(servers)) text += concat(text.empty() ? "" : ", ", server);
-    return text;
+  /// Fails if too few of `members` are reachable. It passes a stop-sign that Service refuses anyway, because
+  /// that error is more useful.
+  Result<void> check_new_quorum(ServerSet members, ServerId first_leader, const std::string& metadata,
+                                const ConfigurationOptions& options) {
+    const Ballot named{first_leader != 0 ? 1U : 0U, 0, first_leader};
+    const bool is_in_progress = this->proposer().stop_waiting() || this->values().stop;
+    if (!is_in_progress && this->check_stop_sign({0, members, named, metadata, options}))
+      return reachability_.check_quorum(members, options);
+    stop_probing();
+    return {};
+  }
+
+  void answer_probe(const MessageType& message) {
+    if (message.to == this->config().pid && message.from != 0 && message.from <= kMaxServerId &&
+        std::holds_alternative<HeartbeatRequest>(message.body))
+      probed_by_ |= server_bit(message.from);
+  }
+
+  /// Sends an empty segment if this replica cannot donate the requested entries of a sealed log. A removed
+  /// server would otherwise take it for a slow donor, and keep waiting (C9).
+  void answer_if_lacking(ServerId requester, const SegmentRequest& request) {
+    const auto& sealed = this->values().sealed;
+    const bool is_relayed = request.configuration == this->configuration() &&
+                            (sealed.empty() || request.from > sealed.back().sealed_length);
+    const bool was_trimmed =
+        is_trimmed(this->storage().snapshot) && request.from <= this->storage().log.trimmed_to();
+    if (!is_relayed && (was_trimmed || request.from > this->decided_index()))
+      outgoing_.emplace_back(this->config().pid, requester, request.configuration,
+                             Segment<T>{request.configuration, request.from, {}, {}, nullptr});
   }
 
   /// Reports to the trace, if there is one. It sees the settled attempts before the host does.
@@ -351,6 +443,15 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
     if (this->instance() == nullptr || first_missing_ != 0) withhold_gap(buffered, next);
   }
 
+  /// Returns the index of a buffered snapshot without a state, or 0. The entries after it stay in the buffer,
+  /// because resume_after() may still skip it.
+  LogIndex buffered_gap_end() const {
+    for (const Decided<T>& entry : decided_)
+      if (const auto* snapshot = std::get_if<decided::Snapshot<T>>(&entry); snapshot && !snapshot->state)
+        return snapshot->index;
+    return 0;
+  }
+
   /// Drops a removed server's snapshot without a state, which check_delivery() reports instead, and the
   /// entries that would be applied over that gap. `decided_[first]` covers the entries from `index` on.
   void withhold_gap(size_t first, LogIndex index) {
@@ -367,6 +468,8 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
   }
 
   std::shared_ptr<Logger> log_file_;
+  detail::Reachability reachability_;
+  ServerSet probed_by_ = 0;  ///< The servers that are owed a reply to their probe.
   std::vector<MessageType> outgoing_;
   std::vector<Decided<T>> decided_;   ///< Not yet returned, and safe from compaction.
   LogIndex cursor_ = 0;               ///< The last index that has been returned or is in `decided_`.

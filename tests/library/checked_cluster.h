@@ -70,10 +70,11 @@ class CheckedCluster {
   bool propose(ServerId pid, const std::string& key) {
     return track(pid, key, at(pid).propose_normal({key, 1}));
   }
-  /// `name` stands for the stop-sign in outcome(), and is the key of its placeholder entry.
+  /// `name` stands for the stop-sign in outcome(), and is the key of its placeholder entry. The members
+  /// need not be reachable, because they can fail right after they have answered.
   bool reconfigure(ServerId pid, const std::vector<ServerId>& members, const std::string& name = "stop") {
     const ServerSet set = Replica::member_set(members).value();
-    return track(pid, name, at(pid).propose_reconfiguration(KeyValue{name, 0}, set, 0));
+    return track(pid, name, at(pid).Service::propose_reconfiguration(KeyValue{name, 0}, set, 0));
   }
   std::optional<omnipaxos::Settled> outcome(const std::string& key) const {
     const auto found = outcomes_.find(key);
@@ -118,8 +119,10 @@ class CheckedCluster {
       text += (text.empty() ? "" : " ") + describe(entry);
       apply(servers_.at(pid), entry);
     }
-    if (!at(pid).check_delivery() && !std::exchange(servers_.at(pid).application.has_gap, true))
+    if (!at(pid).check_delivery() && !std::exchange(servers_.at(pid).application.has_gap, true)) {
+      REQUIRE(servers_.at(pid).may_have_gap);
       text += text.empty() ? "gap" : " gap";
+    }
     if (limit == 0) restart(pid);
     return text;
   }
@@ -153,7 +156,7 @@ class CheckedCluster {
     Replica::StorageType disk;
     Application application;
     std::map<uint64_t, std::string> futures;  ///< The keys of the open futures, by number.
-    bool may_have_gap = false;                ///< It crashed before it had applied entries that were trimmed.
+    bool may_have_gap = false;  ///< It was removed, or crashed before it had applied trimmed entries.
   };
 
   template <class Proposed>
@@ -166,6 +169,7 @@ class CheckedCluster {
   /// Records what a replica has decided or settled, before it can compact it.
   void observe(ServerId pid) {
     Server& server = servers_.at(pid);
+    server.may_have_gap |= at(pid).instance() == nullptr && !at(pid).values().sealed.empty();
     for (const auto& found : at(pid).read_entries(decided_.size() + 1, at(pid).decided_index() + 1)) {
       decided_.push_back(found.stop ? "" : "[" + found.entry.key + "]");
       names_.push_back(found.entry.key);
@@ -185,9 +189,9 @@ class CheckedCluster {
       REQUIRE(index == application.applied + 1);
       StateOf<KeyValue>::apply(application.state, index, normal->data);
     } else if (const auto* snapshot = std::get_if<decided::Snapshot<KeyValue>>(&entry)) {
-      application.has_gap = snapshot->state == nullptr;
-      REQUIRE((!application.has_gap || server.may_have_gap));
-      if (snapshot->state) application.state = *snapshot->state;
+      REQUIRE(snapshot->state);
+      application.has_gap = false;
+      application.state = *snapshot->state;
     } else {
       REQUIRE(std::get<decided::StopSign>(entry).config_id == ++application.configuration);
     }

@@ -42,6 +42,12 @@ using namespace paxoscope;
 using omnipaxos::Decided;
 namespace decided = omnipaxos::decided;
 
+/// Trims as a replica does whose entries have no StateOf, or as 0.6.0 did in spite of one.
+inline Result<void> trim_without_state(omnipaxos::Paxos<KeyValue>& replica, LogIndex index = 0) {
+  (void)replica.snapshot(UINT64_MAX);  // It fails, but buffers the undelivered entries as Paxos::trim() does.
+  return replica.Service::trim(index);
+}
+
 /// Formats a decided entry as "3:key", "4:stop(2:1,2,4)" or "5:snapshot[a][b]".
 inline std::string describe(const Decided<KeyValue>& entry) {
   if (const auto* normal = std::get_if<decided::Normal<KeyValue>>(&entry))

@@ -29,7 +29,7 @@ std::vector<ServerId> random_members(Rng& random) {
 
 /// The Trim has not left yet when `pid` proposes the next members.
 void trim_and_reconfigure(CheckedCluster& cluster, Rng& random, ServerId pid, const std::string& name) {
-  if (cluster.leader() != 0) (void)cluster.at(cluster.leader()).trim(random.below(3));
+  if (cluster.leader() != 0) (void)trim_without_state(cluster.at(cluster.leader()), random.below(3));
   cluster.reconfigure(pid, random_members(random), name);
 }
 
@@ -44,7 +44,7 @@ void remove_and_trim(CheckedCluster& cluster, ServerId pid, const std::string& k
     others.push_back(member);
   cluster.reconfigure(cluster.leader(), others, "stop-" + key);
   cluster.run(100);
-  if (cluster.leader() != 0) (void)cluster.at(cluster.leader()).trim();
+  if (cluster.leader() != 0) (void)trim_without_state(cluster.at(cluster.leader()));
 }
 
 void take_random_step(CheckedCluster& cluster, Rng& random, const std::string& key, bool takes_snapshots) {
@@ -66,7 +66,7 @@ void take_random_step(CheckedCluster& cluster, Rng& random, const std::string& k
       if (takes_snapshots && random.chance_permille(700))
         (void)cluster.at(leader).snapshot(0, false);
       else
-        (void)cluster.at(leader).trim(random.below(3));
+        (void)trim_without_state(cluster.at(leader), random.below(3));
       break;
     case 6:
       cluster.fetch(pid, random.below(3));
@@ -125,7 +125,7 @@ TEST_SUITE("library") {
     decide(cluster, "a");
     CHECK(cluster.fetch(1) == "1:a");
     reconfigure(cluster, {1, 2});
-    REQUIRE(cluster.at(cluster.leader()).trim());
+    REQUIRE(trim_without_state(cluster.at(cluster.leader())));
     cluster.run();
     cluster.restart(1);
     REQUIRE(cluster.at(1).storage().log.trimmed_to() == 2);
@@ -151,13 +151,14 @@ TEST_SUITE("library") {
     CheckedCluster cluster;
     decide(cluster, "a");
     decide(cluster, "b");
-    REQUIRE(cluster.at(1).trim());
+    REQUIRE(trim_without_state(cluster.at(1)));
     cluster.at(1).resume_after(1);
     const auto entries = cluster.at(1).get_decided_entries();
     REQUIRE(entries.size() == 1);
     CHECK(describe(entries[0]) == "2:b");
     cluster.at(1).resume_after(1);
-    CHECK(describe(cluster.at(1).get_decided_entries().at(0)) == "2:trimmed");
+    CHECK(cluster.at(1).get_decided_entries().empty());
+    CHECK_FALSE(cluster.at(1).check_delivery());
   }
 
   TEST_CASE("the contract holds in random orders of reconfiguration, snapshot, trim and restart") {
@@ -185,8 +186,9 @@ TEST_SUITE("library") {
         const CheckedCluster::Application& application = cluster.application(pid);
         REQUIRE(cluster.open_futures(pid) == 0);
         REQUIRE(cluster.at(pid).joining() == nullptr);
+        if (application.has_gap) continue;
         if (contains(members, pid)) REQUIRE(application.applied == cluster.decided_length());
-        if (!application.has_gap) REQUIRE(application.state == cluster.state_at(application.applied));
+        REQUIRE(application.state == cluster.state_at(application.applied));
       }
       cluster.check_outcomes();
     }

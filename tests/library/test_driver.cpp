@@ -54,6 +54,16 @@ class DriverCluster {
   AppendResult append(ServerId pid, const std::string& key) {
     return at(pid).append({key, 1}).wait_for(test::kBound);
   }
+  /// Repeats the reconfiguration if the other threads were too slow to answer its probes.
+  AppendResult reconfigure(ServerId pid, const std::vector<ServerId>& members, ServerId first_leader = 0,
+                           const ConfigurationOptions& options = {}) {
+    AppendResult result;
+    REQUIRE(test::eventually([&] {
+      result = at(pid).reconfigure_with_options(members, first_leader, options).wait_for(test::kBound);
+      return result.refusal.find("not answered") == std::string::npos;
+    }));
+    return result;
+  }
   void isolate(ServerId pid) {
     const std::lock_guard lock(mutex_);
     isolated_ = pid;
@@ -115,8 +125,7 @@ TEST_SUITE("library") {
     CHECK(lost.wait_for(1ms).state == FutureState::pending);
     // Removing its server settles the proposal, whichever server led when it was made.
     FutureState removal = FutureState::cancelled;
-    while (removal == FutureState::cancelled)
-      removal = cluster.at(1).reconfigure({1, 2}).wait_for(test::kBound).state;
+    while (removal == FutureState::cancelled) removal = cluster.reconfigure(1, {1, 2}).state;
     REQUIRE(removal == FutureState::resolved);
     cluster.isolate(0);
     const AppendResult result = lost.wait_for(test::kBound);
@@ -131,11 +140,11 @@ TEST_SUITE("library") {
     REQUIRE(cluster.append(3, "a").index == 1);
     REQUIRE(test::eventually([&] {
       bool trimmed = false;
-      cluster.at(3).post([&](auto& replica) { trimmed = replica.trim().has_value(); });
+      cluster.at(3).post([&](auto& replica) { trimmed = trim_without_state(replica).has_value(); });
       drain(cluster.at(3));
       return trimmed;
     }));
-    const AppendResult result = cluster.at(1).reconfigure({1, 2, 3, 4}).wait_for(test::kBound);
+    const AppendResult result = cluster.reconfigure(1, {1, 2, 3, 4});
     CHECK(result.state == FutureState::refused);
     CHECK(result.refusal.starts_with("cannot add a member: the log was trimmed"));
   }
@@ -164,7 +173,7 @@ TEST_SUITE("library") {
     DriverCluster cluster;
     CHECK(cluster.append(4, "early").refusal == "this server is not a member of any configuration");
     CHECK(cluster.at(1).reconfigure({1, 1}).wait().refusal == "the new cluster lists server 1 twice");
-    CHECK(cluster.at(1).reconfigure({1, 4}).wait_for(test::kBound).index == 1);
+    CHECK(cluster.reconfigure(1, {1, 4}).index == 1);
     CHECK(cluster.append(1, "a").index == 2);  // Needs server 4's vote.
     CHECK(cluster.append(4, "b").index == 3);
     CHECK(cluster.applied(4) == "1:stop(2:1,4) 2:a 3:b ");
@@ -179,9 +188,7 @@ TEST_SUITE("library") {
     }));
     CHECK(cluster.at(1).reconfigure_with_options({1, 2}, 0, {.write_quorum = 3}).wait().state ==
           FutureState::refused);
-    CHECK(
-        cluster.at(1).reconfigure_with_options({1, 2}, 2, {.metadata = "v2"}).wait_for(test::kBound).index ==
-        2);
+    CHECK(cluster.reconfigure(1, {1, 2}, 2, {.metadata = "v2"}).index == 2);
     CHECK(second->get_future().wait_for(test::kBound) == std::future_status::ready);
     std::string metadata;
     cluster.at(1).post([&](auto& replica) { metadata = replica.read_entries(2, 3).at(0).stop->metadata; });

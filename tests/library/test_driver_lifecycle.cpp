@@ -77,7 +77,10 @@ TEST_SUITE("library") {
     CHECK(log->reconfigure({1, 1}).wait().state == FutureState::refused);
     CHECK(log->reconfigure({}).wait().state == FutureState::refused);
     SUBCASE("the server was removed") {
-      REQUIRE(log->reconfigure({2}).wait_for(test::kBound).state == FutureState::resolved);
+      REQUIRE(test::eventually([&] {
+        log->receive(to_bytes(omnipaxos::Message<KeyValue>(2, 1, 1, omnipaxos::HeartbeatReply{})));
+        return log->reconfigure({2}).wait_for(test::kBound).state == FutureState::resolved;
+      }));
     }
     SUBCASE("the driver has stopped") {
       REQUIRE(log->stop());

@@ -16,7 +16,10 @@ Ballot ballot_after_handover(CheckedCluster& cluster, const std::vector<ServerId
   cluster.delays = [](const CheckedCluster::Message& message) {
     return std::holds_alternative<omnipaxos::Segment<KeyValue>>(message.body);
   };
-  REQUIRE(cluster.at(1).propose_reconfiguration(members, 1));
+  if (!cluster.at(1).propose_reconfiguration(members, 1)) {
+    cluster.run(1);  // The spares answer its probes.
+    REQUIRE(cluster.at(1).propose_reconfiguration(members, 1));
+  }
   cluster.run(join_ticks);
   cluster.delays = nullptr;
   cluster.deliver_delayed();
@@ -87,6 +90,8 @@ TEST_SUITE("library") {
               .error()
               .text.ends_with("would not intersect"));
     CHECK_FALSE(cluster.at(1).propose_configuration({1, 2}, 1, {.metadata = std::string(257, 'x')}));
+    REQUIRE_FALSE(cluster.at(1).propose_configuration({1, 2, 3, 4, 5}, 1, options));
+    cluster.run(1);  // The spares answer its probes.
     REQUIRE(cluster.at(1).propose_configuration({1, 2, 3, 4, 5}, 1, options));
     cluster.run();
     REQUIRE(cluster.propose(1, "a"));

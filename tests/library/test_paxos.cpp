@@ -144,7 +144,7 @@ TEST_SUITE("library") {
       REQUIRE(cluster.leader().snapshot(0, false));
     }
     SUBCASE("a trim") {
-      REQUIRE(cluster.leader().trim());
+      REQUIRE(trim_without_state(cluster.leader()));
     }
     cluster.decide(1, "b");
     REQUIRE(cluster.at(1).storage().log.trimmed_to() == 1);

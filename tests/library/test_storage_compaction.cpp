@@ -89,26 +89,28 @@ TEST_SUITE("library") {
     std::optional<StoredServer> stored(path);
     stored->decide(500);
     const auto before = fs::file_size(path);
-    std::string expected = "499:trimmed";
+    std::string snapshot_state;
     SUBCASE("trim") {
-      REQUIRE(stored->server.trim(499));
+      REQUIRE(trim_without_state(stored->server, 499));
       stored->save();
       CHECK(fs::file_size(path) < before / 20);
     }
     SUBCASE("snapshot") {
       REQUIRE(stored->server.snapshot(499));
       stored->save();
-      expected = "499:snapshot" + stored->server.storage().snapshot->state;
+      snapshot_state = stored->server.storage().snapshot->state;
       CHECK(fs::file_size(path) < before + 1000);  // This state is about as large as its entries.
     }
     CHECK_FALSE(File::open(path));  // The new file is locked too.
     stored->decide(1);
     stored.emplace(path);
     stored->decide(0);
+    CHECK(stored->server.storage().snapshot->index == 499);
+    CHECK(stored->server.storage().snapshot->state == snapshot_state);
+    stored->server.resume_after(499);
     const auto entries = stored->server.get_decided_entries();
-    REQUIRE(entries.size() == 3);
-    CHECK(describe(entries[0]) == expected);
-    CHECK(describe(entries[2]).starts_with("501:k"));
+    REQUIRE(entries.size() == 2);
+    CHECK(describe(entries[1]).starts_with("501:k"));
   }
 
   TEST_CASE("a storage file keeps a stop-sign's options, before and after it is decided") {
@@ -140,7 +142,7 @@ TEST_SUITE("library") {
     for (LogIndex index = 5; index <= 500; index += 5) {
       stored.decide(5);
       const auto before = fs::file_size(path);
-      REQUIRE(stored.server.trim(index));
+      REQUIRE(trim_without_state(stored.server, index));
       stored.save();
       rewrites += fs::file_size(path) < before + 100 ? 1 : 0;
       CHECK(fs::file_size(path) < 3 * live);

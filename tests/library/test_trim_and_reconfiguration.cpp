@@ -45,7 +45,7 @@ void compact_donors(CheckedCluster& cluster, ServerId trimmed, LogIndex index) {
   cluster.run(5);
   REQUIRE(cluster.at(other).snapshot(index));
   cluster.delays = is_a<omnipaxos::Compact>;
-  REQUIRE(cluster.at(trimmed).trim());
+  REQUIRE(trim_without_state(cluster.at(trimmed)));
   cluster.run(5);
 }
 
@@ -56,7 +56,7 @@ void trim_without_server_3(CheckedCluster& cluster) {
   cluster.delays = [](const Message& message) {
     return message.to == 3 && is_a<omnipaxos::Compact>(message);
   };
-  REQUIRE(cluster.at(1).trim());
+  REQUIRE(trim_without_state(cluster.at(1)));
   cluster.run();
   cluster.delays = nullptr;
   REQUIRE(cluster.delayed.size() == 1);
@@ -75,7 +75,7 @@ TEST_SUITE("library") {
     CheckedCluster cluster;
     REQUIRE(cluster.propose(1, "a"));
     cluster.run();
-    REQUIRE(cluster.at(1).trim());
+    REQUIRE(trim_without_state(cluster.at(1)));
     REQUIRE(cluster.propose(1, "b"));
     REQUIRE(cluster.reconfigure(1, {1, 2}));
     cluster.run();
@@ -93,11 +93,11 @@ TEST_SUITE("library") {
     auto& leader = cluster.at(cluster.leader());
     std::string expected;
     SUBCASE("a trim") {
-      REQUIRE(leader.trim());
+      REQUIRE(trim_without_state(leader));
       expected = "2:stop(2:1,2) gap";
     }
     SUBCASE("a trim that ends before the stop-sign") {
-      REQUIRE(leader.trim(1));
+      REQUIRE(trim_without_state(leader, 1));
       expected = "2:stop(2:1,2) gap";
     }
     SUBCASE("a snapshot") {
@@ -106,15 +106,16 @@ TEST_SUITE("library") {
     }
     SUBCASE("a trim, but one donor has a snapshot") {
       REQUIRE(cluster.at(2).snapshot(1));
-      REQUIRE(leader.trim());
+      REQUIRE(trim_without_state(leader));
       expected = "2:stop(2:1,2) 3:snapshot[sent][later]";
     }
     SUBCASE("a trim after a further reconfiguration") {
       REQUIRE(cluster.reconfigure(1, {1, 4}, "stop-again"));
       cluster.run();
-      REQUIRE(cluster.at(cluster.leader()).trim());
+      REQUIRE(trim_without_state(cluster.at(cluster.leader())));
       cluster.run();
       cluster.isolated |= server_bit(2);
+      cluster.at(3).give_up_on_silent_donors();
       expected = "2:stop(2:1,2) 4:stop(3:1,4) gap";
     }
     cluster.run();
@@ -156,6 +157,48 @@ TEST_SUITE("library") {
         }
       }
     }
+  }
+
+  TEST_CASE("a removed server waits for a slow donor that has the entries") {
+    for (const ServerId trimmed : {1, 2}) {
+      CAPTURE(trimmed);
+      CheckedCluster cluster;
+      remove_isolated(cluster);
+      compact_donors(cluster, trimmed, 1);
+      int requests = 0;
+      cluster.delays = [&](const Message& message) {
+        requests += is_a<omnipaxos::SegmentRequest>(message) ? 1 : 0;
+        return message.to == 3 && message.from != trimmed;
+      };
+      cluster.isolated = 0;
+      cluster.run(1000);
+      CHECK(cluster.fetch(3) == "");
+      CHECK(requests < 200);  // It asks again only at a resend timeout.
+      cluster.delays = nullptr;
+      cluster.run(300);
+      CHECK(cluster.fetch(3) == "1:snapshot[sent] 2:stop(2:1,2)");
+      CHECK(outcome_of(cluster, "sent").index == 1);
+    }
+  }
+
+  TEST_CASE("removed servers that lack the same trimmed entries do not wait for each other") {
+    CheckedCluster cluster;
+    cluster.run();
+    cluster.delays = [](const Message& message) { return message.to == 2 || message.to == 3; };
+    REQUIRE(cluster.propose(1, "a"));
+    REQUIRE(cluster.reconfigure(1, {1}));
+    cluster.run(1);
+    // Servers 2 and 3 accept both entries, but do not learn that they are decided.
+    cluster.deliver_delayed();
+    cluster.run(3);
+    REQUIRE(cluster.at(1).configuration() == 2);
+    cluster.isolated = server_bit(2) | server_bit(3);
+    cluster.run();
+    REQUIRE(trim_without_state(cluster.at(1)));
+    cluster.delays = [](const Message& message) { return is_a<omnipaxos::Prepare>(message); };
+    cluster.isolated = 0;
+    cluster.run(600);
+    for (const ServerId pid : {2, 3}) CHECK(cluster.fetch(pid) == "2:stop(2:1) gap");
   }
 
   TEST_CASE("with an external election, a removed server asks about a proposal that it has accepted") {

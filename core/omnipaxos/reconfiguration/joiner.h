@@ -83,19 +83,24 @@ class Joiner {
   /// Makes overdue segments available to other donors.
   void on_resend_timeout() { state_.migration.resend(); }
 
-  SegmentOutcome handle_segment(ServerId donor, const Segment<T>& segment) {
+  SegmentOutcome handle_segment(ServerId donor, const Segment<T>& segment, SilentDonors silent_donors) {
     PAXO_ASSERT(segment.configuration == state_.next.configuration);
     if (last_sealed_in(segment) >= state_.newest.configuration) return SegmentOutcome::too_new;
     if (last_sealed_in(segment) >= state_.next.configuration) return SegmentOutcome::skip_ahead;
     // Records settle futures but leave a gap in the state. They are a last resort, and none for a member
     // (C9).
     if (is_trimmed(segment.snapshot)) {
-      if (contains(state_.newest.members, pid_) || !state_.migration.give_up_after_trim_at(donor))
-        return SegmentOutcome::needs_entries;
+      if (contains(state_.newest.members, pid_)) return SegmentOutcome::needs_entries;
+      const bool gives_up = silent_donors == SilentDonors::wait
+                                ? state_.migration.is_lost_after_trim_at(donor, segment.snapshot->index)
+                                : state_.migration.give_up_after_trim_at(donor);
+      if (!gives_up) return SegmentOutcome::needs_entries;
       if (state_.next.configuration < state_.newest.configuration) return SegmentOutcome::skip_to_newest;
     }
     if (segment.snapshot)
       state_.migration.take_snapshot(segment.snapshot);
+    else if (segment.entries.empty())
+      state_.migration.record_empty_reply(donor, segment.from);
     else
       state_.migration.take(segment.from, segment.entries, segment.attempts, donor);
     return has_whole_log() ? SegmentOutcome::completes_log : SegmentOutcome::stored;

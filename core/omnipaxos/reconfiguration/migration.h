@@ -55,7 +55,7 @@ class Migration {
       if (piece.done || piece.donor != 0) continue;
       for (size_t tried = 0; tried < donors_.size(); ++tried) {
         const ServerId donor = donors_[piece.turn++ % donors_.size()];
-        if (rank(donor) != best || asked_from(donor) >= kMaxAsked) continue;
+        if (rank(donor) != best || contains(resting_, donor) || asked_from(donor) >= kMaxAsked) continue;
         piece.donor = donor;
         ask(donor, piece.from, piece.to);
         break;
@@ -67,6 +67,7 @@ class Migration {
   /// something: with one piece left, and several donors that are dead or do not know it decided, each must be tried once
   /// before the leader is.
   void resend() {
+    resting_ = 0;
     for (Piece& piece : pieces_) {
       if (piece.done || piece.donor == 0) continue;
       if (piece.asked_before_last_resend) {
@@ -93,7 +94,7 @@ class Migration {
       piece.donor = donor;
       piece.entries = entries;
       piece.attempts = attempts;
-      is_last_round_ = false;
+      record_progress();
       if (end < rest_to)
         pieces_.insert(pieces_.begin() + static_cast<std::ptrdiff_t>(i) + 1, {end, rest_to, 0, false, false, piece.turn, {}, {}});
       return;
@@ -104,7 +105,7 @@ class Migration {
   void take_snapshot(const SnapshotRef<T>& snapshot) {
     if (snapshot_ && snapshot_->index >= snapshot->index) return;
     snapshot_ = snapshot;
-    if (snapshot->has_state) is_last_round_ = false;
+    if (snapshot->has_state) record_progress();
     const LogIndex next = snapshot->index + 1;
     std::erase_if(pieces_, [&](const Piece& piece) { return piece.to <= next; });
     for (Piece& piece : pieces_) {
@@ -135,6 +136,22 @@ class Migration {
     return false;
   }
 
+  /// Notes that `donor` has trimmed its log up to `index`, and returns whether every donor has now said that it lacks the first
+  /// missing entry (C9). A silent donor may only be slow, so it never counts. After `false`, call ask().
+  bool is_lost_after_trim_at(ServerId donor, LogIndex index) {
+    if (index < first_missing()) return false;  // It answers a request for entries that have arrived since.
+    record_lack(donor);
+    if ((known_ & ~lacking_) != 0) return false;
+    resting_ = 0;
+    return true;
+  }
+
+  /// Notes that `donor` cannot give the entry at `index`. That counts only after some donor has reported a trim, because until
+  /// then `donor` may still get the entry.
+  void record_empty_reply(ServerId donor, LogIndex index) {
+    if (lacking_ != 0 && index == first_missing()) record_lack(donor);
+  }
+
   bool complete() const {
     for (const Piece& piece : pieces_)
       if (!piece.done) return false;
@@ -147,6 +164,7 @@ class Migration {
   void add_to(Hasher& hasher) const {
     hasher.add(first_, end_, (static_cast<uint64_t>(silent_) << 32) | known_, snapshot_ ? snapshot_->index : 0);
     if (is_last_round_) hasher.add(uint64_t{1});
+    if (lacking_ != 0) hasher.add(lacking_, resting_);
     for (const Piece& piece : pieces_) {
       hasher.add(piece.from, piece.to);
       hasher.add((static_cast<uint64_t>(piece.turn) << 32) | (static_cast<uint64_t>(piece.donor) << 2) | (piece.done ? 2u : 0u) |
@@ -155,6 +173,26 @@ class Migration {
   }
 
  private:
+  LogIndex first_missing() const {
+    for (const Piece& piece : pieces_)
+      if (!piece.done) return piece.from;
+    return end_;
+  }
+  void record_lack(ServerId donor) {
+    silent_ |= server_bit(donor);
+    lacking_ |= server_bit(donor);
+    resting_ |= server_bit(donor);
+    for (Piece& piece : pieces_) {
+      if (piece.done || piece.donor != donor) continue;
+      piece.donor = 0;
+      piece.asked_before_last_resend = false;
+    }
+  }
+  void record_progress() {
+    is_last_round_ = false;
+    lacking_ = resting_ = 0;
+  }
+
   /// Who is asked first: donors that answer, then the one that leads, then the silent ones.
   uint32_t rank(ServerId donor) const { return contains(silent_, donor) ? 2 : donor == last_donor_ ? 1 : 0; }
   uint32_t best_rank() const {
@@ -173,6 +211,8 @@ class Migration {
   ServerId last_donor_ = 0;
   ServerSet known_ = 0;
   ServerSet silent_ = 0;
+  ServerSet lacking_ = 0;  ///< The donors that have said since the last progress that they lack the first missing entry.
+  ServerSet resting_ = 0;  ///< Those of them that are not asked again before the next resend.
   bool is_last_round_ = false;  ///< Every donor has failed once since the last progress.
   std::vector<ServerId> donors_;
   std::vector<Piece> pieces_;

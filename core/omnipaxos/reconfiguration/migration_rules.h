@@ -44,6 +44,13 @@ inline Donation choose_donation(const DonationInputs& in, const RuleSet& rules) 
           end};
 }
 
+/// What a removed server does if one donor has trimmed the entries that it lacks, and another is silent (C9).
+enum class SilentDonors : uint8_t {
+  give_up,  ///< It takes the records after two rounds of requests, and so loses entries that a slow donor
+            ///< has.
+  wait,     ///< It takes the records only once every donor has answered that it lacks the entries.
+};
+
 enum class SegmentOutcome : uint8_t {
   stored,
   completes_log,

@@ -253,6 +253,17 @@ class Service<T, State> {
 
  protected:
   void report_for_trace() { shadow_log().report_for_trace(); }
+  /// Chooses when this server, once removed, gives up on entries that a donor has trimmed (C9).
+  void set_silent_donors(detail::SilentDonors silent_donors) { silent_donors_ = silent_donors; }
+
+  /// Fails if this server could not propose `stop`, even if no other reconfiguration were in progress.
+  Result<void> check_stop_sign(const StopSign& stop) const {
+    if (!instance_) return fail(kNotMember);
+    if (Result<void> valid = validate_stop_sign(stop, config_.switches); !valid) return valid;
+    if (is_trimmed(storage().snapshot) && (stop.members & ~values().members) != 0)
+      return fail(kTrimmedLogRefusal);
+    return {};
+  }
 
  private:
   static constexpr uint32_t kNoTimerTicks = 1'000'000;
@@ -326,12 +337,9 @@ class Service<T, State> {
   // ---- Ending a configuration (C1)
 
   Result<uint64_t, ProposeError<T>> propose_stop(const T& placeholder, ServerId named_leader, StopSign stop) {
-    if (!instance_) return fail_proposal(placeholder, kNotMember);
     if (named_leader != 0) stop.named = Ballot{1, 0, named_leader};
-    if (const Result<void> valid = validate_stop_sign(stop, config_.switches); !valid)
+    if (const Result<void> valid = check_stop_sign(stop); !valid)
       return fail_proposal(placeholder, valid.error().text);
-    if (is_trimmed(storage().snapshot) && (stop.members & ~values().members) != 0)
-      return fail_proposal(placeholder, kTrimmedLogRefusal);
     stop.next = configuration() + 1;
     observer_.report(detail::ReconfigurationProposed{stop.next, stop.members});
     return instance_->propose_stop(placeholder, std::make_shared<const StopSign>(std::move(stop)));
@@ -550,7 +558,7 @@ class Service<T, State> {
     observer_.report(
         detail::SegmentReceived{segment.configuration, segment.from, segment.entries.size(), is_awaited});
     if (!is_awaited) return;
-    const detail::SegmentOutcome outcome = joiner_->handle_segment(from, segment);
+    const detail::SegmentOutcome outcome = joiner_->handle_segment(from, segment, silent_donors_);
     observer_.report(detail::SegmentHandled{from, is_trimmed(segment.snapshot), outcome});
     switch (outcome) {
       case detail::SegmentOutcome::stored:
@@ -660,6 +668,7 @@ class Service<T, State> {
   uint32_t elapsed_ = 0;     ///< Ticks since the messages of the migration were last repeated.
   LogIndex read_index_ = 0;  ///< Carries OmniPaxos::read_index() from one instance to the next.
   bool has_lost_disk_ = false;
+  detail::SilentDonors silent_donors_ = detail::SilentDonors::give_up;
   Outbox outbox_;
 };
 

@@ -107,8 +107,8 @@ TEST_CASE("a fetched segment without shadow entries leaves no gap in the shadow 
     return Entries<char>::copy_of(text.begin(), text.end());
   }();
   const Attempt proposed{1, 1, 7, {}, 0};
-  joiner.handle_segment(1, {2, 1, entry, {}, {}});
-  joiner.handle_segment(1, {2, 2, entry, {{2, 1, proposed}, {}}, {}});
+  joiner.handle_segment(1, {2, 1, entry, {}, {}}, omnipaxos::detail::SilentDonors::wait);
+  joiner.handle_segment(1, {2, 2, entry, {{2, 1, proposed}, {}}, {}}, omnipaxos::detail::SilentDonors::wait);
   REQUIRE(joiner.has_whole_log());
 
   auto storage = OmniPaxos<char>::with(*Config::with(1, 2, {1}), {})->storage();
