@@ -77,7 +77,10 @@ TEST_SUITE("library") {
     CHECK(log->reconfigure({1, 1}).wait().state == FutureState::refused);
     CHECK(log->reconfigure({}).wait().state == FutureState::refused);
     SUBCASE("the server was removed") {
-      REQUIRE(log->reconfigure({2}).wait_for(test::kBound).state == FutureState::resolved);
+      REQUIRE(test::eventually([&] {
+        log->receive(to_bytes(omnipaxos::Message<KeyValue>(2, 1, 1, omnipaxos::HeartbeatReply{})));
+        return log->reconfigure({2}).wait_for(test::kBound).state == FutureState::resolved;
+      }));
     }
     SUBCASE("the driver has stopped") {
       REQUIRE(log->stop());
@@ -220,7 +223,7 @@ TEST_SUITE("library") {
 
   TEST_CASE("a driver and its storage file share no memory with the caller's copy of the storage") {
     const test::Scratch scratch;
-    File file = File::open(scratch.file("storage")).value();
+    File file = File::create(scratch.file("storage")).value();
     REQUIRE(file.write(four_entries()));
     DiskThread disk;
     Log::Callbacks callbacks;

@@ -42,12 +42,16 @@ class Service<T, State> {
   using Successor = SuccessorState;
 
   /// `config` describes the first configuration. Without `member`, this is a spare server that waits to be
-  /// added. If `storage` has been used before, this is a restart.
+  /// added. If `storage` has been used before, this is a restart. A member's first start must be in
+  /// configuration 1, because only a spare fetches the log of earlier ones.
   static Result<Service> with(const Config& config, bool member, StorageType storage,
                               const Options& options = {}) {
     if (Result<void> valid = validate(config); !valid) return tl::unexpected<Error>(valid.error());
     if (Result<void> own = storage.owner.claim(config.pid); !own) return tl::unexpected<Error>(own.error());
     if (Result<void> valid = validate(storage, config); !valid) return tl::unexpected<Error>(valid.error());
+    if (member && storage.state.values().incarnation == 0)
+      if (Result<void> valid = validate_first_start(config); !valid)
+        return tl::unexpected<Error>(valid.error());
     if (const PaxosValues& values = storage.state.values(); values.configuration != 0)
       if (Result<void> valid = validate(config_for(config, values)); !valid)
         return fail("the stored configuration cannot run: " + valid.error().text);
@@ -249,6 +253,17 @@ class Service<T, State> {
 
  protected:
   void report_for_trace() { shadow_log().report_for_trace(); }
+  /// Chooses when this server, once removed, gives up on entries that a donor has trimmed (C9).
+  void set_silent_donors(detail::SilentDonors silent_donors) { silent_donors_ = silent_donors; }
+
+  /// Fails if this server could not propose `stop`, even if no other reconfiguration were in progress.
+  Result<void> check_stop_sign(const StopSign& stop) const {
+    if (!instance_) return fail(kNotMember);
+    if (Result<void> valid = validate_stop_sign(stop, config_.switches); !valid) return valid;
+    if (is_trimmed(storage().snapshot) && (stop.members & ~values().members) != 0)
+      return fail(kTrimmedLogRefusal);
+    return {};
+  }
 
  private:
   static constexpr uint32_t kNoTimerTicks = 1'000'000;
@@ -303,7 +318,7 @@ class Service<T, State> {
   static Config config_for(const Config& own, const PaxosValues& values) {
     Config config = own;
     config.configuration = values.configuration;
-    config.peers.clear();
+    config.peers = {};
     for (const ServerId peer : servers_in(values.members & ~server_bit(own.pid)))
       config.peers.push_back(peer);
     if (values.configuration != own.configuration) {
@@ -322,12 +337,9 @@ class Service<T, State> {
   // ---- Ending a configuration (C1)
 
   Result<uint64_t, ProposeError<T>> propose_stop(const T& placeholder, ServerId named_leader, StopSign stop) {
-    if (!instance_) return fail_proposal(placeholder, kNotMember);
     if (named_leader != 0) stop.named = Ballot{1, 0, named_leader};
-    if (const Result<void> valid = validate_stop_sign(stop, config_.switches); !valid)
+    if (const Result<void> valid = check_stop_sign(stop); !valid)
       return fail_proposal(placeholder, valid.error().text);
-    if (is_trimmed(storage().snapshot) && (stop.members & ~values().members) != 0)
-      return fail_proposal(placeholder, kTrimmedLogRefusal);
     stop.next = configuration() + 1;
     observer_.report(detail::ReconfigurationProposed{stop.next, stop.members});
     return instance_->propose_stop(placeholder, std::make_shared<const StopSign>(std::move(stop)));
@@ -546,7 +558,7 @@ class Service<T, State> {
     observer_.report(
         detail::SegmentReceived{segment.configuration, segment.from, segment.entries.size(), is_awaited});
     if (!is_awaited) return;
-    const detail::SegmentOutcome outcome = joiner_->handle_segment(from, segment);
+    const detail::SegmentOutcome outcome = joiner_->handle_segment(from, segment, silent_donors_);
     observer_.report(detail::SegmentHandled{from, is_trimmed(segment.snapshot), outcome});
     switch (outcome) {
       case detail::SegmentOutcome::stored:
@@ -656,6 +668,7 @@ class Service<T, State> {
   uint32_t elapsed_ = 0;     ///< Ticks since the messages of the migration were last repeated.
   LogIndex read_index_ = 0;  ///< Carries OmniPaxos::read_index() from one instance to the next.
   bool has_lost_disk_ = false;
+  detail::SilentDonors silent_donors_ = detail::SilentDonors::give_up;
   Outbox outbox_;
 };
 
