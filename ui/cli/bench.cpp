@@ -29,7 +29,7 @@ class Files : public BenchDisk {
       paths_.push_back((std::filesystem::path(folder) / ("paxoscope-bench-" + std::to_string(i))).string());
       std::error_code ignored;
       std::filesystem::remove(paths_.back(), ignored);
-      auto file = native::StorageFile<BenchEntry>::open(paths_.back());
+      auto file = native::StorageFile<BenchEntry>::create(paths_.back());
       if (!file) {
         error_ = file.error().text;
         return;
