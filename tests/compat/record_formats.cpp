@@ -35,7 +35,7 @@ void write_file(const std::string& path, const std::string& bytes) {
 void write_compacted_storage(const std::string& file_path, const std::string& records_path) {
   using test_library::KeyValue;
   std::filesystem::remove(file_path);
-  auto file = native::StorageFile<KeyValue>::open(file_path, "blue").value();
+  auto file = native::StorageFile<KeyValue>::create(file_path, "blue").value();
   auto server = omnipaxos::Paxos<KeyValue>::with(1, 2, {}, file.storage()).value();
   omnipaxos::WritePosition written;
   std::vector<std::string> records;
@@ -76,10 +76,12 @@ void write_configuration_options(const std::string& directory) {
   run();
   REQUIRE(server.propose_configuration({2}, 2, {.metadata = "second"}));
   run();
-  REQUIRE(server.propose_configuration({2, 5, 7, 16}, 5, {3, 2, "third"}));
+  // Paxos would refuse these members, which do not exist.
+  REQUIRE(server.Service::propose_configuration(char{}, omnipaxos::member_set({2, 5, 7, 16}).value(), 5,
+                                                {3, 2, "third"}));
   std::filesystem::remove(directory + "/storage-options.bin");
   REQUIRE(
-      native::StorageFile<char>::open(directory + "/storage-options.bin").value().write(server.storage()));
+      native::StorageFile<char>::create(directory + "/storage-options.bin").value().write(server.storage()));
   write_file(directory + "/storage-changes-options.bin",
              to_bytes(omnipaxos::StorageChanges<char>::of(server.storage(), {})));
   run();
@@ -89,7 +91,7 @@ void write_configuration_options(const std::string& directory) {
 void write_bookings(const std::string& path) {
   using compat::kSampleBookings;
   std::filesystem::remove(path);
-  auto file = native::StorageFile<compat::Booking>::open(path).value();
+  auto file = native::StorageFile<compat::Booking>::create(path).value();
   auto server = omnipaxos::Paxos<compat::Booking>::with(1, 2, {}, file.storage()).value();
   const auto run = [&] {
     for (int tick = 0; tick < 60; ++tick) {

@@ -131,9 +131,10 @@ void write_greeting(const std::string& path, uint32_t incarnation) {
 /// Writes the storage of a single server that decided "abc" in ballot 7.
 void write_storage_file(const std::string& path) {
   std::filesystem::remove(path);
-  auto file = *native::StorageFile<char>::open(path);
+  auto file = *native::StorageFile<char>::create(path);
   omnipaxos::Config config;
   config.pid = 1;
+  config.peers = {};
   auto server = *omnipaxos::OmniPaxos<char>::with(config, {{}, {}, MemoryState(false), {}}, {.elect = false});
   const auto save = [&] {
     auto& state = server.paxos().storage().state;

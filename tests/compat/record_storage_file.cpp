@@ -22,9 +22,10 @@ using namespace paxoscope;
 int main(int argc, char** argv) {
   if (argc != 2) return 2;
   std::filesystem::remove(argv[1]);
-  auto file = native::StorageFile<char>::open(argv[1]);
+  auto file = native::StorageFile<char>::create(argv[1]);
   omnipaxos::Config config;
   config.pid = 2;
+  config.peers = {};
   auto server = omnipaxos::Service<char>::with(config, true, file->storage());
   std::vector<omnipaxos::Message<char>> unsent;
   const auto run = [&] {
