@@ -28,6 +28,11 @@ void fields(A& a, ReorderedBooking& m) {
   a(m.price, m.seat);
 }
 
+struct BookingWithoutFields {
+  uint16_t seat = 0;
+  uint32_t price = 0;
+};
+
 namespace {
 
 namespace fs = std::filesystem;
@@ -105,6 +110,22 @@ TEST_SUITE("library") {
     CHECK(error_of(file.write(fresh.storage())).ends_with("start the replica from the file's storage()"));
     CHECK_FALSE(file.write(omnipaxos::StorageChanges<KeyValue>::of(fresh.storage())));
     CHECK(read_file(path) == bytes);
+  }
+
+  TEST_CASE("an entry without fields keeps its memory layout, and cannot read what fields wrote") {
+    const test::Scratch scratch;
+    const std::string path = scratch.write("storage", source_text("tests/library/storage-format-3.bin"));
+    {
+      auto file = native::StorageFile<BookingWithoutFields>::open(path).value();
+      auto storage = file.storage();
+      storage.log.append({9, 30});
+      storage.attempts.append(omnipaxos::Attempt{1, 1, storage.log.length(), {1, 0, 1}, 0});
+      REQUIRE(file.write(storage));
+    }
+    CHECK(bookings_in<Booking>(path) == "7:100 8:250 9:30 ");
+    REQUIRE(native::StorageFile<Booking>::create(scratch.file("new")));
+    CHECK(error_of(native::StorageFile<BookingWithoutFields>::open(scratch.file("new"))).find("has none") !=
+          std::string::npos);
   }
 
   TEST_CASE("entries that 0.6.0 stored in their memory layout are converted to the order of their fields") {

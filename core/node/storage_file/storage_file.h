@@ -32,14 +32,17 @@
 
 namespace paxoscope::native {
 
-/// T is a type that the codec can write, such as a string or a struct with a `fields` function. The file is private to its owner.
+/// T is a type that the codec can write, such as a string or a struct with a `fields` function. Any other trivially copyable type
+/// is stored as it lies in memory, in format 3. The file is private to its owner.
 /// Calls may come from different threads, but must not overlap.
 template <class T>
 class StorageFile {
  public:
   using StorageType = omnipaxos::Storage<T>;
   static constexpr uint32_t kMaxRecordBytes = kMaxStorageRecordBytes;
-  static constexpr std::string_view kMark = "paxoscope storage 4\n";  ///< a new file begins with it
+  static constexpr EntryEncoding kEncoding = is_encodable<T>() ? EntryEncoding::codec : kEarlierEncoding<T>;
+  /// A new file begins with it.
+  static constexpr std::string_view kMark = kEncoding == EntryEncoding::codec ? "paxoscope storage 4\n" : "paxoscope storage 3\n";
 
   /// Creates the file for a server's first start, and locks it for the lifetime of the result. Fails if the file exists. It
   /// appears whole or not at all, so after a crash either open() or create() succeeds. `cluster` is as for open().
@@ -132,13 +135,14 @@ class StorageFile {
 
  private:
   using Head = StorageRecordHeader;
-  using Format = PreludeFormat<T>;
+  using Format = PreludeFormat<T, kEncoding>;
   using Format3 = PreludeFormat<T, kEarlierEncoding<T>>;
   using WideFormat = StorageFormat<T, ServerSet, kEarlierEncoding<T>>;
   using NarrowFormat = StorageFormat<T, uint32_t, kEarlierEncoding<T>>;
   static constexpr std::string_view kFormat1Mark = "paxoscope storage 1\n";
   static constexpr std::string_view kFormat2Mark = "paxoscope storage 2\n";
   static constexpr std::string_view kFormat3Mark = "paxoscope storage 3\n";
+  static constexpr std::string_view kFormat4Mark = "paxoscope storage 4\n";
   static constexpr const char* kLostFileAdvice =
       "Call StorageFile::create only for a server's first start. A server that has lost its file has forgotten its promises, so "
       "replace it with a new one through a reconfiguration";
@@ -180,6 +184,8 @@ class StorageFile {
     const bool format3 = content.starts_with(kFormat3Mark);
     current_format_ = content.starts_with(kMark);
     if (!current_format_ && !format1 && !format3 && !content.starts_with(kFormat2Mark)) {
+      if (content.starts_with(kFormat4Mark))
+        return fail(path + " holds entries that a `fields` function wrote, but this entry type has none; it was left unchanged");
       if (content.starts_with(mark_stem))
         return fail(path + " has a storage format that this version of Paxoscope does not recognize; it was left unchanged");
       return fail(path + " is not a Paxoscope storage file; it was left unchanged");
@@ -301,7 +307,7 @@ class StorageFile {
     for (LogIndex keep = storage.log.trimmed_to();;) {
       LogIndex last = keep;
       for (size_t bytes = prelude->size(); bytes < kRewriteRecordBytes && last < storage.log.length();)
-        bytes += StorageFormat<T, ServerSet>::entry_bytes(storage.log.at(++last)) + sizeof(omnipaxos::AttemptRun);
+        bytes += StorageFormat<T, ServerSet, kEncoding>::entry_bytes(storage.log.at(++last)) + sizeof(omnipaxos::AttemptRun);
       if (Result<void> done = fresh.append(Format::encode(*prelude, storage, keep, last)); !done) return failure(done.error().text);
       if (last == keep && prelude->empty()) break;
       prelude->clear();

@@ -88,15 +88,18 @@ class StorageFormat {
 
   /// Returns a payload that keeps the log up to index `keep` and then appends the entries up to `last`.
   static RecordWriter encode(const StorageType& storage, LogIndex keep, LogIndex last) {
-    static_assert(!kFixedSize, "Entries in their memory layout are only read.");
     RecordWriter record;
     put_values(record, storage.state.values());
     record.put(keep);
     record.put(last - keep);
-    ByteWriter entries;
-    for (LogIndex index = keep + 1; index <= last; ++index) entries.value(storage.log.at(index));
-    record.put(uint64_t{entries.bytes().size()});
-    record.put_bytes(entries.bytes());
+    if constexpr (kFixedSize) {
+      for (LogIndex index = keep + 1; index <= last; ++index) record.put(storage.log.at(index));
+    } else {
+      ByteWriter entries;
+      for (LogIndex index = keep + 1; index <= last; ++index) entries.value(storage.log.at(index));
+      record.put(uint64_t{entries.bytes().size()});
+      record.put_bytes(entries.bytes());
+    }
     std::vector<omnipaxos::AttemptRun> runs;
     storage.attempts.each(keep + 1, last + 1, [&](const omnipaxos::AttemptRun& run) { runs.push_back(run); });
     record.put_all(runs);
@@ -105,9 +108,13 @@ class StorageFormat {
 
   /// Returns the size of an entry within a payload.
   static size_t entry_bytes(const T& entry) {
-    ByteWriter writer;
-    writer.value(entry);
-    return writer.bytes().size();
+    if constexpr (kFixedSize) {
+      return sizeof entry;
+    } else {
+      ByteWriter writer;
+      writer.value(entry);
+      return writer.bytes().size();
+    }
   }
 
   /// Applies a payload to `storage`. Returns false if it is not in this format; `storage` is then unusable.
