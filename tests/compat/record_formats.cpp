@@ -77,7 +77,7 @@ void write_configuration_options(const std::string& directory) {
   REQUIRE(server.propose_configuration({2}, 2, {.metadata = "second"}));
   run();
   // Paxos would refuse these members, which do not exist.
-  REQUIRE(server.Service::propose_configuration(char{}, omnipaxos::member_set({2, 5, 7, 16}).value(), 5,
+  REQUIRE(server.Service::propose_configuration(char{}, server.member_set({2, 5, 7, 16}).value(), 5,
                                                 {3, 2, "third"}));
   std::filesystem::remove(directory + "/storage-options.bin");
   REQUIRE(

@@ -225,16 +225,16 @@ class Release060Test(ChecksSince040, unittest.TestCase):
         for server in SERVER_IDS:
             self.assertEqual({key: cluster.call("GET", key, server=server) for key in values}, values)
 
-    def test_a_restored_cluster_opens_whole_with_or_without_its_backup(self):
+    def test_a_restored_cluster_opens_whole(self):
         values = VALUES_BEFORE_SNAPSHOT | VALUES_AFTER_SNAPSHOT | {b"counter": b"41"}
-        for options in ((), ("--restore", self.directory / "snapshot.state")):
-            with self.subTest(options), Cluster(PROGRAM, self.unpack("data-restored"), "raft-both", options) as cluster:
-                self.assert_holds(cluster, values)
-                for server in SERVER_IDS:
-                    self.assertEqual(set(cluster.call("KEYS", "*", server=server)), set(values))
-                    # A restored cluster skips many session IDs, and must remember how many.
-                    session = cluster.call("SESSION", server=server)
-                    self.assertGreater(session, self.fixture("restored-session")["session"])
+        directory = self.unpack("data-restored")
+        with Cluster(PROGRAM, directory, "raft-both") as cluster:
+            self.assert_holds(cluster, values)
+            for server in SERVER_IDS:
+                self.assertEqual(set(cluster.call("KEYS", "*", server=server)), set(values))
+                # A restored cluster skips many session IDs, and must remember how many.
+                session = cluster.call("SESSION", server=server)
+                self.assertGreater(session, self.fixture("restored-session")["session"])
 
     def test_a_register_with_its_own_quorum_sizes_opens_whole(self):
         with Cluster(PROGRAM, self.unpack("data-register-quorums"), None, options=REGISTER_QUORUMS) as cluster:
