@@ -19,15 +19,18 @@ struct Config {
   uint32_t read_quorum = 0;       ///< answers that a question needs; 0: a majority
   uint32_t write_quorum = 0;      ///< servers that a store needs; 0: a majority
   Reads reads = Reads::atomic;
-  bool drop_repeats = false;      ///< a write whose (client, number) was stored before is not stored again
+  bool drop_repeats = false;      ///< A write with a Session takes effect at most once (retry_rules.h).
   uint32_t resend_ticks = 4;      ///< without enough answers for so long, those who did not answer are asked again, ≥ 1
   uint32_t give_up_ticks = 0;     ///< a request is settled as given up after so long; 0: never
   uint32_t max_running = 64;      ///< requests that this server works on at a time, ≥ 1; 1: one after the other
   uint32_t max_waiting = 1000;    ///< requests that wait for their turn here, at most
   uint32_t max_registers = 64;    ///< keys that were written, at most, ≥ 1
-  uint32_t max_sessions = 1024;   ///< clients that a register remembers, ≥ 1; the one that stored longest ago is forgotten first
+  uint32_t max_sessions = 1024;   ///< The clients that a register remembers, ≥ 1. It must not grow at a restart.
   SwitchSet switches;
   bool explain = true;            ///< an observer that keeps notes is told them
+  /// Weakens `drop_repeats`, for the simulator, whose clients move between servers: any server accepts a retry, and recognizes it only
+  /// if its query finds an earlier attempt. An attempt that the query misses can take effect a second time.
+  bool retry_anywhere = false;
 
   bool on(Switch which) const { return quorum_register::on(switches, which); }
   /// A4.

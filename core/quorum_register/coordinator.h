@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -36,6 +37,8 @@ class Coordinator {
       return Refusal::of(RefusalKind::too_many_registers,
                          "the limit of " + std::to_string(config.max_registers) +
                              " registers has been reached; write to an existing key");
+    if (std::optional<Refusal> refusal = check_retry(server, request))
+      return tl::unexpected<Refusal>(std::move(*refusal));
 
     const uint64_t id = static_cast<uint64_t>(server.stable().incarnation) << 32 | ++last_counter_;
     server.observer.report(RequestReceived<V>{id, writes ? &request.value : nullptr, config.reads});
@@ -50,6 +53,12 @@ class Coordinator {
     operation.asked_at = operation.sent_at = now_;
     start_waiting_operations(server);
     return id;
+  }
+
+  /// Returns why this server refuses a write because of its session, if it does.
+  static std::optional<Refusal> check_retry(const Server& server, const Request<V, K>& request) {
+    if (request.kind != RequestKind::write) return std::nullopt;
+    return check_session(request.session, server.stable().find(request.key), server.config);
   }
 
   void handle_query_reply(Server& server, ServerId from, uint64_t id, const QueryAnswer<V>& reply) {
@@ -68,6 +77,7 @@ class Coordinator {
 
     server.observer.report(QueryRepliesCounted{operation->answers, is_write(*operation), server.config});
     if (!has_read_quorum(operation->answers, server.config)) return;
+    if (is_home_write(server, *operation)) return resume_home_write(server, *operation);
     if (needs_store_phase(is_write(*operation), server.rules)) return start_store_phase(server, *operation);
     finish(server, *operation, Outcome::read);
   }
@@ -161,6 +171,20 @@ class Coordinator {
     send_to_unanswered(server, operation);
   }
 
+  /// Ends the query phase of a client's numbered write. An earlier attempt may have reached no other server,
+  /// so this server's own copy counts even if its reply was not part of the quorum.
+  void resume_home_write(Server& server, Operation& operation) {
+    const Request<V, K>& request = operation.request;
+    // Other writes have been stored since this one was accepted.
+    if (check_retry(server, request) || !server.has_room_for(request.key))
+      return finish(server, operation, Outcome::gave_up);
+    if (const Cell<V, K>* own = server.stable().find(request.key)) {
+      operation.repeated |= own->knows(request.session);
+      if (own->written.stamp > operation.written.stamp) operation.written = own->written;
+    }
+    start_store_phase(server, operation);
+  }
+
   void start_store_phase(Server& server, Operation& operation) {
     PAXO_ASSERT(operation.phase != Phase::store);
     // If some server has stored an earlier attempt of this write, a second timestamp would apply it twice.
@@ -172,6 +196,8 @@ class Coordinator {
     if (is_new_write)
       operation.written = {next_timestamp(highest, writer, server.rules), operation.request.value,
                            operation.request.session};
+    if (is_new_write && is_home_write(server, operation))
+      server.persist_timestamp(operation.request.key, operation.written);
 
     operation.phase = Phase::store;
     operation.answered = 0;
@@ -227,6 +253,9 @@ class Coordinator {
     return server.config.members & ~operation.answered;
   }
   static bool is_write(const Operation& operation) { return operation.request.kind == RequestKind::write; }
+  static bool is_home_write(const Server& server, const Operation& operation) {
+    return is_write(operation) && has_home_server(operation.request.session, server.config);
+  }
 
   std::vector<Operation> operations_;  ///< Ascending by ID.
   std::vector<Settled<V>> results_;

@@ -56,7 +56,8 @@ class PayloadRegisterReplica final
     for (const auto& how : server_.take_settled()) {
       News<Payload>& news = out.news.emplace_back();
       news.number = how.operation;
-      news.fate = Fate::decided;
+      // No timer gives up here, so such a write has lost its session or its room, and has had no effect.
+      news.fate = how.outcome == quorum_register::Outcome::gave_up ? Fate::never : Fate::decided;
       news.stamp = {how.stamp.number, how.stamp.writer.server, how.stamp.writer.incarnation, how.stamp.writer.counter};
       ByteWriter answer;
       answer.value(RegisterAnswer{how.stamp.number, how.stamp.writer.server, how.outcome == quorum_register::Outcome::repeated, how.value});

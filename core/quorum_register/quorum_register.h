@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -42,6 +43,10 @@ class QuorumRegister {
   /// Config::max_running others are running.
   Result<uint64_t, Refusal> request(RequestType request) {
     return coordinator_.handle_request(server_, std::move(request));
+  }
+  /// Returns the refusal that request() would give because of the request's session, if any.
+  std::optional<Refusal> check_retry(const RequestType& request) const {
+    return coordinator_.check_retry(server_, request);
   }
   /// Returns the operations that have finished since the last call.
   std::vector<Settled<V>> take_settled() { return coordinator_.take_results(); }
@@ -115,6 +120,7 @@ class QuorumRegister {
       hasher.add(write);
       HashWriter(hasher).value(message);
     }
+    if (server_.is_persisting_timestamp()) hasher.add(server_.timestamp_write->number());
     for (const auto& reply : responder_.due_replies()) hasher.add(reply.to, reply.id);
     for (const OperationType& operation : operations()) operation.add_to(hasher, coordinator_.now());
   }

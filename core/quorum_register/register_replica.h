@@ -196,6 +196,7 @@ class RegisterProtocol final : public CodedProtocol<Command, RegisterMessage, Re
     own.write_quorum = start.options.write_quorum;
     if (info_.traits.reads_locally) own.reads = quorum_register::Reads::local;
     own.drop_repeats = start.options.sessions;
+    own.retry_anywhere = true;
     own.resend_ticks = start.options.resend_ticks;
     if (start.options.one_at_a_time) own.max_running = 1;
     own.explain = start.explain;

@@ -28,7 +28,7 @@ enum class Outcome : uint8_t {
   read,      ///< `value` is what the register held
   written,   ///< the value is stored
   repeated,  ///< the session's write was stored before; it is not stored again
-  gave_up,   ///< no quorum answered in time; `may_take_effect` says whether a write may still happen
+  gave_up,   ///< no quorum answered in time, or the write would now be refused; `may_take_effect` says whether a write may still happen
 };
 
 template <class V>
@@ -71,6 +71,9 @@ enum class RefusalKind : uint8_t {
   busy,                ///< Config::max_waiting requests are pending.
   too_many_registers,  ///< The write would exceed Config::max_registers.
   numbers_used_up,     ///< The server has handled 2^32 - 1 requests since it started.
+  wrong_server,        ///< The session's client has another home_server().
+  client_expired,      ///< The register may have forgotten the session's client (Config::max_sessions).
+  stale_number,        ///< The session's client has sent a write with a higher number.
 };
 
 /// A refused request. It is an Error, so the result of a request converts to a plain Result.

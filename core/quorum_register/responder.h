@@ -10,8 +10,8 @@
 
 namespace paxoscope::quorum_register::detail {
 
-/// Answers Queries and Stores. It alone changes the registers on stable storage. A register's timestamp never
-/// decreases, and a Store is acknowledged only once that timestamp or a higher one is on disk.
+/// Answers Queries and Stores. Apart from ServerState::persist_timestamp(), it alone changes the registers on
+/// stable storage. A register's timestamp never decreases, and a Store is acknowledged only once that timestamp or a higher one is on disk.
 template <class V, class K, class Server>
 class Responder {
  public:
@@ -23,7 +23,7 @@ class Responder {
 
   explicit Responder(const Server& server) : last_write_(server.incarnation_write) {}
 
-  /// The reply promises nothing, so it does not wait for the disk.
+  /// The reply promises nothing, so it does not wait until the value is on disk.
   void handle_query(Server& server, ServerId from, uint64_t id, const Query<K>& query) {
     QueryAnswer<V> reply;
     if (const Cell<V, K>* cell = server.stable().find(query.key)) {
@@ -31,7 +31,7 @@ class Responder {
       reply.repeated = server.config.drop_repeats && cell->knows(query.session);
     }
     server.observer.report(QueryAnswered<V>{id, reply.written});
-    server.outbox.at_once.push_back({server.config.id, from, id, std::move(reply)});
+    server.send(from, id, std::move(reply));
   }
 
   void handle_store(Server& server, ServerId from, uint64_t id, const Store<V, K>& store) {
@@ -74,8 +74,11 @@ class Responder {
 
   /// Lets a later Query recognize a retry of this write, even after it has been overwritten.
   void remember_session(Server& server, const K& key, const Session& session) {
-    if (server.config.drop_repeats && session && !server.stable().find(key)->knows(session))
+    if (!server.config.drop_repeats || !session || server.stable().find(key)->knows(session)) return;
+    if (server.config.retry_anywhere)
       edit_cell(server, key).remember(session, server.config.max_sessions);
+    else
+      remember_highest_clients(edit_cell(server, key), session, server.config);
   }
 
   Cell<V, K>& edit_cell(Server& server, const K& key) {

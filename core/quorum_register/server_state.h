@@ -3,12 +3,14 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <utility>
 #include <variant>
 #include <vector>
 
 #include "quorum_register/explain/observer.h"
 #include "quorum_register/messages.h"
+#include "quorum_register/retry_rules.h"
 #include "storage/outbox.h"
 
 namespace paxoscope::quorum_register::detail {
@@ -27,6 +29,8 @@ struct ServerState {
   /// again would repeat operation IDs and timestamps (A2).
   Write incarnation_write = begin_incarnation(storage);
   Outbox<Message<V, K>, kMaxWaitingMessages> outbox;
+  /// Persists the timestamp of the latest write that has its home here. Every later message waits for it.
+  std::optional<Write> timestamp_write;
 
   ServerState(const Config& own_config, Storage own_storage)
       : config(own_config), storage(std::move(own_storage)) {}
@@ -41,7 +45,24 @@ struct ServerState {
     return stable().cells.size() < config.max_registers || stable().find(key) != nullptr;
   }
 
+  /// Stores a client's numbered write at its home server. If another server learned the timestamp first, a
+  /// crash could make this one forget it, and choose a second timestamp for the retry.
+  void persist_timestamp(const K& key, const Written<V>& written) {
+    Cell<V, K>& cell = storage.edit().at(key);
+    if (written.stamp > cell.written.stamp) cell.written = written;
+    remember_highest_clients(cell, written.session, config);
+    timestamp_write = Write::commit(storage);
+  }
+  [[nodiscard]] bool is_persisting_timestamp() const {
+    return timestamp_write && !timestamp_write->done(storage.durable());
+  }
+
+  void send(ServerId to, uint64_t id, Body<V, K> body) {
+    if (is_persisting_timestamp()) return send_once_durable(incarnation_write, to, id, std::move(body));
+    outbox.at_once.push_back({config.id, to, id, std::move(body)});
+  }
   void send_once_durable(Write write, ServerId to, uint64_t id, Body<V, K> body) {
+    if (timestamp_write) write = Write::later(write, *timestamp_write);
     outbox.send_after(write.number(), {config.id, to, id, std::move(body)});
   }
   /// Adds the messages that may leave now to `out`.

@@ -63,7 +63,7 @@ template <class V, class K>
 struct Cell {
   K key;
   Written<V> written;
-  std::vector<Session> sessions;  ///< the newest number of each client that was stored here; the latest store comes last
+  std::vector<Session> sessions;  ///< the newest number of each client that was stored here
 
   /// The request, or a later one of the same client, was stored here.
   bool knows(const Session& session) const {

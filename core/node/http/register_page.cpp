@@ -76,6 +76,8 @@ void RegisterPage::take(const PageRequest& request, const Answer& answer) const 
   const auto asked = writes ? read_put(request) : RegisterRequest{false, kRegisterKey, ""};
   if (!asked) return answer(asked.error());
   registers_.ask(*asked, [writes, answer](const Ending& ending, const RegisterAnswer& told) {
+    // A server that is stopping also refuses, but the same request can succeed later.
+    if (ending.kind == Ending::Kind::refused && ending.cause != Ending::Cause::stopped) return answer(refusal(409, ending.text));
     if (ending.kind != Ending::Kind::done)
       return answer(answer_of(503, Json{{"error", ending.text}, {"may_take_effect", ending.kind == Ending::Kind::unknown}}));
     Json json{{"timestamp", told.timestamp}, {"writer", told.writer}};

@@ -10,7 +10,7 @@ namespace paxoscope::native {
 RegisterFrontend::RegisterFrontend(NodeCore& node, const ConfiguredRegister& protocol)
     : node_(node),
       protocol_(protocol),
-      requests_(node),
+      requests_(node, [this](const RegisterRequest& request) { return check_retry(request); }),
       page_(node, requests_,
             {[this] { return details(); }, [this](std::string_view body) { return receive_batch(body); }}) {}
 
@@ -58,6 +58,18 @@ Result<void> RegisterFrontend::receive_batch(std::string_view body) {
                          " is not a member, or is not one of the older servers (version 0.0.1) that send "
                          "peer messages over HTTP"));
   return {};
+}
+
+std::optional<Ending> RegisterFrontend::check_retry(const RegisterRequest& request) const {
+  using quorum_register::RefusalKind;
+  if (!request.writes) return std::nullopt;
+  const auto refusal = protocol_.server().check_retry(
+      PayloadRegisterReplica::Register::RequestType::write({}, request.key, {request.client, request.number}));
+  if (!refusal) return std::nullopt;
+  Ending ending{Ending::Kind::refused, refusal->text};
+  if (refusal->kind == RefusalKind::client_expired) ending.cause = Ending::Cause::session_expired;
+  if (refusal->kind == RefusalKind::stale_number) ending.cause = Ending::Cause::stale_sequence;
+  return ending;
 }
 
 RegisterPage::Details RegisterFrontend::details() const {

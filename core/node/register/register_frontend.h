@@ -28,6 +28,7 @@ class RegisterFrontend final : private PeerGateway {
   void adopt(int socket, std::string_view received) override { peer_port_->adopt(socket, received); }
   void send(const ServerAddress& to, const Envelope& message) override;
   Result<void> receive_batch(std::string_view body);
+  std::optional<Ending> check_retry(const RegisterRequest& request) const;
   RegisterPage::Details details() const;
 
   NodeCore& node_;

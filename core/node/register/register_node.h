@@ -29,7 +29,8 @@ class RegisterNode {
   /// Done: the text is the value, which is empty if the register has never been written.
   std::future<Ending> read();
   /// Done: a write quorum has stored the value, of at most 64 KiB. With `id`, whose `session` is any nonzero
-  /// number that names the client, a retry is not stored again.
+  /// number that names the client, a retry is not stored again. Such a write is refused unless this is the
+  /// client's home server: see quorum_register::home_server() in quorum_register/retry_rules.h.
   std::future<Ending> write(std::string value, CommandId id = {});
 
  private:

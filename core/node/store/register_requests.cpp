@@ -5,7 +5,10 @@
 namespace paxoscope::native {
 
 void RegisterRequests::ask(const RegisterRequest& request, std::function<void(const Ending&, const RegisterAnswer&)> done) {
-  ask_in_order(0, request, std::move(done));
+  const std::optional<Ending> refusal = check_retry_ ? check_retry_(request) : std::nullopt;
+  if (!refusal) return ask_in_order(0, request, std::move(done));
+  ++answered_;
+  done(*refusal, {});
 }
 
 void RegisterRequests::ask_in_order(uint64_t stream, const RegisterRequest& request,

@@ -2,6 +2,8 @@
 #pragma once
 
 #include <functional>
+#include <optional>
+#include <utility>
 
 #include "node/store/requests.h"
 #include "replica/register_request.h"
@@ -15,7 +17,10 @@ class RegisterRequests final : public Commands {
  public:
   static constexpr size_t kMostBytes = 64u << 10;  ///< of a value: each write keeps all registers anew
 
-  explicit RegisterRequests(NodeCore& node) : node_(node) {}
+  /// Returns the refusal of a write whose `client` and `number` this server does not accept.
+  using RetryCheck = std::function<std::optional<Ending>(const RegisterRequest&)>;
+
+  explicit RegisterRequests(NodeCore& node, RetryCheck check_retry = {}) : node_(node), check_retry_(std::move(check_retry)) {}
   void take(Client& client, const ClientCommand& command, resp::Words words, Answer answer) override;
   size_t reply_reservation(const ClientCommand& command, resp::Words) const override { return command.name == "GET" ? kMostBytes : 0; }
   /// The answer counts where the ending is `done`.
@@ -28,6 +33,7 @@ class RegisterRequests final : public Commands {
   void ask_in_order(uint64_t stream, const RegisterRequest& request, std::function<void(const Ending&, const RegisterAnswer&)> done);
 
   NodeCore& node_;
+  RetryCheck check_retry_;
   uint64_t answered_ = 0;
 };
 
