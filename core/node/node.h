@@ -116,10 +116,13 @@ struct OptionNames {
   std::string tls = "NodeOptions::tls";
   std::string enable_tls = "NodeOptions::tls";                   ///< Completes "start with …".
   std::string disable_tls = "NodeOptions::allow_tls_downgrade";  ///< Completes "start with …".
+  std::string read_quorum = "RegisterSettings::read_quorum";
+  std::string write_quorum = "RegisterSettings::write_quorum";
 
   /// Returns the flags of `paxoscope serve`.
   static OptionNames flags() {
-    return {"--protocol", "--id", "--peers", "--join", "--at", "--learner", "--trace", "--tls", "--tls DIR", "--tls off"};
+    return {"--protocol", "--id", "--peers", "--join", "--at", "--learner", "--trace", "--tls", "--tls DIR", "--tls off",
+            "--read-quorum", "--write-quorum"};
   }
 };
 
@@ -154,6 +157,9 @@ struct NodeOptions {
   /// Returns true once the state machine has applied an entry that servers before 0.2.0 cannot apply. They are refused from then on.
   std::function<bool()> requires_format_3 = [] { return false; };
   OptionNames names = {};
+  /// A register's quorum sizes, which RegisterNode takes from RegisterSettings. 0: the data directory's, or else a majority.
+  uint32_t read_quorum = 0;
+  uint32_t write_quorum = 0;
 };
 
 struct NodeStatus {

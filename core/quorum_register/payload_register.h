@@ -111,6 +111,8 @@ class PayloadRegisterProtocol : public CodedProtocol<Payload, PayloadRegisterMes
     quorum_register::Config own;
     own.id = start.id;
     own.members = start.members;
+    own.read_quorum = start.options.read_quorum;
+    own.write_quorum = start.options.write_quorum;
     own.resend_ticks = start.options.resend_ticks;
     own.drop_repeats = true;
     own.explain = start.explain;

@@ -227,6 +227,7 @@ int run_server(const ServeArguments& given, ServeLog& log) {
   const bool trusted_network = arguments.register_options && (tls_off || has_json_file || !arguments.register_options->file.empty());
   Result<NodeOptions> options = node_options(log, arguments, trusted_network);
   if (!options) return log.bad_input(options.error().text);
+  (*register_protocol)->configure(*options);
   options->allow_tls_downgrade = tls_off;
   // A bad snapshot is reported before a data directory is created. An existing one may not need the file any more.
   Result<std::unique_ptr<Parts>> saved = nullptr;

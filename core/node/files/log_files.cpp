@@ -15,7 +15,8 @@ namespace {
 constexpr const char* kEnding = ".log";
 // The records have the same layout in all versions. Version 2 may hold log entries that a reader of version 1 would silently ignore.
 // Version 3 also stores which peers have been upgraded to it. Version 4 may hold the records of multipaxos/slot_changes.h.
-constexpr std::string_view kVersion = "paxoscope log 4", kThirdLogVersion = "paxoscope log 3";
+// Version 5 also stores a register's quorum sizes.
+constexpr std::string_view kVersion = "paxoscope log 5", kFourthLogVersion = "paxoscope log 4", kThirdLogVersion = "paxoscope log 3";
 constexpr std::string_view kSecondLogVersion = "paxoscope log 2", kFirstLogVersion = "paxoscope log 1";
 constexpr size_t kDigits = 16;
 const std::string kJoinAnew =
@@ -106,7 +107,7 @@ Result<void, StorageError> LogFiles::load(const Visit& visit) {
                              "If this server did not crash, check its disk");
     if (content.records.size() < 2) continue;
     const std::string_view version = content.records[0].payload;
-    if (version != kVersion && version != kThirdLogVersion && version != kSecondLogVersion && version != kFirstLogVersion)
+    if (version != kVersion && version != kFourthLogVersion && version != kThirdLogVersion && version != kSecondLogVersion && version != kFirstLogVersion)
       return tl::unexpected<StorageError>({folder_.path() + "/" + name + " was written by an incompatible version of this program", false});
     // A log has its full size before its first record is written, so a crash never leaves it short. If it is, records are
     // missing, unless unused space still follows the last one.

@@ -25,12 +25,22 @@ struct Hello {
   /// Set since version 0.4.0. The sender acknowledges the bytes that it receives and expects the same, and it
   /// refuses removed servers under every protocol.
   static constexpr uint32_t kSince04 = 1u << 27;
+  /// Set by a register's server since version 0.7.0. `address.port` then holds its two quorum sizes. No
+  /// release reads that port from a member of a register, whose members are fixed.
+  static constexpr uint32_t kHasQuorums = 1u << 26;
   /// These bits hold fingerprint() of the data directory that the sender has recorded for the recipient.
   static constexpr uint32_t kFingerprintMask = (1u << 24) - 1;
 
   bool has_format_2() const { return (incarnation & kFormat2) != 0; }
   bool has_format_3() const { return (incarnation & kFormat3) != 0; }
   bool is_since_0_4() const { return has_format_3() && (incarnation & kSince04) != 0; }
+  bool has_quorums() const { return has_format_3() && (incarnation & kHasQuorums) != 0; }
+  uint32_t read_quorum() const { return address.port >> 8; }
+  uint32_t write_quorum() const { return address.port & 0xffu; }
+  void set_quorums(uint32_t read, uint32_t write) {
+    incarnation |= kHasQuorums;
+    address.port = static_cast<uint16_t>(read << 8 | write);
+  }
   /// Returns 0 only for folder 0, which stands for a server that has never been met.
   static constexpr uint32_t fingerprint(uint64_t folder) {
     return folder == 0 ? 0 : static_cast<uint32_t>(folder % kFingerprintMask) + 1;

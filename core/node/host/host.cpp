@@ -17,7 +17,9 @@ namespace {
 
 constexpr std::string_view kElectionTimer = "election";  ///< One of ProtocolInfo::timers.
 
-Start replica_start(const NodeOptions& options, const Identity& identity, uint64_t seed) {
+Start replica_start(const InitialHostState& initial, uint64_t seed) {
+  const NodeOptions& options = initial.options;
+  const Identity& identity = initial.stored.metadata.identity;
   Start start;
   start.id = identity.id;
   start.members = identity.first;
@@ -28,6 +30,8 @@ Start replica_start(const NodeOptions& options, const Identity& identity, uint64
   start.options.election_ticks = std::max<uint32_t>(options.election_ms / Host::kTickMs, 5);
   start.options.resend_ticks = start.options.election_ticks;
   start.options.reads = options.reads;
+  start.options.read_quorum = initial.quorums.sizes().read;
+  start.options.write_quorum = initial.quorums.sizes().write;
   start.options.resubmit =
       false;  // The host retries proposals itself, in order and only until they time out.
   return start;
@@ -45,7 +49,7 @@ Result<std::unique_ptr<Host>, NodeFailure> Host::start(Startup startup, const Ho
   const std::unique_ptr<Durable<Payload>> durable =
       stored.durable ? std::move(stored.durable) : stored.protocol->empty();
   auto replica = stored.protocol->start(
-      replica_start(initial->options, stored.metadata.identity, ports.runtime.random()), *durable);
+      replica_start(*initial, ports.runtime.random()), *durable);
   if (!replica) return tl::unexpected<NodeFailure>({replica.error().text, false});
 
   std::unique_ptr<Host> host(new Host(std::move(*initial), std::move(*replica), ports, limits));
@@ -92,8 +96,9 @@ Host::Host(InitialHostState initial, std::unique_ptr<Replica<Payload>> replica, 
                roster_, ports.runtime, replies_, paths_),
       formats_(initial.stored.metadata, options_, ports.network),
       member_formats_(formats_, roster_, *replica_, traits_.has_log, options_, ports.network),
+      quorums_(initial.quorums),
       dialer_(roster_, options_, uses_tls_, ports.network),
-      admission_(roster_, formats_, dialer_, ports.network, traits_.reconfigures, options_.tell, paths_),
+      admission_(roster_, formats_, quorums_, dialer_, ports.network, traits_.reconfigures, options_.tell, paths_),
       gossip_(AddressBook(address(), initial.moved, initial.stored.metadata.contacts), roster_, dialer_,
               ports.network, options_.tell, paths_),
       membership_(
@@ -278,6 +283,7 @@ void Host::maintain_peers(int64_t now_ms) {
 
 void Host::write_wal(int64_t now_ms) {
   if (roster_.take_changed()) wal_.metadata_changed();
+  if (quorums_.take_changed()) wal_.metadata_changed();
   if (formats_.take_changed() || formats_.needs_checkpoint()) wal_.metadata_changed();
   const Durable<Payload>& current = replica_->durable();
   if (!wal_.is_due(current, output_.write, now_ms)) {
@@ -744,7 +750,7 @@ bool Host::is_batch_in_progress(const Facts& facts) const {
 
 ServerMetadata Host::metadata() const {
   return {identity(), uses_tls_, formats_.without_format_2(), gossip_.contacts(),
-          formats_.without_format_3()};
+          formats_.without_format_3(), quorums_.recorded()};
 }
 
 NodeStatus Host::status() const {

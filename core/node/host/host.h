@@ -216,6 +216,7 @@ class Host {
   BackupSender backups_;
   PeerFormats formats_;
   MemberFormats member_formats_;
+  RegisterQuorums quorums_;
   PeerDialer dialer_;
   PeerAdmission admission_;
   AddressGossip gossip_;

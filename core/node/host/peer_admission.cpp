@@ -34,6 +34,8 @@ PeerAdmission::Verdict PeerAdmission::judge(const Hello& hello, ServerSet remove
     paths_.count(HostPath::refused_other_directory);
     return {std::move(conflict)};
   }
+  // This precedes record_directory(), so a new server with the wrong sizes can start again from nothing.
+  if (std::string mismatch = quorums_.admit(hello); !mismatch.empty()) return {std::move(mismatch)};
   // RemovalNotifier refuses it later, whatever its release.
   if (known != nullptr && contains(removed, hello.id)) return {};
   formats_.record(hello);
@@ -115,6 +117,7 @@ void PeerAdmission::update_hello(Hello& hello, bool has_commits) const {
                       (self.has_commits ? Hello::kHasCommits : 0) |
                       (self.has_majority ? Hello::kHasMajority : 0) |
                       Hello::fingerprint(recipient != nullptr ? recipient->folder : 0);
+  quorums_.announce(hello);
 }
 
 NodeStatus::Member PeerAdmission::status_of(const ServerAddress& member) const {

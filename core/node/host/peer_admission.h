@@ -11,6 +11,7 @@
 #include "node/host/peer_dialer.h"
 #include "node/host/peer_formats.h"
 #include "node/host/ports.h"
+#include "node/host/register_quorums.h"
 #include "node/host/replies.h"
 #include "node/host/roster.h"
 
@@ -22,10 +23,11 @@ class PeerAdmission {
   /// The refusal that makes a removed server exit. Its text is part of the peer protocol.
   static constexpr const char* kRemoved = "it was removed";
 
-  PeerAdmission(Roster& roster, PeerFormats& formats, PeerDialer& dialer, const PeerNetwork& network,
+  PeerAdmission(Roster& roster, PeerFormats& formats, RegisterQuorums& quorums, PeerDialer& dialer, const PeerNetwork& network,
                 bool reconfigures, const LogSink& log, PathCounters& paths)
       : roster_(roster),
         formats_(formats),
+        quorums_(quorums),
         dialer_(dialer),
         network_(network),
         reconfigures_(reconfigures),
@@ -56,6 +58,7 @@ class PeerAdmission {
 
   Roster& roster_;
   PeerFormats& formats_;
+  RegisterQuorums& quorums_;
   PeerDialer& dialer_;
   const PeerNetwork& network_;
   bool reconfigures_;

@@ -172,6 +172,9 @@ Result<InitialHostState, NodeFailure> Startup::finish() && {
   if (options.at.port != 0) own = {identity.id, options.at.host, options.at.port};
   state_.moved = own != known_to_peers;
   if (auto secure = check_tls_is_kept(); !secure) return tl::unexpected<NodeFailure>(secure.error());
+  const Result<RegisterQuorums> quorums = RegisterQuorums::choose(state_.stored, options);
+  if (!quorums) return bad_input(quorums.error().text);
+  state_.quorums = *quorums;
   // A server that joined may keep --join on its command line. For a founder it suggests a wrong directory.
   if (state_.stored.durable && options.join.port != 0 && contains(identity.first, identity.id))
     options.warn(concat(options.names.join, " is ignored: the data directory ", options.data,

@@ -12,6 +12,7 @@
 
 #include "node/host/hello.h"
 #include "node/host/ports.h"
+#include "node/host/register_quorums.h"
 #include "node/host/wal_record.h"
 #include "node/node.h"
 
@@ -23,6 +24,7 @@ struct InitialHostState {
   RecoveredState stored;  ///< `durable` is null if the data directory is new.
   bool uses_tls = false;
   bool moved = false;  ///< The server's address differs from the one that its peers know.
+  RegisterQuorums quorums = {};
 };
 
 /// Returns whether the options allow a connection to `address`.

@@ -7,10 +7,19 @@
 
 namespace paxoscope::native {
 
+namespace {
+
+void append_quorums(ByteWriter& out, const QuorumSizes& quorums) {
+  if (quorums.read != 0) out(quorums.read, quorums.write);
+}
+
+}  // namespace
+
 std::string encode_checkpoint(const ServerMetadata& metadata, std::string_view durable) {
   ByteWriter out;
   out(metadata.identity, durable, metadata.used_tls, metadata.older_format, metadata.contacts,
       metadata.without_format_3);
+  append_quorums(out, metadata.quorums);
   return out.take();
 }
 
@@ -20,6 +29,7 @@ std::string encode_changes(const ServerMetadata* metadata, std::string_view chan
   if (metadata != nullptr) out(metadata->identity);
   out(changes);
   if (metadata != nullptr) out(metadata->contacts, metadata->without_format_3);
+  if (metadata != nullptr) append_quorums(out, metadata->quorums);
   return out.take();
 }
 
@@ -39,6 +49,8 @@ Result<void> RecoveredState::replay(std::string_view record, bool is_checkpoint,
   // Format 2 ends here. A server that wrote it knew of no peer that reads format 3.
   if (has_metadata) metadata.without_format_3 = peers;
   if (has_metadata && !in.done()) in(metadata.without_format_3);
+  // Formats 3 and 4 end here, and so does a record without quorum sizes.
+  if (has_metadata && !in.done()) in(metadata.quorums.read, metadata.quorums.write);
   if (!in.done()) return fail("a record cannot be decoded");
   if (!is_checkpoint) return durable ? durable->apply(replica_bytes) : fail("its first record is missing");
 

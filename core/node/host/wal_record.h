@@ -22,6 +22,7 @@ struct ServerMetadata {
   ServerSet older_format = 0;                ///< The peers without data format 2. Stored only in checkpoints.
   std::vector<raft::Contact> contacts = {};  ///< The servers that have moved.
   ServerSet without_format_3 = 0;            ///< The peers that may run a version before 0.2.0.
+  QuorumSizes quorums = {};  ///< A register's sizes. Zeros if none are recorded, as under other protocols.
 };
 
 /// `durable` comes from Durable::bytes().

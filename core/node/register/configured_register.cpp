@@ -66,6 +66,11 @@ std::vector<const Protocol<Payload>*> ConfiguredRegister::replace_in(NodeCore::P
   return all;
 }
 
+void ConfiguredRegister::configure(NodeOptions& options) const {
+  if (settings_.read_quorum != 0) options.read_quorum = settings_.read_quorum;
+  if (settings_.write_quorum != 0) options.write_quorum = settings_.write_quorum;
+}
+
 Result<std::unique_ptr<Replica<Payload>>> ConfiguredRegister::start(const Start& start,
                                                                     const Durable<Payload>& durable) const {
   auto replica = PayloadRegisterProtocol::start(start, durable);
@@ -74,8 +79,6 @@ Result<std::unique_ptr<Replica<Payload>>> ConfiguredRegister::start(const Start&
 }
 
 void ConfiguredRegister::prepare(quorum_register::Config& config, KeyedRegisterValues& values) const {
-  config.read_quorum = settings_.read_quorum;
-  config.write_quorum = settings_.write_quorum;
   if (settings_.read_local) config.reads = quorum_register::Reads::local;
   if (settings_.one_at_a_time) config.max_running = 1;
   if (imported_) import_into(values);

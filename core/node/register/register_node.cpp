@@ -44,6 +44,7 @@ Result<std::unique_ptr<RegisterNode>, NodeFailure> RegisterNode::open(NodeOption
   if (!protocol) return tl::unexpected<NodeFailure>({protocol.error().text, false});
   state.protocol = std::move(*protocol);
   options.protocol = state.protocol->info().id;
+  state.protocol->configure(options);
   const Protocol<Payload>* const only = state.protocol.get();
   auto node = NodeCore::open({&only, 1}, options, state.machine, nullptr);
   if (!node) return tl::unexpected<NodeFailure>(node.error());

@@ -64,7 +64,8 @@ struct Server {
                               paths};
   PeerFormats formats{{three_servers()}, options, network};
   PeerDialer dialer{roster, options, false, network};
-  PeerAdmission admission{roster, formats, dialer, network, true, log, paths};
+  RegisterQuorums quorums;
+  PeerAdmission admission{roster, formats, quorums, dialer, network, true, log, paths};
 };
 
 TEST_CASE("host: servers get their IDs in the order of the log, also when it is applied again") {

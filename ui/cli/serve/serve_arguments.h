@@ -11,7 +11,7 @@ namespace paxoscope::command {
 struct ServeRegisterArguments {
   std::string file;  ///< Empty: paxoscope-register-ID.json.
   uint32_t io_timeout_ms = 10'000;
-  uint32_t read_quorum = 0;  ///< 0: a majority, as for `write_quorum`.
+  uint32_t read_quorum = 0;  ///< 0: the data directory's, or a majority, as for `write_quorum`.
   uint32_t write_quorum = 0;
   bool read_local = false;
   bool one_at_a_time = false;

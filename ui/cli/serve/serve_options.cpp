@@ -107,9 +107,9 @@ void describe_serve_register(CLI::App& command, ServeArguments& to) {
       ->check(CLI::Range(1U, UINT32_MAX))
       ->capture_default_str();
   command.add_option("--read-quorum", own.read_quorum,
-                     "Servers that must answer a query. Default: a majority.");
+                     "Servers that must answer a query. Default: a majority. Stored in the data directory on\nthe first start.");
   command.add_option("--write-quorum", own.write_quorum,
-                     "Servers that must store a value. Default: a majority.");
+                     "Servers that must store a value. Default: a majority. Stored in the data directory on\nthe first start.");
   command.add_flag("--read-local", own.read_local,
                    "Answer reads from this server's own copy, which may be stale.");
   command.add_flag("--one-at-a-time", own.one_at_a_time,
