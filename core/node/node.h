@@ -116,13 +116,14 @@ struct OptionNames {
   std::string tls = "NodeOptions::tls";
   std::string enable_tls = "NodeOptions::tls";                   ///< Completes "start with …".
   std::string disable_tls = "NodeOptions::allow_tls_downgrade";  ///< Completes "start with …".
+  std::string trust_network = "NodeOptions::require_tls = false";  ///< Completes "start with …". Empty if there is no such option.
   std::string read_quorum = "RegisterSettings::read_quorum";
   std::string write_quorum = "RegisterSettings::write_quorum";
 
   /// Returns the flags of `paxoscope serve`.
   static OptionNames flags() {
     return {"--protocol", "--id", "--peers", "--join", "--at", "--learner", "--trace", "--tls", "--tls DIR", "--tls off",
-            "--read-quorum", "--write-quorum"};
+            "", "--read-quorum", "--write-quorum"};
   }
 };
 
@@ -134,7 +135,7 @@ struct NodeOptions {
   ServerAddress join;                  ///< port ≠ 0: of a server whose cluster a new one joins, in place of `id` and `servers`…
   ServerAddress at;                    ///< …and where others will reach it. Another address at a restart moves the server.
   std::string data;                    ///< a folder, made if it is not there
-  std::string tls;                     ///< a folder with ca.pem, cert.pem and key.pem; empty: servers talk in plain text
+  std::string tls;                     ///< a folder with ca.pem, cert.pem and key.pem; empty: plain text, on loopback only
   std::string trace;                   ///< a file for what this server does (trace.h); empty: none
   uint32_t election_ms = 300;          ///< ≥ 50
   uint32_t patience_ms = 2'000;        ///< every proposal and every read ends within this time
@@ -142,8 +143,9 @@ struct NodeOptions {
   std::function<void(const std::string&)> tell = [](const std::string&) {};  ///< a line for a person
   /// Receives warnings: about options and the WAL at startup, and later about expiring certificates and dropped trace lines.
   std::function<void(const std::string&)> warn = [](const std::string&) {};
-  /// Without `tls`, refuse to start if any server's address is not a loopback address, or if the last start used TLS.
-  bool require_tls = false;
+  /// Without `tls`, use only loopback addresses, and refuse to start if the last start used TLS. Set it to false only on a trusted
+  /// network: whoever reaches a peer port can then read and change all data.
+  bool require_tls = true;
   /// With `require_tls`, allow a data directory that was last used with TLS to start without it.
   bool allow_tls_downgrade = false;
   /// Offer to number the writes in the log (write_order.h). One server that does not keeps a new cluster from numbering them.

@@ -64,8 +64,9 @@ Result<NodeOptions> node_options(ServeLog& log, const ServeArguments& arguments,
   options.reads = arguments.reads == "log" ? ReadPath::log : arguments.reads == "lease" ? ReadPath::lease : ReadPath::read_index;
   options.tell = [&log](const std::string& line) { log.tell(line); };
   options.warn = [&log](const std::string& text) { log.warn(text); };
-  options.require_tls = true;
+  options.require_tls = !trusted_network;
   options.names = OptionNames::flags();
+  if (arguments.register_options) options.names.trust_network = "--tls off";
   options.learner = arguments.learner;
   options.explain = arguments.explain;
   options.reports_clients = arguments.restore.empty() && !arguments.register_options;  // serve-register may import a value or read locally.
@@ -85,10 +86,8 @@ Result<NodeOptions> node_options(ServeLog& log, const ServeArguments& arguments,
   }
   for (const ServerAddress& address : named) {
     const Result<void> local = must_be_local(address, arguments.tls);
-    if (!local && !trusted_network) return tl::unexpected<Error>(local.error());
-    if (!local) options.require_tls = false;
+    if (!local && !trusted_network) return fail(local.error().text + (arguments.register_options ? ", or --tls off on a trusted network" : ""));
   }
-  if (!options.require_tls) log.warn("there is no TLS, so anyone who can reach a peer port can read and write the register");
   return options;
 }
 
@@ -223,8 +222,7 @@ int run_server(const ServeArguments& given, ServeLog& log) {
   const auto register_protocol = native::ConfiguredRegister::open(settings, [&log](const std::string& text) { log.warn(text); });
   if (!register_protocol) return log.bad_input(register_protocol.error().text);
   const bool has_json_file = (*register_protocol)->has_json_file();
-  // Version 0.0.1 had no TLS and served any address.
-  const bool trusted_network = arguments.register_options && (tls_off || has_json_file || !arguments.register_options->file.empty());
+  const bool trusted_network = arguments.register_options && tls_off;
   Result<NodeOptions> options = node_options(log, arguments, trusted_network);
   if (!options) return log.bad_input(options.error().text);
   (*register_protocol)->configure(*options);
@@ -242,6 +240,8 @@ int run_server(const ServeArguments& given, ServeLog& log) {
   NodeCore& core = **node;
   const Leaving leaving(core);
   const NodeStatus status = core.status();
+  if (trusted_network && !std::ranges::all_of(status.members, [](const auto& member) { return native::is_loopback(member.address.host); }))
+    log.warn("there is no TLS, so anyone who can reach a peer port can read and write the register");
   native::Tls tls;
   if (!arguments.tls.empty()) {
     const Result<native::Tls> opened = native::open_tls(arguments.tls, options->tell);

@@ -47,7 +47,9 @@ void PeerDialer::dial() {
   hello.address = roster_.own_address();
   std::vector<ServerAddress> addresses;
   addresses.reserve(identity.servers.size() + strangers_.size());
-  for (const Identity::Server& server : identity.servers) addresses.push_back(server.address);
+  // A peer with other options may have let a server join at an address that this one must not use.
+  for (const Identity::Server& server : identity.servers)
+    if (may_dial(server.address)) addresses.push_back(server.address);
   for (const auto& [id, stranger] : strangers_) addresses.push_back(stranger.address);
   network_.connect(hello, addresses);
 }

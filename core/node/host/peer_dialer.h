@@ -21,7 +21,7 @@ class PeerDialer {
   PeerDialer(const Roster& roster, const NodeOptions& options, bool uses_tls, PeerNetwork& network)
       : roster_(roster), options_(options), uses_tls_(uses_tls), network_(network) {}
 
-  /// Connects to every known server. Requires the state `silent`.
+  /// Connects to every known server that it may dial. Requires the state `silent`.
   void start();
   /// Follows a change of the roster's servers or addresses.
   void roster_changed();

@@ -29,6 +29,12 @@ uint64_t cluster_id_of(const std::string& protocol, const std::vector<ServerAddr
   return hasher.value();
 }
 
+/// Returns the end of an error about an address that is not allowed without TLS.
+std::string explain_not_loopback(const ServerAddress& address, const OptionNames& names) {
+  return concat(text_of(address), ", which is not a loopback address; start with ", names.enable_tls,
+                names.trust_network.empty() ? "" : concat(", or on a trusted network with ", names.trust_network));
+}
+
 /// Directory ID 0 stands for a server that has never been met.
 uint64_t draw_directory_id(HostRuntime& runtime) {
   return std::max<uint64_t>(runtime.random(), 1);
@@ -136,6 +142,11 @@ Result<void, NodeFailure> Startup::prepare_join(uint64_t directory) {
   if (options.id != 0 || !options.servers.empty() || !options.protocol.empty())
     return bad_input(options.names.join, " cannot be combined with ", options.names.id, ", ",
                      options.names.servers, " or ", options.names.protocol, "; the cluster supplies them");
+  // The request is sent before finish() checks the cluster's addresses.
+  if (!may_dial(options, state_.uses_tls, options.join))
+    return bad_input(options.names.join, " is ", explain_not_loopback(options.join, options.names));
+  if (!may_dial(options, state_.uses_tls, options.at))
+    return bad_input(options.names.at, " is ", explain_not_loopback(options.at, options.names));
   Hello& hello = join_request_.emplace();
   hello.folder = directory;
   hello.address = options.at;
@@ -189,8 +200,7 @@ Result<void, NodeFailure> Startup::check_tls_is_kept() const {
   if (state_.uses_tls || !options.require_tls) return {};
   for (const Identity::Server& server : state_.stored.metadata.identity.servers)
     if (!may_dial(options, false, server.address))
-      return bad_input("server ", server.address.id, " is at ", text_of(server.address),
-                       ", which is not a loopback address; start with ", options.names.enable_tls);
+      return bad_input("server ", server.address.id, " is at ", explain_not_loopback(server.address, options.names));
   if (state_.stored.metadata.used_tls && !options.allow_tls_downgrade)
     return bad_input("the data directory ", options.data, " was last used with TLS; start with ",
                      options.names.enable_tls, ", or with ", options.names.disable_tls,

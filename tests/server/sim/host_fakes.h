@@ -158,7 +158,7 @@ struct Outcomes {
 inline Identity three_servers(ServerId self = 1) {
   return {self,       "raft", 7,
           100 + self, 1,      0b111,
-          0b111,      0,      {{{1, "a", 1}, 0}, {{2, "b", 2}, 0}, {{3, "c", 3}, 0}}};
+          0b111,      0,      {{{1, "127.0.0.1", 1}, 0}, {{2, "127.0.0.1", 2}, 0}, {{3, "127.0.0.1", 3}, 0}}};
 }
 
 }  // namespace host_fakes

@@ -8,7 +8,7 @@ namespace test_host_membership {
 using namespace host_fakes;
 
 std::string join_entry(char kind, uint64_t directory) {
-  return encode_entry(kind, Newcomer{{{0, "new", 9}, directory}});
+  return encode_entry(kind, Newcomer{{{0, "127.0.0.1", 9}, directory}});
 }
 
 /// Server 1 of three.

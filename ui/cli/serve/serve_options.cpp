@@ -38,7 +38,7 @@ void add_common_serve_options(CLI::App& command, ServeArguments& to, uint32_t ma
   command.add_option(
       "--tls", to.tls,
       "Directory with ca.pem, cert.pem and key.pem for mutual TLS; required for addresses other than "
-      "loopback.\nUse --tls off to restart a TLS server in plain text.");
+      "loopback.\nUse --tls off to restart a TLS server in plain text. With serve-register, it also allows\nother addresses, for a trusted network.");
   command.add_option("--trace", to.trace, "Write the server's events to this file as JSON lines.");
   command.add_flag(
       "--explain", to.explain,

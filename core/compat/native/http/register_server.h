@@ -1,5 +1,5 @@
 // The register server of release 0.0.1, as a wrapper that runs a RegisterNode on a thread of its own. It
-// trusts whoever reaches its port.
+// trusts whoever reaches its port, and so accepts only loopback addresses.
 #pragma once
 
 #include <functional>
