@@ -5,6 +5,7 @@
 #include "base/hash.h"
 #include "base/text.h"
 #include "node/platform/clock.h"
+#include "node/live/private_trace.h"
 #include "node/live/trace_file.h"
 #include "node/live/trace_pipe.h"
 #include "trace/events.h"
@@ -52,9 +53,10 @@ Result<void> Trace::continue_file(const std::string& path, traces::TraceHeader h
 }
 
 Result<void> Trace::append_header(const std::string& path, traces::TraceHeader header, uint32_t incarnation, std::string_view more) {
+  if (const Result<void> created = create_private_trace(path); !created) return fail("--trace: " + created.error().text);
   if (TracePipe::is_needed_for(path))
     pipe_ = std::make_unique<TracePipe>(path);
-  else if (const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0666); file >= 0)
+  else if (const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600); file >= 0)
     pipe_ = std::make_unique<TracePipe>(file);
   else
     return fail("--trace: cannot write to " + path);

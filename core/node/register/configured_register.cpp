@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "node/files/private_file.h"
 
 namespace paxoscope::native {
 
@@ -56,6 +57,7 @@ Result<void> ConfiguredRegister::read_json_file() {
   Result<KeyedRegisterValues> values = parse_register_file(text);
   if (!values) return fail(concat(path, " was left as it is: ", values.error().text));
   imported_ = std::move(*values);
+  if (const Result<void> made = make_file_private(path); !made) warn_(made.error().text);
   return {};
 }
 

@@ -15,7 +15,7 @@ struct RegisterSettings {
   bool read_local = false;     ///< Answer reads from this server's own copy, which may be stale.
   bool one_at_a_time = false;  ///< Buffer each request until the earlier ones at this server have finished.
   std::chrono::milliseconds http_timeout{10'000};  ///< How long an HTTP request may take to arrive.
-  std::string json_file = {};  ///< A file of release 0.0.1 to import if it exists. It is never changed.
+  std::string json_file = {};  ///< A file of release 0.0.1 to import if it exists. It is only made private.
 };
 
 /// Returns the data directory that goes with a JSON file: "paxoscope-register-1" for the default name

@@ -10,6 +10,7 @@
 #include "base/words.h"
 #include "node/http/live_site.h"
 #include "node/http/page.h"
+#include "node/live/private_trace.h"
 #include "node/live/trace.h"
 #include "node/live/trace_file.h"
 #include "ui/cli/command.h"
@@ -124,6 +125,8 @@ int watch_cluster(const WatchArguments& arguments) {
   const Result<std::string> earlier = watcher ? native::set_trace_aside(arguments.save) : std::string();
   if (!earlier) return bad_input("--save: " + earlier.error().text);
   if (!earlier->empty()) print_safe_line(stderr, "paxoscope: the earlier trace is kept as " + *earlier);
+  const Result<void> created = watcher ? native::create_private_trace(arguments.save) : Result<void>();
+  if (!created) return bad_input("--save: " + created.error().text);
   std::ofstream file;
   if (watcher) file.open(arguments.save, std::ios::binary | std::ios::trunc);
   if (watcher && !file) return bad_input("--save: cannot write to " + arguments.save);
