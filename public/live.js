@@ -1,4 +1,5 @@
 // The live view: streams /live into the app, and moves to another server when the one that it reads from stops.
+import {attempt, changeUrl} from './attempt.js';
 import {say} from './cards.js';
 
 /**
@@ -18,6 +19,7 @@ import {say} from './cards.js';
  */
 
 const kStatusPrefix = '{"status":';
+const kTokenKey = 'paxoscope-live-token';
 const kSilenceMs = 3000;  // A watcher sends four status lines a second.
 const kRetryMs = 500;
 const kFrameMs = 80;
@@ -53,6 +55,18 @@ async function readLines(url, connection, onLines) {
   return 'No server can be reached.';
 }
 
+/**
+ * Returns the token that the live view of a cluster with TLS requires, or ''. It moves from the page's URL to the tab's storage,
+ * so that a reload keeps it and a copied link does not contain it.
+ */
+function takeToken() {
+  const token = new URLSearchParams(location.search).get('token');
+  if (!token) return attempt(() => sessionStorage.getItem(kTokenKey)) || '';
+  attempt(() => sessionStorage.setItem(kTokenKey, token));
+  changeUrl(location.pathname);
+  return token;
+}
+
 /** @param {number} utcUs */
 function timeOfDay(utcUs) {
   return new Date(utcUs / 1000).toLocaleTimeString('en-GB');
@@ -66,6 +80,7 @@ function timeOfDay(utcUs) {
  */
 export function watchCluster(app, wake) {
   const ownUrl = new URL('/live', location.href).href;
+  const token = takeToken();
   const urls = new Set([ownUrl]);
   /** @type {Map<number, string>} The data directory of each server in the recording. */
   const directories = new Map();
@@ -96,7 +111,8 @@ export function watchCluster(app, wake) {
   /** @param {{utc_us: number, servers: ServerStatus[]}} status */
   function takeStatus({utc_us: utcUs, servers}) {
     for (const {id, page, directory} of servers) {
-      if (page) urls.add(`http://127.0.0.1:${page}/live`);
+      // The token is valid only here, and must not go to another program.
+      if (page && !token) urls.add(`http://127.0.0.1:${page}/live`);
       if (!directory) continue;
       // The same ports may now belong to a new cluster, whose terms and logs would contradict the recording.
       if (purpose === 'events' && (directories.get(id) ?? directory) !== directory) app.liveEnd('Another cluster has taken the place of this one.');
@@ -156,7 +172,8 @@ export function watchCluster(app, wake) {
       connection = new AbortController();
       wasHeard = false;
       const url = [...urls][attempt % urls.size];
-      const problem = await readLines(`${url}?status${purpose === 'events' ? '&continue' : ''}`, connection, takeLines);
+      const secret = token ? `&token=${encodeURIComponent(token)}` : '';
+      const problem = await readLines(`${url}?status${purpose === 'events' ? '&continue' : ''}${secret}`, connection, takeLines);
       if (need() !== purpose) continue;
       reportProblem(problem);
       // The other servers are tried at once, because the election that follows a crash is what the user has come to see.

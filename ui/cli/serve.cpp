@@ -150,8 +150,9 @@ Result<std::string> open_doors(ServeLog& log, const ServeArguments& arguments, c
     return page.listen(address);
   });
   if (!for_page) return tl::unexpected<Error>(for_page.error());
-  if (for_page->port != 0) where += "; curl http://" + native::text_of(*for_page) + "/keys/NAME; live view at http://" + native::text_of(*for_page) + "/";
-  if (for_page->host == "127.0.0.1") reporter.program.page_port = for_page->port;
+  const std::string url = "http://" + native::text_of(*for_page);
+  if (for_page->port != 0) where += arguments.tls.empty() ? concat("; curl ", url, "/keys/NAME; live view at ", url, "/") : concat("; curl ", url, "/health");
+  if (arguments.tls.empty() && for_page->host == "127.0.0.1") reporter.program.page_port = for_page->port;
   const auto for_metrics = open_port(log, arguments, status, "--metrics", arguments.metrics.empty() ? "off" : arguments.metrics, 0,
                                      [&](const ServerAddress& address) { return monitoring.listen_for_monitoring(address); });
   if (!for_metrics) return tl::unexpected<Error>(for_metrics.error());
@@ -254,10 +255,7 @@ int run_server(const ServeArguments& given, ServeLog& log) {
   const bool has_log = protocol.traits.has_log;
   native::Reporter& reporter = *core.reporter();
   native::ReportingCommands commands(has_log ? store.attach(core) : registers.requests(), reporter, !has_log);
-  // The live view runs on another thread, so it must not share the log of failed handshakes that `tls` has.
-  const Result<native::Tls> live_tls = tls ? native::open_tls(arguments.tls) : Result<native::Tls>(tls);
-  if (!live_tls) return log.bad_input(live_tls.error().text);
-  native::LiveSite live(find_site(), {.servers = {status.own}, .tls = *live_tls, .require_tls = options->require_tls});
+  native::LiveSite live(find_site(), {.servers = {status.own}, .require_tls = options->require_tls});
   reporter.program = {.label_entry = native::label_of_request, .on_viewer = [&live](const std::string& origin) { live.allow_origin(origin); }};
   native::Clients clients(core.context(), commands, tls);
   const native::Monitor monitor(
@@ -270,7 +268,7 @@ int run_server(const ServeArguments& given, ServeLog& log) {
   native::Page page(core.context(), commands, has_log ? nullptr : &registers.page(), settings.http_timeout);
   native::Page monitoring(core.context(), commands, nullptr);
   page.set_monitor(monitor);
-  page.set_live_site(live);
+  tls ? page.withhold_data() : page.set_live_site(live);
   page.share_memory(clients.memory());
   monitoring.set_monitor(monitor);
   if (arguments.register_options) registers.serve_peer_port(monitor, settings.http_timeout);

@@ -69,7 +69,7 @@ std::optional<LiveRequest> ClusterFollower::next_request() {
   if (purpose_ == Need::nothing) return std::nullopt;
   if (purpose_ == Need::new_recording) directories_.clear();
   was_heard_ = false;
-  return LiveRequest{servers_, purpose_ == Need::events, is_cluster_down_};
+  return LiveRequest{servers_, purpose_ == Need::events, is_cluster_down_, token_};
 }
 
 void ClusterFollower::take_lines(std::string_view lines) {
@@ -114,7 +114,7 @@ void ClusterFollower::take_status(std::string_view line) {
   bool is_watched = false, is_replaced = false, has_other_directory = false;
   for (const WatchedServer& server : status->servers) {
     const ServerAddress page{.port = server.page_port};
-    if (page.port != 0 && std::ranges::find(servers_, page) == servers_.end()) servers_.push_back(page);
+    if (token_.empty() && page.port != 0 && std::ranges::find(servers_, page) == servers_.end()) servers_.push_back(page);
     // The same ports may now belong to a new cluster, whose terms and logs would contradict the recording.
     if (!server.directory.empty()) {
       const std::string earlier = std::exchange(directories_[server.shown.id], server.directory);

@@ -10,13 +10,14 @@
 
 #include "ui/app/app.h"
 #include "ui/desktop/live_request.h"
+#include "ui/desktop/live_url.h"
 
 namespace paxoscope::ui {
 
 class ClusterFollower {
  public:
   /// `app` must outlive the follower. The lab stays as it is until the trace's header arrives.
-  ClusterFollower(App& app, const ServerAddress& first) : app_(app), servers_{first} {}
+  ClusterFollower(App& app, const LiveUrl& first) : app_(app), servers_{first.address}, token_(first.token) {}
 
   /// Returns the request of the next connection, or nothing while the user has detached.
   std::optional<LiveRequest> next_request();
@@ -43,6 +44,7 @@ class ClusterFollower {
 
   App& app_;
   std::vector<ServerAddress> servers_;           ///< The known HTTP ports, in the order in which to try them.
+  std::string token_;  ///< Only the first port may learn it, so no others are tried.
   std::map<ServerId, std::string> directories_;  ///< The data directory of each server in the recording.
   Need purpose_ = Need::new_recording;           ///< What the present connection is for.
   bool has_opened_ = false;

@@ -36,13 +36,13 @@ LineFeed::Reader tail_reader(FileTail tail) {
 
 }  // namespace
 
-Following::Cluster::Cluster(App& app, const ServerAddress& address)
-    : url(live_url(address)), follower(app, address) {}
+Following::Cluster::Cluster(App& app, const LiveUrl& first)
+    : url(live_url(first.address)), follower(app, first) {}
 
 Result<void> Following::open_cluster(std::string_view url) {
-  const Result<ServerAddress> address = parse_live_url(url);
-  if (!address) return fail(address.error().text);
-  pending_ = std::make_unique<Cluster>(app_, *address);
+  const Result<LiveUrl> parsed = parse_live_url(url);
+  if (!parsed) return fail(parsed.error().text);
+  pending_ = std::make_unique<Cluster>(app_, *parsed);
   return update_cluster(pending_);
 }
 

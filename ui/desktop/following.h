@@ -36,7 +36,7 @@ class Following {
 
  private:
   struct Cluster {
-    Cluster(App& app, const ServerAddress& address);
+    Cluster(App& app, const LiveUrl& first);
 
     std::string url;
     ClusterFollower follower;

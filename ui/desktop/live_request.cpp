@@ -29,8 +29,8 @@ class LiveExchange {
   LiveExchange(ServerAddress server, LineSink& sink) : server_(std::move(server)), sink_(sink) {}
 
   /// Returns why the exchange has ended, as a sentence.
-  std::string run(bool continues) {
-    if (const Result<void> sent = send(continues); !sent) return sent.error().text;
+  std::string run(const LiveRequest& request) {
+    if (const Result<void> sent = send(request); !sent) return sent.error().text;
     std::string stranger =
         concat(live_url(server_),
                " is not a live view. Use a server's HTTP port, which is its peer port plus "
@@ -58,7 +58,7 @@ class LiveExchange {
   /// A watcher sends four status lines a second.
   static constexpr std::chrono::seconds kMaxSilence{3};
 
-  Result<void> send(bool continues) {
+  Result<void> send(const LiveRequest& request) {
     Code error;
     const auto endpoints =
         boost::asio::ip::tcp::resolver(context_).resolve(server_.host, std::to_string(server_.port), error);
@@ -66,10 +66,10 @@ class LiveExchange {
       boost::asio::async_connect(socket_, endpoints, [&](Code result, const auto&) { error = result; });
       if (!finish_operation()) return fail(stalled());
     }
-    const std::string request =
-        concat("GET /live?status", continues ? "&continue" : "",
+    const std::string head =
+        concat("GET /live?status", request.continues ? "&continue" : "", request.token.empty() ? "" : "&token=", request.token,
                " HTTP/1.1\r\nHost: ", native::text_of(server_), "\r\nConnection: close\r\n\r\n");
-    if (!error) boost::asio::write(socket_, boost::asio::buffer(request), error);
+    if (!error) boost::asio::write(socket_, boost::asio::buffer(head), error);
     if (error)
       return fail(concat("Cannot connect to ", live_url(server_), ": ", error.message(),
                          ". Check that the server is running."));
@@ -145,7 +145,7 @@ std::string read_live_stream(const LiveRequest& request, LineSink& sink) {
   while (sink.wait(request.keeps_trying ? kRetryInterval : std::chrono::milliseconds(0))) {
     for (const ServerAddress& server : request.servers) {
       LiveExchange exchange(server, sink);
-      std::string problem = exchange.run(request.continues);
+      std::string problem = exchange.run(request);
       if (exchange.has_streamed() || !sink.wait({})) return problem;
       if (first_problem.empty()) first_problem = std::move(problem);
     }

@@ -13,6 +13,7 @@ struct LiveRequest {
   std::vector<ServerAddress> servers;  ///< They are tried in this order, until one streams.
   bool continues = false;              ///< The recording has its header already.
   bool keeps_trying = false;           ///< The servers are tried twice a second, instead of once and at once.
+  std::string token = {};              ///< See LiveUrl.
 };
 
 /// A LineFeed::Reader. It returns when the stream ends or stalls, or when no server has provided one.

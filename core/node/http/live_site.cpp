@@ -1,5 +1,7 @@
 #include "node/http/live_site.h"
 
+#include <openssl/crypto.h>
+
 #include <algorithm>
 #include <array>
 #include <atomic>
@@ -12,7 +14,9 @@
 #include <optional>
 #include <thread>
 
+#include "base/hash.h"
 #include "base/text.h"
+#include "node/files/records.h"
 #include "node/http/live_page.h"
 #include "node/http/server/http_message.h"
 #include "node/http/shared_bodies.h"
@@ -48,6 +52,21 @@ bool has_query_flag(std::string_view target, std::string_view flag) {
   const size_t query = target.find('?');
   return query != std::string_view::npos &&
          concat("&", target.substr(query + 1), "&").find(concat("&", flag, "&")) != std::string::npos;
+}
+
+/// Returns 128 bits from the system's random source, in hexadecimal.
+std::string draw_token() {
+  return hex16(draw_seed()) + hex16(draw_seed());
+}
+
+/// The comparison takes the same time wherever the first wrong character is.
+bool has_token(std::string_view target, std::string_view token) {
+  constexpr std::string_view kName = "token=";
+  const size_t name = target.find(kName);
+  if (name == std::string_view::npos) return false;
+  std::string_view given = target.substr(name + kName.size());
+  given = given.substr(0, given.find('&'));
+  return given.size() == token.size() && CRYPTO_memcmp(given.data(), token.data(), token.size()) == 0;
 }
 
 /// One connection to a browser. It lives for as long as one of its operations is pending.
@@ -175,6 +194,10 @@ struct LiveSite::State {
     if (request.fetch_mode == "no-cors" || (is_foreign && !allows(request.origin)))
       return connection.respond(text_response(403, "only this cluster's live view may read /live"),
                                 request.head);
+    if (!token.empty() && !has_token(request.target, token))
+      return connection.respond(
+          text_response(403, "this cluster uses TLS; open the URL that paxoscope watch printed, with its token"),
+          request.head);
     const bool is_full = viewers >= kMaxViewers;
     SiteResponse response =
         is_full
@@ -199,6 +222,7 @@ struct LiveSite::State {
 
   Result<std::filesystem::path> directory;
   WatchOptions cluster;
+  const std::string token = cluster.tls ? draw_token() : "";
   size_t max_connections = std::min<size_t>(connection_limits().http, 64);
   std::atomic<size_t> connections = 0, viewers = 0;
   std::mutex mutex;
@@ -219,6 +243,10 @@ LiveSite::~LiveSite() {
 bool LiveSite::serves(std::string_view path) {
   const bool names_file = path.ends_with('/') || path.find('.') != std::string_view::npos;
   return path == kLivePath || (names_file && !path.starts_with("/keys/"));
+}
+
+std::string LiveSite::url_query() const {
+  return state_->token.empty() ? "" : "?token=" + state_->token;
 }
 
 void LiveSite::adopt(int socket, LiveRequest request) {

@@ -20,6 +20,8 @@ struct LiveRequest {
 
 /// Works on a thread of its own, which starts at the first request, so viewers never hold up a server's event
 /// loop. Each request for /live has its own Watcher. No request changes the cluster.
+///
+/// If it watches with a certificate, it streams only to requests that bring the random token in url_query().
 class LiveSite {
  public:
   static constexpr size_t kMaxViewers = 4;
@@ -30,6 +32,8 @@ class LiveSite {
 
   /// Returns whether `path`, which has no query, belongs to the live view.
   static bool serves(std::string_view path);
+  /// Returns what follows "/" in the live view's URL: "?token=…", or "" for a cluster without TLS.
+  [[nodiscard]] std::string url_query() const;
   /// Takes over the connection `socket`, answers `request` and closes it.
   void adopt(int socket, LiveRequest request);
   /// Lets the page at `origin` read /live, so that it can go on here when the server that served it stops.

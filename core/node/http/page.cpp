@@ -90,6 +90,10 @@ struct Page::Parts final : HttpRoutes {
     if (!omits_host && !accepts_host(request.host)) return error(request, 403, "the Host header does not name this server; use " + hosts.front());
     if (!request.expect.empty() && !resp::equals_keyword(request.expect, "100-continue"))
       return error(request, 417, "the only supported Expect header is 100-continue");
+    if (withholds_data && !is_monitoring_path(request.path) && request.path != "/status")
+      return error(request, 403,
+                   "this server uses TLS, so its HTTP port gives no access to keys or values; use redis-cli --tls, or paxoscope watch --tls "
+                   "for the live view");
     const auto wrong_method = [&](std::string_view methods, const std::string& advice) {
       return with_allow(error(request, 405, "method not allowed; use " + advice), request, methods);
     };
@@ -163,6 +167,7 @@ struct Page::Parts final : HttpRoutes {
   const RegisterPage* registers;
   std::vector<std::string> hosts;
   bool any_host = false;
+  bool withholds_data = false;
   PageRole role = PageRole::clients;
   const Monitor* monitor = nullptr;
   LiveSite* live = nullptr;
@@ -192,6 +197,8 @@ Result<void> Page::listen(const ServerAddress& at) {
 void Page::set_monitor(const Monitor& monitor) { parts_->monitor = &monitor; }
 
 void Page::set_live_site(LiveSite& live) { parts_->live = &live; }
+
+void Page::withhold_data() { parts_->withholds_data = true; }
 
 void Page::share_memory(std::shared_ptr<ClientMemory> memory) { parts_->server.options().memory = std::move(memory); }
 

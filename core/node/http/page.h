@@ -31,6 +31,8 @@ class Page {
   void set_monitor(const Monitor& monitor);
   /// Adds the live view: /, /live and the visualizer's files. `live` outlives this.
   void set_live_site(LiveSite& live);
+  /// Refuses every path that reveals or changes keys and values. A server with TLS calls it, because this port checks no certificate.
+  void withhold_data();
   /// Counts the responses toward the memory of other clients of the same thread (Clients::memory()). Call it before listen().
   void share_memory(std::shared_ptr<ClientMemory> memory);
   /// Like listen(), but serves only /health and /metrics, under any host name.

@@ -39,7 +39,7 @@ struct Watching : Shown {
     app.wake();
     settle();
   }
-  ClusterFollower follower{app, {.port = 9101}};
+  ClusterFollower follower{app, {{.port = 9101}}};
 };
 
 struct Tailing : Shown {
@@ -59,8 +59,8 @@ struct Tailing : Shown {
 
 TEST_CASE("desktop: a live view's URL is understood or refused") {
   for (const char* url : {"http://127.0.0.1:9101/", " http://127.0.0.1:9101 ", "127.0.0.1:9101/live"})
-    CHECK(live_url(required(parse_live_url(url))) == "http://127.0.0.1:9101/");
-  CHECK(live_url(required(parse_live_url("http://[::1]:9101/"))) == "http://[::1]:9101/");
+    CHECK(live_url(required(parse_live_url(url)).address) == "http://127.0.0.1:9101/");
+  CHECK(live_url(required(parse_live_url("http://[::1]:9101/")).address) == "http://[::1]:9101/");
   for (const char* url : {"", "9101", "http://127.0.0.1/", "http://127.0.0.1:70000/",
                           "https://127.0.0.1:9101/", "http://127.0.0.1:9101/keys/NAME"})
     CHECK(parse_live_url(url).error().text.find("is not the URL of a live view") != std::string::npos);

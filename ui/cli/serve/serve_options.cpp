@@ -30,7 +30,8 @@ void add_common_serve_options(CLI::App& command, ServeArguments& to, uint32_t ma
                      "Address for Redis clients (HOST:PORT, PORT or off). Default: the peer port plus 1000.");
   command.add_option(
       "--page", to.page,
-      "Address for HTTP, on loopback only (HOST:PORT, PORT or off). Default: the peer port plus 2000.");
+      "Address for HTTP, on loopback only (HOST:PORT, PORT or off). Default: the peer port plus 2000.\n"
+      "With --tls, it serves neither keys nor the live view.");
   command.add_option(
       "--metrics", to.metrics,
       "An extra address that serves only /health and /metrics (HOST:PORT, or PORT for loopback). "
