@@ -11,7 +11,8 @@
 namespace paxoscope::quorum_register::detail {
 
 /// Answers Queries and Stores. Apart from ServerState::persist_timestamp(), it alone changes the registers on
-/// stable storage. A register's timestamp never decreases, and a Store is acknowledged only once that timestamp or a higher one is on disk.
+/// stable storage. A register's timestamp never decreases, and a Store is acknowledged only once that
+/// timestamp or a higher one is on disk.
 template <class V, class K, class Server>
 class Responder {
  public:

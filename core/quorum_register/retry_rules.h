@@ -62,10 +62,11 @@ std::optional<Refusal> check_session(const Session& session, const Cell<V, K>* c
                                                       "; send its writes and their retries there")});
   if (cell == nullptr) return std::nullopt;
   if (may_be_forgotten(session.client, *cell, config))
-    return Refusal(RefusalKind::client_expired,
-                   {concat("client ", session.client, " has expired, because the register remembers only the ",
-                           config.max_sessions, " highest client IDs; continue with an unused ID above ",
-                           std::ranges::min(cell->sessions, {}, &Session::client).client)});
+    return Refusal(
+        RefusalKind::client_expired,
+        {concat("client ", session.client, " has expired, because the register remembers only the ",
+                config.max_sessions, " highest client IDs; continue with an unused ID above ",
+                std::ranges::min(cell->sessions, {}, &Session::client).client)});
   const auto known = std::ranges::find(cell->sessions, session.client, &Session::client);
   if (known != cell->sessions.end() && known->number > session.number)
     return Refusal(RefusalKind::stale_number,

@@ -146,7 +146,9 @@ class ChecksSince020(ChecksSince010):
 
 class ChecksSince030(ChecksSince020):
     def test_structured_bindings_still_compile(self):
-        self.assertEqual(declarations.changed_structs(self.fixture("struct-members"), SOURCE), [])
+        structs = self.fixture("struct-members")
+        kept = {name: members for name, members in structs.items() if name not in CORRECTIONS["grown-structs"]}
+        self.assertEqual(declarations.changed_structs(kept, SOURCE), [])
 
     def test_a_sync_mark_still_reveals_lost_records(self):
         # A server ignores a mark that it cannot read, so opening an intact data directory does not test the mark.

@@ -52,11 +52,11 @@ class RegisterFileTest(unittest.TestCase):
         with self.start(3) as third, self.start(2):
             self.assertEqual(third.first_line, f"listening on http://127.0.0.1:{third.port}\n")
             self.assertEqual(third.read(), LATEST)
-            self.assertTrue(third.write("first", client=7, number=1)["repeated"])
             self.assertEqual(third.write("new")["timestamp"], 4)
             status = json.loads(third.request("GET", "/status")[1])
-            self.assertEqual((status["timestamp"], status["answered"], status["incarnation"]), (4, 3, 2))
+            self.assertEqual((status["timestamp"], status["answered"], status["incarnation"]), (4, 2, 2))
         with self.start(1) as first, self.start(2):
+            self.assertTrue(first.write("first", client=7, number=1)["repeated"])
             self.assertEqual(first.read()["value"], "new")
         for path in FIXTURES.glob("paxoscope-register-*.json"):
             self.assertEqual((self.directory / path.name).read_bytes(), path.read_bytes())
@@ -122,10 +122,10 @@ class RegisterFileTest(unittest.TestCase):
         with self.start(3, "--read-local --timeout-ms 200") as alone:
             self.assertEqual(json.loads(alone.request_in_time("GET", "/register")[1])["value"], "stale")
             self.assertEqual(alone.request("GET", "/health")[0], 503)
-        with self.start(1, "--write-quorum 3 --timeout-ms 200") as first, self.start(2):
+        with self.start(1, "--write-quorum 3 --timeout-ms 200") as first, self.start(2, "--write-quorum 3"):
             # A write that times out before its query has ended has no effect. One that succeeds lacks this key.
             wait_until(lambda: first.write("two are too few")["may_take_effect"])
-        with self.start(1, "--read-quorum 1 --write-quorum 2") as refused:
+        with self.start(1, "--read-quorum 1 --write-quorum 2 --data new") as refused:
             self.assertEqual(refused.process.wait(PATIENCE_SECONDS), 2)
         self.assertIn("must exceed the number of servers", refused.errors)
 

@@ -3,12 +3,14 @@
 $PAXOSCOPE_PREVIOUS names the program of the release to upgrade from. Without it, this is a rolling restart.
 """
 
+import contextlib
 import os
 import tempfile
 import unittest
 from pathlib import Path
 
-from cluster import PROTOCOLS, SERVER_IDS, Cluster, wait_until
+from cluster import PROTOCOLS, SERVER_IDS, Cluster, free_ports, wait_until
+from first_release import RegisterProcess
 
 SOURCE = Path(__file__).resolve().parents[2]
 PROGRAM = SOURCE / os.environ.get("PAXOSCOPE_PROGRAM", "build/native/paxoscope")
@@ -48,6 +50,28 @@ class RollingUpgradeTest(unittest.TestCase):
             return cluster.info(server)["leader"] == str(server)
 
         wait_until(leads)
+
+    def test_a_register_with_its_own_quorum_sizes_keeps_them(self):
+        ports = free_ports(len(SERVER_IDS))
+        directory = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        running = {server: self.enterContext(contextlib.ExitStack()) for server in SERVER_IDS}
+        servers = {}
+
+        def restart(server, program, sizes):
+            running[server].close()
+            process = RegisterProcess(program, directory, server, ports, f"--clients off --page off {sizes}")
+            servers[server] = running[server].enter_context(process)
+
+        sizes = "--read-quorum 1 --write-quorum 3"
+        for server in SERVER_IDS:
+            restart(server, PREVIOUS or PROGRAM, sizes)
+        servers[1].write("before")
+        # A write needs all three servers, so none of them refuses another.
+        for flags in (sizes, ""):
+            for server in SERVER_IDS:
+                restart(server, PROGRAM, flags)
+                servers[server].write(value := f"{server} {flags}")
+                self.assertEqual([one.read()["value"] for one in servers.values()], [value] * len(SERVER_IDS))
 
     def test_every_mix_of_versions_serves_writes_under_either_leader(self):
         for protocol in PROTOCOLS if PREVIOUS else ("raft-both", "omnipaxos", "register"):

@@ -114,7 +114,8 @@ void ClusterFollower::take_status(std::string_view line) {
   bool is_watched = false, is_replaced = false, has_other_directory = false;
   for (const WatchedServer& server : status->servers) {
     const ServerAddress page{.port = server.page_port};
-    if (token_.empty() && page.port != 0 && std::ranges::find(servers_, page) == servers_.end()) servers_.push_back(page);
+    if (token_.empty() && page.port != 0 && std::ranges::find(servers_, page) == servers_.end())
+      servers_.push_back(page);
     // The same ports may now belong to a new cluster, whose terms and logs would contradict the recording.
     if (!server.directory.empty()) {
       const std::string earlier = std::exchange(directories_[server.shown.id], server.directory);

@@ -43,8 +43,8 @@ class ClusterFollower {
   void report_problem(const std::string& problem);
 
   App& app_;
-  std::vector<ServerAddress> servers_;           ///< The known HTTP ports, in the order in which to try them.
-  std::string token_;  ///< Only the first port may learn it, so no others are tried.
+  std::vector<ServerAddress> servers_;  ///< The known HTTP ports, in the order in which to try them.
+  std::string token_;                   ///< Only the first port may learn it, so no others are tried.
   std::map<ServerId, std::string> directories_;  ///< The data directory of each server in the recording.
   Need purpose_ = Need::new_recording;           ///< What the present connection is for.
   bool has_opened_ = false;

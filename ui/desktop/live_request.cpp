@@ -67,7 +67,8 @@ class LiveExchange {
       if (!finish_operation()) return fail(stalled());
     }
     const std::string head =
-        concat("GET /live?status", request.continues ? "&continue" : "", request.token.empty() ? "" : "&token=", request.token,
+        concat("GET /live?status", request.continues ? "&continue" : "",
+               request.token.empty() ? "" : "&token=", request.token,
                " HTTP/1.1\r\nHost: ", native::text_of(server_), "\r\nConnection: close\r\n\r\n");
     if (!error) boost::asio::write(socket_, boost::asio::buffer(head), error);
     if (error)

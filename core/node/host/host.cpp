@@ -48,8 +48,7 @@ Result<std::unique_ptr<Host>, NodeFailure> Host::start(Startup startup, const Ho
   RecoveredState& stored = initial->stored;
   const std::unique_ptr<Durable<Payload>> durable =
       stored.durable ? std::move(stored.durable) : stored.protocol->empty();
-  auto replica = stored.protocol->start(
-      replica_start(*initial, ports.runtime.random()), *durable);
+  auto replica = stored.protocol->start(replica_start(*initial, ports.runtime.random()), *durable);
   if (!replica) return tl::unexpected<NodeFailure>({replica.error().text, false});
 
   std::unique_ptr<Host> host(new Host(std::move(*initial), std::move(*replica), ports, limits));
@@ -98,7 +97,8 @@ Host::Host(InitialHostState initial, std::unique_ptr<Replica<Payload>> replica, 
       member_formats_(formats_, roster_, *replica_, traits_.has_log, options_, ports.network),
       quorums_(initial.quorums),
       dialer_(roster_, options_, uses_tls_, ports.network),
-      admission_(roster_, formats_, quorums_, dialer_, ports.network, traits_.reconfigures, options_.tell, paths_),
+      admission_(roster_, formats_, quorums_, dialer_, ports.network, traits_.reconfigures, options_.tell,
+                 paths_),
       gossip_(AddressBook(address(), initial.moved, initial.stored.metadata.contacts), roster_, dialer_,
               ports.network, options_.tell, paths_),
       membership_(
@@ -749,8 +749,12 @@ bool Host::is_batch_in_progress(const Facts& facts) const {
 }
 
 ServerMetadata Host::metadata() const {
-  return {identity(), uses_tls_, formats_.without_format_2(), gossip_.contacts(),
-          formats_.without_format_3(), quorums_.recorded()};
+  return {identity(),
+          uses_tls_,
+          formats_.without_format_2(),
+          gossip_.contacts(),
+          formats_.without_format_3(),
+          quorums_.recorded()};
 }
 
 NodeStatus Host::status() const {

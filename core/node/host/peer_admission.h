@@ -23,8 +23,8 @@ class PeerAdmission {
   /// The refusal that makes a removed server exit. Its text is part of the peer protocol.
   static constexpr const char* kRemoved = "it was removed";
 
-  PeerAdmission(Roster& roster, PeerFormats& formats, RegisterQuorums& quorums, PeerDialer& dialer, const PeerNetwork& network,
-                bool reconfigures, const LogSink& log, PathCounters& paths)
+  PeerAdmission(Roster& roster, PeerFormats& formats, RegisterQuorums& quorums, PeerDialer& dialer,
+                const PeerNetwork& network, bool reconfigures, const LogSink& log, PathCounters& paths)
       : roster_(roster),
         formats_(formats),
         quorums_(quorums),

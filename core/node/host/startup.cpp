@@ -31,8 +31,9 @@ uint64_t cluster_id_of(const std::string& protocol, const std::vector<ServerAddr
 
 /// Returns the end of an error about an address that is not allowed without TLS.
 std::string explain_not_loopback(const ServerAddress& address, const OptionNames& names) {
-  return concat(text_of(address), ", which is not a loopback address; start with ", names.enable_tls,
-                names.trust_network.empty() ? "" : concat(", or on a trusted network with ", names.trust_network));
+  return concat(
+      text_of(address), ", which is not a loopback address; start with ", names.enable_tls,
+      names.trust_network.empty() ? "" : concat(", or on a trusted network with ", names.trust_network));
 }
 
 /// Directory ID 0 stands for a server that has never been met.
@@ -200,7 +201,8 @@ Result<void, NodeFailure> Startup::check_tls_is_kept() const {
   if (state_.uses_tls || !options.require_tls) return {};
   for (const Identity::Server& server : state_.stored.metadata.identity.servers)
     if (!may_dial(options, false, server.address))
-      return bad_input("server ", server.address.id, " is at ", explain_not_loopback(server.address, options.names));
+      return bad_input("server ", server.address.id, " is at ",
+                       explain_not_loopback(server.address, options.names));
   if (state_.stored.metadata.used_tls && !options.allow_tls_downgrade)
     return bad_input("the data directory ", options.data, " was last used with TLS; start with ",
                      options.names.enable_tls, ", or with ", options.names.disable_tls,

@@ -196,7 +196,8 @@ struct LiveSite::State {
                                 request.head);
     if (!token.empty() && !has_token(request.target, token))
       return connection.respond(
-          text_response(403, "this cluster uses TLS; open the URL that paxoscope watch printed, with its token"),
+          text_response(403,
+                        "this cluster uses TLS; open the URL that paxoscope watch printed, with its token"),
           request.head);
     const bool is_full = viewers >= kMaxViewers;
     SiteResponse response =

@@ -63,8 +63,8 @@ Result<void> RegisterFrontend::receive_batch(std::string_view body) {
 std::optional<Ending> RegisterFrontend::check_retry(const RegisterRequest& request) const {
   using quorum_register::RefusalKind;
   if (!request.writes) return std::nullopt;
-  const auto refusal = protocol_.server().check_retry(
-      PayloadRegisterReplica::Register::RequestType::write({}, request.key, {request.client, request.number}));
+  const auto refusal = protocol_.server().check_retry(PayloadRegisterReplica::Register::RequestType::write(
+      {}, request.key, {request.client, request.number}));
   if (!refusal) return std::nullopt;
   Ending ending{Ending::Kind::refused, refusal->text};
   if (refusal->kind == RefusalKind::client_expired) ending.cause = Ending::Cause::session_expired;

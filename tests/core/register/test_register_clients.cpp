@@ -120,6 +120,7 @@ TEST_SUITE("register clients") {
     const auto after = [](bool drop_repeats) {
       Config config;
       config.drop_repeats = drop_repeats;
+      config.retry_anywhere = true;
       Cluster c(3, config, true);
       c.write(1, 7, {}, {5, 1});
       c.settle();  // its answer is lost on the way to the client
@@ -142,7 +143,7 @@ TEST_SUITE("register clients") {
   }
   TEST_CASE("a first try that reached one server only is finished by its repeat, once it is seen") {
     Config config;
-    config.drop_repeats = true;
+    config.drop_repeats = config.retry_anywhere = true;
     Cluster c(3, config, true);
     c.settle();
     c.write(1, 7, {}, {5, 1});
@@ -160,7 +161,7 @@ TEST_SUITE("register clients") {
   }
   TEST_CASE("a register remembers so many clients; the one that stored longest ago is forgotten") {
     Config config;
-    config.drop_repeats = true;
+    config.drop_repeats = config.retry_anywhere = true;
     config.max_sessions = 2;
     Cluster c(1, config, false);
     for (uint64_t client : {1, 2, 1, 3}) {

@@ -233,9 +233,11 @@ TEST_SUITE("node library") {
     for (auto& write : buffered) CHECK(write.get().kind == Kind::done);
     CHECK(read.get().text == "c");
     CHECK(first->write("once", {7, 1}).get().kind == Kind::done);
-    first.stop();
     CHECK(second->write("later").get().kind == Kind::done);
-    CHECK(third->write("once", {7, 1}).get().kind == Kind::done);
+    CHECK(first->write("once", {7, 1}).get().kind == Kind::done);
+    CHECK(first->write("older", {7, 0}).get().cause == Ending::Cause::stale_sequence);
+    first.stop();
+    CHECK(third->write("once", {7, 1}).get().kind == Kind::refused);
     CHECK(third->read().get().text == "later");
     CHECK(third->write(std::string(65'537, 'v')).get().kind == Kind::refused);
   }

@@ -132,8 +132,8 @@ TEST_SUITE("serve") {
     CHECK(Process({"certificates", scratch.file("own"), "127.0.0.1"}).wait() == 2);  // it has one
     std::filesystem::create_directory_symlink(own, used);
     Cluster servers(3, {"--tls", used, "--timeout-ms", "500"});
-    const auto write = [&] { return http(servers.page(1), "PUT /keys/x", "1").substr(0, 3); };
-    REQUIRE(eventually([&] { return write() == "200"; }));
+    const auto health = [&] { return http(servers.page(1), "GET /health").substr(0, 3); };
+    REQUIRE(eventually([&] { return health() == "200"; }));
     CHECK(RedisClient(servers.port(1)).ask({"GET", "x"}) == std::nullopt);
     servers.kill(2);
     servers.kill(3);
@@ -141,12 +141,12 @@ TEST_SUITE("serve") {
     std::filesystem::create_directory_symlink(foreign, used);
     servers.start(3);
     CHECK(servers[1].line_with("certificate").starts_with("TLS handshake with 127.0.0.1"));
-    CHECK(write() == "503");
+    CHECK(health() == "503");
     servers.kill(3);
     std::filesystem::remove(used);
     std::filesystem::create_directory_symlink(own, used);
     servers.start(3);
-    REQUIRE(eventually([&] { return write() == "200"; }));
+    REQUIRE(eventually([&] { return health() == "200"; }));
   }
 
   TEST_CASE("a signal ends a server, and who talks something else is told so") {

@@ -43,12 +43,62 @@ TEST_SUITE("serve-register") {
     CHECK(has(http(ports[4], "GET /status"), "\"id\":1,\"incarnation\":2,"));
   }
 
-  TEST_CASE("a client's repeat is not stored again") {
+  TEST_CASE("a server keeps its quorum sizes, and refuses other ones in its flags and at a peer") {
+    const Scratch scratch;
+    const std::vector<int> ports = free_ports(2);
+    const auto start = [&](int id, std::vector<std::string> flags) {
+      flags.insert(flags.begin(), {"serve-register", "--id", std::to_string(id), "--data", scratch.file(std::to_string(id)), "--peers",
+                                   "1=" + std::to_string(ports[0]) + ",2=" + std::to_string(ports[1]), "--clients", "off", "--page", "off",
+                                   "--timeout-ms", kLongTimeout});
+      return std::make_unique<Process>(flags, true);
+    };
+    auto first = start(1, {"--read-quorum", "1", "--write-quorum", "2"}), second = start(2, {});
+    for (Process* server : {first.get(), second.get()})
+      REQUIRE(has(server->line_with("refused"), "all servers of a register need the same sizes"));
+
+    // Server 1 has not recorded the data directory of the server that it refused.
+    second.reset();
+    std::filesystem::remove_all(scratch.file("2"));
+    second = start(2, {"--read-quorum", "1"});
+    REQUIRE(second->line_with("listening on") != "");
+    CHECK(put(ports[1], "{\"value\": \"a\"}").starts_with("200"));
+
+    first.reset();
+    first = start(1, {"--read-quorum", "2"});
+    REQUIRE(has(first->line(), "a read quorum of 1 and a write quorum of 2; correct or omit --read-quorum"));
+    CHECK(first->wait() == 2);
+    first = start(1, {});
+    first->line_with("listening on");
+    CHECK(has(http(ports[0], "GET /register"), "\"value\":\"a\""));
+  }
+
+  TEST_CASE("only --tls off allows plain text beyond loopback, also for an address in the data directory") {
+    const Scratch scratch;
+    const int port = free_ports(1).front();
+    const std::string everywhere = "1=0.0.0.0:" + std::to_string(port);  // The only server dials nobody.
+    const auto start = [&](std::vector<std::string> flags) {
+      flags.insert(flags.begin(), {"serve-register", "--id", "1", "--file", scratch.file("r.json"), "--clients", "off", "--page", "off"});
+      return std::make_unique<Process>(flags, true);
+    };
+    CHECK(has(start({"--peers", everywhere})->line(), "or --tls off on a trusted network"));
+    {
+      const auto server = start({"--peers", everywhere, "--tls", "off", "--timeout-ms", kLongTimeout});
+      REQUIRE(server->line_with("listening on") != "");
+      CHECK(put(port, "{\"value\": \"a\"}").starts_with("200"));
+    }
+    CHECK(has(start({})->line(), "or on a trusted network with --tls off"));
+    CHECK(start({"--tls", "off"})->line_with("listening on") != "");
+  }
+
+  TEST_CASE("a client's repeat is not stored again, and only its home server accepts it") {
     Cluster servers(3, {"--protocol", "register"});
     const std::string first = "{\"value\": \"a\", \"client\": 7, \"number\": 1}";
     CHECK(has(put(servers.page(1), first), "\"repeated\":false"));
     CHECK(has(put(servers.page(2), "{\"value\": \"b\"}"), "\"repeated\":false"));
-    CHECK(has(put(servers.page(3), first), "\"repeated\":true"));
+    CHECK(put(servers.page(3), first).starts_with("409 {\"error\":\"client 7 belongs to server 1;"));
+    servers.kill(1);
+    servers.start(1);
+    CHECK(has(put(servers.page(1), first), "\"repeated\":true"));
     CHECK(has(http(servers.page(1), "GET /register"), "\"value\":\"b\""));
   }
 

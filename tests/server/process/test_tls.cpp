@@ -189,11 +189,24 @@ TEST_SUITE("tls") {
     CHECK(servers[1].line_with(reason).starts_with("TLS handshake with 127.0.0.1"));
   }
 
+  TEST_CASE("the HTTP port, which checks no certificate, serves neither keys nor the trace") {
+    const Scratch scratch;
+    const std::string own = make_certificate(scratch.file("pki"), "127.0.0.1").value();
+    for (const char* protocol : {"raft-both", "register"}) {
+      const Cluster server(1, {"--tls", own, "--protocol", protocol});
+      for (const char* request : {"GET /keys/x", "HEAD /keys/x", "PUT /keys/x", "DELETE /keys/x",
+                                  "GET /register", "PUT /register", "POST /messages", "HEAD /live", "GET /"})
+        CHECK_MESSAGE(http(server.page(1), request).starts_with("403"), std::string(request));
+      CHECK(http(server.page(1), "GET /metrics").starts_with("200"));
+    }
+  }
+
   TEST_CASE("a restart keeps TLS, accepts an old certificate with a warning, and refuses an expired one") {
     const Scratch scratch;
     const std::string pki = scratch.file("pki"), own = make_certificate(pki, "127.0.0.1").value();
     Cluster servers(2, {"--tls", own});
-    CHECK(http(servers.page(1), "PUT /keys/x", "1") == "200 ");
+    const auto has_quorum = [&] { return http(servers.page(1), "GET /health").starts_with("200"); };
+    CHECK(eventually(has_quorum));
     servers.kill(1);
     const auto is_refused = [&](const std::string& directory, const std::string& reason) {
       Process server(with_tls(servers, 1, directory), true);
@@ -208,7 +221,7 @@ TEST_SUITE("tls") {
       Process server(servers.arguments(1), true);
       CHECK(server.line().find("old-style certificate") != std::string::npos);
       REQUIRE(server.line().starts_with("server 1 is at"));
-      CHECK(http(servers.page(1), "GET /keys/x") == "200 1");
+      CHECK(eventually(has_quorum));
     }
     rewrite(pki, own + "/cert.pem",
             [](X509* certificate) { X509_gmtime_adj(X509_getm_notAfter(certificate), -60); });

@@ -251,6 +251,15 @@ TEST_CASE("host: a stranger is admitted once it accepts this server, until the l
   CHECK(server.network.hung_up == 0b1000);
 }
 
+TEST_CASE("host: without TLS, a member that has joined beyond loopback is not dialed") {
+  Server server;
+  server.options.require_tls = true;
+  server.apply(encode_entry(kNewcomer, Newcomer{{{0, "192.0.2.1", 9}, 44}}));
+  REQUIRE(server.roster.find(4) != nullptr);
+  server.dialer.start();
+  CHECK(server.network.dialed.size() == 3);
+}
+
 TEST_CASE("host: writes are numbered once every member has announced format 2, which is then required") {
   Server server;
   server.admit(2, 22);

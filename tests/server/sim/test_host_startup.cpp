@@ -53,6 +53,34 @@ TEST_CASE("host: an error names the fields of NodeOptions, unless the program ha
   CHECK(error_of(options).find(flag) != std::string::npos);
 }
 
+TEST_CASE("host: without TLS, an address beyond loopback must be asked for") {
+  const ServerAddress local{1, "127.0.0.1", 1}, remote{2, "192.0.2.1", 2};
+  NodeOptions options;
+  SUBCASE("a founder") {
+    options.id = 1;
+    options.servers = {local, remote};
+  }
+  SUBCASE("the server to join through") {
+    options.join = remote;
+    options.at = local;
+  }
+  SUBCASE("the address of a joining server") {
+    options.join = local;
+    options.at = remote;
+  }
+  const auto error = [&] {
+    FakeStorage storage;
+    FakeRuntime runtime;
+    const auto startup = Startup::load(server_protocols(), options, false, storage, runtime);
+    return startup && startup->must_join() ? "no error" : error_of(options);
+  };
+  CHECK(
+      error().ends_with("192.0.2.1:2, which is not a loopback address; start with NodeOptions::tls, or on a "
+                        "trusted network with NodeOptions::require_tls = false"));
+  options.require_tls = false;
+  CHECK(error() == "no error");
+}
+
 TEST_CASE("host: a path that looks like a flag is not renamed") {
   CHECK(rename_option("--tls: --tls: is missing", "--tls:", "tls:") == "tls: --tls: is missing");
   CHECK(rename_option("a --join b is corrupt; use --join now", " --join ", " join ") ==

@@ -130,7 +130,8 @@ int watch_cluster(const WatchArguments& arguments) {
   std::ofstream file;
   if (watcher) file.open(arguments.save, std::ios::binary | std::ios::trunc);
   if (watcher && !file) return bad_input("--save: cannot write to " + arguments.save);
-  if (address->port != 0) say("Live view: http://", native::text_of(*address), "/", live.url_query(), "   (press Ctrl-C to stop)");
+  if (address->port != 0)
+    say("Live view: http://", native::text_of(*address), "/", live.url_query(), "   (press Ctrl-C to stop)");
   if (address->port != 0 && !site)
     print_safe_line(stderr, "paxoscope: warning: the live view has no page: " + site.error().text);
   if (watcher) {

@@ -39,7 +39,8 @@ void add_common_serve_options(CLI::App& command, ServeArguments& to, uint32_t ma
   command.add_option(
       "--tls", to.tls,
       "Directory with ca.pem, cert.pem and key.pem for mutual TLS; required for addresses other than "
-      "loopback.\nUse --tls off to restart a TLS server in plain text. With serve-register, it also allows\nother addresses, for a trusted network.");
+      "loopback.\nUse --tls off to restart a TLS server in plain text. With serve-register, it also "
+      "allows\nother addresses, for a trusted network.");
   command.add_option("--trace", to.trace, "Write the server's events to this file as JSON lines.");
   command.add_flag(
       "--explain", to.explain,
@@ -108,9 +109,11 @@ void describe_serve_register(CLI::App& command, ServeArguments& to) {
       ->check(CLI::Range(1U, UINT32_MAX))
       ->capture_default_str();
   command.add_option("--read-quorum", own.read_quorum,
-                     "Servers that must answer a query. Default: a majority. Stored in the data directory on\nthe first start.");
+                     "Servers that must answer a query. Default: a majority. Stored in the data directory "
+                     "on\nthe first start.");
   command.add_option("--write-quorum", own.write_quorum,
-                     "Servers that must store a value. Default: a majority. Stored in the data directory on\nthe first start.");
+                     "Servers that must store a value. Default: a majority. Stored in the data directory "
+                     "on\nthe first start.");
   command.add_flag("--read-local", own.read_local,
                    "Answer reads from this server's own copy, which may be stale.");
   command.add_flag("--one-at-a-time", own.one_at_a_time,

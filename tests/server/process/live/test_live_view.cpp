@@ -235,12 +235,32 @@ TEST_CASE("live: watch needs a certificate of the cluster's authority") {
   Process watch({"watch", "--peers", peer, "--save", trace, "--tls", scratch.file("own/app")});
   await_text(trace, R"("k":"state")");
   CHECK(watch.end(SIGINT) == 0);
-  Viewer(cluster.page(1)).line_with({R"("k":"state")"});
 
   Process remote({"watch", "--peers", "server.test:7101"}, true);
   CHECK(remote.line().find("use --tls") != std::string::npos);
   Process exposed({"watch", "--peers", peer, "--page", "server.test:9099"}, true);
   CHECK(exposed.line().find("must be a loopback address") != std::string::npos);
+}
+
+TEST_CASE("live: watch streams a cluster with TLS only to whoever has the token in its URL") {
+  const Scratch scratch;
+  REQUIRE(Process({"certificates", scratch.file("pki"), "127.0.0.1", "--client", "app"}).wait() == 0);
+  const Cluster cluster(1, {"--tls", scratch.file("pki/127.0.0.1")});
+  const int port = free_ports(1).front();
+  std::string earlier_token(32, '0');
+  for (int run = 0; run < 2; ++run) {
+    Process watch({"watch", "--peers", std::to_string(cluster.port_for_servers(1)), "--tls",
+                   scratch.file("pki/app"), "--page", std::to_string(port)});
+    const std::string line = watch.line(), prefix = concat("Live view: http://127.0.0.1:", port, "/?token=");
+    for (const std::string& query : {std::string(), std::string("?token="), "?token=" + earlier_token})
+      CHECK(Viewer(port, "GET /live" + query).status() == "403");
+    REQUIRE(line.starts_with(prefix));
+    const std::string token = line.substr(prefix.size(), earlier_token.size());
+    Viewer viewer(port, "GET /live?status&token=" + token);
+    viewer.line_with({R"("k":"state")"});
+    viewer.line_with({"status", R"("page":0,)"});
+    earlier_token = token;
+  }
 }
 
 TEST_CASE("live: an OmniPaxos cluster reports its futures, and calls its followers followers") {
