@@ -162,6 +162,7 @@ TEST_SUITE("register retries") {
         continue;
       }
       cluster.write(2, kRetried, {}, kSession);
+      cluster.settle();
       CHECK(read_at(cluster, 2) == kRetried);
       cluster.write(2, kLater);
       cluster.settle();

@@ -1,8 +1,9 @@
 // The live view on three real servers: the page outlives the leader that served it, and its trace opens to the same state.
 import assert from 'node:assert/strict';
-import {spawn} from 'node:child_process';
+import {execFileSync, spawn} from 'node:child_process';
 import {once} from 'node:events';
-import {readFileSync} from 'node:fs';
+import {mkdtempSync, readFileSync, rmSync} from 'node:fs';
+import {tmpdir} from 'node:os';
 import path from 'node:path';
 import {after, test} from 'node:test';
 import {kRoot, kSite} from '../module/native.mjs';
@@ -88,5 +89,36 @@ test('the live view shows the election after its own server is killed, and its t
     await until(async () => (await text()).includes(events), 'the saved trace is at its end');
     assert.deepEqual(await state(), live);
     assert.deepEqual([...errors, ...await page.evaluate(() => globalThis.violations)], []);
+  });
+});
+
+test("the live view of a cluster with TLS keeps its token out of the page's URL, also after a reload", async (context) => {
+  const directory = mkdtempSync(path.join(tmpdir(), 'paxoscope-'));
+  const options = {cwd: directory, env: {...process.env, PAXOSCOPE_SITE: kSite}};
+  /** @type {(() => Promise<unknown>)[]} */
+  const stoppers = [];
+  context.after(async () => {
+    await Promise.all(stoppers.map((stopper) => stopper()));
+    rmSync(directory, {recursive: true});
+  });
+  /** Starts a command, and returns its first output. */
+  const run = async (/** @type {string} */ command) => {
+    const child = spawn(kProgram, command.split(' '), options);
+    const ended = once(child, 'exit');
+    stoppers.push(() => (child.kill(), ended));
+    return String(await Promise.race([once(child.stdout, 'data'), ended]));
+  };
+  const [peerPort, pagePort] = [kFirstPort + 3, kFirstPort + 1003];
+  execFileSync(kProgram, ['certificates', 'pki', '127.0.0.1', '--client', 'app'], options);
+  await run(`serve --id 1 --peers 1=${peerPort} --data data --tls pki/127.0.0.1 --clients off --page off`);
+  const [, origin, query] = (await run(`watch --peers ${peerPort} --tls pki/app --page ${pagePort}`)).match(/(http:\S+\/)(\?token=\w+)/) ?? [];
+  assert.ok(query);
+
+  await withPage({elsewhere: origin, hash: query, faults: true, before() {}}, async (page) => {
+    const isLive = () => until(async () => (await page.locator('#mirror').textContent())?.includes('Connection: Live'), 'the page is live');
+    await isLive();
+    assert.equal(page.url(), origin);
+    await page.reload();
+    await isLive();
   });
 });
