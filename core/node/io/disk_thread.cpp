@@ -11,7 +11,7 @@
 
 #include "node/files/file_storage.h"
 #include "node/files/log_files.h"
-#include "node/files/private_file.h"
+#include "node/platform/private_file.h"
 
 namespace paxoscope::native {
 
@@ -22,7 +22,7 @@ namespace {
 void make_stored_files_private(Folder& folder) {
   for (const char* ending : {".log", ".state"})
     for (const NumberedFile& file : numbered_files(folder, ending).value_or(std::vector<NumberedFile>()))
-      (void)make_file_private(folder.path() + "/" + file.name(ending));
+      platform::make_private(folder.path() + "/" + file.name(ending));
 }
 
 }  // namespace

@@ -1,11 +1,11 @@
 #include "node/live/private_trace.h"
 
-#include <fcntl.h>
-#include <unistd.h>
-
+#include <cerrno>
+#include <cstring>
 #include <filesystem>
 
-#include "node/files/private_file.h"
+#include "base/text.h"
+#include "node/platform/private_file.h"
 
 namespace paxoscope::native {
 
@@ -20,21 +20,17 @@ void make_earlier_traces_private(const std::filesystem::path& file) {
     const bool is_numbered = name.size() > prefix.size() && name.starts_with(prefix) &&
                              name.find_first_not_of("0123456789", prefix.size()) == std::string::npos;
     if (std::error_code ignored; is_numbered && !entry->is_symlink(ignored))
-      (void)make_file_private(entry->path());
+      platform::make_private(entry->path().string());
   }
 }
 
 }  // namespace
 
 Result<void> create_private_trace(const std::string& path) {
-  std::error_code error;
-  if (std::filesystem::is_other(path, error)) return {};
-  const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
-  if (file < 0) return fail("cannot write to " + path);
-  ::close(file);
-  make_earlier_traces_private(std::filesystem::canonical(path, error));
-  if (const Result<void> made = make_file_private(path); !made)
-    return fail(made.error().text + "; choose another file");
+  if (!platform::make_private(path))
+    return fail(concat("cannot write to ", path, " as a private file: ", std::strerror(errno)));
+  if (std::error_code error; std::filesystem::is_regular_file(path, error))
+    make_earlier_traces_private(std::filesystem::canonical(path, error));
   return {};
 }
 

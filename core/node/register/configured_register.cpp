@@ -10,7 +10,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "node/files/private_file.h"
+#include "node/platform/private_file.h"
 
 namespace paxoscope::native {
 
@@ -57,7 +57,8 @@ Result<void> ConfiguredRegister::read_json_file() {
   Result<KeyedRegisterValues> values = parse_register_file(text);
   if (!values) return fail(concat(path, " was left as it is: ", values.error().text));
   imported_ = std::move(*values);
-  if (const Result<void> made = make_file_private(path); !made) warn_(made.error().text);
+  if (!platform::make_private(path))
+    warn_("other users can read " + path + "; ask its owner to run chmod 600 on it");
   return {};
 }
 
