@@ -2,9 +2,20 @@
 
 #include <utility>
 
+#include "base/assert.h"
 #include "node/host/host.h"
 
 namespace paxoscope::native {
+
+Host* HostedNode::ConfinedHost::operator->() const {
+  const std::thread::id owner = thread.load(std::memory_order_relaxed);
+  if (owner != std::thread::id() && owner != std::this_thread::get_id())
+    ::paxoscope::detail::assertion_failed(
+        "status() and the requests that take a callback belong on the thread of run(); from another thread, "
+        "use post(), async() or a request that returns a future",
+        __FILE__, __LINE__);
+  return host;
+}
 
 void HostedNode::propose(std::string_view entry, Done done) {
   host_->propose(0, entry, std::move(done));

@@ -1,8 +1,10 @@
 // The part of NodeCore that needs no event loop: it passes each request to a Host.
 #pragma once
 
+#include <atomic>
 #include <memory>
 #include <string_view>
+#include <thread>
 #include <vector>
 
 #include "node/node.h"
@@ -38,10 +40,21 @@ class HostedNode : public NodeCore {
 
  protected:
   /// `host` must outlive every request.
-  void attach(Host& host) { host_ = &host; }
+  void attach(Host& host) { host_.host = &host; }
+  /// Sets the only thread that may make requests. With a default ID, any thread may.
+  void confine_to(std::thread::id thread) { host_.thread = thread; }
 
  private:
-  Host* host_ = nullptr;
+  /// A host has no locks, so a request from a second thread could corrupt its log. This pointer stops the
+  /// program instead.
+  struct ConfinedHost {
+    Host* operator->() const;
+
+    Host* host = nullptr;
+    std::atomic<std::thread::id> thread = std::thread::id();
+  };
+
+  ConfinedHost host_;
 };
 
 }  // namespace paxoscope::native

@@ -195,8 +195,11 @@ boost::asio::io_context& Loop::context() {
 Result<void, NodeFailure> Loop::run() {
   {
     // The futures are also resolved if a state machine or a callback throws.
-    const std::unique_ptr<OpenFutures, void (*)(OpenFutures*)> closer(
-        &shell_->futures, [](OpenFutures* futures) { futures->close(); });
+    const std::unique_ptr<Loop, void (*)(Loop*)> closer(this, [](Loop* loop) {
+      loop->shell_->futures.close();
+      loop->confine_to({});
+    });
+    confine_to(std::this_thread::get_id());
     shell_->context.run();
   }
   if (const std::optional<NodeFailure>& failure = shell_->host->failure())

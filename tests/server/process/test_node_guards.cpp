@@ -1,6 +1,7 @@
 // What a Node refuses or guarantees at its limits: entry sizes, futures at shutdown, quorums and restores.
 #ifdef PAXOSCOPE_SERVERS
 
+#include <csignal>
 #include <future>
 #include <stdexcept>
 
@@ -68,6 +69,28 @@ TEST_SUITE("node guards") {
     CHECK_THROWS_AS((void)server.node->run(), std::runtime_error);
     REQUIRE(future.wait_for(std::chrono::seconds(0)) == std::future_status::ready);
     CHECK(future.get().kind == Kind::unknown);
+  }
+
+  TEST_CASE(
+      "a request with a callback from a second thread stops the program before it can corrupt the log") {
+    const Scratch scratch;
+    const pid_t child = ::fork();
+    if (child == 0) {
+      const rlimit no_core_dump = {};
+      ::setrlimit(RLIMIT_CORE, &no_core_dump);
+      (void)std::signal(SIGABRT, SIG_DFL);
+      ::dup2(::creat(scratch.file("errors").c_str(), S_IRUSR | S_IWUSR), STDERR_FILENO);
+      ::setenv("TMPDIR", scratch.file("").c_str(), 1);
+      Server server;
+      server.start();
+      server.node->propose_command("from any thread").wait();
+      server.node->propose("from the wrong thread", [](const Ending&) {});
+      ::_exit(0);
+    }
+    int status = 0;
+    REQUIRE(::waitpid(child, &status, 0) == child);
+    CHECK(WIFSIGNALED(status));
+    CHECK(read_file(scratch.file("errors")).find("use post()") != std::string::npos);
   }
 
   TEST_CASE("an entry above the limit is refused, with or without a session") {
