@@ -73,10 +73,11 @@ TEST_CASE("desktop: a URL's token goes to its own port, and to no other") {
   CHECK_FALSE(parse_live_url("http://127.0.0.1:9099/?token=0f HTTP/1.1"));
   Shown shown{App::Fixed()};
   ClusterFollower follower(shown.app, required(parse_live_url("http://127.0.0.1:9099/?token=0f")));
-  CHECK(required(follower.next_request()).token == "0f");
+  CHECK(follower.next_request().value_or(LiveRequest()).token == "0f");
   follower.take_lines(status() + kHeader + status());
   follower.take_end("Closed.");
-  CHECK(required(follower.next_request()).servers == std::vector<ServerAddress>{{.port = 9099}});
+  CHECK(follower.next_request().value_or(LiveRequest()).servers ==
+        std::vector<ServerAddress>{{.port = 9099}});
 }
 
 TEST_CASE("desktop: the recording continues from another server when its own stops") {
