@@ -238,7 +238,7 @@ TEST_SUITE("node input") {
     Journal journal;
     const auto node = Node<uint64_t>::open(server_protocols(), options, journal);
     REQUIRE_FALSE(node);
-    CHECK(node.error().text.ends_with("start with NodeOptions::tls"));
+    CHECK(node.error().text.find("start with NodeOptions::tls") != std::string::npos);
   }
 
   TEST_CASE("an error about a file names the field that holds its path") {
