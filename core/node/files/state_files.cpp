@@ -26,6 +26,7 @@ class FileParts final : public Parts {
 
   std::string next() override { return next_record(RecordKind::part); }
   bool broke_off() const override { return broken_; }
+  BackupId backup_id() const override { return {seed_, name_}; }
 
  private:
   std::string next_record(RecordKind expected) {
@@ -144,6 +145,12 @@ Result<std::unique_ptr<Parts>, StorageError> read_state_file(Folder& folder, Log
   return tl::unexpected<StorageError>(
       {files.empty() ? "the snapshot at index " + std::to_string(position) + " is missing from " + folder.path()
                      : folder.path() + "/" + files.back().name(kStateEnding) + " is corrupt", false});
+}
+
+Result<std::unique_ptr<Parts>, StorageError> stream_state_file(Folder& folder, LogIndex position) {
+  const std::vector<NumberedFile> files = states_of(folder, position);
+  if (files.size() != 1) return read_state_file(folder, position);
+  return std::make_unique<FileParts>(shared(folder), files.front().name(kStateEnding));
 }
 
 Result<std::unique_ptr<Parts>> open_saved_state(const std::string& path) {

@@ -28,12 +28,17 @@ struct Hello {
   /// Set by a register's server since version 0.7.0. `address.port` then holds its two quorum sizes. No
   /// release reads that port from a member of a register, whose members are fixed.
   static constexpr uint32_t kHasQuorums = 1u << 26;
+  static constexpr uint32_t kAwaitsRestore = 1u << 25;  ///< The cluster is to be restored from a backup.
+  /// Set since version 0.7.0. The sender can apply a restore that names its backup.
+  static constexpr uint32_t kSince07 = 1u << 24;
   /// These bits hold fingerprint() of the data directory that the sender has recorded for the recipient.
   static constexpr uint32_t kFingerprintMask = (1u << 24) - 1;
 
   bool has_format_2() const { return (incarnation & kFormat2) != 0; }
   bool has_format_3() const { return (incarnation & kFormat3) != 0; }
   bool is_since_0_4() const { return has_format_3() && (incarnation & kSince04) != 0; }
+  bool is_since_0_7() const { return (incarnation & kSince07) != 0; }
+  bool awaits_restore() const { return (incarnation & kAwaitsRestore) != 0; }
   bool has_quorums() const { return has_format_3() && (incarnation & kHasQuorums) != 0; }
   uint32_t read_quorum() const { return address.port >> 8; }
   uint32_t write_quorum() const { return address.port & 0xffu; }

@@ -55,6 +55,7 @@ Result<std::unique_ptr<Host>, NodeFailure> Host::start(Startup startup, const Ho
   const Result<bool, NodeFailure> loaded = host->snapshots_.load_if_ahead(durable->snapshot());
   if (!loaded) return tl::unexpected<NodeFailure>(loaded.error());
   if (*loaded) host->paths_.count(HostPath::snapshot_loaded);
+  host->restore_gate_.observe_log();
   if (host->state_.needs_format_2()) host->formats_.require_format_2();
   // Loading a large snapshot takes time, which must not count against the replica's timeouts.
   host->clock_.start(ports.runtime.now_ms());
@@ -78,7 +79,8 @@ Host::Host(InitialHostState initial, std::unique_ptr<Replica<Payload>> replica, 
             paths_.count(HostPath::disk_failed);
             fail_with({error.text, true});
           }),
-      wal_(limits.full_disk_retry_ms, paths_),
+      wal_(limits.full_disk_retry_ms, paths_,
+           ports.storage.has_segments() ? limits.max_checkpoint_bytes : UINT64_MAX),
       roster_(initial.stored.metadata.identity, paths_),
       state_(ports.machine, roster_, paths_),
       writes_({roster_.self(), identity().incarnation, traits_.tells_outcome, limits.max_bytes_in_flight,
@@ -92,7 +94,8 @@ Host::Host(InitialHostState initial, std::unique_ptr<Replica<Payload>> replica, 
       applier_(state_, snapshots_, writes_, requests_, roster_, paths_),
       messages_(protocol_, roster_, snapshots_, ports.network, paths_),
       backups_([this](std::string entry, Done done) { submit_unordered(std::move(entry), std::move(done)); },
-               roster_, ports.runtime, replies_, paths_),
+               roster_.self(), state_.backup(), ports.runtime, replies_, paths_),
+      restore_gate_(initial.stored.metadata.restore, state_.backup()),
       formats_(initial.stored.metadata, options_, ports.network),
       member_formats_(formats_, roster_, *replica_, traits_.has_log, options_, ports.network),
       quorums_(initial.quorums),
@@ -160,9 +163,10 @@ void Host::round() {
   if (wal_.paused()) {
     // To the protocol, a server with a full disk is paused: it gets no time and no messages.
     messages_.discard();
-    writes_.reject_unsent(wal_.pause_reason());
+    writes_.reject_unsent({Ending::Kind::full, wal_.pause_reason()});
     requests_.reject_unsent(wal_.pause_reason());
   } else {
+    if (const std::optional<Ending> refusal = restore_gate_.refusal()) writes_.reject_unsent(*refusal);
     step_replica(now_ms);
     messages_.send(output_.messages, *observer_);
     if (const auto applied = apply_committed_entries(); !applied) return fail_with(applied.error());
@@ -177,7 +181,7 @@ void Host::round() {
   if (traits_.compacts && snapshots_.maintain(*replica_)) scheduler_.wake();
   snapshots_.drop_replaced(now_ms);
   snapshots_.fetcher().check_timeout(now_ms);
-  backups_.retry(now_ms);
+  backups_.advance(now_ms);
   if (has_open_requests()) {
     const bool leader_reachable = can_reach(leader_epoch());
     writes_.expire(now_ms, leader_reachable);
@@ -240,6 +244,7 @@ Result<void, NodeFailure> Host::apply_committed_entries() {
     if (!has_request) return tl::unexpected<NodeFailure>(has_request.error());
     if (*has_request) scheduler_.wake();
   }
+  restore_gate_.observe_log();
   if (state_.applied() != before || facts_.length == facts_.decided) writes_.log_progressed();
   if (state_.applied() != before) observer_->applied(state_.applied());
   if (state_.needs_format_2()) formats_.require_format_2();
@@ -284,22 +289,26 @@ void Host::maintain_peers(int64_t now_ms) {
 void Host::write_wal(int64_t now_ms) {
   if (roster_.take_changed()) wal_.metadata_changed();
   if (quorums_.take_changed()) wal_.metadata_changed();
+  if (restore_gate_.take_changed()) wal_.metadata_changed();
   if (formats_.take_changed() || formats_.needs_checkpoint()) wal_.metadata_changed();
   const Durable<Payload>& current = replica_->durable();
   if (!wal_.is_due(current, output_.write, now_ms)) {
     if (wal_.take_idle_mark(now_ms)) disk_.write_idle_mark();
     return;
   }
-  const size_t room = formats_.needs_checkpoint() ? 0 : ports_.storage.room();
+  const std::optional<size_t> room =
+      formats_.needs_checkpoint() ? std::nullopt : std::optional(ports_.storage.room());
   formats_.checkpoint_began();
   WalWrite write = wal_.begin(current, output_.write, room, [this] { return metadata(); });
   snapshots_.wal_write_began(write);
-  metrics_.wal_bytes += write.record.size();
+  metrics_.wal_bytes += write.outline.size() + write.record.size();
   wal_write_began_us_ = ports_.runtime.now_us();
   observer_->began_write(output_.write);
   const auto on_end = [this](const StorageError* full) { wal_write_ended(full); };
   if (write.kind == WalWrite::Kind::changes)
     disk_.write_changes(std::move(write.record), on_end);
+  else if (write.kind == WalWrite::Kind::segment)
+    disk_.write_segment(std::move(write.outline), std::move(write.record), on_end);
   else
     disk_.write_checkpoint(std::move(write.record), on_end);
 }
@@ -319,6 +328,7 @@ void Host::wal_write_ended(const StorageError* full) {
   replica_->completed(write);
   observer_->finished_write(write, duration_us);
   stored_length_ = wal_.stored()->facts().length;
+  while (wal_.take_obsolete_segment()) ports_.storage.drop_segment();
   snapshots_.wal_write_completed(*wal_.stored(), now_ms);
   if (dialer_.state() == PeerDialer::State::silent) {
     dialer_.start();
@@ -407,9 +417,18 @@ int64_t Host::next_deadline_ms() const {
 // --- From the network
 
 std::string Host::admit(const Hello& hello) {
+  if (restore_gate_.record() != RestoreRecord{} && !hello.is_since_0_7()) {
+    const std::string refusal =
+        concat("server ", hello.id, " runs an older release, which cannot apply this ",
+               "cluster's restore; upgrade it");
+    admission_.record_rejection(hello.id, refusal);
+    return refusal;
+  }
   std::string refusal = admission_.admit(hello, reconciler_.removed(), state_.applied() != 0);
-  if (refusal.empty()) removal_notifier_.peer_admitted(hello.id);
-  return refusal;
+  if (!refusal.empty()) return refusal;
+  removal_notifier_.peer_admitted(hello.id);
+  if (traits_.has_log && hello.awaits_restore()) restore_gate_.expect_restore();
+  return {};
 }
 
 void Host::receive_join(const Hello& hello, JoinReply reply) {
@@ -442,6 +461,7 @@ void Host::propose_join(const Hello& hello, JoinReply reply) {
 
 void Host::update_hello(Hello& hello) const {
   admission_.update_hello(hello, state_.applied() != 0);
+  hello.incarnation |= Hello::kSince07 | (restore_gate_.record().awaited ? Hello::kAwaitsRestore : 0);
 }
 
 std::string Host::certificate_host(const Hello& hello) const {
@@ -501,6 +521,7 @@ void Host::receive_apart(ServerId from, RecordKind kind, std::string_view payloa
   if (PartRequest request; kind == RecordKind::ask && decode_exactly(payload, request)) {
     if (request.position != kProbeIndex)
       return snapshots_.sender().answer(from, request, ports_.runtime.now_ms());
+    snapshots_.lagging_peers().probed_by(from);
     answer_probe(from, request);
   } else if (PartAnswer answer; kind == RecordKind::answer && decode_exactly(payload, answer)) {
     receive_answer(from, answer);
@@ -533,6 +554,7 @@ void Host::receive_answer(ServerId from, const PartAnswer& answer) {
     handover_.probe_answered(from, answer.to.number, has_progress ? std::optional(progress) : std::nullopt,
                              now_ms);
     reconciler_.probe_answered(from, answer.to.number, now_ms);
+    if (has_progress) snapshots_.lagging_peers().progressed(from, progress, state_.applied());
   }
   snapshots_.fetcher().receive(from, answer);
   if (!membership_.empty() || handover_.active()) scheduler_.wake();
@@ -573,6 +595,12 @@ void Host::propose(uint64_t stream, std::string_view entry, Done done) {
 /// A write that timed out must not take effect after a later read. While one still could, reads are numbered
 /// entries too.
 void Host::read(Done done) {
+  if (std::optional<Ending> refusal = restore_gate_.refusal()) return reply_later(std::move(done), *refusal);
+  // This server may learn of a restore while the read is under way.
+  if (traits_.has_log && restore_gate_.is_empty())
+    done = [this, done = std::move(done)](Ending ending) {
+      done(restore_gate_.refusal().value_or(std::move(ending)));
+    };
   if (!writes_.has_abandoned_write(state_.last_own_write())) return submit_unordered({}, std::move(done));
   paths_.count(HostPath::read_numbered);
   submit_ordered({}, std::move(done));
@@ -646,8 +674,18 @@ void Host::start_membership_change(const Result<MembershipPlan, Ending>& plan, D
   scheduler_.wake();
 }
 
+/// Only a linearizable read shows that this server has applied every acknowledged write.
+void Host::take_backup(Done done) {
+  if (!traits_.has_log) return save_snapshot(std::move(done));
+  read([this, done = std::move(done)](Ending ending) {
+    if (ending.kind != Ending::Kind::done) return done(std::move(ending));
+    save_snapshot(done);
+  });
+}
+
 void Host::save_snapshot(Done done) {
   if (!running_) return refuse_after_stop(std::move(done));
+  if (std::optional<Ending> refusal = restore_gate_.refusal()) return reply_later(std::move(done), *refusal);
   snapshots_.save(std::move(done));
   scheduler_.wake();
 }
@@ -658,7 +696,7 @@ void Host::restore_backup(std::shared_ptr<Parts> parts, Done done) {
         std::move(done),
         {Ending::Kind::refused, identity().protocol + " has no log, so it cannot restore a snapshot"});
   if (!running_) return refuse_after_stop(std::move(done));
-  backups_.start(std::move(parts), std::move(done));
+  if (backups_.start(std::move(parts), std::move(done))) restore_gate_.expect_restore();
   scheduler_.wake();
 }
 
@@ -754,6 +792,7 @@ ServerMetadata Host::metadata() const {
           formats_.without_format_2(),
           gossip_.contacts(),
           formats_.without_format_3(),
+          restore_gate_.record(),
           quorums_.recorded()};
 }
 

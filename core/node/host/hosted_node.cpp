@@ -70,11 +70,23 @@ void HostedNode::cancel_join(ServerId id, Done done) {
 }
 
 void HostedNode::save_state(Done done) {
+  host_->take_backup(std::move(done));
+}
+
+void HostedNode::save_local_state(Done done) {
   host_->save_snapshot(std::move(done));
 }
 
 void HostedNode::bring_state(std::shared_ptr<Parts> parts, Done done) {
   host_->restore_backup(std::move(parts), std::move(done));
+}
+
+std::optional<Ending> HostedNode::restore_refusal() const {
+  return host_->restore_gate().refusal();
+}
+
+BackupId HostedNode::restored_from() const {
+  return host_->restore_gate().record().source;
 }
 
 NodeStatus HostedNode::status() const {

@@ -3,6 +3,7 @@
 
 #include <atomic>
 #include <memory>
+#include <optional>
 #include <string_view>
 #include <thread>
 #include <vector>
@@ -31,7 +32,10 @@ class HostedNode : public NodeCore {
   void resign(Done done) override;
   void cancel_join(ServerId id, Done done) override;
   void save_state(Done done) override;
+  void save_local_state(Done done) override;
   void bring_state(std::shared_ptr<Parts> parts, Done done) override;
+  std::optional<Ending> restore_refusal() const override;
+  BackupId restored_from() const override;
   NodeStatus status() const override;
   MemberVersions member_versions() const override;
   NodeMetrics metrics() const override;

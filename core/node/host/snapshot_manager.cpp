@@ -26,8 +26,9 @@ SnapshotManager::SnapshotManager(const HostPorts& ports, const HostLimits& limit
       catalog_(limits.snapshot_interval_bytes, limits.retained_log_bytes),
       writer_(disk),
       fetcher_(limits.snapshot_part_timeout_ms, ports.network, disk, ports.runtime, paths),
-      sender_(kTimeoutsUntilIdle * limits.snapshot_part_timeout_ms, catalog_, ports.storage, ports.network,
-              paths) {}
+      lagging_(kTimeoutsUntilIdle * limits.snapshot_part_timeout_ms, ports.network, ports.runtime),
+      sender_(kTimeoutsUntilIdle * limits.snapshot_part_timeout_ms, catalog_, lagging_, ports.storage,
+              ports.network, paths) {}
 
 void SnapshotManager::save(NodeCore::Done done) {
   const LogIndex index = state_.last_entry();
@@ -39,20 +40,24 @@ void SnapshotManager::save(NodeCore::Done done) {
     return replies_.push(std::move(done), {Ending::Kind::done, storage_.path_of_state(index)});
   }
   fetcher_.give_way_if_silent();
-  if (busy()) {
-    paths_.count(HostPath::snapshot_busy);
-    return replies_.push(std::move(done), {Ending::Kind::never, "another snapshot is in progress"});
-  }
-  begin_snapshot();
-  requester_ = std::move(done);
+  if (!busy()) begin_snapshot();
+  if (writer_.busy() && writer_.index() == index) return requesters_.push_back(std::move(done));
+  // Under load, a large store is always writing a snapshot, so a refusal would never end.
+  paths_.count(HostPath::snapshot_busy);
+  queued_requesters_.push_back(std::move(done));
 }
 
 bool SnapshotManager::maintain(Replica<Payload>& replica) {
-  if (state_.may_compact() && catalog_.is_snapshot_due(state_.last_entry())) {
+  if (!queued_requesters_.empty()) fetcher_.give_way_if_silent();
+  if (!busy())
+    for (NodeCore::Done& done : std::exchange(queued_requesters_, {})) save(std::move(done));
+  lagging_.maintain();
+  const std::vector<SnapshotCatalog::Need> needs = lagging_.needs();
+  if (state_.may_compact() && catalog_.is_snapshot_due(state_.last_entry(), needs)) {
     fetcher_.give_way_if_silent();
     if (!busy()) begin_snapshot();
   }
-  const std::optional<LogIndex> index = catalog_.due_compaction(sender_.longest_transfer());
+  const std::optional<LogIndex> index = catalog_.due_compaction(needs);
   PAXO_ASSERT(!index || *index <= state_.applied());  // An entry is applied before it is compacted.
   if (!index || !replica.compact(*index, Compaction::here)) return false;
   paths_.count(HostPath::log_compacted);
@@ -61,7 +66,7 @@ bool SnapshotManager::maintain(Replica<Payload>& replica) {
 }
 
 void SnapshotManager::begin_snapshot() {
-  PAXO_ASSERT(!busy() && !requester_);
+  PAXO_ASSERT(!busy() && requesters_.empty());
   catalog_.began();
   synced_index_ = 0;
   writer_.begin(state_.snapshot(),
@@ -79,10 +84,10 @@ void SnapshotManager::snapshot_ended(LogIndex index, bool may_compact, const Sto
     synced_index_ = index;
     ++written_;
   }
-  if (!requester_) return;
-  replies_.push(std::exchange(requester_, nullptr),
-                full != nullptr ? Ending{Ending::Kind::full, full->text}
-                                : Ending{Ending::Kind::done, storage_.path_of_state(index)});
+  for (NodeCore::Done& done : std::exchange(requesters_, {}))
+    replies_.push(std::move(done), full != nullptr
+                                       ? Ending{Ending::Kind::full, full->text}
+                                       : Ending{Ending::Kind::done, storage_.path_of_state(index)});
 }
 
 Result<bool, NodeFailure> SnapshotManager::load_if_ahead(const Durable<Payload>::Snapshot& snapshot) {
@@ -131,7 +136,9 @@ std::set<LogIndex> SnapshotManager::in_use(int64_t now_ms) {
 }
 
 void SnapshotManager::shut_down() {
-  if (requester_) replies_.push(std::exchange(requester_, nullptr), {Ending::Kind::unknown, kShuttingDown});
+  for (auto* waiting : {&requesters_, &queued_requesters_})
+    for (NodeCore::Done& done : std::exchange(*waiting, {}))
+      replies_.push(std::move(done), {Ending::Kind::unknown, kShuttingDown});
 }
 
 bool SnapshotManager::is_available(LogIndex index, const ReceivedMessage& message) {

@@ -15,6 +15,17 @@
 
 namespace paxoscope::native {
 
+/// What a server remembers about its cluster's restore.
+struct RestoreRecord {
+  bool awaited = false;  ///< A backup is to be restored, and clients must wait for it.
+  BackupId source = {};  ///< The backup that has been restored.
+  bool operator==(const RestoreRecord&) const = default;
+};
+template <class A>
+void fields(A& a, RestoreRecord& m) {
+  a(m.awaited, m.source);
+}
+
 /// What the host stores beside the replica's state.
 struct ServerMetadata {
   Identity identity = {};
@@ -22,7 +33,10 @@ struct ServerMetadata {
   ServerSet older_format = 0;                ///< The peers without data format 2. Stored only in checkpoints.
   std::vector<raft::Contact> contacts = {};  ///< The servers that have moved.
   ServerSet without_format_3 = 0;            ///< The peers that may run a version before 0.2.0.
+  RestoreRecord restore = {};
   QuorumSizes quorums = {};  ///< A register's sizes. Zeros if none are recorded, as under other protocols.
+  /// The checkpoint is an outline, whose entries up to this index are no-ops. Stored only in checkpoints.
+  LogIndex omitted_to = 0;
 };
 
 /// `durable` comes from Durable::bytes().

@@ -107,6 +107,7 @@ HostLimits ServerProcess::draw_host_limits() {
   limits.max_uncommitted_bytes = limits.max_bytes_in_flight;
   limits.snapshot_part_timeout_ms = one_of<int64_t>(random_, {100, 500});
   limits.full_disk_retry_ms = one_of<int64_t>(random_, {100, 500});
+  limits.max_checkpoint_bytes = limits.snapshot_interval_bytes / 4;
   limits.membership_timeout_ms = 3'000;
   return limits;
 }
@@ -161,12 +162,13 @@ void ServerProcess::serve() {
 }
 
 void ServerProcess::restore() {
-  restore_once(*node_, open_backup(setup_.launch.restore), [this](const Result<RestoreOutcome>& outcome) {
-    if (outcome)
-      setup_.report(Notice::Kind::restored);
-    else if (host_->running())
-      restore_refusal_ = outcome.error().text;
-  });
+  restore_once(*node_, "backup", open_backup(setup_.launch.restore),
+               [this](const Result<RestoreOutcome>& outcome) {
+                 if (outcome)
+                   setup_.report(Notice::Kind::restored);
+                 else if (host_->running())
+                   restore_refusal_ = outcome.error().text;
+               });
 }
 
 void ServerProcess::set_timer(int64_t delay_ms) {
