@@ -16,15 +16,15 @@ import tempfile
 import tomllib
 from pathlib import Path
 
-import declarations
 import interface
 import layout
 import redis
-from cluster import PROTOCOLS, SERVER_IDS, Cluster, pack_directory
+from cluster import PROTOCOLS, SERVER_IDS, Cluster, pack_directory, wait_until
 
 HERE = Path(__file__).resolve().parent
 VALUES_BEFORE_SNAPSHOT = {b"plain": b"value", b"empty": b"", b"bin\0\r\n\xff": bytes(range(256)), "ключ".encode(): b"1"}
 VALUES_AFTER_SNAPSHOT = {b"plain": b"overwritten", b"late": b"only in the log"}
+REGISTER_QUORUMS = ("--read-quorum", "1", "--write-quorum", "3")
 COMPACTED_PROTOCOLS = ("raft-both", "omnipaxos", "multipaxos")
 LINKED_RUNS = (
     "quorum-loss.toml --seed 7",
@@ -107,6 +107,32 @@ def record_servers(program, output):
                 replies[protocol] = fill(cluster, protocol, output)
             pack_directory(Path(scratch), output / f"data-{protocol}.json")
     return replies
+
+
+def record_restored_cluster(program, output):
+    """Restores snapshot.state in a new cluster, which then takes writes. Returns the ID of its last session."""
+    with tempfile.TemporaryDirectory() as scratch:
+        with Cluster(program, Path(scratch), "raft-both", ["--restore", output / "snapshot.state"]) as cluster:
+            wait_until(lambda: cluster.call("GET", "plain", server=2))
+            # Server 2 will start from a snapshot of its own, and the others will replay the restore from their logs.
+            cluster.call("SNAPSHOT", server=2)
+            session = cluster.call("SESSION")
+            for key, value in VALUES_AFTER_SNAPSHOT.items():
+                cluster.call("SET", key, value)
+        pack_directory(Path(scratch), output / "data-restored.json")
+    return {"session": session}
+
+
+def record_register_quorums(program, output):
+    """Runs a register whose quorums are not majorities. Returns its reply to GET /register."""
+    with tempfile.TemporaryDirectory() as scratch:
+        with Cluster(program, Path(scratch), None, options=REGISTER_QUORUMS) as cluster:
+            fill(cluster, "register", output)
+            write = {"value": "by a numbered write", "client": 7, "number": 3}
+            assert cluster.http("PUT", "/register", json.dumps(write).encode())[0] == 200
+            reply = json.loads(cluster.http("GET", "/register")[1])
+        pack_directory(Path(scratch), output / "data-register-quorums.json")
+    return reply
 
 
 def solution(program, link):
@@ -229,7 +255,9 @@ def run_against_release(source, program, argument):
         build = source / "build/native"
         imgui = source.glob("build/fetched/imgui-*")
         includes = [f"-I{source / path}" for path in (".", "core", "core/compat", *imgui)]
-        libraries = ["-Wl,--start-group", *build.rglob("lib*.a"), "-Wl,--end-group", "-lssl", "-lcrypto", "-lz"]
+        # The desktop app's library has its own copy of some of the server's functions.
+        archives = [path for path in build.rglob("lib*.a") if path.name != "libpaxoscope_window.a"]
+        libraries = ["-Wl,--start-group", *archives, "-Wl,--end-group", "-lssl", "-lcrypto", "-lz"]
         command = ["g++", "-std=c++20", *includes, HERE / program, *libraries]
         subprocess.run([*command, "-o", f"{scratch}/record"], check=True)
         return subprocess.run([f"{scratch}/record", argument], check=True, capture_output=True, text=True).stdout
@@ -246,15 +274,10 @@ def main(source, output):
         interface.output_of(program, "run", HERE / "sample_trace.toml", "--protocol", protocol, *trace)
     run_against_release(source, "record_app.cpp", output)
     experiments = (output / "experiment-links.txt").read_text().split()
-    javascript = subprocess.check_output(["node", HERE / "javascript.mjs", source / "build/web"])
     journals = subprocess.check_output(["node", HERE / "journals.mjs", source / "build/web"])
     questions = [link for link in (output / "solve-links.txt").read_text().split() if link.count("/") > 1]
     solutions = {link: solution(program, link) for link in questions}
     files = {
-        "interface": interface.describe(source, source / "build/native"),
-        "declarations": declarations.describe(source),
-        "struct-members": declarations.struct_members(source),
-        "javascript": json.loads(javascript),
         "journals": json.loads(journals),
         "layout": layout.describe(source),
         "links": record_links(program, source, solutions.values()),
@@ -265,6 +288,8 @@ def main(source, output):
         "marks": [marks(program, line) for line in (output / "assignments.txt").read_text().splitlines()],
         "trace-verdicts": record_traces(program, source, output),
         "replies": record_servers(program, output),
+        "restored-session": record_restored_cluster(program, output),  # record_servers() writes its backup.
+        "register-quorums-reply": record_register_quorums(program, output),
     }
     for name, content in files.items():
         (output / f"{name}.json").write_text(json.dumps(content, indent=1) + "\n")

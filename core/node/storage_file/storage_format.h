@@ -69,10 +69,19 @@ class RecordReader {
   const char* end_;
 };
 
-/// Encodes and decodes payloads. `Members` is the integer type of a set of servers on disk. Trivially
-/// copyable entries are stored as they lie in memory. Others go through the codec, preceded by their total
-/// size.
-template <class T, class Members>
+/// How the entries in a payload are stored.
+enum class EntryEncoding : uint8_t {
+  codec,   ///< Through the codec, preceded by their total size.
+  memory,  ///< As they lay in memory. Formats 1 to 3 store trivially copyable entries that way.
+};
+
+/// The encoding of T's entries in formats 1 to 3.
+template <class T>
+inline constexpr EntryEncoding kEarlierEncoding =
+    std::is_trivially_copyable_v<T> ? EntryEncoding::memory : EntryEncoding::codec;
+
+/// Encodes and decodes payloads. `Members` is the integer type of a set of servers on disk.
+template <class T, class Members, EntryEncoding kEncoding = EntryEncoding::codec>
 class StorageFormat {
  public:
   using StorageType = omnipaxos::Storage<T>;
@@ -151,7 +160,7 @@ class StorageFormat {
   }
 
  private:
-  static constexpr bool kFixedSize = std::is_trivially_copyable_v<T>;
+  static constexpr bool kFixedSize = kEncoding == EntryEncoding::memory;
 
   /// A SealedConfiguration on disk, including the padding between these members.
   struct Sealed {
