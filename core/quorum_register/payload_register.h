@@ -56,7 +56,8 @@ class PayloadRegisterReplica final
     for (const auto& how : server_.take_settled()) {
       News<Payload>& news = out.news.emplace_back();
       news.number = how.operation;
-      news.fate = Fate::decided;
+      // No timer gives up here, so such a write has lost its session or its room, and has had no effect.
+      news.fate = how.outcome == quorum_register::Outcome::gave_up ? Fate::never : Fate::decided;
       news.stamp = {how.stamp.number, how.stamp.writer.server, how.stamp.writer.incarnation, how.stamp.writer.counter};
       ByteWriter answer;
       answer.value(RegisterAnswer{how.stamp.number, how.stamp.writer.server, how.outcome == quorum_register::Outcome::repeated, how.value});
@@ -110,6 +111,8 @@ class PayloadRegisterProtocol : public CodedProtocol<Payload, PayloadRegisterMes
     quorum_register::Config own;
     own.id = start.id;
     own.members = start.members;
+    own.read_quorum = start.options.read_quorum;
+    own.write_quorum = start.options.write_quorum;
     own.resend_ticks = start.options.resend_ticks;
     own.drop_repeats = true;
     own.explain = start.explain;

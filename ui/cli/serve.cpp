@@ -64,8 +64,9 @@ Result<NodeOptions> node_options(ServeLog& log, const ServeArguments& arguments,
   options.reads = arguments.reads == "log" ? ReadPath::log : arguments.reads == "lease" ? ReadPath::lease : ReadPath::read_index;
   options.tell = [&log](const std::string& line) { log.tell(line); };
   options.warn = [&log](const std::string& text) { log.warn(text); };
-  options.require_tls = true;
+  options.require_tls = !trusted_network;
   options.names = OptionNames::flags();
+  if (arguments.register_options) options.names.trust_network = "--tls off";
   options.learner = arguments.learner;
   options.explain = arguments.explain;
   options.reports_clients = arguments.restore.empty() && !arguments.register_options;  // serve-register may import a value or read locally.
@@ -85,10 +86,8 @@ Result<NodeOptions> node_options(ServeLog& log, const ServeArguments& arguments,
   }
   for (const ServerAddress& address : named) {
     const Result<void> local = must_be_local(address, arguments.tls);
-    if (!local && !trusted_network) return tl::unexpected<Error>(local.error());
-    if (!local) options.require_tls = false;
+    if (!local && !trusted_network) return fail(local.error().text + (arguments.register_options ? ", or --tls off on a trusted network" : ""));
   }
-  if (!options.require_tls) log.warn("there is no TLS, so anyone who can reach a peer port can read and write the register");
   return options;
 }
 
@@ -151,8 +150,9 @@ Result<std::string> open_doors(ServeLog& log, const ServeArguments& arguments, c
     return page.listen(address);
   });
   if (!for_page) return tl::unexpected<Error>(for_page.error());
-  if (for_page->port != 0) where += "; curl http://" + native::text_of(*for_page) + "/keys/NAME; live view at http://" + native::text_of(*for_page) + "/";
-  if (for_page->host == "127.0.0.1") reporter.program.page_port = for_page->port;
+  const std::string url = "http://" + native::text_of(*for_page);
+  if (for_page->port != 0) where += arguments.tls.empty() ? concat("; curl ", url, "/keys/NAME; live view at ", url, "/") : concat("; curl ", url, "/health");
+  if (arguments.tls.empty() && for_page->host == "127.0.0.1") reporter.program.page_port = for_page->port;
   const auto for_metrics = open_port(log, arguments, status, "--metrics", arguments.metrics.empty() ? "off" : arguments.metrics, 0,
                                      [&](const ServerAddress& address) { return monitoring.listen_for_monitoring(address); });
   if (!for_metrics) return tl::unexpected<Error>(for_metrics.error());
@@ -223,10 +223,10 @@ int run_server(const ServeArguments& given, ServeLog& log) {
   const auto register_protocol = native::ConfiguredRegister::open(settings, [&log](const std::string& text) { log.warn(text); });
   if (!register_protocol) return log.bad_input(register_protocol.error().text);
   const bool has_json_file = (*register_protocol)->has_json_file();
-  // Version 0.0.1 had no TLS and served any address.
-  const bool trusted_network = arguments.register_options && (tls_off || has_json_file || !arguments.register_options->file.empty());
+  const bool trusted_network = arguments.register_options && tls_off;
   Result<NodeOptions> options = node_options(log, arguments, trusted_network);
   if (!options) return log.bad_input(options.error().text);
+  (*register_protocol)->configure(*options);
   options->allow_tls_downgrade = tls_off;
   // A bad snapshot is reported before a data directory is created. An existing one may not need the file any more.
   Result<std::unique_ptr<Parts>> saved = nullptr;
@@ -241,6 +241,8 @@ int run_server(const ServeArguments& given, ServeLog& log) {
   NodeCore& core = **node;
   const Leaving leaving(core);
   const NodeStatus status = core.status();
+  if (trusted_network && !std::ranges::all_of(status.members, [](const auto& member) { return native::is_loopback(member.address.host); }))
+    log.warn("there is no TLS, so anyone who can reach a peer port can read and write the register");
   native::Tls tls;
   if (!arguments.tls.empty()) {
     const Result<native::Tls> opened = native::open_tls(arguments.tls, options->tell);
@@ -253,10 +255,7 @@ int run_server(const ServeArguments& given, ServeLog& log) {
   const bool has_log = protocol.traits.has_log;
   native::Reporter& reporter = *core.reporter();
   native::ReportingCommands commands(has_log ? store.attach(core) : registers.requests(), reporter, !has_log);
-  // The live view runs on another thread, so it must not share the log of failed handshakes that `tls` has.
-  const Result<native::Tls> live_tls = tls ? native::open_tls(arguments.tls) : Result<native::Tls>(tls);
-  if (!live_tls) return log.bad_input(live_tls.error().text);
-  native::LiveSite live(find_site(), {.servers = {status.own}, .tls = *live_tls, .require_tls = options->require_tls});
+  native::LiveSite live(find_site(), {.servers = {status.own}, .require_tls = options->require_tls});
   reporter.program = {.label_entry = native::label_of_request, .on_viewer = [&live](const std::string& origin) { live.allow_origin(origin); }};
   native::Clients clients(core.context(), commands, tls);
   const native::Monitor monitor(
@@ -269,7 +268,7 @@ int run_server(const ServeArguments& given, ServeLog& log) {
   native::Page page(core.context(), commands, has_log ? nullptr : &registers.page(), settings.http_timeout);
   native::Page monitoring(core.context(), commands, nullptr);
   page.set_monitor(monitor);
-  page.set_live_site(live);
+  tls ? page.withhold_data() : page.set_live_site(live);
   page.share_memory(clients.memory());
   monitoring.set_monitor(monitor);
   if (arguments.register_options) registers.serve_peer_port(monitor, settings.http_timeout);

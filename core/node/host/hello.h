@@ -25,6 +25,9 @@ struct Hello {
   /// Set since version 0.4.0. The sender acknowledges the bytes that it receives and expects the same, and it
   /// refuses removed servers under every protocol.
   static constexpr uint32_t kSince04 = 1u << 27;
+  /// Set by a register's server since version 0.7.0. `address.port` then holds its two quorum sizes. No
+  /// release reads that port from a member of a register, whose members are fixed.
+  static constexpr uint32_t kHasQuorums = 1u << 26;
   static constexpr uint32_t kAwaitsRestore = 1u << 25;  ///< The cluster is to be restored from a backup.
   /// Set since version 0.7.0. The sender can apply a restore that names its backup.
   static constexpr uint32_t kSince07 = 1u << 24;
@@ -36,6 +39,13 @@ struct Hello {
   bool is_since_0_4() const { return has_format_3() && (incarnation & kSince04) != 0; }
   bool is_since_0_7() const { return (incarnation & kSince07) != 0; }
   bool awaits_restore() const { return (incarnation & kAwaitsRestore) != 0; }
+  bool has_quorums() const { return has_format_3() && (incarnation & kHasQuorums) != 0; }
+  uint32_t read_quorum() const { return address.port >> 8; }
+  uint32_t write_quorum() const { return address.port & 0xffu; }
+  void set_quorums(uint32_t read, uint32_t write) {
+    incarnation |= kHasQuorums;
+    address.port = static_cast<uint16_t>(read << 8 | write);
+  }
   /// Returns 0 only for folder 0, which stands for a server that has never been met.
   static constexpr uint32_t fingerprint(uint64_t folder) {
     return folder == 0 ? 0 : static_cast<uint32_t>(folder % kFingerprintMask) + 1;

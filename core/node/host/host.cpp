@@ -17,7 +17,9 @@ namespace {
 
 constexpr std::string_view kElectionTimer = "election";  ///< One of ProtocolInfo::timers.
 
-Start replica_start(const NodeOptions& options, const Identity& identity, uint64_t seed) {
+Start replica_start(const InitialHostState& initial, uint64_t seed) {
+  const NodeOptions& options = initial.options;
+  const Identity& identity = initial.stored.metadata.identity;
   Start start;
   start.id = identity.id;
   start.members = identity.first;
@@ -28,6 +30,8 @@ Start replica_start(const NodeOptions& options, const Identity& identity, uint64
   start.options.election_ticks = std::max<uint32_t>(options.election_ms / Host::kTickMs, 5);
   start.options.resend_ticks = start.options.election_ticks;
   start.options.reads = options.reads;
+  start.options.read_quorum = initial.quorums.sizes().read;
+  start.options.write_quorum = initial.quorums.sizes().write;
   start.options.resubmit =
       false;  // The host retries proposals itself, in order and only until they time out.
   return start;
@@ -44,8 +48,7 @@ Result<std::unique_ptr<Host>, NodeFailure> Host::start(Startup startup, const Ho
   RecoveredState& stored = initial->stored;
   const std::unique_ptr<Durable<Payload>> durable =
       stored.durable ? std::move(stored.durable) : stored.protocol->empty();
-  auto replica = stored.protocol->start(
-      replica_start(initial->options, stored.metadata.identity, ports.runtime.random()), *durable);
+  auto replica = stored.protocol->start(replica_start(*initial, ports.runtime.random()), *durable);
   if (!replica) return tl::unexpected<NodeFailure>({replica.error().text, false});
 
   std::unique_ptr<Host> host(new Host(std::move(*initial), std::move(*replica), ports, limits));
@@ -95,8 +98,10 @@ Host::Host(InitialHostState initial, std::unique_ptr<Replica<Payload>> replica, 
       restore_gate_(initial.stored.metadata.restore, state_.backup()),
       formats_(initial.stored.metadata, options_, ports.network),
       member_formats_(formats_, roster_, *replica_, traits_.has_log, options_, ports.network),
+      quorums_(initial.quorums),
       dialer_(roster_, options_, uses_tls_, ports.network),
-      admission_(roster_, formats_, dialer_, ports.network, traits_.reconfigures, options_.tell, paths_),
+      admission_(roster_, formats_, quorums_, dialer_, ports.network, traits_.reconfigures, options_.tell,
+                 paths_),
       gossip_(AddressBook(address(), initial.moved, initial.stored.metadata.contacts), roster_, dialer_,
               ports.network, options_.tell, paths_),
       membership_(
@@ -283,6 +288,7 @@ void Host::maintain_peers(int64_t now_ms) {
 
 void Host::write_wal(int64_t now_ms) {
   if (roster_.take_changed()) wal_.metadata_changed();
+  if (quorums_.take_changed()) wal_.metadata_changed();
   if (restore_gate_.take_changed()) wal_.metadata_changed();
   if (formats_.take_changed() || formats_.needs_checkpoint()) wal_.metadata_changed();
   const Durable<Payload>& current = replica_->durable();
@@ -786,7 +792,8 @@ ServerMetadata Host::metadata() const {
           formats_.without_format_2(),
           gossip_.contacts(),
           formats_.without_format_3(),
-          restore_gate_.record()};
+          restore_gate_.record(),
+          quorums_.recorded()};
 }
 
 NodeStatus Host::status() const {

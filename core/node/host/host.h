@@ -220,6 +220,7 @@ class Host {
   RestoreGate restore_gate_;
   PeerFormats formats_;
   MemberFormats member_formats_;
+  RegisterQuorums quorums_;
   PeerDialer dialer_;
   PeerAdmission admission_;
   AddressGossip gossip_;

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "node/platform/private_file.h"
 
 namespace paxoscope::native {
 
@@ -56,6 +57,8 @@ Result<void> ConfiguredRegister::read_json_file() {
   Result<KeyedRegisterValues> values = parse_register_file(text);
   if (!values) return fail(concat(path, " was left as it is: ", values.error().text));
   imported_ = std::move(*values);
+  if (!platform::make_private(path))
+    warn_("other users can read " + path + "; ask its owner to run chmod 600 on it");
   return {};
 }
 
@@ -66,6 +69,11 @@ std::vector<const Protocol<Payload>*> ConfiguredRegister::replace_in(NodeCore::P
   return all;
 }
 
+void ConfiguredRegister::configure(NodeOptions& options) const {
+  if (settings_.read_quorum != 0) options.read_quorum = settings_.read_quorum;
+  if (settings_.write_quorum != 0) options.write_quorum = settings_.write_quorum;
+}
+
 Result<std::unique_ptr<Replica<Payload>>> ConfiguredRegister::start(const Start& start,
                                                                     const Durable<Payload>& durable) const {
   auto replica = PayloadRegisterProtocol::start(start, durable);
@@ -74,8 +82,6 @@ Result<std::unique_ptr<Replica<Payload>>> ConfiguredRegister::start(const Start&
 }
 
 void ConfiguredRegister::prepare(quorum_register::Config& config, KeyedRegisterValues& values) const {
-  config.read_quorum = settings_.read_quorum;
-  config.write_quorum = settings_.write_quorum;
   if (settings_.read_local) config.reads = quorum_register::Reads::local;
   if (settings_.one_at_a_time) config.max_running = 1;
   if (imported_) import_into(values);

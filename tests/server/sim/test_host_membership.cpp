@@ -8,7 +8,7 @@ namespace test_host_membership {
 using namespace host_fakes;
 
 std::string join_entry(char kind, uint64_t directory) {
-  return encode_entry(kind, Newcomer{{{0, "new", 9}, directory}});
+  return encode_entry(kind, Newcomer{{{0, "127.0.0.1", 9}, directory}});
 }
 
 /// Server 1 of three.
@@ -64,7 +64,8 @@ struct Server {
                               paths};
   PeerFormats formats{{three_servers()}, options, network};
   PeerDialer dialer{roster, options, false, network};
-  PeerAdmission admission{roster, formats, dialer, network, true, log, paths};
+  RegisterQuorums quorums;
+  PeerAdmission admission{roster, formats, quorums, dialer, network, true, log, paths};
 };
 
 TEST_CASE("host: servers get their IDs in the order of the log, also when it is applied again") {
@@ -248,6 +249,15 @@ TEST_CASE("host: a stranger is admitted once it accepts this server, until the l
   server.apply(join_entry(kNewcomer, 45));
   server.dialer.roster_changed();
   CHECK(server.network.hung_up == 0b1000);
+}
+
+TEST_CASE("host: without TLS, a member that has joined beyond loopback is not dialed") {
+  Server server;
+  server.options.require_tls = true;
+  server.apply(encode_entry(kNewcomer, Newcomer{{{0, "192.0.2.1", 9}, 44}}));
+  REQUIRE(server.roster.find(4) != nullptr);
+  server.dialer.start();
+  CHECK(server.network.dialed.size() == 3);
 }
 
 TEST_CASE("host: writes are numbered once every member has announced format 2, which is then required") {

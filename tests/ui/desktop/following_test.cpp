@@ -39,7 +39,7 @@ struct Watching : Shown {
     app.wake();
     settle();
   }
-  ClusterFollower follower{app, {.port = 9101}};
+  ClusterFollower follower{app, {{.port = 9101}}};
 };
 
 struct Tailing : Shown {
@@ -59,14 +59,25 @@ struct Tailing : Shown {
 
 TEST_CASE("desktop: a live view's URL is understood or refused") {
   for (const char* url : {"http://127.0.0.1:9101/", " http://127.0.0.1:9101 ", "127.0.0.1:9101/live"})
-    CHECK(live_url(required(parse_live_url(url))) == "http://127.0.0.1:9101/");
-  CHECK(live_url(required(parse_live_url("http://[::1]:9101/"))) == "http://[::1]:9101/");
+    CHECK(live_url(required(parse_live_url(url)).address) == "http://127.0.0.1:9101/");
+  CHECK(live_url(required(parse_live_url("http://[::1]:9101/")).address) == "http://[::1]:9101/");
   for (const char* url : {"", "9101", "http://127.0.0.1/", "http://127.0.0.1:70000/",
                           "https://127.0.0.1:9101/", "http://127.0.0.1:9101/keys/NAME"})
     CHECK(parse_live_url(url).error().text.find("is not the URL of a live view") != std::string::npos);
   CHECK(parse_live_url("http://one.example:9101/").error().text.find("paxoscope watch") != std::string::npos);
   CHECK(names_live_view("http://127.0.0.1:9101/"));
   CHECK_FALSE(names_live_view("http://127.0.0.1:8080/#v1/empty-lab/raft"));
+}
+
+TEST_CASE("desktop: a URL's token goes to its own port, and to no other") {
+  CHECK_FALSE(parse_live_url("http://127.0.0.1:9099/?token=0f HTTP/1.1"));
+  Shown shown{App::Fixed()};
+  ClusterFollower follower(shown.app, required(parse_live_url("http://127.0.0.1:9099/?token=0f")));
+  CHECK(follower.next_request().value_or(LiveRequest()).token == "0f");
+  follower.take_lines(status() + kHeader + status());
+  follower.take_end("Closed.");
+  CHECK(follower.next_request().value_or(LiveRequest()).servers ==
+        std::vector<ServerAddress>{{.port = 9099}});
 }
 
 TEST_CASE("desktop: the recording continues from another server when its own stops") {
