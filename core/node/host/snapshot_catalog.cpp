@@ -72,6 +72,16 @@ bool SnapshotCatalog::drop_before(LogIndex index) {
   return true;
 }
 
+std::vector<LogIndex> SnapshotCatalog::drop_superseded(const std::set<LogIndex>& in_use) {
+  std::vector<LogIndex> dropped;
+  for (size_t i = 1; i + 1 < candidates_.size(); ++i)
+    if (const LogIndex index = candidates_[i].index; !in_use.contains(index) && unclaimed_.erase(index) != 0)
+      dropped.push_back(index);
+  for (const LogIndex index : dropped) on_disk_.erase(index);
+  std::erase_if(candidates_, [this](const Candidate& candidate) { return !has(candidate.index); });
+  return dropped;
+}
+
 /// The ranges also cover files that an earlier process has left, and that this one does not know.
 std::vector<SnapshotCatalog::Range> SnapshotCatalog::drop_replaced(std::set<LogIndex> in_use) {
   PAXO_ASSERT(has_new_relayed());

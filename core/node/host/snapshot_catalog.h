@@ -50,6 +50,9 @@ class SnapshotCatalog {
   void compacted(LogIndex index);
   /// Forgets the snapshots before `index`. Returns false if there are none.
   bool drop_before(LogIndex index);
+  /// Forgets the snapshots between the oldest and the newest to which the log may be compacted, and returns
+  /// them. The oldest stays, so that frequent backups do not postpone compaction. So do those `in_use`.
+  std::vector<LogIndex> drop_superseded(const std::set<LogIndex>& in_use);
   /// Returns whether a snapshot has been relayed since the last drop_replaced().
   [[nodiscard]] bool has_new_relayed() const { return relayed_ != 0; }
   /// Forgets the snapshots that a relayed one replaces, and returns the ranges to delete. Behind a relay the
@@ -66,8 +69,7 @@ class SnapshotCatalog {
   std::optional<LogIndex> due_compaction(std::span<const Need> needs) const;
 
  private:
-  /// A snapshot that the log has not been compacted to. Each one ages by itself, so frequent backups do not
-  /// postpone compaction.
+  /// A snapshot that the log has not been compacted to.
   struct Candidate {
     LogIndex index;
     uint64_t wal_bytes;  ///< The value of `wal_bytes_` when it was begun.

@@ -81,6 +81,8 @@ void SnapshotManager::snapshot_ended(LogIndex index, bool may_compact, const Sto
   } else {
     paths_.count(HostPath::snapshot_written);
     catalog_.written(index, may_compact);
+    for (const LogIndex old : catalog_.drop_superseded(sender_.in_use()))
+      storage_.drop_states_between(old - 1, old + 1);
     synced_index_ = index;
     ++written_;
   }

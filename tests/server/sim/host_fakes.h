@@ -87,6 +87,9 @@ struct FakeStorage final : Storage {
     return std::make_unique<PartList>(snapshots.at(index), torn);
   }
   void give_up_state() override { unfinished.clear(); }
+  void drop_states_between(LogIndex after, LogIndex before) override {
+    snapshots.erase(snapshots.upper_bound(after), snapshots.lower_bound(before));
+  }
 
   std::map<LogIndex, std::vector<std::string>> snapshots;
   std::vector<std::string> unfinished;

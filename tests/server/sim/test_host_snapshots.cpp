@@ -186,7 +186,18 @@ TEST_CASE("host: frequent backups do not keep the log from being compacted") {
     server.save();
     server.grow_wal(10);
   }
-  CHECK(server.replica.compactions == std::vector<LogIndex>{1, 2, 3});
+  CHECK(server.replica.compactions == std::vector<LogIndex>{1, 3});
+}
+
+TEST_CASE("host: backups of an idle store do not fill the disk") {
+  Server server;
+  server.apply("ea");
+  for (int backup = 0; backup < 20; ++backup) {
+    server.apply("r");
+    server.save();
+  }
+  CHECK(server.storage.snapshots.size() == 2);
+  CHECK(server.storage.snapshots.contains(21));
 }
 
 TEST_CASE("host: a snapshot from before or during a restore never takes the place of the log") {
