@@ -49,6 +49,7 @@ void SnapshotCatalog::delivered(LogIndex index, bool only_relayed) {
 
 void SnapshotCatalog::loaded(LogIndex index) {
   on_disk_.insert(index);
+  wal_bytes_at_base_ = wal_bytes_;
   newest_applied_ = std::max(newest_applied_, index);
   drop_candidates_up_to(index);
 }
@@ -57,6 +58,8 @@ void SnapshotCatalog::compacted(LogIndex index) {
   PAXO_ASSERT(has(index));
   unclaimed_.erase(index);
   compacted_ = index;
+  const auto candidate = std::ranges::find(candidates_, index, &Candidate::index);
+  if (candidate != candidates_.end()) wal_bytes_at_base_ = candidate->wal_bytes;
   drop_candidates_up_to(index);
 }
 
@@ -107,12 +110,12 @@ bool SnapshotCatalog::is_snapshot_due(LogIndex last_entry, std::span<const Need>
 }
 
 /// The allowance grows with the transfer: a link that carries more snapshot bytes than the clients write can
-/// also catch up with the log. It is capped, because the log is in memory and a checkpoint is one record.
+/// also catch up with the log. The whole log is capped, because it is in memory.
 bool SnapshotCatalog::is_held_back(const Candidate& candidate, std::span<const Need> needs) const {
-  constexpr uint64_t kMinIntervals = 8, kMaxIntervals = 20;
+  constexpr uint64_t kMinIntervals = 8, kMaxLogIntervals = 24;
+  if (wal_bytes_ - wal_bytes_at_base_ >= kMaxLogIntervals * interval_bytes_) return false;
   return std::ranges::any_of(needs, [&](const Need& need) {
-    const uint64_t allowance =
-        std::min(kMinIntervals * interval_bytes_ + need.sent_bytes, kMaxIntervals * interval_bytes_);
+    const uint64_t allowance = kMinIntervals * interval_bytes_ + need.sent_bytes;
     // A peer that needs entries that are gone already has to fetch another snapshot.
     return compacted_ <= need.after && need.after < candidate.index &&
            wal_bytes_ - candidate.wal_bytes < retained_bytes_ + allowance;

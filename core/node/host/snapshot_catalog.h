@@ -89,6 +89,7 @@ class SnapshotCatalog {
   std::deque<Candidate> candidates_;  ///< Ascending, and all on the disk.
   uint64_t wal_bytes_ = 0;            ///< How much the WAL has grown since the start.
   uint64_t wal_bytes_at_begin_ = 0;   ///< The value of `wal_bytes_` when the last snapshot was begun.
+  uint64_t wal_bytes_at_base_ = 0;    ///< Its value at the snapshot with which the log begins.
   uint64_t unsnapshotted_bytes_ = 0;  ///< An estimate of how much of the WAL the next snapshot would save.
 };
 

@@ -140,14 +140,18 @@ TEST_CASE("host: no log is kept for a peer that has not reacted to a snapshot, o
   CHECK(lagging.needs().empty());
 }
 
-TEST_CASE("host: the transfer of a large snapshot postpones compaction by at most twenty intervals") {
+TEST_CASE("host: however slow a peer is, the log that is kept for it spans at most 24 intervals") {
   SnapshotCatalog catalog(100, 30);
-  const std::vector<SnapshotCatalog::Need> needs{{0, 1'000'000}};
   catalog.written(1, true);
-  catalog.wal_grew(2'029);
+  catalog.wal_grew(2'000);
+  catalog.compacted(1);  // The peer has passed it.
+  catalog.began();
+  catalog.written(2, true);
+  const std::vector<SnapshotCatalog::Need> needs{{1, 1'000'000}};
+  catalog.wal_grew(399);
   CHECK(catalog.due_compaction(needs) == std::nullopt);
   catalog.wal_grew(1);
-  CHECK(catalog.due_compaction(needs) == 1);
+  CHECK(catalog.due_compaction(needs) == 2);
 }
 
 TEST_CASE("host: a relayed snapshot replaces only those that neither the log nor a transfer needs") {
