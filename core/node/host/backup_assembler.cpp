@@ -14,16 +14,16 @@ Result<std::optional<HostPart>> BackupAssembler::apply(std::string_view content,
   if (!decode_exactly(content, part) && !decode_exactly(content, part, origin))
     return fail("it was sent by an incompatible version");
   if (state_ == State::closed) return fail(kHoldsData);
-  // Several servers may send the same backup. Another backup replaces one that is incomplete.
+  // Several servers may send the same file. A restore that comes from no file cannot be resumed, so any other
+  // may replace it.
   const bool continues = origin.backup.number == latest_.backup.number;
-  if (part.number == 0 && (!continues || origin.backup.number == 0))
-    parts_.clear();
-  else if (!continues)
-    return fail(kReplaced);
+  const bool replaces = part.number == 0 && latest_.backup.name.empty();
+  if (replaces && (!continues || origin.backup.number == 0)) parts_.clear();
+  if (!continues && (part.number != 0 || !parts_.empty())) return fail(kOtherBackup);
   // The headers of two senders differ in their random gap, and the first one counts.
   if (part.number < parts_.size() && (part.number == 0 || part.bytes == parts_[part.number]))
     return std::nullopt;
-  if (part.number != parts_.size()) return fail(kReplaced);
+  if (part.number != parts_.size()) return fail(kOtherBackup);
   latest_ = std::move(origin);
   if (part.bytes.empty()) return complete(machine);
   parts_.emplace_back(part.bytes);

@@ -23,8 +23,9 @@ class BackupAssembler {
 
   static constexpr const char* kHoldsData =
       "the cluster already holds data; restore into a new cluster with empty data directories";
-  static constexpr const char* kReplaced =
-      "another server is restoring a different backup; give all servers the same file";
+  static constexpr const char* kOtherBackup =
+      "the restore of a different backup has begun; give all servers that file, or start again with empty "
+      "data directories";
 
   /// Applies the content of a kBrought entry. Returns the backup's header if that completed the restore.
   /// The error says why the part is refused.
@@ -33,8 +34,8 @@ class BackupAssembler {
   void close(const BackupId& restored_from = {});
 
   State state() const { return state_; }
-  /// Returns whether some parts of a backup have been applied, but not all.
-  bool is_incomplete() const { return !parts_.empty(); }
+  /// Returns whether a restore has begun that a server could resume.
+  bool is_incomplete() const { return !parts_.empty() && latest_.backup.number != 0; }
   /// Returns how many parts of this backup have been collected.
   uint64_t parts_of(const BackupId& backup) const {
     return backup.number == latest_.backup.number ? parts_.size() : 0;

@@ -19,10 +19,8 @@ constexpr uint64_t kMaxBackupBytes = uint64_t{2} << 30;
 }  // namespace
 
 bool BackupSender::start(std::shared_ptr<Parts> backup, NodeCore::Done done) {
-  const bool is_closed = assembler_.state() == BackupAssembler::State::closed;
-  Result<std::string> header = restore_    ? fail("this server is already restoring a backup")
-                               : is_closed ? fail(BackupAssembler::kHoldsData)
-                                           : read_header(*backup);
+  Result<std::string> header =
+      restore_ ? fail("this server is already restoring a backup") : read_header(*backup);
   if (!header) {
     replies_.push(std::move(done), {Ending::Kind::refused, header.error().text});
     return false;
@@ -51,7 +49,7 @@ void BackupSender::advance(int64_t now_ms) {
     return end({Ending::Kind::refused, BackupAssembler::kHoldsData});
   }
   const uint64_t collected = assembler_.parts_of(restore_->id);
-  if (collected < restore_->collected) return end({Ending::Kind::refused, BackupAssembler::kReplaced});
+  if (collected < restore_->collected) return end({Ending::Kind::refused, BackupAssembler::kOtherBackup});
   if (collected > restore_->collected && assembler_.sender() != self_)
     restore_->next_ms = now_ms + kTakeOverMs;
   restore_->collected = collected;

@@ -417,14 +417,12 @@ int64_t Host::next_deadline_ms() const {
 // --- From the network
 
 std::string Host::admit(const Hello& hello) {
-  if (restore_gate_.record() != RestoreRecord{} && !hello.is_since_0_7()) {
-    const std::string refusal =
-        concat("server ", hello.id, " runs an older release, which cannot apply this ",
-               "cluster's restore; upgrade it");
-    admission_.record_rejection(hello.id, refusal);
-    return refusal;
-  }
   std::string refusal = admission_.admit(hello, reconciler_.removed(), state_.applied() != 0);
+  if (refusal.empty() && restore_gate_.record() != RestoreRecord{} && !hello.is_since_0_7()) {
+    refusal = concat("server ", hello.id,
+                     " runs an older release, which cannot apply this cluster's restore; upgrade it");
+    admission_.record_rejection(hello.id, refusal);
+  }
   if (!refusal.empty()) return refusal;
   removal_notifier_.peer_admitted(hello.id);
   if (traits_.has_log && hello.awaits_restore()) restore_gate_.expect_restore();
@@ -696,6 +694,8 @@ void Host::restore_backup(std::shared_ptr<Parts> parts, Done done) {
         std::move(done),
         {Ending::Kind::refused, identity().protocol + " has no log, so it cannot restore a snapshot"});
   if (!running_) return refuse_after_stop(std::move(done));
+  if (identity().positions_from != 0)
+    return reply_later(std::move(done), {Ending::Kind::refused, BackupAssembler::kHoldsData});
   if (backups_.start(std::move(parts), std::move(done))) restore_gate_.expect_restore();
   scheduler_.wake();
 }

@@ -234,7 +234,7 @@ TEST_CASE("host: a restore ignores duplicates, refuses gaps, and ends the earlie
   Server server;
   CHECK(server.apply("s") == "+1");
   CHECK(server.apply(backup_part(0, backup_header())) == "");
-  CHECK(server.apply(backup_part(2, "late")) == BackupAssembler::kReplaced);
+  CHECK(server.apply(backup_part(2, "late")) == BackupAssembler::kOtherBackup);
   for (const std::string& entry : {backup_part(1, "data"), backup_part(1, "data"), backup_part(2, "")})
     CHECK(server.apply(entry) == "");
   CHECK(server.apply(backup_part(2, "")) == BackupAssembler::kHoldsData);
@@ -317,22 +317,20 @@ TEST_CASE("host: of two servers with the same backup, one sends it and the other
   }
 }
 
-TEST_CASE("host: the parts of two backups are never mixed") {
+TEST_CASE("host: a restore that has begun refuses another backup, and a snapshot names its backup") {
   Server cluster;
   Restorer first(cluster, 1, 7), second(cluster, 2, 8);
   first.commit_part();
-  REQUIRE(first.proposes());
   second.commit_part();
-  first.commit_part();
-  CHECK(first.outcomes.take() == "restore refused");
-  for (int part = 1; part < 4; ++part) second.commit_part();
-  CHECK(cluster.state.backup().restored_from().number == 8);
+  CHECK(second.outcomes.take() == "restore refused");
+  for (int part = 1; part < 4; ++part) first.commit_part();
+  CHECK(cluster.state.backup().restored_from().number == 7);
 
   cluster.save();
   Server copy;
   PartList snapshot(cluster.storage.snapshots.begin()->second);
   REQUIRE(copy.state.load(snapshot, 1, 1));
-  CHECK(copy.state.backup().restored_from() == BackupId{8, "backup"});
+  CHECK(copy.state.backup().restored_from() == BackupId{7, "backup"});
 }
 
 TEST_CASE("host: a snapshot carries the sessions, and one that is torn or too old is refused") {
