@@ -303,9 +303,10 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
   }
 
   /// At the leader: discards entries that all members have decided, without a snapshot. No server can be
-  /// added afterwards. Fails if T has a StateOf specialization, whose state would be lost.
+  /// added afterwards. Fails if T has a StateOf specialization, whose state would be lost,
+  /// unless an earlier trim has lost it already.
   Result<void> trim(LogIndex index = 0) {
-    if (StateOf<T>::exists)
+    if (StateOf<T>::exists && !is_trimmed(this->storage().snapshot))
       return fail(
           "trim would discard the state that StateOf keeps for this entry type, and a restarted "
           "replica could not deliver it; call snapshot(index, false) instead");

@@ -90,6 +90,10 @@ TEST_SUITE("library") {
     server.resume_after(1);
     CHECK(server.check_delivery());
     CHECK(describe(server.get_decided_entries().at(0)) == "2:b");
+    // Such a log has no state for a snapshot, so only another trim can compact it.
+    server.tick(50);
+    server.get_outgoing_msgs();
+    CHECK(server.trim());
   }
 
   TEST_CASE("a driver stops if its application lacks trimmed entries") {
