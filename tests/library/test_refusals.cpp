@@ -57,7 +57,8 @@ TEST_SUITE("library") {
     CHECK(Server::with(config, {}));
 
     const std::string file = "config_id = 1\npid = 4\n";
-    CHECK(is_refused(native::config_from_toml(file), "peers = []"));
+    CHECK(is_refused(Server::with(native::config_from_toml(file).value(), {}), "peers = []"));
+    CHECK(Server::spare(native::config_from_toml(file).value(), {}));
     CHECK(Server::with(native::config_from_toml(file + "peers = []").value(), {}));
   }
 

@@ -105,8 +105,10 @@ class Reader {
     target = *value;
   }
   /// The Rust library's `nodes` lists all members, including this server.
-  void peers(ServerId pid, std::vector<ServerId>& target) {
+  void peers(ServerId pid, omnipaxos::PeerList& target) {
     const Setting* nodes = find("nodes");
+    // Without either key the list stays unset, so a misspelled include cannot make a single-server cluster.
+    if (nodes != nullptr || find("peers") != nullptr) target = {};
     servers(nodes != nullptr ? "nodes" : "peers", target);
     if (nodes == nullptr) return;
     if (find("peers") != nullptr) report(*nodes, "'nodes' and 'peers' both list the members; remove one of them");
@@ -115,11 +117,6 @@ class Reader {
       target.erase(own);
     else if (find("pid") != nullptr)
       report(*nodes, concat("'nodes' must include this server's pid, ", pid));
-  }
-  /// A misspelled include must not turn a member into a single-server cluster.
-  void require_peers() {
-    if (find("peers") == nullptr && find("nodes") == nullptr)
-      report(table_, "'peers' is missing; list the other members, or write peers = [] for a single-server cluster");
   }
   void boolean(const char* key, bool& target) {
     const Setting* found = find(key);
@@ -210,7 +207,6 @@ Result<Config> config_of(const Setting& root, const std::string& name) {
   Reader reader(flat, name, "");
   reader.number("config_id", 0, kMaxNumber, config.configuration);
   reader.number("pid", 0, kMaxNumber, config.pid);
-  config.peers = {};
   reader.peers(config.pid, config.peers);
   reader.text("log_file_path", config.log_file_path);
   reader.number("max_waiting", 1, 10'000'000, config.max_waiting);
@@ -231,7 +227,6 @@ Result<Config> config_of(const Setting& root, const std::string& name) {
   reader.check_keys();
   reader.require("config_id");
   reader.require("pid");
-  reader.require_peers();
   if (reader.error()) return tl::unexpected<Error>(*reader.error());
   if (named != nullptr) {
     Reader ballot(*named, name, " in skip_prepare_use_leader");

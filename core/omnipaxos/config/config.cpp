@@ -54,8 +54,8 @@ Result<void> validate_named_leader(const Config& config) {
 
 Result<void> require_peers(const Config& config) {
   if (config.peers.is_set()) return {};
-  return fail(concat("the Config of server ", config.pid, " has no peers; list the other members, or set `peers = {}` for a "
-                     "single-server cluster. Start a server that waits to be added with Paxos::spare or Driver::start_spare"));
+  return fail(concat("the Config of server ", config.pid, " has no peers; list the other members, or set `peers = {}` (in a file, "
+                     "`peers = []`) for a single-server cluster. Start a server that waits to be added with Paxos::spare or Driver::start_spare"));
 }
 
 Result<void> validate_first_start(const Config& config) {

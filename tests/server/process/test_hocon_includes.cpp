@@ -111,9 +111,7 @@ TEST_SUITE("HOCON") {
   TEST_CASE("a missing include is ignored unless it is required") {
     const ConfigDirectory directory;
     CHECK(directory.valid("include \"absent.conf\"\npeers = [2, 3]").peers == two_and_three());
-    CHECK(directory.load("config_id = 1, pid = 1\ninclude \"absent.conf\"")
-              .error()
-              .text.find("'peers' is missing") != std::string::npos);
+    CHECK_FALSE(directory.load("config_id = 1, pid = 1\ninclude \"absent.conf\"").value().peers.is_set());
     CHECK(directory.error("include required(\"absent.conf\")") ==
           "main.conf:3: the required include absent.conf does not exist");
     CHECK(directory.error("include \"sub\"") == "main.conf:3: cannot include sub: it is not a regular file");
