@@ -31,9 +31,8 @@ Result<RegisterQuorums> RegisterQuorums::choose(const RecoveredState& stored, co
   const uint32_t majority = count_of(identity.first) / 2 + 1;
   quorums.sizes_ = {options.read_quorum != 0 ? options.read_quorum : majority,
                     options.write_quorum != 0 ? options.write_quorum : majority};
-  if (stored.durable && options.read_quorum == 0 && options.write_quorum == 0)
-    quorums.unconfirmed_by_ = identity.first & ~server_bit(identity.id);
-  if (quorums.unconfirmed_by_ != 0)
+  if (stored.durable) quorums.unconfirmed_by_ = identity.first & ~server_bit(identity.id);
+  if (quorums.unconfirmed_by_ != 0 && options.read_quorum == 0 && options.write_quorum == 0)
     options.warn(concat("the data directory ", options.data,
                         " records no quorum sizes, so this server assumes majorities; if the register has "
                         "other sizes, restart the server with ",

@@ -17,8 +17,9 @@ class RegisterQuorums {
 
   /// Takes the sizes from the data directory, or else from the options. Fails if the two differ.
   ///
-  /// Releases before 0.7.0 recorded no sizes. If the options give none either, majorities are only assumed,
-  /// and are recorded once every peer has announced them. Until then, a restart can correct the assumption.
+  /// Releases before 0.7.0 recorded no sizes. Those in the options, or else majorities, are then only
+  /// assumed, and are recorded once every peer has announced them. Until then, a restart can correct the
+  /// assumption.
   static Result<RegisterQuorums> choose(const RecoveredState& stored, const NodeOptions& options);
 
   [[nodiscard]] QuorumSizes sizes() const { return sizes_; }

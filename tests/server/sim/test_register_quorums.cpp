@@ -31,15 +31,17 @@ std::string text_of_sizes(const QuorumSizes& sizes) {
   return std::to_string(sizes.read) + " " + std::to_string(sizes.write);
 }
 
-TEST_CASE("register quorums: an older data directory records the sizes in the options at once") {
+TEST_CASE("register quorums: an older data directory records the sizes in the options once its peers agree") {
   NodeOptions options;
   options.write_quorum = 3;
   RegisterQuorums quorums = RegisterQuorums::choose(recover({}), options).value();
-  CHECK(text_of_sizes(quorums.recorded()) == "2 3");
+  CHECK(text_of_sizes(quorums.recorded()) == "0 0");
   CHECK(quorums.admit(hello_from(2, {})) == "");
   CHECK(quorums.admit(hello_from(2, {2, 3})) == "");
   CHECK(quorums.admit(hello_from(2, {1, 3})) != "");
   CHECK(quorums.admit(hello_from(2, {2, 2})) != "");
+  CHECK(quorums.admit(hello_from(3, {2, 3})) == "");
+  CHECK(text_of_sizes(quorums.recorded()) == "2 3");
 
   options.write_quorum = 2;
   CHECK(RegisterQuorums::choose(recover(quorums.recorded()), options)
