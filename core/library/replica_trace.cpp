@@ -1,13 +1,11 @@
 #include "library/replica_trace.h"
 
-#include <cerrno>
 #include <chrono>
-#include <cstring>
 #include <fstream>
 #include <tuple>
 
+#include "library/private_trace.h"
 #include "node/live/trace_file.h"
-#include "node/platform/private_file.h"
 #include "omnipaxos/adapter/describe.h"
 #include "omnipaxos/adapter/omnipaxos_replica.h"
 #include "trace/description_diff.h"
@@ -234,8 +232,7 @@ Result<std::unique_ptr<ReplicaTrace>> ReplicaTrace::open(const std::string& path
   const Result<uint64_t> kept =
       native::prepare_trace_file(path, server, values.incarnation, traces::kMaxFileBytes / 2);
   if (!kept) return fail(kept.error().text);
-  if (!native::platform::make_private(path))
-    return fail(concat("cannot write the trace ", path, ": ", std::strerror(errno)));
+  if (const Result<void> made = native::create_private_trace(path); !made) return fail(made.error().text);
   auto trace = std::make_unique<ReplicaTraceFile>(path, *kept, server);
   if (!trace->write_header(values)) return fail("cannot write the trace " + path);
   return trace;
