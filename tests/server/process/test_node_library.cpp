@@ -17,9 +17,19 @@ using namespace paxoscope;
 using namespace paxoscope::test;
 using Kind = Ending::Kind;
 
-class Total final : public StateMachine<uint64_t> {
+struct Amount {
+  Amount(uint64_t number = 0, size_t padding_bytes = 0) : value(number), padding(padding_bytes, ' ') {}
+  uint64_t value;
+  std::string padding;
+};
+template <class A>
+void fields(A& a, Amount& m) {
+  a(m.value, m.padding);
+}
+
+class Total final : public StateMachine<Amount> {
  public:
-  std::string apply(LogIndex, const uint64_t& amount) override { return std::to_string(total += amount); }
+  std::string apply(LogIndex, const Amount& amount) override { return std::to_string(total += amount.value); }
   std::unique_ptr<Parts> snapshot() override { return parts_of(total); }
   Result<void> restore(Parts& parts) override {
     return read_parts(parts, total) ? Result<void>() : fail("not a total");
@@ -61,7 +71,7 @@ class Running {
 
 struct TotalServer {
   explicit TotalServer(const NodeOptions& options)
-      : node(Node<uint64_t>::open(server_protocols(), options, machine)) {}
+      : node(Node<Amount>::open(server_protocols(), options, machine)) {}
   std::string read() {
     return node->query([this] { return std::to_string(machine.total); }).get().text;
   }
@@ -74,7 +84,7 @@ struct TotalServer {
   CommandId first_command() { return {std::stoull(node->open_session().get().text), 1}; }
 
   Total machine;
-  Running<Node<uint64_t>> node;
+  Running<Node<Amount>> node;
 };
 
 TEST_SUITE("node library") {
@@ -108,11 +118,11 @@ TEST_SUITE("node library") {
     options.protocol = "omnipaxos";
     options.trace = scratch.file("trace");
     Total machine;
-    auto opened = Node<uint64_t>::open(server_protocols(), options, machine);
+    auto opened = Node<Amount>::open(server_protocols(), options, machine);
     REQUIRE(opened);
     (*opened)->label_entries([](const uint64_t& amount) { return "add " + std::to_string(amount); });
     {
-      const Running<Node<uint64_t>> node(std::move(opened));
+      const Running<Node<Amount>> node(std::move(opened));
       CHECK(node->propose_command(5).get().text == "5");
     }
     for (const char* text : {R"("label":"add 5")", R"("state":"resolved")"})
@@ -130,13 +140,13 @@ TEST_SUITE("node library") {
       CHECK(server.node->propose_command(id, 5).get().text == "5");
       path = server.node->perform_snapshot().get().text;
       REQUIRE(native::open_saved_state(path));
-      // The log is compacted after another 8 MiB. A refused restore adds bytes and changes nothing else.
+      // The log is compacted after another 8 MiB.
       const auto compacted = [&] {
         return server.node->query([&] { return std::to_string(server.node->status().begins); }).get().text !=
                "0";
       };
       REQUIRE(eventually([&] {
-        server.restore(parts_of(std::string(1 << 19, 'f')));
+        server.node->propose_command(Amount(0, 1 << 19)).wait();
         return compacted();
       }));
     }
