@@ -1,6 +1,7 @@
 #include "world/hosts.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "world/initial_logs.h"
@@ -15,6 +16,34 @@ namespace {
 /// Converts a timeout to ticks. It lasts at least one.
 uint32_t timeout_ticks(TimeUs timeout_us) {
   return static_cast<uint32_t>(std::max<TimeUs>(timeout_us / SimHosts::kTickUs, 1));
+}
+
+/// Returns whether these ticks would make a timer expire repeatedly: the replica would skip an epoch, or send
+/// the same kind of message to a server twice.
+bool repeats_timeout(const Replica<Command>& replica, uint32_t ticks) {
+  const auto trial = replica.copy();
+  trial->trace_lines({});
+  trial->tick(ticks);
+  Output<Command> output;
+  trial->take(output);
+  std::set<std::pair<ServerId, uint8_t>> sent;
+  for (const Envelope& message : output.messages)
+    if (!sent.emplace(message.to, message.kind).second) return true;
+  return trial->durable().facts().promised.number > replica.durable().facts().promised.number + 1;
+}
+
+/// Tells a replica how long it was paused. Like a suspended process, it finds its timer overdue, but only
+/// once.
+void give_missed_ticks(Replica<Command>& replica, uint32_t ticks) {
+  if (!repeats_timeout(replica, ticks)) return replica.tick(ticks);
+  // A leader must see all of the time, or its lease would outlast the promises of its followers.
+  for (bool leads = true; leads && ticks != 0;) {
+    const Facts facts = replica.facts();
+    leads = static_cast<bool>(facts.leads);
+    const uint32_t step = std::min(ticks, facts.timer_ticks);
+    replica.tick(step);
+    ticks -= step;
+  }
 }
 
 /// Returns how much virtual time these ticks take on the host's clock.
@@ -215,7 +244,7 @@ void SimHosts::resume(uint32_t position, bool catches_up, EventQueue& queue) {
   PAXO_ASSERT(host.status == ServerStatus::paused);
   host.status = ServerStatus::up;
   const uint32_t missed = catches_up ? pending_ticks(host, queue.now_us(), kMaxMissedTicks) : 0;
-  if (missed != 0) host.server->tick(missed);
+  if (missed != 0) give_missed_ticks(*host.server, missed);
   host.tick_base_us = queue.now_us();
   host.timer_due_us = -1;
   resume_writes(position, queue);
