@@ -65,6 +65,7 @@ class Requests {
       server.observer.report(RequestResent{request.number});
       offer(server, request);
     }
+    if (!server.config.offers_again) ask_about_overdue(server);
   }
 
   /// Ends the proposals that `may_be_lost` selects with an unknown outcome, unless they can be offered again.
@@ -95,8 +96,13 @@ class Requests {
 
   void handle_read_answer(ServerState<T>& server, const ReadAnswer& answer) {
     server.observer.report(ReadIndexReceived{answer.index, server.decided()});
-    for (Request& request : pending_)
-      if (answer.name == origin_of(server, request)) request.readable = answer.index;
+    bool answers_read = false;
+    for (Request& request : pending_) {
+      if (!request.reads || answer.name != origin_of(server, request)) continue;
+      request.readable = answer.index;
+      answers_read = true;
+    }
+    if (!answers_read) give_up_if_lost(server, answer);
     finish_reads(server.decided());
   }
 
@@ -116,6 +122,35 @@ class Requests {
 
   static Origin origin_of(const ServerState<T>& server, const Request& request) {
     return {server.config.id, server.stable().incarnation, request.number};
+  }
+
+  /// A proposal that may not be offered again is either lost, or only slow. A Read follows it on the same
+  /// connection, so the leader answers that only after it has sent the proposal's Accept, if it ever does.
+  void ask_about_overdue(ServerState<T>& server) const {
+    const auto newest = std::find_if(pending_.rbegin(), pending_.rend(), [&](const Request& request) {
+      return !request.reads && request.offered_to != 0 && request.offered_to != server.config.id &&
+             server.is_overdue(request.sent_at) && !has_slot(server, request);
+    });
+    if (newest != pending_.rend())
+      server.send(newest->offered_to, Read{origin_of(server, *newest)}, kIncarnationWrite);
+  }
+
+  void give_up_if_lost(const ServerState<T>& server, const ReadAnswer& answer) {
+    // With a full window, the leader queues proposals. And a slot that this server has missed may hold one.
+    if (server.storage.open.size() >= kMaxOpenSlots || server.decided() < answer.index) return;
+    const auto asked = std::find_if(pending_.begin(), pending_.end(), [&](const Request& request) {
+      return origin_of(server, request) == answer.name;
+    });
+    if (asked == pending_.end()) return;
+    give_up(server, [&, last = asked->number](const Request& request) {
+      return request.number <= last && !has_slot(server, request);
+    });
+  }
+
+  static bool has_slot(const ServerState<T>& server, const Request& request) {
+    const std::vector<Slot<T>>& open = server.storage.open;
+    return std::any_of(open.begin(), open.end(),
+                       [&](const Slot<T>& slot) { return slot.origin == origin_of(server, request); });
   }
 
   static void offer(ServerState<T>& server, Request& request) {

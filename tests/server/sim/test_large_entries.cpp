@@ -24,9 +24,13 @@ using Message = multipaxos::Message<Payload>;
 struct Trio {
   Trio() {
     for (ServerId id = 1; id <= 3; ++id)
-      servers.emplace_back(
-          multipaxos::Config{.id = id, .members = 0b111, .promises = 2, .accepts = 2, .offers_again = false},
-          multipaxos::Storage<Payload>());
+      servers.emplace_back(multipaxos::Config{.id = id,
+                                              .members = 0b111,
+                                              .promises = 2,
+                                              .accepts = 2,
+                                              .election_ticks = 10'000,
+                                              .offers_again = false},
+                           multipaxos::Storage<Payload>());
     at(1).campaign();
     deliver();
   }
@@ -125,6 +129,20 @@ TEST_CASE("large entries: a Multi-Paxos follower gives up its proposals when its
   trio.at(1).campaign();
   trio.deliver();
   CHECK(trio.at(2).requests().empty());
+}
+
+TEST_CASE("large entries: a Multi-Paxos follower soon gives up a lost proposal, but not a slow one") {
+  Trio trio;
+  REQUIRE(trio.at(2).propose(Payload("x")));
+  size_t pending = 0;
+  SUBCASE("it was lost") trio.deliver(is<multipaxos::Forward<Payload>>);
+  SUBCASE("it waits for a quorum") {
+    trio.deliver(is<multipaxos::Accepted>);
+    pending = 1;
+  }
+  trio.at(2).tick(trio.at(2).config().resend_ticks);
+  trio.deliver(is<multipaxos::Accepted>);
+  CHECK(trio.at(2).requests().size() == pending);
 }
 
 TEST_CASE("large entries: a message is a repeat only while the same kind with the same entry is queued") {
