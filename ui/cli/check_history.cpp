@@ -59,6 +59,8 @@ std::vector<std::string> hints_for(const RecordedHistory& history, const Lineari
   }
   if (histories::fails_at_null_read(history, result))
     hints.emplace_back("a read of null counts as \"the key is absent\". If it means \"result unknown\", as in Knossos, pass --null-reads any.");
+  if (history.operations[result.failing_operation].kind == HistoryKind::read && history.records[result.failing_operation].value == "\"unknown\"")
+    hints.emplace_back("\"unknown\" is an ordinary value. If the read's result was lost, record its completion as info.");
   return hints;
 }
 
@@ -114,6 +116,7 @@ int check_file(const std::string& path, const CheckHistoryArguments& arguments, 
   if (!sequential && arguments.html.empty()) return code;
   const histories::CheckedHistory checked(path == "-" ? "Standard input" : path, std::move(*history), result, budget,
                                           sequential ? histories::Consistency::sequential : histories::Consistency::linearizable);
+  if (const Result<void> ordered = checked.check_program_order(); !ordered) return bad_input(ordered.error().text);
   if (checked.sequential) code = print_sequential_verdict({path, checked.history, result, hints, conflict}, *checked.sequential, budget, arguments.json);
   if (arguments.html.empty()) return code;
   std::ofstream file(arguments.html, std::ios::binary | std::ios::trunc);

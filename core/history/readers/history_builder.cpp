@@ -1,5 +1,7 @@
 #include "history/readers/history_builder.h"
 
+#include <algorithm>
+
 #include "history/readers/edn_parser.h"
 #include "history/readers/history_reader.h"
 
@@ -7,7 +9,6 @@ namespace paxoscope::histories {
 
 namespace {
 
-/// In JSON histories, a read that returns this string did not observe its result.
 bool is_unknown(const Value& value) {
   return value.is_string() && value.get_ref<const std::string&>() == "unknown";
 }
@@ -69,15 +70,17 @@ HistoryBuilder::HistoryBuilder(Format format, Workload workload, ReadOptions opt
   history_.format = format;
   history_.model = workload.model;
   history_.initial = initial_state(workload.model);
+  if (workload.absent_is_zero) history_.initial = digest_of(0, workload.model).digest;
   if (!options_.initial) return;
   history_.initial = parse_initial_state(*options_.initial, workload.model, format);
-  unknown_is_a_value_ = is_unknown(parse_initial(*options_.initial, format));
+  writes_only_numbers_ = !has_text(parse_initial(*options_.initial, format));
 }
 
 Result<void> HistoryBuilder::add(const Event& event) {
   ++events_;
   if (event.from_nemesis()) {
     nemesis_.add(event.word("f"), events_);
+    times_.add(event, TimeOrder::EventRole::other);
     return {};
   }
   Result<const OperationType*> type = nullptr;
@@ -105,6 +108,7 @@ Result<void> HistoryBuilder::dispatch(const Event& event, const OperationType* t
     return fail(concat("\"type\" is ", quote(outcome), ", but must be invoke, ok, fail or info"));
   if (open_[process] != kIdle) return complete(event, std::exchange(open_[process], kIdle), outcome);
   // Jepsen also logs notes as info events, and a failure constrains nothing.
+  times_.add(event, TimeOrder::EventRole::other);
   if (outcome != "ok") return {};
   return fail(
       concat("process ", history_.processes[process], " completes an operation that it never invoked"));
@@ -140,8 +144,7 @@ Result<void> HistoryBuilder::invoke(const Event& event, uint32_t process, const 
   record.process = process;
   record.invoked_line = event.line;
   record.is_whole_line = event.is_whole_line;
-  has_lanes_ = has_lanes_ || event.lane != 0;
-  times_.add_invocation(event, process);
+  times_.add(event, TimeOrder::EventRole::invocation, process);
   if (auto read = read_argument(argument, operation, record); !read) return read;
   only_reads_and_writes_ = only_reads_and_writes_ && type.in_register;
   has_appends_ = has_appends_ || type.kind == HistoryKind::append;
@@ -156,7 +159,7 @@ Result<void> HistoryBuilder::read_argument(const Value* argument, HistoryOperati
                                            RecordedOperation& record) {
   if (operation.kind == HistoryKind::read) return {};
   if (std::string_view(record.f) == "delete") {
-    operation.value = digest_of(nullptr, workload_.model);
+    operation.value = digest_of(workload_.absent_is_zero ? Value(0) : Value(), workload_.model);
     return {};
   }
   if (argument == nullptr) return fail(concat("\"value\" is missing; a ", record.f, " needs one"));
@@ -174,7 +177,7 @@ Result<void> HistoryBuilder::read_argument(const Value* argument, HistoryOperati
   const Result<HistoryValue> written = to_value(*argument);
   if (!written) return tl::unexpected<Error>(written.error());
   operation.value = *written;
-  unknown_is_a_value_ = unknown_is_a_value_ || is_unknown(*argument);
+  writes_only_numbers_ = writes_only_numbers_ && argument->is_number();
   return {};
 }
 
@@ -188,10 +191,12 @@ Result<void> HistoryBuilder::complete(const Event& event, size_t index, std::str
   if (key != nullptr && !key->is_null() && !workload_.independent && key_index(key) != operation.key)
     return fail(concat("\"key\" differs from the invocation on line ", record.invoked_line));
 
-  times_.add_completion(event, record.process);
   const bool cas = operation.kind == HistoryKind::cas;
   const bool mismatch = outcome == "fail" && cas && options_.failed_cas_is_mismatch;
-  if (outcome != "ok" && !mismatch) {
+  const bool is_definite = outcome == "ok" || mismatch;
+  times_.add(event, is_definite ? TimeOrder::EventRole::completion : TimeOrder::EventRole::other,
+             record.process);
+  if (!is_definite) {
     failed_[index] = outcome == "fail";
     record.abandoned = events_;
     if (failed_[index] && operation.kind != HistoryKind::read)
@@ -277,17 +282,27 @@ void HistoryBuilder::drop_failed() {
   history_.records.resize(kept);
 }
 
-RecordedHistory HistoryBuilder::finish() && {
-  // Once a client writes "unknown", treating it as a wildcard would hide stale reads of that value.
-  if (!unknown_is_a_value_)
-    for (const size_t index : unknown_reads_) history_.operations[index].value_seen = false;
+/// Porcupine's etcd histories, of one compare-and-set register of numbers, record a read that timed out as a
+/// read of "unknown". In any other history that string is an ordinary value.
+void HistoryBuilder::forget_lost_reads() {
+  const bool has_cas =
+      std::any_of(history_.operations.begin(), history_.operations.end(),
+                  [](const HistoryOperation& operation) { return operation.kind == HistoryKind::cas; });
+  if (unknown_reads_.empty() || !has_cas || !writes_only_numbers_ ||
+      history_.model != HistoryModel::cas_register || history_.keys != std::vector<std::string>{""})
+    return;
+  for (const size_t index : unknown_reads_) history_.operations[index].value_seen = false;
+  history_.warnings.emplace_back(
+      "The register holds only numbers, so a read of \"unknown\" counts as a read that timed out, as in "
+      "Porcupine's etcd histories.");
+}
+
+Result<RecordedHistory> HistoryBuilder::finish() && {
+  forget_lost_reads();
   drop_failed();
-  if (std::optional<std::string> warning = times_.warning()) history_.warnings.push_back(std::move(*warning));
-  if (has_lanes_)
-    history_.warnings.emplace_back(
-        "Some operations of one client overlap or have equal times, so they count as concurrent, also for "
-        "sequential consistency.");
   history_.nemesis = std::move(nemesis_).finish();
+  if (const Result<void> ordered = times_.apply(history_); !ordered)
+    return tl::unexpected<Error>(ordered.error());
   if (has_appends_) history_.observed = std::move(observed_);
   if (!options_.model && history_.model == HistoryModel::cas_register && only_reads_and_writes_)
     history_.model = HistoryModel::register_;

@@ -18,7 +18,7 @@ class HistoryBuilder {
   /// Adds the next event. After an error the builder must not be used again.
   Result<void> add(const Event& event);
   /// Returns the history. Operations that are still open stay indeterminate.
-  RecordedHistory finish() &&;
+  Result<RecordedHistory> finish() &&;
 
  private:
   static constexpr size_t kIdle = SIZE_MAX;
@@ -33,6 +33,7 @@ class HistoryBuilder {
   uint32_t process_index(const Value& process, uint32_t lane);
   uint64_t key_index(const Value* key);
   void drop_failed();
+  void forget_lost_reads();
 
   Workload workload_;
   ReadOptions options_;
@@ -43,10 +44,9 @@ class HistoryBuilder {
   std::vector<size_t> open_;           ///< Per process: the index of its open operation, or kIdle.
   std::vector<bool> failed_;           ///< Per operation.
   std::vector<size_t> unknown_reads_;  ///< The reads that returned the string "unknown".
-  bool unknown_is_a_value_ = false;    ///< The string "unknown" is written somewhere in the history.
+  bool writes_only_numbers_ = true;
   bool only_reads_and_writes_ = true;
   bool has_appends_ = false;
-  bool has_lanes_ = false;
   ObservedPrefixes observed_;
   NemesisTracker nemesis_;
   TimeOrder times_;

@@ -18,7 +18,9 @@ class DetectingBuilder {
     if (builder_) return builder_->add(event);
     // The sample is measured from the first invocation, since a log may start with pages of setup.
     if (!sample_end_ && !event.from_nemesis()) sample_end_ = input_.offset() + kSampleBytes;
-    if (event.from_nemesis()) event.fields = Value::object({{"process", "nemesis"}, {"f", event.word("f")}});
+    if (event.from_nemesis())
+      event.fields = Value::object(
+          {{"process", "nemesis"}, {"f", event.word("f")}, {"time", event.fields.value("time", Value())}});
     sample_.push_back(std::move(event));
     constexpr size_t kMaxSampleEvents = 100'000;
     const bool enough =
@@ -30,19 +32,22 @@ class DetectingBuilder {
   Result<void> flush() {
     if (builder_ || sample_.empty()) return {};
     const std::vector<Event> events = std::exchange(sample_, {});
-    const Result<Workload> workload = detect_workload(events, options_);
+    Result<Workload> workload = detect_workload(events, options_);
     if (!workload) return tl::unexpected<Error>(workload.error());
+    workload->absent_is_zero = absent_is_zero_;
     builder_.emplace(format_, *workload, options_);
     for (const Event& event : events)
       if (auto added = builder_->add(event); !added) return added;
     return {};
   }
 
-  /// The history, or nothing if there was no event. Call flush() first.
-  std::optional<RecordedHistory> finish() {
-    if (!builder_) return std::nullopt;
-    return std::move(*builder_).finish();
-  }
+  /// Sets Workload::absent_is_zero. Call it before the first event.
+  void set_absent_is_zero(bool absent_is_zero) { absent_is_zero_ = absent_is_zero; }
+
+  /// Returns whether there was an event. Call flush() first.
+  [[nodiscard]] bool has_events() const { return builder_.has_value(); }
+  /// Requires has_events().
+  Result<RecordedHistory> finish() { return std::move(*builder_).finish(); }
 
  private:
   const TextInput& input_;
@@ -51,6 +56,7 @@ class DetectingBuilder {
   std::vector<Event> sample_;
   std::optional<uint64_t> sample_end_;
   std::optional<HistoryBuilder> builder_;
+  bool absent_is_zero_ = false;
 };
 
 Result<void> read_events(TextInput& input, Format format, const EventSink& sink) {
@@ -69,20 +75,23 @@ Result<RecordedHistory> read_input(TextInput& input, const ReadOptions& options)
   OperationRecords records;
   std::optional<bool> has_records;  // The first event decides.
   Result<void> read = read_events(input, format, [&](Event event) {
-    if (!has_records) has_records = is_operation_record(event);
+    if (!has_records) has_records = is_operation_record(event) || is_porcupine_event(event);
     return *has_records ? records.add(event) : add_event(std::move(event));
   });
+  if (read) read = records.finish();
+  builder.set_absent_is_zero(records.absent_is_zero());
   if (read) read = records.replay(add_event);
   // To a parser, input that failed looks truncated, so the real cause takes precedence.
   if (!input.error().empty()) return fail_at(input.line(), input.error());
   // Events that were held back precede a syntax error in the file.
   if (const auto flushed = builder.flush(); !flushed) return tl::unexpected<Error>(flushed.error());
   if (!read) return tl::unexpected<Error>(read.error());
-  if (std::optional<RecordedHistory> history = builder.finish()) {
-    if (records.has_numbered_operations())
+  if (builder.has_events()) {
+    Result<RecordedHistory> history = builder.finish();
+    if (history && records.has_numbered_operations())
       history->warnings.emplace_back(
           "The operations 0, 1 and 2 were read as get, put and append, as in Porcupine's key-value model.");
-    return std::move(*history);
+    return history;
   }
   if (start.empty()) return fail_at(1, "no operations found; the file is empty");
   return fail_at(

@@ -1,43 +1,45 @@
-// Notices a history whose lines are not in the order of their times, as after joining the logs of several
-// clients.
+// Orders a history by its times if they contradict the order of its lines, as after joining the logs of
+// several clients.
 #pragma once
 
 #include <cstdint>
 #include <optional>
-#include <string>
 #include <vector>
 
 #include "history/readers/event.h"
 
 namespace paxoscope::histories {
 
-/// Jepsen takes an event's time just before it logs the event, so an invocation may seem slightly earlier
-/// than a completion above it. But no operation can complete before such a completion, and few begin long
-/// before it.
+/// Collects the `time` of each event: a number, or a date and time in the format of RFC 3339.
 class TimeOrder {
  public:
-  /// Each of these ignores an event without a numeric `time`.
-  void add_invocation(const Event& event, uint32_t process);
-  void add_completion(const Event& event, uint32_t process);
-  /// Returns a sentence if the times clearly contradict the order of the lines.
-  [[nodiscard]] std::optional<std::string> warning() const;
+  enum class EventRole : uint8_t {
+    invocation,
+    completion,  ///< A completion with a definite outcome, which later invocations must follow.
+    other,       ///< An event whose position does not affect the verdict.
+  };
+
+  /// Adds the file's next event. `process` is an index into `RecordedHistory::processes`.
+  void add(const Event& event, EventRole role, uint32_t process = 0);
+  /// Renumbers the events of `history` by their times if those contradict the order of the lines. Fails if
+  /// the times give no order either.
+  Result<void> apply(RecordedHistory& history) const;
 
  private:
   struct Stamp {
-    double time = 0;
-    uint32_t line = 0;  ///< 0 if there is none.
-  };
-  struct OpenOperation {
-    Stamp invocation;
-    Stamp preceded_by;  ///< The latest completion above the invocation.
+    double time = 0;  ///< Relative to `origin_`. An event without a time has the previous event's.
+    uint32_t line = 0;
+    uint32_t process = 0;
+    EventRole role = EventRole::other;
+    bool has_time = false;
   };
 
-  std::vector<OpenOperation> open_;  ///< By process.
-  Stamp latest_completion_;
-  OpenOperation example_;  ///< The first operation that began long before a completion above it.
-  uint64_t operations_ = 0;
-  uint64_t early_operations_ = 0;
-  bool has_impossible_order_ = false;
+  [[nodiscard]] bool contradicts_lines() const;
+  /// Returns the positions in `stamps_` in the order of their times.
+  [[nodiscard]] Result<std::vector<size_t>> sorted_positions(size_t processes) const;
+
+  std::vector<Stamp> stamps_;
+  std::optional<int64_t> origin_;  ///< The first whole time. A double cannot hold nanoseconds since 1970.
 };
 
 }  // namespace paxoscope::histories

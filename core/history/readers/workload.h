@@ -27,7 +27,8 @@ Result<const OperationType*> operation_type(const Event& invocation);
 /// How the events of a history are interpreted.
 struct Workload {
   HistoryModel model = HistoryModel::cas_register;
-  bool independent = false;  ///< Every value is a `[key value]` pair.
+  bool independent = false;     ///< Every value is a `[key value]` pair.
+  bool absent_is_zero = false;  ///< A key without a value reads as 0, as an integer does in Go.
 };
 
 /// Infers from a history's first events whatever `options` leaves unset.

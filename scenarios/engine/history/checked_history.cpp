@@ -1,6 +1,7 @@
 #include "scenarios/engine/history/checked_history.h"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "base/quantity.h"
@@ -82,6 +83,23 @@ CheckedHistory::CheckedHistory(std::string file_name, RecordedHistory recorded, 
   conflict = {found.conflict, found.conflict_is_minimal, 0};
   if (!found.order.empty()) positions.resize(history.operations.size());
   for (uint32_t i = 0; i < found.order.size(); ++i) positions[found.order[i]] = i + 1;
+}
+
+Result<void> CheckedHistory::check_program_order() const {
+  std::map<std::string_view, size_t> previous;  // By client: its latest completed operation.
+  for (size_t i = 0; i < positions.size(); ++i) {
+    if (positions[i] == 0 || history.operations[i].pending()) continue;
+    size_t& earlier = previous.try_emplace(history.processes[history.records[i].process], i).first->second;
+    if (positions[earlier] > positions[i])
+      return fail(concat(name, ":", history.records[i].invoked_line,
+                         ": this operation overlaps its client's operation on line ",
+                         history.records[earlier].invoked_line,
+                         ", and sequential consistency depends on their order; give each \"call\" a later "
+                         "time than its client's "
+                         "previous \"return\", or give concurrent operations different clients"));
+    earlier = i;
+  }
+  return {};
 }
 
 uint32_t CheckedHistory::failing_operation() const {

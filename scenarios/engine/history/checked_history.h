@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include "base/result.h"
 #include "history/readers/diagnosis.h"
 #include "history/sequential_consistency.h"
 
@@ -21,6 +22,9 @@ struct CheckedHistory {
 
   /// Returns whether the history has the property that was asked for.
   [[nodiscard]] ConsistencyVerdict holds() const { return sequential ? sequential->verdict : result.verdict; }
+  /// Fails if the sequential order swaps two operations of one client. The search treats them as concurrent
+  /// if they overlap, so its verdict would not be about that client's program order.
+  [[nodiscard]] Result<void> check_program_order() const;
   /// Returns the operation of the conflict that completed last. The conflict must not be empty.
   [[nodiscard]] uint32_t failing_operation() const;
   /// Returns the key to show the conflict on; nothing if all keys matter. The conflict must not be empty.

@@ -157,11 +157,18 @@ TEST_SUITE("check-history") {
     CHECK(!includes(check(write_op("1") + read_op("0")).out, "--initial"));
   }
 
-  TEST_CASE("\"unknown\" is an ordinary value once a client writes it") {
+  TEST_CASE("\"unknown\" is an ordinary value, except in Porcupine's etcd histories") {
     const std::string stale = json_op("put", "\"paid\"") + json_op("get", "\"unknown\"");
-    CHECK(check(stale).exit == 0);
+    CHECK(check(stale).exit == 1);
+    CHECK(includes(check(stale).out, "record its completion as info"));
     CHECK(check(json_op("put", "\"unknown\"") + stale).exit == 1);
     CHECK(check(write_op("1") + read_op("\"unknown\"")).exit == 1);
+    const std::string keyed =
+        json_op("write", "1") + json_op("cas", "[1,2]") + json_op("read", "\"unknown\"");
+    const std::string etcd = replace_all(keyed, "\"key\":5,", "");
+    CHECK(check(keyed).exit == 1);
+    CHECK(check(etcd).exit == 0);
+    CHECK(check(replace_all(etcd, "[1,2]", "[1,\"two\"]")).exit == 1);
   }
 
   TEST_CASE("unsupported models and damaged files are named, with their line") {

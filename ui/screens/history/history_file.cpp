@@ -42,6 +42,8 @@ Result<std::unique_ptr<HistoryFile>> HistoryFile::open(const std::string& name,
     initial = histories::suggest_initial_value(*history, result, budget);
   histories::CheckedHistory checked(name, std::move(*history), std::move(result), budget,
                                     settings.consistency);
+  if (const Result<void> ordered = checked.check_program_order(); !ordered)
+    return tl::unexpected<Error>(ordered.error());
   return std::make_unique<HistoryFile>(
       HistoryFile{std::move(text), std::move(settings), std::move(checked), std::move(initial)});
 }
