@@ -14,7 +14,7 @@ elseif(EMSCRIPTEN)
 else()
   # A server writes and decodes a trace's lines, but must not link the file reader, which needs the simulator's protocols.
   paxoscope_join(sources core_simulator check explore history notation swarm world
-                 trace/etcd_events.cpp trace/event_list.cpp trace/trace_merge.cpp trace/trace_reader.cpp)
+                 trace/etcd_events.cpp trace/event_list.cpp trace/misspelled_names.cpp trace/trace_merge.cpp trace/trace_reader.cpp)
   paxoscope_join(sources core_library_trace library/replica_trace.cpp)  # Only a program that traces links it.
   paxoscope_join(sources core_base base replica view kinds library trace)
   paxoscope_join(sources core_other_protocols pbft two_phase_commit paxos)

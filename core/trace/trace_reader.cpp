@@ -7,6 +7,7 @@
 #include "base/words.h"
 #include "protocols.h"
 #include "trace/event_list.h"
+#include "trace/misspelled_names.h"
 
 namespace paxoscope::traces {
 namespace {
@@ -252,6 +253,7 @@ Result<void> TraceReader::take_native(const JsonValue& json, std::vector<TracePa
     has_header_ = true;
     auto header = decoder_.decode_header(json);
     if (!header) return fail(header.error().text);
+    if (auto spelled = check_header_spelling(json); !spelled) return spelled;
     if (auto counted = count_servers(header->servers); !counted) return counted;
     parts.emplace_back().header = std::move(*header);
     return {};
@@ -259,6 +261,7 @@ Result<void> TraceReader::take_native(const JsonValue& json, std::vector<TracePa
   if (!has_header_) return fail("a trace must begin with a header such as {\"trace\":1}");
   auto line = decoder_.decode_line(json);
   if (!line) return fail(line.error().text);
+  if (auto spelled = check_event_spelling(json, line->kind); !spelled) return spelled;
   if (auto counted = count_servers(server_bit(line->server) | server_bit(line->peer)); !counted)
     return counted;
   if (line->state) total_entries_ += line->state->entries.size() + line->state->registers.size();

@@ -29,16 +29,40 @@ std::string streamed_findings(const std::vector<std::string>& texts) {
 TEST_SUITE("trace reader") {
   TEST_CASE("every unknown kind, key and operation is named once, with its first line") {
     const auto recording = open_traces({jsonl(
-        {"{'trace':1,'nodes':3}", "{'s':1,'k':'Send','peer':2}", "{'s':1,'k':'Send'}", "{'s':1,'k':'action'}",
-         "{'s':1,'k':'state','commit':1,'entries':[{'label':'a','term':1}],'fields':{'Mine':1}}",
-         "{'s':1,'k':'timer','decided':1}", "{'s':1,'k':'ask','op':1,'f':'write'}",
+        {"{'trace':1,'nodes':3}", "{'s':1,'k':'Ping','peer':2}", "{'s':1,'k':'Ping'}", "{'s':1,'k':'action'}",
+         "{'s':1,'k':'state','cpu':1,'entries':[{'label':'a','size':1}],'fields':{'Mine':1}}",
+         "{'s':1,'k':'timer','decided':1}", "{'s':1,'k':'ask','op':1,'f':'incr'}",
          "{'s':1,'k':'answer','op':1}"})});
     const std::vector<std::string> warnings = recording->warnings();
     REQUIRE(warnings.size() == 3);
-    CHECK(warnings[0].ends_with(": 'Send' (a.jsonl:2)."));
+    CHECK(warnings[0].ends_with(": 'Ping' (a.jsonl:2)."));
     CHECK(warnings[1].ends_with(
-        ": 'commit' (a.jsonl:5), 'decided' (a.jsonl:6), 'nodes' (a.jsonl:1), 'term' (a.jsonl:5)."));
-    CHECK(warnings[2].ends_with(": 'write' (a.jsonl:7)."));
+        ": 'cpu' (a.jsonl:5), 'decided' (a.jsonl:6), 'nodes' (a.jsonl:1), 'size' (a.jsonl:5)."));
+    CHECK(warnings[2].ends_with(": 'incr' (a.jsonl:7)."));
+  }
+
+  TEST_CASE("a name that resembles one that the checks read is an error, which gives the spelling") {
+    const std::pair<const char*, const char*> cases[] = {
+        {"{'trace':1,'Protocol':'raft'}", R"(write "protocol")"},
+        {"{'s':1,'k':'state','role':'leader','term':7}", R"(write "promised")"},
+        {"{'s':1,'k':'state','commitIndex':1}", R"(write "decided")"},
+        {"{'s':1,'k':'state','lenght':1}", R"(write "length")"},
+        {"{'s':1,'k':'state','promise':1}", R"(write "promised")"},
+        {"{'s':1,'k':'state','entries':[{'label':'a','term':1}]}", R"(write "epoch")"},
+        {"{'s':1,'k':'send','to':2,'ack':1}", R"(write "acks")"},
+        {"{'s':1,'k':'answer','op':1,'status':'failed'}", R"(write "result")"},
+        {"{'s':1,'k':'ask','op':1,'f':'write'}", R"(write "f":"put")"},
+        {"{'s':1,'k':'Send','to':2}", R"(write "k":"send")"},
+        {"{'s':1,'k':'elected','role':'leader'}", R"(write "k":"state")"}};
+    for (const auto& one : cases) {
+      CAPTURE(one.first);
+      const auto recording = try_traces({jsonl({"{'trace':1}", one.first})});
+      const std::string error = recording ? "" : recording.error().text;
+      CHECK(error.starts_with("a.jsonl:2: "));
+      CHECK(error.find(one.second) != std::string::npos);
+    }
+    CHECK(findings_of({"{'s':1,'k':'state','promised':7,'term':7,'host':'a'}", "{'s':1,'k':'stats'}",
+                       "{'s':1,'k':'answer','op':1,'error':''}"}) == "");
   }
 
   TEST_CASE("etcd's events are found after prefixes and among any other lines") {
