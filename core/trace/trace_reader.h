@@ -37,6 +37,7 @@ class TraceReader {
   /// Returns "FILE:LINE".
   [[nodiscard]] std::string location(uint32_t file, uint32_t line) const;
   [[nodiscard]] std::vector<std::string> warnings() const;
+  [[nodiscard]] bool has_unknown_names() const { return !unknown_.empty(); }
   /// Returns whether a file was not read to its end. The first warning then says where.
   [[nodiscard]] bool truncated() const { return truncated_; }
   /// Returns whether the limits of a recording are the reason.

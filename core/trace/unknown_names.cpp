@@ -1,5 +1,7 @@
 #include "trace/unknown_names.h"
 
+#include <algorithm>
+
 #include "base/plain_line.h"
 #include "base/text.h"
 
@@ -22,6 +24,11 @@ void UnknownNames::add_unread_keys(const JsonValue& object) {
     else if (member.type == JsonType::array)
       for (const JsonValue& element : member) add_unread_keys(element);
   }
+}
+
+bool UnknownNames::empty() const {
+  return std::all_of(names_.begin(), names_.end(),
+                     [](const Names& names) { return names.first_lines.empty(); });
 }
 
 std::vector<std::string> UnknownNames::warnings(const Locator& locate) const {

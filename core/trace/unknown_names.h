@@ -24,6 +24,7 @@ class UnknownNames {
   /// Adds the keys of `object` that nobody has looked up, and those of the objects in its arrays.
   void add_unread_keys(const JsonValue& object);
 
+  [[nodiscard]] bool empty() const;
   /// Returns one sentence for each category that has names, with the first line on which each occurs.
   [[nodiscard]] std::vector<std::string> warnings(const Locator& locate) const;
 

@@ -42,6 +42,26 @@ class CheckTraceTest(unittest.TestCase):
         self.assertEqual(result.returncode, 0)
         self.assertIn("warning: - is truncated at line 3", result.stdout)
 
+    def test_a_tested_run_without_its_verdict_does_not_pass(self) -> None:
+        result = check(DISAGREEMENT.replace('"protocol":"raft"', '"test":{}'))
+        self.assertEqual(result.returncode, 2)
+        self.assertIn("inconclusive: the trace ends before the test's verdict", result.stderr)
+
+    def test_a_trace_in_which_nothing_is_understood_does_not_pass(self) -> None:
+        result = check('{"trace":1}\n{"s":1,"k":"elected","in":7}\n{"s":2,"k":"elected","in":7}\n')
+        self.assertEqual(result.returncode, 2)
+        self.assertIn("inconclusive: every check was skipped", result.stderr)
+        self.assertEqual(check('{"trace":1}\n{"s":1,"k":"state","leads":7,"host":"a"}\n').returncode, 0)
+
+    def test_a_search_that_gives_up_does_not_pass(self) -> None:
+        appends = [{"k": "ask", "op": op, "f": "append", "key": "x", "value": f"{op};"} for op in range(14)]
+        answers = [{"k": "answer", "op": op} for op in range(14)]
+        read = [{"k": "ask", "op": "r", "f": "get", "key": "x"}, {"k": "answer", "op": "r", "value": "never"}]
+        lines = [{"trace": 1, "server": 1, "complete": True}, *appends, *answers, *read]
+        result = check("".join(json.dumps(line) + "\n" for line in lines))
+        self.assertEqual(result.returncode, 2)
+        self.assertIn("inconclusive: the search for a linearization", result.stderr)
+
     def test_a_malformed_trace_is_invalid_input(self) -> None:
         result = check(DISAGREEMENT[:-5] + "\n")
         self.assertEqual(result.returncode, 2)

@@ -28,6 +28,7 @@ struct TraceReport {
   std::vector<std::string> warnings;
   std::vector<TraceVerdict> verdicts;
   std::map<std::string, std::vector<Event>> proofs;  ///< By the id of each violated check.
+  bool has_unknown_names = false;
 
   [[nodiscard]] std::span<const Event> proof(const TraceVerdict& verdict) const {
     const auto found = proofs.find(verdict.id);
@@ -39,6 +40,7 @@ TraceReport report_of_recording(const Recording& recording) {
   TraceReport report{
       recording.scenario().title, recording.last_event(), recording.servers(),  recording.end_us(),
       !recording.over_limit(),    recording.warnings(),   recording.verdicts(), {}};
+  report.has_unknown_names = recording.has_unknown_names();
   for (const Violation& violation : recording.all_violations())
     for (const uint64_t event : violation.events)
       report.proofs[violation.check].push_back({event, recording.location(event), recording.title(event)});
@@ -58,6 +60,7 @@ Result<TraceReport> report_of_stream(std::vector<NamedText> files) {
   check.finish();
   TraceReport report{title, check.events(),   check.servers(),  check.duration_us(),
                      true,  check.warnings(), check.verdicts(), {}};
+  report.has_unknown_names = check.has_unknown_names();
   for (const Violation& violation : check.violations())
     for (const uint64_t event : violation.events)
       report.proofs[violation.check].push_back({event, check.location(event), {}});
@@ -74,6 +77,23 @@ Result<TraceReport> check_trace_files(std::vector<NamedText> files) {
     if (!can_stream || !(*recording)->over_limit()) return report_of_recording(**recording);
   }
   return report_of_stream(std::move(files));
+}
+
+/// Returns why a report without a violation does not show that the traces pass, or "".
+std::string inconclusive_reason(const TraceReport& report) {
+  if (!report.read_whole)
+    return "only the beginning of the traces was checked; split them, and check each piece";
+  if (std::find(report.warnings.begin(), report.warnings.end(), kUnfinishedTestWarning) !=
+      report.warnings.end())
+    return "the trace ends before the test's verdict; run the test again, and check its whole trace";
+  bool has_checked = false;
+  for (const TraceVerdict& verdict : report.verdicts) {
+    if (verdict.detail == kSearchLimitDetail)
+      return "the search for a linearization reached its limit; record fewer concurrent operations per key";
+    has_checked = has_checked || verdict.outcome != TraceVerdict::Outcome::skipped;
+  }
+  if (has_checked || !report.has_unknown_names) return {};
+  return R"(every check was skipped, and the trace has unknown names; report the servers' state, as in {"s":1,"k":"state","role":"leader","promised":7})";
 }
 
 void print_trace_report(const TraceReport& report) {
@@ -124,9 +144,8 @@ int check_trace(const CheckTraceArguments& arguments) {
   else
     print_trace_report(*report);
   if (!report->proofs.empty()) return kNotHeld;
-  if (report->read_whole) return kHeld;
-  return bad_input(
-      "inconclusive: only the beginning of the traces was checked; split them, and check each piece");
+  const std::string reason = inconclusive_reason(*report);
+  return reason.empty() ? kHeld : bad_input("inconclusive: " + reason);
 }
 
 }  // namespace paxoscope::command

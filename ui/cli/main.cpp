@@ -59,7 +59,7 @@ void describe_open(CLI::App& command, OpenArguments& to) {
 void describe_check_trace(CLI::App& command, CheckTraceArguments& to) {
   command.add_option("FILE", to.files, "The traces of one cluster, or '-' for standard input.")->required();
   command.add_flag("--json", to.json, kJsonHelp);
-  command.footer("Exit code: 0 if the events prove no violation, 1 if they prove one, 2 for invalid input.");
+  command.footer("Exit code: 0 if the events prove no violation, 1 if they prove one, 2 for invalid input or an inconclusive check.");
 }
 
 void describe_mark(CLI::App& command, MarkArguments& to) {

@@ -167,7 +167,7 @@ std::pair<TraceVerdict, std::optional<Violation>> ClientOperations::check(const 
   const LinearizabilityResult result =
       check_linearizable(history, initial_state(HistoryModel::kv),
                          {.steps = kBaseSearchSteps + kSearchStepsPerOperation * history.size()});
-  if (result.verdict == Linearizable::undecided) return skip("inconclusive: the search reached its limit");
+  if (result.verdict == Linearizable::undecided) return skip(kSearchLimitDetail);
   verdict.outcome = TraceVerdict::Outcome::holds;
   verdict.detail = quantity(history.size(), "operation");
   if (opaque_operations != 0)

@@ -161,6 +161,10 @@ std::vector<std::string> Recording::warnings() const {
   return warnings;
 }
 
+bool Recording::has_unknown_names() const {
+  return parts_->reader.has_unknown_names();
+}
+
 bool Recording::truncated() const {
   return parts_->reader.truncated();
 }

@@ -18,6 +18,11 @@ namespace traces {
 class EventStore;  // scenarios/engine/recording/event_store.h
 }
 
+/// The warning about a tested run without a verdict, and the detail of a check whose search gave up. With
+/// either, a trace without a violation is inconclusive.
+inline constexpr const char* kUnfinishedTestWarning = "The trace ends before the test's verdict.";
+inline constexpr const char* kSearchLimitDetail = "inconclusive: the search reached its limit";
+
 /// What a check concluded from all events of a recording.
 struct TraceVerdict {
   enum class Outcome : uint8_t { holds, violated, skipped };
@@ -58,6 +63,8 @@ class Recording final : public RunSource {
   [[nodiscard]] bool truncated() const;
   /// Returns whether the recording holds only the beginnings of its files, because they exceed its limits.
   [[nodiscard]] bool over_limit() const;
+  /// Returns whether the traces have kinds or keys that the reader does not know.
+  [[nodiscard]] bool has_unknown_names() const;
   /// Returns the result of each check over all events, wherever the position is.
   [[nodiscard]] std::vector<TraceVerdict> verdicts() const;
   /// Returns the violations in all events, in order.

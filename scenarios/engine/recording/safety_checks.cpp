@@ -29,8 +29,7 @@ std::vector<std::string> SafetyChecks::warnings(uint64_t gaps, ServerSet silent)
   if (silent != 0)
     warnings.push_back(concat("The recording has no events from ",
                               count_of(silent) == 1 ? "server " : "servers ", names_.list(silent), "."));
-  if (has_tested_part() && !passed_ && reported_.empty())
-    warnings.emplace_back("The trace ends before the test's verdict.");
+  if (has_tested_part() && !passed_ && reported_.empty()) warnings.emplace_back(kUnfinishedTestWarning);
   return warnings;
 }
 

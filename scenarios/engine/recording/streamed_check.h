@@ -23,6 +23,7 @@ class StreamedCheck {
   [[nodiscard]] std::vector<TraceVerdict> verdicts() const;
   [[nodiscard]] const std::vector<Violation>& violations() const { return violations_; }
   [[nodiscard]] std::vector<std::string> warnings() const;
+  [[nodiscard]] bool has_unknown_names() const { return reader_.has_unknown_names(); }
   /// Returns "FILE:LINE".
   [[nodiscard]] std::string location(uint64_t event) const;
   [[nodiscard]] uint64_t events() const { return events_; }
