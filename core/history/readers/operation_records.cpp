@@ -190,6 +190,7 @@ Result<void> OperationRecords::interpret(Record& record, bool outputs_are_object
     record.returned = nullptr;
   if (Result<void> checked = check(record); !checked) return checked;
   has_zero_fields_ |= reads ? record.argument == 0 : record.result == 0 && record.argument != 0;
+  has_other_values_ |= has_text(record.argument);
   if (!reads || !is_given(record.returned)) return {};
   // Go's omitempty leaves out a zero value.
   if (record.has_output_object && record.result.is_discarded()) record.result = nullptr;
@@ -197,7 +198,7 @@ Result<void> OperationRecords::interpret(Record& record, bool outputs_are_object
       (record.result.is_discarded() || (record.result.is_null() && outputs_are_objects)))
     return fail(
         R"(this read has returned, but has no result; give its "output", or leave out its return if it timed out)");
-  has_empty_reads_ |= is_empty_value(record.result);
+  has_other_values_ |= !record.result.is_number();
   return {};
 }
 

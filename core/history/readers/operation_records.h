@@ -28,7 +28,7 @@ class OperationRecords {
   /// Returns whether some operation was given by a number, whose meaning is only a convention.
   [[nodiscard]] bool has_numbered_operations() const { return has_numbered_operations_; }
   /// Returns whether the unused fields hold Go's zero value 0, which a key without a value then has too.
-  [[nodiscard]] bool absent_is_zero() const { return has_zero_fields_ && !has_empty_reads_; }
+  [[nodiscard]] bool absent_is_zero() const { return has_zero_fields_ && !has_other_values_; }
 
  private:
   struct Record {
@@ -54,7 +54,7 @@ class OperationRecords {
   uint64_t porcupine_events_ = 0;
   bool has_numbered_operations_ = false;
   bool has_zero_fields_ = false;
-  bool has_empty_reads_ = false;
+  bool has_other_values_ = false;  ///< An argument is a string, or a read's result is not a number.
 };
 
 }  // namespace paxoscope::histories

@@ -85,6 +85,8 @@ TEST_CASE("history records: Go's zero values mean that there is no value") {
   CHECK(checked(put + go_record(get, "0", 1, "2"), "--initial 1").exit == 1);
   CHECK(checked(put + go_record(R"({"Op":"delete","Value":0})", "0", 5, "6") + go_record(get, "0", 7, "8"))
             .exit == 0);
+  const std::string append = go_record(R"({"Op":"append","Key":"k","Value":"a"})", "0", 1, "2");
+  CHECK(checked(append + go_record(R"({"Op":"get","Key":"k"})", R"("a")", 3, "4")).exit == 0);
   CHECK(checked(go_record(R"({"Op":"get"})", "{}", 1, "2")).exit == 0);
   CHECK(has(checked(go_record(R"({"Op":2,"Key":"k","Value":""})", "{}", 1, "2")).err, R"("op":"delete")"));
 }
