@@ -43,8 +43,10 @@ Value time_of_event(const Event& event) {
   // An EDN #inst is an atom whose text has the tag before the string.
   const std::string_view text = text_of(*time);
   if (const auto whole = parse_integer<int64_t>(text)) return *whole;
+  if (Value number = Value::parse(text, nullptr, false); number.is_number()) return number;
   const size_t start = std::min(text.find_first_of("0123456789"), text.size());
   if (const auto nanoseconds = parse_timestamp(std::string(text.substr(start)))) return *nanoseconds;
+  if (const auto of_day = parse_timestamp(concat("1970-01-01T", text))) return *of_day;
   return nullptr;
 }
 

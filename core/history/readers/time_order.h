@@ -10,7 +10,7 @@
 
 namespace paxoscope::histories {
 
-/// Collects the `time` of each event: a number, or a date and time in the format of RFC 3339.
+/// Collects the `time` of each event: a number, a time of day, or a date and time in the format of RFC 3339.
 class TimeOrder {
  public:
   enum class EventRole : uint8_t {
