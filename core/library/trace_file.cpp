@@ -8,6 +8,7 @@
 
 #include "base/hash.h"
 #include "base/text.h"
+#include "node/platform/output_file.h"
 #include "node/platform/private_file.h"
 #include "trace/line_decoder.h"
 
@@ -59,6 +60,8 @@ std::string trace_directory_member(uint64_t directory) {
 
 Result<std::string> set_trace_aside(const std::string& path) {
   if (trace_file_size(path) == 0) return std::string();
+  if (const Result<void> is_trace = check_output_kind(path, OutputKind::server_trace); !is_trace)
+    return tl::unexpected<Error>(is_trace.error());
   if (!platform::make_private(path))
     return fail(concat("cannot make the earlier trace ", path, " private: ", std::strerror(errno),
                        "; move or delete it"));

@@ -159,7 +159,7 @@ TEST_SUITE("library") {
 
   TEST_CASE("a trace is private, and so is the earlier one that it sets aside") {
     const test::Scratch scratch;
-    const std::string path = scratch.write("trace", "an earlier trace\n");
+    const std::string path = scratch.write("trace", "{\"trace\":1}\n");
     fs::permissions(path, fs::perms::others_read, fs::perm_options::add);
     const auto label = [](const KeyValue& entry) { return entry.key; };
     auto first = Server::with(1, 1, {}, {}).value();

@@ -1,13 +1,19 @@
 // paxoscope bench
 #include "scenarios/analysis/measure/bench.h"
 
+#include <unistd.h>
+
+#include <cerrno>
 #include <chrono>
 #include <cstdio>
+#include <cstdlib>
+#include <cstring>
 
 #include <filesystem>
 #include <memory>
 #include <vector>
 
+#include "base/text.h"
 #include "node/storage_file/storage_file.h"
 
 #include "ui/cli/command.h"
@@ -21,15 +27,18 @@ double steady_seconds() {
   return std::chrono::duration<double>(std::chrono::steady_clock::now().time_since_epoch()).count();
 }
 
-/// Three storage files.
+/// Three storage files, in a new directory below `folder`.
 class Files : public BenchDisk {
  public:
   explicit Files(const std::string& folder) {
+    std::string directory = (std::filesystem::path(folder) / "paxoscope-bench-XXXXXX").string();
+    if (::mkdtemp(directory.data()) == nullptr) {
+      error_ = concat("cannot create a directory in ", folder, ": ", std::strerror(errno));
+      return;
+    }
+    directory_ = std::move(directory);
     for (int i = 0; i < 3; ++i) {
-      paths_.push_back((std::filesystem::path(folder) / ("paxoscope-bench-" + std::to_string(i))).string());
-      std::error_code ignored;
-      std::filesystem::remove(paths_.back(), ignored);
-      auto file = native::StorageFile<BenchEntry>::create(paths_.back());
+      auto file = native::StorageFile<BenchEntry>::create(concat(directory_, "/", i));
       if (!file) {
         error_ = file.error().text;
         return;
@@ -39,7 +48,7 @@ class Files : public BenchDisk {
   }
   ~Files() override {
     std::error_code ignored;
-    for (const std::string& path : paths_) std::filesystem::remove(path, ignored);
+    if (!directory_.empty()) std::filesystem::remove_all(directory_, ignored);
   }
   void write(size_t replica, const BenchStorage& storage) override {
     if (!error_.empty()) return;
@@ -50,7 +59,7 @@ class Files : public BenchDisk {
   const std::string& error() const { return error_; }
 
  private:
-  std::vector<std::string> paths_;
+  std::string directory_;
   std::vector<std::unique_ptr<native::StorageFile<BenchEntry>>> files_;
   std::string error_;
   uint64_t writes_ = 0;

@@ -3,12 +3,12 @@
 #include <cerrno>
 #include <cstring>
 #include <filesystem>
-#include <fstream>
 #include <memory>
 
 #include "base/quantity.h"
 #include "history/linearizability.h"
 #include "history/readers/history_reader.h"
+#include "node/platform/output_file.h"
 #include "scenarios/engine/history/history_html.h"
 #include "ui/cli/command.h"
 #include "ui/cli/reports/history_report.h"
@@ -101,7 +101,8 @@ int print_sequential_verdict(const HistoryReport& report, const SequentialResult
   return sequential.verdict == ConsistencyVerdict::yes ? kHeld : kNotHeld;
 }
 
-int check_file(const std::string& path, const CheckHistoryArguments& arguments, const histories::ReadOptions& options) {
+int check_file(const std::string& path, const CheckHistoryArguments& arguments, const histories::ReadOptions& options,
+               const std::optional<native::OutputFile>& picture) {
   auto history = read_history_file(path, options);
   if (!history) return bad_input(history.error().text);
   const LinearizabilityBudget budget = budget_for(*history, arguments);
@@ -111,24 +112,24 @@ int check_file(const std::string& path, const CheckHistoryArguments& arguments, 
   const bool sequential = arguments.consistency == "sequential";
   const histories::Conflict conflict = reported_conflict(*history, result, budget);
   int code = sequential ? kHeld : print_verdict({path, *history, result, hints, conflict}, budget, arguments);
-  if (!sequential && arguments.html.empty()) return code;
+  if (!sequential && !picture) return code;
   const histories::CheckedHistory checked(path == "-" ? "Standard input" : path, std::move(*history), result, budget,
                                           sequential ? histories::Consistency::sequential : histories::Consistency::linearizable);
   if (checked.sequential) code = print_sequential_verdict({path, checked.history, result, hints, conflict}, *checked.sequential, budget, arguments.json);
-  if (arguments.html.empty()) return code;
-  std::ofstream file(arguments.html, std::ios::binary | std::ios::trunc);
-  if (!(file << histories::history_html(checked)).flush()) return bad_input(concat("cannot write ", arguments.html, ": ", std::strerror(errno)));
+  if (!picture) return code;
+  if (const auto written = picture->write(histories::history_html(checked)); !written) return bad_input(written.error().text);
   return code;
 }
 
 }  // namespace
 
 int check_history(const CheckHistoryArguments& arguments) {
+  std::optional<native::OutputFile> picture;
   if (!arguments.html.empty()) {
     if (arguments.files.size() != 1) return bad_input("--html draws one history; pass a single FILE");
-    std::error_code missing;
-    if (std::filesystem::equivalent(arguments.files.front(), arguments.html, missing))
-      return bad_input("--html would overwrite the history itself; choose another file name");
+    const auto claimed = native::OutputFile::claim("--html", arguments.html, native::OutputKind::history_picture, arguments.files);
+    if (!claimed) return bad_input(claimed.error().text);
+    picture = *claimed;
   }
   histories::ReadOptions options;
   if (!arguments.model.empty()) {
@@ -141,7 +142,7 @@ int check_history(const CheckHistoryArguments& arguments) {
   options.null_reads_match_any = arguments.null_reads == "any";
   options.failed_cas_is_mismatch = arguments.failed_cas == "mismatch";
   int worst = kHeld;
-  for (const std::string& path : arguments.files) worst = std::max(worst, check_file(path, arguments, options));
+  for (const std::string& path : arguments.files) worst = std::max(worst, check_file(path, arguments, options, picture));
   return worst;
 }
 

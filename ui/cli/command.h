@@ -62,8 +62,6 @@ struct FuzzArguments {
 int fuzz(const FuzzArguments& arguments);
 /// `fuzz --target server`: tests whole servers in the simulator, or replays one saved case.
 int fuzz_server(const FuzzArguments& arguments);
-/// Writes a file into the directory that `fuzz --out` names, which it creates if necessary.
-Result<void> write_fuzz_file(const std::string& path, const std::string& text);
 
 struct ExploreArguments {
   std::string file, link, protocol;

@@ -2,6 +2,7 @@
 #include <cstdio>
 
 #include "base/text.h"
+#include "node/platform/output_file.h"
 #include "ui/cli/command.h"
 #include "scenarios/teaching/exam/sheets.h"
 #include "scenarios/teaching/grading/gradebook.h"
@@ -65,10 +66,10 @@ void print_text(const exam::Question& question) {
 
 int write_sheets(const ExamArguments& arguments, const std::vector<uint32_t>& kinds, exam::Level level) {
   if (arguments.count > exam::kMostQuestions) return bad_input(concat("--count: a sheet holds at most ", exam::kMostQuestions, " questions"));
+  const auto file = native::OutputFile::claim("--sheet", arguments.sheet, native::OutputKind::exam_sheets);
+  if (!file) return bad_input(file.error().text);
   const std::string html = exam::write_sheets({kinds, arguments.seed, static_cast<uint32_t>(arguments.count), false, level, arguments.textbook, !arguments.separate_events}, arguments.copies);
-  std::FILE* file = std::fopen(arguments.sheet.c_str(), "wb");
-  const bool written = file != nullptr && std::fwrite(html.data(), 1, html.size(), file) == html.size();
-  if (file == nullptr || std::fclose(file) != 0 || !written) return bad_input("--sheet: cannot write " + arguments.sheet);
+  if (const auto written = file->write(html); !written) return bad_input(written.error().text);
   return kHeld;
 }
 

@@ -5,7 +5,6 @@
 #include <csignal>
 #include <cstdio>
 #include <filesystem>
-#include <fstream>
 #include <set>
 
 #include "base/text.h"
@@ -18,6 +17,7 @@
 #include "swarm/shrink.h"
 #include "swarm/trapped_case.h"
 #include "tester/json_writer.h"
+#include "node/platform/output_file.h"
 #include "ui/cli/command.h"
 #include "ui/cli/reports/status_line.h"
 
@@ -217,7 +217,7 @@ class Fuzzer {
     std::string name = "swarm-" + std::to_string(played.seed);
     for (const std::string& id : arguments_.without) name += "-" + id;
     const std::string path = (std::filesystem::path(arguments_.out) / (name + ".toml")).string();
-    return write_fuzz_file(path, *text).map([&] { return path; });
+    return native::save_output("--out", path, native::OutputKind::fuzz_scenario, *text).map([&] { return path; });
   }
 
   static std::string headline(const SwarmCase& drawn, const SwarmFailure& failure) {
@@ -295,18 +295,6 @@ class Fuzzer {
 };
 
 }  // namespace
-
-Result<void> write_fuzz_file(const std::string& path, const std::string& text) {
-  std::error_code ignored;
-  std::filesystem::create_directories(std::filesystem::path(path).parent_path(), ignored);
-  // The desktop app may be watching the file, and must not read half of it.
-  const std::string draft = path + ".new";
-  const bool is_written =
-      static_cast<bool>((std::ofstream(draft, std::ios::binary | std::ios::trunc) << text).flush());
-  if (!is_written || std::rename(draft.c_str(), path.c_str()) != 0)
-    return fail(concat("cannot write ", path, "; choose a writable directory with --out"));
-  return {};
-}
 
 int fuzz(const FuzzArguments& arguments) {
 #ifdef PAXOSCOPE_SERVERS

@@ -11,6 +11,7 @@
 #include "base/hash.h"
 #include "base/quantity.h"
 #include "fuzzing/ordered_jobs.h"
+#include "node/platform/output_file.h"
 #include "protocols.h"
 #include "server_sim/workload/case_file.h"
 #include "server_sim/workload/case_shrinker.h"
@@ -188,10 +189,17 @@ class ServerFuzzer {
 
   static Result<workload::CaseResult> record(const workload::ServerCase& played,
                                              const ServerCaseFiles& files) {
+    const auto claim = [&](const std::string& path, native::OutputKind kind) {
+      return native::OutputFile::claim("--out", path, kind, {files.saved_case},
+                                       native::OutputFile::Directory::create);
+    };
+    const Result<native::OutputFile> trace = claim(files.trace, native::OutputKind::test_trace);
+    const Result<native::OutputFile> log = claim(files.log, native::OutputKind::server_log);
+    if (!trace || !log) return tl::unexpected<Error>(trace ? log.error() : trace.error());
     const workload::CaseRecording recording = workload::record_server_case(played, replay_command(files));
-    return write_fuzz_file(files.trace, recording.trace)
-        .and_then([&] { return write_fuzz_file(files.log, recording.log); })
-        .map([&] { return recording.result; });
+    return trace->write(recording.trace).and_then([&] { return log->write(recording.log); }).map([&] {
+      return recording.result;
+    });
   }
 
   void report_inconclusive(const workload::ServerCase& drawn, const workload::CaseResult& result) {
@@ -212,9 +220,9 @@ class ServerFuzzer {
       progress_.clear();
       const ServerCaseFiles files = files_for(smallest);
       const Result<workload::CaseResult> result =
-          write_fuzz_file(files.saved_case, workload::write_server_case(smallest)).and_then([&] {
-            return record(smallest, files);
-          });
+          native::save_output("--out", files.saved_case, native::OutputKind::server_case,
+                              workload::write_server_case(smallest))
+              .and_then([&] { return record(smallest, files); });
       if (!result) return fail(result.error().text);
       add_files(json, smallest, files);
       if (!arguments_.json) print_minimized(smallest, *result, files);

@@ -1,9 +1,9 @@
 // paxoscope rules
 #include <cstdio>
-#include <fstream>
 #include <set>
 
 #include "base/text.h"
+#include "node/platform/output_file.h"
 #include "protocols.h"
 #include "replica/textbook.h"
 #include "scenarios/teaching/reference/paper_sections.h"
@@ -92,12 +92,16 @@ std::string page_of(const ProtocolInfo& protocol) {
 /// Variants of a protocol share its rules, and so a page.
 int write_pages(const std::string& folder) {
   std::set<const RuleInfo*> written;
+  std::vector<std::pair<native::OutputFile, std::string>> pages;
   for (const Protocol<Command>* one : protocols()) {
     const ProtocolInfo& protocol = one->info();
     if (!written.insert(protocol.rules.data()).second) continue;
-    const std::string path = concat(folder, "/", protocol.id, ".md");
-    if (!(std::ofstream(path) << page_of(protocol))) return bad_input("--pages: cannot write " + path);
+    const auto file = native::OutputFile::claim("--pages", concat(folder, "/", protocol.id, ".md"), native::OutputKind::rule_page);
+    if (!file) return bad_input(file.error().text);
+    pages.emplace_back(*file, page_of(protocol));
   }
+  for (const auto& [file, page] : pages)
+    if (const auto saved = file.write(page); !saved) return bad_input(saved.error().text);
   return kHeld;
 }
 

@@ -1,11 +1,11 @@
 // paxoscope run
 #include <algorithm>
 #include <cstdio>
-#include <filesystem>
 #include <fstream>
 
 #include "base/hash.h"
 #include "base/text.h"
+#include "node/platform/output_file.h"
 #include "ui/cli/command.h"
 #include "scenarios/engine/export/diagrams.h"
 #include "scenarios/engine/export/etcd_trace.h"
@@ -153,9 +153,6 @@ Result<ExperimentOptions> metrics_options(const RunArguments& arguments, const O
   if (!window_us) return fail("--window: " + window_us.error().text);
   const ExperimentOptions options{*window_us, arguments.seeds, opened.until_us};
   if (const auto valid = check_experiment_options(*opened.run, options); !valid) return fail("--metrics: " + valid.error().text);
-  std::error_code missing;
-  if (std::filesystem::equivalent(arguments.file, arguments.metrics, missing))
-    return fail("--metrics would overwrite the scenario itself; choose another file name");
   const std::vector<std::string> known = known_protocols();
   if (!arguments.compare.empty() && std::find(known.begin(), known.end(), arguments.compare) == known.end())
     return fail(concat("--compare: unknown protocol ", quote(arguments.compare), " (see paxoscope rules)"));
@@ -163,15 +160,21 @@ Result<ExperimentOptions> metrics_options(const RunArguments& arguments, const O
 }
 
 /// Measures the run to its end or to --until, past any violation, and writes the CSV file.
-Result<std::vector<MetricsSeries>> write_metrics(const RunArguments& arguments, const ExperimentOptions& options, Run& run) {
-  std::ofstream file(arguments.metrics, std::ios::binary | std::ios::trunc);
-  if (!file) return fail("cannot write " + arguments.metrics);
+Result<std::vector<MetricsSeries>> write_metrics(const RunArguments& arguments, const ExperimentOptions& options, Run& run,
+                                                 const native::OutputFile& file) {
   if (!arguments.compare.empty())
     if (const auto compared = run.stand_beside(RightSide{arguments.compare}); !compared) return fail("--compare: " + compared.error().text);
   Experiment experiment(run, options);
   experiment.finish();
-  if (!(file << metrics_csv(experiment.series())).flush()) return fail("cannot write " + arguments.metrics);
+  if (const auto written = file.write(metrics_csv(experiment.series())); !written) return fail(written.error().text);
   return experiment.series();
+}
+
+/// Returns no file if `flag` was not given.
+Result<std::optional<native::OutputFile>> claim_run_output(const char* flag, const std::string& path, native::OutputKind kind,
+                                                           const std::vector<std::string>& other_paths) {
+  if (path.empty()) return std::optional<native::OutputFile>();
+  return native::OutputFile::claim(flag, path, kind, other_paths).map([](const native::OutputFile& file) { return std::optional(file); });
 }
 
 /// Tells the story of a run that has been played, and that a violation may have stopped early.
@@ -185,9 +188,13 @@ int run_one(const RunArguments& arguments, Opened opened) {
   const Result<ExperimentOptions> measuring = arguments.metrics.empty() ? ExperimentOptions{} : metrics_options(arguments, opened);
   if (!measuring) return bad_input(measuring.error().text);
   if (const Result<ToldStory> story = arguments.story ? tell_story(run, 0) : ToldStory(); !story) return bad_input("--story: " + story.error().text);
+  const auto trace_file = claim_run_output("--trace", arguments.trace, native::OutputKind::simulated_trace, {arguments.file, arguments.metrics});
+  if (!trace_file) return bad_input(trace_file.error().text);
+  const auto metrics_file = claim_run_output("--metrics", arguments.metrics, native::OutputKind::metrics, {arguments.file});
+  if (!metrics_file) return bad_input(metrics_file.error().text);
   std::ofstream trace;
-  if (!arguments.trace.empty()) {
-    trace.open(arguments.trace, std::ios::binary | std::ios::trunc);
+  if (*trace_file) {
+    trace.open((*trace_file)->path(), std::ios::binary | std::ios::trunc);
     if (!trace) return bad_input("cannot write " + arguments.trace);
   }
   for (const std::string& warning : warnings_of(run)) bad_input("warning: " + warning);
@@ -200,7 +207,7 @@ int run_one(const RunArguments& arguments, Opened opened) {
   const RunSummary summary = summarize(run);
   Json json = result_json(arguments, opened);  // Before --compare adds a second side to the run.
   const auto answers = arguments.answers && !arguments.json ? read_answers(arguments, opened, answer_lines) : std::vector<std::string>();
-  const auto series = arguments.metrics.empty() ? std::vector<MetricsSeries>() : write_metrics(arguments, *measuring, run);
+  const auto series = arguments.metrics.empty() ? std::vector<MetricsSeries>() : write_metrics(arguments, *measuring, run, **metrics_file);
   if (!series) return bad_input(series.error().text);
   if (arguments.json) {
     if (!series->empty()) json["metrics"] = metrics_json(*series);

@@ -19,6 +19,7 @@
 #include "imgui_impl_glfw.h"
 #include "imgui_impl_opengl3.h"
 #include "imgui_internal.h"
+#include "node/platform/output_file.h"
 #include "scenarios/engine/debug/source_lines.h"
 #include "scenarios/engine/run/search.h"
 #include "scenarios/teaching/work/work_directory.h"
@@ -250,6 +251,15 @@ std::string read_picture(const Surface& surface) {
   return encode_png(surface.width, surface.height, pixels);
 }
 
+/// Returns whether the picture was saved, and says why on stderr if it was not.
+bool save_picture(const char* flag, const std::string& path, const Surface& surface, const DesktopOptions& options) {
+  const Result<void> saved =
+      native::OutputFile::claim(flag, path, native::OutputKind::screenshot, {options.scenario})
+          .and_then([&](const native::OutputFile& file) { return file.write(read_picture(surface)); });
+  if (!saved) std::fprintf(stderr, "paxoscope-desktop: %s\n", saved.error().text.c_str());
+  return saved.has_value();
+}
+
 int take_picture(App& app, GLFWwindow* window, const Surface& surface, const DesktopOptions& options) {
   app.set_reduced_motion(true);
   double now_s = 0;
@@ -266,9 +276,7 @@ int take_picture(App& app, GLFWwindow* window, const Surface& surface, const Des
       draw(app, window, surface, now_s += 0.2);
     }
   }
-  if (write_file(options.screenshot, read_picture(surface))) return 0;
-  std::fprintf(stderr, "paxoscope-desktop: cannot write %s\n", options.screenshot.c_str());
-  return 1;
+  return save_picture("--screenshot", options.screenshot, surface, options) ? 0 : 1;
 }
 
 /// What moves after each press, up to where it rests.
@@ -280,7 +288,7 @@ int take_film(App& app, GLFWwindow* window, const Surface& surface, const Deskto
   const auto save = [&](bool moves) {
     char name[32];
     std::snprintf(name, sizeof name, "/%04d%s.png", ++number, moves ? "" : "-still");
-    return write_file(options.film + name, read_picture(surface));
+    return save_picture("--film", options.film + name, surface, options);
   };
   draw_some(app, window, surface, now_s);
   bool saved = save(false);
@@ -293,7 +301,6 @@ int take_film(App& app, GLFWwindow* window, const Surface& surface, const Deskto
       moves = draw(app, window, surface, now_s += 1 / kPerSecond);
     }
   }
-  if (!saved) std::fprintf(stderr, "paxoscope-desktop: cannot write to the directory %s\n", options.film.c_str());
   return saved ? 0 : 1;
 }
 

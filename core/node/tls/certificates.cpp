@@ -185,7 +185,7 @@ Result<std::string> make_client_certificate(const std::string& folder, const std
 }
 
 Result<bool> upgrade_authority(const std::string& folder) {
-  const std::string path = folder + "/ca.pem", staged = path + ".new";
+  const std::string path = folder + "/ca.pem";
   std::error_code error;
   if (!std::filesystem::exists(path, error)) return false;
   const Result<Holder> authority = authority_in(folder);
@@ -197,7 +197,8 @@ Result<bool> upgrade_authority(const std::string& folder) {
   if (std::string_view(subject) != "/CN=paxoscope" || X509_get_ext_count(certificate) != 1) return false;
   if (!add_authority_extensions(certificate) || X509_sign(certificate, authority->key.get(), nullptr) == 0)
     return openssl_failed("cannot upgrade " + path);
-  std::filesystem::remove(staged, error);
+  std::string staged = path + ".new";
+  while (std::filesystem::exists(std::filesystem::symlink_status(staged, error))) staged += ".new";
   if (const Result<void> written = write_certificate(staged, authority->certificate); !written) return tl::unexpected<Error>(written.error());
   std::filesystem::rename(staged, path, error);
   if (error) return fail(concat("cannot replace ", path, ": ", error.message()));

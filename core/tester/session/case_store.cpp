@@ -43,19 +43,6 @@ std::filesystem::path default_output_directory(const std::filesystem::path& raft
   return (cache.empty() ? root.parent_path() : cache) / "paxoscope" / "test";
 }
 
-Result<void> save_file(const std::filesystem::path& path, std::string_view contents, std::string_view flag) {
-  std::error_code error;
-  if (path.has_parent_path()) std::filesystem::create_directories(path.parent_path(), error);
-  const std::filesystem::path partial = path.string() + ".partial";
-  std::ofstream file(partial, std::ios::binary | std::ios::trunc);
-  file.write(contents.data(), static_cast<std::streamsize>(contents.size()));
-  file.close();
-  if (file) std::filesystem::rename(partial, path, error);
-  if (file && !error) return {};
-  std::filesystem::remove(partial, error);
-  return fail(concat("cannot write ", path.string(), "; choose a writable directory with ", flag));
-}
-
 Result<SavedCase> load_case(const std::string& path) {
   std::error_code ignored;
   if (std::filesystem::is_directory(path, ignored))

@@ -3,7 +3,6 @@
 
 #include <filesystem>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "base/result.h"
@@ -16,10 +15,6 @@ namespace paxoscope::testing {
 /// cache directory.
 std::filesystem::path default_output_directory(const std::filesystem::path& raft_directory);
 
-/// Creates the file's directory if necessary, and replaces the file only once the new one is complete.
-/// An error names `flag` as the way to choose another place.
-Result<void> save_file(const std::filesystem::path& path, std::string_view contents,
-                       std::string_view flag = "--out");
 Result<SavedCase> load_case(const std::string& path);
 
 /// Returns `path` as one argument of a shell command.

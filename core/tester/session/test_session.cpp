@@ -187,17 +187,18 @@ void TestSession::investigate(FailingCase failing) {
   observer_.clear_progress();
 
   const std::string stem = (directory_ / concat("seed-", finding.seed)).string();
-  finding.case_path = save(stem + ".toml", write_case_file({.program = setting_.program.directory,
-                                                            .found_by_seed = finding.seed,
-                                                            .check = finding.outcome.failure->check,
-                                                            .skipped_checks = options_.skip,
-                                                            .field_names = options_.fields,
-                                                            .test_case = finding.test_case,
-                                                            .command = setting_.program.command,
-                                                            .restarts = options_.restarts,
-                                                            .real_time = !subject_.front_end.exact,
-                                                            .architecture = setting_.program.architecture,
-                                                            .go_version = setting_.program.go_version}));
+  finding.case_path = save(stem + ".toml", native::OutputKind::test_case,
+                           write_case_file({.program = setting_.program.directory,
+                                            .found_by_seed = finding.seed,
+                                            .check = finding.outcome.failure->check,
+                                            .skipped_checks = options_.skip,
+                                            .field_names = options_.fields,
+                                            .test_case = finding.test_case,
+                                            .command = setting_.program.command,
+                                            .restarts = options_.restarts,
+                                            .real_time = !subject_.front_end.exact,
+                                            .architecture = setting_.program.architecture,
+                                            .go_version = setting_.program.go_version}));
   save_trace(finding, stem + ".jsonl");
   observer_.finding(finding);
 }
@@ -243,15 +244,17 @@ Result<void> TestSession::replay(const SavedCase& saved) {
   return {};
 }
 
-std::string TestSession::save(const std::filesystem::path& path, const std::string& contents) {
-  const Result<void> saved = save_file(path, contents);
+std::string TestSession::save(const std::filesystem::path& path, native::OutputKind kind,
+                              const std::string& contents) {
+  const Result<void> saved = native::save_output("--out", path.string(), kind, contents);
   if (!saved) observer_.cannot_save(saved.error());
   return saved ? path.string() : "";
 }
 
 void TestSession::save_trace(Finding& finding, const std::filesystem::path& path) {
   const TraceInfo info{finding.seed, setting_.program.name, finding.replay_command(), finding.provenance()};
-  finding.trace_path = save(path, export_trace(finding.outcome.transcript, &*finding.outcome.failure, info));
+  finding.trace_path = save(path, native::OutputKind::test_trace,
+                            export_trace(finding.outcome.transcript, &*finding.outcome.failure, info));
   if (first_trace_.empty()) first_trace_ = finding.trace_path;
 }
 
@@ -259,7 +262,8 @@ void TestSession::save_passed_trace(uint64_t seed, const Outcome& outcome,
                                     const std::filesystem::path& stem) {
   // It has a name of its own, so that it does not replace the trace of the failure before the fix.
   const TraceInfo info{.seed = seed, .program = setting_.program.name};
-  first_trace_ = save(stem.string() + "-passed.jsonl", export_trace(outcome.transcript, nullptr, info));
+  first_trace_ = save(stem.string() + "-passed.jsonl", native::OutputKind::test_trace,
+                      export_trace(outcome.transcript, nullptr, info));
 }
 
 void TestSession::finish() {

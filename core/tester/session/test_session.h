@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "node/platform/output_file.h"
 #include "tester/play/case_file.h"
 #include "tester/play/shrinker.h"
 #include "tester/session/test_results.h"
@@ -89,7 +90,7 @@ class TestSession {
   [[nodiscard]] Subject subject_until(Deadline deadline) const;
   [[nodiscard]] std::optional<bool> repeats(const Finding& finding) const;
   /// Returns the path, or an empty string after it has reported the error.
-  std::string save(const std::filesystem::path& path, const std::string& contents);
+  std::string save(const std::filesystem::path& path, native::OutputKind kind, const std::string& contents);
   void save_trace(Finding& finding, const std::filesystem::path& path);
   void save_passed_trace(uint64_t seed, const Outcome& outcome, const std::filesystem::path& stem);
   /// Plays the case again, or in real time several times at once, and returns a failing run if there is one.

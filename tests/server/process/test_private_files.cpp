@@ -31,7 +31,7 @@ TEST_SUITE("private files") {
   TEST_CASE("a server's trace, its earlier traces and its snapshots") {
     const WithoutUmask umask;
     const Scratch scratch;
-    const std::string trace = scratch.write("trace", "of another cluster\n");
+    const std::string trace = scratch.write("trace", "{\"trace\":1}\n");
     const std::string earlier = scratch.write("trace.3", "kept\n"), other = scratch.write("trace.txt", "");
     Cluster server(1, {"--trace", trace});
     for (const std::string& path : {trace, trace + ".1", earlier}) CHECK_MESSAGE(is_private(path), path);
@@ -51,7 +51,7 @@ TEST_SUITE("private files") {
   TEST_CASE("the trace that watch saves, and the one that it replaces") {
     const WithoutUmask umask;
     const Scratch scratch;
-    const std::string trace = scratch.write("trace", "earlier\n");
+    const std::string trace = scratch.write("trace", "{\"trace\":1}\n");
     const Cluster server(1);
     Process watch({"watch", "--peers", std::to_string(server.port_for_servers(1)), "--save", trace});
     REQUIRE(watch.line().starts_with("Saving the trace"));

@@ -148,7 +148,9 @@ TEST_SUITE("tls") {
     for (const std::string& path : {ca, old + "/ca.pem", old + "/cert.pem"})
       rewrite(pki, path, make_old_style);
     CHECK_FALSE(verifies(ca, old + "/cert.pem", X509_V_FLAG_X509_STRICT));
+    const std::string bystander = scratch.write("pki/ca.pem.new", "a renewed certificate\n");
     CHECK(Process({"certificates", pki, "new.example"}).wait() == 0);
+    CHECK(read_file(bystander) == "a renewed certificate\n");
     CHECK(verifies(ca, pki + "/new.example/cert.pem", X509_V_FLAG_X509_STRICT));
     CHECK(verifies(ca, old + "/cert.pem", 0));
     CHECK(verifies(old + "/ca.pem", pki + "/new.example/cert.pem", 0));

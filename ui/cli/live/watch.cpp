@@ -13,6 +13,7 @@
 #include "node/live/private_trace.h"
 #include "node/live/trace.h"
 #include "node/live/trace_file.h"
+#include "node/platform/output_file.h"
 #include "ui/cli/command.h"
 #include "ui/cli/installation.h"
 #include "ui/cli/serve/live_commands.h"
@@ -105,6 +106,9 @@ int watch_cluster(const WatchArguments& arguments) {
   if (!options) return bad_input(options.error().text);
   const Result<ServerAddress> address = live_view_address(arguments);
   if (!address) return bad_input(address.error().text);
+  if (const auto is_trace = native::check_output_kind(arguments.save, native::OutputKind::server_trace);
+      !is_trace)
+    return bad_input("--save: " + is_trace.error().text);
   const Result<std::filesystem::path> site = find_site();
 
   boost::asio::io_context context;

@@ -1,8 +1,10 @@
 #include "ui/cli/test/grading.h"
 
 #include <algorithm>
+#include <optional>
 
 #include "base/words.h"
+#include "node/platform/output_file.h"
 #include "tester/play/election_timeout.h"
 #include "tester/session/case_store.h"
 #include "tester/session/test_session.h"
@@ -41,6 +43,7 @@ class Grader {
   }
 
   Result<int> grade() {
+    if (const Result<void> claimed = claim_reports(); !claimed) return tl::unexpected<Error>(claimed.error());
     if (const Result<void> saved = save_reports(); !saved) return tl::unexpected<Error>(saved.error());
     const Result<void> played = play_cases();
     const bool out_of_time = !played && budget_.is_spent();
@@ -116,12 +119,25 @@ class Grader {
     }
   }
 
+  Result<void> claim_reports() {
+    const auto claim = [](std::optional<native::OutputFile>& file, const char* flag, const std::string& path,
+                          native::OutputKind kind, const std::string& other_report) -> Result<void> {
+      if (path.empty()) return {};
+      return native::OutputFile::claim(flag, path, kind, {other_report},
+                                       native::OutputFile::Directory::create)
+          .map([&](const native::OutputFile& claimed) { file = claimed; });
+    };
+    return claim(junit_, "--junit", arguments_.junit, native::OutputKind::junit_report, arguments_.gradescope)
+        .and_then([&] {
+          return claim(gradescope_, "--gradescope", arguments_.gradescope,
+                       native::OutputKind::gradescope_report, arguments_.junit);
+        });
+  }
+
   [[nodiscard]] Result<void> save_reports() const {
-    if (!arguments_.junit.empty())
-      if (Result<void> saved = testing::save_file(arguments_.junit, junit_xml(sheet_), "--junit"); !saved)
-        return saved;
-    if (arguments_.gradescope.empty()) return {};
-    return testing::save_file(arguments_.gradescope, gradescope_json(sheet_), "--gradescope");
+    if (junit_)
+      if (Result<void> saved = junit_->write(junit_xml(sheet_)); !saved) return saved;
+    return gradescope_ ? gradescope_->write(gradescope_json(sheet_)) : Result<void>();
   }
 
   const TestRequest& request_;
@@ -130,6 +146,7 @@ class Grader {
   const testing::TimeBudget& budget_;
   const std::atomic<bool>& interrupted_;
   GradeSheet sheet_;
+  std::optional<native::OutputFile> junit_, gradescope_;
 };
 
 }  // namespace

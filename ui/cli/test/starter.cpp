@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <vector>
 
+#include "node/platform/output_file.h"
 #include "tester/embedded/embedded_files.h"
 #include "tester/session/case_store.h"
 #include "ui/cli/reports/terminal.h"
@@ -44,7 +45,10 @@ Result<void> write_starter(const std::string& language, const std::string& direc
       return fail(concat((root / file.name).string(), " exists already; give --init a new directory"));
   std::string names;
   for (const testing::EmbeddedFile& file : files) {
-    if (Result<void> saved = testing::save_file(root / file.name, file.text, "--init"); !saved) return saved;
+    if (Result<void> saved = native::save_output("--init", (root / file.name).string(),
+                                                 native::OutputKind::starter, file.text);
+        !saved)
+      return saved;
     names += concat(names.empty() ? "" : ", ", file.name);
   }
 

@@ -42,6 +42,17 @@ TEST_CASE("trace file: one that cannot be continued is kept under the next free 
   }
 }
 
+TEST_CASE("trace file: a file that is not a trace is refused, but a trace that a crash has torn is kept") {
+  const test::Scratch scratch;
+  const std::string path = scratch.write("server.toml", "id = 1\n");
+  CHECK_FALSE(prepare_trace_file(path, 77, 4, 1000).has_value());
+  CHECK(read_file(path) == "id = 1\n");
+  for (const std::string& torn : {std::string(R"({"tr)"), std::string(100, '\0')}) {
+    std::ofstream(path) << torn;
+    CHECK(prepare_trace_file(path, 77, 4, 1000) == 0U);
+  }
+}
+
 }  // namespace paxoscope::native::trace_file_test
 
 #endif
