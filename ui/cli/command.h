@@ -83,17 +83,15 @@ int explore(const ExploreArguments& arguments);
 
 struct ExamArguments {
   uint32_t kind = 0;  ///< 0: all in turn
-  uint64_t seed = 1;  ///< of the first question
+  std::optional<uint64_t> seed;  ///< The first question's. Unset: a random one for sheets, and otherwise 1.
   uint64_t count = 10;
   std::string level = "medium";
   bool json = false;
   std::string sheet;   ///< write them to this file, to be printed
   uint32_t copies = 1; ///< of the sheet, each with other questions
   std::string check;   ///< a result's code
-  bool textbook = false;
   std::vector<uint32_t> skipped;  ///< The kinds to leave out.
   bool all_kinds = false;         ///< The kinds that were added after 0.4.0 take their turns too.
-  bool separate_events = false;   ///< Clock questions count a receipt and its reply as two events.
 };
 /// Questions made from real runs, with their answers.
 int exam(const ExamArguments& arguments);

@@ -1,5 +1,6 @@
 // paxoscope exam
 #include <cstdio>
+#include <random>
 
 #include "base/text.h"
 #include "node/platform/output_file.h"
@@ -60,16 +61,25 @@ void print_json(const exam::Question& question) {
 
 void print_text(const exam::Question& question) {
   std::printf("%s\n%s\n", question.text.c_str(), question.detail.c_str());
-  for (const exam::Option& option : question.options) std::printf("  [%c] %s\n", option.right ? 'x' : option.also_accepted ? '~' : ' ', option.words.c_str());
+  for (const exam::Option& option : question.options) std::printf("  [%c] %s\n", option.right ? 'x' : ' ', option.words.c_str());
   std::printf("%s %s\n%s\n\n", question.answer.c_str(), question.rule.c_str(), link_of(question.at).c_str());
+}
+
+/// Returns a seed that students cannot guess. It leaves room for all the sheets' questions below the largest seed of an exam ID.
+uint64_t random_sheet_seed() {
+  std::random_device source;
+  return std::uniform_int_distribution<uint64_t>(1'000'000, 900'000'000)(source);
 }
 
 int write_sheets(const ExamArguments& arguments, const std::vector<uint32_t>& kinds, exam::Level level) {
   if (arguments.count > exam::kMostQuestions) return bad_input(concat("--count: a sheet holds at most ", exam::kMostQuestions, " questions"));
   const auto file = native::OutputFile::claim("--sheet", arguments.sheet, native::OutputKind::exam_sheets);
   if (!file) return bad_input(file.error().text);
-  const std::string html = exam::write_sheets({kinds, arguments.seed, static_cast<uint32_t>(arguments.count), false, level, arguments.textbook, !arguments.separate_events}, arguments.copies);
+  const exam::Plan plan{.kinds = kinds, .seed = arguments.seed ? *arguments.seed : random_sheet_seed(),
+                        .count = static_cast<uint32_t>(arguments.count), .level = level, .textbook = true};
+  const std::string html = exam::write_sheets(plan, arguments.copies);
   if (const auto written = file->write(html); !written) return bad_input(written.error().text);
+  if (!arguments.seed) say("Seed: ", plan.seed, ". To write the same sheets again, add --seed ", plan.seed, ".");
   return kHeld;
 }
 
@@ -116,8 +126,8 @@ int exam(const ExamArguments& arguments) {
   if (level == std::end(exam::kLevels)) return bad_input(concat("--level: unknown level ", quote(arguments.level), "; choose easy, medium or hard"));
   if (!arguments.sheet.empty()) return write_sheets(arguments, kinds, *level);
   for (uint64_t i = 0; i < arguments.count; ++i) {
-    const exam::Question question = exam::next_question({.kinds = {kinds[i % kinds.size()]}, .seed = arguments.seed + i / kinds.size(), .level = *level,
-                                                         .textbook = arguments.textbook, .joined_clock_events = !arguments.separate_events}, {});
+    const exam::Question question = exam::next_question({.kinds = {kinds[i % kinds.size()]}, .seed = arguments.seed.value_or(1) + i / kinds.size(),
+                                                         .level = *level, .textbook = true}, {});
     arguments.json ? print_json(question) : print_text(question);
   }
   return kHeld;

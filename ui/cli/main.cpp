@@ -175,15 +175,12 @@ void describe_exam(CLI::App& command, ExamArguments& to) {
                   "Leave out a kind, such as 13 or 24 (shadow-log futures, which no paper has). Repeatable.")
       ->expected(1)
       ->take_all();
-  command.add_flag(
-      "--textbook", to.textbook,
-      "Ask about the protocols as in their papers, as the app's exams do. Recommended for new exams.");
+  command.add_flag("--textbook")->description("Ask about the protocols as in their papers. This is always on.");
   command.add_flag("--all-kinds", to.all_kinds, "Without --kind, also ask the kinds after 22.");
-  command
-      .add_flag("--separate-events", to.separate_events,
-                "In clock questions, count a receipt and its reply as two events, as the app does.")
-      ->needs("--textbook");
-  command.add_option("--seed", to.seed, "Seed of the first question. The same seed always gives the same questions.")->capture_default_str();
+  command.add_flag("--separate-events")->description("In clock questions, count a receipt and its reply as two events. This is always on.");
+  command.add_option("--seed", to.seed,
+                     "Seed of the first question. The same seed always gives the same questions.\n"
+                     "Default: 1, or with --sheet a random seed, which is printed.");
   command.add_option("--level", to.level, "Difficulty: easy, medium or hard.")->capture_default_str();
   command.add_option("--count", to.count, "Number of questions.")->check(CLI::Range(1, 1'000'000))->capture_default_str();
   command.add_flag("--json", to.json, "Print one JSON line per question.");
