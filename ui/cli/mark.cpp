@@ -33,8 +33,6 @@ Result<std::vector<grading::ListedStudent>> class_list_in(const std::string& pat
                           : grading::read_class_list(file.text);
   });
   if (!listed) return fail(concat("--class-list: ", path, ": ", listed.error().text));
-  for (const std::string& warning : grading::class_list_warnings(*listed))
-    print_safe_line(stderr, concat("paxoscope: warning: --class-list: ", path, ": ", warning));
   return listed;
 }
 

@@ -38,14 +38,17 @@ constexpr size_t kMaxListColumns = 2'000;
 constexpr std::string_view kLabelWords =
     "total totals sum average mean count number of participants students class course group section list "
     "roster end";
-/// With a letter or a number, one of these heads a part of a class.
+/// One of these heads a part of a class.
 constexpr std::string_view kGroupWords =
     "group section class tutorial lab seminar exercise session team cohort room grupp gruppe groupe grupo "
-    "monday tuesday wednesday thursday friday";
+    "morning afternoon evening";
+/// With a letter or a number, so does one of these. Beside a surname, it is a given name.
+constexpr std::string_view kWeekdays = "monday tuesday wednesday thursday friday";
 
 struct Row {
   size_t line = 0;
   std::vector<std::string> cells = {};
+  bool follows_blank = false;  ///< A blank line separates it from the text above.
 
   [[nodiscard]] size_t filled() const {
     return static_cast<size_t>(std::count_if(cells.begin(), cells.end(), has_content));
@@ -81,16 +84,18 @@ Field field_of(std::string_view heading) {
 std::vector<Row> rows_of(std::string_view text, char separator) {
   const std::vector<TextRow> table = split_table(text, separator);
   std::vector<Row> rows;
-  size_t line = 1, counted = 0;
+  size_t line = 1, counted = 0, last_filled_line = 0;
   for (const TextRow& typed : table) {
     for (; counted < typed.begin; ++counted)
       line += text[counted] == '\n' || (text[counted] == '\r' && text[counted + 1] != '\n') ? 1 : 0;
     const std::string_view whole = text.substr(typed.begin, typed.end - typed.begin);
-    if (whole.starts_with("# ") || notation::is_file_syntax(whole)) continue;
-    Row row{line};
+    Row row{.line = line, .follows_blank = line > last_filled_line + 1};
     for (const std::string_view cell : typed.cells) row.cells.push_back(cell_text(cell));
     const auto first = std::find_if(row.cells.begin(), row.cells.end(), has_content);
-    if (first != row.cells.end() && !notation::is_listed(folded(*first), kOtherRows))
+    if (first == row.cells.end()) continue;
+    last_filled_line = line;
+    if (!whole.starts_with("# ") && !notation::is_file_syntax(whole) &&
+        !notation::is_listed(folded(*first), kOtherRows))
       rows.push_back(std::move(row));
   }
   return rows;
@@ -204,9 +209,12 @@ bool is_group_word(const std::string& word) {
 
 /// Returns whether the name is one such as "Tutorial A", "Lab 2 Monday" or "Friday".
 bool names_group(const ListedStudent& student) {
-  return std::any_of(student.name_words.begin(), student.name_words.end(), is_group_word) &&
+  const auto is_group_or_day = [](const std::string& word) {
+    return is_group_word(word) || notation::is_listed(word, kWeekdays);
+  };
+  return std::any_of(student.name_words.begin(), student.name_words.end(), is_group_or_day) &&
          std::all_of(student.name_words.begin(), student.name_words.end(), [&](const std::string& word) {
-           return is_group_word(word) || word.size() == 1 ||
+           return is_group_or_day(word) || word.size() == 1 ||
                   std::any_of(word.begin(), word.end(), is_ascii_digit);
          });
 }
@@ -250,38 +258,39 @@ const ListedStudent* find_label(std::span<const ListedStudent> students, bool ha
   return nullptr;
 }
 
-/// Marks the students whose lines stand out, by a blank line or by their shape, although they may well be
-/// names.
-void mark_possible_titles(std::span<ListedStudent> students, bool has_headings) {
-  const auto is_one_word = [](const ListedStudent& one) { return one.name_words.size() == 1; };
-  const auto has_digit = [](const ListedStudent& one) {
-    return std::any_of(one.name.begin(), one.name.end(), is_ascii_digit);
+/// Returns a student whose line stands out like a title, by blank lines or by its shape, although it may be a
+/// name; or null. `rows` has each student's row.
+const ListedStudent* find_possible_title(std::span<const ListedStudent> students, std::span<const Row> rows,
+                                         bool has_headings) {
+  const auto is_one_word = [&](size_t i) { return students[i].name_words.size() == 1; };
+  const auto has_digit = [&](size_t i) { return std::ranges::any_of(students[i].name, is_ascii_digit); };
+  const auto lacks_number = [&](size_t i) { return students[i].number.empty(); };
+  const auto has_group_word = [&](size_t i) {
+    return std::ranges::any_of(students[i].name_words, is_group_word);
   };
-  const auto has_number = [](const ListedStudent& one) { return !one.number.empty(); };
+  const auto has_address = [&](size_t i) {
+    return std::ranges::any_of(rows[i].cells,
+                               [](const std::string& cell) { return cell.find('@') != std::string::npos; });
+  };
+  const auto begins_block = [&](size_t i) { return i == 0 || i == rows.size() || rows[i].follows_blank; };
+  const auto is_set_off = [&](size_t i) { return begins_block(i) && begins_block(i + 1); };
   const auto is_rare = [&](const auto& holds) {
-    return 2 * std::count_if(students.begin(), students.end(), holds) < std::ssize(students);
+    size_t count = 0;
+    for (size_t i = 0; i < students.size(); ++i) count += holds(i) ? 1 : 0;
+    return 2 * count < students.size();
   };
   const bool are_single_words_rare = is_rare(is_one_word), are_digits_rare = is_rare(has_digit),
-             are_numbers_rare = is_rare(has_number);
-  const auto has_group_word = [](const ListedStudent& one) {
-    return std::any_of(one.name_words.begin(), one.name_words.end(), is_group_word);
-  };
-  const bool are_group_words_rare = is_rare(has_group_word);
-  const auto follows_gap = [&](size_t i) {
-    return i > 0 && i < students.size() && students[i].line > students[i - 1].line + 1;
-  };
-  size_t gaps = 0;
-  for (size_t i = 0; i < students.size(); ++i) gaps += follows_gap(i) ? 1 : 0;
-  const bool has_blocks = gaps > 0 && gaps + 1 < students.size();
+             are_numbers_usual = is_rare(lacks_number), are_group_words_rare = is_rare(has_group_word),
+             are_blocks_long = is_rare(is_set_off);
   for (size_t i = 0; i < students.size(); ++i) {
-    ListedStudent& student = students[i];
-    const bool begins_block = i == 0 || follows_gap(i);
-    const bool stands_out = !are_numbers_rare || (are_digits_rare && has_digit(student)) ||
-                            (has_blocks && begins_block) ||
-                            (are_single_words_rare && is_one_word(student) && begins_block);
-    student.may_be_title = !has_number(student) && ((stands_out && !has_headings) ||
-                                                    (are_group_words_rare && has_group_word(student)));
+    if (!lacks_number(i) || has_address(i)) continue;
+    const bool can_head_others = i + 1 < students.size() && begins_block(i);
+    const bool stands_out = are_numbers_usual || (are_digits_rare && has_digit(i)) ||
+                            (can_head_others && ((are_blocks_long && is_set_off(i)) ||
+                                                 (are_single_words_rare && is_one_word(i))));
+    if ((stands_out && !has_headings) || (are_group_words_rare && has_group_word(i))) return &students[i];
   }
+  return nullptr;
 }
 
 /// Returns whether `word` can be a student's number or login, unlike the 2 of "Anna Li 2" or "Group12".
@@ -368,7 +377,10 @@ Result<std::vector<Field>> fields_in(const Row& row) {
       fields[column] = Field::other;
       --names;
     }
-  if (names > 2 || std::count(fields.begin(), fields.end(), Field::id) > 1)
+  // Text beyond the number is more likely a remark than the rest of the name.
+  const auto id = std::find(fields.begin(), fields.end(), Field::id);
+  const bool id_splits_name = names == 2 && std::count(fields.begin(), id, Field::name) == 1;
+  if (names > 2 || id_splits_name || std::count(fields.begin(), fields.end(), Field::id) > 1)
     return refuse_row(row.line,
                       "It is unclear which cells are the name and the number. Begin the list with headings "
                       "such as Name and ID.");
@@ -491,7 +503,11 @@ Result<std::vector<ListedStudent>> read_class_list(std::string_view text) {
           "The row has more cells than the headings. Put a name that has a comma in quotation marks.");
     ListedStudent student = student_in(row, *fields);
     if (student.name_words.empty())
-      return refuse_row(row.line, "The row has no name. Add it, or remove the row.");
+      return refuse_row(row.line, headings.empty() && !student.number.empty()
+                                      ? concat(quote(student.number),
+                                               " has a digit, so it could be an ID without a name. Add the "
+                                               "name, or begin the list with the heading Name.")
+                                      : "The row has no name. Add it, or remove the row.");
     if (students.size() == kMaxStudents)
       return fail(concat("A class list can have at most ", kMaxStudents, " students."));
     students.push_back(std::move(student));
@@ -503,31 +519,23 @@ Result<std::vector<ListedStudent>> read_class_list(std::string_view text) {
     return refuse_row(students[0].line,
                       "This could be a heading or a student without a number. Use the headings Name and ID.");
   separate_ids(students);
+  const ListedStudent* label = find_label(students, !headings.empty());
+  if (label == nullptr && !*is_numbered) label = find_possible_title(students, rows, !headings.empty());
+  const bool has_numbers =
+      std::ranges::any_of(students, [](const ListedStudent& one) { return !one.number.empty(); });
   // Numbering below headings is how a teacher says that "Group 1" or "Sum" is a student.
-  if (const ListedStudent* label = find_label(students, !headings.empty());
-      label != nullptr && (headings.empty() || !*is_numbered))
+  if (label != nullptr && (headings.empty() || !*is_numbered))
     return refuse_row(
         label->line,
         concat(quote(label->name),
                " could be a title, a total or a student. Begin a title or a total with '# '",
-               !headings.empty()       ? ", or put the names first and number them '1.', '2.' and so on."
-               : label->number.empty() ? ", or begin the list with the heading Name."
-                                       : ", or begin the list with the headings Name and ID."));
+               !headings.empty() ? ", or put the names first and number them '1.', '2.' and so on."
+               : has_numbers     ? ", or begin the list with the headings Name and ID."
+                                 : ", or begin the list with the heading Name."));
   if (const Result<void> distinct = check_distinct(students); !distinct)
     return tl::unexpected<Error>(distinct.error());
-  if (!*is_numbered) mark_possible_titles(students, !headings.empty());
   students[0].heads_list = headings.empty() && !*is_numbered && students[0].number.empty();
   return students;
-}
-
-std::vector<std::string> class_list_warnings(const std::vector<ListedStudent>& students) {
-  constexpr size_t kMaxWarnings = 10;
-  std::vector<std::string> warnings;
-  for (const ListedStudent& student : students)
-    if (student.may_be_title && warnings.size() < kMaxWarnings)
-      warnings.push_back(concat("Line ", student.line, ": ", quote(student.name),
-                                " was read as a student. If it is a title, begin the line with '# '."));
-  return warnings;
 }
 
 }  // namespace paxoscope::grading

@@ -15,7 +15,6 @@ struct ListedStudent {
   size_t line = 0;
   std::vector<std::string> name_words = {};  ///< As comparable_words() returns them.
   std::vector<std::string> ids = {};         ///< Each ID and login, as comparable_id() returns it.
-  bool may_be_title = false;                 ///< Its line is unlike the others, but is a plausible name.
   bool heads_list =
       false;  ///< No heading stands above it, and it has no number, so it could be the list's title.
 };
@@ -23,8 +22,6 @@ struct ListedStudent {
 /// Reads a name per line, or a table. No two students of the result have the same number, and two with the
 /// same name both have one. An error is a sentence, which begins "Line 3: " if one line is at fault.
 Result<std::vector<ListedStudent>> read_class_list(std::string_view text);
-/// Returns sentences that show how the lines of the list were read which could also be titles.
-std::vector<std::string> class_list_warnings(const std::vector<ListedStudent>& students);
 
 /// Returns the words of a name in lower case and in sorted order, so that "Li, Anna" equals "anna li".
 std::vector<std::string> comparable_words(std::string_view name);

@@ -68,19 +68,37 @@ TEST_CASE("class list: an ID or an address on a student's line is no part of the
   CHECK(students_in("Student 101\nStudent 102") == "Student 101=; Student 102=");
 }
 
-TEST_CASE("class list: a line that may be a name is a student, with a warning if it stands out") {
-  const auto doubted = [](const char* text) {
-    std::string lines;
-    for (const std::string& warning : grading::class_list_warnings(required(grading::read_class_list(text))))
-      append_item(lines, "; ", warning.substr(0, warning.find(" was read")));
-    return lines;
+TEST_CASE("class list: a line that stands out is refused, and the remedy that the error names works") {
+  struct Case {
+    const char *text, *error, *remedy, *corrected;
   };
-  CHECK(doubted("Lestari\nAnna Li\nBo Ek") == "Line 1: 'Lestari'");
-  CHECK(doubted("Anna Li\nAnna Li 2\nBo Ek") == "Line 2: 'Anna Li 2'");
-  CHECK(doubted("Distributed Systems\n\nAnna Li\nBo Ek").starts_with("Line 1: 'Distributed Systems'"));
-  CHECK(doubted("Name\nMorning Group\nAnna Li\nBo Ek") == "Line 2: 'Morning Group'");
-  CHECK(doubted("Anna Li\n\nBo Ek\n\nCy Do").empty());
-  CHECK(doubted("Name\nLestari\nAnna Li\nBo Ek").empty());
+  for (const Case& one : std::initializer_list<Case>{
+           {"Lestari\nAnna Li\nBo Ek", "Line 1: 'Lestari' could be", "the heading Name.",
+            "Name\nLestari\nAnna Li\nBo Ek"},
+           {"Anna Li\nAnna Li 2\nBo Ek", "Line 2: 'Anna Li 2' could be", "the heading Name.",
+            "Name\nAnna Li\nAnna Li 2\nBo Ek"},
+           {"Distributed Systems\n\nAnna Li\nBo Ek\nCy Do", "Line 1: 'Distributed Systems' could be", "'# '",
+            "# Distributed Systems\n\nAnna Li\nBo Ek\nCy Do"},
+           {"Anna Li,17\nBo Ek\nCy Do,19", "Line 2: 'Bo Ek' could be", "the headings Name and ID.",
+            "Name,ID\nAnna Li,17\nBo Ek\nCy Do,19"},
+           {"Name\nMorning Group\nAnna Li\nBo Ek", "Line 2: 'Morning Group' could be", "number them",
+            "Name\n1. Morning Group\n2. Anna Li\n3. Bo Ek"},
+           {"anna.li\nbo.ek\nbo.ek2", "Line 3: 'bo.ek2' has a digit", "the heading Name.",
+            "Name\nanna.li\nbo.ek\nbo.ek2"}}) {
+    const std::string error = students_in(one.text);
+    CHECK_MESSAGE(error.starts_with(one.error), error);
+    CHECK_MESSAGE(error.find(one.remedy) != std::string::npos, error);
+    CHECK(required(grading::read_class_list(one.corrected)).size() == 3);
+  }
+}
+
+TEST_CASE("class list: blank lines, comments and unusual names do not make an ordinary list doubtful") {
+  for (const std::string text :
+       {"Anna Li\n\nBo Ek\n\nCy Do\n\nDi Wu", "Anna Li\nBo Ek\n\nCy Do\nDi Wu",
+        "\nAnna Li\nBo Ek\nCy Do\n\nDi Wu", "# Group A\nAnna Li\n# Group B\nBo Ek\nCy Do\nDi Wu",
+        "Name\nAnna Li\nFriday Okafor\nCy Do\nDi Wu",
+        "Lestari,l@example.org\nAnna Li,a@example.org\nBo Ek,b@example.org\nCy Do,c@example.org"})
+    CHECK_MESSAGE(required(grading::read_class_list(text)).size() == 4, text);
 }
 
 TEST_CASE("class list: text that could mean two things is refused with its line") {
@@ -108,6 +126,7 @@ TEST_CASE("class list: text that could mean two things is refused with its line"
            {"Name,ID\nAnna Li,17\nTotal,1", "Line 3: 'Total' could be"},
            {"Our class\n1. Anna Li\n2. Bo Ek", "Line 1: This could be a title, a total"},
            {"Anna,Li,Physics", "Line 1: It is unclear which cells"},
+           {"Anna Li,17,late\nBo Ek,18,", "Line 1: It is unclear which cells"},
            {"Name,ID\nLi, Anna,17", "Line 2: The row has more cells"},
            {"Name,Name\nAnna Li,Bo Ek", "Line 1: Two columns could hold the names"},
            {"Name,ID\n,17", "Line 2: The row has no name"},

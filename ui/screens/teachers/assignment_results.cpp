@@ -166,8 +166,6 @@ void AssignmentResults::draw_class_list(Form& form) {
     form.paragraph(concat("✓ ", quantity(class_list_->size(), "student"), ", beginning with ",
                           class_list_->front().name),
                    ink.text);
-  for (const std::string& warning : grading::class_list_warnings(*class_list_))
-    form.paragraph(warning, ink.text2);
 }
 
 void AssignmentResults::draw_clear(Form& form) {
