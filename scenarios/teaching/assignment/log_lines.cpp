@@ -1,6 +1,7 @@
 #include "scenarios/teaching/assignment/log_lines.h"
 
 #include "base/plain_line.h"
+#include "base/text.h"
 #include "base/words.h"
 
 namespace paxoscope::assignment {
@@ -21,6 +22,16 @@ std::vector<std::string> log_lines_for_link(std::string_view text) {
   lines.clear();
   for (const InitialLog& log : typed.logs) lines.push_back(format_initial_log(log, typed.logs));
   return lines;
+}
+
+Result<void> check_logs_are_unambiguous(const std::vector<std::string>& lines) {
+  const ParsedLogs parsed = parse_log_lines(lines);
+  if (parsed.warning.empty()) return {};
+  std::string plain;
+  for (const InitialLog& log : parsed.logs)
+    append_item(plain, ", ", "'", format_initial_log(log, parsed.logs), "'");
+  return fail(concat("Initial logs: ", parsed.warning,
+                     ". To confirm this reading, write one log on each line: ", plain, "."));
 }
 
 }  // namespace paxoscope::assignment

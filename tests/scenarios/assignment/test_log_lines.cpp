@@ -30,4 +30,18 @@ TEST_CASE("assignment logs: an error names the line as it was typed") {
   CHECK(variant.error().text.starts_with("Initial logs, line 23: 'x' is neither"));
 }
 
+TEST_CASE("assignment logs: a line with two readings is refused, and its plain form is accepted") {
+  const Result<void> checked = check_logs_are_unambiguous({"A: [1, 1] 3", "B: 1"});
+  REQUIRE_FALSE(checked);
+  CHECK_MESSAGE(checked.error().text.ends_with(": 'A: 1 1 3', 'B: 1'."), checked.error().text);
+  for (const Lines& doubtful :
+       {Lines{"A: [1, 1] 3"}, Lines{"t1 [1 t2]"}, Lines{"S1 (down): 1"}, Lines{"A: promised 3.1"}}) {
+    const ParsedLogs parsed = parse_log_lines(doubtful);
+    Lines plain;
+    plain.reserve(parsed.logs.size());
+    for (const InitialLog& log : parsed.logs) plain.push_back(format_initial_log(log, parsed.logs));
+    CHECK_MESSAGE(check_logs_are_unambiguous(plain).has_value(), doubtful[0]);
+  }
+}
+
 }  // namespace paxoscope::assignment::log_lines_test

@@ -126,6 +126,18 @@ TEST_CASE("teachers: every pasted row without a result is listed by name") {
   }
 }
 
+TEST_CASE("teachers: initial logs with two readings give no link") {
+  Teacher teacher(1440, 6000);
+  teacher.press("Set an assignment");
+  teacher.press("Assignment: Design your own");
+  teacher.fill("Initial logs", "A: [1, 1] 3");
+  for (const char* choice :
+       {"Rules: Show the rules that can be disabled", "Disable: R1.once", "Goal: Election Safety"})
+    teacher.press(choice);
+  CHECK(teacher.find("Copy the link for students") == nullptr);
+  CHECK(teacher.beginning("Initial logs: ").ends_with(": 'A: 1 1 3'."));
+}
+
 TEST_CASE("teachers: a class list gives every student one row, also when it is pasted last") {
   Teacher teacher(1440, 6000);
   teacher.paste_class(2);

@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "protocols.h"
+#include "scenarios/teaching/assignment/log_lines.h"
 #include "scenarios/teaching/assignment/referee.h"
 #include "ui/chrome/navigation.h"
 
@@ -49,6 +50,7 @@ void AssignmentSetup::design(AssignmentForm form) {
   editor_ = AssignmentEditor(std::move(form));
   designing_ = true;
   ++openings_;
+  opened_logs_ = editor_.draft().logs;
   check(editor_.draft());
 }
 
@@ -78,6 +80,9 @@ void AssignmentSetup::check(const assignment::Assignment& draft) {
   const auto variant = check_assignment(draft).and_then([&] { return make_variant(draft, 0); });
   error_ = variant ? "" : variant.error().text;
   if (!variant) return;
+  if (designing_ && draft.logs != opened_logs_)
+    if (const Result<void> plain = assignment::check_logs_are_unambiguous(draft.logs); !plain)
+      error_ = plain.error().text;
   std::string actions;
   for (const std::string& action : permitted_actions(draft)) append_item(actions, " · ", action);
   preview_ = {concat(variant->title, " (", find_protocol(draft.protocol)->info().name, ", ", draft.servers,

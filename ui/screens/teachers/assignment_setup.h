@@ -36,6 +36,9 @@ class AssignmentSetup {
   bool has_variants_ = true;
   AssignmentEditor editor_;
   uint32_t openings_ = 0;
+  /// The logs of the saved assignment that was opened. Its link must stay available, so they may be
+  /// ambiguous.
+  std::vector<std::string> opened_logs_;
 
   std::optional<assignment::Assignment> checked_;  ///< The members below describe this draft.
   std::string error_;
