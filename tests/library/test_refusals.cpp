@@ -57,7 +57,8 @@ TEST_SUITE("library") {
     CHECK(Server::with(config, {}));
 
     const std::string file = "config_id = 1\npid = 4\n";
-    CHECK(is_refused(native::config_from_toml(file), "peers = []"));
+    CHECK(is_refused(Server::with(native::config_from_toml(file).value(), {}), "peers = []"));
+    CHECK(Server::spare(native::config_from_toml(file).value(), {}));
     CHECK(Server::with(native::config_from_toml(file + "peers = []").value(), {}));
   }
 
@@ -90,6 +91,10 @@ TEST_SUITE("library") {
     server.resume_after(1);
     CHECK(server.check_delivery());
     CHECK(describe(server.get_decided_entries().at(0)) == "2:b");
+    // Such a log has no state for a snapshot, so only another trim can compact it.
+    server.tick(50);
+    server.get_outgoing_msgs();
+    CHECK(server.trim());
   }
 
   TEST_CASE("a driver stops if its application lacks trimmed entries") {

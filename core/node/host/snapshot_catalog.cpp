@@ -49,6 +49,7 @@ void SnapshotCatalog::delivered(LogIndex index, bool only_relayed) {
 
 void SnapshotCatalog::loaded(LogIndex index) {
   on_disk_.insert(index);
+  wal_bytes_at_base_ = wal_bytes_;
   newest_applied_ = std::max(newest_applied_, index);
   drop_candidates_up_to(index);
 }
@@ -57,6 +58,8 @@ void SnapshotCatalog::compacted(LogIndex index) {
   PAXO_ASSERT(has(index));
   unclaimed_.erase(index);
   compacted_ = index;
+  const auto candidate = std::ranges::find(candidates_, index, &Candidate::index);
+  if (candidate != candidates_.end()) wal_bytes_at_base_ = candidate->wal_bytes;
   drop_candidates_up_to(index);
 }
 
@@ -70,6 +73,16 @@ bool SnapshotCatalog::drop_before(LogIndex index) {
   unclaimed_.erase(unclaimed_.begin(), unclaimed_.lower_bound(index));
   while (!candidates_.empty() && candidates_.front().index < index) candidates_.pop_front();
   return true;
+}
+
+std::vector<LogIndex> SnapshotCatalog::drop_superseded(const std::set<LogIndex>& in_use) {
+  std::vector<LogIndex> dropped;
+  for (size_t i = 1; i + 1 < candidates_.size(); ++i)
+    if (const LogIndex index = candidates_[i].index; !in_use.contains(index) && unclaimed_.erase(index) != 0)
+      dropped.push_back(index);
+  for (const LogIndex index : dropped) on_disk_.erase(index);
+  std::erase_if(candidates_, [this](const Candidate& candidate) { return !has(candidate.index); });
+  return dropped;
 }
 
 /// The ranges also cover files that an earlier process has left, and that this one does not know.
@@ -97,12 +110,12 @@ bool SnapshotCatalog::is_snapshot_due(LogIndex last_entry, std::span<const Need>
 }
 
 /// The allowance grows with the transfer: a link that carries more snapshot bytes than the clients write can
-/// also catch up with the log. It is capped, because the log is in memory and a checkpoint is one record.
+/// also catch up with the log. The whole log is capped, because it is in memory.
 bool SnapshotCatalog::is_held_back(const Candidate& candidate, std::span<const Need> needs) const {
-  constexpr uint64_t kMinIntervals = 8, kMaxIntervals = 20;
+  constexpr uint64_t kMinIntervals = 8, kMaxLogIntervals = 24;
+  if (wal_bytes_ - wal_bytes_at_base_ >= kMaxLogIntervals * interval_bytes_) return false;
   return std::ranges::any_of(needs, [&](const Need& need) {
-    const uint64_t allowance =
-        std::min(kMinIntervals * interval_bytes_ + need.sent_bytes, kMaxIntervals * interval_bytes_);
+    const uint64_t allowance = kMinIntervals * interval_bytes_ + need.sent_bytes;
     // A peer that needs entries that are gone already has to fetch another snapshot.
     return compacted_ <= need.after && need.after < candidate.index &&
            wal_bytes_ - candidate.wal_bytes < retained_bytes_ + allowance;

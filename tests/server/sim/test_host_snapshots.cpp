@@ -140,14 +140,18 @@ TEST_CASE("host: no log is kept for a peer that has not reacted to a snapshot, o
   CHECK(lagging.needs().empty());
 }
 
-TEST_CASE("host: the transfer of a large snapshot postpones compaction by at most twenty intervals") {
+TEST_CASE("host: however slow a peer is, the log that is kept for it spans at most 24 intervals") {
   SnapshotCatalog catalog(100, 30);
-  const std::vector<SnapshotCatalog::Need> needs{{0, 1'000'000}};
   catalog.written(1, true);
-  catalog.wal_grew(2'029);
+  catalog.wal_grew(2'000);
+  catalog.compacted(1);  // The peer has passed it.
+  catalog.began();
+  catalog.written(2, true);
+  const std::vector<SnapshotCatalog::Need> needs{{1, 1'000'000}};
+  catalog.wal_grew(399);
   CHECK(catalog.due_compaction(needs) == std::nullopt);
   catalog.wal_grew(1);
-  CHECK(catalog.due_compaction(needs) == 1);
+  CHECK(catalog.due_compaction(needs) == 2);
 }
 
 TEST_CASE("host: a relayed snapshot replaces only those that neither the log nor a transfer needs") {
@@ -186,7 +190,18 @@ TEST_CASE("host: frequent backups do not keep the log from being compacted") {
     server.save();
     server.grow_wal(10);
   }
-  CHECK(server.replica.compactions == std::vector<LogIndex>{1, 2, 3});
+  CHECK(server.replica.compactions == std::vector<LogIndex>{1, 3});
+}
+
+TEST_CASE("host: backups of an idle store do not fill the disk") {
+  Server server;
+  server.apply("ea");
+  for (int backup = 0; backup < 20; ++backup) {
+    server.apply("r");
+    server.save();
+  }
+  CHECK(server.storage.snapshots.size() == 2);
+  CHECK(server.storage.snapshots.contains(21));
 }
 
 TEST_CASE("host: a snapshot from before or during a restore never takes the place of the log") {
@@ -219,7 +234,7 @@ TEST_CASE("host: a restore ignores duplicates, refuses gaps, and ends the earlie
   Server server;
   CHECK(server.apply("s") == "+1");
   CHECK(server.apply(backup_part(0, backup_header())) == "");
-  CHECK(server.apply(backup_part(2, "late")) == BackupAssembler::kReplaced);
+  CHECK(server.apply(backup_part(2, "late")) == BackupAssembler::kOtherBackup);
   for (const std::string& entry : {backup_part(1, "data"), backup_part(1, "data"), backup_part(2, "")})
     CHECK(server.apply(entry) == "");
   CHECK(server.apply(backup_part(2, "")) == BackupAssembler::kHoldsData);
@@ -302,22 +317,20 @@ TEST_CASE("host: of two servers with the same backup, one sends it and the other
   }
 }
 
-TEST_CASE("host: the parts of two backups are never mixed") {
+TEST_CASE("host: a restore that has begun refuses another backup, and a snapshot names its backup") {
   Server cluster;
   Restorer first(cluster, 1, 7), second(cluster, 2, 8);
   first.commit_part();
-  REQUIRE(first.proposes());
   second.commit_part();
-  first.commit_part();
-  CHECK(first.outcomes.take() == "restore refused");
-  for (int part = 1; part < 4; ++part) second.commit_part();
-  CHECK(cluster.state.backup().restored_from().number == 8);
+  CHECK(second.outcomes.take() == "restore refused");
+  for (int part = 1; part < 4; ++part) first.commit_part();
+  CHECK(cluster.state.backup().restored_from().number == 7);
 
   cluster.save();
   Server copy;
   PartList snapshot(cluster.storage.snapshots.begin()->second);
   REQUIRE(copy.state.load(snapshot, 1, 1));
-  CHECK(copy.state.backup().restored_from() == BackupId{8, "backup"});
+  CHECK(copy.state.backup().restored_from() == BackupId{7, "backup"});
 }
 
 TEST_CASE("host: a snapshot carries the sessions, and one that is torn or too old is refused") {
