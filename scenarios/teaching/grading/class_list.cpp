@@ -263,14 +263,16 @@ const ListedStudent* find_label(std::span<const ListedStudent> students, bool ha
 const ListedStudent* find_possible_title(std::span<const ListedStudent> students, std::span<const Row> rows,
                                          bool has_headings) {
   const auto is_one_word = [&](size_t i) { return students[i].name_words.size() == 1; };
-  const auto has_digit = [&](size_t i) { return std::ranges::any_of(students[i].name, is_ascii_digit); };
+  const auto has_digit = [&](size_t i) {
+    return std::any_of(students[i].name.begin(), students[i].name.end(), is_ascii_digit);
+  };
   const auto lacks_number = [&](size_t i) { return students[i].number.empty(); };
   const auto has_group_word = [&](size_t i) {
-    return std::ranges::any_of(students[i].name_words, is_group_word);
+    return std::any_of(students[i].name_words.begin(), students[i].name_words.end(), is_group_word);
   };
   const auto has_address = [&](size_t i) {
-    return std::ranges::any_of(rows[i].cells,
-                               [](const std::string& cell) { return cell.find('@') != std::string::npos; });
+    return std::any_of(rows[i].cells.begin(), rows[i].cells.end(),
+                       [](const std::string& cell) { return cell.find('@') != std::string::npos; });
   };
   const auto begins_block = [&](size_t i) { return i == 0 || i == rows.size() || rows[i].follows_blank; };
   const auto is_set_off = [&](size_t i) { return begins_block(i) && begins_block(i + 1); };
@@ -521,8 +523,8 @@ Result<std::vector<ListedStudent>> read_class_list(std::string_view text) {
   separate_ids(students);
   const ListedStudent* label = find_label(students, !headings.empty());
   if (label == nullptr && !*is_numbered) label = find_possible_title(students, rows, !headings.empty());
-  const bool has_numbers =
-      std::ranges::any_of(students, [](const ListedStudent& one) { return !one.number.empty(); });
+  const bool has_numbers = std::any_of(students.begin(), students.end(),
+                                       [](const ListedStudent& one) { return !one.number.empty(); });
   // Numbering below headings is how a teacher says that "Group 1" or "Sum" is a student.
   if (label != nullptr && (headings.empty() || !*is_numbered))
     return refuse_row(
