@@ -29,6 +29,7 @@ bool begins_screenshot(std::string_view head) {
 /// Returns whether a file that begins with `head` is an output of this kind, from this or an earlier release.
 bool begins_output(std::string_view head, OutputKind kind) {
   constexpr std::string_view kTraceStart = R"({"trace":)";
+  constexpr size_t kSectorBytes = 512;
   const auto has = [&](std::string_view text) { return head.find(text) != std::string_view::npos; };
   const auto trace_header_has = [&](std::string_view text) {
     return head.starts_with(kTraceStart) && head.find(text) < head.find('\n');
@@ -41,10 +42,11 @@ bool begins_output(std::string_view head, OutputKind kind) {
              head.starts_with(R"({"tag":"trace","line":"000000001","time_us":)") ||
              head.starts_with(R"((?<host>\S*) (?<clock>{.*}))");
     case OutputKind::server_trace:
-      // A power failure can cut the header short or leave zeros in its place, and the server must still
-      // start.
+      // The server must start even if a power failure has cut the header short or left zeros in its place,
+      // or if log rotation has emptied the file, which then begins with an event.
       return kTraceStart.starts_with(head.substr(0, kTraceStart.size())) ||
-             head.find_first_not_of('\0') == std::string_view::npos;
+             head.substr(0, kSectorBytes).find_first_not_of('\0') == std::string_view::npos ||
+             ((head.starts_with(R"({"s":)") || head.starts_with(R"({"e":)")) && has(R"(,"k":")"));
     case OutputKind::test_trace:
       return trace_header_has(R"("test":{)");
     case OutputKind::metrics:

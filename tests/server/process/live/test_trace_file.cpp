@@ -47,7 +47,9 @@ TEST_CASE("trace file: a file that is not a trace is refused, but a trace that a
   const std::string path = scratch.write("server.toml", "id = 1\n");
   CHECK_FALSE(prepare_trace_file(path, 77, 4, 1000).has_value());
   CHECK(read_file(path) == "id = 1\n");
-  for (const std::string& torn : {std::string(R"({"tr)"), std::string(100, '\0')}) {
+  const std::string event = R"({"s":1,"n":9,"t":5,"k":"stop"})";
+  for (const std::string& torn :
+       {std::string(R"({"tr)"), std::string(100, '\0'), std::string(4096, '\0') + event, event}) {
     std::ofstream(path) << torn;
     CHECK(prepare_trace_file(path, 77, 4, 1000) == 0U);
   }
