@@ -152,17 +152,19 @@ Result<OutputFile> OutputFile::claim(std::string_view flag, const std::string& p
   if (const Result<void> replaceable = check_output_kind(path, kind); !replaceable)
     return fail(concat(flag, ": ", replaceable.error().text));
   if (!can_write_output(path, directory)) return refuse_unwritable_output(flag, path);
-  return OutputFile(flag, path);
+  std::error_code error;
+  const std::filesystem::file_status status = std::filesystem::symlink_status(path, error);
+  return OutputFile(flag, path, std::filesystem::exists(status) && !std::filesystem::is_regular_file(status));
 }
 
 Result<void> OutputFile::write(std::string_view contents) const {
   std::error_code error;
   std::filesystem::create_directories(std::filesystem::path(path_).parent_path(), error);
   const std::filesystem::file_status earlier = std::filesystem::symlink_status(path_, error);
-  const bool is_regular = std::filesystem::is_regular_file(earlier);
-  const std::string draft = is_regular || !std::filesystem::exists(earlier) ? create_output_draft(path_) : "";
+  const std::string draft = writes_through_ ? "" : create_output_draft(path_);
   if (!draft.empty()) {
-    if (is_regular) std::filesystem::permissions(draft, earlier.permissions(), error);
+    if (std::filesystem::is_regular_file(earlier))
+      std::filesystem::permissions(draft, earlier.permissions(), error);
     const bool is_complete = write_output_in_place(draft, contents);
     if (is_complete) std::filesystem::rename(draft, path_, error);
     if (is_complete && !error) return {};

@@ -108,6 +108,12 @@ class OutputFilesTest(unittest.TestCase):
         self.assertTrue(self.out.is_symlink())
         self.assertIn("time_s,protocol", self.call(f"{RUN} --metrics /dev/stdout").stdout)
 
+    def test_a_link_that_appears_during_the_work_is_replaced(self):
+        (self.directory / "node.sh").write_text("ln -sf history.edn out\n")
+        self.call("test --junit out --part election --seeds 1 --no-shrink -- sh node.sh")
+        self.assertEqual((self.directory / "history.edn").read_text(), HISTORY)
+        self.assertIn("<testsuites", self.out.read_text())
+
     def test_temporary_files_take_no_name_that_is_in_use(self):
         names = ("out.partial", "out.partial-1", "server-raft-both-5.log.new", "paxoscope-bench-0")
         for name in names:

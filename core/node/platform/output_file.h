@@ -46,18 +46,20 @@ class OutputFile {
                                   Directory directory = Directory::must_exist);
 
   /// Replaces the contents, in one step where possible, so that no reader sees half of them. A pipe, a device
-  /// or a symbolic link is written through. The kind is not checked again: a program under test must not be
-  /// able to keep its report from being written.
+  /// or a symbolic link is written through if claim() found it there. Whatever has appeared since is
+  /// replaced: a program under test must not be able to block or redirect its report.
   [[nodiscard]] Result<void> write(std::string_view contents) const;
 
   /// Where to open a stream for contents that are too long to hold in memory.
   [[nodiscard]] const std::string& path() const { return path_; }
 
  private:
-  OutputFile(std::string_view flag, std::string path) : flag_(flag), path_(std::move(path)) {}
+  OutputFile(std::string_view flag, std::string path, bool writes_through)
+      : flag_(flag), path_(std::move(path)), writes_through_(writes_through) {}
 
   std::string flag_;
   std::string path_;
+  bool writes_through_;
 };
 
 /// Claims and writes a file whose name the command has chosen, and creates its directory if necessary.
