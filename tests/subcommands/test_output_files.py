@@ -109,7 +109,7 @@ class OutputFilesTest(unittest.TestCase):
         self.assertIn("time_s,protocol", self.call(f"{RUN} --metrics /dev/stdout").stdout)
 
     def test_a_link_that_appears_during_the_work_is_replaced(self):
-        (self.directory / "node.sh").write_text("ln -sf history.edn out\n")
+        (self.directory / "node.sh").write_text(f"ln -sf history.edn '{self.out}'\n")
         self.call("test --junit out --part election --seeds 1 --no-shrink -- sh node.sh")
         self.assertEqual((self.directory / "history.edn").read_text(), HISTORY)
         self.assertIn("<testsuites", self.out.read_text())
