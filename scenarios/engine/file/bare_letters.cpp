@@ -45,6 +45,12 @@ constexpr std::string_view kProtocolNouns =
     " entry value log prefix future proposal request message reply write rule shadow certificate "
     "cluster majority ";
 
+/// Common words that are short enough to be a server's name, and are in no other list.
+constexpr std::string_view kShortWords =
+    " is it its has was am he she we us you me my our his her him who all any one two six ten new old own "
+    "out "
+    "log run put set del cas ms yes too few per way now end ";
+
 bool is_word_in(std::string_view word, std::string_view list) {
   return !word.empty() && list.find(concat(" ", word, " ")) != std::string_view::npos;
 }
@@ -223,6 +229,10 @@ class ServerMarker {
   [[nodiscard]] LetterReading read(std::string_view before, std::string_view word,
                                    std::string_view after) const {
     if (is_part_of_term(before, after)) return LetterReading::other;
+    // The s of "B's" and the t of "can't" are no servers.
+    if (word.size() == 1 && word[0] == ascii_lower(word[0]) &&
+        (before.ends_with('\'') || before.ends_with("’")))
+      return LetterReading::other;
     const bool follows_letter = previous_end_ != 0 && previous_end_ + 1 == before.size();
     const std::string left = follows_letter ? "" : ascii_lowercase(word_before(before));
     if (left == "rule") return LetterReading::other;  // Paxos has rules called S1 to S6.
@@ -300,8 +310,9 @@ void TextSubject::add_command(std::string_view command) {
 }
 
 ServerId TextSubject::server_called(std::string_view word, bool is_marked) const {
-  const bool can_be_name = !word.empty() && is_ascii_letter(word[0]) &&
-                           (is_marked || word[0] != ascii_lower(word[0]) || is_ascii_digit(word.back()));
+  const bool is_common = is_word_in(word, kShortWords) || is_word_in(word, kFunctionWords) ||
+                         is_word_in(word, kCommonVerbs) || is_word_in(word, kLabelNouns);
+  const bool can_be_name = !word.empty() && is_ascii_letter(word[0]) && (is_marked || !is_common);
   for (ServerId id = 1; can_be_name && id <= names_.size(); ++id)
     if (word == names_[id - 1] || word == server_label(id)) return id;
   return 0;

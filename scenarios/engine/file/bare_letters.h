@@ -23,8 +23,8 @@ class TextSubject {
 
   /// Notes that the words of `command` are keys or values.
   void add_command(std::string_view command);
-  /// Returns the server that has this letter or name, or 0. Without a mark, a name counts only if it begins
-  /// with a capital or is like "n1", because "a", "on" or "2" may be an ordinary word.
+  /// Returns the server that has this letter or name, or 0. Without a mark, a name does not count if
+  /// it is a number or a common word, such as "a" or "on".
   [[nodiscard]] ServerId server_called(std::string_view word, bool is_marked = false) const;
   /// Returns whether `word` can stand for server `id` without a mark.
   [[nodiscard]] bool needs_no_mark(std::string_view word, ServerId id) const {

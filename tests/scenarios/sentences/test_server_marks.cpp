@@ -118,6 +118,13 @@ TEST_CASE("server marks: a bare letter is marked only if it must be a server") {
   CHECK(named_label(marked("Only *B* and 2*C").text, three_names()) == "Only *S2* and 2*S3");
 }
 
+TEST_CASE("server marks: a name in lower case is a server, unless it is a common word") {
+  const std::vector<std::string> names{"fra", "on", "s"};
+  CHECK(marked("fra crashes, and s waits on fra's vote", "", names).text ==
+        "**A** crashes, and **C** waits on **A**'s vote");
+  CHECK(marked("x=fra in `fra`", "", names).text == "x=fra in `fra`");
+}
+
 TEST_CASE("server marks: a file with names gets them when it loads, unless it says that it has them") {
   const std::string names = "[cluster]\nnames = 'S1'";
   CHECK(with_title("", "B crashes").steps[0].title == "B crashes");
