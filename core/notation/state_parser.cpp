@@ -267,7 +267,7 @@ class StateParser {
 }  // namespace
 
 ParsedLogs parse_plain_state(std::span<const std::string> lines, LogReading& reading) {
-  reading = {.skipped = std::move(reading.skipped)};
+  reading = {.skipped = std::move(reading.skipped), .doubts = std::move(reading.doubts)};
   return StateParser(reading).parse(lines);
 }
 

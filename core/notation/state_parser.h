@@ -2,7 +2,7 @@
 // nothing else.
 #pragma once
 
-#include "notation/skipped_text.h"
+#include "notation/doubt.h"
 #include "world/initial_logs.h"
 
 namespace paxoscope {
@@ -41,7 +41,9 @@ struct LogReading {
   std::vector<uint32_t> decided = {};  ///< Each log's decidedIdx, or 0.
   /// The index at which the typed entries begin. Every log has entries of term 1 before it.
   uint32_t first_index = 1;
-  std::vector<notation::SkippedText> skipped = {};  ///< The translator fills this in.
+  // The translator fills in the rest.
+  std::vector<notation::SkippedText> skipped = {};
+  std::vector<notation::Doubt> doubts = {};  ///< A doubt's line is the position of its text, from 1.
 };
 
 /// The result's lines are positions in `lines`.

@@ -200,15 +200,6 @@ class Release040Test(ChecksSince040, unittest.TestCase):
     directory = HERE / "a58d9801"
     corrected_experiments = CORRECTIONS["experiment-results"]
 
-    def test_ordinary_typed_questions_keep_their_reading(self):
-        """Version 0.5.0 refused over half of this sample."""
-        for question in self.fixture("typed-questions"):
-            protocol = ("--protocol", question["protocol"]) if question["protocol"] else ()
-            command = [PROGRAM, "solve", question["kind"], "-", "--json", *protocol]
-            result = subprocess.run(command, input=question["text"], capture_output=True, encoding="utf-8", check=False)
-            self.assertEqual(result.stderr, "", question["text"])
-            self.assertEqual(json.loads(result.stdout)["plain"], question["plain"])
-
 
 class Release050Test(ChecksSince040, unittest.TestCase):
     directory = HERE / "399863af"

@@ -61,6 +61,58 @@ class Solve(unittest.TestCase):
         self.assertEqual(solution["skipped"], [{"line": 2, "text": "Who can win?"}])
         self.assertEqual(solution["warning"], "other text on line 2 was skipped")
 
+    def test_skipped_text_that_states_a_fact_is_refused(self):
+        questions = {
+            "logs": "S1: 1 1 2\nS2: 1 1 2\nS3: 1",
+            "paxos": "A1: (1, x)\nA2: empty",
+            "history": "P1: W(x)1\nP2: R(x)0",
+            "clocks": "P1: a b\nP2: c d",
+        }
+        for kind, fact in (
+            ("logs", "There are five servers."),
+            ("logs", "Logs of a five-node cluster"),
+            ("logs", "The others are empty"),
+            ("logs", "Nobody wants to vote."),
+            ("logs", "Who can win if the leader is partitioned?"),
+            ("paxos", "Consider seven acceptors."),
+            ("history", "Both operations are finished"),
+            ("clocks", "There are four processes."),
+        ):
+            with self.subTest(fact):
+                result = paxoscope("solve", kind, "-", text=f"{fact}\n{questions[kind]}")
+                self.assertEqual((result.returncode, result.stdout), (2, ""))
+                self.assertIn(f":1: '{fact[:20]}", result.stderr)
+                self.assertIn("may state a fact", result.stderr)
+                self.assertEqual(paxoscope("solve", kind, "-", text=f"# {fact}\n{questions[kind]}").returncode, 0)
+        for title in ("Raft logs", "Question 3 (10 points)", "Which two servers, if any, can win?", "Explain why."):
+            self.assertEqual(paxoscope("solve", "logs", "-", text=f"{title}\n{questions['logs']}").stderr, "")
+
+    def test_text_with_two_readings_is_refused_and_its_plain_form_is_read(self):
+        for kind, text, shown, plain in (
+            ("logs --protocol multipaxos", "A: 1:x\nB: 2:x", "'B: 1:x accepted 2'", "A: 1:x\nB: 1:x accepted 2"),
+            ("logs --protocol vr", "A: 1 voted B\nB: 1", "check the protocol", "A: 1\nB: 1"),
+            ("logs", "S1 (leader, term 3): 1", "'S1 (leader): 1 1 2 term 3'", "S1 (leader): 1 term 3"),
+            ("logs", "S1: 1\nS2: 1\nS3: down", "'S3: empty down'", "S1: 1\nS2: 1\nS3: empty down"),
+            ("logs", "S1: 1\nS2: 1\nS4: 1", "add 'S3:'", "S1: 1\nS2: 1\nS3:\nS4: 1"),
+            ("logs", "A: 112\nB: 11", "'A: 1.112'", "A: 1.112\nB: 1.11"),
+            ("logs", "A: 1 2 2\nB: (1,2)", "'1.2' for one", "A: 1 2 2\nB: 1.2"),
+            ("logs", "A: 1 1\nB: 1\nLate: 1", "'Server Late: 1'", "A: 1 1\nB: 1\nServer Late: 1"),
+            ("paxos", "Q -> K, L: prepare(1)", "'acceptors: K, L'", "acceptors: K, L\nQ -> K, L: prepare(1)"),
+            (
+                "paxos",
+                "acceptors: K\nQ -> K: prepare(2)\nK -> Q: promise(2, 1, x)",
+                "before each reply",
+                "K: p1 a1x p2",
+            ),
+            ("history", "C1:\t|-Wx1-|\nC2:     |-Rx0-|", "width of a tab", "C1:\t|-Wx1-|\nC2:\t|-Rx0-|"),
+            ("clocks", "A: a send(m)\nB: recv(m)", "'a=send'", "A: a=send(m)\nB: recv(m)"),
+        ):
+            with self.subTest(text):
+                result = paxoscope("solve", *kind.split(), "-", text=text)
+                self.assertEqual((result.returncode, result.stdout), (2, ""))
+                self.assertIn(shown, result.stderr)
+                self.assertEqual(paxoscope("solve", *kind.split(), "-", text=plain).stderr, "")
+
     def test_files_from_windows_are_read(self):
         expected = solve_file(LOGS.encode()).stdout
         for encoding in ("utf-8-sig", "utf-16"):

@@ -55,7 +55,7 @@ TEST_CASE("copied logs: a single pair is read as the other logs are written") {
               {"A: [1:x 2:y]\nB: [1:x]", "A: 1 2; B: 1"},
               {"Server,1,2\nA,\"(1,1)\",\nB,,\"(2,3)\"", "A: 1; B: - 3"}});
   check_errors(
-      {{"A: (1,1) (2,1)\nB: (1,1,2)\nC: (1,2)", "line 3: '1,2' in C's log could be one entry or two"},
+      {{"A: (1,1) (2,1)\nB: (1,1,2)\nC: (1,2)", "line 3: '1,2' in C's log could be two entries or one"},
        {"A: (1,1) (2,1)\nB: (2,1)", "the entry '2.1' is at index 1"}});
 }
 

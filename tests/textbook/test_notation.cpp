@@ -2,8 +2,12 @@
 #include <doctest/doctest.h>
 
 #include <initializer_list>
+#include <nlohmann/json.hpp>
 #include <utility>
 
+#include "scenarios/engine/link/url_text.h"
+#include "scenarios/teaching/solve/question_link.h"
+#include "tests/files.h"
 #include "tests/textbook/typed_question.h"
 
 namespace paxoscope::test::notation_test {
@@ -14,11 +18,14 @@ using typed_question::understood;
 using typed_question::verdicts;
 using Cases = std::initializer_list<std::pair<std::string, std::string>>;
 
-/// Checks that the text has this reading, and a warning with this part.
-void check_warns(QuestionKind kind, const std::string& text, const std::string& reading, const char* part) {
+/// Checks that the text is refused with this part in its error, and that a link keeps the reading.
+void check_doubt(QuestionKind kind, const std::string& text, const std::string& reading, const char* part) {
   CAPTURE(text);
-  CHECK(understood(kind, text).starts_with(reading));
-  CHECK(solved({kind, text}).value().warning.find(part) != std::string::npos);
+  const std::string error = understood(kind, text);
+  CHECK_MESSAGE((error.starts_with("line ") && error.find(part) != std::string::npos), error);
+  CHECK(understood(kind, text, /*is_stored=*/true).starts_with(reading));
+  CHECK(solved({.kind = kind, .text = text, .is_stored = true}).value().warning.find(part) !=
+        std::string::npos);
 }
 
 /// An expected error need only be the beginning of the real one.
@@ -97,16 +104,12 @@ TEST_CASE("notation: different names stay apart") {
                "A: accepted 1 value v | B: accepted 2 value v' | C: accepted 1 value v"}});
 }
 
-TEST_CASE("notation: a crash in skipped text gets a warning, because it would change the answers") {
-  const auto warning = [](const std::string& question) {
-    return solve::solve_question({QuestionKind::logs, "A: 1 2\nB: 1\nC: 1\n" + question},
-                                 solve::Depth::questions)
-        .value()
-        .warning;
-  };
+TEST_CASE("notation: a crash in skipped text is refused, because it would change the answers") {
+  const std::string logs = "A: 1 2\nB: 1\nC: 1\n";
   for (const char* condition : {"A has crashed", "A and B fail", "A is down"})
-    CHECK(warning(concat("Who can win if ", condition, "?")).starts_with("line 4 mentions a crash"));
-  CHECK(warning("Who can win? Write down why.").empty());
+    check_doubt(QuestionKind::logs, concat(logs, "Who can win if ", condition, "?"), "A: 1 2 | B: 1 | C: 1",
+                "may state a fact");
+  CHECK(solved({.text = logs + "Who can win? Write down why."}).value().warning.empty());
 }
 
 TEST_CASE("notation: a question states no fact") {
@@ -116,7 +119,7 @@ TEST_CASE("notation: a question states no fact") {
   check_each(QuestionKind::clocks,
              {{"P1: a\nP2: d\nQuestion:\na -> d", "line 4: this could be a message or a part"}});
   for (const std::string question :
-       {"Who can become leader?", "Is B down?", "Q1: Can B win in term 3?", "Explain"})
+       {"Who can become leader?", "Is B up-to-date?", "Q1: Can B win in term 3?", "Explain"})
     check_each(QuestionKind::logs, {{"A: 1\nB: 1\n" + question, concat("A: 1 | B: 1 [3: ", question, "]")}});
   check_each(QuestionKind::logs, {{"A: 1\nB: 1 2?", "line 2: the term '2?'"},
                                   {"A: 1\nQuestion: D: 1 1", "line 2: 'Question' is not a server"},
@@ -132,8 +135,8 @@ TEST_CASE("notation: a question states no fact") {
                                   {"Question 3 (10 points)\nA: 1", "A: 1 [1: Question 3 (10 points)]"}});
   check_each(QuestionKind::paxos,
              {{"(1, x), empty\nIs x chosen?", "A: accepted 1 value x | B: empty [2: Is x chosen?]"},
-              {"Q -> K: prepare(1)\nQ -> K: accept(1, x)?",
-               "acceptors: K | Q -> K: prepare(1) [2: Q -> K: accept(1, x)?]"}});
+              {"acceptors: K\nQ -> K: prepare(1)\nQ -> K: accept(1, x)?",
+               "acceptors: K | Q -> K: prepare(1) [3: Q -> K: accept(1, x)?]"}});
   check_each(QuestionKind::history, {{"P1: W(x)1\nQuestion: P2: R(x)0", "line 2: this could be a question"},
                                      {"P1: W(x)1\nP2: R(x)0?", "line 2: '?' is not understood"}});
 }
@@ -157,8 +160,8 @@ TEST_CASE("notation: skipped text is reported with its line") {
              {{"History 2:\nSadly x starts at 5\nP1: R(x)5\nP2:",
                "initially x = 5 | P1: read(x)=5 [1: History 2:] [2: Sadly] [4: P2:]"}});
   check_each(QuestionKind::clocks,
-             {{"There are 4 processes.\nP1: a\nP2: b\nSlow: a -> b\nDid a really happen before b?",
-               "P1: a | P2: b | a -> b | compare a b [1: There are 4 processes.] [4: Slow] [5: really]"}});
+             {{"Exercise 4\nP1: a\nP2: b\nSlow: a -> b\nDid a really happen before b?",
+               "P1: a | P2: b | a -> b | compare a b [1: Exercise 4] [4: Slow] [5: really]"}});
 }
 
 TEST_CASE("notation: logs may begin above index 1") {
@@ -190,27 +193,27 @@ TEST_CASE("notation: different commands for one index and term violate Log Match
         "Yes");
 }
 
-TEST_CASE("notation: what differs in shape from its neighbours keeps a plausible reading, with a warning") {
+TEST_CASE("notation: what differs in shape from its neighbours is refused, but a link keeps its reading") {
   const std::string rest = "\nS1: 1 1 2\nS2: 1 1\nS3: 1";
   for (const std::string label : {"New: 1", "Marks: 5", "Expected: 1 1 2", "Q3: 2", "Leader: 2"})
-    check_warns(QuestionKind::logs, label + rest, label, "could be a server or a label");
+    check_doubt(QuestionKind::logs, label + rest, label, "could be a server or a label");
   for (const char* log :
        {"[1, 1, 2] 3", "1 1 2 (3)", "1 1 2 | 3", "1 1 2, 3", "1 1 2   3", "1 1 2 voted A 3"})
-    check_warns(QuestionKind::logs, concat("A: ", log), "A: 1 1 2 3",
-                "write 'A: 1 1 2 3' or 'A: 1 1 2 term 3' (the first is assumed)");
-  check_warns(QuestionKind::logs, "A: 3 [1, 1]", "A: 3 1 1", "the 3 stands apart");
-  check_warns(QuestionKind::logs, "A: term 2 2 2", "A: 2 2 term 2",
+    check_doubt(QuestionKind::logs, concat("A: ", log), "A: 1 1 2 3",
+                "write 'A: 1 1 2 3' or 'A: 1 1 2 term 3'");
+  check_doubt(QuestionKind::logs, "A: 3 [1, 1]", "A: 3 1 1", "the 3 stands apart");
+  check_doubt(QuestionKind::logs, "A: term 2 2 2", "A: 2 2 term 2",
               "could label the next number or all entries");
-  check_warns(QuestionKind::logs, "A: 1 1 2\nB: 1 1\nC: 1\nld: 1 1 1", "A: 1 1 2 | B: 1 1 | C: 1 | ld: 1 1 1",
+  check_doubt(QuestionKind::logs, "A: 1 1 2\nB: 1 1\nC: 1\nld: 1 1 1", "A: 1 1 2 | B: 1 1 | C: 1 | ld: 1 1 1",
               "'ld' could be");
-  check_warns(QuestionKind::clocks, "P1: a, note, b", "P1: a b", "'note' is read as a remark");
-  check_warns(QuestionKind::clocks, "P1: a b\nP2: e f\na -> e\n(a) b -> f",
-              "P1: a b | P2: e f | a -> e | b -> f", "line 4 is read as a message");
+  check_doubt(QuestionKind::clocks, "P1: a, note, b", "P1: a b", "'note' could be a remark");
+  check_doubt(QuestionKind::clocks, "P1: a b\nP2: e f\na -> e\n(a) b -> f",
+              "P1: a b | P2: e f | a -> e | b -> f", "could be a message or a question");
   for (const char* between : {"a -> d", "Is a before e?", "compare a e"})
-    check_warns(QuestionKind::clocks, concat("P1: a b\nP2: c d\n", between, "\nP1: e f"), "P1: a b e f",
-                "P1 appears again on line 4");
-  check_warns(QuestionKind::paxos, "2. Q -> K: prepare(1)\n1. R -> K: prepare(2)", "acceptors: K | Q -> K",
-              "in the order of the lines");
+    check_doubt(QuestionKind::clocks, concat("P1: a b\nP2: c d\n", between, "\nP1: e f"), "P1: a b e f",
+                "P1 appears again");
+  check_doubt(QuestionKind::paxos, "acceptors: K\n2. Q -> K: prepare(1)\n1. R -> K: prepare(2)",
+              "acceptors: K | Q -> K", "in the order of the lines");
 }
 
 TEST_CASE("notation: what has no plausible reading is refused with its cause") {
@@ -250,14 +253,14 @@ TEST_CASE("notation: a table's unknown heading or last row does not become serve
     check_each(QuestionKind::logs,
                {{heading + rows, "line 1: this line could be a heading or servers with empty logs"}});
   check_each(QuestionKind::logs, {{"server,e1\nS1,1\nS2,1", "line 1: 'e1' could be a server or a label"},
-                                  {"A: 1\nB: 1\nServer ld: 1 1", "A: 1 | B: 1 | ld: 1 1"},
+                                  {"A: 1\nB: 1\nServer ld: 1 1", "A: 1.1 | B: 1.1 | ld: 1.1 2.1"},
                                   {"A; B\nC: 1", "A: empty | B: empty | C: 1"}});
 }
 
 TEST_CASE("notation: a gap counts among entries with commands as it does among terms") {
   for (const std::string logs :
        {"A    1:a   1:b   2:c\nB    1:a         2:c", "A    (1,a) (1,b) (2,c)\nB    (1,a)       (2,c)"}) {
-    check_warns(QuestionKind::logs, logs, "A: 1:a 1:b 2:c | B: 1:a 2:c",
+    check_doubt(QuestionKind::logs, logs, "A: 1:a 1:b 2:c | B: 1:a 2:c",
                 "the gap at index 2 could be an empty slot");
     CHECK(solved({.text = "     1     2     3\n" + logs, .protocol = "multipaxos"}).value().plain.at(1) ==
           "B: 1:a - 2:c");
@@ -302,7 +305,7 @@ TEST_CASE("notation: OmniPaxos's terms beside 'accepted' are neither a server no
     CHECK(plain(text) == "A: 1 1 accepted 2");
 }
 
-TEST_CASE("notation: the forms of 0.4.0 that resemble newer ones keep their meaning") {
+TEST_CASE("notation: the forms of 0.4.0 that resemble newer ones keep their meaning in a link") {
   for (const auto& [text, plain] : std::initializer_list<std::pair<const char*, const char*>>{
            {"A [leader]: 1 1 accepted 2", "A: 1 1 accepted 2"},
            {"A [leader] accepted 2", "A: accepted 2"},
@@ -317,38 +320,71 @@ TEST_CASE("notation: the forms of 0.4.0 that resemble newer ones keep their mean
            {"Server\tAlice:\t1\t1\nServer\tB:\t1\nServer\tC:\t1", "Alice: 1 1"},
            {"Leader: 1\nF1: 1 1\nF2: 1", "Leader: 1"},
            {"Ldr: 1 1 3\nS2: 1 1\nS3: 1", "Ldr: 1 1 3"}})
-    CHECK(solved({.text = text, .protocol = "omnipaxos"}).value().plain.at(0) == plain);
+    CHECK(solved({.text = text, .protocol = "omnipaxos", .is_stored = true}).value().plain.at(0) == plain);
   check_each(QuestionKind::paxos, {{"A: (3, LD)", "A: accepted 3 value LD"}});
-  CHECK(solved(
-      {QuestionKind::paxos,
-       "Phase 1\n1. Q -> K: prepare(1)\n2. Q -> L: prepare(1)\nPhase 2\n1. Q -> K: accept(1, v_{1,2})"}));
+  CHECK(solved({QuestionKind::paxos,
+                "acceptors: K, L\nPhase 1\n1. Q -> K: prepare(1)\n2. Q -> L: prepare(1)\nPhase 2\n1. Q -> K: "
+                "accept(1, v_{1,2})"}));
   CHECK(solved({QuestionKind::history, "P_{1,2}: W(x_{1,2})1"}));
-  check_each(QuestionKind::clocks, {{"P1: the events a, b", "P1: a b"},
-                                    {"\"Cut\": a b", "Cut: a b"},
-                                    {"P1: a\nP2: c\nc -> b\nP1: b", "P1: a b | P2: c | c -> b"}});
+  check_each(QuestionKind::clocks, {{"P1: the events a, b", "P1: a b"}, {"\"Cut\": a b", "Cut: a b"}});
+  CHECK(understood(QuestionKind::clocks, "P1: a\nP2: c\nc -> b\nP1: b", /*is_stored=*/true) ==
+        "P1: a b | P2: c | c -> b");
 }
 
-TEST_CASE("notation: a weaker sign of a second reading gets a warning") {
+TEST_CASE("notation: a weaker sign of a second reading is refused too") {
   using enum QuestionKind;
-  for (const auto& [question, part] : std::initializer_list<std::pair<solve::Question, const char*>>{
-           {{logs, "A: 112\nB: 112\nC: 11"}, "a number such as 112 was read as one entry"},
-           {{logs, "Ann: 1 1\nBob: 1\nMarks: 5"}, "'Marks' was read as a server"},
-           {{logs, "A: 1 1\nB: 1\nX: 1"}, "'X' was read as a server"},
-           {{logs, "S1: 1 1\nS2: 1\nLeaderId: 2"}, "'LeaderId' was read as a server"},
-           {{logs, "S1: 1 1\nS2: 1\nExpected: 1 1 term 3"}, "'Expected' was read as a server"},
+  for (const auto& [typed, part] : std::initializer_list<std::pair<solve::Question, const char*>>{
+           {{logs, "A: 112\nB: 112\nC: 11"}, "a number such as 112 could be"},
+           {{logs, "Ann: 1 1\nBob: 1\nMarks: 5"}, "'Marks' could be a server"},
+           {{logs, "S1: 1 1\nS2: 1\nLeaderId: 2"}, "'LeaderId' could be a server"},
+           {{logs, "S1: 1 1\nS2: 1\nExpected: 1 1 term 3"}, "'Expected' could be a server"},
            {{logs, "A: 1 1 2\nB: 1 1   2"}, "the 2 stands apart"},
-           {{logs, "A: [1, x] acceptedRnd 2", "omnipaxos"}, "a log's numbers are its entries' ballots"},
-           {{logs, "A: 3 1 1\nB: 2 1 1"}, "each log's first number was read as an entry"},
-           {{logs, "A: 1 2\nB:   2", "multipaxos"}, "the spaces before B's log were ignored"},
-           {{logs, "A: 1\nQuestion 2\nB: 1"}, "above and below line 2 were read as one cluster"},
-           {{logs, "A: [1, 2] acceptedRnd 2", "omnipaxos"}, "a log's numbers are its entries' ballots"},
-           {{paxos, "A: (5, P1)\nB: (6, P2)"}, "was read as value P1"},
-           {{history, "1. P1: W(x)1\n2. P2: R(x)0"}, "are not read as times"},
-           {{history, "H1:\nP1: W(x)1 0-2\nH2:\nP1: R(x)0 3-4"}, "were read as one history"},
-           {{clocks, "P1: a b\nP2: e f\na -> e, b -> f?"}, "line 3 is read as a question"}}) {
-    const std::string warning = solved(question).value().warning;
-    const std::string complaint = concat(part, " is not in: ", warning);  // Clang 14 cannot capture `part`.
-    CHECK_MESSAGE(warning.find(part) != std::string::npos, complaint);
+           {{logs, "A: [1, x] acceptedRnd 2", "omnipaxos"}, "could be ballots or commands"},
+           {{logs, "A: 3 1 1\nB: 2 1 1"}, "each log's first number could be"},
+           {{logs, "A: 1 2\nB:   2", "multipaxos"}, "the spaces before B's log could be"},
+           {{logs, "A: 1\nQuestion 2\nB: 1"}, "could be one cluster or two"},
+           {{logs, "A: [1, 2] acceptedRnd 2", "omnipaxos"}, "could be ballots or commands"},
+           {{paxos, "A: (5, P1)\nB: (6, P2)"}, "or a ballot with its proposer"},
+           {{history, "H1:\nP1: W(x)1 0-2\nH2:\nP1: R(x)0 3-4"}, "as if a second history began"},
+           {{clocks, "P1: a b\nP2: e f\na -> e, b -> f?"}, "could be a question or a fact"}}) {
+    solve::Question question = typed;
+    CAPTURE(question.text);
+    const Result<solve::Solution> refused = solved(question);
+    CHECK((!refused && refused.error().text.find(part) != std::string::npos));
+    question.is_stored = true;
+    CHECK(solved(question).value().warning.find(part) != std::string::npos);
+  }
+}
+
+TEST_CASE("notation: an assumption that cannot make an answer wrong is a warning") {
+  CHECK(solved({.text = "A: 1 1\nB: 1\nX: 1"}).value().warning.starts_with("'X' was read as a server"));
+  CHECK(solved({QuestionKind::history, "1. P1: W(x)1\n2. P2: R(x)0"})
+            .value()
+            .warning.ends_with("not read as times"));
+}
+
+TEST_CASE("notation: a link keeps a doubtful reading only if the question was answered when it was copied") {
+  solve::Question question{.text = "There are five servers.\nA: 1\nB: 1"};
+  for (const bool is_stored : {false, true}) {
+    question.is_stored = is_stored;
+    const solve::Question linked = solve::read_question_link(solve::question_link(question)).value();
+    CHECK(linked.text == question.text);
+    CHECK(solved(linked).has_value() == is_stored);
+  }
+}
+
+TEST_CASE("notation: links to the questions that 0.4.0 read keep their reading") {
+  const auto questions = nlohmann::json::parse(source_text("tests/compat/a58d9801/typed-questions.json"));
+  REQUIRE(!questions.empty());
+  for (const nlohmann::json& released : questions) {
+    const auto text = released["text"].get<std::string>(), protocol = released["protocol"].get<std::string>();
+    const std::string link =
+        concat(solve::kQuestionLinkStart, released["kind"].get<std::string>(), protocol.empty() ? "" : ".",
+               protocol, "/", text.size(), "/", to_base64url(text));
+    CAPTURE(text);
+    CHECK(solve::solve_question(solve::read_question_link(link).value(), solve::Depth::questions)
+              .value()
+              .plain == released["plain"].get<std::vector<std::string>>());
   }
 }
 

@@ -90,6 +90,7 @@ std::vector<Forms> all_forms() {
   };
 }
 
+/// The question is stored, so that the properties also cover readings that are in doubt.
 solve::Question random_question(Rng& rng, const Forms& forms) {
   const auto one_of = [&](const std::vector<std::string>& pieces) {
     return pieces[rng.below(pieces.size())];
@@ -100,7 +101,7 @@ solve::Question random_question(Rng& rng, const Forms& forms) {
     std::replace(text.begin(), text.end(), '@', number);
     text += '\n';
   }
-  return {forms.kind, text + one_of(forms.endings)};
+  return {.kind = forms.kind, .text = text + one_of(forms.endings), .is_stored = true};
 }
 
 std::string joined(const std::vector<std::string>& lines) {
@@ -141,7 +142,8 @@ TEST_CASE("notation: a question's plain notation is read as the same question") 
       ++read;
       const std::string plain = joined(first->plain);
       INFO(concat(question.text, "\nis\n", plain));
-      const Result<solve::Solution> second = solved({question.kind, plain});
+      const Result<solve::Solution> second =
+          solved({.kind = question.kind, .text = plain, .is_stored = true});
       REQUIRE_MESSAGE(second, second.error().text);
       REQUIRE(joined(second->plain) == plain);
       REQUIRE(second->skipped.empty());
@@ -164,7 +166,7 @@ TEST_CASE("notation: every token of an accepted question is in its reading, or i
     for (uint64_t round = effort(1'000, 60, 20); round > 0; --round) {
       const solve::Question question = random_question(rng, forms);
       if (!solve::solve_question(question, solve::Depth::questions)) continue;
-      const std::string reading = understood(question.kind, question.text);
+      const std::string reading = understood(question.kind, question.text, /*is_stored=*/true);
       const std::vector<std::string> lines = split_at(question.text, '\n');
       for (const notation::Line& line : notation::tokenize(question.text))
         for (size_t at = 0; at < line.tokens.size(); ++at) {
@@ -178,11 +180,11 @@ TEST_CASE("notation: every token of an accepted question is in its reading, or i
           changed.tokens[at].text = token.kind == notation::TokenKind::number ? "8" : "z9";
           std::vector<std::string> others = lines;
           others[line.number - 1] = changed.text();
-          REQUIRE_MESSAGE(understood(question.kind, joined(others)) != reading,
+          REQUIRE_MESSAGE(understood(question.kind, joined(others), /*is_stored=*/true) != reading,
                           concat(token.text, " in\n", question.text));
           changed.tokens[at].text = "";
           others[line.number - 1] = changed.text();
-          CHECK_MESSAGE((understood(question.kind, joined(others)) != reading ||
+          CHECK_MESSAGE((understood(question.kind, joined(others), /*is_stored=*/true) != reading ||
                          reading.find(token.text) != std::string::npos),
                         concat(token.text, " in\n", question.text));
           ++checked;

@@ -28,7 +28,7 @@ Result<Solution> solved(const std::string& text) {
   return solve_clocks({QuestionKind::clocks, text}, Depth::answers);
 }
 
-/// Returns "P1: a b | P2: c d | a>d", followed by the warning in brackets; or the error.
+/// Returns "P1: a b | P2: c d | a>d", followed by the warning and the doubts in brackets; or the error.
 std::string reading_of(const std::string& text) {
   const Result<Solution> solution = solved(text);
   if (!solution) return solution.error().text;
@@ -44,6 +44,7 @@ std::string reading_of(const std::string& text) {
   for (const DiagramArrow& arrow : diagram.messages)
     append_item(messages, " ", diagram.items[arrow.from].label, ">", diagram.items[arrow.to].label);
   std::string warning = solution->warning;
+  for (const auto& doubt : solution->doubts) append_item(warning, "; ", doubt.text);
   if (!solution->skipped.empty()) append_item(warning, "; ", describe_skipped(solution->skipped));
   return reading + messages + (warning.empty() ? "" : " [" + warning + "]");
 }
@@ -253,7 +254,7 @@ TEST_CASE("Solve clocks: notations for events that say what they do") {
        "A: A1 A2 | B: B1 B2 B3 | C: C1 C2 | C2>A2 A1>B1 C2>B3 B2>C1" + implied},
       {"P1 -> P2: m1\nm2: P2 -> P1", "P1: P1.1 P1.2 | P2: P2.1 P2.2 | P2.2>P1.2 P1.1>P2.1" + implied},
       {"A: a send(m)\nB: recv(m)",
-       "A: a A2 | B: B1 | A2>B1 ['a send' is read as two events (= between them makes it one)]"},
+       "A: a A2 | B: B1 | A2>B1 ['a send' could be two events or one; write 'a, send' or 'a=send']"},
       {"A: a send(m), b\nB: recv(m)",
        "A: a b | B: B1 | a>B1 ['a send' is read as one event (a comma makes it two)]"},
       {"A: a send m\nB: b recv m\nA: c local",

@@ -35,9 +35,10 @@ TEST_CASE("solve Paxos: each message gets its replies and rejections") {
 
 TEST_CASE("solve Paxos: messages are told from an acceptor's steps, and a rejected Prepare is no promise") {
   using typed_question::understood;
-  CHECK(understood(kPaxos, "1. Prepare(n=1) from P to {A,B}\nA, B reply promise(1)\nA and B are down") ==
+  CHECK(understood(kPaxos, "1. Prepare(n=1) from P to {A,B}\nA, B reply promise(1)\nA and B are down",
+                   /*is_stored=*/true) ==
         "acceptors: A, B | P -> A, B: prepare(1) | A, B are down [2: A, B reply promise(1)]");
-  CHECK(understood(kPaxos, "prepare(1) from L to L, F1 and accept(1, x) from L to F1") ==
+  CHECK(understood(kPaxos, "acceptors: L, F1\nprepare(1) from L to L, F1 and accept(1, x) from L to F1") ==
         "acceptors: L, F1 | L -> L, F1: prepare(1) | L -> F1: accept(1, x)");
   CHECK(understood(kPaxos, "A -> p1 prepare(2)\nB: prepare(1) -> a1x") ==
         "A: prepare(1) prepare(2) | B: prepare(1) accept(1, x)");

@@ -80,11 +80,11 @@ TEST_CASE("solve logs: the longest log loses, and an entry on four servers is no
   CHECK(solve::solve_question(question, solve::Depth::questions)->answers.at(1).verdict.empty());
 }
 
-TEST_CASE("solve logs: the text alone sets the servers") {
-  const solve::Question question{.text = "S1: 1\nS2: 1\nS5: 1 1"};
+TEST_CASE("solve logs: the text alone sets the servers of a link") {
+  const solve::Question question{.text = "S1: 1\nS2: 1\nS5: 1 1", .is_stored = true};
   const Solution solution = solved(question);
   CHECK(solution.understood == "3 servers, term 1");
-  CHECK(solution.warning.starts_with("S3 has no line"));
+  CHECK(solution.warning.starts_with("line 3: S3 has no line"));
   CHECK(check_runs(question, solution.answers[1]) == 3);
   CHECK(solved({.text = "leader 1 1\n(a) 1\n(b) 1"}).diagram.rows.at(0).name == "leader");
   std::string offered;
@@ -285,8 +285,10 @@ TEST_CASE("solve logs: winners and safe entries agree with an enumeration of quo
         if (has_slots && rng.below(5) == 0) term = 0;
         text += term == 0 ? " -" : concat(" ", term);
       }
-      text += concat(round % 5 == 0 ? concat(" term ", 3 + rng.below(3)) : "",
-                     (down >> i & 1U) != 0 ? " down\n" : "\n");
+      text +=
+          concat(round % 5 == 0 ? concat(" term ", 3 + rng.below(3)) : "", (down >> i & 1U) == 0 ? "\n"
+                                                                           : logs[i].empty() ? " empty down\n"
+                                                                                             : " down\n");
       ranks.emplace_back(logs[i].empty() ? 0 : logs[i].back(), logs[i].size());
     }
     INFO(concat(protocol, "\n", text));

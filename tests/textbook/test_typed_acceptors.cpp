@@ -47,7 +47,7 @@ TEST_CASE("typed servers: a server can be down, and Figure 7 needs no colons") {
     CHECK(written(form.first, kNewLogs) == form.second);
   CHECK(written("A: 1\ndown: B", kNewLogs).starts_with("line 2: write 'down' at the end"));
   CHECK(written("A: 1\nB: 1\nA and B are down", kNewLogs) == "A: 1 down|B: 1 down");
-  CHECK(parse("S1 (not down): 1", kNewLogs).warning.starts_with("the remark 'down' is ignored"));
+  CHECK(parse("S1 (not down): 1", kNewLogs).warning.starts_with("'down' could be a remark"));
 }
 
 TEST_CASE("typed servers: saved text keeps its meaning") {
@@ -58,7 +58,7 @@ TEST_CASE("typed servers: saved text keeps its meaning") {
                                 {"Marks: 5\nA - [1] 2\nB - 1", "Marks: 5|A: - 1 2|B: - 1"},
                                 {"A: (2, x)", "A: 2"}})
     CHECK(written(form.first, {}) == form.second);
-  CHECK(parse("S1 (down): 1", {}).warning.starts_with("the remark 'down' is ignored"));
+  CHECK(parse("S1 (down): 1", {}).warning.starts_with("'down' could be a remark"));
 
   CHECK(parse("A: [1, 1] 3", {}).warning.ends_with("'A: 1 1 3' or 'A: 1 1 term 3' (the first is assumed)"));
 

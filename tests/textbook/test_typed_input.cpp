@@ -178,13 +178,13 @@ TEST_CASE("typed logs: a scenario with a bad state is refused, and an ignored pa
   check(scenario_warnings(load(source_of("vr", 3, "A: 1 voted B")), "vr").at(0), "vote is ignored");
 }
 
-TEST_CASE("typed logs: a single pair that nothing decides is read as two terms, with a warning") {
+TEST_CASE("typed logs: a single pair that nothing decides is two terms in a link, with a warning") {
   const auto warnings = [](const char* logs) {
     return scenario_warnings(load(source_of("raft", 3, logs)), "raft");
   };
   CHECK(warnings("A: 1 2 2; B: (1,2)") ==
-        std::vector<std::string>{"'1,2' in B's log could be one entry or two, and was read as two; write "
-                                 "'1.2' for one, or '1 2' for two, without brackets"});
+        std::vector<std::string>{"'1,2' in B's log could be two entries or one; write '1 2' for two, or "
+                                 "'1.2' for one, without brackets (the first is assumed)"});
   for (const char* clear : {"A: [1,2]", "A: (2,2)", "A: (1,2,2); B: (1,2)", "A: 1.2 2.2; B: (1,2)"})
     CHECK_MESSAGE(warnings(clear).empty(), clear);
 }

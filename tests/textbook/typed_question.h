@@ -13,8 +13,9 @@ inline Result<solve::Solution> solved(const solve::Question& question) {
 }
 
 /// Returns the plain notation with " | " between its lines, followed by any skipped text; or the error.
-inline std::string understood(solve::QuestionKind kind, const std::string& text) {
-  const Result<solve::Solution> solution = solve::solve_question({kind, text}, solve::Depth::questions);
+inline std::string understood(solve::QuestionKind kind, const std::string& text, bool is_stored = false) {
+  const Result<solve::Solution> solution =
+      solve::solve_question({.kind = kind, .text = text, .is_stored = is_stored}, solve::Depth::questions);
   if (!solution) return solution.error().text;
   std::string all;
   for (const std::string& line : solution->plain) append_item(all, " | ", line);

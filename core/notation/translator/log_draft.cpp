@@ -141,16 +141,33 @@ bool is_indented(const LogDraft& log, std::span<const LogDraft> logs) {
 
 /// Returns whether the logs look as if their terms had been typed without spaces, as in "112".
 bool may_lack_spaces(std::span<const LogDraft> logs) {
-  bool has_long_term = false, has_one_each = true, is_ascending = true;
+  uint32_t highest = 0;
+  bool has_one_each = true, is_ascending = true;
   for (const LogDraft& log : logs) {
     std::string digits;
-    for (const DraftEntry& entry : log.entries) digits += concat(entry.term);
-    if (digits.find('0') != std::string::npos || log.lists_commands) return false;
-    has_long_term |= digits.size() > log.entries.size();
+    for (const DraftEntry& entry : log.entries) {
+      digits += concat(entry.term);
+      highest = std::max(highest, entry.term);
+    }
+    if (digits.find('0') != std::string::npos || log.bare_terms.size() != log.entries.size()) return false;
     has_one_each &= log.entries.size() <= 1;
     is_ascending &= std::is_sorted(digits.begin(), digits.end());
   }
-  return has_long_term && (has_one_each || is_ascending);
+  return highest > 9 && (has_one_each || (is_ascending && highest > 99));
+}
+
+/// Returns whether several logs begin with a number that could be their server's current term, as in "3 1 1".
+bool may_begin_with_terms(std::span<const LogDraft> logs) {
+  const auto is_lower = [](const DraftEntry& a, const DraftEntry& b) { return a.term < b.term; };
+  size_t falling = 0;
+  for (const LogDraft& log : logs) {
+    const std::vector<DraftEntry>& entries = log.entries;
+    if (log.bare_terms.size() != entries.size() ||
+        std::max_element(entries.begin(), entries.end(), is_lower) != entries.begin())
+      return false;
+    falling += entries.size() > 2 && entries[0].term > entries[1].term ? 1 : 0;
+  }
+  return falling > 1;
 }
 
 }  // namespace
@@ -171,7 +188,6 @@ std::string compare_shapes(std::span<const LogDraft> logs, std::vector<Finding>&
                                             "'Server,1,2,3' for a heading, or '",
                                             logs[0].name, ":' for an empty log")});
   std::string warning;
-  size_t falling = 0;
   const bool all_begin_with_dash = std::all_of(logs.begin(), logs.end(), [](const LogDraft& log) {
     return log.begins_with_dash || log.entries.empty();
   });
@@ -182,15 +198,18 @@ std::string compare_shapes(std::span<const LogDraft> logs, std::vector<Finding>&
       doubts.push_back({log.place, concat(parts...), is_plausible});
     };
     const Fit fit = fit_of(log, logs);
-    if (fit == Fit::doubtful)
-      doubt(may_be_server(log, logs), quote(log.name), " could be a server or a label; write ",
-            quote(concat("Server ", line, log.state)), " for a server, or put '# ' before a label");
-    if (fit == Fit::unusual)
+    if (fit == Fit::doubtful || (fit == Fit::unusual && log.name.size() > 1 && !is_short_name(log.name))) {
+      std::string state = log.state;
+      std::erase(state, '"');
+      doubt(fit == Fit::unusual || may_be_server(log, logs), quote(log.name),
+            " could be a server or a label; write 'Server ", line, state,
+            "' for a server, or put '# ' before a label");
+    } else if (fit == Fit::unusual) {
       append_item(warning, "; ", quote(log.name), " was read as a server, although it is unlike the others");
+    }
     if (is_indented(log, logs))
-      append_item(warning, "; ", "the spaces before ", log.name,
-                  "'s log were ignored; write '-' for an empty slot");
-    falling += entries.size() > 2 && entries[0].term > entries[1].term && entries[1].term != 0 ? 1 : 0;
+      doubt(true, "the spaces before ", log.name, "'s log could be padding or an empty slot; write ",
+            quote(line), " or ", quote(concat(log.name, ": -", plain_entries(entries))));
     if (all_begin_with_dash && !entries.empty())
       doubt(false, "the hyphen after ", log.name, " could be an empty slot or punctuation; write ",
             quote(line), " or ", quote(concat(log.name, ":", plain_entries(entries.subspan(1)))));
@@ -201,12 +220,16 @@ std::string compare_shapes(std::span<const LogDraft> logs, std::vector<Finding>&
           quote(concat(log.name, ":", plain_entries(entries.subspan(*apart == 0 ? 1 : 0, entries.size() - 1)),
                        " term ", entries[*apart].term)));
   }
-  if (falling > 1)
-    append_item(warning, "; ",
-                "each log's first number was read as an entry; write a current term as in 'A: 1 1 term 3'");
+  if (may_begin_with_terms(logs))
+    doubts.push_back({logs[0].place,
+                      "each log's first number could be an entry or the current term; write every entry as "
+                      "index.term, as in 'A: 1.3 2.1 3.1', or write 'A: 1 1 term 3'",
+                      true});
   if (may_lack_spaces(logs))
-    append_item(warning, "; ",
-                "a number such as 112 was read as one entry of that term; write '1 1 2' for three");
+    doubts.push_back({logs[0].place,
+                      "a number such as 112 could be one entry or several; write every entry as index.term, "
+                      "as in 'A: 1.112', or write 'A: 1 1 2'",
+                      true});
   return warning;
 }
 

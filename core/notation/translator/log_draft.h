@@ -10,7 +10,7 @@ namespace paxoscope::log_syntax {
 struct Finding {
   Place place = {};
   std::string text = {};
-  bool is_plausible = false;  ///< The first reading is, so a warning is enough.
+  bool is_plausible = false;  ///< The first reading is plausible, so a link to Solve keeps it.
 };
 
 struct DraftEntry {

@@ -83,8 +83,9 @@ void ItemTranslator::skip_remark_word() {
   const Word& word = words_->take();
   understood_.erase(word.id);
   if (is_down_word(word.text))
-    warn(concat("the remark ", quote(word.text), " is ignored; if ", log_->name,
-                " is down, write 'down' at the end of its line"));
+    doubt(concat(quote(word.text), " could be a remark or ", log_->name,
+                 "'s state; remove it, or write 'down' ", "at the end of the line"),
+          true);
 }
 
 Result<void> ItemTranslator::translate() {
@@ -190,14 +191,14 @@ Result<void> ItemTranslator::translate_entry() {
   const bool is_triple = begins_with_two_numbers(words_->rest()) && !peek(1).closes && remark_length(2) != 0;
   const PairReading reading =
       is_triple ? PairReading::entry : pairs_.reading(words_->rest(), index, reads_pairs_);
-  const auto pair_ambiguity = [&](const char* outcome) {
-    return concat("'", first.text, ",", peek(1).text, "' in ", log_->name, "'s log could be one entry or two",
-                  outcome, "; write '", first.text, ".", peek(1).text, "' for one, or '", first.text, " ",
-                  peek(1).text, "' for two, without brackets");
-  };
-  if (reading == PairReading::ambiguous) return fail(pair_ambiguity(""));
-  if (reading == PairReading::presumed_terms && result_.warning.empty())
-    warn(pair_ambiguity(", and was read as two"));
+  if (reading == PairReading::ambiguous || reading == PairReading::presumed_terms) {
+    const std::string ambiguity =
+        concat("'", first.text, ",", peek(1).text, "' in ", log_->name,
+               "'s log could be two entries or one; ", "write '", first.text, " ", peek(1).text,
+               "' for two, or '", first.text, ".", peek(1).text, "' for one, without brackets");
+    if (reading == PairReading::ambiguous) return fail(ambiguity);
+    doubt(ambiguity, true);
+  }
   reads_pairs_ = reading == PairReading::entry;
   if (!reads_pairs_ && first.has_colon && !first.closes && is_entry(peek(1).text))
     return fail(concat(quote(concat(first.text, ":", peek(1).text)),
@@ -207,6 +208,10 @@ Result<void> ItemTranslator::translate_entry() {
   std::string_view place = reads_pairs_ ? word : word.substr(0, dot);
   std::string_view term_text = reads_pairs_ ? words_->take().text : word.substr(dot + 1);
   if (const auto name = numbered_name(word); name && name->prefix == "t") term_text.remove_prefix(1);
+  if (subject_ == StateSubject::logs && is_listed(word, kRoleWords))
+    return fail(concat("put the role ", quote(word),
+                       " in brackets of its own, and the current term after the ", "log, as in '", log_->name,
+                       " (", word, "): 1 1 2 term 3'"));
   if (!begins_with_digit(word) && word[0] != '-' && term_text == word)
     return not_understood(word,
                           first.bracket != 0 && !entries.empty() ? ", and put '# ' before a remark" : "");
@@ -335,9 +340,12 @@ Result<void> ItemTranslator::translate_tuple(size_t length) {
   if (!value.empty() && log_->accepted == 0)
     return fail(concat("ballots count from 1, so ", typed, " cannot be accepted; add 1 to every ballot"));
   if (!value.empty()) log_->state += concat(" value \"", value, "\"");
-  if (ballots[0].first != 0 &&
-      (has_promise || numbers == length || numbered_name(value).value_or(NumberedName()).prefix == "p") &&
-      (!is_grouped || value.empty()) && result_.warning.empty())
+  if (ballots[0].first == 0 || (is_grouped && !value.empty())) return {};
+  if (!has_promise && numbered_name(value).value_or(NumberedName()).prefix == "p")
+    doubt(concat(typed, " could be an accepted value or a ballot with its proposer; write 'accepted ",
+                 accepted, " value ", value, "' or 'promised ", accepted, ".", value.substr(1), "'"),
+          true);
+  else if ((has_promise || numbers == length) && result_.warning.empty())
     warn(concat(
         typed, " was read as ", has_promise ? concat("promise ", ballots[0].second, ", with ") : "",
         value.empty() ? "nothing accepted" : concat("value ", value, " accepted in ballot ", accepted)));

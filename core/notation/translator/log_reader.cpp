@@ -104,6 +104,9 @@ Reading read_state(std::span<const std::string_view> texts, StateSubject subject
     if (!translation.warning.empty()) append_item(parsed.warning, "; ", translation.warning);
     for (size_t i = 0; i < translation.doubts.size() && i < kMaxServers; ++i)
       append_item(parsed.warning, "; ", translation.doubts[i].text, " (the first is assumed)");
+    reading.doubts.clear();
+    for (const Finding& doubt : translation.doubts)
+      reading.doubts.push_back({static_cast<uint32_t>(doubt.place.text + 1), doubt.text});
     return Reading{std::move(parsed), std::move(translation.doubts)};
   };
   Reading first = read(texts);
@@ -140,6 +143,43 @@ ParsedLogs read_stored_state(std::span<const std::string_view> texts, StateSubje
   ParsedLogs parsed = log_syntax::read_state(texts, subject, unchanged, reading).parsed;
   refuse_decided_indexes(parsed, reading);
   return parsed;
+}
+
+void doubt_repeated_commands(std::span<const InitialLog> logs, std::span<const size_t> lines,
+                             LogReading& reading) {
+  const auto ballot_of = [&](const TypedCommand& command) {
+    return logs[command.log].terms[command.index - 1];
+  };
+  for (const TypedCommand& later : reading.commands)
+    for (const TypedCommand& earlier : reading.commands) {
+      if (earlier.index != later.index || ballot_of(earlier) >= ballot_of(later) ||
+          log_syntax::comparable_command(earlier.text) != log_syntax::comparable_command(later.text))
+        continue;
+      reading.doubts.push_back({static_cast<uint32_t>(lines[later.log] + 1),
+                                concat(quote(later.text), " has the ballots ", ballot_of(earlier), " and ",
+                                       ballot_of(later), " at index ", later.index,
+                                       ", which would count as different values; give one value the same ",
+                                       "number in every log, and write a later acceptance as in '",
+                                       typed_name(logs, logs[later.log].server), ": ", ballot_of(earlier),
+                                       ":", later.text, " accepted ", ballot_of(later), "'")});
+      return;
+    }
+}
+
+void refuse_doubts(ParsedLogs& parsed, const LogReading& reading, std::span<const std::string_view> texts) {
+  if (!parsed.error.empty()) return;
+  std::vector<notation::Doubt> doubts = reading.doubts;
+  std::vector<std::string> names;
+  for (size_t i = 0; i < parsed.logs.size(); ++i) {
+    names.push_back(typed_name(parsed.logs, parsed.logs[i].server));
+    if (texts[parsed.lines[i]] == format_initial_log(parsed.logs[i], parsed.logs))
+      std::erase_if(doubts, [&](const notation::Doubt& doubt) { return doubt.line == parsed.lines[i] + 1; });
+  }
+  notation::doubt_skipped_facts(reading.skipped, names, kStateAdvice, doubts);
+  if (doubts.empty()) return;
+  const notation::Doubt& first = notation::first_doubt(doubts);
+  // Skipped text counts the lines within a text too.
+  log_syntax::report(parsed, {{std::min<size_t>(first.line, texts.size()) - 1}, first.text});
 }
 
 void refuse_decided_indexes(ParsedLogs& parsed, const LogReading& reading) {

@@ -9,16 +9,29 @@ namespace paxoscope {
 /// optional.
 enum class StateSubject : uint8_t { logs, acceptors };
 
+/// Says how to type what a skipped sentence states about a cluster.
+inline constexpr std::string_view kStateAdvice =
+    "give every server a line, such as 'E: empty' or 'E: 1 1 down'";
+
 inline StateSubject state_subject_of(const ProtocolInfo& protocol) {
   return protocol.supports.initial_acceptors ? StateSubject::acceptors : StateSubject::logs;
 }
 
-/// Reads what a user types into Solve or Setup. Of two readings, it keeps a plausible one, and warns.
+/// Reads what a user types into Solve or Setup. Of two readings, it keeps a plausible one, and reports it
+/// both in LogReading::doubts and as a warning.
 ParsedLogs read_typed_state(std::string_view text, StateSubject subject, LogReading& reading);
-/// Reads the texts of a scenario or an assignment. These must go on working, so a line with two readings
-/// keeps the one that it has always had, and gets a warning.
+/// Reads the texts of a scenario or an assignment. Links and saved work must go on working, so a line with
+/// two readings keeps the one that it has always had, and is reported in the same way.
 ParsedLogs read_stored_state(std::span<const std::string_view> texts, StateSubject subject,
                              LogReading& reading);
+
+/// Adds a doubt if a command has different ballots at one index, which Multi-Paxos would take for different
+/// values. `lines` is as in ParsedLogs.
+void doubt_repeated_commands(std::span<const InitialLog> logs, std::span<const size_t> lines,
+                             LogReading& reading);
+/// Makes the first doubt about a cluster's setup an error, including one about skipped text. A text that is
+/// exactly what format_initial_log() writes is in no doubt, so that every saved setup can be read again.
+void refuse_doubts(ParsedLogs& parsed, const LogReading& reading, std::span<const std::string_view> texts);
 
 /// Makes a decidedIdx an error. Only Solve reads it, because a run starts with nothing decided.
 void refuse_decided_indexes(ParsedLogs& parsed, const LogReading& reading);

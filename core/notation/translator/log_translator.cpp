@@ -179,7 +179,14 @@ class LogTranslator {
           "7] na=2'";
       if (log.accepted != 0 && log.entries.back().term > log.accepted)
         return fail(concat(log.name, " has an entry above its acceptedRnd, and ", kAdvice));
-      items_.warn(kAdvice);
+      if (rest[0].bracket != 0 || (!log.bare_terms.empty() && log.bare_terms[0].bracket != 0))
+        result_.doubts.push_back(
+            {log.place,
+             concat("the numbers in ", log.name, "'s brackets could be ballots or commands; write ballots ",
+                    "without brackets, as in 'A: 1 2 acceptedRnd 2', and commands as in 'A: va=[4, 7] na=2'"),
+             true});
+      else
+        items_.warn(kAdvice);
     }
     // In "A – 1 2" and "A,,1,2", the first slot is empty only if another log fills it.
     if (!log.entries.empty() && has_gap && !first_gap_) first_gap_ = log.place;

@@ -310,7 +310,8 @@ Solution reading_of(const Execution& execution) {
   Solution solution{.warning = execution.warning,
                     .diagram = is_given ? diagram_of_vectors(execution) : diagram_of(execution),
                     .plain = plain_lines(execution),
-                    .skipped = execution.skipped};
+                    .skipped = execution.skipped,
+                    .doubts = execution.doubts};
   solution.understood = is_given ? quantity(execution.events.size(), "vector timestamp")
                                  : concat(quantity(execution.processes.size(), "process", "processes"), ", ",
                                           quantity(execution.events.size(), "event"), ", ",
@@ -376,6 +377,7 @@ Result<Execution> read_execution(std::string_view text) {
   }
   execution->warning = draft->warning;
   execution->skipped = draft->skipped;
+  execution->doubts = draft->doubts;
   return assign_timestamps(*execution).map([&] { return std::move(*execution); });
 }
 

@@ -133,8 +133,13 @@ void answer_all(const History& history, Answer& linearizable, Answer& sequential
 Result<Solution> solve_history(const Question& question, Depth depth) {
   const Result<history::History> read = history::read_history(question.text);
   if (!read) return tl::unexpected<Error>(read.error());
-  Solution solution{history::summarize(*read), read->warning, history::draw_history(*read), {},
-                    plain_lines(*read),        read->skipped};
+  Solution solution{history::summarize(*read),
+                    read->warning,
+                    history::draw_history(*read),
+                    {},
+                    plain_lines(*read),
+                    read->skipped,
+                    read->doubts};
   std::vector<Answer>& answers = solution.answers;
   answers.push_back({Topic::linearizable, "Linearizable?"});
   answers.push_back({Topic::sequential, "Sequentially consistent?"});

@@ -193,6 +193,7 @@ Result<History> read_history(std::string_view text) {
   }
   history->warning = draft->warning;
   history->skipped = draft->skipped;
+  history->doubts = draft->doubts;
   return order_operations(*history, draft->is_table).map([&] { return std::move(*history); });
 }
 

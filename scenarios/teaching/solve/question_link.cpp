@@ -1,8 +1,10 @@
 #include "scenarios/teaching/solve/question_link.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/text.h"
+#include "base/words.h"
 #include "scenarios/engine/link/url_text.h"
 #include "scenarios/teaching/solve/solution_runs.h"
 #include "scenarios/teaching/solve/solve.h"
@@ -17,12 +19,22 @@ std::string_view take_link_part(std::string_view& rest, char separator) {
   return part;
 }
 
+constexpr std::string_view kStrictPart = "strict/";
+
+bool is_refused_for_doubt(Question question) {
+  if (std::exchange(question.is_stored, true)) return false;
+  const Result<Solution> solution = solve_question(question, Depth::questions);
+  return solution && !solution->doubts.empty();
+}
+
 }  // namespace
 
 std::string question_link(const Question& question) {
   return concat(kQuestionLinkStart, kKindNames[static_cast<size_t>(question.kind)],
                 question.protocol.empty() ? "" : ".", question.protocol,
-                question.text.empty() ? "" : concat("/", question.text.size(), "/"),
+                question.text.empty() ? ""
+                                      : concat("/", is_refused_for_doubt(question) ? kStrictPart : "",
+                                               question.text.size(), "/"),
                 to_base64url(question.text));
 }
 
@@ -40,6 +52,7 @@ Result<Question> read_question_link(std::string_view link) {
   if (question.kind == QuestionKind::logs) question.protocol = protocol;
   if (rest.empty()) return question;
 
+  question.is_stored = !take_prefix(rest, kStrictPart);
   const std::string_view length = take_link_part(rest, '/');
   if (rest.size() > 2 * kMaxQuestionBytes)
     return fail(concat("The link's question is longer than ", kMaxQuestionBytes, " bytes."));

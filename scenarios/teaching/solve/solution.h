@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "notation/skipped_text.h"
+#include "notation/doubt.h"
 #include "scenarios/engine/answers/answer_tone.h"
 
 namespace paxoscope::solve {
@@ -25,6 +25,8 @@ struct Question {
   // the text's first question of its kind, unless it is empty.
   std::vector<uint32_t> compared = {};  ///< Two events.
   std::vector<uint32_t> cut = {};       ///< The last event inside the cut, for each process that has one.
+  /// It comes from a link, which keeps its reading. Its doubts are warnings instead of errors.
+  bool is_stored = false;
 };
 
 /// A server, an acceptor or a process.
@@ -128,13 +130,14 @@ struct Answer {
 
 struct Solution {
   std::string understood = {};  ///< "5 servers, terms 1 to 4, S5 is down"
-  std::string warning = {};     ///< How text that could mean something else was read. It has no full stop.
+  std::string warning = {};     ///< What the answers assume. It has no full stop.
   Diagram diagram = {};
   std::vector<Answer> answers = {};
   /// The question in the plain notation, line by line. The answers depend on nothing else, and reading these
-  /// lines gives them again.
+  /// lines gives them again, unless an unusual name needs "Server" before it.
   std::vector<std::string> plain = {};
   std::vector<notation::SkippedText> skipped = {};  ///< By line.
+  std::vector<notation::Doubt> doubts = {};  ///< solve_question() returns some only for a stored question.
 };
 
 /// The screen reads the text after every key, and searches only when the user reveals an answer.

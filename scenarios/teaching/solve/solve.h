@@ -12,9 +12,11 @@ namespace paxoscope::solve {
 inline constexpr std::string_view kKindNames[] = {"logs", "paxos", "history", "clocks"};
 
 /// An error reads "line 3: …" if one line is at fault. It says what to change, and has no final full stop.
+/// Text that may not have been read as it was meant is an error, unless the question is stored.
 Result<Solution> solve_question(const Question& question, Depth depth);
 
-// These do the work for each kind. They assume that the text is within kMaxQuestionBytes.
+// These do the work for each kind. They assume that the text is within kMaxQuestionBytes, and leave
+// its doubts to solve_question().
 Result<Solution> solve_logs(const Question& question, Depth depth);
 Result<Solution> solve_paxos(const Question& question, Depth depth);
 Result<Solution> solve_history(const Question& question, Depth depth);

@@ -8,11 +8,11 @@
 #include "base/text.h"
 #include "base/words.h"
 #include "notation/tokens.h"
-#include "notation/vocabulary.h"
 #include "protocols.h"
 #include "scenarios/engine/answers/running_servers.h"
 #include "scenarios/engine/run/run.h"
 #include "scenarios/teaching/solve/acceptor_history.h"
+#include "scenarios/teaching/solve/server_doubts.h"
 #include "scenarios/teaching/solve/server_notation.h"
 #include "scenarios/teaching/solve/solution_runs.h"
 #include "scenarios/teaching/solve/translator/paxos_messages.h"
@@ -35,16 +35,6 @@ Result<const ProtocolInfo*> protocol_of(const Question& question) {
   std::string ids;
   for (const LogProtocol& protocol : offered) append_item(ids, ", ", protocol.id);
   return fail(concat("logs cannot be typed for the protocol ", quote(id), "; use one of ", ids));
-}
-
-/// Replaces each "A (S1)" in `text` with "S1".
-std::string without_letters(std::string text, const TypedServers& typed) {
-  for (const InitialLog& log : typed.logs()) {
-    const std::string both = label_with_name(typed.logs(), log.server);
-    for (size_t at = 0; !log.name.empty() && (at = text.find(both, at)) != std::string::npos;)
-      text.replace(at, both.size(), log.name);
-  }
-  return text;
 }
 
 /// Names the server of a single log: "1 1 2", or "term 1 1 2" below a row of indexes. Returns nothing for
@@ -123,11 +113,11 @@ struct ServerText {
 Result<ServerText> read_messages(std::string_view text) {
   Result<MessageTranslation> translation = translate_paxos_messages(text);
   if (!translation) return fail(translation.error().text);
-  ServerText read{.reading = {.skipped = std::move(translation->skipped)}};
+  ServerText read{
+      .reading = {.skipped = std::move(translation->skipped), .doubts = std::move(translation->doubts)}};
   ParsedLogs& parsed = read.parsed = parse_plain_state(translation->lines, read.reading);
   if (!parsed.error.empty())
     return notation::Line{translation->numbers[parsed.error_line]}.refuse(parsed.error);
-  if (!translation->warning.empty()) append_item(parsed.warning, "; ", translation->warning);
   return read;
 }
 
@@ -178,48 +168,25 @@ Result<void> check_log(const TypedServers& typed, const InitialLog& log) {
                      name, ": promised 5 accepted (3, x)'"));
 }
 
-void add_warnings(TypedServers& typed) {
-  const ServerSet present = set_of(typed.scenario.world.servers);
-  // The letters need not begin at A, as with K, L and M.
-  const bool skips_start = first_of(present) > count_of(present) && typed.logs()[0].name.empty();
-  const ServerId missing = first_of(~(present | (skips_start ? server_bit(first_of(present)) - 1 : 0)));
-  std::string name = name_in_series(typed.logs(), missing);
-  bool has_names = false;
-  for (const InitialLog& log : typed.logs()) {
-    has_names |= !log.name.empty();
-    if (log.is_down && log.terms.empty() && !log.term)
-      append_item(typed.warning, "; ", typed.name(log.server),
-                  " is down, and was read as having stored nothing");
-  }
-  if (!has_names) name = typed.name(missing);
-  if (typed.logs().size() == 1)
-    append_item(typed.warning, "; ", typed.names(present),
-                " was read as the whole cluster, which shows whether its own state can occur; for the other "
-                "questions, add a line for every server");
-  else if (present > server_bit(missing) && !name.empty() && typed.messages().empty())
-    append_item(typed.warning, "; ", name, " has no line, so it does not count; add '", name,
-                ":' if it exists and is empty");
-  if (!typed.reading.commands.empty() && recovery_rule(*typed.protocol) == RecoveryRule::per_slot)
-    append_item(typed.warning, "; ",
-                "entries with different ballots count as different values, even with the same command");
-  if (const std::string ignored = ignored_initial_state(typed.scenario.world, *typed.protocol);
-      !ignored.empty())
-    append_item(typed.warning, "; ", without_letters(ignored, typed));
-}
-
-/// Returns the first line whose skipped text mentions a crash, as "… if S1 has crashed?" does, or 0.
-uint32_t skipped_crash_line(const std::vector<notation::SkippedText>& skipped) {
-  for (const notation::SkippedText& part : skipped)
-    for (const notation::Line& line : notation::tokenize(part.text))
-      for (size_t at = 0; at < line.tokens.size(); ++at)
-        if (line[at].is("down")
-                ? !line[at - 1].is("write note it")
-                : line[at].is(notation::kDownWords) || line[at].is("crash crashing fail fails"))
-          return part.line;
-  return 0;
+/// `plain` is the reading of the plain notation without indexes.
+bool is_clearer_with_indexes(const TypedServers& typed, const LogReading& plain) {
+  if (plain.doubts.empty()) return false;
+  std::string text;
+  for (const std::string& line : plain_lines(typed, true)) text += line + "\n";
+  const Result<ServerText> indexed = read_states(text, *typed.protocol);
+  return indexed && indexed->reading.doubts.empty();
 }
 
 }  // namespace
+
+std::string without_letters(std::string text, const TypedServers& typed) {
+  for (const InitialLog& log : typed.logs()) {
+    const std::string both = label_with_name(typed.logs(), log.server);
+    for (size_t at = 0; !log.name.empty() && (at = text.find(both, at)) != std::string::npos;)
+      text.replace(at, both.size(), log.name);
+  }
+  return text;
+}
 
 Result<TypedServers> read_servers(const Question& question) {
   const Result<const ProtocolInfo*> protocol = protocol_of(question);
@@ -251,16 +218,7 @@ Result<TypedServers> read_servers(const Question& question) {
   for (size_t i = 0; i < typed.logs().size(); ++i)
     if (const Result<void> usable = check_log(typed, typed.logs()[i]); !usable)
       return fail(concat("line ", parsed.lines[i] + 1, ": ", usable.error().text));
-  add_warnings(typed);
-  for (const notation::SkippedText& skipped : typed.reading.skipped)
-    if (const size_t line = skipped.line - 1;
-        typed.messages().empty() && parsed.lines.front() < line && line < parsed.lines.back() &&
-        std::count(parsed.lines.begin(), parsed.lines.end(), line) == 0) {
-      append_item(typed.warning, "; ", "the servers above and below line ", skipped.line,
-                  " were read as one cluster");
-      break;
-    }
-
+  review_cluster(typed, question.text, parsed.lines);
   return typed;
 }
 
@@ -268,15 +226,17 @@ Solution begin_solution(const TypedServers& typed, const char* noun, const std::
   Solution solution{.understood = quantity(typed.logs().size(), noun),
                     .warning = typed.warning,
                     .plain = plain_lines(typed, false),
-                    .skipped = typed.reading.skipped};
+                    .skipped = typed.reading.skipped,
+                    .doubts = typed.reading.doubts};
   // Without their indexes, some entries would look like a label's number or a last entry's term and index.
   std::string plain;
   for (const std::string& line : solution.plain) plain += line + "\n";
-  if (typed.messages().empty() && !read_states(plain, *typed.protocol))
-    solution.plain = plain_lines(typed, true);
-  if (const uint32_t line = skipped_crash_line(solution.skipped); line != 0)
-    append_item(solution.warning, "; ", "line ", line,
-                " mentions a crash, but a server counts as crashed only if its state ends with 'down'");
+  if (typed.messages().empty()) {
+    const Result<ServerText> again = read_states(plain, *typed.protocol);
+    // A stored question shows the reading that it has always shown.
+    if (!again || (typed.reading.doubts.empty() && is_clearer_with_indexes(typed, again->reading)))
+      solution.plain = plain_lines(typed, true);
+  }
   uint32_t lowest = UINT32_MAX, highest = 0;
   for (const InitialLog& log : typed.logs()) {
     solution.diagram.rows.push_back({typed.name(log.server), log.is_down});

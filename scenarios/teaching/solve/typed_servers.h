@@ -38,6 +38,9 @@ struct TypedServers {
   [[nodiscard]] ServerId acceptor_of(const AcceptorStep& step) const { return logs()[step.log].server; }
 };
 
+/// Replaces each "A (S1)" in `text` with "S1".
+std::string without_letters(std::string text, const TypedServers& typed);
+
 /// Reads a question about logs or about Paxos. It neither simulates nor searches.
 Result<TypedServers> read_servers(const Question& question);
 

@@ -54,7 +54,7 @@ inline constexpr QuestionTab kQuestionTabs[] = {
     {"Clocks",
      "The events in order, then the messages",
      {{{"Three processes", "P1: a b c d\nP2: e f g\nP3: h i j k\n\nh -> e\nb -> f\ng -> j\nk -> d"},
-       {"Named messages", "P1: send(m1) a recv(m2)\nP2: b recv(m1) send(m2)"},
+       {"Named messages", "P1: send(m1), a, recv(m2)\nP2: b, recv(m1), send(m2)"},
        {"Overtaking messages", "P1: a b\nP2: c d\n\na -> d\nb -> c"},
        {"A broadcast", "P1: a b\nP2: c d\nP3: e f\n\na -> c, f\nd -> e\n\ncut a c e\nconcurrent pairs"},
        {"Starting clocks", "P1: a b\nP2: c d\n\na -> d\nP2 starts at [0,3]"},

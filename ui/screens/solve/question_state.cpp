@@ -20,7 +20,9 @@ void QuestionState::read(solve::Depth depth) {
 }
 
 void QuestionState::ask(solve::Question question) {
-  if (question.text == question_.text && question.protocol == question_.protocol) return;
+  if (question.text == question_.text && question.protocol == question_.protocol &&
+      (question_.is_stored || !question.is_stored || error_.empty()))
+    return;
   question_ = std::move(question);
   revealed_.clear();
   selected_ = 0;

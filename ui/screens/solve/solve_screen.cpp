@@ -38,8 +38,9 @@ void draw_understanding(Form& form, const std::string& text, const solve::Soluti
 
 }  // namespace
 
-void SolveScreen::replace_question(std::string text, std::string protocol) {
-  tab().state.ask({kind_, std::move(text), std::move(protocol)});
+void SolveScreen::replace_question(std::string text, std::string protocol, bool is_stored) {
+  tab().state.ask(
+      {.kind = kind_, .text = std::move(text), .protocol = std::move(protocol), .is_stored = is_stored});
   run_failure_.clear();
 }
 
@@ -55,7 +56,7 @@ void SolveScreen::open(const solve::Question& question) {
   run_failure_.clear();
   if (!question.text.empty()) {
     set_question_aside();
-    replace_question(question.text, question.protocol);
+    replace_question(question.text, question.protocol, question.is_stored);
   } else if (!tab().was_opened) {
     replace_question(kQuestionTabs[static_cast<size_t>(kind_)].examples[0].text, question.protocol);
   } else if (!question.protocol.empty()) {
@@ -184,7 +185,7 @@ void SolveScreen::draw_examples(Context& context, Form& form) {
   }
   const solve::Question& displaced = tab().displaced;
   if (!displaced.text.empty() && displaced.text != question().text && form.action("Back to my text"))
-    replace_question(displaced.text, displaced.protocol);
+    replace_question(displaced.text, displaced.protocol, displaced.is_stored);
 }
 
 void SolveScreen::draw_solution(Context& context, Form& form, float diagram_height) {

@@ -47,7 +47,7 @@ class SolveScreen final : public PageScreen {
 
   Tab& tab() { return tabs_[static_cast<size_t>(kind_)]; }
   [[nodiscard]] const Tab& tab() const { return tabs_[static_cast<size_t>(kind_)]; }
-  void replace_question(std::string text, std::string protocol);
+  void replace_question(std::string text, std::string protocol, bool is_stored = false);
   /// Keeps the present question for "Back to my text", unless it is empty or an example.
   void set_question_aside();
   void draw_tabs(Context& context, Form& form);

@@ -5,6 +5,7 @@
 #include <iterator>
 
 #include "base/text.h"
+#include "base/words.h"
 #include "check/log_feasibility.h"
 #include "scenarios/engine/file/lesson_text.h"
 #include "scenarios/engine/file/setup_reader.h"
@@ -46,6 +47,10 @@ void TypedLogs::parse(const ProtocolInfo& protocol, const std::vector<std::strin
   LogReading reading;
   ParsedLogs parsed = read_typed_state(text_, state_subject_of(protocol), reading);
   refuse_decided_indexes(parsed, reading);
+  if (parsed.error.empty() && protocol.traits.has_gaps)
+    doubt_repeated_commands(parsed.logs, parsed.lines, reading);
+  const std::vector<std::string> lines = split_at(text_, '\n');
+  refuse_doubts(parsed, reading, std::vector<std::string_view>(lines.begin(), lines.end()));
   logs_ = std::move(parsed.logs);
   names_ = names;
   uses_server_names_ = move_to_named_servers(logs_, names);

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "notation/skipped_text.h"
+#include "notation/doubt.h"
 #include "notation/vocabulary.h"
 
 namespace paxoscope::solve::clocks {
@@ -63,6 +63,7 @@ struct Execution {
   /// The text gives the events' vectors instead of an execution. One process without a name has all of them.
   bool has_given_vectors = false;
   std::vector<notation::SkippedText> skipped;
+  std::vector<notation::Doubt> doubts;
   std::string warning;
 
   /// Returns kNone if there is no such event. Case is ignored only on request.

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "notation/skipped_text.h"
+#include "notation/doubt.h"
 
 namespace paxoscope::solve {
 struct Diagram;
@@ -72,6 +72,7 @@ struct History {
   bool is_table = false;  ///< It was typed with a column for each process.
   std::string warning = {};
   std::vector<notation::SkippedText> skipped = {};
+  std::vector<notation::Doubt> doubts = {};
 
   /// Returns "write(x,1)" or "W(x)1".
   [[nodiscard]] std::string label(size_t operation) const;

@@ -221,11 +221,13 @@ Result<void> EventReader::read_event(Event& event, bool is_first) {
     if (!has_action && is(at_, kVerb)) {
       // Commas, or a line for each event, show where an event ends.
       has_action = has_separators() || (is_first && (at_ == 1 || has_line_per_event_));
-      if (has_action || is_first)
+      if (has_action)
         execution_.warn(Reading::name_before_verb,
-                        concat("'", name, " ", text(at_), "' is read as ",
-                               has_action ? "one event (a comma makes it two)"
-                                          : "two events (= between them makes it one)"));
+                        concat("'", name, " ", text(at_), "' is read as one event (a comma makes it two)"));
+      else if (is_first)
+        execution_.doubts.push_back(
+            {statement_->line, concat("'", name, " ", text(at_), "' could be two events or one; write '",
+                                      name, ", ", text(at_), "' or '", name, "=", text(at_), "'")});
     }
   }
   if (has_action) read_action(event);
@@ -244,9 +246,9 @@ Result<void> EventReader::read_list() {
   if (!is(0, kWord) || !is(at_, kEnd))
     if (Result<void> selected = execution_.add_process(process_, statement.line); !selected) return selected;
   if (!statement.dropped_name.empty() && !statement.has(kVerb | kEventNoun))
-    execution_.warn(Reading::dropped_name,
-                    concat(quote(statement.dropped_name),
-                           " is read as a remark; put it in quotation marks if it is an event"));
+    execution_.doubts.push_back({statement.line, concat(quote(statement.dropped_name),
+                                                        " could be a remark or an event; remove it, or ",
+                                                        "put it in quotation marks")});
   const bool continues = at_ == 0;
   is_open_ = statement.ends_with(kSeparator | kColon | kArrow) || is(at_, kEnd) || (is_open_ && continues);
   for (uint32_t count = 0; !is(at_, kEnd);) {
@@ -307,8 +309,10 @@ Result<void> EventReader::read() {
       return refuse(statement.line,
                     concat(process_, " appears again in another part; type one execution at a time"));
     if (row < sections.size() && sections[row] != section && execution_.processes[row].is_listed)
-      execution_.warn(Reading::continued, concat(process_, " appears again on line ", statement.line,
-                                                 ", which is read as more of its events"));
+      execution_.doubts.push_back(
+          {statement.line,
+           concat(process_, " appears again, as if a second execution began; list all of its ",
+                  "events on one line, as in '", process_, ": a b c'")});
     if (Result<void> done = read_list(); !done) return done;
     if (execution_.find_process(process_) == kNone) {
       headings.emplace_back(&statement, process_);

@@ -165,8 +165,9 @@ Result<void> FactReader::read_messages() {
     add_skipped(execution_.skipped, statement.line, "order");
   }
   if (statement.has_enumerator && has_bare_messages_)
-    execution_.warn(Reading::labelled_arrow,
-                    concat("line ", statement.line, " is read as a message; end a question with ?"));
+    execution_.doubts.push_back({statement.line,
+                                 "this could be a message or a question; write 'a -> d' without a label, or "
+                                 "'compare a d'"});
   for (size_t at = 0; at < statement.size(); ++at)
     if (statement.matches({kEvent, kOpen | kClose, kEvent}, at)) return unreadable(fix);  // As in "a < b".
   has_messages_ = true;
@@ -321,8 +322,11 @@ Result<void> FactReader::read_comparisons() {
       (count > 2 && statement_->has(kWord | kAsk)))
     return unreadable("compare two events at a time, as in 'compare c j'");
   if (count == 1) compared.push_back(kNone);
-  if ((!statement_->is_question || count > 2) && !equal_ignoring_case(text(0), "compare"))
-    execution_.warn(Reading::claim, concat("line ", statement_->line, " is read as a question"));
+  const bool asks = statement_->is_question || statement_->has_question_label || statement_->has_enumerator;
+  if ((!asks || count > 2) && !equal_ignoring_case(text(0), "compare"))
+    execution_.doubts.push_back({statement_->line,
+                                 "this could be a question or a fact; write 'compare a d' for each question, "
+                                 "and 'a -> d' for each message"});
   execution_.skip_unknown_words(*statement_);
   if (compared.size() > size_t{2} * kMaxQuestions)
     return refused(concat("there are more than ", kMaxQuestions, " comparisons; leave some out"));
@@ -372,7 +376,10 @@ Result<void> FactReader::read_cut() {
   if (is(0, kVector))
     for (size_t row = 0; row < cut.size(); ++row)
       if (processes[row].start.counters[row] != 0)
-        execution_.warn(Reading::start_clocks, "a cut's numbers count the listed events, not the clocks");
+        execution_.doubts.push_back(
+            {statement_->line,
+             "the cut's numbers could count the listed events or be clock values; name "
+             "each process's last event in it, as in 'cut a e'"});
   execution_.cuts.push_back(std::move(cut));
   return {};
 }
@@ -471,6 +478,7 @@ Result<void> FactReader::read(Statement& statement) {
   if (statement.matches({kName, kColon, kEvent, kAnyArrow}) &&
       (is_numbered(text(0), 'q') || equal_ignoring_case(text(0), "q"))) {
     statement.erase(0);
+    statement.has_question_label = true;
     return read_comparisons();
   }
   if (statement.matches({kAsk, kEvent, kOpen | kClose, kEvent, kEnd}) && statement.mentions("< >"))

@@ -24,11 +24,7 @@ enum class Reading : uint8_t {
   never_received,
   within_process,
   receives_and_sends,
-  claim,
   start_clocks,
-  continued,
-  dropped_name,
-  labelled_arrow,
 };
 
 /// An execution for plain_lines() to write. Its events are in the order of the text until arrange_events().

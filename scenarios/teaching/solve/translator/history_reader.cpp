@@ -75,7 +75,8 @@ class LineReader {
 
   Result<void> read(const Line& line) {
     // Some web pages put a blank line after every line.
-    if (line.number > previous_line_ + 1 && (has_adjacent_lines_ || previous_count_ > 1)) begin_section();
+    if (line.number > previous_line_ + 1 && (has_adjacent_lines_ || previous_count_ > 1))
+      earlier_processes_ = history.processes.size();
     has_adjacent_lines_ = has_adjacent_lines_ || (line.number == previous_line_ + 1 && previous_count_ > 0);
     previous_line_ = line.number;
     if (read_table_heading(line)) return {};
@@ -124,7 +125,7 @@ class LineReader {
   };
 
   /// A process that appears in two sections suggests that the text holds two histories.
-  void begin_section() { earlier_processes_ = history.processes.size(); }
+  void begin_section() { earlier_processes_ = processes_above_heading_ = history.processes.size(); }
 
   void add_remark(const Remark& remark) {
     remarks.push_back(remark);
@@ -287,10 +288,31 @@ class LineReader {
       return line.refuse(concat(returning_process_,
                                 " appears again, as if a second history began; type one history, with no "
                                 "text or blank line inside it"));
-    if (!returning_process_.empty())
-      history.warn("the parts above and below a heading or a blank line were read as one history");
+    const bool follows_heading =
+        std::any_of(operations.begin() + static_cast<ptrdiff_t>(first), operations.end(),
+                    [&](const Operation& one) { return one.process < processes_above_heading_; });
+    if (follows_heading && !has_second_part_)
+      history.doubts.push_back(
+          {line.number, concat(returning_process_, " appears again, as if a second history began; type one ",
+                               "history, with no heading or other text inside it")});
+    else if (!returning_process_.empty() && !has_second_part_)
+      history.warn("the parts above and below a blank line were read as one history");
+    has_second_part_ = has_second_part_ || follows_heading;
     returning_process_.clear();
     return {};
+  }
+
+  /// The width of a tab does not matter if every line of the timeline has the same tabs before its drawing.
+  void check_tabs(const Line& line) {
+    if (timeline_ == nullptr) timeline_ = &line;
+    const auto drawing = std::find_if(line.tokens.begin(), line.tokens.end(),
+                                      [](const notation::Token& token) { return token.is("| || < [ <-"); });
+    const bool is_before =
+        line.tabs.empty() || drawing == line.tokens.end() || line.tabs.back() < drawing->begin;
+    if ((line.tabs == timeline_->tabs && is_before) || std::exchange(has_uneven_tabs_, true)) return;
+    history.doubts.push_back({line.number,
+                              "the timeline depends on the width of a tab; align it with spaces, or give "
+                              "times as in P1: write(x,1) 0-2"});
   }
 
   Result<void> add_operation(OperationPhrase phrase, const Line& line, size_t first, size_t last) {
@@ -301,7 +323,7 @@ class LineReader {
                    .start = drawn->start * kTimeUnit,
                    .end = drawn->end * kTimeUnit,
                    .line = line.number};
-      if (!line.tabs.empty()) history.warn("each tab in the timeline advances to a multiple of 8 columns");
+      check_tabs(line);
     }
     std::string name = owner_.empty() ? name_above(line, first, last) : owner_;
     // In "H1: w1(x)a r2(x)a", the label names the history.
@@ -361,8 +383,12 @@ class LineReader {
   std::string row_name_;  ///< The name that was made up for this line of a timeline.
   bool has_unnamed_rows_ = false;
   std::string unit_;
-  size_t earlier_processes_ = 0;   ///< The number of processes before this section.
-  std::string returning_process_;  ///< One of them that this line mentions.
+  size_t earlier_processes_ = 0;        ///< The number of processes before this section.
+  std::string returning_process_;       ///< One of them that this line mentions.
+  size_t processes_above_heading_ = 0;  ///< As `earlier_processes_`, but a blank line begins no section.
+  bool has_second_part_ = false;
+  const Line* timeline_ = nullptr;  ///< The first line that draws an operation.
+  bool has_uneven_tabs_ = false;
   uint32_t previous_line_ = 0;
   size_t previous_count_ = 0;  ///< The operations on the latest line that was not a remark.
   std::optional<uint32_t> line_number_;

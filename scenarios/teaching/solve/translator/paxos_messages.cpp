@@ -142,12 +142,13 @@ class MessageTranslator {
                               : concat(plain_names({step.sender}), " -> ", receivers, ": ", step.request));
       result_.numbers.push_back(step.line);
     }
-    if (listing_line_ == 0)
-      append_item(
-          result_.warning, "; ",
-          "only the receivers count as acceptors; if there are more, list all, as in 'acceptors: K, L, M'");
-    if (has_replies_)
-      append_item(result_.warning, "; ", "typed replies are skipped, because Solve works them out");
+    if (listing_line_ == 0) {
+      std::string names;
+      for (const std::string& name : acceptors_) append_item(names, ", ", name);
+      result_.doubts.push_back(
+          {steps_[0].line, concat("there could be acceptors that receive no message; list all of them ",
+                                  "above the messages, as in 'acceptors: ", names, "'")});
+    }
     for (const std::string& name : acceptors_)
       if (const auto step = first_mention(name, false); listing_line_ == 0 && step == steps_.end())
         return Line{first_mention(name, true)->line}.refuse(
@@ -185,8 +186,7 @@ class MessageTranslator {
     };
     if (!mentions(kRequests) && !mentions(notation::kDownWords) && mentions(kReplies) &&
         mentions("reply replies respond responds")) {
-      add_skipped(result_.skipped, line.number, line.text());
-      has_replies_ = true;
+      skip_reply(line.number, line.text());
       return {};
     }
     if (!mentions("->") && !mentions(kRequests) && !mentions(kReplies)) {
@@ -196,7 +196,9 @@ class MessageTranslator {
     }
     if (const auto number = log_syntax::whole_number(line[0].text);
         number && line[1].is(". )") && *number < std::exchange(last_number_, *number))
-      result_.warning = "messages arrive in the order of the lines, not of their numbers";
+      result_.doubts.push_back({line.number,
+                                "the messages could arrive in the order of the lines or of their numbers; "
+                                "put the lines in the order of arrival, and remove the numbers"});
     for (Cursor cursor{&line}; !cursor.done(); cursor.take("; .")) {
       const size_t first = cursor.at;
       MessagePhrase phrase;
@@ -205,10 +207,17 @@ class MessageTranslator {
         if (Result<void> read = read_request(line, phrase); !read) return read;
         continue;
       }
-      add_skipped(result_.skipped, line.number, line.text(first, cursor.at));
-      has_replies_ = true;
+      skip_reply(line.number, line.text(first, cursor.at));
     }
     return {};
+  }
+
+  void skip_reply(uint32_t line, const std::string& reply) {
+    add_skipped(result_.skipped, line, reply);
+    if (std::exchange(has_replies_, true)) return;
+    result_.doubts.push_back(
+        {line, concat(quote(reply), " is not read, because Solve works out the replies; ",
+                      "type every request, and put '# ' before each reply")});
   }
 
   static tl::unexpected<Error> unreadable(const Line& line, size_t at) {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "notation/skipped_text.h"
+#include "notation/doubt.h"
 
 namespace paxoscope::solve::servers {
 
@@ -14,7 +14,7 @@ struct MessageTranslation {
   std::vector<std::string> lines = {};  ///< In the plain notation. The first names the acceptors.
   std::vector<uint32_t> numbers = {};   ///< The typed line of each.
   std::vector<notation::SkippedText> skipped = {};
-  std::string warning = {};
+  std::vector<notation::Doubt> doubts = {};
 };
 
 /// Returns whether any line has a sender, a receiver, and a Prepare or an Accept.
