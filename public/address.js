@@ -190,6 +190,8 @@ export function watchAddress(app, simulation, library, wake) {
     },
     /** Opens a scenario of one's own. */
     openText: (toml) => show(() => ({...plain(''), source: toml})),
+    /** Opens a scenario of the user's saved work. Like a link's, it is not checked as strictly as a file. */
+    openStoredText: (toml) => show(() => ({...plain(''), source: toml, version: kLinkVersion})),
     /** Opens what a person chose: a scenario by id, as its file has it, or what a link says. */
     async openScenario(what) {
       // A recording never writes the address, so the sample is opened through it.

@@ -54,7 +54,7 @@ async function start() {
     onProgress: showProgress,
     drawGlyph: (codePoint, face, em) => (isEuropeanLetter(codePoint) && library.awaitsFonts(() => frames.wake())
       ? blankGlyph(0.6 * em) : drawGlyph(codePoint, face, em)),
-    onCopy: copyToClipboard, onScenario: (id) => address.openScenario(id), onScenarioText: (toml) => address.openText(toml),
+    onCopy: copyToClipboard, onScenario: (id) => address.openScenario(id), onScenarioText: (toml) => address.openStoredText(toml),
     onExam: (exam) => drawAhead(exam), onSearch: (order) => startSearch(order, library, () => frames.wake()),
     counterexamples: () => library.counterexamples(), onReferenceWanted: (index) => library.wantReference(index),
     onTextsWanted: () => library.supplyTexts().then(() => frames.wake()),

@@ -8,6 +8,7 @@
 #include "base/hash.h"
 #include "base/text.h"
 #include "scenarios/engine/file/server_marks.h"
+#include "scenarios/engine/file/typed_command.h"
 #include "scenarios/engine/file/warnings.h"
 #include "scenarios/engine/file/writer.h"
 #include "scenarios/engine/run/journal_text.h"
@@ -70,7 +71,8 @@ Result<std::unique_ptr<Run>> start(const std::string& toml, const val& options) 
     if (!is_whole(number) || number > kLinkVersion) return fail(concat("The link version must be at most ", kLinkVersion, "."));
     inputs.version = static_cast<uint32_t>(number);
   }
-  return start_run(toml, inputs);
+  // A link's version or a journal shows that the run is a stored one, which must replay as it did.
+  return version.isNumber() || !inputs.journal.empty() ? start_run(toml, inputs) : start_file_run(toml, inputs);
 }
 
 }  // namespace
@@ -135,6 +137,8 @@ val Engine::perform(const std::string& text) {
   if (!run()) return error_value(kNoRun);
   const auto action = parse_action(text);
   if (!action) return error_value(action.error().text);
+  if (action->kind == ActionKind::propose)
+    if (const auto clear = check_typed_command(action->text, run()->world().traits().decides_one_value); !clear) return error_value(clear.error().text);
   const auto done = run()->perform(*action);
   if (!done) return error_value(done.error().text);
   return moved(true);

@@ -165,6 +165,20 @@ TEST_CASE("proposing takes a typed command") {
   CHECK(item_named(driven.app.semantics(), "Command to propose") == nullptr);
 }
 
+TEST_CASE("a typed command that only looks like an operation is not proposed") {
+  Driven driven;
+  driven.press("Server C", 1);
+  driven.press("Propose\xe2\x80\xa6");
+  ImGui::GetIO().AddInputCharactersUTF8("q = 42");
+  driven.settle();
+  ImGui::GetIO().AddKeyEvent(ImGuiKey_Enter, true);
+  driven.app.frame(driven.now += 0.02);
+  ImGui::GetIO().AddKeyEvent(ImGuiKey_Enter, false);
+  driven.settle();
+  CHECK(driven.app.run()->journal().empty());
+  CHECK(item_named(driven.app.semantics(), "Command to propose") != nullptr);
+}
+
 TEST_CASE("lesson steps and the cause go to their events") {
   Driven driven;
   REQUIRE(driven.app.run()->run_to_end());

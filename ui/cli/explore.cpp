@@ -4,6 +4,7 @@
 #include "ui/cli/command.h"
 #include "ui/cli/open_run.h"
 #include "scenarios/engine/debug/counterexample.h"
+#include "scenarios/engine/file/typed_command.h"
 #include "scenarios/engine/link/link.h"
 #include "scenarios/engine/run/search.h"
 #include "tester/json_writer.h"
@@ -12,7 +13,7 @@ namespace paxoscope::command {
 
 namespace {
 
-Result<ExploreBounds> bounds_of(const ExploreArguments& arguments) {
+Result<ExploreBounds> bounds_of(const ExploreArguments& arguments, const ProtocolTraits& traits) {
   ExploreBounds bounds;
   bounds.situations = arguments.situations;
   bounds.timers = arguments.timers;
@@ -22,6 +23,7 @@ Result<ExploreBounds> bounds_of(const ExploreArguments& arguments) {
   for (const std::string& wish : arguments.wishes) {
     const auto action = parse_action("propose " + wish);
     if (!action) return fail("--propose: " + action.error().text);
+    if (const auto clear = check_typed_command(action->text, traits.decides_one_value); !clear) return fail("--propose: " + clear.error().text);
     bounds.wishes.push_back(*action);
   }
   return bounds;
@@ -63,7 +65,7 @@ int explore(const ExploreArguments& arguments) {
   if (!opened) return bad_input(opened.error().text);
   const auto goal = parse_goal(arguments.goals);
   if (!goal) return bad_input("--goal: " + goal.error().text);
-  const auto bounds = bounds_of(arguments);
+  const auto bounds = bounds_of(arguments, opened->run->world().traits());
   if (!bounds) return bad_input(bounds.error().text);
   Run& run = *opened->run;
   if (!arguments.until.empty() || opened->at) play(*opened);

@@ -40,7 +40,7 @@ int lesson(const LessonArguments& arguments) {
   for (const std::string& file : arguments.files) {
     const auto text = read_scenario_file(file);
     if (!text) return bad_input(text.error().text);
-    const auto scenario = load_scenario(*text, file);
+    const auto scenario = load_scenario_file(*text, file);
     if (!scenario) return bad_input(scenario.error().text);
     if (!scenario->lesson) return bad_input(file + " is not a lesson: it has no [lesson] table");
     std::vector<std::string> faults = check_lesson(*scenario, arguments.seeds);

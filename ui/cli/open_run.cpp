@@ -38,7 +38,7 @@ Result<Opened> open_file(const AskedRun& asked) {
   auto text = read_scenario_file(asked.file);
   if (!text) return tl::unexpected<Error>(text.error());
   opened.source = std::move(*text);
-  const auto scenario = load_scenario(opened.source, asked.file);
+  const auto scenario = load_scenario_file(opened.source, asked.file);
   if (!scenario) return tl::unexpected<Error>(scenario.error());
   opened.until_us = scenario->duration_us;
   if (!asked.until.empty()) {

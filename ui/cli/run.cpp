@@ -18,6 +18,7 @@
 #include "ui/cli/run_story.h"
 #include "scenarios/engine/file/warnings.h"
 #include "scenarios/engine/link/link.h"
+#include "scenarios/engine/run/completeness.h"
 #include "scenarios/analysis/metrics/experiment.h"
 #include "scenarios/engine/recording/live_trace.h"
 #include "world/initial_logs.h"
@@ -95,6 +96,13 @@ void print_text(const Scenario& scenario, const RunSummary& summary, const std::
       last == first.number ? "" : last == first.number + 1 ? concat(", nor was step ", last) : concat(", nor were steps ", first.number + 1, " to ", last));
 }
 
+/// A run passes or fails here, so actions that it never reached count as a failed expectation.
+RunSummary judged_summary(const Run& run) {
+  RunSummary summary = summarize(run);
+  if (auto missed = missed_actions(run, summary)) summary.expectations.push_back(std::move(*missed));
+  return summary;
+}
+
 /// Violations count against a run unless it expects them.
 bool held(const Scenario& scenario, const RunSummary& summary) {
   bool expected = false;
@@ -140,7 +148,7 @@ auto read_answers(const RunArguments& arguments, const Opened& opened, Read read
 }
 
 Json result_json(const RunArguments& arguments, const Opened& opened) {
-  Json json = summary_json(summarize(*opened.run));
+  Json json = summary_json(judged_summary(*opened.run));
   json["warnings"] = warnings_of(*opened.run);
   if (arguments.json) json["progress"] = progress_json(opened.run->simulation());
   if (arguments.print_link) json["link"] = encode_link(link_to(*opened.run, opened.source));
@@ -197,7 +205,7 @@ int run_one(const RunArguments& arguments, Opened opened) {
       return bad_input(written.error().text);
     if (!trace.flush()) return bad_input("cannot write " + arguments.trace);
   }
-  const RunSummary summary = summarize(run);
+  const RunSummary summary = judged_summary(run);
   Json json = result_json(arguments, opened);  // Before --compare adds a second side to the run.
   const auto answers = arguments.answers && !arguments.json ? read_answers(arguments, opened, answer_lines) : std::vector<std::string>();
   const auto series = arguments.metrics.empty() ? std::vector<MetricsSeries>() : write_metrics(arguments, *measuring, run);
@@ -243,7 +251,7 @@ int run_links(const RunArguments& arguments) {
     } else {
       say(json_line(Json{{"error", opened.error().text}}));
     }
-    const bool fine = opened && held(opened->run->scenario(), summarize(*opened->run));
+    const bool fine = opened && held(opened->run->scenario(), judged_summary(*opened->run));
     worst = std::max(worst, !opened ? kBadInput : fine ? kHeld : kNotHeld);
   }
   return worst;

@@ -180,7 +180,7 @@ Result<void> Sharing::open(const std::string& what, std::optional<uint64_t> seed
   RunInputs inputs;
   inputs.name = what;
   if (seed) inputs.seed = std::to_string(*seed);
-  auto run = start_run(source, inputs);
+  auto run = start_file_run(source, inputs);
   if (!run) return tl::unexpected<Error>(run.error());
   load(std::move(*run), std::move(source), builtin_text(what).empty() ? what : "");
   return {};

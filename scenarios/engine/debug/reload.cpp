@@ -11,7 +11,7 @@ namespace paxoscope {
 
 Result<ReloadedRun> reload_run(Run& before, RunOptions options, std::string_view old_toml,
                                std::string_view toml, const std::string& name) {
-  Result<Scenario> scenario = load_scenario(toml, name);
+  Result<Scenario> scenario = load_scenario_file(toml, name);
   if (!scenario) return fail(scenario.error().text);
   const Scenario old = load_scenario(old_toml, name).value_or(before.scenario());
   // The run carries its text, because Undo can bring back one with another text under the same title.

@@ -12,6 +12,7 @@
 #include "scenarios/engine/file/setup_reader.h"
 #include "scenarios/engine/file/step_reader.h"
 #include "scenarios/engine/file/timeline_claim.h"
+#include "scenarios/engine/file/warnings.h"
 #include "view/server_names.h"
 #include "world/describe_names.h"
 #include "world/placement.h"
@@ -24,6 +25,8 @@ constexpr TimeUs kSecondUs = 1'000'000;
 
 class Loader : private StepReader {
  public:
+  explicit Loader(bool is_strict) { is_strict_ = is_strict; }
+
   Scenario load(const TomlNode& root) {
     if (const TomlNode* servers = root.get("servers")) {
       reader_.report(*servers, "'servers' belongs below [cluster]");
@@ -48,8 +51,7 @@ class Loader : private StepReader {
     for (const TomlNode* table : reader_.tables(root, "client", kMaxClients)) read_client(*table);
     if (const TomlNode* table = reader_.table(root, "right")) read_right(*table);
     if (const TomlNode* table = reader_.table(root, "lesson")) read_lesson(*this, *table);
-    for (const TomlNode* table : reader_.tables(root, "step", kMaxScenarioSteps))
-      scenario_.steps.push_back(read_step(*table));
+    read_steps(root);
     read_lesson_end(*this, root);
     if (!scenario_.states_topics) infer_topics_from_narration(scenario_);
     scenario_.expectations = read_expectations(root, "expect");
@@ -65,6 +67,13 @@ class Loader : private StepReader {
   WorldConfig& world() { return scenario_.world; }
   /// Everything else names the servers, and its errors would hide that one.
   bool has_faulty_servers_ = false;
+
+  void read_steps(const TomlNode& root) {
+    const std::vector<const TomlNode*> tables = reader_.tables(root, "step", kMaxScenarioSteps);
+    for (const TomlNode* table : tables) scenario_.steps.push_back(read_step(*table));
+    if (!is_strict_) return;
+    for (const LateStep& late : late_steps(scenario_.steps)) reader_.report(*tables[late.position]->get("at"), late.message);
+  }
 
   void read_head(const TomlNode& root) {
     reader_.text(root, "title", scenario_.title, kMaxTitleBytes);
@@ -379,16 +388,20 @@ tl::unexpected<Error> file_error(std::string_view name, const TomlError& error) 
   return fail(text);
 }
 
-}  // namespace
-
-Result<Scenario> load_scenario(std::string_view text, std::string_view name) {
+Result<Scenario> load_scenario_text(std::string_view text, std::string_view name, bool is_strict) {
   TomlDocument document;
   if (const auto error = document.parse(text, kMaxScenarioBytes)) return file_error(name, *error);
-  Loader loader;
+  Loader loader(is_strict);
   Scenario scenario = loader.load(document.root());
   if (loader.error()) return file_error(name, *loader.error());
   scenario.id = scenario_id(name);
   return scenario;
 }
+
+}  // namespace
+
+Result<Scenario> load_scenario(std::string_view text, std::string_view name) { return load_scenario_text(text, name, /*is_strict=*/false); }
+
+Result<Scenario> load_scenario_file(std::string_view text, std::string_view name) { return load_scenario_text(text, name, /*is_strict=*/true); }
 
 }  // namespace paxoscope

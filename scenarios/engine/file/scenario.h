@@ -323,5 +323,8 @@ Result<Answer> parse_answer(std::string_view text, TimeUs election_timeout_us);
 /// Reads a scenario. `name` appears in errors: "quorum-loss.toml:12:3: …". Never throws, never crashes; one
 /// line.
 Result<Scenario> load_scenario(std::string_view toml, std::string_view name);
+/// Reads a file that the user has written. It also refuses whatever may run otherwise than it was meant, such as logs with
+/// two readings. Links and saved work use load_scenario(), so that they keep their runs.
+Result<Scenario> load_scenario_file(std::string_view toml, std::string_view name);
 
 }  // namespace paxoscope

@@ -167,26 +167,40 @@ class SetupReader {
                      "the heartbeat interval must be shorter than every server's election timeout");
   }
 
+  /// A run knows an entry only by its index and term, so the typed commands must agree with those.
+  static void check_commands(ParsedLogs& parsed, LogReading& reading, bool has_slots) {
+    if (has_slots) doubt_repeated_commands(parsed.logs, parsed.lines, reading);
+    const std::optional<CommandConflict> conflict =
+        find_command_conflict(parsed.logs, reading.commands, "term");
+    if (!conflict) return;
+    const std::string text =
+        concat("the logs violate ", conflict->text, "; the run takes them for one entry");
+    append_item(parsed.warning, "; ", text);
+    for (size_t i = 0; i < parsed.logs.size(); ++i)
+      if (parsed.logs[i].server == conflict->server)
+        reading.doubts.push_back({static_cast<uint32_t>(parsed.lines[i] + 1),
+                                  text + ", so give them different terms or the same command"});
+  }
+
   void read_logs(const TomlNode& cluster) {
     const std::vector<TomlString> lines = reader_.strings(cluster, "logs", kMaxLogLines);
     std::vector<std::string_view> texts(lines.size());
     std::transform(lines.begin(), lines.end(), texts.begin(),
                    [](const TomlString& line) { return line.text; });
     StateSubject subject = StateSubject::acceptors;
+    bool has_slots = false;
     for (const std::string& id : source_.scenario().protocols) {
       const Protocol<Command>* protocol = find_protocol(id);
       if (protocol == nullptr || state_subject_of(protocol->info()) == StateSubject::logs)
         subject = StateSubject::logs;
+      has_slots |= protocol != nullptr && protocol->info().traits.has_gaps;
     }
     LogReading reading;
     ParsedLogs parsed = read_stored_state(texts, subject, reading);
     for (const notation::SkippedText& skipped : reading.skipped)
       append_item(parsed.warning, "; ", quote(skipped.text), " among the logs was skipped");
-    if (const auto conflict = parsed.error.empty()
-                                  ? find_command_conflict(parsed.logs, reading.commands, "term")
-                                  : std::nullopt)
-      append_item(parsed.warning, "; ", "the logs violate ", conflict->text,
-                  "; the run takes them for one entry");
+    if (parsed.error.empty()) check_commands(parsed, reading, has_slots);
+    if (source_.is_strict()) refuse_doubts(parsed, reading, texts);
     move_to_named_servers(parsed.logs, world_.names);
     world_.initial_logs = parsed.logs;
     if (world_.names.empty()) world_.names = names_in_logs(world_);

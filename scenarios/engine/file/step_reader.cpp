@@ -14,12 +14,21 @@
 #include "scenarios/engine/file/omnipaxos_claim.h"
 #include "scenarios/engine/file/server_marks.h"
 #include "scenarios/engine/file/timeline_claim.h"
+#include "scenarios/engine/file/typed_command.h"
+#include "scenarios/engine/file/warnings.h"
 #include "world/describe_names.h"
 
 namespace paxoscope {
 
 constexpr size_t kMaxQuestionBytes = 240;
 constexpr size_t kMaxTopics = 32;
+
+/// Returns the name of the messages that `action` acts on, or nothing.
+static std::string_view message_name_in(const Action& action) {
+  constexpr ActionKind kKinds[] = {ActionKind::deliver, ActionKind::drop, ActionKind::duplicate, ActionKind::delay,
+                                   ActionKind::lie, ActionKind::withhold, ActionKind::send_held};
+  return std::find(std::begin(kKinds), std::end(kKinds), action.kind) == std::end(kKinds) ? std::string_view() : action.text;
+}
 
 static std::string claim_with_letters(std::string_view text, const WorldConfig& world) {
   return with_server_letters(text, world.names,
@@ -83,6 +92,24 @@ void StepReader::check_registers(const TomlNode& node, const char* what) {
 }
 
 // --- steps
+
+void StepReader::check_message_name(std::string_view name, const TomlNode& node) {
+  if (!is_strict_ || name.empty() || any_protocol([&](const ProtocolInfo& protocol) { return may_send(protocol, name); })) return;
+  std::vector<std::string_view> known;
+  std::string list;
+  for (const std::string& id : scenario_.protocols) {
+    const Protocol<Command>* protocol = find_protocol(id);
+    if (protocol == nullptr) return;  // That error comes first.
+    for (const std::string_view message : protocol->info().message_names)
+      if (std::find(known.begin(), known.end(), message) == known.end()) append_item(list, ", ", known.emplace_back(message));
+  }
+  reader_.report(node, concat("no protocol in 'protocols' has a message named ", quote(name), "; their messages are ", list));
+}
+
+void StepReader::check_command(std::string_view command, const TomlNode& node) {
+  const bool is_single_value = any_protocol([](const ProtocolInfo& protocol) { return protocol.traits.decides_one_value; });
+  if (const Result<void> clear = check_typed_command(command, is_single_value); is_strict_ && !clear) reader_.report(node, clear.error().text);
+}
 
 ScenarioStep StepReader::read_step(const TomlNode& table) {
   reader_.check_keys(table, "in [[step]]",
@@ -286,6 +313,7 @@ void StepReader::read_condition(const TomlString& text, Condition& target) {
     if (is_timeline_claim(simple->state.kind))
       reader_.report(*text.node, concat("'when' cannot wait for ", quote(text.text),
                                         "; use 'at' or 'after', and put the claim in 'shows'"));
+    if (simple->kind == ConditionKind::message) check_message_name(simple->text, *text.node);
     const bool is_rule = simple->kind == ConditionKind::event_rule;
     if (is_rule && !any_protocol([&](const ProtocolInfo& p) { return p.has_rule(simple->text); }))
       reader_.report(*text.node,
@@ -307,6 +335,8 @@ void StepReader::read_action(const TomlString& text, std::vector<Action>& action
   for (const LinkEnds& link : action->more)
     check_servers(server_bit(link.a) | server_bit(link.b), *text.node);
   check_server(action->lie.in_name_of, *text.node);
+  check_message_name(message_name_in(*action), *text.node);
+  if (action->kind == ActionKind::propose) check_command(action->text, *text.node);
   if (action->kind == ActionKind::propose && signs_messages())
     ++added_clients_;  // It starts one if none is idle.
   if (action->kind == ActionKind::add_client) {
@@ -332,6 +362,7 @@ void StepReader::check_claim(const Claim& claim, const TomlNode& node) {
 
 void StepReader::check_state(const StateClaim& claim, const TomlNode& node) {
   check_servers(named_servers(claim), node);
+  if (claim.kind == StateKind::in_flight || claim.kind == StateKind::held) check_message_name(claim.text, node);
   for (const ServerId address : {claim.from, claim.to})
     if (is_client(address)) check_client(address, node);
   if (needs_signatures(claim.kind) && !signs_messages())
@@ -381,6 +412,8 @@ void StepReader::check_expectation(const Expectation& expectation, const TomlNod
   check_server(expectation.server, node);
   check_claim(expectation.claim, node);
   check_state(expectation.state, node);
+  if (is_strict_ && !any_protocol([&](const ProtocolInfo& protocol) { return !is_vacuous(expectation, protocol); }))
+    reader_.report(node, concat("the expectation ", quote(expectation.text), " checks nothing without a log and a leader; use one such as 'history linearizable'"));
   if (expectation.kind == Expectation::Kind::members_are)
     check_servers(static_cast<ServerSet>(expectation.value), node);
 }

@@ -19,6 +19,8 @@ class StepReader {
  public:
   TomlReader& reader() { return reader_; }
   Scenario& scenario() { return scenario_; }
+  /// Returns whether it reads for load_scenario_file().
+  bool is_strict() const { return is_strict_; }
 
   ScenarioStep read_step(const TomlNode& table);
   /// With `answers`, and without what only steps have.
@@ -63,8 +65,13 @@ class StepReader {
 
   TomlReader reader_;
   Scenario scenario_;
+  bool is_strict_ = false;
 
  private:
+  // These report an error only if the reader is strict.
+  void check_message_name(std::string_view name, const TomlNode& node);
+  void check_command(std::string_view command, const TomlNode& node);
+
   void read_condition(const TomlString& text, Condition& target);
   bool signs_messages() const {
     return any_protocol([](const ProtocolInfo& protocol) { return protocol.traits.signs_messages; });

@@ -8,11 +8,11 @@
 #include "base/words.h"
 #include "check/log_feasibility.h"
 #include "kinds/kinds.h"
-#include "notation/vocabulary.h"
 #include "protocols.h"
 #include "replica/byzantine_support.h"
 #include "scenarios/engine/file/compound_condition.h"
 #include "scenarios/engine/file/ignored_settings.h"
+#include "scenarios/engine/file/typed_command.h"
 #include "view/describe_text.h"
 #include "view/observation.h"
 #include "view/pseudo_code.h"
@@ -24,44 +24,6 @@
 namespace paxoscope {
 
 namespace {
-
-/// Returns what `command` really does if it looks like another operation on a key, and otherwise nothing.
-std::string unintended_effect(std::string_view command) {
-  const Operation operation = parse_operation(command);
-  if (operation.kind == OperationKind::none) {
-    std::string_view rest = command;
-    const bool has_verb =
-        notation::is_listed(take_field(rest, " ("), "set put write append add cas del delete get read") &&
-        !rest.empty();
-    const bool assigns = command.find_first_of("=:") != std::string_view::npos ||
-                         command.find("<-") != std::string_view::npos ||
-                         command.find("←") != std::string_view::npos;
-    return has_verb || assigns ? "is no operation, so it changes and reads no key" : "";
-  }
-  if (operation.key.find_first_of(" (") != std::string_view::npos || operation.key.ends_with(':'))
-    return concat("uses the key ", quote(operation.key));
-  // In "x=1, y=2" and "x=1; get x", a second command has become a part of the value.
-  const size_t end = operation.value.find_first_of(",; ");
-  const bool has_second = end != std::string_view::npos && operation.kind != OperationKind::cas &&
-                          (operation.value.find('=', end) != std::string_view::npos ||
-                           operation.value.find(" get ", end) != std::string_view::npos);
-  return operation.value.starts_with(' ') || operation.value.starts_with('=') || has_second
-             ? concat("writes the value ", quote(operation.value))
-             : "";
-}
-
-/// Steps run in the order of the file, so one with an earlier time than its predecessor runs late.
-void check_step_times(const std::vector<ScenarioStep>& steps, std::vector<std::string>& warnings) {
-  TimeUs earliest_us = 0;
-  for (size_t i = 0; i < steps.size(); ++i) {
-    const ScenarioStep& step = steps[i];
-    if (step.at_us >= 0 && step.at_us < earliest_us)
-      warnings.push_back(concat("step ", i + 1, " is at ", time_label(step.at_us),
-                                ", but steps run in the order of the file, so it waits until at least ",
-                                time_label(earliest_us), "; move it up"));
-    earliest_us = std::max(step.at_us, earliest_us + std::max({step.after_us, step.then_us, TimeUs{0}}));
-  }
-}
 
 /// Compares one side of a scenario with what its protocol supports.
 class SupportCheck {
@@ -311,20 +273,16 @@ class SupportCheck {
     return !has_line(optimizations) && has_line(SwitchSet());
   }
 
-  bool lacks_message(std::string_view name) const {
-    const auto names = protocol_.message_names;
-    return !names.empty() && std::find(names.begin(), names.end(), name) == names.end();
-  }
+  bool lacks_message(std::string_view name) const { return !may_send(protocol_, name); }
 
   void check_action(const Action& action) {
     const std::string text = format_action(action);
     ignores(action.kind == ActionKind::reconnect && !protocol_.supports.reconnect, text,
             "it recovers lost messages by timeout alone");
-    // An acceptor's single value may be any text.
-    if (const std::string effect = action.kind == ActionKind::propose ? unintended_effect(action.text) : "";
-        !effect.empty() && !protocol_.supports.initial_acceptors)
-      warn(concat("the command ", quote(action.text), " ", effect,
-                  "; write it like x=1, x+=a, get x, del x or cas x 1 2"));
+    if (action.kind == ActionKind::propose)
+      if (const Result<void> clear = check_typed_command(action.text, protocol_.traits.decides_one_value);
+          !clear)
+        warn(clear.error().text);
     ignores(action.kind == ActionKind::set_clock, text,
             "it never reads the time of day; use 'rate' for clock drift");
     ignores(action.slows_kind() && lacks_message(action.text), text,
@@ -374,13 +332,8 @@ class SupportCheck {
                   stands_alone ? ", so its step and all later steps are skipped" : ""));
   }
 
-  /// Without a log, some expectations hold whatever happens.
   void check_expectation(const Expectation& expectation) {
-    using Kind = Expectation::Kind;
-    const Kind kind = expectation.kind;
-    const bool vacuous = kind == Kind::all_caught_up || kind == Kind::decided_at_most ||
-                         kind == Kind::leader_changes_at_most || kind == Kind::elected_leader_changes_at_most;
-    if (vacuous && !protocol_.traits.has_log)
+    if (is_vacuous(expectation, protocol_))
       warn(concat("the expectation ", quote(expectation.text), " checks nothing in ", protocol_.id,
                   ", which has no log and no leader"));
   }
@@ -406,6 +359,42 @@ void check_optimizations(const WorldConfig& world, const ProtocolInfo& left, con
 
 }  // namespace
 
+bool may_send(const ProtocolInfo& protocol, std::string_view message) {
+  const auto names = protocol.message_names;
+  return names.empty() || std::find(names.begin(), names.end(), message) != names.end();
+}
+
+bool is_vacuous(const Expectation& expectation, const ProtocolInfo& protocol) {
+  using Kind = Expectation::Kind;
+  const Kind kind = expectation.kind;
+  return !protocol.traits.has_log &&
+         (kind == Kind::all_caught_up || kind == Kind::decided_at_most ||
+          kind == Kind::leader_changes_at_most || kind == Kind::elected_leader_changes_at_most);
+}
+
+std::vector<LateStep> late_steps(const std::vector<ScenarioStep>& steps) {
+  // A saved run waits for event numbers, and the rest of its script follows whatever the user has done.
+  const auto is_recorded = [](const ScenarioStep& step) { return step.when.kind == ConditionKind::event; };
+  if (std::any_of(steps.begin(), steps.end(), is_recorded)) return {};
+  std::vector<LateStep> late;
+  TimeUs left_us = 0, right_us = 0;  // Neither side can reach the next step earlier.
+  for (size_t i = 0; i < steps.size(); ++i) {
+    const ScenarioStep& step = steps[i];
+    TimeUs before_us = 0;
+    for (const Side side : {Side::left, Side::right}) {
+      if (step.side >= Side::only_left && step.side != only_on(side)) continue;
+      TimeUs& earliest_us = side == Side::left ? left_us : right_us;
+      before_us = std::max(before_us, earliest_us);
+      earliest_us = std::max(step.at_us, earliest_us + std::max({step.after_us, step.then_us, TimeUs{0}}));
+    }
+    if (step.at_us >= 0 && step.at_us < before_us)
+      late.push_back({i, concat("step ", i + 1, " is at ", time_label(step.at_us),
+                                ", but steps run in the order of the file, so it waits until at least ",
+                                time_label(before_us), "; move it up")});
+  }
+  return late;
+}
+
 std::vector<std::string> scenario_warnings(const Scenario& scenario, std::string_view protocol_id,
                                            bool judges_logs) {
   std::vector<std::string> warnings;
@@ -413,7 +402,7 @@ std::vector<std::string> scenario_warnings(const Scenario& scenario, std::string
   if (left == nullptr) return warnings;
   if (!scenario.logs_warning.empty()) warnings.push_back(scenario.logs_warning);
   if (!scenario.letters_warning.empty()) warnings.push_back(scenario.letters_warning);
-  check_step_times(scenario.steps, warnings);
+  for (LateStep& late : late_steps(scenario.steps)) warnings.push_back(std::move(late.message));
   SupportCheck(scenario, *left, warnings).check_side(Side::left, judges_logs);
   const Protocol<Command>* right = nullptr;
   if (scenario.right)

@@ -63,4 +63,17 @@ std::vector<UnreachedStep> unreached_steps(const RunState& state, const Scenario
   return steps;
 }
 
+std::optional<ExpectationResult> missed_actions(const Run& run, const RunSummary& summary) {
+  if (!run.simulation().at_end() || summary.cut_short || !summary.violations.empty() ||
+      !run.journal().empty())
+    return std::nullopt;
+  for (const UnreachedStep& step : summary.unreached_steps)
+    if (const std::vector<Action>& actions = run.scenario().steps[step.number - 1].actions; !actions.empty())
+      return ExpectationResult{concat("the run ended before step ", step.number, " did ",
+                                      quote(format_action(actions.front())), "; change when step ",
+                                      summary.unreached_steps.front().number, " is due, or raise 'duration'"),
+                               false, true};
+  return std::nullopt;
+}
+
 }  // namespace paxoscope

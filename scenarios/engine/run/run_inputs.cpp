@@ -62,6 +62,12 @@ Result<std::unique_ptr<Run>> start_run(const Scenario& scenario, const RunInputs
   return run;
 }
 
+Result<std::unique_ptr<Run>> start_file_run(std::string_view toml, const RunInputs& inputs) {
+  auto scenario = load_scenario_file(toml, inputs.name.empty() ? "scenario" : inputs.name);
+  if (!scenario) return tl::unexpected<Error>(scenario.error());
+  return start_run(*scenario, inputs);
+}
+
 RightInputs right_inputs(const Run& run) {
   const Run* right = run.beside();
   if (right == nullptr) return {run.scenario().right ? kNobody : "", "", ""};

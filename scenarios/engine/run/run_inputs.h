@@ -32,6 +32,8 @@ struct RunInputs {
 Result<std::unique_ptr<Run>> start_run(std::string_view toml, const RunInputs& inputs, bool uses_names = true);
 /// The same for a scenario that has been loaded.
 Result<std::unique_ptr<Run>> start_run(const Scenario& scenario, const RunInputs& inputs, bool uses_names = true);
+/// Starts a file that the user has written, which load_scenario_file() must accept.
+Result<std::unique_ptr<Run>> start_file_run(std::string_view toml, const RunInputs& inputs);
 /// What brings back what stands beside a run; all empty where the scenario says it already.
 struct RightInputs {
   std::string protocol, seed, off;

@@ -64,7 +64,7 @@ think = "100us"
     CHECK(unmet(toml, "raft").starts_with("the client history reached its limit of 200,000 events"));
   }
 
-  TEST_CASE("steps that are never reached are named, and do not fail the run") {
+  TEST_CASE("steps that are never reached are named, and fail the run if they have actions") {
     const test::Folder folder;
     const std::string script =
         "title = \"Stuck\"\n" + three_servers("\"no violation\"") + step_at("100ms", {"cut B-C"});
@@ -72,7 +72,7 @@ think = "100us"
         folder.write("stuck.toml", script + "[[step]]\nwhen = \"leader C\"\ndo = \"pause B\"\n" +
                                        step_at("2s", {"heal all"}));
     const test::Outcome text = test::call(folder, "run " + file);
-    CHECK(text.exit == 0);
+    CHECK(text.exit == 1);
     CHECK(text.out.ends_with("  step 2 was never reached (when 'leader C', do 'pause B'), nor was step 3\n"));
     const auto json = nlohmann::json::parse(test::call(folder, "run " + file + " --json").out);
     CHECK(json["cut_short"] == false);

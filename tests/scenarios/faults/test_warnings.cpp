@@ -147,9 +147,9 @@ TEST_CASE("warnings: a command that only looks like an operation is named") {
   };
   CHECK(mentions(warnings("x = 5"), "the command 'x = 5' uses the key 'x '"));
   for (const char* command : {"x= 5", "x==5", "x:=5", "x<-5", "x: 5", "set x 5", "put(x,5)", "set x=5",
-                              "cas x 1", "GET x", "get x y"})
+                              "cas x 1", "GET x", "get x y", "x=a b"})
     CHECK_MESSAGE(mentions(warnings(command), "write it like x=1"), command);
-  for (const char* command : {"x=5", "x=a b", "x+=a", "get x", "cas x 1 2", "user:1=a", "tea"})
+  for (const char* command : {"x=5", "x=a,b", "x+=a", "get x", "cas x 1 2", "user:1=a", "tea"})
     CHECK_MESSAGE(warnings(command).empty(), command);
   CHECK(warnings("set x 5", "paxos").empty());
 }

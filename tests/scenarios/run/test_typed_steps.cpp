@@ -53,7 +53,7 @@ TEST_CASE("typed steps: an error leads to an action and its form") {
 TEST_CASE("typed steps: a second command inside a value causes a warning") {
   for (const char* step : {"propose A x=1, y=2", "propose A x=1 y=2", "propose A x=1; get x"})
     CHECK_MESSAGE(scenario_warnings(*with_step(step), "raft").size() == 1, step);
-  CHECK(scenario_warnings(*with_step("propose A x=tea, please"), "raft").empty());
+  CHECK(scenario_warnings(*with_step("propose A x=tea,milk"), "raft").empty());
 }
 
 }  // namespace paxoscope::test_typed_steps

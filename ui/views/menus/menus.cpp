@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "scenarios/engine/file/typed_command.h"
 #include "ui/kit/field_window.h"
 #include "ui/kit/fonts.h"
 #include "ui/kit/widgets.h"
@@ -53,11 +54,15 @@ void close(Context& context) { context.selection.menu = {}; }
 /// A field for a command such as "x=1", and what proposes it.
 void draw_propose(Context& context, ServerId id) {
   MenuPlace& kept = place(context.memory);
-  const int answer = text_card(context, kept.at, concat("Propose at ", server_name(context.frame.observation, id)), "Enter to propose, Esc to cancel",
+  const auto is_clear = [&] { return check_typed_command(kept.words, context.frame.observation.decides_one_value).has_value(); };
+  const int answer = text_card(context, kept.at, concat("Propose at ", server_name(context.frame.observation, id)),
+                               is_clear() ? "Enter to propose, Esc to cancel" : "Write it like x=1, x+=a, get x or del x",
                                "Command to propose", kept.words, sizeof kept.words, kept.fresh);
   kept.fresh = false;
   if (answer == kMenuClosed) return close(context);
   if (answer == kMenuOpen) return;
+  kept.fresh = !is_clear();  // The field takes the focus again.
+  if (kept.fresh) return;
   perform(context, {.kind = ActionKind::propose, .a = id, .text = kept.words});
   close(context);
 }
