@@ -1,5 +1,8 @@
 // Frames only when asked for: idle means none at all, and a hidden page draws nothing.
 
+/** The events that count as a user gesture in WebKit, and that the app may act on in its next frames. */
+const kGestures = ['pointerdown', 'pointerup', 'touchend', 'click', 'keydown', 'keyup'];
+
 /**
  * `afterFrame(more)` runs after each frame and hears whether another one follows, `onIdle()` when no further one is wanted, `onFailure(error)` once if the module
  * traps; nothing is drawn after that. Any other error in `afterFrame()` goes to the console, and the frames go on.
@@ -64,6 +67,15 @@ export function createFrames(app, canvas, {afterFrame, onIdle, onFailure}) {
     cancelAnimationFrame(pending);
     pending = 0;
   });
+  // WebKit allows a file picker, a new tab, the clipboard and full screen only in a frame that was requested during a user gesture,
+  // or by such a frame. A frame that is already pending is therefore requested again.
+  for (const type of kGestures) {
+    window.addEventListener(type, ({isTrusted}) => {
+      if (!pending || !isTrusted) return;
+      cancelAnimationFrame(pending);
+      pending = requestAnimationFrame(tick);
+    }, {capture: true, passive: true});
+  }
   canvas.addEventListener('webglcontextlost', (event) => {
     event.preventDefault();
     app._ui_lost();

@@ -311,3 +311,23 @@ test('a change of the pixel ratio is followed', async () => {
     await settled();
   });
 });
+
+test('while a run plays, a click or a key requests the next frame itself, as WebKit needs for a file picker or the clipboard', async () => {
+  await withPage({hash: '#v1/lab/raft'}, async (page, {button, middle}) => {
+    const {x, y} = await middle('Server A');
+    await button('Play').click();
+    await button('Pause').waitFor();
+    await page.evaluate(() => {
+      const {requestAnimationFrame} = window;
+      window.requestedDuring = [];
+      window.requestAnimationFrame = (callback) => {
+        window.requestedDuring.push(window.event?.type);
+        return requestAnimationFrame(callback);
+      };
+    });
+    await page.mouse.click(x, y);
+    await page.keyboard.press('Shift');
+    const events = await page.evaluate(() => window.requestedDuring);
+    assert.deepEqual(['pointerup', 'keydown'].filter((type) => !events.includes(type)), []);
+  });
+});
