@@ -3,6 +3,7 @@ import {writeSheets} from './workers.js';
 import {kIsLoopback} from './address.js';
 import {fromPageBuild} from './build.js';
 import {say} from './cards.js';
+import {writeClipboard} from './clipboard.js';
 import {acceptFiles} from './files.js';
 import {lessonLink} from './keep.js';
 import {rasterize} from './rasterize.js';
@@ -38,12 +39,13 @@ function download(name, blob) {
 
 const save = (name, blob) => say(download(name, blob), kSayMs);
 
-async function copy(text, what) {
-  try {
-    await navigator.clipboard.writeText(text);
+/** Do not await `content` before the call: writeClipboard() must run during the user's gesture. */
+async function copy(content, what) {
+  const [text, copied] = await Promise.all([content, writeClipboard(content)]);
+  if (copied) {
     if (kIsLoopback && text.startsWith(location.origin)) say(`${what} copied. It works only on this computer.`, 2 * kSayMs);
     else say(`${what} copied`, kSayMs);
-  } catch {
+  } else {
     say(`The browser blocked access to the clipboard. ${what}: ${text}`, 10 * kSayMs);
   }
 }
@@ -148,14 +150,14 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
   return {
     async share(kind, text, {title, stem, event}) {
       if (inLmsPackage && (kind === 'sheet' || kind === 'sheets')) say('Sheets contain answers, so they are not available in an LMS package.', 2 * kSayMs);
-      else if (kind === 'link') await copy(await link(), 'Link');
+      else if (kind === 'link') await copy(link(), 'Link');
       else if (kind === 'command') await copy(text, 'Command');
       else if (kind === 'progress') await copy(location.href.replace(/#.*/s, '') + text, 'Progress link');
       else if (kind === 'question') await copy(location.href.replace(/#.*/s, '') + text, 'Link');
-      else if (kind === 'lesson') await copy(await linkTo(text, event), event ? 'Link' : 'Lesson link');
+      else if (kind === 'lesson') await copy(linkTo(text, event), event ? 'Link' : 'Lesson link');
       else if (kind === 'work') save(`${stem || 'my-work'}.paxoscope`, new Blob([text], {type: 'application/octet-stream'}));
       else if (kind === 'embed') await embed(text, title);
-      else if (kind === 'report') await copy(`${text}Link: ${await link()}\nBrowser: ${navigator.userAgent}\n`, 'Report');
+      else if (kind === 'report') await copy(link().then((url) => `${text}Link: ${url}\nBrowser: ${navigator.userAgent}\n`), 'Report');
       else if (kind === 'scorm') await saveScormFile(text);
       else if (kind === 'sheets') await saveSheets(text || app.examId());
       else if (kind === 'assignment-link') await copy(location.href.replace(/#.*/s, '') + kLinkStart + text, 'Link');

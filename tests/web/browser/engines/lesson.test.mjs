@@ -1,27 +1,16 @@
 // The first lesson, the way from there to the lab, and saved work, in the engines of other browsers: Firefox, and WebKitGTK for Safari.
 // Both need a screen (xvfb-run).
 import assert from 'node:assert/strict';
-import {readdirSync} from 'node:fs';
 import {after, test} from 'node:test';
 import {serve} from '../../../../web/serve.mjs';
 import {kSite} from '../../module/native.mjs';
 import {kFirstLesson, until} from '../page.mjs';
 import {startFirefox} from './firefox.mjs';
-import {startBrowser} from './webdriver.mjs';
+import {startWebKit} from './webkit.mjs';
 
 const kMostSteps = 20;
 const server = await serve(kSite);
 after(() => server.close());
-
-async function startWebKit() {
-  const folder = `/usr/lib/${readdirSync('/usr/lib').find((name) => name.endsWith('-linux-gnu'))}`;
-  const engine = readdirSync(folder).find((name) => name.startsWith('webkit2gtk-4'));
-  const browser = await startBrowser('WebKitWebDriver', 4455, {browserName: 'MiniBrowser',
-    'webkitgtk:browserOptions': {binary: `${folder}/${engine}/MiniBrowser`, args: ['--automation']}});
-  return {...browser, press: () => browser.press(' '), async type(text) {
-    for (const key of text) await browser.press(key === '\n' ? '\uE007' : key);
-  }};
-}
 
 for (const [name, launch] of [['Firefox', startFirefox], ['WebKit', startWebKit]]) {
   test(`the first lesson in ${name}, by Space alone`, async () => {

@@ -24,6 +24,10 @@ export async function startBrowser(program, port, capabilities) {
     /** A key for whatever has the focus. */
     press: (key) => session('POST', '/actions', {actions: [{type: 'key', id: 'keyboard',
       actions: [{type: 'keyDown', value: key}, {type: 'keyUp', value: key}]}]}),
+    /** Clicks with the mouse at a point of the viewport. */
+    click: ({x, y}) => session('POST', '/actions', {actions: [{type: 'pointer', id: 'mouse',
+      actions: [{type: 'pointerMove', x, y}, {type: 'pointerDown', button: 0}, {type: 'pointerUp', button: 0}]}]}),
+    countWindows: async () => (await session('GET', '/window/handles')).length,
     async close() {
       await session('DELETE', '').catch(() => {});
       driver.kill();
