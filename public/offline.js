@@ -24,18 +24,28 @@ async function settled(worker) {
   }
 }
 
+/**
+ * Asks the service worker how this page's build compares with the installed one.
+ * @param {ServiceWorker} worker
+ * @returns {Promise<{state: string, problem?: string}>}
+ */
+const askForUpdate = (worker) => new Promise((resolve) => {
+  const {port1, port2} = new MessageChannel();
+  port1.onmessage = ({data}) => resolve(data);
+  worker.postMessage({build: pageBuild()}, [port2]);
+});
+
 /** Registers the service worker, if the browser has and allows them. */
 export function keepForNextVisit() {
   succeeds(async () => {
     const registration = await navigator.serviceWorker.register(scriptAddress('service-worker.js'));
     if (!registration.installing) await succeeds(() => registration.update());
     await settled(registration.installing ?? registration.waiting);
-    const {port1, port2} = new MessageChannel();
-    port1.onmessage = ({data: {state, problem}}) => {
-      document.documentElement.dataset.update = state;
-      if (state in kNotices) say(kNotices[state](problem || 'The site has only a part of the new version.'), kSayMs);
-      else if (problem) console.warn(`Paxoscope will not work offline. ${problem}`);
-    };
-    registration.active.postMessage({build: pageBuild()}, [port2]);
+    // Browsers limit the time that the worker spends on one message, so a slow download takes several.
+    let state, problem;
+    do ({state, problem} = await askForUpdate(registration.active)); while (state === 'installing');
+    document.documentElement.dataset.update = state;
+    if (state in kNotices) say(kNotices[state](problem || 'The site has only a part of the new version.'), kSayMs);
+    else if (problem) console.warn(`Paxoscope will not work offline. ${problem}`);
   });
 }

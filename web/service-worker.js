@@ -22,6 +22,7 @@ const kScope = registration.scope;
 const kCache = `paxoscope ${kScope}`;
 const kIsLoopback = /^((.+\.)?localhost|127(\.\d+){3}|\[::1\])$/.test(new URL(kScope).hostname);
 const kSiteTimeoutMs = 3000;  // A visit waits this long for the site, and then starts the installed build.
+const kInstallWaitMs = 20_000;  // An event waits this long for a download. Firefox stops a worker whose event takes about a minute.
 const kRevalidate = {cache: 'no-cache', credentials: 'same-origin'};
 
 // Opening the cache creates it. So once this worker has left the port to another program, work that is still under way must not open it.
@@ -43,6 +44,16 @@ const writeKept = async (key, response) => (await openCache()).put(key, forOnePa
 const readRecord = (name) => readKept(kScope + name).then((response) => response?.json()).catch(() => undefined);
 /** @type {(name: string, value: unknown) => Promise<void>} */
 const writeRecord = (name, value) => writeKept(kScope + name, new Response(JSON.stringify(value)));
+
+/**
+ * Settles as `work` does, or resolves to `fallback` after `limitMs`. The work continues either way.
+ * @template T, F
+ * @param {Promise<T>} work
+ * @param {number} limitMs
+ * @param {F} fallback
+ * @returns {Promise<T | F>}
+ */
+const waitAtMost = (work, limitMs, fallback) => Promise.race([work, new Promise((resolve) => setTimeout(resolve, limitMs, fallback))]);
 
 async function hashOf(response) {
   const bytes = await crypto.subtle.digest('SHA-256', await response.arrayBuffer());
@@ -131,6 +142,19 @@ async function installBuild() {
     if (!await readRecord(`.client?${id}`)) await writeRecord(`.client?${id}`, {build});
   }
   await writeRecord('.installed', kBuild);
+}
+
+/** @type {Promise<string> | undefined} The installation that is under way. */
+let installation;
+
+/**
+ * Starts to install this worker's build, or joins the installation that is under way. A slow download thus spans several events.
+ * @returns {Promise<string | null>} '' on success, the reason for a failure, or null if the download continues
+ */
+function continueInstalling() {
+  const explain = (error) => ({QuotaExceededError: 'The browser\'s storage is full.', TypeError: 'The download failed.'}[error.name] ?? error.message);
+  installation ??= installBuild().then(() => '', explain).finally(() => { installation = undefined; });
+  return waitAtMost(installation, kInstallWaitMs, null);
 }
 
 /** Deletes all that neither the installed build, nor this worker's, nor an open page needs. */
@@ -234,8 +258,7 @@ async function openPage(event, name) {
   const kept = installed.files && await readKept(keyOf(name, installed.files));
   if (kept && !event.resultingClientId) return kept;  // This browser does not say which requests will be the page's.
   const asked = askSite(event, name, kept ? installed : {build: ''});
-  const timeout = () => new Promise((resolve) => setTimeout(resolve, kSiteTimeoutMs, installed));
-  const {response, ...pin} = await (kept ? Promise.race([asked.catch(() => installed), timeout()]) : asked);
+  const {response, ...pin} = await (kept ? waitAtMost(asked.catch(() => installed), kSiteTimeoutMs, installed) : asked);
   const page = await (kept ? Promise.resolve(response).catch(() => null) : response);  // The network may fail during a sign-in.
   setPin(event, event.resultingClientId, page === null ? installed : pin);
   return page ?? kept;
@@ -274,11 +297,18 @@ async function respondFromBuild(event, name) {
  * @returns {Promise<boolean>}
  */
 async function isPortTaken() {
-  if (!kIsLoopback) return false;
   // An error under a directory, or from a proxy, may only mean that the site is down for a while.
   const isAnswer = ({ok, status}) => ok || (status < 500 && new URL(kScope).pathname === '/');
   const page = await fetch(kScope, {cache: 'no-store'}).then((response) => (isAnswer(response) ? response.text() : null), () => null);
   return page !== null && !/<html (?![^>]*data-live)[^>]*data-app-bytes=/.test(page);
+}
+
+/** Removes this worker and its cache. Resolves to whether the browser allowed that. */
+async function giveWay() {
+  if (!await registration.unregister().then(() => true, () => false)) return false;
+  hasGivenWay = true;
+  await caches.delete(kCache).catch(() => {});
+  return true;
 }
 
 /**
@@ -288,13 +318,14 @@ async function isPortTaken() {
 async function respond(event, name) {
   const {request} = event;
   const navigates = request.mode === 'navigate';
+  const portCheck = navigates && kIsLoopback && isPortTaken();
   const [taken, response] = await Promise.all([
-    navigates && isPortTaken(),
+    portCheck && waitAtMost(portCheck, kSiteTimeoutMs, null),
     name && (navigates && isPage(name) ? openPage : respondFromBuild)(event, name).catch(() => undefined),
   ]);
-  if (taken && await registration.unregister().then(() => true, () => false)) {
-    hasGivenWay = true;
-    await caches.delete(kCache).catch(() => {});
+  // A server that hangs must not block the installed build. If it proves to be a slow program, the next visit shows that.
+  if (taken === null) portCheck.then((isTaken) => isTaken && giveWay());
+  if (taken && await giveWay()) {
     // This worker ends once this response is complete, unless another tab uses it. A Refresh header would not reload a URL with a hash.
     const reload = '<!doctype html><title>Paxoscope</title><script>setTimeout(() => location.reload(), 200)</script>';
     return new Response(reload, {headers: {'content-type': 'text/html'}});
@@ -305,7 +336,8 @@ async function respond(event, name) {
 }
 
 /**
- * Tries again to install this worker's build if that has failed, and tells a page how its own build compares (offline.js).
+ * Installs this worker's build if that has failed or is unfinished, and tells a page how its own build compares (offline.js).
+ * The page asks again for as long as the state is 'installing', which keeps this worker running.
  * @param {ExtendableMessageEvent} event
  */
 async function reportUpdate(event) {
@@ -315,10 +347,10 @@ async function reportUpdate(event) {
   const {heldBack} = await pinOf(id);
   setPin(event, id, {build, heldBack});
   if (registration.installing || registration.waiting) return;  // The cache is the next worker's to change.
-  const explain = (error) => ({QuotaExceededError: 'The browser\'s storage is full.', TypeError: 'The download failed.'}[error.name] ?? error.message);
   // A build's id does not cover the files that are fetched later.
   const isInstalled = await readRecord('.installed') === kBuild && JSON.stringify(await readRecord(`.build?${kBuild}`)) === JSON.stringify(kFiles);
-  const problem = isInstalled ? '' : await installBuild().then(() => '', explain);
+  const problem = isInstalled ? '' : await continueInstalling();
+  if (problem === null) return port.postMessage({state: 'installing'});
   const installed = await readRecord('.installed');
   let state = 'current';
   if (!await readRecord(`.build?${build}`)) state = installed ? 'network' : 'uncached';
@@ -328,13 +360,13 @@ async function reportUpdate(event) {
   port.postMessage({state, problem});
 }
 
-// This worker takes over even if its build cannot be installed, because the worker of an earlier release would go on showing its own.
+// This worker takes over even if its build is not installed, because the worker of an earlier release would go on showing its own.
 let isFirstWorker = false;
 addEventListener('install', (event) => event.waitUntil((async () => {
   isFirstWorker = !registration.active;
   try {
     if (await readRecord('.installed') === undefined) await (isFirstWorker ? writeRecord('.installed', '') : adoptEarlierRelease());
-    await installBuild();
+    await continueInstalling();
   } catch {
     // reportUpdate() tries again, and gives the reason.
   }

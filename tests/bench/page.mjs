@@ -8,6 +8,7 @@ import {parseArgs} from 'node:util';
 import {deflateSync} from 'node:zlib';
 import {serve} from '../../web/serve.mjs';
 import {kFirstLesson, start, stop, withPage} from '../web/browser/page.mjs';
+import {updateState} from '../web/browser/with_worker.mjs';
 import {slowLink} from './slow_link.mjs';
 
 const kLab = '#v1/steady-replication/omnipaxos';
@@ -76,7 +77,7 @@ async function measureVisit(address, {slowdown = 1, returning = false}) {
   try {
     const first = await visitIn(context, address, slowdown);
     if (!returning) return first;
-    await first.page.evaluate(() => navigator.serviceWorker.ready.then(() => true));
+    await updateState(first.page);
     await first.page.close();
     return await visitIn(context, address, slowdown);
   } finally {

@@ -8,8 +8,7 @@ import {after, test} from 'node:test';
 import {serve} from '../../../web/serve.mjs';
 import {kRoot, kSite} from '../module/native.mjs';
 import {newContext, stop, until} from './page.mjs';
-import {kHangMs} from './timing.mjs';
-import {updateState} from './with_worker.mjs';
+import {kNoTimeLimits, updateState, withConstants} from './with_worker.mjs';
 
 after(stop);
 
@@ -23,13 +22,15 @@ class Site {
   network = 'up';
   /** What happens on a locked site while the browser's own request for the page waits for a password. */
   whileTyping = async () => {};
+  /** The URL of a file whose download does not progress until `resume` resolves. */
+  stalled = {url: '', resume: Promise.resolve()};
 
   /** @param {string} name */
   read = (name) => readFileSync(path.join(this.folder, name), 'utf8');
   /** @type {(name: string, change: (text: string) => string) => void} */
   edit = (name, change) => writeFileSync(path.join(this.folder, name), change(this.read(name)));
-  /** @type {(name: string, value: number | boolean) => void} Changes a constant of the service worker. */
-  setConstant = (name, value) => this.edit('service-worker.js', (text) => text.replace(new RegExp(`(const ${name} = ).*`), `$1${value};`));
+  /** @type {(constants: Record<string, number | boolean>) => void} Changes constants of the service worker. */
+  setConstants = (constants) => this.edit('service-worker.js', (text) => withConstants(text, constants));
 
   /**
    * Publishes another build, which marks its page, its scenarios, its first script and its Worker with `id`.
@@ -49,6 +50,17 @@ class Site {
     const upload = (names) => names.forEach((name) => this.edit(name, () => files[name]));
     upload(Object.keys(files).filter((name) => !late.includes(name)));
     return () => upload(late);
+  }
+
+  /**
+   * Stalls the downloads of a file.
+   * @param {string} name
+   * @returns {() => void} lets them continue
+   */
+  stall(name) {
+    let resume;
+    this.stalled = {url: `/${name}`, resume: new Promise((resolve) => { resume = resolve; })};
+    return resume;
   }
 
   /** Changes every page, as a host's analytics or a teacher does. */
@@ -90,15 +102,16 @@ async function withSite(body, settings = {}) {
   const isNeeded = (name) => /^(\/book|\/book\/index\.html|\/[^/]+\.(html|js|css|json|jsonl|wasm|svg|txt|webmanifest))?$/.test(name.slice(path.resolve(kSite).length));
   cpSync(path.resolve(kSite), site.folder, {recursive: true, filter: isNeeded});
   site.edit('service-worker.js', (text) => text.replace(/"book\/(?!index\.html)[^"]+": "\w+",? ?/g, ''));
-  site.setConstant('kIsLoopback', false);
-  site.setConstant('kSiteTimeoutMs', kHangMs);
+  site.setConstants({...kNoTimeLimits, kIsLoopback: false});
   site.deploy('one');
   site.server = await serve(site.folder, 0, '127.0.0.1', (request, response) => {
     if (site.network === 'down') request.socket.destroy();
     if (site.network === 'locked') askForPassword(site, request, response);
     const writeHead = response.writeHead.bind(response);
     response.writeHead = (status, headers) => writeHead(status, {...headers, 'cache-control': 'max-age=600'});
-    return site.network !== 'up';
+    if (request.url !== site.stalled.url) return site.network !== 'up';
+    site.stalled.resume.then(() => response.writeHead(200).end(site.read(request.url)));
+    return true;
   });
   site.context = await newContext(settings);
   try {
@@ -164,13 +177,46 @@ test('pages that were changed before the first visit work offline, and a later e
 
 test('the installed build starts if the site does not answer, and says when a newer one has arrived', async () => {
   await withSite(async (site) => {
-    site.setConstant('kSiteTimeoutMs', 1);
+    site.setConstants({kSiteTimeoutMs: 1});
     const page = await site.expectVisit('one', 'current');
     site.deploy('two');
     await page.evaluate(async () => (await import('./offline.js')).keepForNextVisit());
     await until(async () => /newer version.*Reload/.test(await notice(page)), 'the page asks for a reload');
     site.network = 'silent';
     assert.equal(await (await site.visit(page)).evaluate(() => window.scriptBuild), 'two');
+  });
+});
+
+/** Runs in the page. Counts its messages to the service worker. */
+function countMessages() {
+  const {postMessage} = ServiceWorker.prototype;
+  window.messages = 0;
+  ServiceWorker.prototype.postMessage = function (...values) {
+    ++window.messages;
+    postMessage.apply(this, values);
+  };
+}
+
+test('a slow download spans several events of the service worker, and an open page keeps its build meanwhile', async () => {
+  await withSite(async (site) => {
+    site.setConstants({kInstallWaitMs: 50});
+    await site.context.addInitScript(countMessages);
+    const pages = [];
+    for (const build of ['one', 'two']) {
+      site.deploy(build);
+      const resume = site.stall('search-topics.txt');  // Only the service worker requests it.
+      const page = await site.visit();
+      await until(() => page.evaluate(() => window.messages > 2), 'the install event and two messages have ended');
+      assert.equal(await page.evaluate(() => document.documentElement.dataset.update), undefined);
+      if (pages.length > 0) assert.equal(await scenarioBuild(pages[0]), 'one');
+      resume();
+      assert.equal(await updateState(page), 'current');
+      pages.push(page);
+    }
+    site.stalled.url = '';
+    site.network = 'down';
+    assert.equal(await scenarioBuild(pages[0]), 'one');
+    assert.equal(await scenarioBuild(await site.expectVisit('two', 'current')), 'two');
   });
 });
 

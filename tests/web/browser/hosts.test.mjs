@@ -70,6 +70,26 @@ test('the service worker gives way to another program on its loopback port, and 
   });
 });
 
+test('a server that hangs on the loopback port does not block the installed app, and gets the port if it is another program', async () => {
+  let answer;
+  const answering = new Promise((resolve) => { answer = resolve; });
+  let hangs = false;
+  function slowProgram(request, response) {
+    if (hangs) answering.then(() => response.writeHead(200, {'content-type': 'text/html'}).end('<title>My own app</title>'));
+    return hangs;
+  }
+  await withWorker(slowProgram, async (page) => {
+    await updateState(page);
+    hangs = true;
+    await page.reload();
+    await until(() => page.evaluate(() => Boolean(window.paxoscope)), 'the app starts');
+    answer();
+    await until(async () => await page.evaluate(async () => (await caches.keys()).length) === 0, 'the service worker gives way');
+    await page.reload();
+    await until(async () => await page.title().catch(() => '') === 'My own app', 'the other program is shown');
+  }, {kSiteTimeoutMs: 1});
+});
+
 const kCommands = {
   'web/serve.mjs': (port) => spawn(process.execPath, [path.join(kRoot, 'web/serve.mjs'), kSite, port]),
   'paxoscope open': (port) => spawn(path.join(kRoot, 'build/native/paxoscope'), ['open', '--no-browser', '--port', port], {env: {...process.env, PAXOSCOPE_SITE: kSite}}),

@@ -10,6 +10,7 @@ import {pathToFileURL} from 'node:url';
 import {serve} from '../../../web/serve.mjs';
 import {kRoot} from '../module/native.mjs';
 import {newContext, stop, until} from './page.mjs';
+import {updateState} from './with_worker.mjs';
 
 after(stop);
 
@@ -45,7 +46,6 @@ const kept = (page, name) => page.evaluate(async (file) => {
   }
   return false;
 }, name);
-const installed = (page) => page.evaluate(() => navigator.serviceWorker.ready.then(() => true));
 
 test('the installed site is the page, the headless module, the book, the manual and nothing else', async () => {
   const folder = installSite();
@@ -71,7 +71,7 @@ test('the installed site is the page, the headless module, the book, the manual 
 test('the second visit needs no network, nor does another scenario, exporting an animation or the book', async () => {
   await withVisits(async ({server, visit}) => {
     const first = await visit();
-    await installed(first);
+    assert.equal(await updateState(first), 'current');
     assert.equal(await kept(first, '/app.wasm'), true);
     assert.equal(await kept(first, '/scenarios.json'), true);
     await first.close();
