@@ -167,7 +167,8 @@ list(JOIN all_names ", " all_names)
 file(CONFIGURE OUTPUT ${names} CONTENT "[@all_names@]\n" @ONLY)
 
 set(service_worker ${PROJECT_BINARY_DIR}/service-worker.js)
-set(cached_files ${first_files} --later ${later_files} --editable ${editable_files} --book ${book})
+set(manual ${PROJECT_BINARY_DIR}/docs)
+set(cached_files ${first_files} --later ${later_files} --editable ${editable_files} --book ${book} --manual ${manual})
 set(book_index ${book}/index.html)
 if(PAXOSCOPE_EDITING)  # A reload must show an edit at once, and unoptimized code takes minutes to write the book.
   set(cached_files --later --editable --book ${book})
@@ -178,11 +179,10 @@ add_custom_command(
   COMMAND ${PAXOSCOPE_PYTHON} ${CMAKE_CURRENT_LIST_DIR}/cmake/write_service_worker.py
           ${CMAKE_CURRENT_LIST_DIR}/service-worker.js ${service_worker} ${cached_files}
   DEPENDS ${book_index} app ${PROJECT_BINARY_DIR}/app.js ${copies} ${minified} ${page} ${notices} ${encoders} ${CMAKE_CURRENT_LIST_DIR}/cmake/write_service_worker.py
-          ${CMAKE_CURRENT_LIST_DIR}/service-worker.js
+          ${CMAKE_CURRENT_LIST_DIR}/service-worker.js ${manual}/index.html
   COMMENT "Writing service-worker.js" VERBATIM)
 
-# --- the manual. The service worker does not cache it, and SCORM packages leave it out.
-set(manual ${PROJECT_BINARY_DIR}/docs)
+# --- the manual. SCORM packages leave it out.
 set(PAXOSCOPE_RELEASE_URL "" CACHE STRING "The address of the release's files, for the install command in the manual")
 file(GLOB manual_sources CONFIGURE_DEPENDS docs/* ${PROJECT_SOURCE_DIR}/core/rules/*.md ${PROJECT_SOURCE_DIR}/ui/pictures/*)
 file(CONFIGURE OUTPUT manual-sources.txt CONTENT "@manual_sources@" @ONLY)  # changes when a page is deleted

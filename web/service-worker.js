@@ -16,8 +16,9 @@ const kBuild = @BUILD@;
 const kFirst = @FIRST@;  // name → SHA-256 of what a first visit loads
 const kLater = @LATER@;  // the same for what a page fetches later
 const kBook = @BOOK@;  // The app works without these, so one that is missing does not hold a build back.
+const kManual = @MANUAL@;  // The same holds for the manual's pages. Its screenshots are not cached, because of their size.
 const kEditable = @EDITABLE@;  // The names of the files that a teacher may correct on the site, whose content is not known here.
-const kFiles = {...kFirst, ...kLater, ...kBook};
+const kFiles = {...kFirst, ...kLater, ...kBook, ...kManual};
 const kScope = registration.scope;
 const kCache = `paxoscope ${kScope}`;
 const kIsLoopback = /^((.+\.)?localhost|127(\.\d+){3}|\[::1\])$/.test(new URL(kScope).hostname);
@@ -134,7 +135,7 @@ async function installBuild() {
   if (await siteBuild() !== kBuild) throw new Error('The site\'s index.html belongs to another version.');
   const keepOwn = (name) => keep(name, kFiles, isPage(name));
   await Promise.all([...Object.keys({...kFirst, ...kLater}).map(keepOwn), ...kEditable.map((name) => refresh(name, kBuild, kFiles))]);
-  await Promise.allSettled(Object.keys(kBook).map(keepOwn));
+  await Promise.allSettled(Object.keys({...kBook, ...kManual}).map(keepOwn));
   await writeRecord(`.build?${kBuild}`, kFiles);
   // An open page without a pin has been getting the build that is installed so far.
   const build = registration.active && await readRecord('.installed');
@@ -380,7 +381,7 @@ addEventListener('fetch', (event) => {
   const {method, url} = event.request;
   const {href, pathname} = new URL(new URL(url).pathname, url);
   if (method !== 'GET' || !href.startsWith(kScope)) return;
-  const path = pathname.slice(new URL(kScope).pathname.length).replace(/^(index\.html)?$/, './').replace(/^book\/$/, 'book/index.html');
+  const path = pathname.slice(new URL(kScope).pathname.length).replace(/^(index\.html)?$/, './').replace(/^(book|docs)\/$/, '$&index.html');
   // An open page of another build may ask for a script or data that this build does not have.
   const isKnown = (candidate) => Object.hasOwn(kFiles, candidate) || kEditable.includes(candidate);
   const navigates = event.request.mode === 'navigate';

@@ -101,7 +101,7 @@ async function withSite(body, settings = {}) {
   const site = new Site();
   const isNeeded = (name) => /^(\/book|\/book\/index\.html|\/[^/]+\.(html|js|css|json|jsonl|wasm|svg|txt|webmanifest))?$/.test(name.slice(path.resolve(kSite).length));
   cpSync(path.resolve(kSite), site.folder, {recursive: true, filter: isNeeded});
-  site.edit('service-worker.js', (text) => text.replace(/"book\/(?!index\.html)[^"]+": "\w+",? ?/g, ''));
+  site.edit('service-worker.js', (text) => text.replace(/"(book\/(?!index\.html)|docs\/)[^"]+": "\w+",? ?/g, ''));
   site.setConstants({...kNoTimeLimits, kIsLoopback: false});
   site.deploy('one');
   site.server = await serve(site.folder, 0, '127.0.0.1', (request, response) => {

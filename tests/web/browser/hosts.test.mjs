@@ -5,7 +5,7 @@ import {once} from 'node:events';
 import path from 'node:path';
 import {after, test} from 'node:test';
 import {kRoot, kSite} from '../module/native.mjs';
-import {stop, until} from './page.mjs';
+import {pageTools, stop, until} from './page.mjs';
 import {updateState, withWorker} from './with_worker.mjs';
 
 after(stop);
@@ -22,7 +22,7 @@ const registerLate = (page) => page.evaluate(async () => {
   });
 });
 
-test('the book opens on a host that redirects x.html to x, also offline', async () => {
+test('the book and the manual open on a host that redirects x.html to x, also offline', async () => {
   function cleanUrls(request, response) {
     if (request.url.endsWith('.html')) {
       response.writeHead(308, {location: request.url.replace(/(index)?\.html$/, '')}).end();
@@ -33,7 +33,7 @@ test('the book opens on a host that redirects x.html to x, also offline', async 
   }
   await withWorker(cleanUrls, async (page, server) => {
     await server.close();
-    for (const name of ['book/index.html', 'book/', 'book/raft-one-entry.html', 'book/raft-one-entry']) {
+    for (const name of ['book/index.html', 'book/', 'book/raft-one-entry.html', 'book/raft-one-entry', 'docs/', 'docs/notation']) {
       assert.equal((await page.goto(server.address + name)).status(), 200, name);
     }
   });
@@ -88,6 +88,19 @@ test('a server that hangs on the loopback port does not block the installed app,
     await page.reload();
     await until(async () => await page.title().catch(() => '') === 'My own app', 'the other program is shown');
   }, {kSiteTimeoutMs: 1});
+});
+
+test('"What can I type?" opens its page of the manual offline', async () => {
+  await withWorker(undefined, async (page, server) => {
+    await server.close();
+    await page.evaluate(() => { location.hash = '#solve'; });
+    const {ready, press} = pageTools(page, server.address);
+    await ready();
+    const [manual] = await Promise.all([page.context().waitForEvent('page'), press('What can I type?')]);
+    await manual.waitForLoadState();
+    assert.equal(manual.url(), `${server.address}docs/notation.html`);
+    assert.ok(await manual.evaluate(() => document.styleSheets[0].cssRules.length > 0), 'the page has its style sheet');
+  });
 });
 
 const kCommands = {

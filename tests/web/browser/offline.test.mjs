@@ -52,7 +52,7 @@ test('the installed site is the page, the headless module, the book, the manual 
   try {
     const worker = readFileSync(path.join(folder, 'service-worker.js'), 'utf8');
     const page = [...worker.matchAll(/"([^"]+)": ?"[0-9a-f]{64}"/g)].map(([, name]) => (name === './' ? 'index.html' : name))
-      .filter((name) => !name.startsWith('book/'));
+      .filter((name) => !/^(book|docs)\//.test(name));
     const headless = ['engine.mjs', 'engine.wasm', 'paxoscope.js', 'paxoscope.d.ts'];
     const files = [...page, 'service-worker.js', 'retired-worker.js', ...headless].flatMap((name) => [name, `${name}.br`, `${name}.gz`]);
     const editable = ['glossary.txt', 'sheets.txt', 'search-topics.txt'];  // A compressed copy would hide a correction.
