@@ -215,7 +215,7 @@ test('a slow download spans several events of the service worker, and an open pa
     }
     site.stalled.url = '';
     site.network = 'down';
-    assert.equal(await scenarioBuild(pages[0]), 'one');
+    assert.match(await pages[0].evaluate(async () => (await fetch('worker.js')).text()), /build one$/);
     assert.equal(await scenarioBuild(await site.expectVisit('two', 'current')), 'two');
   });
 });
