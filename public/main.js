@@ -73,7 +73,7 @@ async function start() {
   })(app.shownEngine());
   const mirror = createMirror(app, canvas, () => frames.wake(), () => text.on());
   const field = createTextField(app, canvas, () => frames.wake());
-  const settings = rememberSettings(app);
+  const settings = rememberSettings(app, () => frames.wake());
   const work = keepWork(app, storedWork, () => frames.wake());
   const theme = watchTheme(app, () => frames.wake());
   const pointer = listenToPointer(app, screen, canvas, () => frames.wake());

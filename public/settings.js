@@ -3,14 +3,13 @@ import {say} from './cards.js';
 
 const kKey = 'paxoscope';
 const kVersion = 1;
-const kMostCharacters = 2048;
 const kSayMs = 15_000;
 const kProgressNotSaved = 'The browser cannot store your progress. To keep it, open the course and choose Export progress.';
 
 function read() {
   try {
     const text = localStorage.getItem(kKey);
-    if (!text || text.length > kMostCharacters) return '';
+    if (!text) return '';
     const kept = JSON.parse(text);
     return kept?.version === kVersion && typeof kept.settings === 'string' ? kept.settings : '';
   } catch {
@@ -18,25 +17,36 @@ function read() {
   }
 }
 
-export function rememberSettings(app) {
+/**
+ * Keeps the stored record and the app synchronized. The app merges them, because the site's other tabs write the same record.
+ * @param {{useSettings: (text: string) => void, syncSettings: (stored: string) => string, noteSettingsStored: () => void}} app
+ * @param {() => void} wake
+ */
+export function rememberSettings(app, wake) {
   app.useSettings(read());
-  let written = app.settings();
-  let mayWarn = !document.documentElement.dataset.opens;  // An LMS stores the progress of its package.
+  const isInLms = Boolean(document.documentElement.dataset.opens);  // An LMS stores the progress of its package.
+  let hasWarned = false;
   function update() {
-    const settings = app.settings();
-    if (settings === written) return;
-    written = settings;
-    const text = JSON.stringify({version: kVersion, settings});
+    const settings = app.syncSettings(read());
+    if (!settings) return;
     try {
-      if (text.length <= kMostCharacters) localStorage.setItem(kKey, text);
+      localStorage.setItem(kKey, JSON.stringify({version: kVersion, settings}));
+      app.noteSettingsStored();
+      hasWarned = false;
     } catch {
-      // Denied or full: it holds until the page is left. Only a completed lesson is worth a warning.
-      if (mayWarn && /^done=/m.test(settings)) {
-        mayWarn = false;
-        say(kProgressNotSaved, kSayMs);
-      }
+      // Denied or full: the next update tries again. Only a completed lesson or an answered question is worth a warning.
+      if (isInLms || hasWarned || !/^(done|review)=/m.test(settings)) return;
+      hasWarned = true;
+      say(kProgressNotSaved, kSayMs);
     }
   }
+  window.addEventListener('storage', (event) => {
+    if (event.key !== kKey) return;
+    update();
+    wake();
+  });
   window.addEventListener('pagehide', update);
+  // Phones discard a background tab without a pagehide event, and a frozen tab misses storage events.
+  document.addEventListener('visibilitychange', update);
   return {update};
 }

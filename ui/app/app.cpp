@@ -265,7 +265,18 @@ void App::use(const Settings& settings) {
   opener_.set_prefers_lab(settings.lab);
   runs_.lab().hidden_messages() = settings.hidden;
   shell_.progress = settings.progress;
+  synced_ = settings;
   wake();
+}
+
+std::optional<Settings> App::sync_settings(const std::optional<Settings>& stored) {
+  const Settings before = stored.value_or(synced_);
+  Settings merged = merge_settings(synced_, settings(), before);
+  if (std::exchange(shell_.progress, merged.progress) != merged.progress) wake();
+  synced_.progress = before.progress;
+  if (write_settings(merged) != write_settings(before)) return merged;
+  note_settings_stored();
+  return std::nullopt;
 }
 
 size_t App::take_progress(std::string_view link) {

@@ -190,6 +190,10 @@ class App {
   /// What a person chose, to be found again. The window's size is the platform's.
   Settings settings() const;
   void use(const Settings& settings);
+  /// Takes over the progress that other windows have `stored`, but not their preferences. `stored` is empty if there is no readable
+  /// record. Returns what must be stored now, if anything. The platform calls note_settings_stored() if storing it succeeds.
+  std::optional<Settings> sync_settings(const std::optional<Settings>& stored);
+  void note_settings_stored() { synced_ = settings(); }
   /// Days since 1970 where the person is: questions come again after a day and a week. 0: nobody knows, nothing comes.
   void set_today(uint32_t day) {
     if (std::exchange(shell_.today, day) != day) wake();
@@ -212,6 +216,7 @@ class App {
   InputPacing input_;
   FrameSchedule frames_;
   SearchPanel search_;
+  Settings synced_;  ///< This window's preferences when they were last stored, and the progress that it last knew to be stored.
 
   // Each part uses only those above it.
   RunOwner runs_{shell_};

@@ -74,7 +74,7 @@ std::string write_settings(const Settings& settings) {
   if (!progress.left.empty()) text += concat("left=", progress.left, " ", progress.step, " ", progress.steps, "\n");
   for (const Review& review : progress.reviews) text += concat("review=", review_text(review), "\n");
   for (const std::string& id : progress.done)
-    if (text.size() + id.size() + 6 <= kMaxSettingsBytes) text += concat("done=", id, "\n");
+    if (plain(id) && text.size() + id.size() + 6 <= kMaxSettingsBytes) text += concat("done=", id, "\n");
   for (const std::string& kind : settings.hidden) {
     const std::string line = concat("hide=", kind, "\n");
     if (plain(kind) && text.size() + line.size() <= kMaxSettingsBytes) text += line;
@@ -92,6 +92,19 @@ Settings read_settings(std::string_view text) {
   }
   if (settings.width == 0 || settings.height == 0) settings.width = settings.height = 0;
   return settings;
+}
+
+Settings merge_settings(const Settings& base, const Settings& own, Settings stored) {
+  const auto keep_change = [&](auto field) {
+    if (own.*field != base.*field) stored.*field = own.*field;
+  };
+  keep_change(&Settings::theme);
+  keep_change(&Settings::letter_keys);
+  keep_change(&Settings::speed);
+  keep_change(&Settings::lab);
+  keep_change(&Settings::hidden);
+  stored.progress = merge_progress(base.progress, own.progress, std::move(stored.progress));
+  return stored;
 }
 
 }  // namespace paxoscope::ui

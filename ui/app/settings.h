@@ -12,7 +12,8 @@
 
 namespace paxoscope::ui {
 
-inline constexpr size_t kMaxSettingsBytes = 3600;
+/// Bounds the text that is read. The whole course with all its reviews needs less than a tenth of it.
+inline constexpr size_t kMaxSettingsBytes = 65'536;
 
 struct Settings {
   std::optional<ThemeName> theme;  ///< nothing: the system's
@@ -29,5 +30,7 @@ std::optional<ThemeName> theme_named(std::string_view name);
 std::string write_settings(const Settings& settings);
 /// Reads no more than kMaxSettingsBytes.
 Settings read_settings(std::string_view text);
+/// Applies what one window has changed, from `base` to `own`, to the `stored` settings, which other windows may have changed too.
+Settings merge_settings(const Settings& base, const Settings& own, Settings stored);
 
 }  // namespace paxoscope::ui

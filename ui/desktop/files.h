@@ -15,14 +15,14 @@ std::string encode_png(int width, int height, const std::vector<unsigned char>& 
 std::string work_directory_path();
 /// Returns the file that --resume reads: paxoscope/last-run in $XDG_STATE_HOME, else in ~/.local/state. It may be empty too.
 std::string last_run_path();
-/// Replaces a file in one step, and creates its directory. Says so on stderr if it cannot.
-void replace_user_file(const std::string& file, const std::string& content);
+/// Replaces a file in one step, and creates its directory. Says so on stderr and returns false if it cannot.
+bool replace_user_file(const std::string& file, const std::string& content);
 /// Uses a teacher's own copies of the reference's data files, from paxoscope/reference beside My work. Returns what is wrong
 /// with one, whose built-in copy is then used.
 Result<void> use_own_reference_files();
 /// Without a file: nothing was chosen.
-Settings read_settings_file();
-/// Says so on stderr if it cannot.
-void write_settings_file(const Settings& settings);
+std::optional<Settings> read_settings_file();
+/// Says so on stderr and returns false if it cannot.
+bool write_settings_file(const Settings& settings);
 
 }  // namespace paxoscope::ui

@@ -55,21 +55,22 @@ bool write_file(const std::string& path, const std::string& content) {
   return std::fclose(file) == 0 && written;
 }
 
-Settings read_settings_file() {
+std::optional<Settings> read_settings_file() {
   const std::filesystem::path path = place();
   std::FILE* file = path.empty() ? nullptr : std::fopen(path.c_str(), "rb");
   if (file == nullptr) return {};
   std::string text(kMaxSettingsBytes, 0);
   text.resize(std::fread(text.data(), 1, text.size(), file));
   std::fclose(file);
+  if (text.empty()) return {};
   return read_settings(text);
 }
 
-void write_settings_file(const Settings& settings) { replace_user_file(place(), write_settings(settings)); }
+bool write_settings_file(const Settings& settings) { return replace_user_file(place(), write_settings(settings)); }
 
-void replace_user_file(const std::string& file, const std::string& content) {
+bool replace_user_file(const std::string& file, const std::string& content) {
   const std::filesystem::path path = file;
-  if (path.empty()) return;
+  if (path.empty()) return false;
   // Beside it first: another window that starts meanwhile never reads half of it.
   std::filesystem::path fresh = path;
   fresh += ".new";
@@ -78,6 +79,7 @@ void replace_user_file(const std::string& file, const std::string& content) {
   if (!error && write_file(fresh, content)) std::filesystem::rename(fresh, path, error);
   else if (!error) error = std::make_error_code(std::errc::io_error);
   if (error) std::fprintf(stderr, "paxoscope-desktop: cannot write %s: %s\n", path.c_str(), error.message().c_str());
+  return !error;
 }
 
 }  // namespace paxoscope::ui

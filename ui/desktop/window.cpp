@@ -320,19 +320,34 @@ std::string window_title(App& app, const Sharing& sharing) {
   return name.empty() ? "Paxoscope" : plain_line(name) + " – Paxoscope";
 }
 
-/// Keeps what a person chose, when it has changed since `kept`: a window may end without a word.
-void remember(const App& app, GLFWwindow* window, std::string& kept) {
-  Settings now = app.settings();
-  std::tie(now.width, now.height) = css_size_of(window);
-  if (glfwGetWindowMonitor(window) != nullptr) {  // A monitor's size is not the window's.
-    const Settings earlier = read_settings(kept);
-    now.width = earlier.width, now.height = earlier.height;
+/// Merges the settings file with this window's changes. It is called whenever the window rests, because it may end without notice.
+class SettingsSaver {
+ public:
+  void save(App& app, GLFWwindow* window) {
+    const std::optional<Settings> stored = read_settings_file();
+    std::optional<Settings> merged = app.sync_settings(stored);
+    // A monitor's size is not the window's.
+    if (const std::pair<int, int> size = css_size_of(window); glfwGetWindowMonitor(window) == nullptr && std::exchange(size_, size) != size) {
+      if (!merged) merged = stored.value_or(app.settings());
+      std::tie(merged->width, merged->height) = size;
+    }
+    if (!merged || (failed_text_ && *failed_text_ == write_settings(*merged))) return;
+    if (write_settings_file(*merged)) {
+      failed_text_.reset();
+      has_warned_ = false;
+      return app.note_settings_stored();
+    }
+    failed_text_ = write_settings(*merged);
+    if ((merged->progress.done.empty() && merged->progress.reviews.empty()) || std::exchange(has_warned_, true)) return;
+    app.show_error("Your progress could not be saved in the settings file. To keep it, open the course and choose Export progress.");
+    glfwPostEmptyEvent();
   }
-  const std::string text = write_settings(now);
-  if (text == kept) return;
-  write_settings_file(now);
-  kept = text;
-}
+
+ private:
+  std::pair<int, int> size_;
+  std::optional<std::string> failed_text_;  ///< It is not tried again, so that stderr does not fill with one error.
+  bool has_warned_ = false;
+};
 
 /// Days since 1970 by the clock on the wall.
 uint32_t today() {
@@ -349,7 +364,8 @@ enum class Restart : uint8_t { none, resumed, afresh };
 
 Restart run_window(App& app, GLFWwindow* window, Sharing& sharing, Following& following, EditLoop& edits, WorkDirectory& work, BackgroundJobs& jobs, const DesktopOptions& options) {
   bool more = true, rebuilt = false;
-  std::string kept, title;
+  std::string title;
+  SettingsSaver settings;
   FullScreen full_screen(window);
   MenuBar menu(app, sharing, following);
   Surface surface;
@@ -361,7 +377,7 @@ Restart run_window(App& app, GLFWwindow* window, Sharing& sharing, Following& fo
     if (more) {
       glfwPollEvents();
     } else {
-      remember(app, window, kept);
+      settings.save(app, window);
       edits.save(false);
       glfwWaitEvents();
       work.load_changes(app.work());
@@ -390,7 +406,7 @@ Restart run_window(App& app, GLFWwindow* window, Sharing& sharing, Following& fo
     full_screen.set(app.presenting() || menu.wants_full_screen);
   }
   app.platform().draw_controls = nullptr;
-  remember(app, window, kept);
+  settings.save(app, window);
   const bool can_resume = edits.save(true);
   app.save_work();
   app.work().retry();
@@ -401,7 +417,7 @@ Restart run_window(App& app, GLFWwindow* window, Sharing& sharing, Following& fo
 
 int run(DesktopOptions options, const Fixtures& fixtures, Restart& restart) {
   // A picture shows what its options say, whatever anyone chose before.
-  const Settings kept = (options.screenshot + options.film).empty() ? read_settings_file() : Settings();
+  const Settings kept = (options.screenshot + options.film).empty() ? read_settings_file().value_or(Settings()) : Settings();
   if (kept.width > 0 && !options.sized) options.width = kept.width, options.height = kept.height;
   GLFWwindow* window = open_window(options);
   if (window == nullptr) {

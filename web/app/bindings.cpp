@@ -117,7 +117,12 @@ std::string exam_id() {
 }
 bool playing() { return Screen::instance().app().playing(); }
 
-std::string settings() { return write_settings(Screen::instance().app().settings()); }
+/// Returns the text to store, or nothing if `stored` is up to date. `stored` is empty if there is no record.
+std::string sync_settings(const std::string& stored) {
+  const auto merged = Screen::instance().app().sync_settings(stored.empty() ? std::nullopt : std::optional(ui::read_settings(stored)));
+  return merged ? write_settings(*merged) : "";
+}
+void note_settings_stored() { Screen::instance().app().note_settings_stored(); }
 unsigned take_progress(const std::string& link) { return static_cast<unsigned>(Screen::instance().app().take_progress(link)); }
 void use_settings(const std::string& text) { Screen::instance().app().use(ui::read_settings(text)); }
 
@@ -153,7 +158,8 @@ EMSCRIPTEN_BINDINGS(paxoscope_app) {
   emscripten::function("sweepLink", &shown_sweep_link);
   emscripten::function("editText", &edit_text);
   emscripten::function("atHome", &at_home);
-  emscripten::function("settings", &settings);
+  emscripten::function("syncSettings", &sync_settings);
+  emscripten::function("noteSettingsStored", &note_settings_stored);
   emscripten::function("useSettings", &use_settings);
   emscripten::function("takeProgress", &take_progress);
 }

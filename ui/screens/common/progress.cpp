@@ -23,6 +23,21 @@ size_t take_number(std::string_view& text) {
   return error == std::errc() && end == digits.data() + digits.size() ? value : SIZE_MAX;
 }
 
+/// Returns whether `progress` lacks a lesson or a kind of question that `earlier` has, which only a reset can cause.
+bool was_reset_since(const Progress& earlier, const Progress& progress) {
+  const auto has_lesson = [&](const std::string& id) { return progress.has(id); };
+  const auto has_kind = [&](const Review& review) {
+    return std::any_of(progress.reviews.begin(), progress.reviews.end(), [&](const Review& one) { return one.kind == review.kind; });
+  };
+  return !std::all_of(earlier.done.begin(), earlier.done.end(), has_lesson) ||
+         !std::all_of(earlier.reviews.begin(), earlier.reviews.end(), has_kind);
+}
+
+void subtract_progress(const Progress& removed, Progress& progress) {
+  for (const std::string& id : removed.done) std::erase(progress.done, id);
+  for (const Review& review : removed.reviews) std::erase(progress.reviews, review);
+}
+
 }  // namespace
 
 std::string review_text(const Review& review) { return concat(review.kind, ".", review.passed, ".", review.day); }
@@ -57,12 +72,31 @@ void Progress::join(const Progress& other) {
   for (const Review& theirs : other.reviews) {
     const auto mine = std::find_if(reviews.begin(), reviews.end(), [&](const Review& one) { return one.kind == theirs.kind; });
     if (mine == reviews.end()) reviews.push_back(theirs);
-    else if (theirs.day > mine->day) *mine = theirs;  // the newer answer
+    // The newer answer counts. Within one day, only a wrong answer can change a review.
+    else if (theirs.day > mine->day || (theirs.day == mine->day && theirs.passed < mine->passed)) *mine = theirs;
   }
   if (!left.empty() || other.left.empty() || has(other.left)) return;
   left = other.left;
   step = other.step;
   steps = other.steps;
+}
+
+Progress merge_progress(const Progress& base, Progress own, Progress stored) {
+  if (stored == base) return own;
+  const bool was_reset_here = was_reset_since(base, own);
+  // A record that merely lacks something was written at the same time as ours, or by a release that does not merge.
+  if (stored.done.empty() && stored.reviews.empty()) subtract_progress(base, own);
+  if (was_reset_here) subtract_progress(base, stored);
+  const bool has_moved = own.left != base.left || own.step != base.step;
+  // Finishing a lesson here must not forget the place in another window's lesson.
+  if (has_moved && (!own.left.empty() || stored.left == base.left)) {
+    stored.left = own.left;
+    stored.step = own.step;
+    stored.steps = own.steps;
+  }
+  own.left.clear();
+  stored.join(own);
+  return stored;
 }
 
 std::string progress_link(const Progress& progress) {

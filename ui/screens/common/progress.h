@@ -46,6 +46,10 @@ struct Progress {
   bool operator==(const Progress&) const = default;
 };
 
+/// Combines one window's progress with the `stored` one. `base` is what the window last knew to be stored. Nothing is dropped,
+/// except that a reset on either side removes what `base` has.
+Progress merge_progress(const Progress& base, Progress own, Progress stored);
+
 /// "1.0.20811": kind, how many are passed, day.
 std::string review_text(const Review& review);
 

@@ -19,6 +19,7 @@ void LessonHost::start(std::unique_ptr<LessonPlay> play, bool draft) {
   reset_views();
   lesson_.start(std::move(play));
   draft_ = draft;
+  noted_step_.reset();
 }
 
 void LessonHost::choose_next() {
@@ -61,8 +62,10 @@ bool LessonHost::draw() {
   // An error is announced instead of the lesson's text, which stays on the screen.
   if (const std::string news = lesson_.take_news(); !news.empty() && !shell_.notice.visible())
     shell_.semantics.say(news);
-  if (const std::string& id = lesson_.scenario().id; !id.empty())
-    shell_.progress.note(id, lesson_.leads_on() ? lesson_.step() : lesson_.steps(), lesson_.steps());
+  // Only a move is recorded. Otherwise, two windows that show lessons would overwrite each other endlessly.
+  const size_t step = lesson_.leads_on() ? lesson_.step() : lesson_.steps();
+  if (const std::string& id = lesson_.scenario().id; !id.empty() && std::exchange(noted_step_, step) != step)
+    shell_.progress.note(id, step, lesson_.steps());
   follow(wish);
   return animating;
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 
 #include "scenarios/builtin.h"
 #include "ui/screens/common/screen.h"
@@ -44,6 +45,7 @@ class LessonHost final : public AppScreen {
   const RevisionRoute* finished_route_ = nullptr;  ///< The selected route, if this lesson is its last.
   FigureOptions figure_options_;
   bool draft_ = false;
+  std::optional<size_t> noted_step_;  ///< The step that was last recorded in the progress.
 };
 
 }  // namespace paxoscope::ui
