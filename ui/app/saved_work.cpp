@@ -36,9 +36,11 @@ Result<void> SavedWork::open(const cmd::OpenWork& command) {
     return {};
   }
   const Result<std::string> lesson = saved_lesson_text(*opened);
-  if (command.use != WorkUse::edit && lesson) return opener_.open_lesson_text(*lesson, presents);
+  const std::optional<DraftGap> omission = opened->draft->first_omission(*opened->run);
+  if (command.use != WorkUse::edit && lesson && !omission) return opener_.open_lesson_text(*lesson, presents);
   authoring_.edit(std::move(opened->run), std::move(opened->draft));
   if (command.use == WorkUse::edit) return {};
+  if (lesson && omission) return fail(concat("This lesson cannot be played yet. ", omission->advice));
   return fail(concat("This lesson cannot be played yet: ", lesson.error().text, "."));
 }
 

@@ -284,7 +284,28 @@ std::vector<size_t> Draft::right(size_t card, const Run& run) const {
   return right_answers(**played, step);
 }
 
+std::optional<DraftGap> Draft::first_omission(const Run& run) const {
+  for (size_t i = 0; i < cards.size(); ++i) {
+    const DraftCard& card = cards[i];
+    if (card.title.empty() && card.text.empty() && card.question.empty()) continue;
+    if (!comes(card, run))
+      return DraftGap{std::nullopt, concat("Step ", i + 1,
+                                           " is no longer reached, because an action has changed the run "
+                                           "before it. Undo that action, or remove the step.")};
+    if (card.title.empty())
+      return DraftGap{i, concat("Step ", i + 1, " needs a title. Type one, or remove the step.")};
+  }
+  if (!task) return std::nullopt;
+  const Result<Scenario> scenario = script(run);
+  if (scenario && !scenario->lesson->task && write_loadable_scenario(*scenario))
+    return DraftGap{std::nullopt,
+                    "The lesson's task needs a step or a side of the run that this lesson lacks. Bring the "
+                    "step back with Undo, or choose Summary, then Remove the task."};
+  return std::nullopt;
+}
+
 std::optional<DraftGap> Draft::first_gap(const Run& run) const {
+  if (std::optional<DraftGap> omission = first_omission(run)) return omission;
   for (size_t i = 0; i < cards.size(); ++i) {
     const DraftCard& card = cards[i];
     if (!comes(card, run)) continue;

@@ -24,6 +24,7 @@ struct DraftAnswer {
   std::string words, because;
   Meaning meaning;
   bool marked = false;  ///< The author says that it is correct. This counts only if its card `marks_answer`.
+  bool operator==(const DraftAnswer&) const = default;
 };
 
 struct DraftCard {
@@ -40,7 +41,7 @@ struct DraftCard {
 
 /// Something that the author must add before students get the lesson.
 struct DraftGap {
-  size_t card = 0;
+  std::optional<size_t> card;  ///< The step to show the author, if one can be shown.
   std::string advice;
 };
 
@@ -71,7 +72,9 @@ class Draft {
   /// The answers that the run finds right, at the next card. One must be.
   std::vector<size_t> right(size_t card, const Run& run) const;
 
-  /// Returns the first gap, if there is one.
+  /// Returns the first part of the draft that lesson() would leave out, if there is one.
+  std::optional<DraftGap> first_omission(const Run& run) const;
+  /// Returns the first omission, or else the first step that is not ready for students.
   std::optional<DraftGap> first_gap(const Run& run) const;
 
   /// As a student gets it. Cards without a title, and those whose moment no longer comes, are left out; fails

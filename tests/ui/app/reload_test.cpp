@@ -62,11 +62,11 @@ TEST_CASE("reload: the editor returns with its draft, including unfinished cards
     author.press("Crash");
     author.press("Server A");
     author.press("Add a step");
+    lesson = shared_lesson(author);
+    REQUIRE(lesson.find("Answer 2 | right") != std::string::npos);
     author.press("Text of step 2");
     type_text(author, "No title yet.");
     author.press("Step 1");
-    lesson = shared_lesson(author);
-    REQUIRE(lesson.find("Answer 2 | right") != std::string::npos);
     kept.emplace(author);
   }
   Shown reloaded{App::Fixed()};
@@ -75,6 +75,7 @@ TEST_CASE("reload: the editor returns with its draft, including unfinished cards
   CHECK(reloaded.value("Question") == "Who is next?");
   reloaded.press("Step 2");
   CHECK(reloaded.value("Text of step 2") == "No title yet.");
+  reloaded.press("Remove step 2");
   CHECK(shared_lesson(reloaded) == lesson);
 }
 

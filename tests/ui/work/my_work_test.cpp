@@ -134,7 +134,7 @@ TEST_CASE("my work: Undo in the editor leaves a reopened lesson as it was") {
   show_work(shown);
   const std::string key = shown.app.work().list().at(0)->key;
   shown.press("Edit My lesson");
-  shown.press("Undo the last action");
+  shown.press("Undo the last change");
   CHECK(shown.app.work().find(key) != nullptr);
 }
 

@@ -5,6 +5,7 @@
 #include "scenarios/engine/file/writer.h"
 #include "ui/chrome/navigation.h"
 #include "ui/kit/widgets.h"
+#include "ui/screens/author/field.h"
 #include "ui/screens/common/simulated_source.h"
 #include "ui/views/print/sheet.h"
 
@@ -16,14 +17,17 @@ void AuthorHost::start(std::unique_ptr<Run> run) {
   run_ = std::move(run);
   player_.show(std::make_unique<SimulatedSource>(*run_));
   editor_.begin(*run_);
+  history_.begin(draft());
 }
 
 void AuthorHost::resume(Draft draft) {
+  history_.begin(draft);
   editor_.begin(std::move(draft));
 }
 
 std::unique_ptr<Run> AuthorHost::finish() {
   editor_.end();
+  history_ = {};
   player_.show(nullptr);
   return std::move(run_);
 }
@@ -46,12 +50,14 @@ bool AuthorHost::draw() {
   Context context = begin_frame(frame, animating);
   handle_transport_keys(context);
   if (key_pressed(ImGuiKey_Escape) && shell_.bar.menu == TopMenu::none) dismiss_cards();
-  const AuthorScreen::Wish wish = editor_.draw(context, shell_.view, *run_, shell_.bar, saving_);
+  const AuthorScreen::Wish wish = editor_.draw(context, shell_.view, *run_, shell_.bar, saving_, history_);
   if (shell_.bar.menu == TopMenu::share) draw_share_menu(context);
   end_frame(context, {{shell_.view.min.x, shell_.view.min.y + px(48)}, shell_.view.max});
   if (wish == AuthorScreen::Wish::leave) send(cmd::LeaveScreen{});
   if (wish == AuthorScreen::Wish::try_it) send(cmd::TryLesson{});
   if (wish == AuthorScreen::Wish::add_step) add_step();
+  history_.note_edit(draft(), focused_field_id());
+  if (wish == AuthorScreen::Wish::redo) redo();
   return animating || wish != AuthorScreen::Wish::none;
 }
 
@@ -109,12 +115,40 @@ void AuthorHost::run_to_next(StepUnit unit) {
   shell_.notice.expire_after_reading(shell_.now_s);
 }
 
+void AuthorHost::perform_action(const cmd::Perform& command) {
+  const std::pair before{run_->journal().size(), run_->branches().size()};
+  player_.apply(command, shell_);
+  if (before == std::pair{run_->journal().size(), run_->branches().size()}) return;  // It was refused.
+  // The answers of a story's questions were taken from the run as it was.
+  if (tells_story(run_->scenario())) editor_.unmark_answers(run_->journal().back().after_event);
+  history_.note_action(draft());
+}
+
+void AuthorHost::undo() {
+  if (history_.can_undo(*run_)) show_version(history_.undo(*run_));
+}
+
+void AuthorHost::redo() {
+  if (!history_.can_redo()) return;
+  Result<Draft> version = history_.redo(*run_);
+  show_version(version.value_or(draft()));
+  if (!version) shell_.notice.show_error("That is not possible: " + version.error().text);
+}
+
+void AuthorHost::show_version(Draft version) {
+  release_focused_field();
+  editor_.restore(std::move(version));
+  shell_.notice.dismiss();
+  player_.play(false);
+  player_.follow_run();
+}
+
 void AuthorHost::apply(const Command& command) {
   const auto* step = command_if<cmd::Step>(command);
   if (step != nullptr && (step->until.unit == StepUnit::decided || step->until.unit == StepUnit::leader))
     return run_to_next(step->until.unit);
-  // The answers of a story's questions were taken from the run as it was.
-  if (command_if<cmd::Perform>(command) != nullptr && tells_story(run_->scenario())) editor_.unmark_answers();
+  if (const auto* action = command_if<cmd::Perform>(command)) return perform_action(*action);
+  if (is_command<cmd::Undo>(command)) return shortcut_held() && ImGui::GetIO().KeyShift ? redo() : undo();
   if (const auto* own = std::get_if<PlayerCommand>(&command)) return player_.apply(*own, shell_);
   if (const auto* share = std::get_if<cmd::Share>(&command);
       share != nullptr && share->kind == ShareKind::scenario_file)
@@ -124,9 +158,11 @@ void AuthorHost::apply(const Command& command) {
 
 void AuthorHost::export_draft(ShareKind kind) {
   shell_.notice.dismiss();
-  // An unfinished draft can be saved, but not given to students.
-  if (const auto gap = draft().first_gap(*run_); gap && kind != ShareKind::scenario_file) {
-    send(cmd::SeekEvent{draft().cards[gap->card].event});
+  // An unfinished draft can be saved if the file can hold all of it, but it cannot be given to students.
+  const std::optional<DraftGap> gap =
+      kind == ShareKind::scenario_file ? draft().first_omission(*run_) : draft().first_gap(*run_);
+  if (gap) {
+    if (gap->card) send(cmd::SeekEvent{draft().cards[*gap->card].event});
     return shell_.notice.show_error(gap->advice);
   }
   const auto lesson = editor_.draft().lesson(*run_);
@@ -142,7 +178,8 @@ HelpWords AuthorHost::help(const Frame& /*frame*/) const {
   std::vector<KeyLine> keys = transport_key_lines();
   keys.push_back({"Enter", "add a step"});
   keys.push_back({shortcut_name("Enter"), "go to the next step"});
-  keys.push_back({shortcut_name("Z"), "undo the last action"});
+  keys.push_back({shortcut_name("Z"), "undo the last change"});
+  keys.push_back({shortcut_name("Shift Z"), "redo it"});
   return {keys, "How to write a lesson",
           "Play the run and use the tools to act on it. Add a step at each moment that students should see, "
           "and give it a title, a sentence and, if you like, a question. Share then copies a link for "

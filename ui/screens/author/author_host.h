@@ -41,12 +41,18 @@ class AuthorHost final : public AppScreen {
   void add_step();
   /// Runs to the next decided entry or leader. If none follows, it stays where it is and says so.
   void run_to_next(StepUnit unit);
+  /// Performs an action in the run, as one change for undo().
+  void perform_action(const cmd::Perform& command);
+  void undo();
+  void redo();
+  void show_version(Draft version);
   void draw_share_menu(Context& context);
   void export_draft(ShareKind kind);
 
   std::unique_ptr<Run> run_;
   RunPlayer player_;
   AuthorScreen editor_;
+  EditHistory history_;
   Saving saving_ = Saving::not_needed;
 };
 

@@ -38,6 +38,9 @@ void AuthorScreen::draw_ending(Context& context, const Rect& area) {
     y += pitch;
   }
   text({left, y + px(18)}, Font::semibold, 16, ink.text, "When the task is solved");
+  if (draft_->task && button(context, "remove task", {{right - px(120), y + px(2)}, {right, y + px(34)}},
+                             ButtonStyle::outline, "Remove the task", "Remove the task", nullptr))
+    draft_->task.reset();
   y += px(38);
   if (!draft_->task) {
     paragraph(&canvas(), {left, y}, right - left, 13, 20, ink.text2,

@@ -1,6 +1,7 @@
 #include "ui/screens/author/field.h"
 
 #include <algorithm>
+#include <utility>
 #include <vector>
 
 #include "base/text.h"
@@ -75,18 +76,19 @@ int rewrap(ImGuiInputTextCallbackData* data) {
 
 bool text_field(Context& context, std::string_view key, const Rect& rect, std::string_view label, std::string& value, const FieldLook& look) {
   // A text from a file may be longer than what can be typed, and wrapping may add a line feed to each character.
-  std::replace(value.begin(), value.end(), '\n', ' ');
+  std::string shown = value;
+  std::replace(shown.begin(), shown.end(), '\n', ' ');
   std::vector<char> typed(std::max(look.most_bytes, value.size()) * (look.wraps ? 2 : 1) + 1);
-  std::copy(value.begin(), value.end(), typed.begin());
+  std::copy(shown.begin(), shown.end(), typed.begin());
   bool entered = false;
   const std::string name = concat("##", key);
   if (const FieldWindow window(name.c_str(), rect, {px(4), px(4)}); window.visible()) {
     ImGui::PushFont(font(look.face, look.css_size));
-    if (context.semantics.add(key, SemanticRole::button, label, value, rect) || look.takes_focus) focus_next_field();
+    if (context.semantics.add(key, SemanticRole::button, label, shown, rect) || look.takes_focus) focus_next_field();
     context.semantics.mark_starts_typing();
     if (look.wraps) {
-      WrappedField field{value, look.most_bytes, rect.width() - px(12) - ImGui::GetStyle().ScrollbarSize};
-      const std::string wrapped = field.wrap(value);
+      WrappedField field{shown, look.most_bytes, rect.width() - px(12) - ImGui::GetStyle().ScrollbarSize};
+      const std::string wrapped = field.wrap(shown);
       std::copy(wrapped.begin(), wrapped.end(), typed.begin());
       entered = ImGui::InputTextMultiline("##text", typed.data(), typed.size(), {rect.width(), rect.height()},
                                           ImGuiInputTextFlags_CallbackEdit | ImGuiInputTextFlags_CallbackAlways | ImGuiInputTextFlags_CallbackCharFilter |
@@ -100,11 +102,22 @@ bool text_field(Context& context, std::string_view key, const Rect& rect, std::s
     use_letters(typed.data());
     ImGui::PopFont();
   }
-  value = soft_unwrap(typed.data(), wraps_by_insertion(typed.data()));
+  // Showing a text must not count as editing it.
+  if (std::string edited = soft_unwrap(typed.data(), wraps_by_insertion(typed.data())); edited != shown) value = std::move(edited);
   if (value.empty())
     text({rect.min.x + px(4), rect.min.y + px(4) + px(look.css_size * 0.62f)}, look.face, look.css_size, ink.text3,
          look.hint, rect.width() - px(8));
   return entered;
+}
+
+uint32_t focused_field_id() {
+  const ImGuiContext& gui = *ImGui::GetCurrentContext();
+  return gui.ActiveId == gui.InputTextState.ID ? gui.ActiveId : 0;
+}
+
+void release_focused_field() {
+  if (focused_field_id() != 0) ImGui::ClearActiveID();
+  ImGui::GetCurrentContext()->InputTextDeactivatedState.ID = 0;
 }
 
 }  // namespace paxoscope::ui

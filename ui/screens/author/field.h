@@ -1,6 +1,7 @@
 // A place to type in, with the type of what it becomes.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 
@@ -19,5 +20,9 @@ struct FieldLook {
 
 /// `key` names it in the semantic layer, `label` for readers. Returns whether Enter or Tab was pressed in it.
 bool text_field(Context& context, std::string_view key, const Rect& rect, std::string_view label, std::string& value, const FieldLook& look);
+/// Identifies the field that has the keyboard. Returns 0 if none has.
+uint32_t focused_field_id();
+/// Takes the keyboard from the field that has it. Call it before replacing a field's value, or the field would restore its own copy.
+void release_focused_field();
 
 }  // namespace paxoscope::ui

@@ -55,9 +55,14 @@ void AuthorScreen::begin(Run& run) {
 }
 
 void AuthorScreen::begin(Draft draft) {
+  edits_ending_ = false;
+  restore(std::move(draft));
+}
+
+void AuthorScreen::restore(Draft draft) {
   draft_ = std::move(draft);
   summary_lines_ = draft_->summary;
-  edits_ending_ = false;
+  field_to_focus_ = CardField::none;
   seen_hash_ = 0;
   picker_.cancel();
   menu_.reset();
@@ -89,9 +94,10 @@ void AuthorScreen::capture(const Run& run) {
   if (draft_->cards[*present_].title.empty()) focus(CardField::title);
 }
 
-void AuthorScreen::unmark_answers() {
+void AuthorScreen::unmark_answers(uint64_t event) {
   for (DraftCard& card : draft_->cards)
-    for (DraftAnswer& answer : card.answers) answer.marked = false;
+    if (event < draft_->cards.back().event || &card == &draft_->cards.back())
+      for (DraftAnswer& answer : card.answers) answer.marked = false;
   predicted_.reset();
 }
 
@@ -127,7 +133,7 @@ AuthorScreen::Parts AuthorScreen::lay_out(const Rect& view, size_t servers) cons
 }
 
 AuthorScreen::Wish AuthorScreen::draw(Context& context, const Rect& view, const Run& run, TopBarView& bar,
-                                      Saving saving) {
+                                      Saving saving, const EditHistory& history) {
   look_at(run);
   if (const auto dragged = dragged_card(context)) present_ = dragged;
   show_whole_run(context, *draft_, run);
@@ -143,14 +149,14 @@ AuthorScreen::Wish AuthorScreen::draw(Context& context, const Rect& view, const 
   edits_ending_ ? draw_ending(context, parts.question) : draw_question(context, parts.question, run);
   canvas().AddRectFilled({view.min.x, parts.transport.min.y}, view.max, ink.bg1);
   hairline(canvas(), {view.min.x, parts.transport.min.y}, {view.max.x, parts.transport.min.y}, ink.line);
-  draw_transport(context, parts.transport);
+  const bool redoes = draw_transport(context, parts.transport, history);
   adds_step |= draw_cards(context, parts.cards, run);
   draw_timeline(context, parts.timeline);
   draw_moments(context, CardRow(parts.cards, draft_->cards.size(), present_.value_or(latest_)),
                parts.timeline, *draft_, present_, run);
   const Wish wish = draw_bar(context, parts.bar, bar, saving);
   draw_meanings(context, view);
-  return adds_step ? Wish::add_step : wish;
+  return adds_step ? Wish::add_step : redoes ? Wish::redo : wish;
 }
 
 AuthorScreen::Wish AuthorScreen::draw_bar(Context& context, const Rect& bar, TopBarView& top, Saving saving) {
@@ -274,7 +280,7 @@ void AuthorScreen::draw_picture(Context& context, const Parts& parts) {
   if (picked && *picked) perform(context, **picked);
 }
 
-void AuthorScreen::draw_transport(Context& context, const Rect& row) {
+bool AuthorScreen::draw_transport(Context& context, const Rect& row, const EditHistory& history) {
   const float top = row.min.y + px(12), middle = top + px(16);
   const bool tight = row.width() < px(1200);
   float x = row.min.x + px(24);
@@ -297,7 +303,9 @@ void AuthorScreen::draw_transport(Context& context, const Rect& row) {
   press("next entry", concat("Run to the next ", seen_.words.final, " entry").c_str(), icon::fast_forward,
         cmd::Step{StepUnit::decided}, seen_.has_log);
   press("next leader", "Run to the next leader", icon::flag, cmd::Step{StepUnit::leader}, seen_.has_log);
-  press("undo", "Undo the last action", icon::undo, cmd::Undo{}, context.frame.run->can_undo());
+  press("undo", "Undo the last change", icon::undo, cmd::Undo{}, history.can_undo(*context.frame.run));
+  const bool redoes = history.can_redo() && button(context, "redo", place(px(56)), ButtonStyle::outline,
+                                                   "Redo the last change", "Redo", nullptr);
   x += px(8);
   x += text({x, middle}, Font::mono, 13, ink.text, time_label(context.frame.shown_us)) + px(24);
   std::string note;
@@ -327,6 +335,7 @@ void AuthorScreen::draw_transport(Context& context, const Rect& row) {
   }
   if (x + text_width(Font::regular, 13, note) < row.max.x - px(24))
     text(canvas(), {row.max.x - px(24), middle}, Align::right, Font::regular, 13, ink.accent, note);
+  return redoes;
 }
 
 }  // namespace paxoscope::ui

@@ -10,6 +10,7 @@
 #include "scenarios/teaching/lesson/draft.h"
 #include "ui/chrome/topbar.h"
 #include "ui/kit/view.h"
+#include "ui/screens/author/edit_history.h"
 #include "ui/screens/lesson/look.h"
 #include "ui/views/timeline/timeline.h"
 
@@ -23,17 +24,21 @@ class AuthorScreen {
   /// What this run tells already becomes cards.
   void begin(Run& run);
   void begin(Draft draft);
+  /// Shows an earlier or later version of the draft, with the same side panel.
+  void restore(Draft draft);
   void end() { draft_.reset(); }
   bool started() const { return draft_.has_value(); }
   const Draft& draft() const { return *draft_; }
 
   /// What a press leads to outside of it.
-  enum class Wish : uint8_t { none, try_it, add_step, leave };
-  Wish draw(Context& context, const Rect& view, const Run& run, TopBarView& bar, Saving saving);
+  enum class Wish : uint8_t { none, try_it, add_step, redo, leave };
+  Wish draw(Context& context, const Rect& view, const Run& run, TopBarView& bar, Saving saving,
+            const EditHistory& history);
   /// Makes the run's present moment a step, and gives its title the keyboard.
   void capture(const Run& run);
-  /// Lets the author mark each correct answer again, because the run that follows its question has changed.
-  void unmark_answers();
+  /// Unmarks the correct answers that an action after `event` may have made wrong. An action after the last
+  /// step changes nothing that students see, so it affects only that step's own question.
+  void unmark_answers(uint64_t event);
 
  private:
   struct Parts {
@@ -51,7 +56,8 @@ class AuthorScreen {
   /// Draws an answer's condition, and what the run makes of it.
   void draw_condition(Context& context, const Rect& row, size_t number, bool right);
   void draw_meanings(Context& context, const Rect& view);
-  void draw_transport(Context& context, const Rect& row);
+  /// Returns whether Redo was pressed.
+  bool draw_transport(Context& context, const Rect& row, const EditHistory& history);
   /// Returns whether "Add a step" was pressed.
   bool draw_cards(Context& context, const Rect& row, const Run& run);
   void draw_card(Context& context, const Rect& place, size_t number, const Run& run);
