@@ -113,6 +113,54 @@ TEST_CASE("vote: a lesson keeps the tally until an answer that is two steps late
   CHECK(shown.value("Votes for Only OmniPaxos") == "2");
 }
 
+TEST_CASE("vote: a lesson keeps each question's hands when the lecturer goes back") {
+  Shown shown("cloudflare-outage", 0, 1280);
+  shown.app.open(required(Run::create(shown.app.run()->scenario(), {})));
+  shown.settle();
+  shown.type('q');
+  REQUIRE(shown.app.lesson_screen().go_to(2));
+  shown.settle();
+  type_text(shown, "33");
+  for (const ImGuiKey key : {ImGuiKey_PageUp, ImGuiKey_PageDown}) press_key(shown, key);
+  CHECK(shown.value("Votes for Only OmniPaxos") == "2");
+}
+
+TEST_CASE("vote: the lab keeps the hands when the lecturer goes back, or closes the vote") {
+  Lab lab(1440, 900);
+  const char* votes = "Votes for It is decided";
+  for (const char* label : {"Lecture mode", "Crash the leader", "Ask the class"}) lab.press(label);
+  type_text(lab, "11");
+  press_key(lab, ImGuiKey_PageUp);  // At a demonstration's first step, this returns to the previous run.
+  CHECK(lab.find(votes) == nullptr);
+  for (const char* label : {"Crash the leader", "Ask the class"}) lab.press(label);
+  CHECK(lab.value(votes) == "2");
+  press_key(lab, ImGuiKey_Escape);
+  CHECK(lab.find(votes) == nullptr);
+  lab.type('k');
+  CHECK(lab.value(votes) == "2");
+
+  press_key(lab, ImGuiKey_Escape);
+  press_key(lab, ImGuiKey_PageDown);
+  lab.type('k');
+  const std::string later_votes = lab.beginning("Votes for ");
+  lab.type('1');
+  press_key(lab, ImGuiKey_PageUp);
+  CHECK(lab.find(later_votes) == nullptr);
+  press_key(lab, ImGuiKey_PageDown);
+  CHECK(lab.value(later_votes) == "1");
+}
+
+TEST_CASE("story lesson: an action after the last step leaves an earlier vote marked") {
+  Lab lab(1440, 900);
+  for (const char* label :
+       {"Crash the leader", "Make a lesson of this story", "Step 3", "Step 4", "Ask the class"})
+    lab.press(label);
+  press_key(lab, ImGuiKey_End);
+  for (const char* label : {"Crash", "Server B", "Jump to start", "Step 2", "Step 3", "Step 4"})
+    lab.press(label);
+  CHECK(lab.find("Mark as correct: answer 1")->state == 1);
+}
+
 TEST_CASE("story lesson: one click makes a step of each, and another one adds a vote") {
   Lab lab(1440, 900);
   for (const char* label : {"Crash the leader", "Make a lesson of this story"}) lab.press(label);
@@ -123,6 +171,8 @@ TEST_CASE("story lesson: one click makes a step of each, and another one adds a 
   CHECK(lab.find("Mark as correct: answer 1")->state == 1);
   for (const char* label : {"Crash", "Server B", "Step 4"}) lab.press(label);
   CHECK(lab.find("Mark as correct: answer 1")->state == 0);
+  lab.press("Undo the last change");
+  CHECK(lab.find("Mark as correct: answer 1")->state == 1);
   lab.press("Back to the lab");
   CHECK(lab.headline() == "Server A crashes.");
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <vector>
 
 #include "scenarios/analysis/story/prediction.h"
 #include "ui/screens/lesson/parts.h"
@@ -23,24 +24,42 @@ class ClassVote {
     auto operator<=>(const Place&) const = default;
   };
 
+  /// Opens a vote, with the hands that were counted for the same question at this place before.
   void begin(Prediction prediction, const Place& place);
-  void end() { prediction_.reset(); }
-  /// Ends the typing of a count, or else the vote.
-  void cancel() { asked_.is_typing() ? asked_.stop_typing() : end(); }
-  /// Closes, reveals or ends the vote, as far as the story has moved.
+  /// Hides the vote until it is begun again. Its hands are kept.
+  void close();
+  /// Closes all votes, because the run has changed. Only unanswered questions keep their hands.
+  void close_all();
+  /// Ends the typing of a count, or else closes the vote.
+  void cancel();
+  /// Shows, reveals or hides the votes, as far as the story has moved.
   void follow(const Place& place);
 
-  [[nodiscard]] bool is_shown() const { return prediction_.has_value(); }
-  [[nodiscard]] bool is_open() const { return is_shown() && asked_.open; }
+  [[nodiscard]] bool is_shown() const { return shown_.has_value(); }
+  [[nodiscard]] bool is_open() const { return shown_ && shown_->asked.open; }
+  /// Returns whether hands have been counted for a question whose answer has not been revealed.
+  [[nodiscard]] bool has_pending_votes() const;
   /// Counts hands as a lesson does. Returns whether the key was meant for the vote.
   bool take_key(unsigned character);
   void draw(Context& context, const Rect& area);
 
  private:
-  std::optional<Prediction> prediction_;
-  Place asked_at_;
-  std::optional<Place> revealed_at_;
-  Asked asked_;
+  struct Vote {
+    Prediction prediction;
+    Place asked_at;
+    std::optional<Place> revealed_at = {};
+    Asked asked = {};
+    bool is_closed = false;
+
+    [[nodiscard]] bool covers(const Place& place) const {
+      return place >= asked_at && (!revealed_at || place <= *revealed_at);
+    }
+  };
+
+  void hide();
+
+  std::optional<Vote> shown_;
+  std::vector<Vote> hidden_;  ///< The other votes that have hands, the latest first.
 };
 
 }  // namespace paxoscope::ui

@@ -65,7 +65,7 @@ void SubjectWorkspace::open(std::optional<Subject> subject) {
   arrival_.reset();
   scene_.finish_motion();
   pace_.stop();
-  if (!subject_) vote_.end();
+  if (!subject_) vote_.close();
   if (cursor_) cursor_->forget_moves();
   if (subject_ && !has(*subject_)) subject_ = catalogue_->subjects.front().subject;
 }
@@ -90,7 +90,7 @@ void SubjectWorkspace::attach(const RunSource* source) {
   cursor_.reset();
   described_.reset();
   comparison_.reset();
-  vote_.end();
+  vote_.close_all();
   if (run_ != nullptr && run_->beside() != nullptr && has_subjects())
     comparison_.emplace(*source->simulator(), choice().first_us);
   open(subject_);
@@ -184,7 +184,7 @@ ClassVote::Place SubjectWorkspace::vote_place() const {
 
 void SubjectWorkspace::toggle_vote() {
   const std::optional<Prediction>& offered = prediction();
-  if (!offers_vote() || !offered) return vote_.end();
+  if (!offers_vote() || !offered) return vote_.close();
   pace_.stop();
   vote_.begin(*offered, vote_place());
   vote_revision_ = observed().revision();
@@ -219,10 +219,9 @@ void SubjectWorkspace::refresh(RunPlayer& player, const ProgressReport* progress
     is_at_opening_ = false;
   }
   // An action changes the future that the class has voted on.
-  if (!layout.is_lecture || vote_revision_ != observed().revision() ||
-      (run_ != nullptr && vote_actions_ != run_->journal().size()))
-    vote_.end();
-  vote_.follow(vote_place());
+  if (vote_revision_ != observed().revision() || (run_ != nullptr && vote_actions_ != run_->journal().size()))
+    vote_.close_all();
+  layout.is_lecture ? vote_.follow(vote_place()) : vote_.close();
 }
 
 void SubjectWorkspace::refresh_run(RunPlayer& player, const ProgressReport* progress, const Layout& layout,

@@ -8,6 +8,26 @@
 
 namespace paxoscope::ui {
 
+void LessonQuestion::switch_votes_to(const Question* question, bool is_revealed) {
+  asked_.stop_typing();
+  if (asked_.all_hands() > 0) tallies_.insert(tallies_.begin(), {voted_on_, asked_});
+  asked_ = {};
+  voted_on_ = question;
+  if (question == nullptr) return;
+  const auto own = std::find_if(tallies_.begin(), tallies_.end(),
+                                [&](const Tally& tally) { return tally.question == question; });
+  if (own != tallies_.end()) {
+    asked_ = std::move(own->asked);
+    tallies_.erase(own);
+    return;
+  }
+  // A lesson may reveal the answer with a copy of the question.
+  const auto original = std::find_if(tallies_.begin(), tallies_.end(), [&](const Tally& tally) {
+    return tally.asked.words == question->words;
+  });
+  if (is_revealed && original != tallies_.end()) asked_ = original->asked;
+}
+
 void LessonQuestion::read(const LessonPlay& play, bool lecture) {
   judged_ = {};
   if (const LessonPlay::Verdict verdict = play.verdict();
@@ -24,13 +44,7 @@ void LessonQuestion::read(const LessonPlay& play, bool lecture) {
     question = nullptr;  // It belongs to an earlier step.
   if (question != posed_) posed_ = nullptr;
   waiting_ = has_own_slide && posed_ == nullptr ? std::exchange(question, nullptr) : nullptr;
-  if (question != voted_on_) {
-    if (asked_.all_hands() > 0) tallied_ = asked_;
-    const bool is_revealed =
-        question != nullptr && play.question() == nullptr && question->words == tallied_.words;
-    asked_ = is_revealed ? tallied_ : Asked();
-  }
-  voted_on_ = question;
+  if (question != voted_on_) switch_votes_to(question, play.question() == nullptr);
   asked_.open = question != nullptr && play.question() != nullptr;
   reveals_here_ = false;
   if (question == nullptr) return;

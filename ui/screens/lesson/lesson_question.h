@@ -3,6 +3,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "scenarios/teaching/lesson/play.h"
 #include "ui/screens/lesson/parts.h"
@@ -18,7 +19,7 @@ struct JudgedAnswer {
 
 class LessonQuestion {
  public:
-  /// Reads the question at `play`'s place. Its votes stay until another question gets some.
+  /// Reads the question at `play`'s place. Each question keeps its votes.
   ///
   /// A lecture presents each step of a lesson from the editor as it was written. A step's question then waits
   /// for pose(), and is answered before the next step.
@@ -36,11 +37,21 @@ class LessonQuestion {
   [[nodiscard]] bool reveals_here() const { return reveals_here_; }
   [[nodiscard]] bool accepts(size_t option) const { return asked_.open && option < asked_.options.size(); }
 
+  [[nodiscard]] bool has_votes() const { return asked_.all_hands() > 0 || !tallies_.empty(); }
+
  private:
+  struct Tally {
+    const Question* question = nullptr;
+    Asked asked;
+  };
+
+  /// Puts the present question's votes aside, and takes up those of `question`, which may be null.
+  void switch_votes_to(const Question* question, bool is_revealed);
+
   Asked asked_;
   JudgedAnswer judged_;
   const Question* voted_on_ = nullptr;
-  Asked tallied_;  ///< The latest question with votes. Steps without it may lie before its answer.
+  std::vector<Tally> tallies_;  ///< The other questions that have votes, the latest first.
   const Question* waiting_ = nullptr;
   const Question* posed_ = nullptr;
   bool reveals_here_ = false;

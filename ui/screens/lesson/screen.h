@@ -56,6 +56,8 @@ class LessonScreen {
   /// A projector's full screen, with keys of a remote and counted hands.
   bool lecture() const { return in_front() && lecture_; }
   void set_lecture(bool on);
+  /// Returns whether hands have been counted in a lesson that has not ended yet.
+  bool has_votes() const { return started() && leads_on() && question_.has_votes(); }
   /// Returns whether the lecturer has paused the script to act on a copy of the run.
   bool in_what_if() const { return what_if_ != nullptr; }
   /// Returns null unless in_what_if().
