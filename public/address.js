@@ -1,5 +1,5 @@
 // The address says which run is shown and where it stands; opening an address shows that run.
-import {changeUrl} from './attempt.js';
+import {attempt, changeUrl} from './attempt.js';
 import {say} from './cards.js';
 import {kSampleFailure, kServedFiles, openSampleFailure, openServedFiles} from './files.js';
 import {lessonLink} from './keep.js';
@@ -120,6 +120,16 @@ export function watchAddress(app, simulation, library, wake) {
     changeUrl(location.pathname + location.search);
   }
 
+  /**
+   * Handles Back or Forward from a page to the lesson, exam or run that is still open behind it. Opening its link again would drop
+   * the answers, votes and draft. Resolves to whether `hash` names what is shown now.
+   * @param {string} hash
+   */
+  async function returnTo(hash) {
+    ++asked;
+    return app.resumeScreen() && await currentHash() === hash;
+  }
+
   /** `resume` is from keepWhenUnloaded(). If it restores the screen in front, that replaces what the address says. */
   async function follow(resume) {
     takeProgress();
@@ -127,7 +137,7 @@ export function watchAddress(app, simulation, library, wake) {
     known = replaced = null;
     const isCurrent = () => hash === location.hash;  // Another address may come while the stored work is restored.
     if (resume) restoring = resume({open, showsAddress: () => known === location.hash, replacedAddress: () => replaced});
-    if (resume && await restoring) wake();
+    if (resume ? await restoring : history.state && hash.startsWith(kLinkStart) && await returnTo(hash)) wake();
     else if (isCurrent()) await show(async () => await readHash(hash.startsWith(kProgress) ? '' : hash) ?? (kEmbedded ? plain(library.first) : null));
     if (isCurrent()) known = hash;
   }
@@ -152,6 +162,7 @@ export function watchAddress(app, simulation, library, wake) {
     const hash = await currentHash();
     // Packing takes time, so `hash` may describe what an earlier address showed.
     if (known !== knownBefore) return update();
+    if (hash && hash === known && hash === location.hash && !history.state) changeUrl(location.href);  // See returnTo().
     // An address that has come meanwhile is still to be followed: writing over it would lose it.
     if (hash === null || hash === known || location.hash !== known) return;
     // Leaving or entering the home screen, Solve or a sweep is a step for the browser's Back button; moving within a run is not.
@@ -173,6 +184,19 @@ export function watchAddress(app, simulation, library, wake) {
     if (!link) return null;
     return encodeLink(link.source === null ? {scenario: link.scenario, protocol: link.protocol, edition: link.edition} : link);
   }
+
+  // A hand-in that a teacher opens has no address, but it gets a history entry, so that Back returns to the table.
+  let wasReviewing = false;
+  function noteReview() {
+    const isReviewing = app.reviewsHandIn();
+    if (isReviewing && !wasReviewing && !kEmbedded && !history.state?.isReview) attempt(() => history.pushState({isReview: true}, ''));
+    wasReviewing = isReviewing;
+  }
+  window.addEventListener('popstate', () => {
+    if (!app.reviewsHandIn() || location.hash !== known) return;
+    app.showSection(kSections.indexOf('#teachers'));
+    wake();
+  });
 
   window.addEventListener('hashchange', async () => {
     await restoring;
@@ -199,6 +223,7 @@ export function watchAddress(app, simulation, library, wake) {
     update,
     /** Keeps the address current while the page does not rest. A change of screen is written sooner than a move within a run. */
     afterFrame() {
+      noteReview();
       const shown = app.atHome() ? 'home' : app.questionLink() ? 'solve' : app.sweepLink() ? 'sweep' : '';
       busyTimer ||= setTimeout(write, kBusyMs);
       if (page === shown) return;

@@ -31,13 +31,14 @@ export async function succeeds(use) {
 
 /**
  * Changes the page's URL without following it. Returns false if the browser refuses, as it also does after too many changes.
+ * The history entry gets a state, which tells a return to it from a link that is opened afresh.
  * @param {string} url
  * @param {'replaceState' | 'pushState'} [method]
  * @returns {boolean}
  */
 export function changeUrl(url, method = 'replaceState') {
   return attempt(() => {
-    history[method](null, '', url);
+    history[method]({}, '', url);
     return true;
   }) ?? false;
 }

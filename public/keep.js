@@ -1,5 +1,5 @@
 // Keeps the user's work across a reload, and across a slide show's unloading of its frames. The address names only the run
-// in front, and only while it is paused, so the lab's run, the editor's draft and the lesson are also stored for this tab.
+// in front, and only while it is paused, so the lab's run, the editor's draft, the lesson and Solve's texts are also stored for this tab.
 import {kLinkVersion, kReleasedEdition} from './link.js';
 
 const kMark = 'paxoscope ';
@@ -21,19 +21,24 @@ function shelf() {
   return {read: () => sessionStorage.getItem(key), write: (text) => sessionStorage.setItem(key, text)};
 }
 
-/** Returns what was stored for this address, or null. A link that is opened afresh in a tab starts afresh. */
+const arrival = () => performance.getEntriesByType('navigation')[0]?.type;
+
+/** Returns what was stored for this tab, or null. A link that is opened afresh in a tab starts afresh. */
 function readKept(storage) {
-  const arrival = performance.getEntriesByType('navigation')[0]?.type;
-  if (!kFramed && arrival === 'navigate') return null;
+  if (!kFramed && arrival() === 'navigate') return null;
   try {
     const kept = JSON.parse(storage.read() || 'null');
-    if (kept?.format !== kFormat) return null;
-    // The page can still write a new address after a reload of the previous one has begun.
-    return kept.addresses.includes(location.href) || (arrival === 'reload' && kept.replaced === location.href) ? kept : null;
+    return kept?.format === kFormat && Array.isArray(kept.addresses) ? kept : null;
   } catch {
     return null;  // denied, or not ours
   }
 }
+
+/**
+ * The page can still write a new address after a reload of the previous one has begun, so that one counts too.
+ * @param {{addresses: string[], replaced: ?string}} kept
+ */
+const isForThisAddress = (kept) => kept.addresses.includes(location.href) || (arrival() === 'reload' && kept.replaced === location.href);
 
 /**
  * Returns the link that opens the lesson in front at its beginning, as encodeLink() takes it. It is null while the editor's
@@ -53,7 +58,9 @@ export function lessonLink(simulation, app) {
  */
 export function keepWhenUnloaded(simulation, app) {
   const storage = shelf();
-  const kept = readKept(storage);
+  const stored = readKept(storage);
+  if (typeof stored?.solve === 'string') app.recallSolve(stored.solve);
+  const kept = stored && isForThisAddress(stored) ? stored : null;
   const firstAddress = kept?.addresses[0] ?? location.href;  // A frame is loaded again from this one.
   const links = {lab: null, lesson: null, exam: null, assignment: null};
 
@@ -80,16 +87,20 @@ export function keepWhenUnloaded(simulation, app) {
     return place ? 'lab' : null;
   }
 
+  /** Returns false if typed text or answers could not be stored. */
   function store(showsAddress, replaced) {
     const shown = noteFront();
     const front = showsAddress() && !app.atHome() && !app.atWork() && !app.questionLink() && !app.sweepLink() ? shown : null;
     const addresses = [kFramed ? firstAddress : location.href, location.href];
-    const text = JSON.stringify({format: kFormat, addresses, replaced, front, links});
+    const solve = app.solveMemo();
+    const text = JSON.stringify({format: kFormat, addresses, replaced, front, links, solve});
     try {
       storage.write(text.length <= kMostCharacters ? text : '');
+      if (text.length <= kMostCharacters) return true;
     } catch {
       // Storage is denied or full, so only the address survives.
     }
+    return !solve && front !== 'exam';
   }
 
   async function restore(open) {
@@ -112,6 +123,9 @@ export function keepWhenUnloaded(simulation, app) {
     // Not before, or a second reload would replace the stored work by the part that has been restored so far.
     for (const type of kInputEvents) window.addEventListener(type, noteFront, {capture: true, passive: true});
     window.addEventListener('pagehide', () => store(showsAddress, replacedAddress()));
+    window.addEventListener('beforeunload', (event) => {
+      if (!kFramed && !store(showsAddress, replacedAddress())) event.preventDefault();
+    });
     // Phones discard a background tab without a pagehide event.
     document.addEventListener('visibilitychange', () => document.hidden && store(showsAddress, replacedAddress()));
     return restored;

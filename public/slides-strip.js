@@ -89,6 +89,11 @@ class MomentRow {
   }
 }
 
+/** @type {StripEditor | null} */
+let latestEditor = null;
+// A strip's edits are not stored, so leaving the page asks first.
+window.addEventListener('beforeunload', (event) => latestEditor && !latestEditor.reset.hidden && event.preventDefault());
+
 export class StripEditor {
   /** @type {MomentRow[]} */
   rows = [];
@@ -123,6 +128,7 @@ export class StripEditor {
     container.append(titles, this.list, element('div', {className: 'add'}, this.choice, this.add, this.count, this.reset));
 
     const kept = (saved ?? []).flatMap((moment) => this.locate(moment) ?? []);
+    latestEditor = this;
     /** How many saved moments the run no longer has. */
     this.lost = (saved?.length ?? 0) - kept.length;
     // The button is hidden for as long as the strip is the suggested one.

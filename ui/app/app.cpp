@@ -153,7 +153,23 @@ void App::apply(const AppCommand& command) {
              command);
 }
 
+// --- Unsaved work
+
+bool App::has_unsaved_work() {
+  // A reload restores an exam only if it is in front.
+  const bool has_hidden_exam = !exam_screen().in_front() && exam_screen().has_answers_to_hand_in();
+  return shell_.work.failed_count() > 0 || screens_.teachers.has_unsaved_work() || runs_.lab().has_unsaved_work() ||
+         lesson_screen().has_votes() || has_hidden_exam;
+}
+
 // --- Opening things
+
+bool App::resume() {
+  const std::optional<ScreenId> target = navigator_.history().resume_target();
+  if (!navigator_.is_at_page() || !target) return false;
+  navigator_.go_to(*target);
+  return true;
+}
 
 bool App::load_scenario_by_id(std::string_view id) {
   const Result<void> loaded = opener_.load_builtin(id);

@@ -80,6 +80,8 @@ class App {
     router_.go_to_section(section);
     wake();
   }
+  /// Returns from a page to the lesson, exam or run behind it, as that was left. Returns false if there is none.
+  bool resume();
   bool at_home() const { return navigator_.is_at(ScreenId::home); }
   bool at_work() const { return navigator_.is_at(ScreenId::work); }
   /// Shows this run from where it stands, in the lab. Null empties the lab and shows the home screen. See LabScreen::show().
@@ -104,6 +106,9 @@ class App {
   Result<void> open_question(std::string_view link);
   /// Returns null unless the Solve screen fills the view.
   SolveScreen* shown_solve_screen() { return navigator_.is_at(ScreenId::solve) ? &screens_.solve : nullptr; }
+  /// Returns the text that the user has typed in Solve's tabs. A link carries only one of them.
+  std::string solve_memo() const { return screens_.solve.memo(); }
+  void recall_solve(std::string_view memo) { screens_.solve.recall(memo); }
   /// Plays the sweep that a link beginning with "#experiment/" carries. An error changes nothing.
   Result<void> open_sweep(std::string_view link) { return show_sweep(read_sweep_link(link)); }
   /// Returns null unless a sweep's results fill the view.
@@ -171,6 +176,8 @@ class App {
   WorkLibrary& work() { return shell_.work; }
   /// Brings the library up to date at once. Call it before the window closes.
   void save_work() { keeper_.save(runs_.holder() == ScreenId::lab); }
+  /// Returns whether closing or reloading the app would lose something that the user has entered, so that the platform must ask first.
+  bool has_unsaved_work();
   /// Returns what saves run().
   Autosave& autosave() { return keeper_.autosave(runs_.holder() == ScreenId::editor); }
   /// Imports a file that My work has exported, and shows the list. An error changes nothing.

@@ -1,4 +1,5 @@
-// Bindings through which public/work-store.js stores My work, and public/files.js imports it.
+// Bindings through which public/work-store.js stores My work, public/files.js imports it, and
+// public/keep.js and public/address.js keep the rest of the user's work across a reload and Back.
 #include <emscripten/bind.h>
 
 #include "scenarios/teaching/work/work_file.h"
@@ -63,7 +64,24 @@ void use_embedded_storage(bool on) {
 }
 
 bool has_unsaved_work() {
-  return work_library().failed_count() > 0;
+  return Screen::instance().app().has_unsaved_work();
+}
+
+std::string solve_memo() {
+  return Screen::instance().app().solve_memo();
+}
+
+void recall_solve(const std::string& memo) {
+  Screen::instance().app().recall_solve(memo);
+}
+
+bool resume_screen() {
+  return Screen::instance().app().resume();
+}
+
+bool reviews_hand_in() {
+  const ui::AssignmentScreen* screen = Screen::instance().app().shown_assignment();
+  return screen != nullptr && screen->mode() == ui::AssignmentMode::review;
 }
 
 bool names_work_file(const std::string& name, const std::string& head) {
@@ -94,6 +112,10 @@ EMSCRIPTEN_BINDINGS(paxoscope_my_work) {
   emscripten::function("workOnCopy", &work_on_copy);
   emscripten::function("atWork", &at_my_work);
   emscripten::function("hasUnsavedWork", &has_unsaved_work);
+  emscripten::function("solveMemo", &solve_memo);
+  emscripten::function("recallSolve", &recall_solve);
+  emscripten::function("resumeScreen", &resume_screen);
+  emscripten::function("reviewsHandIn", &reviews_hand_in);
   emscripten::function("isWorkFile", &names_work_file);
   emscripten::function("checkWorkFile", &check_work_file);
   emscripten::function("importWork", &import_work_file);

@@ -1,11 +1,13 @@
 // A headless model of the web page around the App: its URL, Back and Forward, reloading, and storage. It
-// makes the same calls as public/address.js, public/keep.js and public/work-store.js, with links as values.
+// makes the same calls as public/address.js, public/keep.js, public/settings.js and public/work-store.js,
+// with links as values.
 #pragma once
 
 #include <map>
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "scenarios/builtin.h"
@@ -38,9 +40,26 @@ inline bool is_builtin_script(const Scenario& scenario) {
          required(write_scenario(scenario));
 }
 
+/// What the site's tabs share.
+struct BrowserStorage {
+  std::string settings;
+  std::map<std::string, std::string> work;  ///< The items of My work, by key.
+  bool is_full = false;                     ///< Storing the settings fails.
+};
+
 class BrowserTab {
  public:
-  BrowserTab() { start_app(); }
+  /// Tabs of one browser share its `storage`.
+  explicit BrowserTab(std::shared_ptr<BrowserStorage> storage = std::make_shared<BrowserStorage>())
+      : storage_(std::move(storage)) {
+    start_app();
+  }
+  BrowserTab(const BrowserTab&) = delete;
+  BrowserTab& operator=(const BrowserTab&) = delete;
+  ~BrowserTab() { focus(); }
+
+  /// Makes this tab's ImGui context the current one. Call it before using the tab, if there are several.
+  void focus() { ImGui::SetCurrentContext(gui_); }
 
   Shown& shown() { return *shown_; }
   App& app() { return shown_->app; }
@@ -52,6 +71,7 @@ class BrowserTab {
   void rest() {
     shown_->settle();
     store_work();
+    store_settings();
     note_front();
     const std::optional<PageAddress> next = current_address();
     if (!next || *next == address()) return;
@@ -59,8 +79,8 @@ class BrowserTab {
     history_[position_] = *next;
   }
 
-  void go_back() { open({history_[--position_]}); }
-  void go_forward() { open({history_[++position_]}); }
+  void go_back() { return_to(history_[--position_]); }
+  void go_forward() { return_to(history_[++position_]); }
 
   void reload() {
     app().save_work();
@@ -69,9 +89,10 @@ class BrowserTab {
     if (app().at_home() || app().at_work() || app().shown_solve_screen() != nullptr ||
         app().shown_sweep_screen() != nullptr)
       front.reset();
-    const Settings settings = app().settings();
+    store_settings();
+    const std::string solve_memo = app().solve_memo();
     start_app();
-    app().use(settings);
+    app().recall_solve(solve_memo);
     if (kept_lab_) kept_lab_->step = kept_lab_->address.event != 0 && kept_lesson_ ? kept_lesson_->step : 0;
     // The saved progress covers a built-in lesson that is not in front.
     if (kept_lesson_ && find_builtin(kept_lesson_->address.inputs.name) != nullptr) kept_lesson_.reset();
@@ -167,6 +188,13 @@ class BrowserTab {
     return link;
   }
 
+  void return_to(const PageAddress& address) {
+    const bool is_page = address.kind == Kind::home || address.kind == Kind::work ||
+                         address.kind == Kind::question || address.kind == Kind::sweep;
+    if (is_page || !app().resume() || current_address() != address) open({address});
+    shown_->settle();
+  }
+
   void open(const KeptLink& link) {
     const PageAddress& address = link.address;
     switch (address.kind) {
@@ -214,26 +242,39 @@ class BrowserTab {
   }
 
   void start_app() {
-    shown_.reset();  // There can be only one ImGui context.
+    shown_.reset();
+    ImGui::SetCurrentContext(nullptr);  // Otherwise another tab's context would stay current.
     shown_ = std::make_unique<Shown>(App::Fixed());
+    gui_ = ImGui::GetCurrentContext();
+    app().use(read_settings(storage_->settings));
     app().load(nullptr);
-    for (const auto& [key, text] : storage_) app().work().note_stored(key, text);
+    for (const auto& [key, text] : storage_->work) app().work().note_stored(key, text);
     shown_->settle();
   }
 
   void store_work() {
     for (const WorkWrite& write : app().work().take_writes()) {
-      for (const std::string& key : write.obsolete) storage_.erase(key);
-      if (!write.key.empty()) storage_[write.key] = write.text;
+      for (const std::string& key : write.obsolete) storage_->work.erase(key);
+      if (!write.key.empty()) storage_->work[write.key] = write.text;
       app().work().finish_write(write.key, "");
     }
   }
 
+  void store_settings() {
+    std::string& stored = storage_->settings;
+    const std::optional<Settings> merged =
+        app().sync_settings(stored.empty() ? std::nullopt : std::optional(read_settings(stored)));
+    if (!merged || storage_->is_full) return;
+    stored = write_settings(*merged);
+    app().note_settings_stored();
+  }
+
+  std::shared_ptr<BrowserStorage> storage_;
   std::unique_ptr<Shown> shown_;
+  ImGuiContext* gui_ = nullptr;
   std::vector<PageAddress> history_{PageAddress{}};
   size_t position_ = 0;
   std::optional<KeptLink> kept_lab_, kept_lesson_;
-  std::map<std::string, std::string> storage_;  ///< The items of My work, by key.
 };
 
 }  // namespace paxoscope::ui

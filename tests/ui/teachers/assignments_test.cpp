@@ -102,6 +102,19 @@ TEST_CASE("teachers: 300 hand-in codes are marked over many frames, and an inval
   CHECK(teacher.app.shown_assignment()->attempt()->run().journal().size() == 1);
 }
 
+TEST_CASE("teachers: leaving asks first until the marks have been exported") {
+  Teacher teacher;
+  CHECK_FALSE(teacher.app.has_unsaved_work());
+  teacher.paste_class(2);
+  CHECK(teacher.app.has_unsaved_work());
+  teacher.press("Mark the codes");
+  teacher.press("Open: Student 1 (1)");
+  CHECK(teacher.app.has_unsaved_work());
+  teacher.press("Back to the teachers' page");
+  teacher.press("Export as CSV");
+  CHECK_FALSE(teacher.app.has_unsaved_work());
+}
+
 TEST_CASE("teachers: every pasted row without a result is listed by name") {
   const assignment::Assignment task = assignment::ready_made("raft-elect");
   std::string rows = "Name\tResponse\n";

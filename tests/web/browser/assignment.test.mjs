@@ -104,7 +104,10 @@ test('two students solve an assignment and one fails it, and altered codes do no
     await press('Mark the codes');
     await choose('Open: 李明 (1002)');
     assert.match(await words(), /Goal reached, 5 of.*李明 \(student number 1002\)/);
-    await press('Back to the teachers\' page');
+    await page.goBack();
+    await until(async () => /codes reached the goal/.test(await words()), 'Back returns to the table');
+    const asksFirst = () => !window.dispatchEvent(new Event('beforeunload', {cancelable: true}));
+    assert.ok(await page.evaluate(asksFirst));
     const table = await words();
     assert.match(table, /2 of 4 codes reached the goal/);
     assert.match(table, /Zoë \(1001\): Reached, 5 moves/);

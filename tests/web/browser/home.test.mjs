@@ -28,6 +28,26 @@ test('a first visit opens the home screen, whose button starts the course; Back 
   });
 });
 
+test('Forward returns to the lesson at the step where Back left it', async () => {
+  await withPage({hash: ''}, async (page, {button, position, settled}) => {
+    await page.getByRole('button', {name: /^Start: /}).click();
+    await until(async () => /^#v\d+\//.test(await hashOf(page)), 'the address names the lesson');
+    const first = await position();
+    await until(async () => {
+      await page.keyboard.press('Space');
+      await settled();
+      return (await position()).stateHash !== first.stateHash;
+    }, 'the lesson moves on');
+    const left = await position();
+    await page.goBack();
+    await headline(page).waitFor();
+    await page.goForward();
+    await button('Open the lab').waitFor();
+    await settled();
+    assert.equal((await position()).stateHash, left.stateHash);
+  });
+});
+
 test('the headline stays where the HTML had it', async () => {
   await withPage({hash: ''}, async (page, {settled}) => {
     for (const [width, height] of [[1440, 900], [1366, 768], [1000, 700], [390, 844]]) {

@@ -1,7 +1,7 @@
 // What a person chose is there at the next visit; nonsense in the storage does no harm.
 import assert from 'node:assert/strict';
 import {after, test} from 'node:test';
-import {kBlankPage, stop, withPage} from './page.mjs';
+import {kBlankPage, pageTools, stop, until, withPage} from './page.mjs';
 
 after(stop);
 
@@ -33,6 +33,26 @@ test('a chosen theme survives a reload and a change of the system\'s', async () 
     await tools.ready();
     await tools.settled();
     await offersTheme(page, tools, 'Dark theme');
+  });
+});
+
+test('two tabs merge their progress, which may be as long as the whole course', async () => {
+  const course = Array.from({length: 100}, (_, i) => `lesson-with-a-long-id-${i}`);
+  await withPage({hash: ''}, async (page, tools) => {
+    const other = await page.context().newPage();
+    await other.goto(tools.address);
+    await pageTools(other, tools.address).ready();
+    const storedLessons = (tab) => tab.evaluate(() => localStorage.getItem('paxoscope')?.match(/done=/g)?.length);
+    for (const [tab, lessons, total] of [[other, course, 100], [page, ['raft-one-entry'], 101]]) {
+      await tab.bringToFront();
+      await tab.evaluate((ids) => { location.hash = `#progress/${ids}`; }, lessons);
+      await until(async () => await storedLessons(page) === total && await storedLessons(other) === total, `${total} lessons are stored`);
+    }
+    await other.close();
+    await page.reload();
+    await tools.ready();
+    await page.evaluate(() => { location.hash = '#progress/'; });
+    await page.getByText('Lessons completed: 101.').waitFor();
   });
 });
 

@@ -51,6 +51,19 @@ test('the browser\'s Back button returns from a run to the revealed answer', asy
   });
 });
 
+test('a reload keeps the text of the other tabs', async () => {
+  await withPage({hash: '#solve/history'}, async (page, tools) => {
+    await editor(page).fill(kHistory);
+    await tools.settled();
+    await page.evaluate(() => { location.hash = '#solve/clocks'; });
+    await until(async () => await editor(page).inputValue() !== kHistory, 'the other tab is shown');
+    await page.reload();
+    await tools.ready();
+    await tools.press('History');
+    assert.equal(await editor(page).inputValue(), kHistory);
+  });
+});
+
 test('a link that was cut off is refused', async () => {
   await withPage({hash: '#solve/logs/20/UzE6IDE'}, async (page) => {
     await page.locator('#mirror').getByText(/damaged or incomplete/).waitFor();

@@ -33,6 +33,7 @@
 #include "ui/views/menus/menus.h"
 #include "ui/views/recording/tested_frame.h"
 #include "ui/views/script/steps.h"
+#include "ui/views/setup/setup_panel.h"
 #include "ui/views/state_area/log_area.h"
 #include "ui/views/timeline/clock_timeline.h"
 #include "ui/views/traitor/tray_model.h"
@@ -849,6 +850,10 @@ void LabScreen::show_marked_moment() {
   workspace_.choose_panel(PanelId::differences);
   if (workspace_.maximized != LabPart::none) workspace_.show_panel(PanelId::differences);
   player_.invalidate();
+}
+
+bool LabScreen::has_unsaved_work() {
+  return has_unapplied_setup(memory_) || subjects_.vote().has_pending_votes();
 }
 
 void LabScreen::unmark() {

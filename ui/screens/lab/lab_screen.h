@@ -66,6 +66,8 @@ class LabScreen final : public AppScreen {
   void select_server(ServerId id);
   /// Returns the open view, or nothing for Everything.
   [[nodiscard]] std::optional<Subject> view() const { return subjects_.subject(); }
+  /// Returns whether there are unapplied edits in Setup, or a class's votes whose answer is still to come.
+  [[nodiscard]] bool has_unsaved_work();
   /// Opens the view that a link names. If the run has no such view, a notice says so.
   void show_linked_view(Subject view);
   LabDebugger& debugger() { return debugger_; }

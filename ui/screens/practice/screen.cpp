@@ -199,6 +199,11 @@ grading::Submission ExamScreen::submission() const {
   return result;
 }
 
+bool ExamScreen::has_answers_to_hand_in() const {
+  return started() && assignment_.pass_mark && !ended() &&
+         std::any_of(all_.begin(), all_.end(), [](const Given& one) { return one.answered; });
+}
+
 std::string ExamScreen::memo() const {
   // Format 1 has no place for a name, a pass mark or an early end.
   if (assignment_.pass_mark || ended_early_)

@@ -38,6 +38,8 @@ class ExamScreen {
   bool ended() const { return ended_early_ || (all_.size() == plan_.count && all_.back().answered); }
   /// What was answered so far, as a result's code.
   std::string memo() const;
+  /// Returns whether the student is part of the way through an exam that a teacher has set.
+  bool has_answers_to_hand_in() const;
   /// Goes on behind these answers, in an exam that was just started. A code of another exam changes nothing.
   /// An LMS starts a new attempt with the memo "student:" followed by the student's ID.
   void recall(std::string_view memo);

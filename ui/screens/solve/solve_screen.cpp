@@ -9,6 +9,7 @@
 #include "scenarios/engine/run/run.h"
 #include "scenarios/teaching/solve/question_link.h"
 #include "scenarios/teaching/solve/solution_runs.h"
+#include "scenarios/teaching/work/line_archive.h"
 #include "ui/chrome/navigation.h"
 #include "ui/screens/solve/answer_card.h"
 #include "ui/screens/solve/examples.h"
@@ -36,6 +37,14 @@ void draw_understanding(Form& form, const std::string& text, const solve::Soluti
   form.listing("Understood as", solution.plain);
 }
 
+bool is_own_question(const solve::Question& question) {
+  for (const QuestionExample& example : kQuestionTabs[static_cast<size_t>(question.kind)].examples)
+    if (question.text == example.text) return false;
+  return !question.text.empty();
+}
+
+constexpr std::string_view kSolveMemoFormat = "solve memo 1";
+
 }  // namespace
 
 void SolveScreen::replace_question(std::string text, std::string protocol) {
@@ -44,9 +53,38 @@ void SolveScreen::replace_question(std::string text, std::string protocol) {
 }
 
 void SolveScreen::set_question_aside() {
-  for (const QuestionExample& example : kQuestionTabs[static_cast<size_t>(kind_)].examples)
-    if (question().text == example.text) return;
-  if (!question().text.empty()) tab().displaced = question();
+  // Typing empties this place. So if it holds another text, the present one came from a link.
+  solve::Question& displaced = tab().displaced;
+  if (is_own_question(question()) && (displaced.text.empty() || displaced.text == question().text))
+    displaced = question();
+}
+
+std::string SolveScreen::memo() const {
+  LineWriter writer;
+  writer.text(kSolveMemoFormat);
+  bool has_own_text = false;
+  for (const Tab& each : tabs_) {
+    for (const solve::Question* question : {&each.state.question(), &each.displaced}) {
+      writer.text(question->text);
+      writer.text(question->protocol);
+      has_own_text |= is_own_question(*question);
+    }
+  }
+  return has_own_text ? std::move(writer.written) : "";
+}
+
+void SolveScreen::recall(std::string_view memo) {
+  LineReader reader(memo);
+  if (reader.line() != kSolveMemoFormat) return;
+  std::vector<solve::Question> questions;  // For each tab, the shown one and the displaced one.
+  for (size_t i = 0; i < 2 * tabs_.size(); ++i)
+    questions.push_back({static_cast<solve::QuestionKind>(i / 2), reader.line(), reader.line()});
+  if (reader.failed) return;
+  for (size_t i = 0; i < tabs_.size(); ++i) {
+    tabs_[i].was_opened = !questions[2 * i].text.empty();
+    tabs_[i].state.ask(std::move(questions[2 * i]));
+    tabs_[i].displaced = std::move(questions[2 * i + 1]);
+  }
 }
 
 void SolveScreen::open(const solve::Question& question) {

@@ -28,6 +28,10 @@ class SolveScreen final : public PageScreen {
   /// Replaces the text, as when the user types.
   void set_text(std::string text);
   [[nodiscard]] const solve::Question& question() const { return tab().state.question(); }
+  /// Returns the text that the user has typed in all tabs, for recall(). It is empty if there is none.
+  [[nodiscard]] std::string memo() const;
+  /// Restores the tabs after a reload. A damaged memo changes nothing.
+  void recall(std::string_view memo);
   /// Returns an offered run at its last move. If there is none, it returns null and the screen says why.
   std::unique_ptr<Run> start_run(std::string_view claim);
 
@@ -48,7 +52,7 @@ class SolveScreen final : public PageScreen {
   Tab& tab() { return tabs_[static_cast<size_t>(kind_)]; }
   [[nodiscard]] const Tab& tab() const { return tabs_[static_cast<size_t>(kind_)]; }
   void replace_question(std::string text, std::string protocol);
-  /// Keeps the present question for "Back to my text", unless it is empty or an example.
+  /// Keeps the present question for "Back to my text", unless it is an example or that place is taken.
   void set_question_aside();
   void draw_tabs(Context& context, Form& form);
   void draw_editor(Context& context, Form& form, size_t lines);

@@ -137,15 +137,20 @@ void AssignmentResults::draw_input(Context& context, Form& form, const assignmen
                         grading::kMaxStudents,
                         " codes in all. Nothing is uploaded or saved, so export the table before you close "
                         "Paxoscope. To mark a folder of files from an LMS, run the command paxoscope mark."));
+  const std::string before = pasted_;
   form.text_box("Paste hand-in codes", pasted_, {.lines = 4});
+  if (pasted_ != before) is_exported_ = false;
   if (form.action("Mark the codes", ButtonStyle::primary)) {
     auto report = choose_book(just_set).and_then([&] { return book_->read_codes(pasted_); });
     outcome_.report(context, std::move(report), grading::CodeKind::hand_in, "code", pasted_);
     by_student_.reset();
+    is_exported_ = false;
   }
   if (form.action("Export as CSV", ButtonStyle::outline,
-                  has_codes() && !is_marking() && class_list_.has_value()))
+                  has_codes() && !is_marking() && class_list_.has_value())) {
     ask_share(context, ShareKind::results_csv, by_student_ ? class_csv(*book_, *by_student_) : book_->csv());
+    is_exported_ = true;
+  }
   draw_clear(form);
   outcome_.draw(context, form, book_ ? &book_->ledger() : nullptr);
 }
@@ -160,6 +165,7 @@ void AssignmentResults::draw_class_list(Form& form) {
     class_list_ = grading::has_content(class_text_) ? grading::read_class_list(class_text_)
                                                     : std::vector<grading::ListedStudent>();
     by_student_.reset();
+    is_exported_ = false;
   }
   if (!class_list_) return form.paragraph(class_list_.error().text, ink.danger);
   if (!class_list_->empty())

@@ -14,6 +14,10 @@ class AssignmentResults {
  public:
   /// `just_set` is marked unless the teacher pastes a link; it may be null. `scroll` is the form's.
   void draw(Context& context, Form& form, PageScroll& scroll, const assignment::Assignment* just_set);
+  /// Returns whether anything has been pasted or marked since the table was last exported.
+  [[nodiscard]] bool has_unsaved_work() const {
+    return !is_exported_ && (has_codes() || !pasted_.empty() || !class_text_.empty());
+  }
 
  private:
   void draw_input(Context& context, Form& form, const assignment::Assignment* just_set);
@@ -34,6 +38,7 @@ class AssignmentResults {
   /// Set once all codes are marked, if there is a class list.
   std::optional<assignment::ClassResults> by_student_;
   ImportOutcome outcome_;
+  bool is_exported_ = false;
   bool confirming_clear_ = false;
 };
 

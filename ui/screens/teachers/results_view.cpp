@@ -107,11 +107,17 @@ void ResultsView::draw_input(Context& context, Form& form) {
              grading::kMaxStudents,
              " students in all. Nothing is uploaded or saved, so export the table before you close "
              "Paxoscope."));
+  const std::string before = pasted_;
   form.text_box("Paste result codes", pasted_, {.lines = 5});
-  if (form.action("Import the codes", ButtonStyle::primary))
+  if (pasted_ != before) is_exported_ = false;
+  if (form.action("Import the codes", ButtonStyle::primary)) {
     outcome_.report(context, gradebook_.read_codes(pasted_), grading::CodeKind::result, "result", pasted_);
-  if (form.action("Export as CSV", ButtonStyle::outline, gradebook_.ready()))
+    is_exported_ = false;
+  }
+  if (form.action("Export as CSV", ButtonStyle::outline, gradebook_.ready())) {
     ask_share(context, ShareKind::results_csv, gradebook_.csv());
+    is_exported_ = true;
+  }
   if (!confirming_clear_) {
     const bool has_rows = !gradebook_.students().empty() || !gradebook_.ledger().entries().empty();
     confirming_clear_ = form.action("Clear the table", ButtonStyle::outline, has_rows);

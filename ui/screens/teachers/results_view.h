@@ -12,6 +12,10 @@ namespace paxoscope::ui {
 class ResultsView {
  public:
   void draw(Context& context, Form& form);
+  /// Returns whether anything has been pasted or imported since the table was last exported.
+  [[nodiscard]] bool has_unsaved_work() const {
+    return !is_exported_ && (!pasted_.empty() || !gradebook_.students().empty());
+  }
 
  private:
   void draw_input(Context& context, Form& form);
@@ -21,6 +25,7 @@ class ResultsView {
   grading::Gradebook gradebook_;
   std::string pasted_;
   ImportOutcome outcome_;
+  bool is_exported_ = false;
   bool confirming_clear_ = false;
 };
 

@@ -27,6 +27,10 @@ class TeachersScreen final : public PageScreen {
     assignment_setup_.design(std::move(form));
   }
   [[nodiscard]] AssignmentSetup& assignment_setup() { return assignment_setup_; }
+  /// The tables name students, so they are never stored.
+  [[nodiscard]] bool has_unsaved_work() const {
+    return results_.has_unsaved_work() || assignment_results_.has_unsaved_work();
+  }
 
   void apply(const Command& command) override;
   [[nodiscard]] Section section() const override { return Section::teachers; }

@@ -480,9 +480,13 @@ class SetupSections {
   bool names_replaced_ = false;
 };
 
+bool is_edited(const SetupDraft& draft) {
+  return !draft_error(draft).empty() || *draft.source != draft.original_source;
+}
+
 void draw_setup_buttons(Context& context, SetupDraft& draft, const Rect& row) {
   const bool valid = draft_error(draft).empty();
-  const bool changed = !valid || *draft.source != draft.original_source;
+  const bool changed = is_edited(draft);
   const float split = row.max.x - px(96);
   const char* apply = draft.only_renames ? "Rename the servers" : "Apply and rerun";
   if (button(context, "setup apply", {row.min, {split - px(8), row.max.y}},
@@ -497,6 +501,11 @@ void draw_setup_buttons(Context& context, SetupDraft& draft, const Rect& row) {
 }
 
 }  // namespace
+
+bool has_unapplied_setup(Memory& memory) {
+  const auto& draft = memory.of<SetupDraft>("setup");
+  return draft.loaded && is_edited(draft);
+}
 
 void draw_setup(Context& context, const Rect& area) {
   auto& draft = context.memory.of<SetupDraft>("setup");

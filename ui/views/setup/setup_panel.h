@@ -7,5 +7,7 @@ namespace paxoscope::ui {
 
 /// `context.frame.run` must not be null.
 void draw_setup(Context& context, const Rect& area);
+/// Returns whether the panel has edits that have not been applied. `memory` is that of its screen.
+bool has_unapplied_setup(Memory& memory);
 
 }  // namespace paxoscope::ui
