@@ -1,4 +1,4 @@
-#include "library/private_trace.h"
+#include "node/live/private_trace.h"
 
 #include <cerrno>
 #include <cstring>

@@ -4,7 +4,7 @@
 #include <fstream>
 #include <tuple>
 
-#include "library/private_trace.h"
+#include "node/live/private_trace.h"
 #include "node/live/trace_file.h"
 #include "omnipaxos/adapter/describe.h"
 #include "omnipaxos/adapter/omnipaxos_replica.h"

@@ -5,7 +5,7 @@
 #include "base/hash.h"
 #include "base/text.h"
 #include "node/platform/clock.h"
-#include "library/private_trace.h"
+#include "node/live/private_trace.h"
 #include "node/live/trace_file.h"
 #include "node/live/trace_pipe.h"
 #include "trace/events.h"

@@ -8,9 +8,9 @@
 #include <boost/asio/signal_set.hpp>
 
 #include "base/words.h"
-#include "library/private_trace.h"
 #include "node/http/live_site.h"
 #include "node/http/page.h"
+#include "node/live/private_trace.h"
 #include "node/live/trace.h"
 #include "node/live/trace_file.h"
 #include "node/platform/output_file.h"
