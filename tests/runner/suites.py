@@ -150,7 +150,7 @@ DEEP = in_stage(
     Suite("page-benchmark", "The page's benchmark runs",
           lambda run: run.expect_exit(0, "node", "tests/bench/page.mjs", "build/site"), "published/site",
           tools="chromium npm", real_time=True),
-    Suite("engines", "A lesson in Firefox and WebKit, and a video from Firefox", actions.browser_engines,
+    Suite("engines", "A lesson, gestures and a video in Firefox or WebKit", actions.browser_engines,
           "published/site", tools="other-browsers? xvfb ffmpeg npm", real_time=True),
     Suite("installs", "Each package installs and runs", script("tests/packages/installs.sh"), "published/site",
           tools="compiler emscripten packaging chromium xvfb npm curl debootstrap? go? qemu?", real_time=True),
