@@ -4,6 +4,7 @@
 #include <set>
 
 #include "scenarios/teaching/exam/exam.h"
+#include "scenarios/teaching/solve/question_link.h"
 #include "scenarios/teaching/solve/solve.h"
 #include "tests/effort.h"
 #include "tests/ui/app/browser_tab.h"
@@ -213,6 +214,22 @@ TEST_CASE("Back and Forward return to a lecture as it was, and leaving it asks f
   CHECK(tab.app().has_unsaved_work());
   tab.go_forward();
   CHECK(tab.shown().value("Votes for Only OmniPaxos") == "2");
+}
+
+TEST_CASE("a reload keeps whether a tab of Solve came from a link or was typed") {
+  BrowserTab tab;
+  const std::string text = "S1: 1\nS2: 1\nS5: 1 1";
+  for (const bool is_stored : {true, false}) {
+    REQUIRE(tab.app().open_question(solve::question_link({.text = text, .is_stored = true})));
+    if (!is_stored)
+      for (const std::string& typed : {std::string(), text}) tab.app().shown_solve_screen()->set_text(typed);
+    REQUIRE(tab.app().open_question("#solve/clocks"));
+    tab.rest();
+    tab.reload();
+    REQUIRE(tab.app().open_question("#solve/logs"));
+    CHECK(tab.app().shown_solve_screen()->question().text == text);
+    CHECK(tab.app().shown_solve_screen()->question().is_stored == is_stored);
+  }
 }
 
 TEST_CASE("leaving asks first while Setup has unapplied edits") {

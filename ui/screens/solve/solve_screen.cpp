@@ -68,6 +68,7 @@ std::string SolveScreen::memo() const {
     for (const solve::Question* question : {&each.state.question(), &each.displaced}) {
       writer.text(question->text);
       writer.text(question->protocol);
+      writer.number(question->is_stored);
       has_own_text |= is_own_question(*question);
     }
   }
@@ -77,9 +78,14 @@ std::string SolveScreen::memo() const {
 void SolveScreen::recall(std::string_view memo) {
   LineReader reader(memo);
   if (reader.line() != kSolveMemoFormat) return;
-  std::vector<solve::Question> questions;  // For each tab, the shown one and the displaced one.
-  for (size_t i = 0; i < 2 * tabs_.size(); ++i)
-    questions.push_back({static_cast<solve::QuestionKind>(i / 2), reader.line(), reader.line()});
+  // For each tab, the shown one and the displaced one.
+  std::vector<solve::Question> questions(2 * tabs_.size());
+  for (size_t i = 0; i < questions.size(); ++i) {
+    questions[i].kind = static_cast<solve::QuestionKind>(i / 2);
+    reader.text(questions[i].text);
+    reader.text(questions[i].protocol);
+    reader.number(questions[i].is_stored);
+  }
   if (reader.failed) return;
   for (size_t i = 0; i < tabs_.size(); ++i) {
     tabs_[i].was_opened = !questions[2 * i].text.empty();
