@@ -107,7 +107,7 @@ TEST_CASE("bad settings are skipped, and neither side grows without bound") {
   }
   CHECK(!read_settings(std::string(kMaxSettingsBytes, '\n') + "theme=light").theme);
   Settings many;
-  for (int i = 0; i < 1000; ++i) many.hidden.push_back("kind " + std::to_string(i));
+  for (size_t i = 0; i < kMaxSettingsBytes / 8; ++i) many.hidden.push_back("kind " + std::to_string(i));
   CHECK(write_settings(many).size() <= kMaxSettingsBytes);
 }
 
