@@ -120,7 +120,7 @@ TEST_SUITE("node library") {
     Total machine;
     auto opened = Node<Amount>::open(server_protocols(), options, machine);
     REQUIRE(opened);
-    (*opened)->label_entries([](const uint64_t& amount) { return "add " + std::to_string(amount); });
+    (*opened)->label_entries([](const Amount& amount) { return "add " + std::to_string(amount.value); });
     {
       const Running<Node<Amount>> node(std::move(opened));
       CHECK(node->propose_command(5).get().text == "5");
