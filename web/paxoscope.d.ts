@@ -27,7 +27,10 @@ export interface RunOptions {
   rightSeed?: number | bigint | string;
   /** Rule switches that are off on that side. */
   rightOff?: string | string[];
-  /** Of the link that these come from. Below kLinkVersion the journal ends before the first action that no longer applies. */
+  /**
+   * Of the link that these come from. Below kLinkVersion the journal ends before the first action that no longer applies.
+   * With a version, a scenario's doubtful text keeps the reading that the link had, instead of being refused.
+   */
   version?: number;
   /**
    * For fromBuiltin(): 1 runs a lesson as it was before textbook mode, and 2 as it is now. The default is the edition that

@@ -67,6 +67,7 @@ class SkippedSentence {
       return line_[at + 2].kind == TokenKind::number || line_[at + 2].is(kCountWords);
     if (line_[at].is(kCountedNouns) && line_[at + 1].is(": =")) return line_[at + 2].is(kCountWords);
     if ((!is_number && !line_[at].is(kCountWords)) || line_[at - 1].is("which any")) return false;
+    if (line_[at + 1].is("more others")) return true;
     const bool has_adjective = line_[at + 1].is("-") || line_[at + 1].kind == TokenKind::word;
     return line_[at + 1].is(kCountedNouns) || (has_adjective && line_[at + 2].is(kCountedNouns));
   }
@@ -76,7 +77,11 @@ class SkippedSentence {
     return line_[at].is(kDownWords) || line_[at].is(kFaultWords);
   }
 
+  /// A condition states a fact even inside a question or an instruction.
   [[nodiscard]] bool is_condition(size_t at) const {
+    if (line_[at].is("given consider note knowing provided now") && line_[at + 1].is("that")) return true;
+    if (line_[at].is("with") && (line_[at + 1].kind == TokenKind::number || line_[at + 1].is(kCountWords)))
+      return true;
     return line_[at].is(kConditionWords) && !line_[at + 1].is("any so not yes no it they");
   }
 
