@@ -1,8 +1,5 @@
 #include "node/platform/output_file.h"
 
-#include <fcntl.h>
-#include <unistd.h>
-
 #include <algorithm>
 #include <cerrno>
 #include <cstring>
@@ -10,6 +7,7 @@
 #include <fstream>
 
 #include "base/text.h"
+#include "node/platform/system_calls.h"
 
 namespace paxoscope::native {
 namespace {
