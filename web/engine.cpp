@@ -138,7 +138,7 @@ val Engine::perform(const std::string& text) {
   const auto action = parse_action(text);
   if (!action) return error_value(action.error().text);
   if (action->kind == ActionKind::propose)
-    if (const auto clear = check_typed_command(action->text, run()->world().traits().decides_one_value); !clear) return error_value(clear.error().text);
+    if (const auto clear = check_typed_command(action->text, run()->world().traits()); !clear) return error_value(clear.error().text);
   const auto done = run()->perform(*action);
   if (!done) return error_value(done.error().text);
   return moved(true);

@@ -23,7 +23,7 @@ Result<ExploreBounds> bounds_of(const ExploreArguments& arguments, const Protoco
   for (const std::string& wish : arguments.wishes) {
     const auto action = parse_action("propose " + wish);
     if (!action) return fail("--propose: " + action.error().text);
-    if (const auto clear = check_typed_command(action->text, traits.decides_one_value); !clear) return fail("--propose: " + clear.error().text);
+    if (const auto clear = check_typed_command(action->text, traits); !clear) return fail("--propose: " + clear.error().text);
     bounds.wishes.push_back(*action);
   }
   return bounds;

@@ -107,8 +107,9 @@ void StepReader::check_message_name(std::string_view name, const TomlNode& node)
 }
 
 void StepReader::check_command(std::string_view command, const TomlNode& node) {
-  const bool is_single_value = any_protocol([](const ProtocolInfo& protocol) { return protocol.traits.decides_one_value; });
-  if (const Result<void> clear = check_typed_command(command, is_single_value); is_strict_ && !clear) reader_.report(node, clear.error().text);
+  Result<void> clear;
+  const auto accepts = [&](const ProtocolInfo& protocol) { return (clear = check_typed_command(command, protocol.traits)).has_value(); };
+  if (is_strict_ && !any_protocol(accepts) && !clear) reader_.report(node, clear.error().text);
 }
 
 ScenarioStep StepReader::read_step(const TomlNode& table) {

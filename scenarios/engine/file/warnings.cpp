@@ -280,8 +280,7 @@ class SupportCheck {
     ignores(action.kind == ActionKind::reconnect && !protocol_.supports.reconnect, text,
             "it recovers lost messages by timeout alone");
     if (action.kind == ActionKind::propose)
-      if (const Result<void> clear = check_typed_command(action.text, protocol_.traits.decides_one_value);
-          !clear)
+      if (const Result<void> clear = check_typed_command(action.text, protocol_.traits); !clear)
         warn(clear.error().text);
     ignores(action.kind == ActionKind::set_clock, text,
             "it never reads the time of day; use 'rate' for clock drift");
