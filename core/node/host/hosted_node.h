@@ -1,11 +1,9 @@
 // The part of NodeCore that needs no event loop: it passes each request to a Host.
 #pragma once
 
-#include <atomic>
 #include <memory>
 #include <optional>
 #include <string_view>
-#include <thread>
 #include <vector>
 
 #include "node/node.h"
@@ -44,21 +42,18 @@ class HostedNode : public NodeCore {
 
  protected:
   /// `host` must outlive every request.
-  void attach(Host& host) { host_.host = &host; }
-  /// Sets the only thread that may make requests. With a default ID, any thread may.
-  void confine_to(std::thread::id thread) { host_.thread = thread; }
+  void attach(Host& host) { host_ = &host; }
 
  private:
-  /// A host has no locks, so a request from a second thread could corrupt its log. This pointer stops the
-  /// program instead.
-  struct ConfinedHost {
-    Host* operator->() const;
+  /// Called before each use of the host. A shell with threads stops the program here if the caller is on the
+  /// wrong one, because a host has no locks.
+  virtual void check_caller() const {}
+  [[nodiscard]] Host& host() const {
+    check_caller();
+    return *host_;
+  }
 
-    Host* host = nullptr;
-    std::atomic<std::thread::id> thread = std::thread::id();
-  };
-
-  ConfinedHost host_;
+  Host* host_ = nullptr;
 };
 
 }  // namespace paxoscope::native

@@ -4,6 +4,7 @@
 #include <string_view>
 #include <utility>
 
+#include "base/assert.h"
 #include "node/files/file_storage.h"
 #include "node/host/host.h"
 #include "node/host/open_futures.h"
@@ -197,14 +198,23 @@ Result<void, NodeFailure> Loop::run() {
     // The futures are also resolved if a state machine or a callback throws.
     const std::unique_ptr<Loop, void (*)(Loop*)> closer(this, [](Loop* loop) {
       loop->shell_->futures.close();
-      loop->confine_to({});
+      loop->thread_ = std::thread::id();
     });
-    confine_to(std::this_thread::get_id());
+    thread_ = std::this_thread::get_id();
     shell_->context.run();
   }
   if (const std::optional<NodeFailure>& failure = shell_->host->failure())
     return tl::unexpected<NodeFailure>(*failure);
   return {};
+}
+
+void Loop::check_caller() const {
+  const std::thread::id owner = thread_.load(std::memory_order_relaxed);
+  if (owner != std::thread::id() && owner != std::this_thread::get_id())
+    ::paxoscope::detail::assertion_failed(
+        "status() and the requests that take a callback belong on the thread of run(); from another thread, "
+        "use post(), async() or a request that returns a future",
+        __FILE__, __LINE__);
 }
 
 void Loop::stop() {

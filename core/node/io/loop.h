@@ -2,10 +2,12 @@
 // the system's clock. A second thread only writes to the disk, so that a slow disk delays no heartbeat.
 #pragma once
 
+#include <atomic>
 #include <cstdint>
 #include <functional>
 #include <future>
 #include <memory>
+#include <thread>
 
 #include "node/host/hosted_node.h"
 #include "node/host/identity.h"
@@ -43,6 +45,9 @@ class Loop final : public HostedNode {
  private:
   class Shell;
 
+  void check_caller() const override;
+
+  std::atomic<std::thread::id> thread_ = std::thread::id();  ///< The thread that is in run(), if any.
   std::unique_ptr<Shell> shell_;
 };
 
