@@ -32,24 +32,38 @@ inline bool has_home_server(const Session& session, const Config& config) {
   return session && config.drop_repeats && !config.retry_anywhere;
 }
 
+/// Returns the session with the lowest client ID. `sessions` must not be empty.
+template <class Sessions>
+auto& lowest_session(Sessions& sessions) {
+  return *std::min_element(sessions.begin(), sessions.end(),
+                           [](const Session& a, const Session& b) { return a.client < b.client; });
+}
+
+template <class Sessions>
+auto find_session(Sessions& sessions, uint64_t client) {
+  return std::find_if(sessions.begin(), sessions.end(),
+                      [client](const Session& known) { return known.client == client; });
+}
+
 /// Returns whether `cell` may have forgotten `client`. A full table keeps the highest client IDs, so every
 /// forgotten ID is below all remembered ones.
 template <class V, class K>
 bool may_be_forgotten(uint64_t client, const Cell<V, K>& cell, const Config& config) {
   return cell.sessions.size() >= config.max_sessions &&
-         std::ranges::all_of(cell.sessions, [&](const Session& known) { return known.client > client; });
+         std::all_of(cell.sessions.begin(), cell.sessions.end(),
+                     [&](const Session& known) { return known.client > client; });
 }
 
 /// Records that the write of `session` has been stored. A full table forgets its lowest client ID.
 template <class V, class K>
 void remember_highest_clients(Cell<V, K>& cell, const Session& session, const Config& config) {
-  const auto known = std::ranges::find(cell.sessions, session.client, &Session::client);
+  const auto known = find_session(cell.sessions, session.client);
   if (known != cell.sessions.end())
     known->number = std::max(known->number, session.number);
   else if (cell.sessions.size() < config.max_sessions)
     cell.sessions.push_back(session);
   else if (!may_be_forgotten(session.client, cell, config))
-    *std::ranges::min_element(cell.sessions, {}, &Session::client) = session;
+    lowest_session(cell.sessions) = session;
 }
 
 /// Returns why this server cannot tell a first attempt of `session` from a retry, if it cannot. `cell` is its
@@ -66,8 +80,8 @@ std::optional<Refusal> check_session(const Session& session, const Cell<V, K>* c
         RefusalKind::client_expired,
         {concat("client ", session.client, " has expired, because the register remembers only the ",
                 config.max_sessions, " highest client IDs; continue with an unused ID above ",
-                std::ranges::min(cell->sessions, {}, &Session::client).client)});
-  const auto known = std::ranges::find(cell->sessions, session.client, &Session::client);
+                lowest_session(cell->sessions).client)});
+  const auto known = find_session(cell->sessions, session.client);
   if (known != cell->sessions.end() && known->number > session.number)
     return Refusal(RefusalKind::stale_number,
                    {concat("client ", session.client, " has already sent write number ", known->number,
