@@ -74,7 +74,7 @@ class Solve(unittest.TestCase):
             ("logs", "The others are empty"),
             ("logs", "Nobody wants to vote."),
             ("logs", "Who can win if the leader is partitioned?"),
-            ("logs", "Consider that S1 is the leader of term 7."),
+            ("logs", "Consider that nobody has voted."),
             ("logs", "Which entries are safe, given that S3 voted for S1?"),
             ("logs", "Who can win with 5 in the cluster?"),
             ("logs", "Two more empty"),
