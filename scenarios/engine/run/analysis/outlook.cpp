@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <vector>
 
+#include "scenarios/engine/answers/holdings.h"
+
 namespace paxoscope {
 
 namespace {
@@ -79,7 +81,8 @@ std::set<std::string> choosable(const World& world, const ChosenLog& chosen) {
     if (trial.chosen.length() > 0) values.insert(trial.value());
     return trial.chosen.length() > 0;
   };
-  if (!world.protocol().info().traits.decides_one_value) return values;
+  const Result<RecoveryRule> rule = recovery_rule(world.protocol().info());
+  if (!rule || *rule != RecoveryRule::single_value) return values;
   Trial now{world, chosen};
   if (note(now)) return values;
   if (!now.world.perform({.kind = ActionKind::heal_all})) return values;
