@@ -52,15 +52,16 @@ test('the browser\'s Back button returns from a run to the revealed answer', asy
 });
 
 test('a reload keeps the text of the other tabs', async () => {
+  const typed = 'P1: W(z)7\nP2: R(z)7';  // kHistory is one of the examples, which need not be kept.
   await withPage({hash: '#solve/history'}, async (page, tools) => {
-    await editor(page).fill(kHistory);
+    await editor(page).fill(typed);
     await tools.settled();
     await page.evaluate(() => { location.hash = '#solve/clocks'; });
-    await until(async () => await editor(page).inputValue() !== kHistory, 'the other tab is shown');
+    await until(async () => await editor(page).inputValue() !== typed, 'the other tab is shown');
     await page.reload();
     await tools.ready();
     await tools.press('History');
-    assert.equal(await editor(page).inputValue(), kHistory);
+    assert.equal(await editor(page).inputValue(), typed);
   });
 });
 
