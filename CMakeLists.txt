@@ -32,8 +32,7 @@ include(Packages)  # header-only libraries as targets
 if(NOT PROJECT_IS_TOP_LEVEL)
   # Our sources must find our headers before those in the directories that they inherit from the parent's include_directories().
   get_directory_property(inherited INCLUDE_DIRECTORIES)
-  set_property(DIRECTORY PROPERTY INCLUDE_DIRECTORIES ${PROJECT_SOURCE_DIR}/core ${PROJECT_SOURCE_DIR}/core/compat ${PROJECT_SOURCE_DIR}
-                                                      ${inherited})
+  set_property(DIRECTORY PROPERTY INCLUDE_DIRECTORIES ${PROJECT_SOURCE_DIR}/core ${PROJECT_SOURCE_DIR} ${inherited})
 endif()
 
 # In the order of their dependencies.

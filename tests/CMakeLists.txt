@@ -154,7 +154,7 @@ if(TARGET test-native AND TARGET paxoscope_node)  # it starts servers
   if(NOT PAXOSCOPE_SANITIZE STREQUAL "thread")  # There only the deep run needs the command, which takes long to build.
     add_dependencies(test-native paxoscope)
   endif()
-  target_link_libraries(test-native PRIVATE paxoscope_server_sim paxoscope_http)
+  target_link_libraries(test-native PRIVATE paxoscope_server_sim)
   target_compile_definitions(test-native PRIVATE PAXOSCOPE_SERVERS)
 endif()
 foreach(target test-main scramble-report test-protocols test-core test-testing test-textbook test-scenarios test-ui test-toy test-scramble test-native test-server-sim paxoscope-toy paxoscope_fixture paxoscope-pictures)

@@ -33,7 +33,7 @@ if(NOT PROJECT_IS_TOP_LEVEL)
 endif()
 
 set(components "")
-foreach(component core node native http server_sim simulation)
+foreach(component core node native server_sim simulation)
   if(TARGET paxoscope_${component})
     list(APPEND components ${component})
     add_library(paxoscope::${component} ALIAS paxoscope_${component})

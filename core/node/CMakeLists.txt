@@ -27,7 +27,7 @@ target_link_libraries(paxoscope_native PUBLIC paxoscope_core)
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
 list(FILTER sources EXCLUDE REGEX "/core/node/configuration/")
 
-# The web server of `paxoscope open`, which needs no OpenSSL. Its objects are also part of paxoscope_node, whose headers offer them.
+# The web server of `paxoscope open`, which needs no OpenSSL. Its objects are also part of paxoscope_node, which uses them.
 find_package(Threads QUIET)
 if(TARGET header_boost AND Threads_FOUND)
   paxoscope_select(site_sources "${sources}" address.cpp http/server http/site_server.cpp site store/client_memory.cpp)
@@ -53,14 +53,6 @@ if(TARGET paxoscope_site AND TARGET header_xxhash AND TARGET header_json AND OPE
                        boost/asio/steady_timer.hpp nlohmann/json.hpp)
   target_link_libraries(paxoscope_node PUBLIC paxoscope_core Threads::Threads OpenSSL::SSL $<BUILD_INTERFACE:header_boost>
                         $<BUILD_INTERFACE:header_xxhash> $<BUILD_INTERFACE:header_json>)
-  if(PROJECT_IS_TOP_LEVEL)
-    target_include_directories(paxoscope_node PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/core/compat>)
-  endif()
-
-  # The HTTP register server of release 9676fd3.
-  file(GLOB http_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/core/compat/native/http/*.cpp)
-  paxoscope_library(paxoscope_http ${http_sources})
-  target_link_libraries(paxoscope_http PUBLIC paxoscope_node)
 else()
   string(CONCAT reason "the servers need Boost's headers, xxHash, nlohmann-json and OpenSSL 3 or later "
          "(apt: libboost-dev libxxhash-dev nlohmann-json3-dev libssl-dev; conda-forge: libboost-headers xxhash nlohmann_json openssl)")

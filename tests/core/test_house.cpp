@@ -46,7 +46,6 @@ TEST_CASE("core's rooms depend one way, and no protocol on another one") {
   each_include("core", [&](const std::string& file, const std::string& included) {
     const std::string room = file.substr(0, file.find('/')), other = included.substr(0, included.find('/'));
     if (room == file || room == other) return;  // the table of protocols knows all
-    if (room == "compat") return;  // It wraps the other directories for programs written against an older release.
     CAPTURE(file);
     CAPTURE(included);
     CHECK(floor(other) < floor(room));

@@ -38,7 +38,7 @@ class SubprojectTest(ScratchTest):
         targets = self.output("ninja", "-C", "build", "-t", "targets", "all")
         commands = self.output("ninja", "-C", "build", "-t", "commands", "all")
         libraries = set(re.findall(r"libpaxoscope_(\w+)\.a", commands))
-        self.assertCountEqual(libraries, ["core", "node", "native", "http"])
+        self.assertCountEqual(libraries, ["core", "node", "native"])
         self.assertEqual(re.findall(r"(\S+): CXX_EXECUTABLE", targets), ["parent"])
         self.assertNotIn("Installing", self.output("cmake", "--install", "build", "--prefix", "prefix"))
 

@@ -149,7 +149,7 @@ class SubprojectTest(ProjectTest):
         self.configure(f'include_directories(src)\nadd_subdirectory("{SOURCE}" paxoscope)')
         # The units of a target have the same include directories, so one of each will do.
         units = {re.search(r"(\w+)\.dir/", command[-3])[1]: command for command in self.commands().values()}
-        self.assertLessEqual({"paxoscope_core", "paxoscope_node", "paxoscope_http"}, units.keys())
+        self.assertLessEqual({"paxoscope_core", "paxoscope_node", "paxoscope_native"}, units.keys())
         for target, command in units.items():
             with self.subTest(target):
                 self.assertEqual([path for path in self.files_read(command) if "public-include" in path.parts], [])

@@ -27,6 +27,3 @@ if(PAXOSCOPE_STATIC)
   target_sources(paxoscope PRIVATE ${PROJECT_SOURCE_DIR}/ui/cmake/static_name_lookup.cpp)
   target_link_options(paxoscope PRIVATE -static -s -Wl,--gc-sections)
 endif()
-if(TARGET paxoscope_http)  # so that `cmake --install` works after building only the program
-  add_dependencies(paxoscope paxoscope_http)
-endif()

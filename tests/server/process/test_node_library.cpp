@@ -3,7 +3,6 @@
 
 #include <thread>
 
-#include "native/http/register_server.h"
 #include "node/files/state_files.h"
 #include "node/host/address_book.h"
 #include "node/host/session_table.h"
@@ -250,30 +249,6 @@ TEST_SUITE("node library") {
     CHECK(third->write("once", {7, 1}).get().kind == Kind::refused);
     CHECK(third->read().get().text == "later");
     CHECK(third->write(std::string(65'537, 'v')).get().kind == Kind::refused);
-  }
-
-  TEST_CASE("RegisterServer of release 9676fd3 serves HTTP and keeps its value") {
-    const Scratch scratch;
-    const int port = free_ports(1).front();
-    native::RegisterOptions options;
-    options.id = 1;
-    options.servers = *native::register_options::parse_addresses("1=" + std::to_string(port));
-    options.file = scratch.file("register.json");
-    options.timeout_ms = kLongTimeoutMs;
-    const auto server = native::RegisterServer::open(options, nullptr);
-    REQUIRE(server);
-    CHECK((*server)->address() == "http://127.0.0.1:" + std::to_string(port));
-    CHECK_FALSE(native::RegisterServer::open(options, nullptr));
-    (*server)->start();
-    CHECK(http(port, "PUT /register", R"({"value":"v"})", "Content-Type: application/json\r\n")
-              .starts_with("200"));
-    (*server)->stop();
-    const auto restarted = native::RegisterServer::open(options, nullptr);
-    REQUIRE(restarted);
-    (*restarted)->start();
-    CHECK(http(port, "GET /register") == "200 {\"timestamp\":1,\"value\":\"v\",\"writer\":1}\n");
-    options.write_quorum = 2;
-    CHECK_FALSE(native::core_config(options));
   }
 }
 
