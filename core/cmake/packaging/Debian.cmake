@@ -43,6 +43,3 @@ network. This package shows the course and the lab in a desktop window.")
 set(CPACK_DEBIAN_PAXOSCOPE_DESKTOP_PACKAGE_RECOMMENDS paxoscope)
 # The program only recognizes the name sensible-editor in $EDITOR, but lintian then requires a relation to its package.
 set(CPACK_DEBIAN_PAXOSCOPE_DESKTOP_PACKAGE_SUGGESTS sensible-utils)
-# Before 0.2.0, the package paxoscope contained both programs.
-set(CPACK_DEBIAN_PAXOSCOPE_DESKTOP_PACKAGE_REPLACES "paxoscope (<< 0.2.0~)")
-set(CPACK_DEBIAN_PAXOSCOPE_DESKTOP_PACKAGE_BREAKS "paxoscope (<< 0.2.0~)")
