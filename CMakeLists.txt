@@ -27,12 +27,13 @@ include(Settings)  # language level, warnings, ccache
 include(Optimization)
 include(Units)
 include(DownloadSize)
+include(IncludeTree)  # the include roots, and the headers that other projects get
 include(Packages)  # header-only libraries as targets
 
 if(NOT PROJECT_IS_TOP_LEVEL)
   # Our sources must find our headers before those in the directories that they inherit from the parent's include_directories().
   get_directory_property(inherited INCLUDE_DIRECTORIES)
-  set_property(DIRECTORY PROPERTY INCLUDE_DIRECTORIES ${PROJECT_SOURCE_DIR}/core ${PROJECT_SOURCE_DIR} ${inherited})
+  set_property(DIRECTORY PROPERTY INCLUDE_DIRECTORIES ${PAXOSCOPE_INCLUDE_ROOTS} ${PROJECT_SOURCE_DIR} ${inherited})
 endif()
 
 # In the order of their dependencies.

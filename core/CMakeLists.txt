@@ -34,7 +34,7 @@ paxoscope_without_exceptions(paxoscope_core)
 paxoscope_precompile(paxoscope_core replica/protocol_kind.h replica/replica.h view/observation.h)
 target_link_libraries(paxoscope_core PUBLIC header_expected)
 if(PROJECT_IS_TOP_LEVEL)  # A parent project gets the include tree instead; see cmake/Library.cmake.
-  target_include_directories(paxoscope_core PUBLIC $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}>)
+  target_include_directories(paxoscope_core PUBLIC "$<BUILD_INTERFACE:${PAXOSCOPE_INCLUDE_ROOTS}>")
 endif()
 if(PAXOSCOPE_PARTS STREQUAL "library")
   include_directories(${PROJECT_SOURCE_DIR})  # for joined sources; a parent project must not see tests/ or ui/

@@ -124,8 +124,5 @@ check "they have a cancelled future" grep -q '"state":"cancelled"' "${traces[@]}
 check "they have the second configuration" grep -qF '{"id":2,"members":[1,2]' "${traces[@]}"
 check "the OmniPaxos examples also compile with Node's headers" with_node_headers
 check "a type that cannot be encoded causes one error" one_error_for_unsupported_type
-check "a program of 9676fd3 finds the library" configure tests/compat/9676fd3 first
-check "a program of 9676fd3 is built" cmake --build "$folder/first"
-check "it prints what it printed with 9676fd3" prints "$folder/first/program" tests/compat/9676fd3/program.txt
 echo "$passed passed, $failed failed"
 [ $failed = 0 ]

@@ -1,55 +1,81 @@
-# Writes the headers as other projects see them: cmake -DPLAN=FILE -P WriteIncludeTree.cmake. IncludeTree.cmake writes the plan, which
-# sets `tree`, the directory to write; `paths`, the headers in it; and for each PATH either source_of_PATH, the file to copy, or
-# targets_of_PATH, the headers that it forwards to.
+# Copies the public headers, and all headers that they include, into one directory:
+#   cmake -DTREE=DIRECTORY "-DROOTS=DIRECTORY;…" "-DHEADERS=PATH;…" [-DSTAMP=FILE] -P WriteIncludeTree.cmake
+# Each path, like each include, is relative to one of the roots. The script sets `sources` to the files that it has read. It touches
+# STAMP, and lists those files in the depfile STAMP.d.
 #
 # Our sources include each other by bare paths, such as "base/types.h", for which a compiler would take a user's header of that name.
 # In the tree each such path is relative to the including file, which is where a compiler looks first. Line numbers stay the same.
-cmake_minimum_required(VERSION 3.25)
-include(${PLAN})
+cmake_policy(VERSION 3.25)
 
-# Sets RESULT to TEXT with its includes relative to DIRECTORY. An include that names no header of the tree stays as it is.
-function(make_includes_relative result text directory)
-  string(REGEX MATCHALL "#include \"[^\"\n]+\"" directives "${text}")
-  string(ASCII 1 done)  # Marks a rewritten directive, whose new path may be the bare path of another header.
-  foreach(directive ${directives})
-    string(REGEX REPLACE "#include \"(.+)\"" "\\1" bare "${directive}")
-    foreach(path ${bare} compat/${bare})
-      if(DEFINED source_of_${path} OR DEFINED targets_of_${path})
-        cmake_path(RELATIVE_PATH path BASE_DIRECTORY "${directory}")
-        string(REPLACE "${directive}" "#include ${done}\"${path}\"" text "${text}")
-        break()
-      endif()
-    endforeach()
+# Sets RESULT to the file that PATH names in the first root that has it.
+function(paxoscope_find_in_roots result path named_by)
+  foreach(root IN LISTS ROOTS)
+    if(EXISTS "${root}/${path}")
+      set(${result} "${root}/${path}" PARENT_SCOPE)
+      return()
+    endif()
   endforeach()
-  string(REPLACE "#include ${done}" "#include " text "${text}")
-  set(${result} "${text}" PARENT_SCOPE)
+  list(JOIN ROOTS ", " roots)
+  message(FATAL_ERROR "${named_by} names ${path}, which is in none of the include roots: ${roots}")
 endfunction()
 
-foreach(path ${paths})
-  if(DEFINED source_of_${path})
-    file(READ "${source_of_${path}}" text)
-  else()
-    list(TRANSFORM targets_of_${path} REPLACE "^[^<].*" "\"\\0\"" OUTPUT_VARIABLE targets)
-    list(JOIN targets "\n#include " targets)
-    set(text "// Forwards an earlier header path.\n#pragma once\n\n#include ${targets}\n")
-  endif()
+# Copies SOURCE to PATH in the tree, and sets RESULT to the paths that it includes.
+function(paxoscope_copy_header result source path)
+  file(READ "${source}" text)
   cmake_path(GET path PARENT_PATH directory)
-  make_includes_relative(text "${text}" "${directory}")
-  # GCC's `#pragma once` takes files with the same text and modification time for one file, so each text names its own path.
+  string(REGEX MATCHALL "\n#include \"[^\"\n]+\"" directives "\n${text}")
+  string(REGEX REPLACE "\n#include \"([^\"]+)\"" "\\1" includes "${directives}")
+  string(ASCII 1 done)  # Marks a rewritten directive, whose new path may be the bare path of another header.
+  foreach(bare IN LISTS includes)
+    cmake_path(RELATIVE_PATH bare BASE_DIRECTORY "${directory}" OUTPUT_VARIABLE relative)
+    string(REPLACE "#include \"${bare}\"" "#include ${done}\"${relative}\"" text "${text}")
+  endforeach()
+  string(REPLACE "#include ${done}" "#include " text "${text}")
   string(APPEND text "\n// Paxoscope's build wrote this file, <paxoscope/${path}>. To change it, edit the sources in core/.\n")
 
   # An unchanged header keeps its modification time, so that what includes it is not compiled again.
   set(old_text "")
-  if(EXISTS "${tree}/${path}")
-    file(READ "${tree}/${path}" old_text)
+  if(EXISTS "${TREE}/${path}")
+    file(READ "${TREE}/${path}" old_text)
   endif()
-  if(NOT EXISTS "${tree}/${path}" OR NOT text STREQUAL old_text)
-    file(WRITE "${tree}/${path}" "${text}")
+  if(NOT text STREQUAL old_text)
+    file(WRITE "${TREE}/${path}" "${text}")
+  endif()
+  set(${result} "${includes}" PARENT_SCOPE)
+endfunction()
+
+set(sources "")
+set(paths "")
+foreach(path IN LISTS HEADERS)
+  set(named_by_${path} public-headers.txt)
+endforeach()
+set(waiting ${HEADERS})
+while(waiting)
+  list(POP_FRONT waiting path)
+  paxoscope_find_in_roots(source ${path} ${named_by_${path}})
+  paxoscope_copy_header(includes "${source}" ${path})
+  list(APPEND sources "${source}")
+  list(APPEND paths ${path})
+  foreach(included IN LISTS includes)
+    if(NOT DEFINED named_by_${included})
+      set(named_by_${included} ${path})
+      list(APPEND waiting ${included})
+    endif()
+  endforeach()
+endwhile()
+
+# The whole directory is installed, so it must not keep a header that has left the tree, nor that header's directory.
+file(GLOB_RECURSE entries LIST_DIRECTORIES true RELATIVE "${TREE}" "${TREE}/*")
+foreach(entry IN LISTS entries)
+  string(FIND ";${paths}" ";${entry}/" position)
+  if(position EQUAL -1 AND NOT entry IN_LIST paths)
+    file(REMOVE_RECURSE "${TREE}/${entry}")
   endif()
 endforeach()
 
-file(GLOB_RECURSE obsolete RELATIVE "${tree}" "${tree}/*.h")
-list(REMOVE_ITEM obsolete ${paths})
-foreach(path ${obsolete})
-  file(REMOVE "${tree}/${path}")
-endforeach()
+if(CMAKE_SCRIPT_MODE_FILE AND STAMP)
+  string(REGEX REPLACE "[ #]" "\\\\\\0" rule "${STAMP}:;${sources}")
+  string(REPLACE ";" " " rule "${rule}")
+  file(WRITE "${STAMP}.d" "${rule}\n")
+  file(TOUCH "${STAMP}")
+endif()

@@ -74,16 +74,6 @@ def emscripten_flags() -> list[str]:
     return shlex.split(subprocess.run(["em++", "--cflags"], check=True, capture_output=True, text=True).stdout)
 
 
-def write_forwarding_headers(root: Path, directory: Path) -> None:
-    """Offers the header paths of earlier releases, which tests/compat uses and which only an installed library has."""
-    for line in (root / "core/cmake/forwarding-headers.txt").read_text().splitlines():
-        if line and not line.startswith("#"):
-            old, *current = line.split()
-            header = directory / old.removeprefix("compat/")
-            header.parent.mkdir(parents=True, exist_ok=True)
-            header.write_text("".join(f'#include "{root / "core" / path}"\n' for path in current))
-
-
 def check(files: list[str], root: Path, build: Path) -> str:
     """Returns clang-tidy's findings in `files` (paths relative to `root`); empty if there are none."""
     # The examples include headers by their installed names, <paxoscope/...>.
@@ -113,7 +103,5 @@ def check(files: list[str], root: Path, build: Path) -> str:
         return (result.stdout or result.stderr or f"clang-tidy failed on {units}\n") if result.returncode else ""
 
     jobs = int(os.environ.get("PAXOSCOPE_JOBS", os.cpu_count() or 1))
-    with tempfile.TemporaryDirectory() as forwarded, ThreadPoolExecutor(jobs) as pool:
-        write_forwarding_headers(root, Path(forwarded))
-        flags.append(f"-idirafter{forwarded}")
+    with ThreadPoolExecutor(jobs) as pool:
         return "".join(pool.map(check_batch, merge_into_batches(group_into_units(files, build), root)))

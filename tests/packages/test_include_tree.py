@@ -1,7 +1,9 @@
-"""A project's headers and ours do not shadow each other, even at the same paths. Needs build/native's libraries."""
+"""Other projects get the public headers and what those include, and neither side's headers shadow the other's.
+
+Needs build/native's libraries.
+"""
 
 import json
-import os
 import re
 import shlex
 import shutil
@@ -10,18 +12,15 @@ from pathlib import Path
 from test_configure import SOURCE, ScratchTest
 
 CORE = SOURCE / "core"
-LISTED, FORWARDS = (
-    re.findall(r"(?m)^[^#\s]+", (CORE / f"cmake/{kind}-headers.txt").read_text())
-    for kind in ("installed", "forwarding")
+PUBLIC, ROOTS = (
+    re.findall(r"(?m)^[^#\s]+", (CORE / "cmake" / name).read_text())
+    for name in ("public-headers.txt", "include-roots.txt")
 )
+ROOTS = [SOURCE / root for root in ROOTS]
 
 
 def headers_in(directory):
     return sorted(path.relative_to(directory).as_posix() for path in directory.rglob("*.h"))
-
-
-def bare_paths(headers):
-    return sorted({*headers, *(header.removeprefix("compat/") for header in headers)})
 
 
 class ProjectTest(ScratchTest):
@@ -55,14 +54,22 @@ class ProjectTest(ScratchTest):
         own = (self.directory / "src").resolve()
         return sorted({path.relative_to(own).as_posix() for path in files if path.is_relative_to(own)})
 
-    def check_project(self, get_library, prefixed, bare, *options):
-        """The user has a header at each of the bare paths, in a library that is linked before or after ours."""
-        for path in bare:
+    def needed_headers(self):
+        """Returns the public headers and what they include, as the compiler finds them in the sources."""
+        self.write_includes("public.cpp", bare=PUBLIC)
+        rule = self.output("c++", "-std=c++20", *(f"-I{root}" for root in ROOTS), "-MM", "-MG", "public.cpp")
+        files = map(Path, rule.split())
+        return sorted({file.relative_to(root).as_posix() for file in files for root in ROOTS if root in file.parents})
+
+    def check_project(self, get_library, *options):
+        """The user has a header at each of our paths, in a library that is linked before or after ours."""
+        paths = self.needed_headers()
+        for path in paths:
             self.write(f"src/{path}", f"// The user's {path}\n")
         for order in ("before", "after"):
-            self.write_includes(f"ours_{order}.cpp", prefixed=prefixed)
-            self.write_includes(f"theirs_{order}.cpp", bare=bare)
-        self.write_includes("every_spelling.cpp", prefixed=prefixed, bare=bare)
+            self.write_includes(f"ours_{order}.cpp", prefixed=paths)
+            self.write_includes(f"theirs_{order}.cpp", bare=paths)
+        self.write_includes("every_spelling.cpp", prefixed=paths, bare=paths)
         self.configure(
             f"""{get_library}
             add_library(own INTERFACE)
@@ -80,7 +87,7 @@ class ProjectTest(ScratchTest):
             with self.subTest("our headers include none of the user's", order=order):
                 self.assertEqual(self.users(ours), [])
             with self.subTest("the user's bare includes find the user's headers", order=order):
-                self.assertEqual(self.users(self.read_by(f"theirs_{order}.cpp")), bare)
+                self.assertEqual(self.users(self.read_by(f"theirs_{order}.cpp")), paths)
         with self.subTest("a bare path leads to the same file as <paxoscope/…>, so that #pragma once holds"):
             others = set(self.read_by("every_spelling.cpp")) - set(ours)
             self.assertEqual([path.name for path in others], ["every_spelling.cpp"])
@@ -92,14 +99,25 @@ class InstalledTest(ProjectTest):
         self.output("cmake", "--install", SOURCE / "build/native", "--component", "library", "--prefix", "prefix")
         self.tree = self.directory / "prefix/include/paxoscope"
 
+    def test_only_the_public_headers_and_what_they_include_are_installed(self):
+        self.assertEqual(headers_in(self.tree), self.needed_headers())
+
+    def test_the_manual_and_the_examples_name_only_public_headers(self):
+        files = [*(SOURCE / "web/docs").glob("*.md"), *CORE.rglob("examples/*.cpp")]
+        named = {path for file in files for path in re.findall(r"<paxoscope/([\w/]+\.h)>", file.read_text())}
+        self.assertIn("node/node.h", named)
+        self.assertEqual(named - set(PUBLIC), set())
+
+    def test_the_manuals_example_of_a_protocol_needs_no_other_header(self):
+        shutil.copytree(SOURCE / "tests/toy", self.directory / "tests/toy")
+        self.output("c++", "-std=c++20", "-I.", f"-I{self.tree}", "-MM", "tests/toy/ring/token_ring.h")
+
     def test_no_header_is_shadowed(self):
-        paths = sorted(LISTED + FORWARDS)
-        self.assertEqual(headers_in(self.tree), paths)
         # CMake would make all of an imported target's directories system directories. OpenSSL's must remain one,
         # because it may also hold the node/node.h of Node.js.
         get_library = """find_package(paxoscope REQUIRED)
             set_target_properties(paxoscope::core paxoscope::node PROPERTIES SYSTEM OFF)"""
-        self.check_project(get_library, paths, bare_paths(paths), f"-DCMAKE_PREFIX_PATH={self.directory}/prefix")
+        self.check_project(get_library, f"-DCMAKE_PREFIX_PATH={self.directory}/prefix")
 
     def test_node_js_in_our_prefix_or_in_boosts_does_not_hide_our_header(self):
         self.write("shared/boost/version.hpp", "")
@@ -120,31 +138,15 @@ class InstalledTest(ProjectTest):
         )
         self.assertIn(self.tree / "node/node.h", self.read_by("main.cpp"))
 
-    def test_no_header_is_taken_for_another(self):
-        # GCC's #pragma once takes two files with the same text and modification time for one.
-        paths = headers_in(self.tree)
-        for path in paths:
-            os.utime(self.tree / path, (1, 1))
-        self.write_includes("main.cpp", prefixed=paths)
-        self.configure(
-            """find_package(paxoscope REQUIRED)
-            add_library(user main.cpp)
-            target_link_libraries(user paxoscope::node)""",
-            f"-DCMAKE_PREFIX_PATH={self.directory}/prefix",
-        )
-        self.assertEqual({self.tree / path for path in paths} - set(self.read_by("main.cpp")), set())
-
 
 class SubprojectTest(ProjectTest):
     def test_no_header_is_shadowed(self):
-        # The tester's headers need files that only the build of the programs generates.
-        headers = [header for header in headers_in(CORE) if not header.startswith("tester/")]
-        paths = sorted([*headers, *FORWARDS, "compat/node/loop.h"])
-        self.check_project(f'add_subdirectory("{SOURCE}" paxoscope)', paths, bare_paths(paths))
+        self.check_project(f'add_subdirectory("{SOURCE}" paxoscope)')
+        self.assertEqual(headers_in(self.directory / "build/paxoscope/public-include/paxoscope"), self.needed_headers())
 
     def test_our_sources_ignore_the_parents_include_directories(self):
         sources = [path.relative_to(SOURCE).as_posix() for path in CORE.rglob("*.cpp")]  # as joined units name them
-        for path in [*bare_paths(headers_in(CORE)), *sources]:
+        for path in [*(header for root in ROOTS for header in headers_in(root)), *sources]:
             self.write(f"src/{path}", "#error The user's file was included.\n")
         self.configure(f'include_directories(src)\nadd_subdirectory("{SOURCE}" paxoscope)')
         # The units of a target have the same include directories, so one of each will do.
@@ -158,6 +160,7 @@ class SubprojectTest(ProjectTest):
         shutil.copytree(CORE, self.directory / "library/core")
         for name in ("CMakeLists.txt", "package.json"):
             shutil.copy(SOURCE / name, self.directory / "library")
+        self.write("library/core/cmake/public-headers.txt", "base/edited.h\nbase/types.h\n")
         self.write("library/core/base/edited.h", "#pragma once\n")
         self.write_includes("main.cpp", prefixed=["base/edited.h"])
         self.configure("""
@@ -175,3 +178,43 @@ class SubprojectTest(ProjectTest):
         self.output(*build)
         (self.directory / "library/core/base/added.h").unlink()
         self.assertIn("base/added.h", self.output(*build, succeeds=False))
+
+
+class TreeTest(ProjectTest):
+    """A top-level build of the tree alone, from two include roots. The project's path has a space."""
+
+    def setUp(self):
+        super().setUp()
+        self.directory /= "my project"
+        self.tree = self.directory / "build/public-include/paxoscope"
+        shutil.copytree(CORE / "cmake", self.directory / "cmake")
+        self.write("cmake/include-roots.txt", "upper\nlower\n")
+        self.write("cmake/public-headers.txt", "## Heading\n\nraft/raft.h\n")
+        self.write("upper/raft/raft.h", '#include "base/types.h"\n// #include "base/unused.h"\n')
+        self.write("lower/base/types.h", '#include "raft/raft.h"\n#include <string>\n')
+        self.write("lower/base/unused.h", "")
+        self.configure("""
+            include(cmake/IncludeTree.cmake)
+            add_custom_target(library ALL)
+            paxoscope_include_tree(library)""")
+        self.build()
+
+    def build(self, succeeds=True):
+        return self.output("ninja", "-C", "build", succeeds=succeeds)
+
+    def test_the_roots_become_one_tree_with_relative_includes(self):
+        self.assertEqual(headers_in(self.tree), ["base/types.h", "raft/raft.h"])
+        self.assertTrue((self.tree / "raft/raft.h").read_text().startswith('#include "../base/types.h"\n'))
+        self.assertIn("no work to do", self.build())
+
+    def test_the_tree_follows_the_includes_and_the_list(self):
+        self.write("lower/base/types.h", '#include "base/unused.h"\n')
+        self.build()
+        self.assertEqual(headers_in(self.tree), ["base/types.h", "base/unused.h", "raft/raft.h"])
+        self.write("cmake/public-headers.txt", "base/unused.h\n")
+        self.build()
+        self.assertCountEqual(self.tree.rglob("*"), [self.tree / "base", self.tree / "base/unused.h"])
+
+    def test_a_missing_header_is_reported_with_the_one_that_includes_it(self):
+        (self.directory / "lower/base/types.h").unlink()
+        self.assertIn("raft/raft.h names base/types.h, which is in none of the include", self.build(succeeds=False))

@@ -17,11 +17,11 @@ class FindPackageTest(ScratchTest):
             #include <paxoscope/protocols.h>
             int main() { return paxoscope::find_protocol("raft") == nullptr; }""")
 
-    def configure(self, components, target, *options, succeeds=True):
+    def configure(self, components, target, *options, version="", succeeds=True):
         (self.directory / "CMakeLists.txt").write_text(f"""
             cmake_minimum_required(VERSION 3.25)
             project(user CXX)
-            find_package(paxoscope REQUIRED {components})
+            find_package(paxoscope {version} REQUIRED {components})
             add_executable(user main.cpp)
             target_link_libraries(user paxoscope::{target})""")
         command = ("cmake", "--fresh", "-G", "Ninja", "-B", "build", f"-DCMAKE_PREFIX_PATH={self.directory}/prefix")
@@ -37,6 +37,10 @@ class FindPackageTest(ScratchTest):
 
     def test_a_project_that_names_only_core_can_still_link_the_server(self):
         self.configure("COMPONENTS core", "node")
+
+    def test_a_version_is_a_minimum(self):
+        self.configure("COMPONENTS core", "core", version="0.5")
+        self.assertIn("compatible with", self.configure("COMPONENTS core", "core", version="0.999", succeeds=False))
 
 
 class SiteServerTest(ScratchTest):
