@@ -1,6 +1,7 @@
 #!/bin/bash
-# Other programs can use what is built: installs it, builds core/examples by find_package, and runs them: the servers as three processes, one of
-# which is killed, and the others against their output in tests/examples. The last line is "N passed, N failed".
+# Other programs can use the library. This script installs it, builds core/examples by find_package, and runs them: the servers as three
+# processes, one of which is killed, and the others against their output in tests/examples. It then builds the tutorial with the library
+# from a git URL and from a subdirectory. The last line is "N passed, N failed".
 set -u
 cd "$(dirname "$0")/.."
 build=${1:-build/native}
@@ -81,13 +82,24 @@ one_error_for_unsupported_type() {
     grep 'error:' >"$folder/errors"
   [ "$(wc -l <"$folder/errors")" -eq 1 ] && grep -q 'cannot encode this type' "$folder/errors"
 }
-# configure SOURCE BUILD: paths in the temporary directory count as relative, so that ccache serves a later run.
+# configure SOURCE BUILD [OPTION…]: paths in the temporary directory count as relative, so that ccache serves a later run.
 configure() {
   local launcher='' linker=''
   ! command -v ccache >/dev/null || launcher="env;CCACHE_BASEDIR=$folder;CCACHE_NOHASHDIR=1;ccache"
   ! command -v ld.lld >/dev/null || linker=-fuse-ld=lld
-  cmake -G Ninja -S "$1" -B "$folder/$2" -DCMAKE_PREFIX_PATH="$folder/prefix" -DCMAKE_CXX_FLAGS="${compile_flags[*]}" \
-    -DCMAKE_CXX_COMPILER_LAUNCHER="$launcher" -DCMAKE_EXE_LINKER_FLAGS="$linker"
+  cmake -G Ninja -S "$1" -B "$folder/$2" -DCMAKE_CXX_FLAGS="${compile_flags[*]}" \
+    -DCMAKE_CXX_COMPILER_LAUNCHER="$launcher" -DCMAKE_EXE_LINKER_FLAGS="$linker" "${@:3}"
+}
+# The repository holds what the library is built from, with uncommitted changes.
+commit_library() {
+  local git=(git -C "$folder/repository" -c user.name=test -c user.email=test@example.invalid -c commit.gpgsign=false)
+  mkdir "$folder/repository" && cp -R .gitignore CMakeLists.txt package.json core "$folder/repository" &&
+    "${git[@]}" init --quiet --initial-branch=main && "${git[@]}" add --all && "${git[@]}" commit --quiet --message=Snapshot
+}
+# builds_as_parent CMAKELISTS [OPTION…]: builds the tutorial in a project that contains the library. A second call compiles only what differs.
+builds_as_parent() {
+  mkdir -p "$folder/parent" && cp core/examples/tutorial.cpp "$1" "$folder/parent" && rm -f "$folder/parent/build/tutorial" &&
+    configure "$folder/parent" parent/build "${@:2}" && cmake --build "$folder/parent/build" -j "${PAXOSCOPE_JOBS:-2}"
 }
 
 # history/readers, tester and the job queue's <sched.h> belong to the programs: they are neither installed nor built with the library alone.
@@ -95,7 +107,7 @@ alone() { ! grep -rn --include=*.h --include=*.cpp --exclude-dir=node --exclude-
 
 check "without servers the library needs tl::expected and no other package" alone
 check "the library is installed" cmake --install "$build" --component library --prefix "$folder/prefix"
-check "the examples find it" configure core/examples build
+check "the examples find it" configure core/examples build -DCMAKE_PREFIX_PATH="$folder/prefix"
 check "the examples are built" cmake --build "$folder/build" -j "${PAXOSCOPE_JOBS:-2}"
 # Without the programs, each check below would wait minutes for an answer.
 [ $failed = 0 ] || { echo "$passed passed, $failed failed"; exit 1; }
@@ -124,5 +136,11 @@ check "they have a cancelled future" grep -q '"state":"cancelled"' "${traces[@]}
 check "they have the second configuration" grep -qF '{"id":2,"members":[1,2]' "${traces[@]}"
 check "the OmniPaxos examples also compile with Node's headers" with_node_headers
 check "a type that cannot be encoded causes one error" one_error_for_unsupported_type
+
+check "the library is committed to a repository" commit_library
+check "the tutorial is built with the library from a git URL" builds_as_parent tests/packages/fetch_content/CMakeLists.txt \
+  "-DPAXOSCOPE_REPOSITORY=file://$folder/repository"
+[ ! -x "$folder/parent/build/tutorial" ] || folder=$folder/parent run tutorial color=red written color red
+check "the tutorial is built with the library in a subdirectory" builds_as_parent tests/packages/subdirectory/CMakeLists.txt
 echo "$passed passed, $failed failed"
 [ $failed = 0 ]

@@ -1,6 +1,6 @@
 #!/bin/bash
 # Installs each package in an empty directory outside the checkout, runs a scenario, and opens the visualizer in Chromium.
-#   tests/packages/installs.sh [deb] [tar] [npm] [git] [cmake] [script] [registry] [arm] [mac]      default: all
+#   tests/packages/installs.sh [deb] [tar] [npm] [git] [script] [registry] [arm] [mac]      default: all
 # The packages are built by web/package.sh, unless PAXOSCOPE_BUILT_PACKAGES names a directory that holds them.
 set -u
 cd "$(dirname "$0")/../.." || exit
@@ -13,7 +13,7 @@ source=$PWD
 packages=${PAXOSCOPE_BUILT_PACKAGES:-$source/build/packages}
 version=$(node -p 'require("./package.json").version')
 kinds=("$@")
-[ $# != 0 ] || kinds=(deb tar npm git cmake script registry arm mac)
+[ $# != 0 ] || kinds=(deb tar npm git script registry arm mac)
 PATH=${PAXOSCOPE_GO_BIN:+$PAXOSCOPE_GO_BIN:}$PATH
 . tests/packages/ports.sh
 
@@ -88,14 +88,6 @@ install_git() {
   export npm_config_allow_git=root  # npm 12 refuses a git URL otherwise.
   (cd "$source" && make_repository "$scratch/repository")
   check_npm git "git+file://$scratch/repository"
-}
-
-install_cmake() {
-  (cd "$source" && make_repository "$scratch/repository")
-  cp -p "$source/core/examples/tutorial.cpp" "$source/tests/packages/fetch_content/CMakeLists.txt" .
-  check "cmake: FetchContent configures" cmake -G Ninja -B build "-DPAXOSCOPE_REPOSITORY=file://$scratch/repository" &&
-    check "cmake: the example builds" cmake --build build --parallel "${PAXOSCOPE_JOBS:-$(nproc)}" &&
-    check "cmake: the example was linked" test -x build/tutorial
 }
 
 [ -n "${PAXOSCOPE_BUILT_PACKAGES:-}" ] || check "web/package.sh" web/package.sh || { finish; exit; }

@@ -111,8 +111,8 @@ LONG = in_stage(
           tools="old-go", real_time=True),
     Suite("runtimes", "Virtual time for each language's runtime", unittest("tests/tester/runtimes"), PROGRAM,
           tools="go? old-go? node", deep_tools="ruby? java?", real_time=True),
-    Suite("library", "The installed library, with the example programs", script("tests/library.sh"), LIBRARIES,
-          real_time=True),
+    Suite("library", "The library when installed, fetched or in a subdirectory, with the example programs",
+          script("tests/library.sh"), LIBRARIES, tools="git", real_time=True),
     module_suite("module-published", "The published JavaScript module", "published"),
 )
 

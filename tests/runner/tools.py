@@ -26,6 +26,7 @@ TOOLS = {
     "benchmark": Tool("libbenchmark-dev"),
     "gdb": Tool("gdb", commands="gdb"),
     "lldb": Tool("lldb", commands="lldb"),
+    "git": Tool("git", commands="git"),
     "make": Tool("make", commands="make"),
     "node": Tool(recipes="provide_node", commands="node"),
     "npm": Tool(recipes="provide_node provide_node_modules", commands="npm"),

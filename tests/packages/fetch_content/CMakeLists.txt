@@ -1,4 +1,4 @@
-# A project that gets the library by FetchContent. installs.sh copies core/examples/tutorial.cpp beside it.
+# A project that gets the library by FetchContent. tests/library.sh copies core/examples/tutorial.cpp beside it.
 cmake_minimum_required(VERSION 3.25)
 project(consumer LANGUAGES CXX)
 
