@@ -72,6 +72,8 @@ FUNCTIONAL = [
           LIBRARIES, optional_targets="native/paxoscope-desktop", tools="redis", real_time=True),
     Suite("manual", "The manual's links, examples and claims", unittest("tests/docs"), f"web/site {SERVERS}",
           tools="redis curl node", real_time=True),
+    Suite("reference", "The library's reference matches the public headers", unittest("tests/reference"),
+          tools="doxygen"),
     *NATIVE.values(),
     module_suite("module", "The JavaScript module", "web"),
     Suite("swarm", "Randomized fault testing of each protocol",

@@ -26,6 +26,7 @@ TOOLS = {
     "benchmark": Tool("libbenchmark-dev"),
     "gdb": Tool("gdb", commands="gdb"),
     "lldb": Tool("lldb", commands="lldb"),
+    "doxygen": Tool("doxygen", commands="doxygen"),
     "git": Tool("git", commands="git"),
     "make": Tool("make", commands="make"),
     "node": Tool(recipes="provide_node", commands="node"),

@@ -24,7 +24,7 @@ class RegisterNode {
   /// Serves until stop(). Fails if the disk does.
   Result<void, NodeFailure> run();
 
-  // The remaining calls are for any thread other than that of run().
+  // --- The remaining calls are for any thread other than that of run().
   void stop();
   /// Done: the text is the value, which is empty if the register has never been written.
   std::future<Ending> read();
