@@ -25,4 +25,10 @@ inline std::string ascii_lowercase(std::string_view text) {
   return lower;
 }
 
+inline std::string ascii_uppercase(std::string_view text) {
+  std::string upper(text);
+  for (char& c : upper) c = c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
+  return upper;
+}
+
 }  // namespace paxoscope

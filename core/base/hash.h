@@ -6,6 +6,8 @@
 #include <string_view>
 #include <type_traits>
 
+#include "base/hex.h"
+
 namespace paxoscope {
 
 /// Accumulates 64-bit words. Order matters. Not cryptographic.
@@ -86,11 +88,6 @@ void add_to_hash(Hasher& hasher, const Value& value) {
 }
 
 /// 16 lower-case hex digits: the form in which hashes and seeds travel in JSON.
-inline std::string hex16(uint64_t value) {
-  static constexpr char kDigits[] = "0123456789abcdef";
-  std::string text(16, '0');
-  for (int i = 15; i >= 0; --i, value >>= 4) text[static_cast<size_t>(i)] = kDigits[value & 15];
-  return text;
-}
+inline std::string hex16(uint64_t value) { return to_hex(value, 16); }
 
 }  // namespace paxoscope

@@ -1,5 +1,7 @@
 #include "base/text.h"
 
+#include <charconv>
+
 namespace paxoscope {
 
 void append_piece(std::string& out, const char* words) { out += words; }
@@ -12,15 +14,12 @@ void append_separator(std::string& list, const char* separator) {
 
 void append_number(std::string& out, uint64_t number) {
   char digits[20];
-  size_t at = sizeof digits;
-  do digits[--at] = static_cast<char>('0' + number % 10);
-  while ((number /= 10) != 0);
-  out.append(digits + at, sizeof digits - at);
+  out.append(digits, std::to_chars(digits, digits + sizeof digits, number).ptr);
 }
 
 void append_number(std::string& out, int64_t number) {
-  if (number < 0) out += '-';
-  append_number(out, number < 0 ? 0 - static_cast<uint64_t>(number) : static_cast<uint64_t>(number));
+  char digits[20];
+  out.append(digits, std::to_chars(digits, digits + sizeof digits, number).ptr);
 }
 
 }  // namespace paxoscope

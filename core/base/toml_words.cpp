@@ -1,5 +1,7 @@
 #include "base/toml_words.h"
 
+#include "base/words.h"
+
 namespace paxoscope {
 
 namespace {
@@ -78,9 +80,7 @@ TomlWord integer(const Digits& digits, bool negative, int64_t& number) {
 }  // namespace
 
 unsigned hex_digit(char c) {
-  if (is_digit(c)) return static_cast<unsigned>(c - '0');
-  const char small = static_cast<char>(c | 0x20);
-  return small >= 'a' && small <= 'f' ? static_cast<unsigned>(small - 'a' + 10) : 99;
+  return parse_integer<unsigned>({&c, 1}, 16).value_or(99);
 }
 
 bool is_toml_day(std::string_view word) { return skip_shape(word, "0000-00-00") && word.empty(); }

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "base/hex.h"
+
 namespace paxoscope {
 
 std::vector<std::string_view> split_words(std::string_view text) {
@@ -67,13 +69,12 @@ std::string WordReader::rest() const {
 }
 
 std::string in_quotes(std::string_view text) {
-  static constexpr char kHex[] = "0123456789abcdef";
   std::string out = "\"";
   for (char c : text) {
     const auto byte = static_cast<unsigned char>(c);
     if (c == '"' || c == '\\') out += {'\\', c};
     else if (c == '\n') out += "\\n";
-    else if (byte < 0x20 || byte == 0x7f) out.append("\\u00") += {kHex[byte >> 4], kHex[byte & 15]};
+    else if (byte < 0x20 || byte == 0x7f) out.append("\\u00") += to_hex(byte, 2);
     else out += c;
   }
   return out + "\"";

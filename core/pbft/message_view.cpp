@@ -5,6 +5,7 @@
 #include <string>
 #include <variant>
 
+#include "base/hex.h"
 #include "base/quantity.h"
 #include "base/text.h"
 #include "view/describe_text.h"
@@ -135,7 +136,7 @@ struct MessageDescriber {
   }
   void operator()(const Checkpoint& message) const {
     add_index({"index", "Index"}, message.index);
-    add_field(view, {"digest", "State digest"}, text_value(hex16(message.digest).substr(10)));
+    add_field(view, {"digest", "State digest"}, text_value(to_hex(message.digest, 6)));
     view.value = concat(message.index);
     set_text(view, concat("index ", message.index),
              concat("the digest of its state at index ", message.index));

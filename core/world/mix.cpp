@@ -18,8 +18,7 @@ Result<OperationMix> parse_mix(std::string_view text) {
   size_t kind = kOperationKinds;  // whose weight may follow
   bool any = false;
   for (std::string_view word = take_field(text, " ,\t"); !word.empty(); word = take_field(text, " ,\t")) {
-    uint64_t weight = 0;
-    for (char c : word) weight = c >= '0' && c <= '9' && weight <= kMaxWeight ? weight * 10 + static_cast<uint64_t>(c - '0') : UINT64_MAX / 100;
+    const uint64_t weight = parse_integer<uint64_t>(word).value_or(0);
     if (kind < kOperationKinds && word[0] >= '0' && word[0] <= '9') {
       if (weight == 0 || weight > kMaxWeight)
         return fail(concat(quote(word), " is not a weight; weights are whole numbers from 1 to ", kMaxWeight));

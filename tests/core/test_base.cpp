@@ -75,7 +75,11 @@ TEST_SUITE("base") {
     for (int bit = 0; bit < 64; ++bit) seen.insert(of(uint64_t{1} << bit));
     CHECK(seen.size() == 64);
   }
-  TEST_CASE("hex16 has 16 digits") {
+  TEST_CASE("concat writes the longest numbers") {
+    CHECK(concat(0, " ", INT64_MIN, " ", UINT64_MAX) == "0 -9223372036854775808 18446744073709551615");
+  }
+  TEST_CASE("hexadecimal numbers are padded or cut to their length") {
+    CHECK(to_hex(0xabcde, 2) == "de");
     CHECK(hex16(0) == "0000000000000000");
     CHECK(hex16(0x0123456789abcdefull) == "0123456789abcdef");
   }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/hex.h"
 #include "base/quantity.h"
 #include "base/text.h"
 
@@ -11,14 +12,13 @@ namespace {
 constexpr size_t kShownBytes = 32;
 
 std::string excerpt(std::string_view bytes, size_t first) {
-  constexpr std::string_view kDigits = "0123456789abcdef";
   std::string text = first == 0 ? "\"" : "...\"";
   for (const char character : bytes.substr(first, kShownBytes)) {
     const auto byte = static_cast<unsigned char>(character);
     if (byte >= ' ' && byte <= '~' && byte != '"' && byte != '\\')
       text += character;
     else
-      text += {'\\', 'x', kDigits[byte / 16], kDigits[byte % 16]};
+      text += "\\x" + to_hex(byte, 2);
   }
   text += first + kShownBytes < bytes.size() ? "\"..." : "\"";
   return concat(text, " (", quantity(bytes.size(), "byte"), ")");

@@ -4,6 +4,7 @@
 #include <cstdint>
 
 #include "base/ascii.h"
+#include "base/hex.h"
 #include "base/toml_words.h"
 #include "base/utf8.h"
 #include "base/words.h"
@@ -20,12 +21,11 @@ int digit_of(char c, std::string_view digits) {
 }
 
 std::string encoded(std::string_view text, std::string_view kept) {
-  constexpr char kHex[] = "0123456789ABCDEF";
   std::string out;
   for (const char c : text) {
     const auto byte = static_cast<unsigned char>(c);
     if (is_ascii_alphanumeric(c) || kept.find(c) != std::string_view::npos) out += c;
-    else out += {'%', kHex[byte >> 4], kHex[byte & 15]};
+    else out += "%" + ascii_uppercase(to_hex(byte, 2));
   }
   return out;
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/hex.h"
 #include "base/plain_line.h"
 #include "base/words.h"
 
@@ -23,7 +24,6 @@ std::vector<std::string> stack_lines(std::string_view stack) {
 }  // namespace
 
 std::string visible_text(std::string_view text) {
-  constexpr std::string_view kDigits = "0123456789abcdef";
   size_t end = std::min(text.size(), TextPool::kMaxNoteBytes);
   while (end > 0 && end < text.size() && (static_cast<unsigned char>(text[end]) & 0xc0U) == 0x80) --end;
   std::string spelled;
@@ -34,7 +34,7 @@ std::string visible_text(std::string_view text) {
     if (character == '\t')
       spelled += "  ";
     else if (byte < 0x20 || byte == 0x7f)
-      spelled += {'\\', 'x', kDigits[byte >> 4U], kDigits[byte & 0xfU]};
+      spelled += "\\x" + to_hex(byte, 2);
     else
       spelled += character;
   }

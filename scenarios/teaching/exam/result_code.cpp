@@ -1,20 +1,18 @@
 #include "scenarios/teaching/exam/result_code.h"
 
 #include "base/hash.h"
+#include "base/hex.h"
 #include "base/text.h"
+#include "base/words.h"
 
 namespace paxoscope::exam {
 
 namespace {
 
-constexpr std::string_view kDigits = "0123456789abcdef";
-
-std::string in_digits(uint64_t number, size_t count) { return hex16(number).substr(16 - count); }
-
 std::string sum_of(std::string_view text) {
   Hasher hasher;
   for (char c : text) hasher.add(static_cast<unsigned char>(c));
-  return in_digits(hasher.value(), 4);
+  return to_hex(hasher.value(), 4);
 }
 
 }  // namespace
@@ -24,7 +22,7 @@ std::string result_code(const Plan& plan, const Ticks& ticks) {
   for (const std::vector<bool>& one : ticks) {
     uint64_t mask = 0;
     for (size_t i = 0; i < one.size() && i < 8; ++i) mask |= one[i] ? uint64_t{1} << i : 0;
-    text += in_digits(mask, 2);
+    text += to_hex(mask, 2);
   }
   return concat(text, "-", sum_of(text));
 }
@@ -40,9 +38,9 @@ paxoscope::Result<Answers> read_result_code(std::string_view code) {
   if (digits.size() % 2 != 0 || digits.size() > 2 * size_t{plan->count}) return bad();
   Answers answers{*plan, {}};
   for (size_t i = 0; i < digits.size(); i += 2) {
-    const size_t high = kDigits.find(digits[i]), low = kDigits.find(digits[i + 1]);
-    if (high == std::string_view::npos || low == std::string_view::npos) return bad();
-    answers.ticked.push_back(static_cast<uint32_t>(high << 4 | low));
+    const auto ticked = parse_integer<uint32_t>(digits.substr(i, 2), 16);
+    if (!ticked) return bad();
+    answers.ticked.push_back(*ticked);
   }
   return answers;
 }

@@ -7,6 +7,7 @@
 #include "base/ascii.h"
 #include "base/text.h"
 #include "base/utf8.h"
+#include "base/words.h"
 
 namespace paxoscope::grading {
 namespace {
@@ -31,15 +32,8 @@ MappedText rewrite_text(const MappedText& input, RewriteRule rule) {
   return result;
 }
 
-std::optional<uint32_t> escaped_number(std::string_view digits, uint32_t base) {
-  if (digits.empty() || digits.size() > 7) return {};
-  uint32_t number = 0;
-  for (const char c : ascii_lowercase(digits)) {
-    const size_t digit = std::string_view("0123456789abcdef").find(c);
-    if (digit >= base) return {};
-    number = number * base + static_cast<uint32_t>(digit);
-  }
-  return number;
+std::optional<uint32_t> escaped_number(std::string_view digits, int base) {
+  return digits.size() > 7 ? std::nullopt : parse_integer<uint32_t>(digits, base);
 }
 
 void append_code_point(std::string& out, uint32_t code) {

@@ -4,6 +4,7 @@
 
 #include "base/ascii.h"
 #include "base/hash.h"
+#include "base/hex.h"
 #include "base/text.h"
 #include "base/utf8.h"
 #include "base/words.h"
@@ -18,19 +19,16 @@ constexpr std::string_view kIndividualOption = "-individual";
 constexpr std::string_view kNumberOption = "-number";
 /// A student's plan must have a valid ID too, which limits its seed.
 constexpr uint64_t kStudentSeeds = 999'000'000;
-constexpr std::string_view kHexDigits = "0123456789ABCDEF";
-constexpr int kChecksumDigits = 6;
+constexpr size_t kChecksumDigits = 6;
 
-std::string to_hex(uint64_t number, int digits) {
-  std::string text;
-  for (int i = digits - 1; i >= 0; --i) text += kHexDigits[number >> (4 * i) & 15];
-  return text;
+std::string code_digits(uint64_t number, size_t count) {
+  return ascii_uppercase(to_hex(number, count));
 }
 
 std::string checksum(std::string_view text) {
   Hasher hasher;
   for (const char c : text) hasher.add(static_cast<unsigned char>(c));
-  return to_hex(hasher.value(), kChecksumDigits);
+  return code_digits(hasher.value(), kChecksumDigits);
 }
 
 std::string encode_name(std::string_view name) {
@@ -39,7 +37,7 @@ std::string encode_name(std::string_view name) {
     if (is_ascii_alphanumeric(c))
       text += c;
     else
-      text += c == ' ' ? "+" : "%" + to_hex(static_cast<unsigned char>(c), 2);
+      text += c == ' ' ? "+" : "%" + code_digits(static_cast<unsigned char>(c), 2);
   }
   return text;
 }
@@ -188,7 +186,7 @@ std::string submission_code(const Submission& submission) {
   std::string text = concat(numbered ? kNumberedCodeMark : kCodeMark, assignment_id(submission.assignment),
                             "~", encode_name(submission.name), "~");
   if (numbered) text += encode_name(submission.number) + "~";
-  for (const uint32_t answer : submission.answers) text += to_hex(answer, 2);
+  for (const uint32_t answer : submission.answers) text += code_digits(answer, 2);
   return concat(text, "-", checksum(text));
 }
 

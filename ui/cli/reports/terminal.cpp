@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/hex.h"
 #include "base/utf8.h"
 
 namespace paxoscope::command {
@@ -23,8 +24,7 @@ std::string escape_controls(std::string_view text) {
     if (length == 0) {
       safe += "\\ufffd";
     } else if (controls_terminal(code)) {
-      safe += "\\u";
-      for (int shift = 12; shift >= 0; shift -= 4) safe += "0123456789abcdef"[(code >> shift) & 15];
+      safe += "\\u" + to_hex(code, 4);
     } else {
       safe += text.substr(0, length);
     }
