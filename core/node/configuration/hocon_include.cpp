@@ -1,12 +1,12 @@
 #include "node/configuration/hocon_include.h"
 
 #include <algorithm>
-#include <charconv>
 #include <filesystem>
 #include <hocon/config.hpp>
 #include <optional>
 
 #include "base/hash.h"
+#include "base/percent_decoding.h"
 #include "base/words.h"
 
 namespace paxoscope::native {
@@ -49,17 +49,7 @@ std::optional<std::string> path_of_file_url(std::string_view url) {
     url.remove_prefix(url.starts_with("//localhost/") ? 11 : 2);
     if (!url.starts_with('/')) return std::nullopt;
   }
-  std::string path;
-  for (size_t i = 0; i < url.size(); ++i) {
-    auto byte = static_cast<unsigned char>(url[i]);
-    if (byte == '%' && i + 2 < url.size()) {
-      const char* digits = url.data() + i + 1;
-      if (std::from_chars(digits, digits + 2, byte, 16).ptr != digits + 2) return std::nullopt;
-      i += 2;
-    }
-    path += static_cast<char>(byte);
-  }
-  return path;
+  return decode_percent(url, StrayPercent::keep);
 }
 
 }  // namespace

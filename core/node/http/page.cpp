@@ -4,10 +4,10 @@
 #include <optional>
 #include <utility>
 
+#include "base/percent_decoding.h"
 #include "node/http/live_site.h"
 #include "node/http/server/http_server.h"
 #include "node/io/socket/admission.h"
-#include "node/site/request_headers.h"
 
 namespace paxoscope::native {
 
@@ -107,7 +107,7 @@ struct Page::Parts final : HttpRoutes {
         return wrong_method("GET, HEAD", "GET or HEAD");
       case Route::registers: break;
       case Route::keys: {
-        if (!decode_path(request.path)) return error(request, 400, "invalid percent-encoding in the key; write % as %25");
+        if (!decode_percent(request.path)) return error(request, 400, "invalid percent-encoding in the key; write % as %25");
         // A register cannot be deleted. Browsers ask with OPTIONS before another site's page may write: so it may not.
         if (request.is_get_or_head() || request.method == "PUT" || (request.method == "DELETE" && registers == nullptr)) break;
         const std::string methods = registers != nullptr ? "GET, HEAD, PUT" : "GET, HEAD, PUT, DELETE";
@@ -129,7 +129,7 @@ struct Page::Parts final : HttpRoutes {
 
   void ask_store(const std::shared_ptr<HttpExchange>& exchange) const {
     const HttpRequest& request = exchange->request();
-    const std::string key = decode_path(request.path.substr(kKeys.size())).value_or("");
+    const std::string key = decode_percent(request.path.substr(kKeys.size())).value_or("");
     std::vector<std::string_view> words = {request.method == "DELETE" ? "DEL" : "GET", key};
     if (request.method == "PUT") words = {"SET", key, request.body};
     const Result<const ClientCommand*> command = find_client_command(words);

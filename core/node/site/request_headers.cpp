@@ -40,16 +40,6 @@ int parse_weight(std::string_view parameter) {
 
 }  // namespace
 
-std::optional<std::string> decode_path(std::string_view path) {
-  std::string plain;
-  for (size_t at = 0; (at = path.find('%')) != std::string_view::npos; path.remove_prefix(at + 3)) {
-    const auto byte = parse_integer<uint8_t>(path.substr(at + 1, 2), 16);
-    if (!byte || at + 3 > path.size()) return std::nullopt;
-    plain.append(path.substr(0, at)) += static_cast<char>(*byte);
-  }
-  return plain.append(path);
-}
-
 int encoding_weight(std::string_view header, std::string_view coding) {
   const std::string lower_case = ascii_lowercase(header);
   int wildcard_weight = 0;

@@ -1,14 +1,9 @@
-// The parts of a request that choose a file and its version: the path, Accept-Encoding and If-None-Match.
+// The headers that choose the version of a file: Accept-Encoding and If-None-Match.
 #pragma once
 
-#include <optional>
-#include <string>
 #include <string_view>
 
 namespace paxoscope::native {
-
-/// Decodes the escapes in a path such as "a%20b". Returns nothing if one is malformed.
-std::optional<std::string> decode_path(std::string_view path);
 
 /// Returns the weight that an Accept-Encoding header gives `coding`, which is in lower case, in thousandths.
 /// It is 0 if the header refuses the coding, does not cover it, or gives it a malformed weight.

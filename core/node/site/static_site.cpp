@@ -4,6 +4,7 @@
 #include <fstream>
 #include <optional>
 
+#include "base/percent_decoding.h"
 #include "node/site/request_headers.h"
 
 namespace paxoscope::native {
@@ -48,7 +49,7 @@ std::string_view site_media_type(const std::filesystem::path& file) {
 
 /// Returns the file that a request path names, relative to the site. Refuses paths that could leave the site.
 std::optional<std::filesystem::path> site_relative_path(std::string_view path) {
-  std::optional<std::string> name = decode_path(path.substr(0, path.find('?')));
+  std::optional<std::string> name = decode_percent(path.substr(0, path.find('?')));
   if (!path.starts_with('/') || !name || name->find('\0') != std::string::npos) return std::nullopt;
   if (name->ends_with('/')) *name += "index.html";
   std::filesystem::path relative = std::filesystem::path(*name).relative_path();

@@ -5,7 +5,7 @@
 
 #include "base/ascii.h"
 #include "base/hex.h"
-#include "base/toml_words.h"
+#include "base/percent_decoding.h"
 #include "base/utf8.h"
 #include "base/words.h"
 
@@ -26,18 +26,6 @@ std::string encoded(std::string_view text, std::string_view kept) {
     const auto byte = static_cast<unsigned char>(c);
     if (is_ascii_alphanumeric(c) || kept.find(c) != std::string_view::npos) out += c;
     else out += "%" + ascii_uppercase(to_hex(byte, 2));
-  }
-  return out;
-}
-
-/// Nothing for a stray %, unless it stays as it is.
-std::optional<std::string> decoded(std::string_view text, bool stray_stays) {
-  std::string out;
-  for (size_t i = 0; i < text.size(); ++i) {
-    const bool escape = text[i] == '%' && i + 2 < text.size() && hex_digit(text[i + 1]) < 16 && hex_digit(text[i + 2]) < 16;
-    if (text[i] == '%' && !escape && !stray_stays) return std::nullopt;
-    out += escape ? static_cast<char>(hex_digit(text[i + 1]) * 16 + hex_digit(text[i + 2])) : text[i];
-    if (escape) i += 2;
   }
   return out;
 }
@@ -80,7 +68,7 @@ std::optional<std::string> from_base64url(std::string_view text, bool* cut_off) 
 std::string percent_encoded(std::string_view text) { return encoded(text, "-_.!~*'()"); }
 
 std::optional<std::string> percent_decoded(std::string_view text) {
-  auto out = decoded(text, false);
+  auto out = decode_percent(text);
   if (out && !is_utf8(*out)) return std::nullopt;
   return out;
 }
@@ -94,7 +82,7 @@ std::string form_encoded(std::string_view text) {
 std::string form_decoded(std::string_view text) {
   std::string spaced(text);
   std::replace(spaced.begin(), spaced.end(), '+', ' ');
-  return *decoded(spaced, true);
+  return *decode_percent(spaced, StrayPercent::keep);
 }
 
 std::optional<std::string> query_value(std::string_view query, std::string_view name) {

@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "base/ascii.h"
+#include "base/percent_decoding.h"
 #include "base/text.h"
 #include "base/utf8.h"
 #include "base/words.h"
@@ -42,7 +43,8 @@ void append_code_point(std::string& out, uint32_t code) {
 }
 
 /// Appends the byte that an escape such as "%20" stands for, if it is valid.
-size_t append_escaped_byte(std::optional<uint32_t> byte, std::string& out) {
+template <class Byte>
+size_t append_escaped_byte(std::optional<Byte> byte, std::string& out) {
   if (!byte) return 0;
   out += static_cast<char>(*byte);
   return 3;
@@ -165,9 +167,7 @@ MappedText strip_tags(const MappedText& input) {
 
 MappedText decode_percent_escapes(const MappedText& input) {
   return rewrite_text(input, [](std::string_view rest, std::string& out) -> size_t {
-    return rest.front() == '%' && rest.size() >= 3
-               ? append_escaped_byte(escaped_number(rest.substr(1, 2), 16), out)
-               : 0;
+    return append_escaped_byte(leading_percent_escape(rest), out);
   });
 }
 

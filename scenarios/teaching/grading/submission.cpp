@@ -5,6 +5,7 @@
 #include "base/ascii.h"
 #include "base/hash.h"
 #include "base/hex.h"
+#include "base/percent_decoding.h"
 #include "base/text.h"
 #include "base/utf8.h"
 #include "base/words.h"
@@ -43,18 +44,9 @@ std::string encode_name(std::string_view name) {
 }
 
 std::optional<std::string> decode_name(std::string_view text) {
-  std::string name;
-  for (size_t i = 0; i < text.size(); ++i) {
-    if (text[i] != '%') {
-      name += text[i] == '+' ? ' ' : text[i];
-      continue;
-    }
-    const std::optional<uint32_t> byte = hex_byte(text, i + 1);
-    if (!byte) return {};
-    name += static_cast<char>(*byte);
-    i += 2;
-  }
-  return name;
+  std::string spaced(text);
+  std::replace(spaced.begin(), spaced.end(), '+', ' ');
+  return decode_percent(spaced);
 }
 
 bool is_blank_or_control(uint32_t code) {
