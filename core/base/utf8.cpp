@@ -1,30 +1,48 @@
 #include "base/utf8.h"
 
+#include <locale>
+
 namespace paxoscope {
+namespace {
+
+// The standard library's converter, so that a program that builds our library needs no further package. C++20 deprecates it in
+// favour of the one for char8_t, which Emscripten 3.1.6 lacks.
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wdeprecated-declarations"
+struct Utf8Converter final : std::codecvt<char32_t, char, std::mbstate_t> {};
+#pragma GCC diagnostic pop
+
+}  // namespace
 
 size_t decode_utf8(std::string_view text, uint32_t& code) {
-  const auto first = static_cast<unsigned char>(text[0]);
-  const size_t size = first < 0x80 ? 1 : first < 0xc0 ? 0 : first < 0xe0 ? 2 : first < 0xf0 ? 3 : first < 0xf8 ? 4 : 0;
-  if (size == 0 || size > text.size()) return 0;
-  code = size == 1 ? first : first & (0x7f >> size);
-  for (size_t i = 1; i < size; ++i) {
-    const auto byte = static_cast<unsigned char>(text[i]);
-    if ((byte & 0xc0) != 0x80) return 0;
-    code = code << 6 | (byte & 0x3f);
-  }
-  constexpr uint32_t kSmallest[] = {0, 0, 0x80, 0x800, 0x10000};  // what needs so many bytes
-  return code >= kSmallest[size] && is_code_point(code) ? size : 0;
+  code = static_cast<unsigned char>(text[0]);
+  if (code < 0x80) return 1;
+  std::mbstate_t state = {};
+  const char* read = text.data();
+  char32_t character = 0;
+  char32_t* written = nullptr;
+  Utf8Converter().in(state, text.data(), text.data() + text.size(), read, &character, &character + 1, written);
+  code = character;
+  return is_code_point(code) ? static_cast<size_t>(read - text.data()) : 0;  // libstdc++ 12 accepts surrogates.
 }
 
 size_t encode_utf8(uint32_t code, char* out) {
-  if (code < 0x80) {
-    *out = static_cast<char>(code);
-    return 1;
+  std::mbstate_t state = {};
+  const char32_t character = code;
+  const char32_t* read = nullptr;
+  char* written = out;
+  Utf8Converter().out(state, &character, &character + 1, read, out, out + 4, written);
+  return static_cast<size_t>(written - out);
+}
+
+size_t valid_utf8_length(std::string_view bytes) {
+  size_t length = 0;
+  for (uint32_t code = 0; length < bytes.size();) {
+    const size_t size = decode_utf8(bytes.substr(length), code);
+    if (size == 0) break;
+    length += size;
   }
-  const unsigned more = code < 0x800 ? 1 : code < 0x10000 ? 2 : 3;
-  *out = static_cast<char>((0xff << (7 - more)) | (code >> (6 * more)));
-  for (unsigned i = more; i-- > 0;) *++out = static_cast<char>(0x80 | ((code >> (6 * i)) & 0x3f));
-  return more + 1;
+  return length;
 }
 
 }  // namespace paxoscope

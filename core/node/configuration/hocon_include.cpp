@@ -5,8 +5,9 @@
 #include <hocon/config.hpp>
 #include <optional>
 
-#include "base/hash.h"
+#include "base/hex.h"
 #include "base/percent_decoding.h"
+#include "base/typography.h"
 #include "base/words.h"
 
 namespace paxoscope::native {
@@ -60,19 +61,10 @@ std::string parseable_string(std::string_view quoted) {
   if (!is_simple || std::all_of(quoted.begin(), quoted.end(), is_ascii)) return std::string(quoted);
   if (quoted.find('\\') == std::string_view::npos) return R"("")" + std::string(quoted) + R"("")";
   std::string escaped;
-  for (size_t i = 0; i < quoted.size(); ++i) {
-    const auto lead = static_cast<unsigned char>(quoted[i]);
-    const size_t length = lead >= 0xE0 ? 3 : 2;
+  for (uint32_t code = 0; !quoted.empty();) {
+    const std::string_view bytes = take_character(quoted, code);
     // A four-byte character has no escape that the parser decodes correctly, so it is left to be refused.
-    if (lead < 0xC0 || lead >= 0xF0 || i + length >= quoted.size()) {
-      escaped += quoted[i];
-      continue;
-    }
-    uint32_t code = lead & (0x7Fu >> length);
-    for (const char next : quoted.substr(i + 1, length - 1))
-      code = code << 6u | (static_cast<unsigned char>(next) & 0x3Fu);
-    escaped += "\\u" + hex16(code).substr(12);
-    i += length - 1;
+    escaped += bytes.size() == 1 || bytes.size() == 4 ? std::string(bytes) : "\\u" + to_hex(code, 4);
   }
   return escaped;
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "base/utf8.h"
 #include "scenarios/builtin.h"
 #include "scenarios/engine/run/journal_text.h"
 #include "base/words.h"

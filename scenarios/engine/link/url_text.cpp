@@ -95,13 +95,4 @@ std::optional<std::string> query_value(std::string_view query, std::string_view 
   return std::nullopt;
 }
 
-bool is_utf8(std::string_view text) {
-  for (uint32_t code = 0; !text.empty();) {
-    const size_t bytes = decode_utf8(text, code);
-    if (bytes == 0) return false;
-    text.remove_prefix(bytes);
-  }
-  return true;
-}
-
 }  // namespace paxoscope

@@ -22,6 +22,4 @@ std::string form_decoded(std::string_view text);
 /// The value of the first pair with this name, decoded.
 std::optional<std::string> query_value(std::string_view query, std::string_view name);
 
-bool is_utf8(std::string_view text);
-
 }  // namespace paxoscope

@@ -5,6 +5,7 @@
 #include "base/assert.h"
 #include "base/hash.h"
 #include "base/text.h"
+#include "base/utf8.h"
 #include "base/words.h"
 #include "scenarios/engine/link/url_text.h"
 

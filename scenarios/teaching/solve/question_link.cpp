@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "base/utf8.h"
 #include "base/words.h"
 #include "scenarios/engine/link/url_text.h"
 #include "scenarios/teaching/solve/solution_runs.h"
