@@ -84,7 +84,7 @@ export async function openSampleFailure(app, isWanted) {
 /**
  * Opens files that are dropped anywhere on the page.
  * @param {FileBindings & {showError: (message: string) => void}} app
- * @param {{openScenario: (toml: string) => Promise<void>, wake: () => void}} page
+ * @param {{openScenario: (bytes: Uint8Array) => Promise<void>, wake: () => void}} page
  * @returns {() => void} a function that shows the browser's file picker
  */
 export function acceptFiles(app, {openScenario, wake}) {
@@ -99,7 +99,7 @@ export function acceptFiles(app, {openScenario, wake}) {
         const error = app.checkWorkFile(first.size) || app.importWork(await first.arrayBuffer());
         if (error) throw new Error(error);
       } else if (files.length === 1 && app.isScenarioFile(first.name, head)) {
-        await openScenario(await first.slice(0, kMaxScenarioBytes).text());
+        await openScenario(new Uint8Array(await first.slice(0, kMaxScenarioBytes).arrayBuffer()));
       } else {
         await openRecorded(app, files);
       }

@@ -668,8 +668,8 @@ export interface Position {
 /** One run. Methods throw an Error with a sentence on bad input. */
 export declare class Simulation {
   private constructor();
-  /** Starts a scenario given as TOML text. */
-  static fromScenario(text: string, options?: RunOptions): Simulation;
+  /** Starts a scenario given as TOML text, or as the bytes of a UTF-8 file. */
+  static fromScenario(text: string | Uint8Array, options?: RunOptions): Simulation;
   /** Starts a scenario that comes with the module. */
   static fromBuiltin(id: string, options?: RunOptions): Simulation;
   /** The scenarios that come with the module. In the page a `toml` is empty until `await paxoscope.fetchScenarios()`. */
@@ -681,7 +681,7 @@ export declare class Simulation {
   }[];
   static protocols(): string[];
 
-  load(text: string, options?: RunOptions): this;
+  load(text: string | Uint8Array, options?: RunOptions): this;
   /** Each returns false when nothing moved: start or end of the run, or a violation paused it. */
   step(unit?: StepUnit): boolean;
   stepBack(unit?: StepUnit): boolean;

@@ -89,7 +89,7 @@ export function simulationClass(module) {
       this.#engine = engine;
     }
 
-    /** Starts a scenario given as TOML text. Throws an Error with the loader's sentence. */
+    /** Starts a scenario given as TOML text, or as the bytes of a file. Throws an Error with the loader's sentence. */
     static fromScenario(text, options = {}) {
       const simulation = new Simulation(new module.Engine());
       try {
@@ -139,11 +139,13 @@ export function simulationClass(module) {
         name, protocol, seed: seedText(seed), off: list(off), servers, journal: recordedIn ? `\n${actions}` : actions,
         right, rightSeed: seedText(rightSeed), rightOff: list(rightOff), version,
       }));
+      // The engine has refused bytes that are not UTF-8.
+      const toml = typeof text === 'string' ? text : new TextDecoder().decode(text);
       const builtin = module.builtinScenarios().find((scenario) => scenario.id === name);
-      const edition = editionOf(builtin, text);
-      const own = edition === 0 && builtin?.toml !== text;
+      const edition = editionOf(builtin, toml);
+      const own = edition === 0 && builtin?.toml !== toml;
       const others = this.#sources.filter((source) => source.script !== script);
-      this.#sources = [{script, name, toml: text, own, edition}, ...others].slice(0, kMaxSources);
+      this.#sources = [{script, name, toml, own, edition}, ...others].slice(0, kMaxSources);
       const isMismatch = recordedIn !== 0 && edition !== 0 && recordedIn !== edition;
       this.#journalWarning = isMismatch ? `The journal was recorded in edition ${recordedIn} of this lesson, but is replayed in edition ${edition}.` : '';
       return this;

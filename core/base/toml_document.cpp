@@ -1,5 +1,6 @@
 #include "base/toml_document.h"
 
+#include "base/decode_text.h"
 #include "base/text.h"
 #include "base/toml_words.h"
 #include "base/utf8.h"
@@ -21,11 +22,8 @@ class TomlParser {
   TomlParser(std::string& text, std::vector<TomlNode>& nodes) : text_(text), nodes_(nodes) {}
 
   std::optional<TomlError> parse() {
-    const std::string_view mark = "\xef\xbb\xbf";  // of the byte order
-    const size_t start = text_.compare(0, mark.size(), mark) == 0 ? mark.size() : 0;
-    at_ = start;
     if (!check_characters()) return std::move(error_);
-    at_ = start;
+    at_ = 0;
     place_ = {};
     uint32_t table = 0;
     for (skip_lines(); !at_end(); skip_lines())
@@ -93,14 +91,12 @@ class TomlParser {
   /// What TOML allows nowhere, so that the rest need not ask.
   bool check_characters() {
     while (!at_end()) {
-      uint32_t code = 0;
-      const size_t bytes = decode_utf8(std::string_view(text_).substr(at_), code);
-      if (bytes == 0) return fail(place_, "invalid UTF-8; save the file with UTF-8 encoding");
+      const uint32_t code = static_cast<unsigned char>(peek());
       const bool line_end = code == '\n' || (code == '\r' && text_[at_ + 1] == '\n');
       if (code == '\r' && !line_end && text_.find('\n') == std::string::npos) return fail(place_, "the lines end with CR alone; save the file with LF or CRLF line endings");
       if ((code < 0x20 && code != '\t' && !line_end) || code == 0x7f)
         return fail(place_, concat("control character ", code, " is not allowed; use an escape in a quoted string"));
-      for (size_t i = 0; i < bytes; ++i) next();
+      next();
     }
     return true;
   }
@@ -375,7 +371,9 @@ const TomlNode* TomlNode::get(std::string_view wanted) const {
 std::optional<TomlError> TomlDocument::parse(std::string_view text, size_t max_bytes) {
   if (text.size() > max_bytes)
     return TomlError{{}, concat("the file is too large: the limit is ", max_bytes, " bytes")};
-  text_ = text;
+  const auto decoded = decode_text(text);
+  if (!decoded) return TomlError{{decoded.error().line, decoded.error().column}, decoded.error().text};
+  text_ = *decoded;
   nodes_.assign(1, {});
   return TomlParser(text_, nodes_).parse();
 }

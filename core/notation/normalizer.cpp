@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/ascii.h"
+#include "base/decode_text.h"
 #include "base/typography.h"
 #include "base/words.h"
 
@@ -183,7 +184,7 @@ NormalLine normalize(std::string_view typed) {
 }
 
 bool is_file_syntax(std::string_view typed) {
-  take_prefix(typed, "\ufeff");
+  typed = without_byte_order_mark(typed);
   typed.remove_prefix(std::min(typed.find_first_not_of(" \t"), typed.size()));
   if (typed.size() == 5 && typed.starts_with("sep=")) return true;
   if (!typed.starts_with("```") && !typed.starts_with("~~~")) return false;

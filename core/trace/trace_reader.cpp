@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/decode_text.h"
 #include "base/plain_line.h"
 #include "base/text.h"
 #include "base/words.h"
@@ -13,13 +14,10 @@ namespace paxoscope::traces {
 namespace {
 
 constexpr size_t kSniffedTraceBytes = size_t{1} << 20U;
-constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
 
 /// Removes the first line from `text`, and returns it without its line end or byte order mark.
 std::string_view take_line(std::string_view& text) {
-  std::string_view line = take_until(text, '\n');
-  take_prefix(line, kByteOrderMark);
-  return line;
+  return without_byte_order_mark(take_until(text, '\n'));
 }
 
 bool is_blank(std::string_view line) {
@@ -199,10 +197,10 @@ Result<void> TraceReader::read_file(std::string_view text, std::vector<TracePart
   if (format == TraceFormat::etcd) return read_etcd_log(text, etcd_events);
   if (text.find_first_not_of(" \t\r\n") == std::string_view::npos)
     return fail(file_names_.back() + " is empty");
-  if (text.substr(0, 4).find('\0') != std::string_view::npos)
-    return fail(file_names_.back() + " is not UTF-8 text; if it is UTF-16, save it as UTF-8");
   if (text.starts_with("\x1F\x8B"))
     return fail(file_names_.back() + " is compressed; unpack it with gunzip first");
+  if (const auto decoded = decode_text(text); !decoded)
+    return fail(concat(location(file(), decoded.error().line), ": ", decoded.error().text));
   auto parsed = for_each_object(text.substr(0, text.find('\n', text.find_first_not_of(" \t\r\n"))), false,
                                 [](const JsonValue&) { return Result<void>(); });
   if (!parsed) return parsed;

@@ -76,7 +76,7 @@ TEST_SUITE("loader") {
           "x.toml:5:6: there is no server F in this scenario (its servers are A, B, C)");
     CHECK(error_of(std::string(10'000'000, 'a')) == "x.toml:1:1: the file is too large: the limit is 262144 bytes");
     CHECK(error_of(std::string("title = \"a\0b\"", 13)) == 
-          "x.toml:1:11: control character 0 is not allowed; use an escape in a quoted string");
+          "x.toml:1:11: the text has a NUL byte, as UTF-16 and binary files do; save the file as UTF-8");
     CHECK(error_of("a = " + std::string(100'000, '[')) == "x.toml:1:13: nested too deeply; the limit is 8 levels");
     std::string dots = "a";
     for (int i = 0; i < 50'000; ++i) dots += ".a";

@@ -119,12 +119,12 @@ class Solve(unittest.TestCase):
 
     def test_files_from_windows_are_read(self):
         expected = solve_file(LOGS.encode()).stdout
-        for encoding in ("utf-8-sig", "utf-16"):
-            self.assertEqual(solve_file(LOGS.replace("\n", "\r\n").encode(encoding)).stdout, expected)
+        self.assertEqual(solve_file(LOGS.replace("\n", "\r\n").encode("utf-8-sig")).stdout, expected)
 
     def test_bad_input_names_the_file_and_the_line(self):
         for result, message in (
             (solve_file(b"S1: 1\r\nS2: 1 x\r\n"), "exam.txt:2: 'x' is neither"),
+            (solve_file("S1: 1\nS2: 1 \u2013".encode("cp1252")), "exam.txt:2: the text is not UTF-8"),
             (solve_file(b"S1: 1\n" * 2000), "exam.txt: the text is longer than"),
             (paxoscope("solve", "logs", "no-such-file"), "no-such-file: the file cannot be read"),
             (paxoscope("solve", "riddle", "-"), "use logs, paxos, history or clocks"),

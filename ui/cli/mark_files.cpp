@@ -7,9 +7,8 @@
 #include <map>
 
 #include "base/ascii.h"
+#include "base/decode_text.h"
 #include "base/text.h"
-#include "base/utf8.h"
-#include "history/readers/text_input.h"
 #include "scenarios/teaching/grading/escaped_text.h"
 #include "ui/cli/lms_files.h"
 
@@ -30,27 +29,12 @@ bool has_signature(std::string_view bytes, std::initializer_list<std::string_vie
   return std::ranges::any_of(signatures, [&](std::string_view start) { return bytes.starts_with(start); });
 }
 
-std::string decode_code_file(std::string_view bytes) {
-  histories::TextInput input(
-      [&bytes](char* buffer, size_t capacity) -> Result<size_t> {
-        const size_t count = bytes.copy(buffer, capacity);
-        bytes.remove_prefix(count);
-        return count;
-      },
-      grading::kMaxPastedBytes);
-  std::string unicode;
-  // Codes are ASCII, so dropping zeros is enough to find them in UTF-16 without a byte order mark.
-  for (int c = input.get(); c != histories::TextInput::kEnd; c = input.get())
-    if (c != 0) unicode += static_cast<char>(c);
-  std::string text;
-  for (std::string_view rest = unicode; !rest.empty();) {
-    uint32_t code = 0;
-    const size_t length = decode_utf8(rest, code);
-    char encoded[4];
-    text.append(encoded, encode_utf8(length > 0 ? code : static_cast<unsigned char>(rest.front()), encoded));
-    rest.remove_prefix(std::max<size_t>(length, 1));
-  }
-  return text;
+/// Returns the ASCII characters of a binary document, among which there may be a code.
+std::string document_strings(std::string bytes) {
+  std::erase(bytes, '\0');
+  std::ranges::replace_if(
+      bytes, [](char c) { return static_cast<unsigned char>(c) >= 0x80; }, '?');
+  return bytes;
 }
 
 bool has_only_system_entries(const std::filesystem::path& directory) {
@@ -115,14 +99,14 @@ void import_code_file(CodeFile& file, assignment::Markbook& book) {
     return book.read_codes(read.text, {file.path, file.lms.owner, is_index_page});
   });
   if (!report) {
-    file.is_unreadable = true;
+    file.is_unreadable = !is_system_entry(file.path);
     file.problem = report.error().text;
   } else if (report->found_codes()) {
     return;
   } else if (content->is_binary) {
     file.problem =
         "The file has no hand-in code. It must be text, not an image or a PDF, Word, Excel or ZIP file.";
-  } else if (content->text.find_first_not_of(" \t\n") == std::string::npos) {
+  } else if (content->text.find_first_not_of(" \t\r\n") == std::string::npos) {
     file.problem = "The file has no hand-in code, because it is empty.";
   } else if (assignment::find_assignment(content->text)) {
     file.problem = "The file has no hand-in code, only an assignment's link.";
@@ -215,7 +199,10 @@ Result<CodeFileText> read_code_file(const std::string& path) {
       has_signature(bytes, {"%PDF", "\xd0\xcf\x11\xe0", "\x89PNG", "\xff\xd8\xff", "GIF8"});
   if (is_archive || (is_document && too_large)) return CodeFileText{"", true};
   if (too_large) return fail("The file is larger than the limit of 1 MB. Split it into smaller parts.");
-  return CodeFileText{decode_code_file(bytes), is_document};
+  if (is_document) return CodeFileText{document_strings(std::move(bytes)), true};
+  const auto text = decode_text(bytes);
+  if (!text) return fail(concat("On line ", text.error().line, ", ", text.error().text, "."));
+  return CodeFileText{std::string(*text)};
 }
 
 Result<std::set<std::string>> import_code_files(const std::vector<std::string>& paths,

@@ -14,7 +14,7 @@ struct CodeFileText {
   std::string text;        ///< In UTF-8. Of a binary file, it has what can be read without decompressing.
   bool is_binary = false;  ///< It is a document, an image or an archive.
 };
-/// Reads a file in UTF-8, UTF-16 or Latin-1. "-" is standard input.
+/// Reads a text file or a document. "-" is standard input.
 Result<CodeFileText> read_code_file(const std::string& path);
 
 /// Adds the codes in `paths`, which are files or directories, to `book`. A file without a code is recorded in

@@ -28,8 +28,8 @@ Result<std::string> read_question_text(const std::string& path) {
   std::string text;
   while (input.peek() != histories::TextInput::kEnd && text.size() <= solve::kMaxQuestionBytes)
     text += static_cast<char>(input.get());
-  if (!input.error().empty()) return fail(input.error());
-  if (text.find('\0') != std::string::npos) return fail("this is not a text file; save it as UTF-8");
+  if (stream.fail() && !stream.eof()) return fail(input.error());
+  if (!input.error().empty()) return fail(concat("line ", input.error_line(), ": ", input.error()));
   return text;
 }
 

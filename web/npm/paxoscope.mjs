@@ -47,7 +47,7 @@ function holdsRecordedData(target) {
   if (!file?.isFile() || file.size === 0) return false;
   const buffer = Buffer.alloc(kSniffedBytes);
   const descriptor = openSync(target, 'r');
-  const head = buffer.toString('utf8', 0, readSync(descriptor, buffer)).replace(/^\uFEFF/, '');
+  const head = new TextDecoder().decode(buffer.subarray(0, readSync(descriptor, buffer)));
   closeSync(descriptor);
   // No scenario begins with a brace, whereas a trace does, whatever its name.
   if (head.trimStart().startsWith('{')) return true;
@@ -105,8 +105,9 @@ async function fragmentOf(target) {
   const {Simulation} = await engine.default();
   if (file?.isFile()) {
     if (file.size > kMaxSourceBytes) throw new Error(`${target} is longer than ${kMaxSourceBytes} bytes`);
-    const source = readFileSync(target, 'utf8');
-    return engine.encodeLink({source, protocol: Simulation.fromScenario(source, {name: target}).position().protocol});
+    const bytes = readFileSync(target);
+    const {protocol} = Simulation.fromScenario(bytes, {name: target}).position();
+    return engine.encodeLink({source: new TextDecoder().decode(bytes), protocol});
   }
   if (!Simulation.builtin().some(({id}) => id === target)) {
     throw new Error(`there is no file or built-in scenario named '${target}' (see paxoscope open --help)`);

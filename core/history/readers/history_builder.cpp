@@ -13,7 +13,7 @@ bool is_unknown(const Value& value) {
   return value.is_string() && value.get_ref<const std::string&>() == "unknown";
 }
 
-/// A text that is equal for equal values. Unlike JSON, it preserves bytes that are not UTF-8.
+/// A text that is equal for equal values.
 std::string identity_of(const Value& value) {
   if (has_text(value)) return concat(value.is_string() ? "\"" : "'", text_of(value));
   return value.dump(-1, ' ', false, Value::error_handler_t::replace);

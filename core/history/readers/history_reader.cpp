@@ -66,8 +66,6 @@ Result<void> read_events(TextInput& input, Format format, const EventSink& sink)
 }
 
 Result<RecordedHistory> read_input(TextInput& input, const ReadOptions& options) {
-  if (input.lookahead(2) == "\x1f\x8b")
-    return fail_at(1, "the file is compressed with gzip; use: zcat FILE | paxoscope check-history -");
   const Format format = detect_format(input);
   const std::string start(input.lookahead(64));
   DetectingBuilder builder(input, format, options);
@@ -82,7 +80,7 @@ Result<RecordedHistory> read_input(TextInput& input, const ReadOptions& options)
   builder.set_absent_is_zero(records.absent_is_zero());
   if (read) read = records.replay(add_event);
   // To a parser, input that failed looks truncated, so the real cause takes precedence.
-  if (!input.error().empty()) return fail_at(input.line(), input.error());
+  if (!input.error().empty()) return fail_at(input.error_line(), input.error());
   // Events that were held back precede a syntax error in the file.
   if (const auto flushed = builder.flush(); !flushed) return tl::unexpected<Error>(flushed.error());
   if (!read) return tl::unexpected<Error>(read.error());

@@ -1,7 +1,9 @@
 #include "history/readers/text_input.h"
 
+#include <algorithm>
+
+#include "base/decode_text.h"
 #include "base/text.h"
-#include "base/utf8.h"
 
 namespace paxoscope::histories {
 
@@ -24,19 +26,15 @@ bool TextInput::refill(size_t count) {
     buffer_.erase(0, at_);
     dropped_ += at_;
     at_ = 0;
-    const std::string bytes = read_chunk();
-    std::string_view chunk = bytes;
-    if (encoding_ == Encoding::undetected) detect_encoding(chunk);
-    if (encoding_ == Encoding::utf8)
-      append_normalized(chunk);
-    else
-      append_normalized(decode_utf16(chunk));
+    const size_t old_size = undecoded_.size();
+    read_chunk();
+    decode_chunk(old_size);
   }
   return buffer_.size() - at_ >= count;
 }
 
-/// Every chunk but the last is full, so neither a byte order mark nor a UTF-16 code unit is ever split.
-std::string TextInput::read_chunk() {
+/// Appends a chunk of the source to `undecoded_`.
+void TextInput::read_chunk() {
   constexpr size_t kChunkBytes = size_t{1} << 16;
   std::string chunk(kChunkBytes, '\0');
   size_t size = 0;
@@ -52,45 +50,40 @@ std::string TextInput::read_chunk() {
     exhausted_ = true;
   }
   chunk.resize(size);
-  return chunk;
+  append_normalized(chunk);
 }
 
-void TextInput::detect_encoding(std::string_view& chunk) {
-  encoding_ = Encoding::utf8;
-  if (chunk.starts_with("\xef\xbb\xbf")) {
-    chunk.remove_prefix(3);
-  } else if (chunk.starts_with("\xff\xfe") || chunk.starts_with("\xfe\xff")) {
-    encoding_ = chunk.starts_with("\xff") ? Encoding::utf16le : Encoding::utf16be;
-    chunk.remove_prefix(2);
+/// Moves text from `undecoded_` to `buffer_`. Its first `old_size` bytes were left by the previous call.
+void TextInput::decode_chunk(size_t old_size) {
+  size_t end = undecoded_.size();
+  if (!exhausted_) {
+    // A cut before an ASCII character splits no character, and makes no U+FEFF look like a byte order mark.
+    while (end > old_size && static_cast<unsigned char>(undecoded_[end - 1]) >= 0x80) --end;
+    if (end == old_size) return;
+    --end;
   }
-}
-
-std::string TextInput::decode_utf16(std::string_view chunk) {
-  const size_t high_byte = encoding_ == Encoding::utf16le ? 1 : 0;
-  std::string text;
-  for (size_t i = 0; i + 1 < chunk.size(); i += 2) {
-    uint32_t code = static_cast<unsigned char>(chunk[i + high_byte]) * 256U +
-                    static_cast<unsigned char>(chunk[i + 1 - high_byte]);
-    if (code >= 0xd800 && code < 0xdc00) {
-      high_surrogate_ = code;
-      continue;
-    }
-    if (!is_code_point(code))
-      code = high_surrogate_ == 0 ? 0xfffd : 0x10000 + ((high_surrogate_ - 0xd800) << 10) + (code - 0xdc00);
-    high_surrogate_ = 0;
-    char bytes[4];
-    text.append(bytes, encode_utf8(code, bytes));
+  const auto text = decode_text(std::string_view(undecoded_).substr(0, end));
+  if (text) {
+    buffer_ += *text;
+    undecoded_.erase(0, end);
+    return;
   }
-  return text;
+  exhausted_ = true;
+  if (!error_.empty()) return;
+  const bool is_gzip = offset() == 0 && undecoded_.starts_with("\x1f\x8b");
+  error_ = is_gzip ? "the file is compressed with gzip; use: zcat FILE | paxoscope check-history -"
+                   : text.error().text;
+  const auto buffered_lines = static_cast<uint32_t>(std::count(buffer_.begin(), buffer_.end(), '\n'));
+  undecodable_line_ = line_ + buffered_lines + text.error().line - 1;
 }
 
 void TextInput::append_normalized(std::string_view text) {
   if (!after_carriage_return_ && text.find('\r') == std::string_view::npos) {
-    buffer_ += text;
+    undecoded_ += text;
     return;
   }
   for (const char c : text) {
-    if (c != '\n' || !after_carriage_return_) buffer_ += c == '\r' ? '\n' : c;
+    if (c != '\n' || !after_carriage_return_) undecoded_ += c == '\r' ? '\n' : c;
     after_carriage_return_ = c == '\r';
   }
 }

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -16,8 +17,7 @@ using ByteSource = std::function<Result<size_t>(char* buffer, size_t capacity)>;
 /// The error message for input that exceeds `max_bytes`.
 std::string too_large_message(uint64_t max_bytes);
 
-/// Streams a source as UTF-8 with "\n" line endings, holding only a small window in memory.
-/// A byte order mark is dropped, and one for UTF-16 selects that encoding.
+/// Streams a source through decode_text(), with "\n" line endings, holding only a small window in memory.
 class TextInput {
  public:
   static constexpr int kEnd = -1;
@@ -43,25 +43,24 @@ class TextInput {
   uint64_t offset() const { return dropped_ + at_; }
   /// Why the input ended early; empty if it did not.
   const std::string& error() const { return error_; }
+  /// The line to which error() refers.
+  uint32_t error_line() const { return undecodable_line_.value_or(line_); }
 
  private:
-  enum class Encoding : uint8_t { undetected, utf8, utf16le, utf16be };
-
   bool refill(size_t count);
-  std::string read_chunk();
-  void detect_encoding(std::string_view& chunk);
-  std::string decode_utf16(std::string_view chunk);
+  void read_chunk();
+  void decode_chunk(size_t old_size);
   void append_normalized(std::string_view text);
 
   ByteSource source_;
   uint64_t max_bytes_ = 0;
   uint64_t source_bytes_ = 0;
+  std::string undecoded_;
   std::string buffer_;
   size_t at_ = 0;
   uint64_t dropped_ = 0;
   uint32_t line_ = 1;
-  Encoding encoding_ = Encoding::undetected;
-  uint32_t high_surrogate_ = 0;
+  std::optional<uint32_t> undecodable_line_;
   bool after_carriage_return_ = false;
   bool exhausted_ = false;
   std::string error_;

@@ -52,7 +52,6 @@ bool has_unquoted_address(std::string_view text, uint32_t number) {
 }
 
 Result<Setting> settings_from_toml(const std::string& text, const std::string& name) {
-  if (const char* problem = encoding_problem(text)) return setting_error(name, 0, problem);
   TomlDocument document;
   if (const auto error = document.parse(text, kMaxConfigBytes)) {
     const char* hint = has_unquoted_address(text, error->place.line) ? "; an address needs double quotes" : "";
@@ -66,13 +65,6 @@ Result<Setting> settings_from_toml(const std::string& text, const std::string& n
 Result<Config> config_from_toml(const std::string& text, const std::string& name) {
   const Result<Setting> root = settings_from_toml(text, name);
   return root ? config_of(*root, name) : fail(root.error().text);
-}
-
-const char* encoding_problem(std::string_view text) {
-  const bool wide = text.starts_with("\xFF\xFE") || text.starts_with("\xFE\xFF") || text.find('\0') != std::string_view::npos;
-  if (wide) return "the file is in UTF-16 or contains NUL bytes; save it as UTF-8";
-  const bool only_cr = text.find('\r') != std::string_view::npos && text.find('\n') == std::string_view::npos;
-  return only_cr ? "the lines end with CR alone; save the file with LF or CRLF line endings" : nullptr;
 }
 
 Result<std::string> read_config_file(const std::string& path) {

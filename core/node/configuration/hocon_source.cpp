@@ -5,6 +5,7 @@
 #include <string_view>
 #include <utility>
 
+#include "base/decode_text.h"
 #include "base/text.h"
 #include "node/configuration/hocon.h"
 #include "node/configuration/hocon_include.h"
@@ -81,10 +82,15 @@ class FileExpander {
       : expansion_(expansion), text_(text), rest_(text), path_(std::move(path)), scopes_{{'\0', prefix}} {}
 
   Result<void> expand() {
-    if (const char* problem = encoding_problem(rest_)) return setting_error(path_, 0, problem);
     expansion_.bytes_read += rest_.size();
     if (expansion_.bytes_read > kMaxConfigBytes)
       return setting_error(path_, 0, "the configuration is larger than the limit of 64 KiB");
+    const auto decoded = decode_text(text_);
+    if (!decoded) return setting_error(path_, decoded.error().line, decoded.error().text);
+    text_ = rest_ = *decoded;
+    if (text_.find('\r') != std::string_view::npos && text_.find('\n') == std::string_view::npos)
+      return setting_error(path_, 0,
+                           "the lines end with CR alone; save the file with LF or CRLF line endings");
     expansion_.open_files.push_back(path_);
     start_line();
     while (!rest_.empty())

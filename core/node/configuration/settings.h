@@ -44,7 +44,5 @@ void sort_by_line(Setting& table);
 bool is_config_key(std::string_view key);
 /// Reads a file, but only up to one byte past the size limit, which is enough for the parsers to refuse it.
 Result<std::string> read_config_file(const std::string& path);
-/// An error message if `text` is in a wide encoding such as UTF-16 or has CR line endings, otherwise null.
-const char* encoding_problem(std::string_view text);
 
 }  // namespace paxoscope::native

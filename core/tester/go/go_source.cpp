@@ -5,6 +5,7 @@
 #include <sstream>
 
 #include "base/ascii.h"
+#include "base/decode_text.h"
 #include "base/words.h"
 
 namespace paxoscope::testing {
@@ -36,7 +37,8 @@ size_t go_token_end(std::string_view text, size_t start) {
 std::vector<GoToken> go_tokens(std::string_view text) {
   std::vector<GoToken> tokens;
   bool starts_line = true;
-  for (size_t start = text.starts_with("\xEF\xBB\xBF") ? 3 : 0; start < text.size();) {
+  text = without_byte_order_mark(text);
+  for (size_t start = 0; start < text.size();) {
     const size_t end = go_token_end(text, start);
     const std::string_view token = text.substr(start, end - start);
     if (token == "\n" || token == ";") {

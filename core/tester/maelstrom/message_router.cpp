@@ -4,6 +4,7 @@
 #include <memory>
 
 #include "base/assert.h"
+#include "base/decode_text.h"
 #include "base/text.h"
 #include "tester/maelstrom/client_protocol.h"
 #include "tester/maelstrom/node_json.h"
@@ -12,7 +13,6 @@ namespace paxoscope::testing {
 namespace {
 
 constexpr size_t kMaxStrayTextBytes = 100, kMaxTypeBytes = 60;
-constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
 constexpr std::string_view kMaelstromServices[] = {"lin-kv", "seq-kv", "lww-kv", "lin-tso"};
 
 MessageRouter::Reading broken_protocol(std::string text) {
@@ -40,7 +40,7 @@ std::string unknown_destination(const traces::JsonValue& dest, uint32_t servers)
 
 MessageRouter::Reading MessageRouter::read_line(ServerId writer, std::string_view line, TimeUs now_us,
                                                 Transcript& transcript) {
-  if (line.starts_with(kByteOrderMark)) line.remove_prefix(kByteOrderMark.size());
+  line = without_byte_order_mark(line);
   line.remove_prefix(std::min(line.find_first_not_of(" \t\r"), line.size()));
   if (line.empty()) return {};
   const Result<const traces::JsonValue*> parsed = parse_node_json(parser_, line);

@@ -7,6 +7,7 @@
 #include <cstdio>
 #include <cstring>
 
+#include "base/decode_text.h"
 #include "base/text.h"
 
 namespace paxoscope {
@@ -18,7 +19,7 @@ constexpr size_t kSniffedBytes = size_t{1} << 20U;
 bool has_scenario_key(std::string_view text) {
   for (const std::string_view key : {"title", "protocols", "duration"})
     for (size_t at = text.find(key); at != std::string_view::npos; at = text.find(key, at + 1)) {
-      if (at > 3 && text[at - 1] != '\n') continue;  // A byte order mark may precede the first line.
+      if (at > 0 && text[at - 1] != '\n') continue;
       const size_t next = text.find_first_not_of(" \t", at + key.size());
       if (next != std::string_view::npos && text[next] == '=') return true;
     }
@@ -70,6 +71,7 @@ uint64_t regular_file_size(const std::string& path) {
 
 FileKind kind_of_file(std::string_view name, std::string_view text) {
   if (Recording::recognizes(text)) return FileKind::trace;
+  text = without_byte_order_mark(text);
   return name.ends_with(".toml") || has_scenario_key(text.substr(0, kSniffedBytes)) ? FileKind::scenario
                                                                                     : FileKind::history;
 }

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/ascii.h"
+#include "base/decode_text.h"
 #include "base/text.h"
 #include "base/words.h"
 #include "notation/normalizer.h"
@@ -461,7 +462,7 @@ std::string comparable_id(std::string_view id) {
 
 Result<std::vector<ListedStudent>> read_class_list(std::string_view text) {
   if (text.size() > kMaxPastedBytes) return fail("The class list is longer than the limit of 1 MB.");
-  take_prefix(text, "\ufeff");
+  text = without_byte_order_mark(text);
   std::vector<Row> rows = best_rows_of(text);
   for (const Row& row : rows)
     if (row.cells.size() > kMaxListColumns)

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "base/ascii.h"
+#include "base/decode_text.h"
 #include "base/text.h"
 #include "scenarios/teaching/grading/escaped_text.h"
 #include "scenarios/teaching/grading/submission.h"
@@ -105,7 +106,7 @@ std::vector<PastedCode> distinct_codes(std::span<const PastedCode> codes) {
 }  // namespace
 
 std::vector<PastedRow> read_rows(std::string_view text, std::string_view file_name, CodeCheck is_intact) {
-  if (text.starts_with("\xef\xbb\xbf")) text.remove_prefix(3);
+  text = without_byte_order_mark(text);
   const std::string name = ascii_lowercase(file_name);
   const std::vector<PastedCode> codes = find_codes(text, is_intact);
   const RowLayout layout = find_row_layout(text, codes, name.ends_with(".csv") || name.ends_with(".tsv"));

@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "base/decode_text.h"
 #include "base/hash.h"
 #include "base/text.h"
 #include "base/words.h"
@@ -17,11 +18,6 @@ namespace {
 
 constexpr std::string_view kWorkFileMark = "Paxoscope work file ";
 constexpr uint64_t kWorkFileVersion = 1;
-
-std::string_view after_byte_order_mark(std::string_view text) {
-  take_prefix(text, "\xef\xbb\xbf");
-  return text;
-}
 
 /// Removes the next line that is not blank from `text`, and returns it. Mail may have changed the line ends.
 std::string_view take_work_line(std::string_view& text) {
@@ -98,7 +94,7 @@ class WorkMerger {
 }  // namespace
 
 bool is_work_file(std::string_view name, std::string_view text) {
-  return name.ends_with(kWorkFileExtension) || after_byte_order_mark(text).starts_with(kWorkFileMark);
+  return name.ends_with(kWorkFileExtension) || without_byte_order_mark(text).starts_with(kWorkFileMark);
 }
 
 Result<void> check_work_file_size(uint64_t bytes) {
@@ -118,14 +114,18 @@ Result<std::string> export_work(std::span<const WorkLibrary::Entry* const> entri
 
 Result<ImportedWork> import_work(std::string_view text, WorkLibrary& library) {
   if (const Result<void> fits = check_work_file_size(text.size()); !fits) return fail(fits.error().text);
-  text = after_byte_order_mark(text);
+  const std::string_view bytes = text;
+  text = without_byte_order_mark(text);
   std::string_view mark = take_work_line(text);
   const uint64_t version = take_prefix(mark, kWorkFileMark) ? read_number(mark, UINT32_MAX).value_or(0) : 0;
   if (version > kWorkFileVersion)
     return fail("This file was made by a newer version of Paxoscope. Upgrade to import it.");
   const std::optional<uint64_t> stated = read_number(take_work_line(text), UINT32_MAX);
-  if (version == 0 || !stated)
+  if (version == 0 || !stated) {
+    const auto decoded = decode_text(bytes);
+    if (!decoded) return fail(concat("On line ", decoded.error().line, ", ", decoded.error().text, "."));
     return fail("This file was not exported from My work, or its first two lines are damaged.");
+  }
   std::vector<std::string_view> lines;
   for (std::string_view line; lines.size() <= kMaxWorkFileItems && !(line = take_work_line(text)).empty();)
     lines.push_back(line);

@@ -379,18 +379,15 @@ TEST_CASE("mark: a note that names another file is rejected, and so is a directo
   CHECK(download.files("rejected") == std::vector<std::string>{"al.txt", "bo", "cy"});
 }
 
-TEST_CASE("mark: a row keeps its name in UTF-16 and in Latin-1") {
-  const std::string latin1 = with_codes("Name\tCode\r\nAl\t$1\r\nZo\xeb\t\r\n");
-  std::string little = "\xff\xfe", big = "\xfe\xff";
-  for (const char c : latin1) {
-    little += {c, '\0'};
-    big += {'\0', c};
-  }
-  for (const std::string& bytes : {latin1, little, big, little.substr(2)}) {
-    const Download download;
-    download.add("export.txt", bytes);
-    CHECK(account_in(download.mark("--csv").out) == "1 Rejected:Zoë");
-  }
+TEST_CASE("mark: a file that is not UTF-8 is rejected, unless the system has made it") {
+  const Download download;
+  download.add("excel.csv", with_codes("\uFEFFName,Code\r\nAl,$1\r\nZoë,\r\n"));
+  CHECK(account_in(download.mark("--csv").out) == "1 Rejected:Zoë");
+  download.add("windows.csv", with_codes("Name,Code\r\n\x8aimon,$2\r\n"));
+  download.add("desktop.ini", std::string("\xff\xfe[\0", 4));
+  CHECK(download.files("ignored") == std::vector<std::string>{"excel.csv", "desktop.ini"});
+  CHECK(download.mark("--csv").err.find("windows.csv: On line 2, the text is not UTF-8 (byte 0x8a)") !=
+        std::string::npos);
 }
 
 TEST_CASE("mark: a file full of damaged codes gives a short report that counts them all") {

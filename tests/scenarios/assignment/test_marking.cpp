@@ -198,10 +198,8 @@ TEST_CASE("mark: codes in the first format keep their outcomes") {
 TEST_CASE("mark: it reads a directory tree and names the files that it cannot mark") {
   const test::Folder folder;
   std::filesystem::create_directories(folder.file("class/b"));
-  std::string utf16 = "\xff\xfe";
-  for (const char c : election_code({"Student 2", "2"}, "")) utf16 += {c, '\0'};
   folder.write("class/a.txt", election_code({"Student\x1b[2J", "1"}));
-  folder.write("class/b/code.txt", utf16);
+  folder.write("class/b/code.txt", election_code({"Student 2", "2"}, ""));
   folder.write("class/.hidden", "");
   const std::string command =
       concat("mark --assignment ", format_assignment(ready_made("raft-elect")), " ", folder.file("class"));

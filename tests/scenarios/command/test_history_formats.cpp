@@ -30,12 +30,6 @@ std::string json_op(const std::string& f, const std::string& value) {
   return R"({"type":"invoke")" + rest + R"({"type":"ok")" + rest;
 }
 
-std::string utf16(const std::string& ascii) {
-  std::string text = "\xff\xfe";
-  for (const char c : ascii) text += {c, '\0'};
-  return text;
-}
-
 TEST_SUITE("check-history") {
   TEST_CASE("every format is detected, and gives both verdicts") {
     // Each history writes 7 and then reads RESULT.
@@ -71,8 +65,18 @@ TEST_SUITE("check-history") {
       CHECK_MESSAGE(includes(outcome.out, ": linearizable (register, 2 operations, 1 key)"), outcome.err);
       CHECK(check(replace_all(history, "RESULT", "8")).exit == 1);
       CHECK(check("\xef\xbb\xbf" + replace_all(good, "\n", "\r\n")).exit == 0);
-      CHECK(check(utf16(good)).exit == 0);
     }
+  }
+
+  TEST_CASE("a long file is decoded in pieces, which change no character and no line number") {
+    std::string marks;
+    for (int i = 0; i < 50'000; ++i) marks += "\uFEFF";
+    const std::string value = "\"" + marks + "\"";
+    const std::string history = write_op(value) + read_op(value);
+    for (const char* shift : {"", " ", "  "}) CHECK(check(shift + history).exit == 0);
+    const Outcome outcome = check(history + std::string(100'000, '\n') + "; Zo\xeb\n");
+    CHECK(outcome.exit == 2);
+    CHECK(includes(outcome.err, concat(":", test::lines(history) + 100'001, ": the text is not UTF-8")));
   }
 
   TEST_CASE("values are equal exactly when they denote the same thing") {
@@ -81,7 +85,7 @@ TEST_SUITE("check-history") {
     CHECK(check(write_op("#{1 2}") + read_op("#{2 1}"), "--independent no").exit == 0);
     CHECK(check(write_op("7") + read_op("\"7\"")).exit == 1);
     CHECK(check(write_op(":a") + read_op("\"a\"")).exit == 1);
-    CHECK(check(write_op("\"\xe4\"") + read_op("\"\xf6\"")).exit == 1);
+    CHECK(check(write_op("\"ä\"") + read_op("\"ö\"")).exit == 1);
     const std::string big = "12345678901234567890123456789";
     CHECK(check(write_op(big + "0N") + read_op(big + "1N")).exit == 1);
     CHECK(check(json_op("write", big + "0") + json_op("read", big + "1")).exit == 1);

@@ -166,6 +166,14 @@ TEST_SUITE("trace reader") {
     CHECK(recording->end_us() == 500);
   }
 
+  TEST_CASE("a trace may hold any bytes and end inside a character, but UTF-16 is refused") {
+    const std::string trace =
+        "{\"trace\":1,\"protocol\":\"\xff\"}\n{\"s\":1,\"k\":\"start\"}\n{\"s\":1,\"k\":\"\xe2\x82";
+    CHECK(open_traces({trace})->last_event() == 1);
+    CHECK(error_of(std::string("\xff\xfe{\0", 4)) ==
+          "a.jsonl:1: the text is not UTF-8 (byte 0xff); save the file as UTF-8");
+  }
+
   TEST_CASE("text from a trace stays text") {
     const auto recording =
         open_traces({jsonl({"{'trace':1,'title':'a\\u001b[2J\\nb'}",

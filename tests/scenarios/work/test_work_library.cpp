@@ -144,6 +144,7 @@ TEST_CASE("my work: an import adds what is intact, counts the rest and never ove
   for (const char character : file) mailed += character == '\n' ? " \r\n \r\n" : std::string(1, character);
   CHECK(outcome(mailed) == "3 0 0");
   CHECK(outcome("title = \"x\"\n").starts_with("This file was not exported"));
+  CHECK(outcome(std::string("\xff\xfeP\0", 4)).ends_with("save the file as UTF-8."));
   CHECK(outcome("Paxoscope work file 2\n0\n").find("newer version") != std::string::npos);
   CHECK(outcome("Paxoscope work file 1\n5001\n").starts_with("This file has too many items"));
   CHECK_FALSE(check_work_file_size(kMaxWorkFileBytes + 1));

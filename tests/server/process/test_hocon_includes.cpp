@@ -143,19 +143,20 @@ TEST_SUITE("HOCON") {
     CHECK(error_in("\npeers =\n") == "part.conf:2: 'peers' has no value");
     CHECK(error_in("\nlog_file_path = \"x\n") == "part.conf:2: a string is missing its closing quote");
     CHECK(error_in("\nlog_file_path = \"raw\ttab\"").starts_with("part.conf:2: "));
+    CHECK(error_in("\nlog_file_path = \"\xE9\"").find(":2: the text is not UTF-8") != std::string::npos);
     CHECK(error_in("# old Mac\rpeers = [2, 3]\r").find("line endings") != std::string::npos);
     CHECK(error_in("[2, 3]") == "part.conf:1: the file must contain an object, not an array");
     CHECK(error_in(std::string(70'000, ' ')).find("limit of 64 KiB") != std::string::npos);
   }
 
-  TEST_CASE("a byte order mark is whitespace, and UTF-16 is refused") {
+  TEST_CASE("a byte order mark is whitespace, and other encodings are refused") {
     const std::string bom = "\xEF\xBB\xBF";
     CHECK(native::config_from_hocon(bom + kIds).has_value());
     CHECK(native::config_from_hocon(bom + "{" + kIds + "priority\u00A0=\u00A03 }").has_value());
     CHECK(native::config_from_toml(bom + kTomlIds).has_value());
     const std::string wide("\xFF\xFEp\0i\0d\0", 8);
-    CHECK(native::config_from_hocon(wide).error().text.find("save it as UTF-8") != std::string::npos);
-    CHECK(native::config_from_toml(wide).error().text.find("save it as UTF-8") != std::string::npos);
+    CHECK(native::config_from_hocon(wide).error().text.find("save the file as UTF-8") != std::string::npos);
+    CHECK(native::config_from_toml(wide).error().text.find("save the file as UTF-8") != std::string::npos);
   }
 
   TEST_CASE("file names and strings may contain non-ASCII characters") {

@@ -122,7 +122,7 @@ test('a file that is dropped is opened and can be saved as it was', async () => 
     await settled();
     const drop = (text) => page.evaluate((content) => {
       const dataTransfer = new DataTransfer();
-      dataTransfer.items.add(new File([content], 'mine.toml'));
+      dataTransfer.items.add(new File([typeof content === 'string' ? content : Uint8Array.from(content)], 'mine.toml'));
       const event = new DragEvent('drop', {dataTransfer, bubbles: true, cancelable: true});
       document.getElementById('stage').dispatchEvent(event);
       return event.defaultPrevented;
@@ -137,6 +137,8 @@ test('a file that is dropped is opened and can be saved as it was', async () => 
     await drop('#'.repeat(1_000_000));
     await until(() => button('Dismiss the error').count(), 'an error card');
     assert.match(await page.locator('#mirror > p', {hasText: /^Error: /}).textContent(), /the limit is 262144/);
+    await drop([...Buffer.from(mine, 'latin1')]);
+    await until(() => page.locator('#mirror > p', {hasText: /^Error: .*save the file as UTF-8/}).count(), 'an error about the encoding');
     assert.equal((await position()).protocol, 'raft');
   });
 });
