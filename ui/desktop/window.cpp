@@ -236,8 +236,6 @@ bool press(App& app, const std::string& name) {
     semantics.activate(item.id);
     return true;
   }
-  // Earlier releases gave this button another name.
-  if (name == "Export a SCORM package") return press(app, "Export an LMS package");
   std::fprintf(stderr, "paxoscope-desktop: --press: no control on the screen is named %s\n", name.c_str());
   return false;
 }

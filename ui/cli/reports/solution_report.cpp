@@ -169,14 +169,11 @@ Json solution_json(const solve::Question& question, const solve::Solution& solut
   Json skipped = Json::array();
   for (const notation::SkippedText& text : solution.skipped)
     skipped.push_back({{"line", text.line}, {"text", text.text}});
-  // A script for 0.3.0 learns of skipped text only from the warning.
-  std::string warning = solution.warning;
-  if (!skipped.empty()) append_item(warning, "; ", describe_skipped(solution.skipped));
   return {{"kind", solve::kKindNames[static_cast<size_t>(question.kind)]},
           {"understood", solution.understood},
           {"plain", solution.plain},
           {"skipped", skipped},
-          {"warning", warning},
+          {"warning", solution.warning},
           {"diagram", diagram_json(solution.diagram)},
           {"answers", answers}};
 }
