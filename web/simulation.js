@@ -75,6 +75,25 @@ function fittingEditions(start, {journal, event, timeUs, stateHash}) {
   return editions;
 }
 
+/**
+ * Returns the edition that the options mean for a lesson that has two, with a warning if that is a guess.
+ * @param {(edition: number) => import('./paxoscope.js').Simulation} start starts a run with the options
+ * @param {import('./paxoscope.js').RunOptions & {at?: number}} options
+ * @returns {{edition: number, warning?: string}}
+ */
+function resolveEdition(start, options) {
+  const {journal, event, version, at} = options;
+  const named = options.edition || splitJournal(journal).edition;
+  const isLink = version !== undefined || at !== undefined;
+  if (named || isLink || (!journal && event === undefined)) {
+    return {edition: meansReleased({edition: named, at, journal}) ? kReleasedEdition : kCurrentEdition};
+  }
+  const editions = fittingEditions(start, options);
+  // An empty journal is what the current edition writes, so only its position can speak for the older one.
+  if (!journal) return {edition: editions.at(-1)};
+  return {edition: editions[0], warning: editions.length > 1 ? kAmbiguousJournal : undefined};
+}
+
 /** The `Simulation` class for one loaded module (the headless one or the page's). */
 export function simulationClass(module) {
   return class Simulation {
@@ -104,21 +123,15 @@ export function simulationClass(module) {
     static fromBuiltin(id, options = {}) {
       const scenario = Simulation.builtin().find((candidate) => candidate.id === id);
       if (!scenario) throw new Error(`There is no scenario named '${id}'.`);
-      const textOf = (released) => {
-        const toml = (released ? scenario.released : undefined) ?? scenario.toml;
+      const start = (edition) => {
+        const toml = edition === kReleasedEdition ? scenario.released : scenario.toml;
         if (!toml) throw new Error(`The text of '${id}' has not been loaded yet: await paxoscope.fetchScenarios() first.`);
-        return toml;
+        return Simulation.fromScenario(toml, {name: id, ...options});
       };
-      const edition = options.edition || splitJournal(options.journal).edition;
-      const isLink = options.version !== undefined || options.at !== undefined;
-      if (edition || isLink || scenario.released === undefined || (!options.journal && options.event === undefined)) {
-        return Simulation.fromScenario(textOf(meansReleased({...options, edition})), {name: id, ...options});
-      }
-      const texts = {[kReleasedEdition]: textOf(true), [kCurrentEdition]: textOf(false)};
-      const editions = fittingEditions((number) => Simulation.fromScenario(texts[number], {...options, name: id}), options);
-      // An empty journal is what the current edition writes, so only its position can speak for the older one.
-      const simulation = Simulation.fromScenario(texts[editions.at(options.journal ? 0 : -1)], {name: id, ...options});
-      if (editions.length > 1 && options.journal) simulation.#journalWarning = kAmbiguousJournal;
+      if (scenario.released === undefined) return start(kCurrentEdition);
+      const {edition, warning} = resolveEdition(start, options);
+      const simulation = start(edition);
+      if (warning) simulation.#journalWarning = warning;
       return simulation;
     }
 

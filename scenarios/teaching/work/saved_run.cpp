@@ -43,6 +43,14 @@ void put_body(RunBody body, WorkItem& item) {
   item.summary.key = hex16(hash_of(inputs.written, write_run_memo(std::move(body.memo))));
 }
 
+/// Release 0.4.0 saved a lesson's opening example with a task that names a step which the example lacks. The
+/// task stands after everything that determines the run, so the scenario is cut off before it.
+void remove_dangling_task(std::string& source) {
+  const size_t task = source.find("\n[[task]]\n");
+  if (task == std::string::npos || load_edited_scenario(source, "experiment")) return;
+  if (load_edited_scenario(source.substr(0, task), "experiment")) source.resize(task);
+}
+
 Result<RunBody> read_body(const WorkItem& item) {
   LineReader reader(item.body);
   RunBody body;
@@ -50,6 +58,7 @@ Result<RunBody> read_body(const WorkItem& item) {
   std::optional<RunMemo> memo = read_run_memo(reader.rest());
   if (reader.failed || !memo || memo->branch >= memo->branches.size()) return fail(kDamagedItem);
   body.memo = std::move(*memo);
+  remove_dangling_task(body.source);
   return body;
 }
 
@@ -77,16 +86,6 @@ ClusterSketch sketch_of(const Run& run) {
         sketch.cut_links.push_back({id, peer.id});
   }
   return sketch;
-}
-
-/// Release 0.4.0 saved a lesson's opening example with a task that names a step which the example lacks. The
-/// task stands after everything that determines the run, so such a text is read without it.
-Result<Scenario> load_saved_scenario(const std::string& source) {
-  Result<Scenario> whole = load_edited_scenario(source, "experiment");
-  if (whole) return whole;
-  Result<Scenario> shortened =
-      load_edited_scenario(source.substr(0, source.find("\n[[task]]\n")), "experiment");
-  return shortened ? std::move(shortened) : std::move(whole);
 }
 
 tl::unexpected<Error> cannot_open(const Error& error) {
@@ -120,7 +119,7 @@ Result<OpenedRun> open_saved_run(const WorkItem& item) {
   if (!body) return fail(body.error().text);
   const Branch current = body->memo.branches[body->memo.branch];
   body->inputs.off = switches_text(current.switches_off);
-  const Result<Scenario> scenario = load_saved_scenario(body->source);
+  const Result<Scenario> scenario = load_edited_scenario(body->source, "experiment");
   if (!scenario) return cannot_open(scenario.error());
   Result<std::unique_ptr<Run>> started = start_run(*scenario, body->inputs);
   if (!started) return cannot_open(started.error());
@@ -158,7 +157,7 @@ Result<WorkItem> rename_saved_run(WorkItem item, const std::string& name) {
   if (body->memo.draft) {
     body->memo.draft->title = name;
   } else {
-    Result<Scenario> scenario = load_saved_scenario(body->source);
+    Result<Scenario> scenario = load_edited_scenario(body->source, "experiment");
     if (!scenario) return cannot_open(scenario.error());
     scenario->title = name;
     scenario->topic = kOwnTopic;

@@ -34,6 +34,14 @@ TEST_CASE("subjects: the lab starts settled, and a leader change ends with the a
   }
 }
 
+TEST_CASE("subjects: the start is recognized under the title with which 0.5.0 saved it") {
+  Scenario saved = demonstration_scenario(demonstrations().front(), {});
+  saved.title = "Five servers";
+  CHECK(find_demonstration(saved) == &demonstrations().front());
+  saved.steps.pop_back();
+  CHECK(find_demonstration(saved) == nullptr);
+}
+
 TEST_CASE("subjects: switching views never changes the run, and a step's label returns to it") {
   Lab lab;
   lab.press("Crash the leader");

@@ -180,18 +180,17 @@ bool is_ready_made_comparison(const Run& run) {
 const Demonstration* find_demonstration(const Scenario& scenario) {
   if (scenario.topic != kDemonstrationTopic) return nullptr;
   const auto servers = static_cast<uint32_t>(scenario.world.servers.size());
-  // A link or My work keeps only the scenario's contents.
-  for (const Demonstration& demonstration : kDemonstrations) {
-    // Up to 0.5.0, the start was named after its size.
-    if (scenario.title != demonstration.title &&
-        (&demonstration != kDemonstrations || scenario.title != "Five servers"))
-      continue;
-    const DemonstrationScript script = demonstration.script(servers);
-    for (const std::string& steps : {script.steps, script.steps + script.follow_up})
-      if (write_scenario(scenario).value_or("") ==
-          *write_scenario(scenario_with_steps(scenario.title, servers, steps)))
-        return &demonstration;
-  }
+  // A link or My work keeps only the scenario's contents. Any title that is not listed stands for the start.
+  const Demonstration* demonstration = kDemonstrations;
+  for (const Demonstration& listed : kDemonstrations)
+    if (scenario.title == listed.title) demonstration = &listed;
+  Scenario retitled = scenario;
+  retitled.title = demonstration->title;
+  const std::string contents = write_scenario(retitled).value_or("");
+  const DemonstrationScript script = demonstration->script(servers);
+  for (const std::string& steps : {script.steps, script.steps + script.follow_up})
+    if (contents == *write_scenario(scenario_with_steps(demonstration->title, servers, steps)))
+      return demonstration;
   return nullptr;
 }
 
