@@ -89,7 +89,7 @@ async function* readAll(stream) {
 /** The hash (with `#`) for {scenario, protocol, seed, at, step, view, edition, off, servers, right, rightSeed, rightOff, journal, source, version}. */
 export async function encodeLink({scenario, protocol, seed, at, step, view, edition, off, servers, right, rightSeed, rightOff, journal, source,
   version = kLinkVersion}) {
-  // A link names its edition in `e`, where earlier releases read it too.
+  // A link names its edition in `e`, not in its journal.
   const {edition: marked, actions} = splitJournal(journal);
   edition ||= marked;
   const query = new URLSearchParams();

@@ -1,5 +1,5 @@
 // Paxoscope's own commands serve this in place of service-worker.js. Their port is soon another program's, which a service
-// worker would hide. So this one replaces any that an earlier release has left, and then removes itself.
+// worker would hide. So this one replaces any that is registered there, and then removes itself.
 
 /**
  * @typedef {object} WorkerScope
@@ -11,7 +11,7 @@ const scope = /** @type {WorkerScope} */ (/** @type {unknown} */ (self));
 
 scope.addEventListener('install', () => scope.skipWaiting());
 // A page that registers this worker after it has removed itself revives it, without another `activate`.
-// That page then sends a message. A page of 0.5.0 or earlier sends none, so the worker stays until the next visit.
+// That page then sends a message.
 for (const type of ['activate', 'message']) {
   scope.addEventListener(type, (event) => event.waitUntil(
     Promise.all([scope.registration.unregister(), caches.delete(`paxoscope ${scope.registration.scope}`)])));

@@ -113,7 +113,6 @@ class Build:
 
     def _configure(self, shell: Shell) -> bool:
         options = {
-            "WERROR": "OFF",  # A directory from release 0.4.0 has it on.
             "WERROR_WITH": shell.environment.get("PAXOSCOPE_WERROR_WITH", ""),
             "POINTER_CHECKS": int(self._deep),
             "OPTIMISE_TESTS": int(self._deep),
