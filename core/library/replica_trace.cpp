@@ -40,7 +40,6 @@ class ReplicaTraceFile final : public ReplicaTrace {
   /// Returns false if the file cannot be written.
   bool write_header(const PaxosValues& values) {
     traces::TraceHeader header = traces::header_for(protocol_.info(), texts_);
-    header.version = traces::version_for_details(protocol_.info());
     header.server = server_;
     header.repeats_ids = true;
     header.servers = values.members;

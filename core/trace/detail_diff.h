@@ -14,12 +14,6 @@ inline bool has_details(const ProtocolInfo& protocol) {
   return protocol.traits.reconfigures || protocol.traits.has_shadow_log;
 }
 
-/// Returns the lowest version of the format that has all of that.
-inline uint64_t version_for_details(const ProtocolInfo& protocol) {
-  if (protocol.traits.has_shadow_log) return kAcceptedFormatVersion;
-  return has_details(protocol) ? kDetailedFormatVersion : kFormatVersion;
-}
-
 /// Remembers what has been reported about one start of one server, and collects the changes.
 class DetailDiff {
  public:

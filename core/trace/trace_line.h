@@ -21,12 +21,11 @@
 namespace paxoscope::traces {
 
 inline constexpr uint64_t kFormatVersion = 1;
-/// Adds Byzantine servers, and the addresses of twins and clients. Only a trace that has them states it, so
-/// that earlier releases still open all others.
+/// Adds Byzantine servers, and the addresses of twins and clients.
 inline constexpr uint64_t kByzantineFormatVersion = 2;
 /// Adds shadow entries and the contents of DetailReport.
 inline constexpr uint64_t kDetailedFormatVersion = 3;
-/// Adds the accepted ballot and the members that a stop-sign names. Only a trace with a shadow log has them.
+/// Adds the accepted ballot and the members that a stop-sign names. Every new trace has this version.
 inline constexpr uint64_t kAcceptedFormatVersion = 4;
 /// The label of a stop-sign that has no label of its own.
 inline constexpr char kStopSignLabel[] = "stop-sign";
@@ -263,7 +262,7 @@ struct TraceHeader {
   bool complete = false;
   std::vector<std::pair<ServerId, TextId>> names = {};  ///< What the program calls its servers.
   std::optional<TestReport> test = {};
-  uint64_t version = kFormatVersion;
+  uint64_t version = kAcceptedFormatVersion;
   bool repeats_ids = false;  ///< Messages with equal contents have the same ID.
 };
 

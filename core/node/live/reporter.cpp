@@ -6,7 +6,6 @@
 #include "base/text.h"
 #include "node/live/reported_event.h"
 #include "node/platform/clock.h"
-#include "trace/detail_diff.h"
 #include "trace/events.h"
 
 namespace paxoscope::native {
@@ -38,7 +37,6 @@ Result<void> Reporter::open_file(const std::string& path, bool complete) {
   add_members(server_.members(), header, texts);
   header.time_us = now_us();
   header.clock = texts.intern(boot_clock_name());
-  header.version = traces::version_for_details(server_.protocol.info());
   header.complete = complete;
   const WatchWelcome& identity = server_.identity;
   if (auto begun = trace_->begin_file(path, std::move(header), identity.incarnation, identity.directory);

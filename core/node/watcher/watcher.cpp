@@ -17,7 +17,6 @@ namespace {
 std::string watched_header(const WatchWelcome& first, int64_t time_us) {
   traces::TextPool texts;
   traces::TraceHeader header;
-  header.version = traces::kAcceptedFormatVersion;
   header.protocol = texts.intern(first.protocol);
   add_members(first.summary.members, header, texts);
   header.utc_us = unix_time_us() - (now_us() - time_us);

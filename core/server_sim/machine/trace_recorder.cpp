@@ -8,7 +8,6 @@
 #include "node/live/state_reporter.h"
 #include "node/live/trace.h"
 #include "server_sim/machine/cluster.h"
-#include "trace/detail_diff.h"
 #include "trace/events.h"
 #include "trace/trace_writer.h"
 
@@ -115,7 +114,6 @@ void TraceRecorder::add_to_log(MachineId machine, std::string_view text) {
 std::string TraceRecorder::trace(std::string_view more) const {
   traces::TextPool texts;
   traces::TraceHeader header = traces::header_for(protocol_.info(), texts);
-  header.version = traces::version_for_details(protocol_.info());
   header.servers = servers_;
   return traces::header_line(header, texts, more) + events_;
 }

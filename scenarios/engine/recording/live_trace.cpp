@@ -64,17 +64,6 @@ bool has_action_of_kind(const Run& run, ActionKind kind) {
                      [&](const JournalEntry& entry) { return entry.action.kind == kind; });
 }
 
-/// Returns the lowest version of the format that can express the run, so that earlier releases open what they
-/// can.
-uint64_t needed_format_version(const Run& run) {
-  const ProtocolTraits& traits = run.world().traits();
-  if (traits.has_shadow_log) return traces::kAcceptedFormatVersion;
-  if (has_action_of_kind(run, ActionKind::reconfigure)) return traces::kDetailedFormatVersion;
-  const bool is_byzantine = traits.signs_messages || has_action_of_kind(run, ActionKind::mark_byzantine) ||
-                            has_action_of_kind(run, ActionKind::play_as);
-  return is_byzantine ? traces::kByzantineFormatVersion : traces::kFormatVersion;
-}
-
 }  // namespace
 
 void write_live_trace(Run& run, const std::function<void(const std::string&)>& write, uint64_t first) {
@@ -125,8 +114,7 @@ void LiveTraceWriter::begin(const Run& run, const World& world) {
   traces::TraceHeader header = traces::header_for(world.protocol().info(), texts_);
   header.title = texts_.intern(run.scenario().title);
   for (const World::Host& host : world.hosts()) header.servers |= server_bit(host.id);
-  header.version = needed_format_version(run);
-  has_details_ = header.version >= traces::kDetailedFormatVersion;
+  has_details_ = world.traits().has_shadow_log || has_action_of_kind(run, ActionKind::reconfigure);
   header.complete = run.event() == 0;
   text_ = traces::header_line(header, texts_);
   if (!header.complete) history_written_ = world.history().length();

@@ -162,8 +162,7 @@ TEST_CASE("trace: every kind of event is read as it was written") {
   TextPool texts;
   const std::vector<TraceLine> events = examples(texts);
   std::set<LineKind> kinds;
-  TraceHeader header;
-  header.version = kByzantineFormatVersion;
+  const TraceHeader header;
   std::string text = header_line(header, texts);
   uint64_t count = 0;
   for (const TraceLine& event : events) {

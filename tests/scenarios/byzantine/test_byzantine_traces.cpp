@@ -18,14 +18,6 @@ using trace_tests::open_traces;
 using trace_tests::try_traces;
 
 TEST_SUITE("Byzantine traces") {
-  TEST_CASE("only a trace that needs it has format version 2") {
-    const PlayedRun raft("raft", 3);
-    CHECK(latest_live_trace(*raft).starts_with("{\"trace\":1,"));
-    raft.act({"byzantine A"});
-    CHECK(latest_live_trace(*raft).starts_with("{\"trace\":2,"));
-    CHECK(latest_live_trace(*PlayedRun()).starts_with("{\"trace\":2,"));
-  }
-
   TEST_CASE("a recording of an equivocating primary and its twin shows the run and raises no alarm") {
     const PlayedRun run;
     equivocate(run);

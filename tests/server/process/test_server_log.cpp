@@ -248,7 +248,7 @@ TEST_SUITE("server log") {
       reporter.flush();
       return gap() != std::string::npos && includes(text.substr(gap()), R"("k":"state")");
     }));
-    CHECK(text.starts_with(R"({"trace":3)"));
+    CHECK(text.starts_with(R"({"trace":4)"));
     CHECK(server.warnings ==
           std::vector<std::string>{
               "dropped 4 lines of the trace because it was not being read or could not be written"});

@@ -165,7 +165,7 @@ TEST_CASE("trace writers: a program can still pass kinds and members as text") {
     CHECK(line.erase("t") + line.erase("utc_us") == 1);
     text += line.dump() + "\n";
   }
-  CHECK(text == R"({"trace":1,"protocol":"raft-both","server":2,"incarnation":5,"title":"T"}
+  CHECK(text == R"({"trace":4,"protocol":"raft-both","server":2,"incarnation":5,"title":"T"}
 {"s":2,"n":1,"k":"print","text":"hello"}
 {"s":2,"n":2,"k":"durable","write":4}
 {"s":2,"n":3,"k":"state","promised":null,"leads":null,"length":3,"role":"learner"}
