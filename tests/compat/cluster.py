@@ -1,6 +1,7 @@
 """Real servers on the loopback interface, and their data directories as small files that can be committed."""
 
 import base64
+import http.client
 import json
 import lzma
 import socket
@@ -10,6 +11,7 @@ import time
 import urllib.error
 import urllib.request
 from pathlib import Path
+from typing import Any
 
 import redis
 
@@ -125,6 +127,47 @@ class Cluster:
                 return response.status, b"" if response.length is None else response.read()
         except urllib.error.HTTPError as error:
             return error.code, error.read()
+
+
+class RegisterProcess:
+    """A `paxoscope serve-register` process, which is reached over HTTP at its peer port."""
+
+    def __init__(self, program: Path, directory: Path, server: int, ports: list[int], options: str = "") -> None:
+        peers = ",".join(f"{index + 1}={port}" for index, port in enumerate(ports))
+        timeout = "" if "--timeout-ms" in options else "--timeout-ms 600000"
+        command = f"serve-register --id {server} --peers {peers} {timeout} {options}"
+        self.port = ports[server - 1]
+        self.process = subprocess.Popen(
+            [program, *command.split()], cwd=directory, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True
+        )
+        assert self.process.stdout
+        self.process.stdout.readline()  # It prints its first line once it listens.
+
+    def __enter__(self) -> "RegisterProcess":
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.process.kill()
+        self.errors = self.process.communicate()[1]
+
+    def request(self, method: str, path: str, body: str | None = None) -> tuple[int, str]:
+        connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=PATIENCE_SECONDS)
+        try:
+            connection.request(method, path, body and body.encode(), {"Content-Type": "application/json"})
+            response = connection.getresponse()
+            return response.status, response.read().decode()
+        finally:
+            connection.close()
+
+    def request_in_time(self, method: str, path: str) -> tuple[int, str]:
+        """Returns the first response that is not a timeout, for a server that was given a short --timeout-ms."""
+        return wait_until(lambda: (response := self.request(method, path))[0] != 503 and response)
+
+    def read(self) -> Any:
+        return json.loads(self.request("GET", "/register")[1])
+
+    def write(self, value: str, **session: int) -> Any:
+        return json.loads(self.request("PUT", "/register", json.dumps({"value": value, **session}))[1])
 
 
 def pack_directory(directory: Path, archive: Path):

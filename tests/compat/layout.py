@@ -8,12 +8,12 @@ readable but changes its meaning, so no round trip can notice it. Comparing the 
 import re
 from pathlib import Path
 
-# The directory in which the releases' layouts list the types of a newer one.
-RELEASED_DIRECTORIES = {"server_sim": "node", "notation": "world"}
-# The name under which the releases list a private type that has been renamed, and those of its renamed parts.
-RELEASED_NAMES = {"world/event_queue.h: enum Kind": ("enum KeyKind", {"delivery": "flight"})}
-# The releases' layouts list these too, but no file, message or public interface has them.
-NEVER_STORED = {"replica: enum Stage", "raft: enum CommitOutcome"}
+# The directories of `core` whose structs real servers and the library store or send.
+DIRECTORIES = ("base", "multipaxos", "node", "omnipaxos", "quorum_register", "raft", "replica", "storage")
+# These structs have a `fields` function only so that the simulator can hash and show them.
+SIMULATED = re.compile("fields (Command|KeyValues.*|ShortText|Signature)")
+# The enums and variants that are written as numbers.
+NUMBERED = {"enum EntryKind", "enum PeerNotice", "enum RecordKind", "variant Body"}
 
 
 def without_comments_and_strings(code):
@@ -31,7 +31,9 @@ def bracketed(code, start, brackets):
 
 
 def visited_members(body, parameter):
-    """Returns the members in the order of their visits. Conditions for display, `when(...)`, store nothing."""
+    """Returns the members in the order of their visits. Conditions for display, `when(...)`, store nothing, and
+    neither does a statement that only hashes."""
+    body = re.sub(r"if constexpr \(requires \{ \w+\.hasher\(\); \}\) (return )?\w+\.hasher\(\)[^;]*;", "", body)
     while condition := re.search(r"\bwhen\(", body):
         body = body[: condition.start()] + body[condition.end() + len(bracketed(body, condition.end() - 1, "()")) :]
     return re.findall(rf"\b{parameter}\.(\w+(?:\.\w+)*)", body)
@@ -45,34 +47,25 @@ def layouts_in(code):
     for found in re.finditer(r"enum class (\w+)[^;{]*\{([^}]*)\}", code):
         enumerators = (" ".join(one.split()) for one in found[2].split(","))
         yield f"enum {found[1]}", [one for one in enumerators if one not in ("", "count")]  # `count` ends a list.
-    for found in re.finditer(r"(?:using (\w+) =\s*)?std::variant<", code):
-        if "..." not in (alternatives := bracketed(code, found.end() - 1, "<>")):
-            yield f"variant {found[1] or 'member'}", [one.strip() for one in alternatives.split(",")]
+    for found in re.finditer(r"using (\w+) =\s*std::variant<", code):
+        yield f"variant {found[1]}", [one.strip() for one in bracketed(code, found.end() - 1, "<>").split(",")]
 
 
 def describe(source: Path):
-    """Returns the layouts in `core`, keyed by top-level directory and name so that files can be split."""
+    """Returns the layouts that are stored or sent, keyed by directory and name so that files can be split."""
     layouts = {}
-    for path in sorted((source / "core").glob("*/**/*")):
-        directory = path.relative_to(source / "core").parts[0]
-        directory = RELEASED_DIRECTORIES.get(directory, directory)
-        if path.suffix in (".h", ".cpp") and directory != "examples":
-            for name, parts in layouts_in(path.read_text()):
-                released, renamed = RELEASED_NAMES.get(f"{directory}/{path.name}: {name}", (name, {}))
-                if path.suffix == ".h" or name.startswith("fields"):
-                    order = " ".join(renamed.get(part, part) for part in parts)
-                    layouts.setdefault(f"{directory}: {released}", []).append(order)
+    for directory in DIRECTORIES:
+        for path in sorted((source / "core" / directory).rglob("*")):
+            for name, parts in layouts_in(path.read_text()) if path.suffix in (".h", ".cpp") else ():
+                if name in NUMBERED or (name.startswith("fields") and not SIMULATED.fullmatch(name)):
+                    layouts[f"{directory}: {name}"] = " ".join(parts)
     return layouts
 
 
 def changes(released, current):
     """Returns the released layouts that `current` does not keep. Enums and variants may grow at their end."""
     return [
-        f"{name} was [{order}], is {current.get(name, 'gone')}"
-        for name, orders in released.items()
-        if name not in NEVER_STORED
-        for order in (re.sub(r" /\*.*?\*/", "", recorded) for recorded in orders)  # Some were recorded with comments.
-        if not any(
-            now == order or (": fields " not in name and now.startswith(order + " ")) for now in current.get(name, [])
-        )
+        f"{name} was [{order}], is [{current.get(name, 'gone')}]"
+        for name, order in released.items()
+        if current.get(name) != order and (": fields " in name or not current.get(name, "").startswith(order + " "))
     ]

@@ -8,7 +8,6 @@ import base64
 import contextlib
 import json
 import re
-import runpy
 import shutil
 import subprocess
 import sys
@@ -16,9 +15,9 @@ import tempfile
 import tomllib
 from pathlib import Path
 
-import interface
 import layout
 import redis
+import stored_names
 from cluster import PROTOCOLS, SERVER_IDS, Cluster, pack_directory, wait_until
 
 HERE = Path(__file__).resolve().parent
@@ -50,6 +49,20 @@ EDITION_LINKS = [
 NEWER_ACTIONS = base64.urlsafe_b64encode(b"20 priority C 5\n30 flap A-B 50ms\n60 reconfigure A,B,C,D read 3 write 2\n")
 NEWER_ACTIONS_LINK = f"#v1/replace-one/omnipaxos?at=900&d={NEWER_ACTIONS.decode().rstrip('=')}"
 STUDENT_NAME, STUDENT_NUMBER = "Student Ö", "s-1001"  # As in record_library.cpp.
+
+
+def output_of(*command):
+    return subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True).stdout
+
+
+def key_paths(value, prefix=""):
+    """Returns the path of every key in a document, such as `.step[].do`."""
+    if isinstance(value, list):
+        return {path for item in value for path in key_paths(item, prefix + "[]")}
+    if isinstance(value, dict):
+        children = {f"{prefix}.{key}": item for key, item in value.items()}
+        return set(children).union(*(key_paths(item, path) for path, item in children.items()))
+    return set()
 
 
 def begin_transaction(cluster, key):
@@ -157,7 +170,7 @@ def solution_summary(report):
 def record_links(program, source, solutions):
     """Returns links to built-in scenarios, a scenario of one's own, practice runs and proofs, and where each leads."""
     def json_lines(*arguments):
-        lines = interface.output_of(program, *arguments, "--json").splitlines()
+        lines = output_of(program, *arguments, "--json").splitlines()
         return [json.loads(line) for line in lines if line.startswith("{")]
 
     links = [json_lines("run", *f"{source}/scenarios/{run}".split(), "--print-link")[0]["link"] for run in LINKED_RUNS]
@@ -187,7 +200,7 @@ def vocabulary(scenario):
     """Returns the keys in a scenario file, and the first word of each of its actions and claims."""
     text = scenario.read_text()
     words = set(re.findall(r'(?:^(?:do|shows|when|then|that) = \[?|^  )"([a-z-]+)', text, re.M))
-    return interface.key_paths(tomllib.loads(text)) | words
+    return key_paths(tomllib.loads(text)) | words
 
 
 def record_scenarios(program, source, output):
@@ -225,10 +238,10 @@ def record_traces(program, source, output):
         for trace_format in ("paxoscope", "etcd", "live"):
             groups.append(f"{trace_format}.jsonl")
             run = [source / "scenarios/raft-snapshot.toml", "--trace-format", trace_format]
-            interface.output_of(program, "run", *run, "--trace", traces / groups[-1])
+            output_of(program, "run", *run, "--trace", traces / groups[-1])
         for name in ("byzantine-equivocation", "byzantine-raft"):  # Both have format 2.
             groups.append(f"{name}.jsonl")
-            interface.output_of(program, "run", name, "--trace-format", "live", "--trace", traces / groups[-1])
+            output_of(program, "run", name, "--trace-format", "live", "--trace", traces / groups[-1])
         groups.append(Path(shutil.copy(source / "public/sample-failure.jsonl", traces)).name)
         groups.append(Path(shutil.move(output / "trace-library.jsonl", traces)).name)  # From record_formats.cpp.
         pack_directory(traces, output / "traces.json")
@@ -254,7 +267,7 @@ def run_against_release(source, program, argument):
     with tempfile.TemporaryDirectory() as scratch:
         build = source / "build/native"
         imgui = source.glob("build/fetched/imgui-*")
-        includes = [f"-I{source / path}" for path in (".", "core", "core/compat", *imgui)]
+        includes = [f"-I{source / path}" for path in (".", "core", *imgui)]
         # The desktop app's library has its own copy of some of the server's functions.
         archives = [path for path in build.rglob("lib*.a") if path.name != "libpaxoscope_window.a"]
         libraries = ["-Wl,--start-group", *archives, "-Wl,--end-group", "-lssl", "-lcrypto", "-lz"]
@@ -271,7 +284,7 @@ def main(source, output):
     run_against_release(source, "record_formats.cpp", output)
     for protocol in ("omnipaxos", "raft"):
         trace = ["--trace-format", "live", "--trace", output / f"trace-{protocol}.jsonl"]
-        interface.output_of(program, "run", HERE / "sample_trace.toml", "--protocol", protocol, *trace)
+        output_of(program, "run", HERE / "sample_trace.toml", "--protocol", protocol, *trace)
     run_against_release(source, "record_app.cpp", output)
     experiments = (output / "experiment-links.txt").read_text().split()
     journals = subprocess.check_output(["node", HERE / "journals.mjs", source / "build/web"])
@@ -279,7 +292,6 @@ def main(source, output):
     solutions = {link: solution(program, link) for link in questions}
     files = {
         "journals": json.loads(journals),
-        "layout": layout.describe(source),
         "links": record_links(program, source, solutions.values()),
         "solve-answers": {link: solution_summary(report) for link, report in solutions.items()},
         "experiment-results": [experiment_results(program, link) for link in experiments],
@@ -293,20 +305,16 @@ def main(source, output):
     }
     for name, content in files.items():
         (output / f"{name}.json").write_text(json.dumps(content, indent=1) + "\n")
-    (output / "manual-anchors.txt").write_text(manual_anchors(source))
+    # Each release keeps what the one before it had, so these two replace their predecessors.
+    cumulative = {"layout": layout.describe(source), "stored-names": stored_names.describe(source, program)}
+    for name, content in cumulative.items():
+        (HERE / f"{name}.json").write_text(json.dumps(content, indent=1) + "\n")
     for name in ("raft-five-logs", "omni-links-fail", "paxos-roles", "duplicate-command"):
         shutil.copy(source / f"scenarios/{name}.toml", output)
 
 
-def manual_anchors(source):
-    """Returns a line for each page of the manual, with its name and its anchors."""
-    page_type = runpy.run_path(HERE.parent / "docs/pages.py")["Page"]
-    pages = sorted((source / "web/docs").glob("*.md"))
-    return "".join(" ".join([page.name, *sorted(page_type(page).anchors())]) + "\n" for page in pages)
-
-
 def exam_report(program, code):
-    return interface.output_of(program, "exam", "--check", code)
+    return output_of(program, "exam", "--check", code)
 
 
 def exam_score(report):

@@ -1,21 +1,11 @@
-// Writes the fixture storage-reconfigured.bin with a release's own code: record_storage_file PATH. It
-// compiles against every release. The file has a sealed configuration and an undecided stop-sign, which
-// are the places where a record holds sets of servers.
+// Writes the fixture storage-reconfigured.bin with a release's own code: record_storage_file PATH.
+// The file has a sealed configuration and an undecided stop-sign, which are the places where a record holds
+// sets of servers.
 #include <cstdlib>
 #include <filesystem>
 
-#if __has_include("node/storage_file/storage_file.h")
 #include "node/storage_file/storage_file.h"
-#elif __has_include("node/files/storage_file.h")
-#include "node/files/storage_file.h"
-#else
-#include "native/storage_file.h"
-#endif
-#if __has_include("omnipaxos/reconfiguration/service.h")
 #include "omnipaxos/reconfiguration/service.h"
-#else
-#include "omnipaxos/service.h"
-#endif
 
 using namespace paxoscope;
 

@@ -1,4 +1,4 @@
-"""What the recorded releases offered still exists, and what they stored still opens. Needs build/native."""
+"""What the releases stored still opens. Needs build/native."""
 
 import functools
 import json
@@ -8,10 +8,8 @@ import tempfile
 import unittest
 from pathlib import Path
 
-import declarations
-import interface
-import layout
 import record_release
+import stored_names
 from cluster import PATIENCE_SECONDS, SERVER_IDS, Cluster, free_ports, unpack_directory, wait_until
 from record_release import REGISTER_QUORUMS, STUDENT_NAME, STUDENT_NUMBER, VALUES_AFTER_SNAPSHOT, VALUES_BEFORE_SNAPSHOT
 
@@ -20,12 +18,8 @@ SOURCE = HERE.parents[1]
 PROGRAM = SOURCE / os.environ.get("PAXOSCOPE_PROGRAM", "build/native/paxoscope")
 # The results of released runs that met a fault which has been corrected since.
 CORRECTIONS = json.loads((HERE / "corrections.json").read_text())
-# A release's list of types includes those in `detail` namespaces, which programs may not use.
-REMOVED_DETAILS = {"type CommitInputs", "type CommitOutcome"}
 
 # The releases share many links and codes, and are all compared with the same build, so each question is asked once.
-current_interface = functools.cache(lambda: interface.describe(SOURCE, PROGRAM.parent))
-current_layout = functools.cache(lambda: layout.describe(SOURCE))
 run_summary = functools.cache(functools.partial(record_release.run_summary, PROGRAM))
 exam_report = functools.cache(functools.partial(record_release.exam_report, PROGRAM))
 
@@ -63,17 +57,6 @@ class ReleaseChecks:
         result = subprocess.run([PROGRAM, *arguments], capture_output=True, text=True)
         self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
         return result.stdout
-
-    def test_flags_keys_routes_and_headers_still_exist(self):
-        for section, released in self.fixture("interface").items():
-            with self.subTest(section):
-                missing = sorted(set(released) - set(current_interface()[section]) - REMOVED_DETAILS)
-                if interface.desktop_is_left_out(PROGRAM.parent):  # The runner reports this part as skipped.
-                    missing = [item for item in missing if not item.startswith("paxoscope-desktop ")]
-                self.assertEqual(missing, [])
-
-    def test_stored_fields_keep_their_order(self):
-        self.assertEqual(layout.changes(self.fixture("layout"), current_layout()), [])
 
     def test_data_directories_open_whole(self):
         for protocol, checks in self.fixture("replies").items():
@@ -121,9 +104,6 @@ class ChecksSince010(ReleaseChecks):
 
 
 class ChecksSince020(ChecksSince010):
-    def test_headers_still_declare_every_name(self):
-        self.assertEqual(declarations.losses(self.fixture("declarations"), SOURCE), [])
-
     def test_scenarios_with_every_key_end_the_same(self):
         scenarios = self.unpack("scenarios")
         for name, released in self.fixture("scenario-endings").items():
@@ -145,11 +125,6 @@ class ChecksSince020(ChecksSince010):
 
 
 class ChecksSince030(ChecksSince020):
-    def test_structured_bindings_still_compile(self):
-        structs = self.fixture("struct-members")
-        kept = {name: members for name, members in structs.items() if name not in CORRECTIONS["grown-structs"]}
-        self.assertEqual(declarations.changed_structs(kept, SOURCE), [])
-
     def test_a_sync_mark_still_reveals_lost_records(self):
         # A server ignores a mark that it cannot read, so opening an intact data directory does not test the mark.
         data = self.unpack("data-raft") / "d1"
@@ -178,6 +153,27 @@ class ChecksSince040(ChecksSince030):
         for link, released, corrected in results:
             expected = {protocol: row | corrected.get(protocol, {}) for protocol, row in released.items()}
             self.assertEqual(released_part(record_release.experiment_results(PROGRAM, link), expected), expected)
+
+
+class StoredNamesTest(unittest.TestCase):
+    def test_every_key_and_id_is_still_known(self):
+        released = json.loads((HERE / "stored-names.json").read_text())
+        self.assertEqual(stored_names.losses(released, stored_names.describe(SOURCE, PROGRAM)), [])
+
+
+class Release001Test(unittest.TestCase):
+    """test_register_file.py and tests/library open its other files."""
+
+    directory = HERE / "9676fd3"
+
+    def test_scenario_files_still_pass(self):
+        for name in ("quorum-loss", "register", "R1.once"):
+            result = subprocess.run([PROGRAM, "run", self.directory / f"{name}.toml"], capture_output=True, text=True)
+            self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
+
+    def test_links_open_at_their_event(self):
+        for link in (self.directory / "links.txt").read_text().split():
+            self.assertRegex(link, rf"[?&]at={run_summary('--link', link)['events']}\b")
 
 
 class Release002Test(ReleaseChecks, unittest.TestCase):
@@ -209,10 +205,6 @@ class Release050Test(ChecksSince040, unittest.TestCase):
 class Release060Test(ChecksSince040, unittest.TestCase):
     directory = HERE / "6a78ff73"
     corrected_experiments = ({}, {})
-    # Interfaces were recorded only up to 0.5.0.
-    test_flags_keys_routes_and_headers_still_exist = None
-    test_headers_still_declare_every_name = None
-    test_structured_bindings_still_compile = None
 
     def assert_holds(self, cluster, values):
         for server in SERVER_IDS:

@@ -1,6 +1,6 @@
 """A cluster serves writes while its servers are replaced one at a time.
 
-$PAXOSCOPE_PREVIOUS names the program of the release to upgrade from. Without it, this is a rolling restart.
+$PAXOSCOPE_PREVIOUS names the program of the last release. Without it, this is a rolling restart.
 """
 
 import contextlib
@@ -9,8 +9,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from cluster import PROTOCOLS, SERVER_IDS, Cluster, free_ports, wait_until
-from first_release import RegisterProcess
+from cluster import PROTOCOLS, SERVER_IDS, Cluster, RegisterProcess, free_ports, wait_until
 
 SOURCE = Path(__file__).resolve().parents[2]
 PROGRAM = SOURCE / os.environ.get("PAXOSCOPE_PROGRAM", "build/native/paxoscope")

@@ -221,8 +221,8 @@ TEST_SUITE("library") {
     check_options(storage.state.values());
   }
 
-  TEST_CASE("a message of 0.4.0 that announces a configuration keeps its quorums and metadata") {
-    const std::string bytes = source_text("tests/compat/a58d9801/peer-options.bin");
+  TEST_CASE("a message of 0.6.0 that announces a configuration keeps its quorums and metadata") {
+    const std::string bytes = source_text("tests/compat/6a78ff73/peer-options.bin");
     const auto message = from_bytes<omnipaxos::Message<char>>(bytes);
     REQUIRE(message);
     const auto* announced = std::get_if<omnipaxos::NewConfiguration>(&message->body);

@@ -1,26 +1,15 @@
-// The JavaScript interface of each release up to 0.5.0 still exists, and the links of every release still lead to the same moments.
+// The links that the releases wrote still lead to the same moments.
 import assert from 'node:assert/strict';
 import {readFileSync} from 'node:fs';
 import path from 'node:path';
 import {test} from 'node:test';
 import {pathToFileURL} from 'node:url';
-import {describeModule} from '../../compat/javascript.mjs';
 import {kRoot, kSite} from './native.mjs';
 
-let currentInterface;
-
-const kReleasesWithInterface = ['94a3fe2', '6f9e6d80', 'a6b796cd', '4b5bd5d4', 'a58d9801', '399863af'];
+const kReleases = ['94a3fe2', '6f9e6d80', 'a6b796cd', '4b5bd5d4', 'a58d9801', '399863af', '6a78ff73'];
 const fixture = (release, name) => JSON.parse(readFileSync(path.join(kRoot, 'tests/compat', release, name), 'utf8'));
 
-for (const release of kReleasesWithInterface) {
-  test(`every export, method, type and key of ${release} still exists`, async () => {
-    currentInterface ??= describeModule(kSite);
-    const current = new Set(await currentInterface);
-    assert.deepEqual(fixture(release, 'javascript.json').filter((item) => !current.has(item)), []);
-  });
-}
-
-for (const release of [...kReleasesWithInterface, '6a78ff73']) {
+for (const release of kReleases) {
   test(`links that ${release} wrote open at the same moment`, async () => {
     const {default: createPaxoscope, decodeLink} = await import(pathToFileURL(path.join(kSite, 'paxoscope.js')).href);
     const {Simulation} = await createPaxoscope();

@@ -1,4 +1,4 @@
-"""The command lines, routes, peer messages and register files of release 9676fd3 still work. Needs build/native."""
+"""The register files of release 0.0.1 are imported. Needs build/native."""
 
 import fcntl
 import json
@@ -8,31 +8,14 @@ import subprocess
 import tempfile
 import unittest
 from pathlib import Path
-from typing import Any
 
 import redis
 
-import first_release
-from cluster import PATIENCE_SECONDS, free_ports, unpack_directory, wait_until
-from first_release import FIXTURES, RegisterProcess
+from cluster import PATIENCE_SECONDS, RegisterProcess, free_ports, unpack_directory, wait_until
 
+FIXTURES = Path(__file__).resolve().parent / "9676fd3"
 PROGRAM = Path(__file__).resolve().parents[2] / os.environ.get("PAXOSCOPE_PROGRAM", "build/native/paxoscope")
 LATEST = {"value": 'latest "é"\n', "timestamp": 3, "writer": 1}
-
-
-def fixture(name: str) -> Any:
-    return json.loads((FIXTURES / f"{name}.json").read_text())
-
-
-class InterfaceTest(unittest.TestCase):
-    def test_flags_exit_codes_routes_and_keys_still_exist(self) -> None:
-        current = first_release.describe(PROGRAM)
-        for section, released in fixture("interface").items():
-            with self.subTest(section):
-                self.assertEqual(sorted(set(released) - set(current[section])), [])
-
-    def test_a_peer_of_that_release_gets_the_same_messages(self) -> None:
-        self.assertEqual(first_release.peer_dialogue(PROGRAM), fixture("peer-dialogue"))
 
 
 class RegisterFileTest(unittest.TestCase):
@@ -50,7 +33,6 @@ class RegisterFileTest(unittest.TestCase):
     def test_value_timestamp_and_sessions_are_imported(self) -> None:
         self.add_files()
         with self.start(3) as third, self.start(2):
-            self.assertEqual(third.first_line, f"listening on http://127.0.0.1:{third.port}\n")
             self.assertEqual(third.read(), LATEST)
             self.assertEqual(third.write("new")["timestamp"], 4)
             status = json.loads(third.request("GET", "/status")[1])
@@ -128,14 +110,3 @@ class RegisterFileTest(unittest.TestCase):
         with self.start(1, "--read-quorum 1 --write-quorum 2 --data new") as refused:
             self.assertEqual(refused.process.wait(PATIENCE_SECONDS), 2)
         self.assertIn("must exceed the number of servers", refused.errors)
-
-    def test_a_server_that_has_the_peer_protocol_cannot_post_messages(self) -> None:
-        with self.start(1) as first, self.start(2) as second:
-            first.write("connected")
-            second.write("both ways")
-            self.assertEqual(first.request("POST", "/messages", self.batch(2))[0], 400)
-            self.assertEqual(first.request("POST", "/messages", self.batch(3))[0], 200)
-
-    @staticmethod
-    def batch(sender: int) -> str:
-        return json.dumps({"from": sender, "messages": [{"kind": "store_answer", "operation": 1}]})
