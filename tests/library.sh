@@ -63,8 +63,24 @@ run() {  # run PROGRAM LINE ANSWER LINE ANSWER [LINE ANSWER]: one is asked, then
 prints() {
   local directory
   directory=$folder/run-$(basename "$1")
-  mkdir "$directory" && cp core/examples/*.conf "$directory" &&
+  mkdir "$directory" && cp "$examples"/*.conf "$directory" &&
     (cd "$directory" && timeout $patience "$1" "${@:3}" >output) && diff "$2" "$directory/output"
+}
+run_test_example() { (cd "$folder" && timeout $patience build/test_application "$@" >test-output); }
+# run_examples ROOT: runs each program that was built from ROOT/core/examples.
+run_examples() {
+  local examples=$1/core/examples expected name arguments
+  [ ! -e "$examples/tutorial.cpp" ] || run tutorial color=blue written color blue
+  [ ! -e "$examples/own_state_machine.cpp" ] || run own_state_machine "12A Ada" "12A is yours" "12A Grace" "12A belongs to Ada"
+  [ ! -e "$examples/own_storage.cpp" ] || run own_storage one "1 one" two "2 two" two "3 two"
+  [ ! -e "$examples/test_application.cpp" ] || check "the example's state machine and storage pass their tests" run_test_example
+  for expected in "$1"/tests/examples/*.txt; do
+    [ -e "$expected" ] || continue
+    name=$(basename "$expected" .txt)
+    arguments=()
+    [ "$name" != omnipaxos_async ] || arguments=(--first-start)
+    check "$name prints its expected output" prints "$folder/build/$name" "$expected" "${arguments[@]}"
+  done
 }
 
 # The examples open both namespaces, so a name that Node's headers declare too would be ambiguous.
@@ -111,21 +127,11 @@ check "the examples find it" configure core/examples build -DCMAKE_PREFIX_PATH="
 check "the examples are built" cmake --build "$folder/build" -j "${PAXOSCOPE_JOBS:-2}"
 # Without the programs, each check below would wait minutes for an answer.
 [ $failed = 0 ] || { echo "$passed passed, $failed failed"; exit 1; }
-run tutorial color=blue written color blue
-run own_state_machine "12A Ada" "12A is yours" "12A Grace" "12A belongs to Ada"
-run own_storage one "1 one" two "2 two" two "3 two"
-for expected in tests/examples/*.txt; do
-  name=$(basename "$expected" .txt)
-  arguments=()
-  [ "$name" != omnipaxos_async ] || arguments=(--first-start)
-  check "$name prints its expected output" prints "$folder/build/$name" "$expected" "${arguments[@]}"
-done
+run_examples .
 restarts() { (cd "$folder/run-omnipaxos_async" && timeout $patience ../build/omnipaxos_async | grep -q "second is decided at index 4"); }
 check "omnipaxos_async restarts from its files" restarts
-run_test_example() { (cd "$folder" && timeout $patience build/test_application "$@" >test-output); }
 finds_planted_bug() { ! run_test_example --bug && grep -q "failed the check 'snapshot'" "$folder/test-output"; }
 has_verdict() { "$build/paxoscope" check-trace "$folder"/failure-snapshot-*.jsonl | grep -q 'restored from the snapshot'; }
-check "the example's state machine and storage pass their tests" run_test_example
 check "its planted bug is found" finds_planted_bug
 check "the failure's recording has the verdict" has_verdict
 check "the tutorial's log file reports decisions" grep -q "server 2 has decided the log up to index 2" \
@@ -136,6 +142,16 @@ check "they have a cancelled future" grep -q '"state":"cancelled"' "${traces[@]}
 check "they have the second configuration" grep -qF '{"id":2,"members":[1,2]' "${traces[@]}"
 check "the OmniPaxos examples also compile with Node's headers" with_node_headers
 check "a type that cannot be encoded causes one error" one_error_for_unsupported_type
+
+released=$folder/last-release
+build_released_examples() {
+  "${PAXOSCOPE_TEST_PYTHON:-python3}" -B tests/docs/last_release.py examples "$released" &&
+    configure "$released/core/examples" last-release/build -DCMAKE_PREFIX_PATH="$folder/prefix" &&
+    cmake --build "$released/build" -j "${PAXOSCOPE_JOBS:-2}"
+}
+failed_before=$failed
+check "the last release's examples are built" build_released_examples
+[ $failed != "$failed_before" ] || folder=$released run_examples "$released"
 
 check "the library is committed to a repository" commit_library
 check "the tutorial is built with the library from a git URL" builds_as_parent tests/packages/fetch_content/CMakeLists.txt \

@@ -25,12 +25,12 @@ class Sample:
 
 
 class Page:
-    """A Markdown file."""
+    """A Markdown file, or another `text` for its path."""
 
-    def __init__(self, path):
+    def __init__(self, path, text=None):
         self.path = path
         self.name = os.path.relpath(path, ROOT)
-        self.text = path.read_text(encoding="utf-8")
+        self.text = path.read_text(encoding="utf-8") if text is None else text
         self.samples = [Sample(m["language"], m["code"], not m["skip"]) for m in FENCE.finditer(self.text)]
         self.prose = FENCE.sub("", self.text)
 

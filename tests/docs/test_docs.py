@@ -1,4 +1,5 @@
 """The README and the manual match the product: their commands and samples run, and their links resolve.
+The samples of the last release still run too.
 
 Needs build/native/paxoscope, and the built site in build/web or $PAXOSCOPE_SITE. Put `<!-- not run: REASON -->` on the
 line before a sample that cannot run here.
@@ -16,11 +17,13 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
+from last_release import upgraded_files, upgraded_pages
 from pages import DOCS, ROOT, SOURCE_DIRECTORIES, HtmlPage, Page, broken_links, markdown_pages
 from shell import PORT_SHIFTS, PROGRAM, TIMEOUT_S, run_samples
 
 SITE = Path(os.environ.get("PAXOSCOPE_SITE", ROOT / "build/web"))
 PAGES = markdown_pages()
+SAMPLED_PAGES = PAGES + upgraded_pages()
 SCENARIOS = {path: tomllib.loads(path.read_text(encoding="utf-8")) for path in (ROOT / "scenarios").rglob("*.toml")}
 
 # The files that embedding.md tells the reader to copy.
@@ -28,7 +31,9 @@ HEADLESS_MODULE = ("paxoscope.js", "engine.mjs", "engine.wasm", "loader.js", "si
 
 
 def samples_in(language):
-    return [(page.name, code) for page in PAGES for code in page.code(language)]
+    """Returns each distinct sample, with the name of a page that has it."""
+    names = {code: page.name for page in reversed(SAMPLED_PAGES) for code in page.code(language)}
+    return [(name, code) for code, name in names.items()]
 
 
 def without_indentation(code):
@@ -61,9 +66,13 @@ class DocsTest(unittest.TestCase):
 
 class Samples(DocsTest):
     def test_shell_commands_succeed(self):
-        pages = [page for page in PAGES if page.code("sh")]
-        self.assertIn("README.md", [page.name for page in pages])
-        for page in pages:
+        self.assertTrue(Page(ROOT / "README.md").code("sh"))
+        scripts = []
+        for page in SAMPLED_PAGES:
+            script = "".join(page.code("sh"))
+            if not script or any(earlier.startswith(script) for earlier in scripts):
+                continue
+            scripts.append(script)
             with self.subTest(page.name):
                 if problem := run_samples(page.code("sh")):
                     self.fail(problem)
@@ -91,6 +100,7 @@ class Samples(DocsTest):
         files += (ROOT / "core/omnipaxos/sequence_paxos/follower.h", ROOT / "core/vr/view_change.cpp")
         files += (file for file in (ROOT / "core/paxos").rglob("*") if file.suffix in (".h", ".cpp"))
         sources = [without_indentation(file.read_text(encoding="utf-8")) for file in files]
+        sources += [without_indentation(text) for path, text in upgraded_files().items() if path.startswith("core/")]
         self.assertTrue(samples_in("cpp"))
         for name, code in samples_in("cpp") + samples_in("cmake"):
             with self.subTest(name):
