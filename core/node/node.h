@@ -199,16 +199,6 @@ struct MemberVersions {
   bool member_without_format_3 = false;
 };
 
-/// Connects a node to programs that use its peer port but not the peer protocol. It is not used with TLS.
-class PeerGateway {
- public:
-  virtual ~PeerGateway() = default;
-  /// Takes over a connection that began with an HTTP request: its file descriptor and the bytes read so far.
-  virtual void adopt(int socket, std::string_view received) = 0;
-  /// Receives a copy of each message for a member that has never connected with the peer protocol.
-  virtual void send(const ServerAddress& to, const Envelope& message) = 0;
-};
-
 /// Why a server cannot start or go on.
 struct NodeFailure {
   std::string text;
@@ -219,6 +209,8 @@ struct NodeFailure {
 class NodeCore {
  public:
   using Done = std::function<void(Ending)>;
+  /// Takes over a connection: its file descriptor, and the bytes that have been read from it.
+  using HttpHandler = std::function<void(int socket, std::string_view received)>;
   using Machine = StateMachine<std::string_view>;
   using Protocols = std::span<const Protocol<Payload>* const>;
 
@@ -262,11 +254,8 @@ class NodeCore {
     return future;
   }
   virtual NodeMetrics metrics() const { return {}; }
-  /// `gateway` must stay alive until run() returns.
-  virtual void set_gateway(PeerGateway* /*gateway*/) {}
-  /// Delivers a message that came through the gateway. Returns false unless its sender is a member that has never connected with the
-  /// peer protocol, whose checks it would bypass.
-  virtual bool deliver_from_gateway(Envelope /*message*/) { return false; }
+  /// Passes each connection to the peer port that begins with an HTTP request to `handler`, unless the node uses TLS.
+  virtual void serve_http_on_peer_port(const HttpHandler& /*handler*/) {}
   /// Returns what writes this server's trace and feeds its watchers; null if there is no such thing.
   virtual native::Reporter* reporter() { return nullptr; }
   /// Returns a part of status() cheaply enough to be called for each write.

@@ -160,14 +160,10 @@ Result<std::string> open_doors(ServeLog& log, const ServeArguments& arguments, c
   return where;
 }
 
-/// Scripts wait for the first line. It is that of version 0.0.1 if the options or the data come from that version.
-void say_ready(ServeLog& log, const ServeArguments& arguments, const NodeStatus& status, const std::string& where, bool has_json_file) {
-  std::vector<std::string> lines{concat("server ", status.id, " is at ", native::text_of(status.own), where)};
-  if (arguments.register_options && arguments.tls.empty()) {
-    const bool first = arguments.clients.empty() && arguments.page.empty() && (has_json_file || *arguments.register_options != ServeRegisterArguments());
-    lines.insert(first ? lines.begin() : lines.end(), "listening on http://" + native::text_of(status.own));
-  }
-  for (const std::string& line : lines) log.say(line);
+/// Scripts wait for the first line.
+void say_ready(ServeLog& log, const ServeArguments& arguments, const NodeStatus& status, const std::string& where) {
+  log.say("server ", status.id, " is at ", native::text_of(status.own), where);
+  if (arguments.register_options && arguments.tls.empty()) log.say("listening on http://", native::text_of(status.own));
 }
 
 void add_client_metrics(const native::Clients& clients, native::PrometheusText& out) {
@@ -222,7 +218,6 @@ int run_server(const ServeArguments& given, ServeLog& log) {
   const RegisterSettings settings = register_settings(arguments);
   const auto register_protocol = native::ConfiguredRegister::open(settings, [&log](const std::string& text) { log.warn(text); });
   if (!register_protocol) return log.bad_input(register_protocol.error().text);
-  const bool has_json_file = (*register_protocol)->has_json_file();
   const bool trusted_network = arguments.register_options && tls_off;
   Result<NodeOptions> options = node_options(log, arguments, trusted_network);
   if (!options) return log.bad_input(options.error().text);
@@ -274,7 +269,7 @@ int run_server(const ServeArguments& given, ServeLog& log) {
   if (arguments.register_options) registers.serve_peer_port(monitor, settings.http_timeout);
   const Result<std::string> where = open_doors(log, arguments, status, clients, page, monitoring, reporter);
   if (!where) return log.bad_input(where.error().text);
-  say_ready(log, arguments, status, *where, has_json_file);
+  say_ready(log, arguments, status, *where);
   std::string refused;
   const auto report_restore = [&](const Result<native::RestoreOutcome>& outcome) {
     if (!outcome)

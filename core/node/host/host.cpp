@@ -570,12 +570,6 @@ void Host::receive_gossip(std::string_view message) {
   scheduler_.wake();
 }
 
-bool Host::deliver_from_gateway(Envelope message) {
-  if (!messages_.receive_from_gateway(std::move(message))) return false;
-  scheduler_.wake();
-  return true;
-}
-
 // --- From clients
 
 void Host::propose(uint64_t stream, std::string_view entry, Done done) {

@@ -108,8 +108,6 @@ class Host {
   void take_backup(Done done);
   void save_snapshot(Done done);
   void restore_backup(std::shared_ptr<Parts> parts, Done done);
-  void set_gateway(PeerGateway* gateway) { messages_.set_gateway(uses_tls_ ? nullptr : gateway); }
-  bool deliver_from_gateway(Envelope message);
 
   // --- Queries
 
@@ -129,7 +127,6 @@ class Host {
   bool is_metadata_durable() const { return wal_.is_metadata_durable(); }
   LogIndex applied_index() const { return state_.applied(); }
   const RestoreGate& restore_gate() const { return restore_gate_; }
-  PeerGateway* gateway() const { return messages_.gateway(); }
   const PathCounters& paths() const { return paths_; }
 
  private:

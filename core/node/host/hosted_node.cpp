@@ -90,12 +90,4 @@ NodeMetrics HostedNode::metrics() const {
   return host().metrics();
 }
 
-void HostedNode::set_gateway(PeerGateway* gateway) {
-  host().set_gateway(gateway);
-}
-
-bool HostedNode::deliver_from_gateway(Envelope message) {
-  return host().deliver_from_gateway(std::move(message));
-}
-
 }  // namespace paxoscope::native

@@ -37,8 +37,6 @@ class HostedNode : public NodeCore {
   NodeStatus status() const override;
   MemberVersions member_versions() const override;
   NodeMetrics metrics() const override;
-  void set_gateway(PeerGateway* gateway) override;
-  bool deliver_from_gateway(Envelope message) override;
 
  protected:
   /// `host` must outlive every request.

@@ -34,14 +34,6 @@ Result<void> MessageExchange::receive(ServerId from, std::string_view bytes) {
   return {};
 }
 
-bool MessageExchange::receive_from_gateway(Envelope message) {
-  const Identity::Server* sender = roster_.find(message.from);
-  if (gateway_ == nullptr || sender == nullptr || sender->folder != 0 || message.from == roster_.self())
-    return false;
-  inbox_.push_back({std::move(message), 0});
-  return true;
-}
-
 void MessageExchange::deliver(Replica<Payload>& replica, ServerId busy_leader, HostObserver& observer) {
   if (auto released = snapshots_.take_released_message()) inbox_.insert(inbox_.begin(), std::move(*released));
   const bool can_be_disrupted = traits_.removed_must_stop && !traits_.pre_votes;
@@ -83,12 +75,7 @@ void MessageExchange::discard() {
 void MessageExchange::send(const std::vector<Envelope>& messages, HostObserver& observer) {
   for (auto& [peer, filter] : repeat_filters_)
     if (!filter.empty()) filter.update(network_.traffic(peer));
-  for (const Envelope& message : messages) {
-    send_to_peer(message, observer);
-    if (gateway_ == nullptr) continue;
-    const Identity::Server* recipient = roster_.find(message.to);
-    if (recipient != nullptr && recipient->folder == 0) gateway_->send(recipient->address, message);
-  }
+  for (const Envelope& message : messages) send_to_peer(message, observer);
   observer.flush();
   network_.flush();
 }

@@ -26,8 +26,6 @@ class MessageExchange {
 
   /// Queues a peer's message. The error completes "server 2 …".
   Result<void> receive(ServerId from, std::string_view bytes);
-  /// Queues a message from the gateway. Returns false unless its sender is one of the gateway's peers.
-  bool receive_from_gateway(Envelope message);
   /// Delivers the queued messages to the replica. `busy_leader` is ReplicaClock::paused_for(). Other servers'
   /// messages may be deferred until a call without one.
   void deliver(Replica<Payload>& replica, ServerId busy_leader, HostObserver& observer);
@@ -42,9 +40,6 @@ class MessageExchange {
   /// Sends the messages of one step, in one record for each peer.
   void send(const std::vector<Envelope>& messages, HostObserver& observer);
 
-  void set_gateway(PeerGateway* gateway) { gateway_ = gateway; }
-  [[nodiscard]] PeerGateway* gateway() const { return gateway_; }
-
  private:
   size_t put_leader_first(ServerId busy_leader);
   void send_to_peer(const Envelope& message, HostObserver& observer);
@@ -55,7 +50,6 @@ class MessageExchange {
   SnapshotManager& snapshots_;
   PeerNetwork& network_;
   PathCounters& paths_;
-  PeerGateway* gateway_ = nullptr;
   std::vector<ReceivedMessage> inbox_;
   ServerId deferred_for_ = 0;  ///< The leader whose messages precede the others in `inbox_`, or 0.
   EarlyMessages early_;

@@ -215,11 +215,7 @@ void Page::share_peer_port(const ServerAddress& at) {
   parts_->role = PageRole::peer_port;
   parts_->hosts = {text_of(at)};
   parts_->any_host = !is_loopback(at.host);
-  HttpOptions& options = parts_->server.options();
-  options.max_connections = connection_limits().peers;
-  // As in release 9676fd3, an idle connection just closes and an incomplete header is a bad request.
-  options.closes_idle_silently = true;
-  options.incomplete_header_status = 400;
+  parts_->server.options().max_connections = connection_limits().peers;
 }
 
 void Page::adopt(int socket, std::string_view received) { parts_->server.adopt(socket, received); }

@@ -40,16 +40,9 @@ Result<RegisterRequest, PageAnswer> read_put(const PageRequest& request) {
 
 std::string RegisterPage::error_body(const std::string& reason) { return refusal(400, reason).body; }
 
-PageAnswer RegisterPage::post_messages(const PageRequest& request) const {
-  if (request.method != "POST") return refusal(405, "method not allowed; use POST");
-  if (!has_json_type(request)) return refusal(415, "Content-Type must be application/json");
-  const Result<void> taken = hooks_.post_messages ? hooks_.post_messages(request.body) : fail("this server does not accept peer messages over HTTP");
-  return taken ? answer_of(200, Json::object()) : refusal(400, taken.error().text);
-}
-
 PageAnswer RegisterPage::status() const {
   const NodeStatus status = node_.status();
-  const Details details = hooks_.details ? hooks_.details() : Details{status.incarnation};
+  const Details details = details_();
   NodeMetrics metrics = node_.metrics();
   Json json{{"id", status.id},           {"incarnation", details.incarnation}, {"timestamp", details.timestamp},
             {"waiting", status.waiting}, {"answered", registers_.answered()},  {"peers", Json::array()}};
@@ -57,10 +50,6 @@ PageAnswer RegisterPage::status() const {
     if (member.address.id == status.id) continue;
     const PeerTraffic& traffic = metrics.peers[member.address.id];
     Json peer{{"id", member.address.id}, {"reachable", member.connected}, {"sent", traffic.sent}, {"lost", traffic.dropped}};
-    if (const auto over_http = details.json_peers.find(member.address.id); over_http != details.json_peers.end()) {
-      const uint64_t offered = traffic.sent + traffic.dropped, delivered = over_http->second;
-      peer.update(Json{{"reachable", true}, {"sent", delivered}, {"lost", offered - std::min(offered, delivered)}});
-    }
     if (!member.problem.empty()) peer["problem"] = member.problem;
     json["peers"].push_back(std::move(peer));
   }
@@ -68,7 +57,6 @@ PageAnswer RegisterPage::status() const {
 }
 
 void RegisterPage::take(const PageRequest& request, const Answer& answer) const {
-  if (request.path == "/messages") return answer(post_messages(request));
   const bool writes = request.method == "PUT", is_status = request.path == "/status";
   if (request.method != "GET" && request.method != "HEAD" && (!writes || is_status))
     return answer(refusal(405, "method not allowed; use one of " + std::string(allowed_methods(request.path))));

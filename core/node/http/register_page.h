@@ -2,7 +2,6 @@
 #pragma once
 
 #include <functional>
-#include <map>
 #include <string>
 #include <string_view>
 
@@ -25,33 +24,27 @@ class RegisterPage {
   /// What /status reports beyond the node's own status.
   struct Details {
     uint32_t incarnation = 0;
-    uint64_t timestamp = 0;                        ///< Of the value that this server holds.
-    std::map<ServerId, uint64_t> json_peers = {};  ///< The messages delivered to each peer that is reached by POST /messages.
-  };
-  /// Both are optional.
-  struct Hooks {
-    std::function<Details()> details;
-    std::function<Result<void>(std::string_view body)> post_messages;
+    uint64_t timestamp = 0;  ///< Of the value that this server holds.
   };
 
-  RegisterPage(NodeCore& node, RegisterRequests& registers, Hooks hooks = {}) : node_(node), registers_(registers), hooks_(std::move(hooks)) {}
-  static bool has(std::string_view path) { return path == "/register" || path == "/status" || path == "/messages"; }
+  RegisterPage(NodeCore& node, RegisterRequests& registers, std::function<Details()> details)
+      : node_(node), registers_(registers), details_(std::move(details)) {}
+  static bool has(std::string_view path) { return path == "/register" || path == "/status"; }
   /// Returns the JSON body of an error response.
   static std::string error_body(const std::string& reason);
   /// Returns the value of the Allow header for a path that it has.
   static std::string_view allowed_methods(std::string_view path) {
-    return path == "/status" ? "GET, HEAD" : path == "/messages" ? "POST" : "GET, HEAD, PUT";
+    return path == "/status" ? "GET, HEAD" : "GET, HEAD, PUT";
   }
   /// A path that it has. `answer` is called once, perhaps before this returns.
   void take(const PageRequest& request, const Answer& answer) const;
 
  private:
   PageAnswer status() const;
-  PageAnswer post_messages(const PageRequest& request) const;
 
   NodeCore& node_;
   RegisterRequests& registers_;
-  Hooks hooks_;
+  std::function<Details()> details_;
 };
 
 }  // namespace paxoscope::native

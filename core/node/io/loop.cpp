@@ -89,6 +89,8 @@ class Loop::Shell {
     return {};
   }
 
+  void serve_http(const HttpHandler& handler) { network_->serve_http(handler); }
+
   [[nodiscard]] std::vector<CertificateExpiry> certificate_expiries() const {
     return certificates_ ? certificates_->expiries(calendar_s()) : std::vector<CertificateExpiry>();
   }
@@ -154,8 +156,6 @@ class Loop::Shell {
     to.update_hello = [this](Hello& hello) { host->update_hello(hello); };
     to.host_of = [this](const Hello& hello) { return host->certificate_host(hello); };
     to.rejected = [this](ServerId id, const std::string& reason) { host->certificate_rejected(id, reason); };
-    to.takes_http = [this] { return host->gateway() != nullptr; };
-    to.http = [this](int socket, std::string_view received) { host->gateway()->adopt(socket, received); };
     to.watch = [this](std::shared_ptr<Channel> channel, const WatchRequest& request) {
       return observer->reporter().add_watcher(std::move(channel), request);
     };
@@ -241,6 +241,11 @@ NodeMetrics Loop::metrics() const {
 
 void Loop::label_entries(const std::function<std::string(std::string_view)>& label) {
   reporter()->program.label_entry = label;
+}
+
+void Loop::serve_http_on_peer_port(const HttpHandler& handler) {
+  check_caller();
+  shell_->serve_http(handler);
 }
 
 Reporter* Loop::reporter() {

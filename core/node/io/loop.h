@@ -38,6 +38,7 @@ class Loop final : public HostedNode {
   void post(std::function<void()> job) override;
   std::future<Ending> submit(std::function<void(Done)> start) override;
   void submit_then(std::function<void(Done)> start, Done done) override;
+  void serve_http_on_peer_port(const HttpHandler& handler) override;
   Reporter* reporter() override;
   void label_entries(const std::function<std::string(std::string_view)>& label) override;
   [[nodiscard]] NodeMetrics metrics() const override;

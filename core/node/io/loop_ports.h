@@ -54,6 +54,7 @@ class SocketNetwork final : public PeerNetwork {
       : peers_(context, std::move(callbacks), std::move(tls)) {}
 
   Result<void> listen(const ServerAddress& own) { return peers_.listen(own); }
+  void serve_http(NodeCore::HttpHandler handler) { peers_.serve_http(std::move(handler)); }
 
   void connect(const Hello& own, const std::vector<ServerAddress>& servers) override {
     peers_.connect(own, servers);

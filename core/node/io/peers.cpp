@@ -138,6 +138,7 @@ struct Peers::Parts {
 
   asio::io_context& context;
   Host host;
+  NodeCore::HttpHandler http;
   Tls tls;
   tcp::acceptor acceptor;
   size_t max_receivers = 0;
@@ -199,12 +200,11 @@ class Peers::Receiver final : public IncomingLink {
   }
   /// Returns true if the connection now belongs to the host.
   bool hand_over_http() {
-    const Host& host = parts_.host;
     const std::string_view received(in_.data(), end_);
-    if (!is_new() || parts_.tls || !host.takes_http || !host.takes_http() || !starts_like_http(received)) return false;
+    if (!is_new() || parts_.tls || !parts_.http || !starts_like_http(received)) return false;
     error_code error;
     const int socket = socket_.socket().release(error);
-    if (!error) host.http(socket, received);
+    if (!error) parts_.http(socket, received);
     close();
     return true;
   }
@@ -233,6 +233,8 @@ Result<void> Peers::listen(const ServerAddress& own) {
   accept(parts_);
   return {};
 }
+
+void Peers::serve_http(NodeCore::HttpHandler handler) { parts_->http = std::move(handler); }
 
 void Peers::accept(const std::shared_ptr<Parts>& parts) {
   parts->acceptor.async_accept([weak = std::weak_ptr(parts)](error_code error, tcp::socket socket) {

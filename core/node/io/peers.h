@@ -21,7 +21,7 @@
 #include "node/files/records.h"
 #include "node/host/hello.h"
 #include "node/live/watch_protocol.h"
-#include "node/node_metrics.h"
+#include "node/node.h"
 
 namespace paxoscope::native {
 
@@ -48,9 +48,6 @@ class Peers {
     std::function<void(ServerId id, const std::string& reason)> rejected = {};
     /// Receives what send_gossip() sent. Optional.
     std::function<void(std::string_view message)> gossip = {};
-    /// If this is set and returns true, `http` takes over each plain-text connection that begins with an HTTP request.
-    std::function<bool()> takes_http = {};
-    std::function<void(int socket, std::string_view received)> http = {};
     /// Takes over a watcher's connection and returns an empty string, or returns why it is refused. Optional.
     std::function<std::string(std::shared_ptr<Channel>, const WatchRequest&)> watch = {};
     /// Brings a hello up to date just before it is sent. Optional.
@@ -65,6 +62,8 @@ class Peers {
 
   /// Others may connect from now on.
   Result<void> listen(const ServerAddress& own);
+  /// `handler` takes over each plain-text connection that begins with an HTTP request.
+  void serve_http(NodeCore::HttpHandler handler);
   /// Connects to these and to nobody else; the own address may be among them.
   void connect(const Hello& own, const std::vector<ServerAddress>& others);
 

@@ -29,7 +29,6 @@ class ConfiguredRegister final : public PayloadRegisterProtocol {
   std::vector<const Protocol<Payload>*> replace_in(NodeCore::Protocols protocols) const;
   /// Passes the quorum sizes to the node, which compares them with its data directory and its peers.
   void configure(NodeOptions& options) const;
-  bool has_json_file() const { return imported_.has_value(); }
   /// The running server. Valid once a node has started this protocol.
   const PayloadRegisterReplica::Register& server() const { return replica_->server(); }
 

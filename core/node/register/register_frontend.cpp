@@ -3,16 +3,13 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/text.h"
-
 namespace paxoscope::native {
 
 RegisterFrontend::RegisterFrontend(NodeCore& node, const ConfiguredRegister& protocol)
     : node_(node),
       protocol_(protocol),
       requests_(node, [this](const RegisterRequest& request) { return check_retry(request); }),
-      page_(node, requests_,
-            {[this] { return details(); }, [this](std::string_view body) { return receive_batch(body); }}) {}
+      page_(node, requests_, [this] { return details(); }) {}
 
 void RegisterFrontend::check_quorum(NodeCore::Done done) {
   const quorum_register::Config& config = protocol_.server().config();
@@ -34,30 +31,8 @@ void RegisterFrontend::serve_peer_port(const Monitor& monitor, std::chrono::mill
   peer_port_.emplace(node_.context(), requests_, &page_, http_timeout);
   peer_port_->set_monitor(monitor);
   peer_port_->share_peer_port(node_.status().own);
-  node_.set_gateway(this);
-}
-
-void RegisterFrontend::send(const ServerAddress& to, const Envelope& message) {
-  std::optional<std::string> json = format_json_message(message.letter.as<PayloadRegisterMessage>());
-  if (!json) return;
-  std::shared_ptr<JsonPeer>& peer = json_peers_[to.id];
-  if (!peer) peer = std::make_shared<JsonPeer>(node_.context(), message.from);
-  peer->send(to, std::move(*json));
-}
-
-Result<void> RegisterFrontend::receive_batch(std::string_view body) {
-  auto messages = parse_json_batch(body, protocol_.server().config().id);
-  if (!messages) return fail(messages.error().text);
-  Letters<PayloadRegisterMessage> letters;
-  letters.open() = std::move(*messages);
-  std::vector<Envelope> envelopes;
-  letters.hand_out(envelopes);
-  for (const Envelope& envelope : envelopes)
-    if (!node_.deliver_from_gateway(envelope))
-      return fail(concat("server ", envelope.from,
-                         " is not a member, or is not one of the older servers (version 0.0.1) that send "
-                         "peer messages over HTTP"));
-  return {};
+  node_.serve_http_on_peer_port(
+      [this](int socket, std::string_view received) { peer_port_->adopt(socket, received); });
 }
 
 std::optional<Ending> RegisterFrontend::check_retry(const RegisterRequest& request) const {
@@ -74,10 +49,7 @@ std::optional<Ending> RegisterFrontend::check_retry(const RegisterRequest& reque
 
 RegisterPage::Details RegisterFrontend::details() const {
   const auto& server = protocol_.server();
-  RegisterPage::Details details{server.values().incarnation, server.held(kRegisterKey).stamp.number};
-  for (const auto& [id, peer] : json_peers_)
-    if (peer->reachable()) details.json_peers[id] = peer->delivered();
-  return details;
+  return {server.values().incarnation, server.held(kRegisterKey).stamp.number};
 }
 
 }  // namespace paxoscope::native

@@ -15,8 +15,6 @@ struct ServeRegisterArguments {
   uint32_t write_quorum = 0;
   bool read_local = false;
   bool one_at_a_time = false;
-
-  bool operator==(const ServeRegisterArguments&) const = default;
 };
 
 struct ServeArguments {

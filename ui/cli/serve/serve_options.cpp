@@ -118,8 +118,6 @@ void describe_serve_register(CLI::App& command, ServeArguments& to) {
                    "Answer reads from this server's own copy, which may be stale.");
   command.add_flag("--one-at-a-time", own.one_at_a_time,
                    "Buffer each request until the earlier ones have finished.");
-  command.add_flag("--drop-repeats")
-      ->description("Deduplicate writes by client ID and sequence number. This is always on.");
   command.footer("--id is required, as a flag or in the --config file.");
   read_config_after_flags(command, to, "--id");
 }

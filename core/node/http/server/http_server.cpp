@@ -266,8 +266,7 @@ class HttpServer::Connection final : public HttpExchange, public std::enable_sha
 
   void time_out() {
     if (options_.closes_idle_silently && !parser_->got_some()) return end();
-    fail(parser_->is_header_done() ? 408 : options_.incomplete_header_status,
-         "timed out waiting for the complete request");
+    fail(408, "timed out waiting for the complete request");
   }
 
   void fail(unsigned status, const std::string& reason) {

@@ -50,8 +50,7 @@ struct HttpOptions {
   size_t max_connections = 1'000;  ///< Further connections get status 503.
   /// The time in which a request must arrive completely, and in which a response must be taken.
   std::chrono::milliseconds timeout{10'000};
-  bool closes_idle_silently = false;        ///< An idle connection is closed without status 408.
-  unsigned incomplete_header_status = 408;  ///< The response when a header does not arrive in time.
+  bool closes_idle_silently = false;  ///< An idle connection is closed without status 408.
   /// Responses count toward this memory until they have been sent.
   std::shared_ptr<ClientMemory> memory = std::make_shared<ClientMemory>();
 };
